@@ -7,7 +7,7 @@ import * as commands from './commands';
 import type { AccountEvent } from './events';
 import { currentDueDate, noAccount, type AccountState } from './state/account';
 import { openItems } from './state/balances';
-import { billsOfDebt } from './state/debts';
+import { billsCovering } from './state/disputed-bills';
 import { evolveAccount } from './state/evolve';
 import { packOldItems } from './state/packing';
 
@@ -31,7 +31,7 @@ function deadlines(state: AccountState): readonly Deadline[] {
     const dueAt = currentDueDate(state.items, item);
     // Only debts that count for a member's reliability have `observed`.
     if (!item.observed || !dueAt) return [];
-    const isDisputedInTime = billsOfDebt(state.items, item).some(
+    const isDisputedInTime = billsCovering(state.items, item).some(
       ({ disputedAt, decidedBy }) => disputedAt !== undefined && disputedAt <= dueAt && !decidedBy?.length,
     );
     // `lapsed` is the due date whose grace period has ended already.

@@ -32,5 +32,7 @@ export { isLapsedNotice } from './notices/taking-up';
 export * from './years';
 export { endOfDueDay, findTimeZone } from './due-day';
 export { canRepeatReliability, getCounting } from './member-record/counting';
-export { billsOfDebt, findOpenDispute } from './state/debts';
+export { billsOfDebt } from './state/debts';
+export { billsCovering, findOpenDispute } from './state/disputed-bills';
+export { billsNamedBy } from './state/increases';
 export { isNotOwnAccount } from './commands/account-command';

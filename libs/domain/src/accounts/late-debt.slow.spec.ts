@@ -26,7 +26,7 @@ const steps: Record<string, (debt: LateDebt, choice: number) => unknown> = {
   },
   credit: (debt, choice) => debt.invoiceId && debt.noteIds.push(debt.enter(pick([40, 500], choice), debt.invoiceId)),
   voidCredit: ({ story, noteIds }) => noteIds.splice(0, 1).map((id) => voids(story, id)),
-  writeOff: (debt, choice) => debt.confirm(debt.story.entersWriteOff(member, debt.pickBill(choice))),
+  writeOff: (debt) => debt.confirm(debt.story.entersWriteOff(member, debt.pickBill(0))),
   reverse(debt) {
     const { story } = debt;
     const entry = allItems(story.account(member).items).findLast(({ kind }) => kind === 'WRITE_OFF');

@@ -22,7 +22,8 @@ describe.each(increases)('After %s is raised and never paid,', (_name, begin) =>
     errAndMend();
     passDays(story, 80);
     expect(openIds(story).length).toBeGreaterThan(1);
-    return { story, increase: openItems(story.account(member)).at(-1)! };
+    const openBills = openItems(story.account(member));
+    return { story, bill: openBills[0]!, increase: openBills.at(-1)! };
   }
 
   it('the member has missed one commitment', () => {
@@ -41,12 +42,30 @@ describe.each(increases)('After %s is raised and never paid,', (_name, begin) =>
     expect(listRows(story, account, 4)).toHaveLength(openIds(story).length);
   });
 
-  it('a write-off covers the whole debt, and payments with its reference lower the loss', () => {
+  it('a write-off of the increase leaves the rest owed', () => {
     const { story, increase } = raised();
+    const owed = story.owes(member);
+    story.writeOff(member, increase.itemId);
+    expect(story.owes(member)).toBe(owed - increase.open);
+  });
+
+  it('a decision on the increase leaves the rest owed and missed', () => {
+    const { story, increase } = raised();
+    const rest = story.owes(member) - increase.open;
+    const disputes = new Disputes(story);
+    const dispute = disputes.opens({ enterpriseId: member, lineId: increase.itemId, action: increase.action! });
+    const amount = disputes.at(dispute).amount && etb(1);
+    disputes.decides(dispute, { ...(amount && { amount }), excused: true });
+    expect(story.owes(member)).toBe(rest + (amount?.minor ?? increase.open));
+    expect(trustIn(story).byAccount.commitments).toMatchObject({ k: 0, n: 1 });
+  });
+
+  it('a write-off of the bill covers the whole debt, and payments for the increase lower the loss', () => {
+    const { story, bill, increase } = raised();
     const owed = story.owes(member);
     const earlierLoss = story.balance('loss');
     const figures = () => [story.owes(member), story.balance('loss') - earlierLoss];
-    story.writeOff(member, increase.itemId);
+    story.writeOff(member, bill.itemId);
     expect(figures()).toEqual([0, owed]);
     story.pay(member, 1_00, { obligationId: increase.itemId });
     expect(figures()).toEqual([0, owed - 1_00]);
@@ -54,10 +73,10 @@ describe.each(increases)('After %s is raised and never paid,', (_name, begin) =>
     expect(figures()).toEqual([0, 0]);
   });
 
-  it('a dispute and an excuse cover the whole debt', () => {
-    const { story, increase } = raised();
+  it('a dispute and an excuse of the bill cover the whole debt', () => {
+    const { story, bill, increase } = raised();
     const disputes = new Disputes(story);
-    const dispute = disputes.opens({ enterpriseId: member, lineId: increase.itemId, action: increase.action! });
+    const dispute = disputes.opens({ enterpriseId: member, lineId: bill.itemId, action: increase.action! });
     expect(trustIn(story).disputed).toBe(1);
     for (const id of openIds(story)) expect(story.entersWriteOff(member, id).refusal?.code).toBe('ITEM_DISPUTED');
     // Mediators can't lower a contribution.

@@ -19,9 +19,10 @@ import { isJointAction } from '../accounts/chart';
 import { batchStream } from '../accounts/dues-and-opening-lists/state';
 import { getCounting } from '../accounts/member-record/counting';
 import { wasLateAt } from '../accounts/member-record/debt-parts';
-import { isDebtTakenBack, reductionsOfDecision } from '../accounts/rules/dispute-reductions';
-import { findItem } from '../accounts/state/account';
-import { sumOfDebt } from '../accounts/state/debts';
+import { reductionsOfDecision } from '../accounts/rules/dispute-reductions';
+import { findItem, type Item } from '../accounts/state/account';
+import { billsOfDispute, withDisputeScope } from '../accounts/state/disputed-bills';
+import { isTakenBack } from '../accounts/state/increases';
 import { requireExisting } from '../framework/existing';
 import { officeIn, requiresRole, getRules, type MemberLookups } from '../authority';
 import type { AccountLookups } from '../accounts/lookups';
@@ -136,15 +137,20 @@ export const ProposeDisputeOutcome = disputeCommand({
   },
 });
 
+/** Empty if the disputed line is on no account. */
+function listDisputedBills({ of: { lineId }, amount }: Dispute, { state }: AccountLookups['account']): Item[] {
+  const bill = findItem(state, lineId);
+  if (!bill) return [];
+  const { items } = requireExisting(state);
+  return billsOfDispute(items, withDisputeScope(items, bill, amount));
+}
+
 /** While the disputed bill is voided, an amount can be proposed, but not approved. */
-const isStillBilled: DisputeRule<unknown, MatterLookups & AccountLookups> = (
-  { proposed, of: { lineId } },
-  _command,
-  { account },
-) => {
-  const bill = findItem(account.state, lineId);
-  if (!proposed?.amount || !bill) return undefined;
-  return isDebtTakenBack(requireExisting(account.state).items, bill) ? refusal('BILL_VOIDED') : undefined;
+const isStillBilled: DisputeRule<unknown, MatterLookups & AccountLookups> = (dispute, _command, { account }) => {
+  const bills = listDisputedBills(dispute, account);
+  if (!dispute.proposed?.amount || bills.length === 0) return undefined;
+  const { items } = requireExisting(account.state);
+  return bills.every((bill) => isTakenBack(items, bill)) ? refusal('BILL_VOIDED') : undefined;
 };
 
 /**
@@ -158,7 +164,7 @@ function isLateDebt(dispute: Dispute, now: Instant, { account, association }: Me
   const isLowered = amount && proposed?.amount && proposed.amount.minor < amount.minor;
   const judgedAt = status === 'OPEN' && isLowered ? openedAt : now;
   const counting = getCounting(requireExisting(association.state).timeZone);
-  return wasLateAt(requireExisting(account.state), bill, judgedAt, counting);
+  return wasLateAt(requireExisting(account.state), listDisputedBills(dispute, account), judgedAt, counting);
 }
 
 /** What the proposed outcome restores of an amount that the earlier decision took off before the debt was late. */
@@ -168,7 +174,8 @@ function findRestoredAmount(dispute: Dispute, { account }: AccountLookups): numb
   if (wasLate || outcomeId === undefined || !disputed || !bill?.observed) return undefined;
   const { items } = requireExisting(account.state);
   const oldReduction = sumBy(reductionsOfDecision(items, outcomeId), ({ left }) => left);
-  const unreduced = Math.min(disputed.minor, sumOfDebt(items, bill, 'left') + oldReduction);
+  const billed = sumBy(listDisputedBills(dispute, account), ({ left }) => left);
+  const unreduced = Math.min(disputed.minor, billed + oldReduction);
   const newReduction = proposed?.amount ? Math.max(0, unreduced - proposed.amount.minor) : 0;
   return oldReduction > newReduction ? oldReduction - newReduction : undefined;
 }

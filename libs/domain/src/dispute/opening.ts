@@ -2,6 +2,7 @@
 // The disputed thing is called a "line": an item on the member's account, a booking, a run, or a promise in a sale.
 // Each rule returns a refusal, or undefined if the command may go on.
 import type { Static } from '@sinclair/typebox';
+import { sumBy } from 'es-toolkit';
 import {
   accept,
   canonicalJson,
@@ -17,7 +18,8 @@ import {
   type Policy,
 } from '@jointly/kernel';
 import { findItem } from '../accounts/state/account';
-import { billsOfDebt, isOnHold, sumOfDebt } from '../accounts/state/debts';
+import { isOnHold } from '../accounts/state/disputed-bills';
+import { billsNamedBy } from '../accounts/state/increases';
 import { requiresMandate, requiresRole, type MemberLookups, type OnBehalf } from '../authority';
 import type { AccountLookups } from '../accounts/lookups';
 import { requireExisting } from '../framework/existing';
@@ -66,7 +68,7 @@ const openingSchema = objectSchema({
   enterpriseId: described(enterpriseIdSchema, 'The member whose account, booking, run or promise is disputed.'),
   lineId: described(
     idSchema,
-    'The disputed item: an item of the account, a booking, a run, or a sale for what was promised.',
+    'The disputed item: an item of the account, a booking, a run, or a sale for what was promised. A first bill names its whole debt, and an increase names only itself.',
   ),
   side: optional(disputeSideSchema, 'Who opens the dispute. Absent for the member.'),
   reason: described(disputeReasonSchema, 'The kind of objection, chosen from a fixed list.'),
@@ -96,18 +98,18 @@ const speaksForEitherSide: Policy<OnBehalf, unknown, MemberLookups> = (...policy
   return speaksFor('ASSOCIATION')(...policyArguments);
 };
 
-/** The disputed item with the amount of its whole debt; undefined if there is none, or if all of it was reversed. */
+/** The disputed item with the amount that it names; undefined if there is none, or if all of it was reversed. */
 function findDisputedItem({ account }: Lookups, id: string) {
   const item = findItem(account.state, id);
   if (item?.kind !== 'OBLIGATION' || item.undoes !== undefined) return undefined;
-  const left = sumOfDebt(requireExisting(account.state).items, item, 'left');
+  const left = sumBy(billsNamedBy(requireExisting(account.state).items, item), (bill) => bill.left);
   return left > 0 ? { against: item.against, minor: Math.sign(item.minor) * left } : undefined;
 }
 
-/** Whether mediators have decided on the debt, and nothing was billed for it since. */
+/** Whether mediators have decided on what the item names, and nothing was billed for it since. */
 function isDecidedDebt({ account }: Lookups, id: string): boolean {
   const item = findItem(account.state, id);
-  return item !== undefined && billsOfDebt(requireExisting(account.state).items, item).every((bill) => bill.isDecided);
+  return item !== undefined && billsNamedBy(requireExisting(account.state).items, item).every((bill) => bill.isDecided);
 }
 
 /**
@@ -130,7 +132,11 @@ const isRecent: Rule = ({ data: { line }, now }, _state, { association }) => {
 const isNotDisputed: Rule = ({ data }, { status }, known) => {
   const { state } = known.account;
   const item = findItem(state, data.lineId);
-  const isHeldByOtherDispute = state.status === 'OPEN' && !item?.disputed && isOnHold(state.items, item);
+  const isHeldByOtherDispute =
+    state.status === 'OPEN' &&
+    item &&
+    !item.disputed &&
+    billsNamedBy(state.items, item).some((bill) => isOnHold(state.items, bill));
   if (status === 'OPEN' || isHeldByOtherDispute) return refusal('DISPUTED_ALREADY');
   return status === 'DECIDED' || isDecidedDebt(known, data.lineId) ? refusal('DISPUTED_ONCE') : undefined;
 };

@@ -204,7 +204,7 @@ it('An overdue debt whose two parts were reduced stays overdue when its invoice 
   voids(bills('A', 7_000));
   story.wait(5);
   const goods = bills('B', 9_000);
-  const { itemId: lineId, action } = openItems(story.account(first)).at(-1)!;
+  const { itemId: lineId, action } = openItems(story.account(first))[0]!;
   disputes.decides(disputes.opens({ enterpriseId: first, lineId, action: action! }), { amount: etb(1_000) });
   story.wait(80);
   voids(goods);

@@ -2,6 +2,7 @@
 // return a refusal, or undefined if they are met. A write-off can replace a wrong one. `onceReplaced` makes a rule
 // judge the account as it will be after the wrong write-off is reversed.
 import { Type } from '@sinclair/typebox';
+import { sumBy } from 'es-toolkit';
 import {
   accept,
   described,
@@ -18,8 +19,9 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import { noSuch, refusal } from '../../framework/refusals';
 import { idSchema, instantSchema, reasonSchema } from '../../framework/schemas';
 import { buildReversal } from '../rules/postings';
-import { currentDueDate, findItem, type AccountState } from '../state/account';
-import { billsOfDebt, isOnHold, sumOfDebt } from '../state/debts';
+import { currentDueDate, findItem, type AccountState, type Item } from '../state/account';
+import { isOnHold } from '../state/disputed-bills';
+import { billsNamedBy } from '../state/increases';
 import { dateField, dateRefusal } from '../state/dates';
 import type { CategoryLookups } from '../years/categories';
 import { accountCommand, withPartyAndBanks, type AccountRule, type PartyLookups } from './account-command';
@@ -40,29 +42,41 @@ function correctionDateField(state: AccountState, itemId: string, now: Instant, 
   return datedAt && { datedAt };
 }
 
-const isOverdue: AccountRule<OnItem & { readonly beforeDue?: boolean }> = ({ data, now }, state, known) => {
+type WritingOff = OnItem & { readonly replaces?: string };
+
+/** A correction that names the same bill covers the same bills as the write-off that it replaces. */
+function listBillsToWriteOff(state: AccountState, { itemId, replaces }: WritingOff): Item[] {
+  const item = findItem(state, itemId);
+  if (!item) return [];
+  const replaced = findItem(state, replaces);
+  return billsNamedBy(requireExisting(state).items, item, replaced?.meantFor === itemId ? replaced.minor : undefined);
+}
+
+const isOverdue: AccountRule<WritingOff & { readonly beforeDue?: boolean }> = ({ data, now }, state, known) => {
   const item = findItem(state, data.itemId);
   if (!item || item.undoes !== undefined || item.kind === 'WRITE_OFF') return noSuch('item', 'itemId');
   const { items } = requireExisting(state);
-  const openBills = billsOfDebt(items, item).filter(({ open }) => open > 0);
+  const bills = listBillsToWriteOff(state, data);
+  const openBills = bills.filter(({ open }) => open > 0);
   if (openBills.length === 0) return refusal('NOTHING_OPEN');
-  if (isOnHold(items, item)) return refusal('ITEM_DISPUTED');
+  if (bills.some((bill) => isOnHold(items, bill))) return refusal('ITEM_DISPUTED');
   const [dueAt] = openBills.flatMap((bill) => currentDueDate(items, bill) ?? []).sort();
   if (dueAt === undefined || dueAt <= now || data.beforeDue) return undefined;
   const dueDay = lastLocalDay(dueAt, requireExisting(known.association.state).timeZone);
   return refusal('NOT_OVERDUE', { due: dueDay });
 };
 
-/** What is open of the whole debt that an item belongs to. */
-function sumOpen(state: AccountState, itemId: string): number {
-  const item = findItem(state, itemId);
-  return item ? sumOfDebt(requireExisting(state).items, item, 'open') : 0;
-}
+const sumOpen = (state: AccountState, data: WritingOff): number =>
+  sumBy(listBillsToWriteOff(state, data), ({ open }) => open);
 
-const isWithinOpenAmount: AccountRule<OnItem & { readonly amount?: Money }> = ({ data }, state, { association }) => {
-  const { amount, itemId } = data;
+const isWithinOpenAmount: AccountRule<WritingOff & { readonly amount?: Money }> = (
+  { data },
+  state,
+  { association },
+) => {
+  const { amount } = data;
   if (!amount) return undefined;
-  const open = money(sumOpen(state, itemId), amount.currency);
+  const open = money(sumOpen(state, data), amount.currency);
   const amountRefusal = entryAmountRefusal(association.state, amount);
   if (amountRefusal) return amountRefusal;
   return amount.minor > open.minor ? refusal('ABOVE_OPEN', { open }) : undefined;
@@ -75,7 +89,7 @@ export const WriteOff = accountCommand({
   fields: {
     itemId: described(
       idSchema,
-      'The debt, or the lost advance, to write off. Any bill of a corrected debt names all of it.',
+      'The debt, or the lost advance, to write off. The first bill names the whole debt, and an increase names only itself.',
     ),
     reason: described(reasonSchema, 'Why it will not be paid.'),
     beforeDue: optional(Type.Boolean(), 'True to write it off although it is not due yet.'),
@@ -89,7 +103,7 @@ export const WriteOff = accountCommand({
     const account = requireExisting(withoutReplaced(state, data, now));
     const { whose, items, currency } = account;
     const { minor, action, bound, kind } = getOrThrow(items, writtenOffId);
-    const writtenOffMinor = data.amount?.minor ?? sumOpen(account, writtenOffId);
+    const writtenOffMinor = data.amount?.minor ?? sumOpen(account, data);
     const oppositeSign = -Math.sign(minor);
     const amount = money(oppositeSign * writtenOffMinor, currency);
     const item = {

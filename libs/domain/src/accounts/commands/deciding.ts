@@ -1,5 +1,5 @@
 // A second person confirms or rejects an entry on an account. Only then does it count.
-import { isEqual } from 'es-toolkit';
+import { isEqual, sumBy } from 'es-toolkit';
 import { accept, described, money, optional, orThrow, type Refusal } from '@jointly/kernel';
 import { getRules, byInterestedOfficer, listOfficers } from '../../authority';
 import type { Proposed } from '../../framework/approval';
@@ -13,7 +13,8 @@ import { postEntry } from '../rules/confirmed-items';
 import { effectsOfRejection } from '../rules/effects';
 import { Postings } from '../rules/postings';
 import { findItem, type AccountState, type Entered } from '../state/account';
-import { isOnHold, sumOfDebt } from '../state/debts';
+import { isOnHold } from '../state/disputed-bills';
+import { billsNamedBy } from '../state/increases';
 import { accountApproval, type AccountRule, hasInterest, partyAndBook } from './account-command';
 import { coverRefusal } from './cover';
 import { jointActionSchema } from './enter-payment';
@@ -49,10 +50,11 @@ function writeOffRefusal(state: AccountState, { meantFor, amount }: Entered): Re
   const bill = findItem(state, meantFor);
   if (!bill) return undefined;
   const { items, currency } = requireExisting(state);
-  if (isOnHold(items, bill)) return refusal('ITEM_DISPUTED');
-  const open = sumOfDebt(items, bill, 'open');
+  const bills = billsNamedBy(items, bill, amount.minor);
+  if (bills.some((item) => isOnHold(items, item))) return refusal('ITEM_DISPUTED');
+  const open = sumBy(bills, (item) => item.open);
   if (open === 0) return refusal('NOTHING_OPEN');
-  const overlapsAnother = Math.abs(amount.minor) > open && sumOfDebt(items, bill, 'lost') > 0;
+  const overlapsAnother = Math.abs(amount.minor) > open && bills.some(({ lost }) => lost > 0);
   return overlapsAnother ? refusal('ABOVE_OPEN', { open: money(open, currency) }) : undefined;
 }
 

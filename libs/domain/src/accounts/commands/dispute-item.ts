@@ -1,6 +1,6 @@
 // The system puts a disputed item on hold, and releases it when the dispute ends.
 import { omit } from 'es-toolkit';
-import { ifSet, optional, instantSchema, accept, type StreamState } from '@jointly/kernel';
+import { ifSet, optional, instantSchema, accept, type Money, type StreamState } from '@jointly/kernel';
 import type { AssociationLookups } from '../../authority';
 import { requireExisting } from '../../framework/existing';
 import { idSchema, positiveIntegerSchema } from '../../framework/schemas';
@@ -11,9 +11,12 @@ import { deferRestoredAmount } from '../rules/deferring';
 import { effectsOfDispute } from '../rules/effects';
 import { Postings } from '../rules/postings';
 import { findItem } from '../state/account';
+import { withDisputeScope } from '../state/disputed-bills';
 import { systemCommand } from './system-command';
 
-type DisputeLookups = { readonly dispute: StreamState<{ readonly status: string; readonly excused?: true }> };
+type DisputeLookups = {
+  readonly dispute: StreamState<{ readonly status: string; readonly amount?: Money; readonly excused?: true }>;
+};
 
 /**
  * A process sends this command for the events of a dispute, and may repeat it for an old event. So the command changes
@@ -44,14 +47,21 @@ export const DisputeItem = systemCommand({
     const account = requireExisting(state);
     const isDecided = dispute.state.status === 'DECIDED' || undefined;
     const countsFrom = isDisputed ? startOfDueDay(now, requireExisting(association.state).timeZone) : undefined;
-    const disputedItem = { ...account.whose, itemId, ...ifSet({ disputeId, countsFrom, excused, isDecided }) };
+    // A new dispute does not inherit the scope of an earlier one.
+    const bill = isDisputed ? omit(item, ['isIncreaseOnly']) : item;
+    const { isIncreaseOnly } = withDisputeScope(account.items, bill, dispute.state.amount);
+    const disputedItem = {
+      ...account.whose,
+      itemId,
+      ...ifSet({ disputeId, countsFrom, isIncreaseOnly, excused, isDecided }),
+    };
     const postings = new Postings(account, now);
     if (restored && dueAt) {
       const isRepeated = cause && item.decidedBy?.includes(cause.eventId);
       if (isRepeated) return accept();
-      deferRestoredAmount(postings, item, restored, dueAt);
+      deferRestoredAmount(postings, { ...item, isIncreaseOnly }, restored, dueAt);
     }
-    const effects = effectsOfDispute(postings.account, restored ? omit(data, ['dueAt']) : data, now);
+    const effects = effectsOfDispute(postings.account, { ...disputedItem, ...(!restored && ifSet({ dueAt })) }, now);
     return accept<AccountEvent>(...postings.events, { type: 'ItemDisputed', data: { ...disputedItem, ...effects } });
   },
 });

@@ -225,6 +225,7 @@ export const ItemDisputed = defineEvent(
     itemId: idSchema,
     disputeId: optional(idSchema),
     countsFrom: optional(instantSchema, 'The start of the local day on which the dispute was opened.'),
+    isIncreaseOnly: optionalFlag('The dispute is only about this increase, and not about its whole debt.'),
     isDecided: optionalFlag('Mediators decided the dispute. Earlier versions left it out.'),
     excused: optionalFlag('The dispute ended with an excuse. The item is still owed.'),
     ...effects,

@@ -17,6 +17,7 @@ import { isOfRecord } from '../chart';
 import { isLeadingBill, isOwnUse, isUnbilled } from '../member-record/commitment';
 import type { Counting } from '../member-record/counting';
 import { listParts, type DebtPart } from '../member-record/debt-parts';
+import { isDebtExcused } from '../member-record/excuses';
 import { isPrepayment } from '../state/item-ids';
 import type { AccountState, Item, OpenAccount } from '../state/account';
 import { allItems, requireItemDate } from '../state/items';
@@ -37,7 +38,8 @@ interface Bill {
   readonly billedAt: Instant;
   readonly dueAt: Instant;
   readonly parts: readonly Part[];
-  readonly disputed: readonly Item[];
+  readonly isDisputed: boolean;
+  readonly isExcused: boolean;
 }
 
 /**
@@ -82,7 +84,9 @@ function toBill(account: OpenAccount, item: Item, counting: Counting): Bill | un
   const allParts = debtParts.flatMap((part) => splitBySettlement(part, isStrict));
   const parts = isOnlyIfUnpaid ? allParts.filter(({ settledAt }) => !settledAt) : allParts;
   if (parts.length === 0) return undefined;
-  return { item, billedAt: requireItemDate(item), dueAt, parts, disputed: counting.listDisputed(account.items, item) };
+  const isDisputed = counting.listDisputed(account.items, item).length > 0;
+  const isExcused = isDebtExcused(account, item, counting);
+  return { item, billedAt: requireItemDate(item), dueAt, parts, isDisputed, isExcused };
 }
 
 /** Lists the bills since `startsAt`, and older ones that are unpaid, by their due dates. */
@@ -121,8 +125,8 @@ function describeBill(bill: Bill, now: Instant, format: (minor: number) => strin
     isPrepaid: isPrepayment(item.itemId) || parts.every(wasPaidBeforeBill),
     isWrittenOff: parts.some(isWrittenOff),
     isPaidByOthers: parts.some(isPaidByOthers),
-    isDisputed: bill.disputed.length > 0,
-    isExcused: bill.disputed.some(({ excused }) => excused),
+    isDisputed: bill.isDisputed,
+    isExcused: bill.isExcused,
   };
 }
 

@@ -9,6 +9,7 @@ import { itemsOfAction } from '../state/items';
 import { isUnconfirmed } from '../state/records';
 import type { Counting } from './counting';
 import { describeUnpaid, listParts, observePart, type DebtPart } from './debt-parts';
+import { excuseIncreases, isDebtExcused } from './excuses';
 
 /** Whether it is a prepayment whose purchase is not billed yet. Until then the member could get the money back. */
 export function isUnbilled({ items, prepaidBills }: OpenAccount, item: Item): boolean {
@@ -55,8 +56,8 @@ export function factsAboutBill(
 
   const { graceDays } = bill.observed;
   const unbilledField = (isUnbilled(account, bill) || isOwnUse(account, bill)) && { unbilled: true as const };
-  const amounts =
-    parts.length > 0 ? parts.flatMap(observePart) : [{ minor: bill.minor, outcome: neutral, observedAt: dueAt }];
+  const observedAmounts = parts.flatMap((part) => observePart(excuseIncreases(account.items, bills, part)));
+  const amounts = parts.length > 0 ? observedAmounts : [{ minor: bill.minor, outcome: neutral, observedAt: dueAt }];
   const dischargeFacts = amounts.map(({ minor, ...observation }): ObligationFact => {
     const share = shareOfValue(money(minor, account.currency), value);
     return { fact: 'obligationDischarged', ...subject, share, ...observation };
@@ -83,7 +84,7 @@ function unpaidFields(parts: readonly DebtPart[]) {
 function describeDisputes(account: OpenAccount, bill: Item, isLeading: boolean, counting: Counting): ObligationFact[] {
   const disputedBills = counting.listDisputed(account.items, bill);
   if (disputedBills.length === 0) return [];
-  const aside = disputedBills.some(({ excused }) => excused);
+  const aside = isDebtExcused(account, bill, counting);
   const isOpen = isLeading && disputedBills.some(({ disputed }) => disputed !== undefined);
   return [{ fact: 'obligationSetAside', ...describeSubject(account, bill), aside, ...(isOpen && { disputed: true }) }];
 }

@@ -132,10 +132,9 @@ export const paidOnTime = (account: OpenAccount, bill: Item, counting: Counting)
       .filter(({ outcome }) => outcome === '1'),
   );
 
-/** Whether any part of a bill's debt was overdue at this time, or had been paid late. */
-export function wasLateAt(account: OpenAccount, bill: Item, at: Instant, counting: Counting): boolean {
-  const isBroken = (part: DebtPart) =>
-    describeUnpaid(part).minor > 0 || observePart(part).some(({ outcome }) => outcome !== '1' && outcome !== neutral);
-  const parts = listParts(account, counting.listBills(account.items, bill), counting);
-  return parts.some((part) => part.lateAfter < at && isBroken(part));
-}
+export const isUnpaidOrLate = (part: DebtPart): boolean =>
+  describeUnpaid(part).minor > 0 || observePart(part).some(({ outcome }) => outcome !== '1' && outcome !== neutral);
+
+/** Whether any of these bills was overdue at this time, or had been paid late. */
+export const wasLateAt = (account: OpenAccount, bills: readonly Item[], at: Instant, counting: Counting): boolean =>
+  listParts(account, bills, counting).some((part) => part.lateAfter < at && isUnpaidOrLate(part));

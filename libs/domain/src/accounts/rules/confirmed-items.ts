@@ -10,8 +10,9 @@ import { settlingCredits } from '../state/balances';
 import { partsOfBill } from '../state/continued-bills';
 import { chooseDebtId } from '../state/debt-of-bill';
 import { billsOfDebt } from '../state/debts';
+import { billsNamedBy } from '../state/increases';
 import { differenceId, replacedReversalId } from '../state/item-ids';
-import { isPostedAfter } from '../state/items';
+import { isPostedAfter, type Item } from '../state/items';
 import type { PostingOptions } from './effects';
 import { findExchangeDifference } from './exchange-difference';
 import { Postings, buildReversal } from './postings';
@@ -87,8 +88,10 @@ function listBillsToSettle(
 ): string[] {
   // One invoice can also bill a prepayment again, which is another debt.
   const ids = kind === 'PAYMENT' ? namedIds.flatMap((id) => partsOfBill(items, id)) : namedIds;
+  const listBills = (bill: Item) =>
+    kind === 'WRITE_OFF' ? billsNamedBy(items, bill, amount.minor) : billsOfDebt(items, bill);
   const wholeDebts = ids
-    .flatMap((id) => sortBy(billsOfDebt(items, getOrThrow(items, id)), [(bill) => currentDueDate(items, bill)]))
+    .flatMap((id) => sortBy(listBills(getOrThrow(items, id)), [(bill) => currentDueDate(items, bill)]))
     .map(({ itemId }) => itemId);
   const isExact = sumBy(namedIds, (id) => getOrThrow(items, id).open) === Math.abs(amount.minor);
   return uniq(isExact || settledAmount ? [...namedIds, ...wholeDebts] : wholeDebts);

@@ -6,7 +6,7 @@
 // reduction has to shrink or grow with it. `decided-amounts.ts` has the rule and an example.
 //
 // An item's `left` is the part that was not reversed. A reversal names the item that it reverses in `undoes`.
-import { orderBy, partition, sortBy } from 'es-toolkit';
+import { orderBy, partition, sortBy, sumBy } from 'es-toolkit';
 import { money, sumMinor, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { isOfRecord } from '../chart';
@@ -14,7 +14,9 @@ import type { NewItem } from '../events';
 import { currentDueDate, findOriginalItemId, type Item, type Items } from '../state/account';
 import { getMatches } from '../state/balances';
 import { findChainId } from '../state/continued-bills';
-import { billsOfDebt, sumOfDebt } from '../state/debts';
+import { sumOfDebt } from '../state/debts';
+import { billsOfDispute, withDisputeScope } from '../state/disputed-bills';
+import { billsAfterIncrease } from '../state/increases';
 import { findDecisionId, numberedId, toObligationId } from '../state/item-ids';
 import { itemsOfDecisions } from '../state/items';
 import { isPayoutOfRecord } from '../state/records';
@@ -136,19 +138,16 @@ function swapReduction(postings: Postings, obligation: Obligation, { reductionId
  */
 export function postDecision(postings: Postings, obligation: Obligation, disputedBill: Item, decided: number): void {
   const { items, currency } = postings.account;
-  const billed = sumOfDebt(items, disputedBill, 'left');
+  const bills = listBillsToDecide(items, withDisputeScope(items, disputedBill, obligation.disputed));
+  const billed = sumBy(bills, ({ left }) => left);
   const opening = obligation.disputed?.minor ?? Math.min(billed, disputedBill.minor);
   // Mediators who decide again, and lower a corrected bill, decide on that bill.
   const disputed = disputedBill.isDecided && decided < billed ? Math.min(billed, opening) : opening;
   if (decided >= disputed) return;
   const decision = { reduction: disputed - decided, undisputed: billed - disputed };
-  // Among bills with the same due date, the disputed one is lowered first, at its own rates of tax.
-  const bills = sortBy(billsOfDebt(items, disputedBill), [
-    trueFirst((bill: Item) => bill.itemId === disputedBill.itemId),
-  ]);
   // The bills lie end to end in the order of their due dates. Each loses its part between the two amounts.
   let end = billed;
-  for (const { itemId, left } of latestDueFirst(items, bills)) {
+  for (const { itemId, left } of bills) {
     const minor = Math.min(end, disputed) - Math.max(end - left, decided);
     end -= left;
     if (minor <= 0) continue;
@@ -159,6 +158,16 @@ export function postDecision(postings: Postings, obligation: Obligation, dispute
   // A correction has lowered the debt enough. A reduction of zero keeps the decision in case the debt rises again.
   const emptyReduction = { ...nextReversal(postings, obligation, disputedBill.itemId, 0), amount: money(0, currency) };
   postings.post({ ...emptyReduction, decision }, [], { isSwap: true });
+}
+
+/** Lists the bills from the top of the debt down. A decision on an increase leaves out the bills below it. */
+function listBillsToDecide(items: Items, disputedBill: Item): Item[] {
+  // Among bills with the same due date, the disputed one is lowered first, at its own rates of tax.
+  const bills = sortBy(billsOfDispute(items, disputedBill), [
+    trueFirst((bill: Item) => bill.itemId === disputedBill.itemId),
+  ]);
+  const laterIncreases = disputedBill.isIncreaseOnly ? billsAfterIncrease(items, disputedBill) : [];
+  return [...latestDueFirst(items, laterIncreases), ...latestDueFirst(items, bills)];
 }
 
 const latestDueFirst = (items: Items, bills: readonly Item[]): Item[] =>

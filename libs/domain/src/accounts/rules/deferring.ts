@@ -3,7 +3,8 @@
 import { sortBy } from 'es-toolkit';
 import { ifSet, negateMoney, type Instant } from '@jointly/kernel';
 import { partsOfBill } from '../state/continued-bills';
-import { billsOfDebt, findDebtId } from '../state/debts';
+import { findDebtId } from '../state/debts';
+import { billsOfDispute } from '../state/disputed-bills';
 import { billPartId, deferralId, wholeBillId } from '../state/item-ids';
 import { itemsOfDecisions, type Item } from '../state/items';
 import { buildReversal, type Postings } from './postings';
@@ -12,7 +13,7 @@ export function deferRestoredAmount(postings: Postings, disputedBill: Item, mino
   const { items } = postings.account;
   const wasLowered = ({ itemId }: Item) => itemsOfDecisions(items).some(({ undoes }) => undoes === itemId);
   let remainingAmount = minor;
-  for (const bill of sortBy(billsOfDebt(items, disputedBill).filter(wasLowered), [({ open }) => -open])) {
+  for (const bill of sortBy(billsOfDispute(items, disputedBill).filter(wasLowered), [({ open }) => -open])) {
     const movedAmount = Math.min(remainingAmount, bill.left);
     if (movedAmount > 0) moveToNewPart(postings, bill, movedAmount, dueAt);
     remainingAmount -= movedAmount;

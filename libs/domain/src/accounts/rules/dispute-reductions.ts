@@ -5,6 +5,7 @@
 // A reduction names its bill in `undoes`. An item's `left` is the part that was not reversed, so a reduction is "in
 // force" while `left` is above zero. An item's `nth` is its place in the order of posting.
 import { billsOfDebt } from '../state/debts';
+import { isTakenBack } from '../state/increases';
 import { findDecisionId, cancellationId, isPostedByDecision } from '../state/item-ids';
 import { itemsOfAction, itemsOfDecisions, type Item, type Items } from '../state/items';
 
@@ -32,7 +33,7 @@ export const reductionsOfDecision = (items: Items, decisionId: string): Item[] =
 
 /** Whether corrections took back all bills of an item's debt. A debt that mediators lowered to zero still stands. */
 export const isDebtTakenBack = (items: Items, item: Item): boolean =>
-  billsOfDebt(items, item).every(({ itemId, left }) => left === 0 && reductionsOfBill(items, itemId).length === 0);
+  billsOfDebt(items, item).every((bill) => isTakenBack(items, bill));
 
 /**
  * A correction can take the place of a reduction: `swapReduction` reverses the reduction and posts the correction right

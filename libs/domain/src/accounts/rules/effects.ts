@@ -16,7 +16,7 @@ import {
 } from '../state/account';
 import { settlingCredits } from '../state/balances';
 import { regainsPayments } from '../state/debt-of-bill';
-import { billsOfDebt } from '../state/debts';
+import { billsOfDispute } from '../state/disputed-bills';
 import { getAccountingDate } from '../state/dates';
 import { itemsOfAction, type Item, type Items } from '../state/items';
 import { changedTakings } from '../state/takings';
@@ -125,16 +125,16 @@ export function effectsOfRejection(before: OpenAccount, itemId: string, now: Ins
 
 /**
  * The changes when an item is disputed, or when the dispute ends. After the dispute, the item is matched like any other
- * again. All bills of its debt may have a later due date.
+ * again. All disputed bills may have a later due date.
  */
 export function effectsOfDispute(
   { items, ...account }: OpenAccount,
-  { itemId, disputeId, dueAt }: Disputing,
+  { itemId, disputeId, isIncreaseOnly, dueAt }: Disputing,
   now: Instant,
 ): Effects {
-  const bills = billsOfDebt(items, getOrThrow(items, itemId));
+  const bills = billsOfDispute(items, { ...getOrThrow(items, itemId), isIncreaseOnly });
   const billIds = bills.map((bill) => bill.itemId);
-  let changedItems = updateOrThrow(items, itemId, { disputed: disputeId });
+  let changedItems = updateOrThrow(items, itemId, { disputed: disputeId, isIncreaseOnly });
   const needsTime = dueAt && !bills.every((bill) => isPaidBeforeDue({ ...account, items }, bill));
   if (needsTime) for (const billId of billIds) changedItems = withLaterDueDate(changedItems, billId, dueAt);
   const before = { ...account, items: changedItems };
@@ -158,6 +158,7 @@ function withLaterDueDate(items: Items, itemId: string, dueAt: Instant): Items {
 interface Disputing {
   readonly itemId: string;
   readonly disputeId?: string;
+  readonly isIncreaseOnly?: true;
   readonly dueAt?: Instant;
 }
 

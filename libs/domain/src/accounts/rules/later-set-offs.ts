@@ -5,7 +5,7 @@ import { latest, type Instant } from '@jointly/kernel';
 import { currentDueDate, type Item } from '../state/account';
 import { freeCredit } from '../state/balances';
 import { firstBill, ownCharges } from '../state/continued-bills';
-import { findEndOfHold } from '../state/debts';
+import { findEndOfHold } from '../state/disputed-bills';
 import { findKnownDate } from '../state/items';
 import type { Draft } from './draft';
 import { listPayableDebts, mostReleasedMatches } from './members-payments';

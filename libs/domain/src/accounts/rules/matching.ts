@@ -8,7 +8,7 @@ import { associationBook } from '../../framework/streams';
 import type { NewItem } from '../events';
 import { currentDueDate, isOfAction, findOriginalItemId, type Item, type OpenAccount } from '../state/account';
 import { freeCredit, openItems } from '../state/balances';
-import { isOnHold } from '../state/debts';
+import { isOnHold } from '../state/disputed-bills';
 import { loanSettlementId, followsFrom } from '../state/item-ids';
 import { allItems } from '../state/items';
 import { isPayoutOfRecord } from '../state/records';

@@ -7,7 +7,7 @@ import { days } from '@jointly/kernel';
 import { currentDueDate, type Item } from '../state/account';
 import { freeCredit, openItems } from '../state/balances';
 import { firstBill } from '../state/continued-bills';
-import { findEndOfHold, isExcused, isOnHold } from '../state/debts';
+import { findEndOfHold, isExcused, isOnHold } from '../state/disputed-bills';
 import { differenceId } from '../state/item-ids';
 import { findKnownDate } from '../state/items';
 import { isUnconfirmed } from '../state/records';

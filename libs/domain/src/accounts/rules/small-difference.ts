@@ -4,7 +4,7 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import type { NewItem } from '../events';
 import { getMatches } from '../state/balances';
 import { expenseAccount, incomeAccount } from '../chart';
-import { isOnHold } from '../state/debts';
+import { isOnHold } from '../state/disputed-bills';
 import { differenceId } from '../state/item-ids';
 import type { Item, OpenAccount } from '../state/account';
 

@@ -5,6 +5,7 @@ import { sumMinor } from '@jointly/kernel';
 import { findOriginalItemId, type Item, type Match } from '../state/account';
 import { openItems } from '../state/balances';
 import { billsOfDebt } from '../state/debts';
+import { billsNamedBy } from '../state/increases';
 import { isSmallDifference } from '../state/item-ids';
 import { allItems } from '../state/items';
 import type { Draft } from './draft';
@@ -36,13 +37,20 @@ function sumRecovered(draft: Draft, { itemId }: Item, bills: readonly Item[]): n
   return -sumMinor(changes.filter(({ debit, credit, minor }) => minor < 0 && [debit, credit].includes(itemId)));
 }
 
-/** Lets the unused part of each write-off cover what is open of its debt, as after a corrected credit note. */
+/** Release 0.6 could match a write-off with another bill than the increase that it names. It then covers the debt. */
+function listCoveredBills(draft: Draft, { meantFor, minor }: Item, matchedBill: Item): Item[] {
+  const { items } = draft.account;
+  const bills = billsNamedBy(items, draft.item(meantFor ?? matchedBill.itemId), minor);
+  return bills.some(({ itemId }) => itemId === matchedBill.itemId) ? bills : billsOfDebt(items, matchedBill);
+}
+
+/** Lets the unused part of each write-off cover what is open of its bills, as after a corrected credit note. */
 export function applyWriteOffs(draft: Draft): void {
   const writeOffs = openItems(draft.account).filter((item) => item.kind === 'WRITE_OFF' && !isSmallDifference(item));
   for (const writeOff of writeOffs) {
     const [writtenOffBill] = listCounterparts(draft, writeOff);
     if (!writtenOffBill) continue;
-    const bills = billsOfDebt(draft.account.items, writtenOffBill);
+    const bills = listCoveredBills(draft, writeOff, writtenOffBill);
     const recovered = sumRecovered(draft, writeOff, bills);
     for (const { itemId } of bills)
       draft.matchPair(itemId, writeOff.itemId, draft.item(writeOff.itemId).open - recovered);

@@ -10,7 +10,7 @@ import { isJointAction } from '../chart';
 import type { Match, OpenAccount } from './account';
 import { ownCharges } from './continued-bills';
 import { billsOfDebt } from './debts';
-import { ownersPartId, paymentOfDifference, wholeBillId } from './item-ids';
+import { ownersPartId, deferralId, paymentOfDifference, wholeBillId } from './item-ids';
 import { allItems, type Item, type Items } from './items';
 
 /**
@@ -59,7 +59,7 @@ function toOutline(item: Item): Item {
 const toBillWithAmounts = (item: Item): Item => ({
   ...toOutline(item),
   ...pick(item, ['minor', 'left', 'open', 'lost', 'matchedBy', 'action', 'against', 'observed']),
-  ...pick(item, ['disputed', 'excused', 'decidedBy', 'document', 'formerDocuments']),
+  ...pick(item, ['disputed', 'isIncreaseOnly', 'excused', 'decidedBy', 'document', 'formerDocuments']),
 });
 
 /** Collects the items with these ids, and all items that `listLinks` leads to from them, directly or not. */
@@ -89,6 +89,7 @@ const listIdsReadTogether = (items: Items, item: Item) => [
   ...listIdsChangedTogether(items, item),
   ...item.dues.map(({ by }) => by),
   paymentOfDifference(item.itemId),
+  deferralId(item.itemId),
 ];
 
 /**

@@ -1,7 +1,6 @@
 // A debt is a first bill with all bills that replace or raise it. Each bill keeps its own due date, but the debt is
-// paid, disputed, excused and written off as a whole. The id of any of its bills names it.
+// one commitment, and a payment can name it by any of its bills. `increases.ts` has the rule for write-offs and disputes.
 import { sumBy } from 'es-toolkit';
-import type { Instant } from '@jointly/kernel';
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
 import { inPostingOrder, type Item, type Items } from './items';
 
@@ -33,21 +32,6 @@ export function withJoinedDebt(before: Items, billId: string, earlierId: string)
   for (const id of joiningIds) items = updateOrThrow(items, id, { debtId });
   return items;
 }
-
-/** The id of the open dispute about an item's debt. */
-export const findOpenDispute = (items: Items, item: Item): string | undefined =>
-  billsOfDebt(items, item).find(({ disputed }) => disputed !== undefined)?.disputed;
-
-export const isOnHold = (items: Items, item: Item | undefined): boolean =>
-  item !== undefined && findOpenDispute(items, item) !== undefined;
-
-/** When the dispute ended that held an item's debt at this time. Undefined if none held it, or if that one is open. */
-export const findEndOfHold = (items: Items, item: Item, at: Instant): Instant | undefined =>
-  billsOfDebt(items, item)
-    .flatMap(({ holds = [] }) => holds)
-    .find(({ from, until = at }) => from <= at && at < until)?.until;
-
-export const isExcused = (items: Items, item: Item): boolean => billsOfDebt(items, item).some(({ excused }) => excused);
 
 /** Whether an open or ended dispute names this very bill. */
 export const hasOwnDispute = ({ disputed, decidedBy = [] }: Item): boolean =>

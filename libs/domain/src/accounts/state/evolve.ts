@@ -18,7 +18,8 @@ import {
   type OpenAccount,
 } from './account';
 import { getAccountingDate } from './dates';
-import { billsOfDebt } from './debts';
+import { billsOfDispute } from './disputed-bills';
+import { namesIncrease } from './increases';
 
 /** These fields of an entry are for people to read. No decision needs them, so the state leaves them out. */
 const textsOfEntry = ['reference', 'reason', 'correctedFrom', 'leftOutRows', 'categoryName', 'bankNames'] as const;
@@ -52,10 +53,11 @@ function withRecordedPosting(
   const account = withPosting(before, { ...data, datedAt: getAccountingDate({ data, occurredAt }) });
   const settlesDebts = data.kind === 'PAYMENT' || data.kind === 'WRITE_OFF';
   if (!data.bound && !settlesDebts) return account;
-  const hasEvidence = before.entered.get(data.itemId)?.hasEvidence;
+  const { hasEvidence, meantFor } = before.entered.get(data.itemId) ?? {};
+  const writeOffFields = data.kind === 'WRITE_OFF' && ifSet({ meantFor });
   const settlingFields = settlesDebts && { postedAt: recordedAt, ...ifSet({ hasEvidence }) };
   const advanceFields = data.bound && { boundAt: recordedAt };
-  return withChangedItem(account, data.itemId, { ...settlingFields, ...advanceFields });
+  return withChangedItem(account, data.itemId, { ...settlingFields, ...writeOffFields, ...advanceFields });
 }
 
 /** An event without a `disputeId` records that the dispute has ended. */
@@ -65,14 +67,18 @@ function withDispute(
 ): OpenAccount {
   const { itemId, disputeId, excused, isDecided } = data;
   const item = getOrThrow(before.items, itemId);
+  // Up to release 0.5, a dispute had no `countsFrom`, and held only the bill that it named.
+  const isEarlyHold = disputeId !== undefined && !data.countsFrom;
+  const isIncreaseOnly = isEarlyHold && namesIncrease(before.items, item) ? true : data.isIncreaseOnly;
   const { decidedBy: earlierEndings = [] } = item;
   const decidedBy = disputeId === undefined ? [...earlierEndings, metadata.causationId] : earlierEndings;
   const disputedAt = disputeId === undefined ? undefined : (data.countsFrom ?? occurredAt);
   const endedHolds = (item.holds ?? []).map((hold) => ({ until: occurredAt, ...hold }));
   const holds = disputeId === undefined ? endedHolds : [...endedHolds, { from: occurredAt }];
   let account = withChangedItem(before, itemId, { disputed: disputeId, disputedAt, holds, excused, decidedBy });
-  if (isDecided)
-    for (const bill of billsOfDebt(before.items, item)) account = withChangedItem(account, bill.itemId, { isDecided });
+  if (isIncreaseOnly !== item.isIncreaseOnly) account = withChangedItem(account, itemId, { isIncreaseOnly });
+  const decidedBills = isDecided ? billsOfDispute(before.items, { ...item, isIncreaseOnly }) : [];
+  for (const bill of decidedBills) account = withChangedItem(account, bill.itemId, { isDecided: true });
   return withEffects(account, data);
 }
 

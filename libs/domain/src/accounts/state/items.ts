@@ -19,6 +19,8 @@ export interface Item extends Readonly<Omit<NewItem, 'amount' | 'dueAt' | 'count
   readonly countsFrom?: Instant | undefined;
   /** For a payment or a write-off: when it was posted. */
   readonly postedAt?: Instant;
+  /** For a write-off: the bill that it names. */
+  readonly meantFor?: string;
   /** Set for a payment that was entered with evidence, or got it later from two people. */
   readonly hasEvidence?: true;
   /** Evidence that was added to a payment and waits for a second person. */
@@ -35,11 +37,13 @@ export interface Item extends Readonly<Omit<NewItem, 'amount' | 'dueAt' | 'count
   readonly lapsed?: Instant | undefined;
   /** The id of the open dispute about the item. */
   readonly disputed?: string | undefined;
+  /** Set if its latest dispute is only about this increase, and not about its whole debt. */
+  readonly isIncreaseOnly?: true | undefined;
   /** When that dispute counts as opened. */
   readonly disputedAt?: Instant | undefined;
   /** The times during which its disputes held it. The last has no end while a dispute is open. */
   readonly holds?: readonly { readonly from: Instant; readonly until?: Instant }[];
-  /** Set if its debt had this bill when mediators decided on it. */
+  /** Set if a decision of mediators covered this bill. */
   readonly isDecided?: true;
   /** For the first bill of a debt: the ids of its other bills, which name it in `debtId`. */
   readonly laterBills?: readonly string[];

@@ -1,0 +1,179 @@
+// A member's bill of 800 is raised by 100, and then by 200. Amounts are in birr.
+import { sumBy } from 'es-toolkit';
+import { article, delegateOf, Disputes, etb, memberId, RoundStory, treasurer, type Answer } from '../testing';
+import { WriteOff } from './commands/correcting';
+import { memberParty } from './settlement/postings';
+import { currentDueDate } from './state/account';
+import { openItems } from './state/balances';
+import { isOnHold } from './state/disputed-bills';
+import { billsNamedBy } from './state/increases';
+import { lenderFiguresIn, member, passDays, trustIn } from './trust.fixture';
+
+const [first, increase, lastIncrease] = [0, 1, 2];
+
+class RaisedBill {
+  readonly story = new RoundStory().agreed([article('SALT', '10')]).opened();
+  readonly disputes = new Disputes(this.story);
+  private readonly ids: string[];
+
+  constructor(daysBetweenBills = 2) {
+    this.story.closedWith({ SALT: 120 }, { SALT: 10 }).ordered().received().handedOut(memberId(2), { SALT: 10 });
+    for (const birr of [800, 900, 1100]) {
+      passDays(this.story, daysBetweenBills);
+      this.billAgain(birr);
+    }
+    this.ids = openItems(this.story.account(member)).map(({ itemId }) => itemId);
+  }
+
+  get items() {
+    return this.story.account(member).items;
+  }
+
+  get bills() {
+    return this.ids.map((id) => this.items.get(id)!);
+  }
+
+  get open() {
+    return this.bills.map(({ open }) => open / 100);
+  }
+
+  get held() {
+    return this.bills.map((bill) => isOnHold(this.items, bill));
+  }
+
+  billAgain(birr: number): void {
+    this.story.handedOut(member, { SALT: birr / 10 }).billed();
+  }
+
+  enterWriteOff(bill: number, birr?: number): Answer {
+    const input = { party: memberParty(member), itemId: this.ids[bill]!, reason: 'Bankrupt.', beforeDue: true };
+    return this.story.world.ask(WriteOff, { ...input, ...(birr && { amount: etb(birr) }) }, treasurer);
+  }
+
+  dispute(bill: number): Answer {
+    const { itemId: lineId, action } = this.bills[bill]!;
+    return this.disputes.opens({ enterpriseId: member, lineId, action: action! });
+  }
+}
+
+describe('A write-off of a raised bill', () => {
+  it.each([
+    [first, undefined, 0, [0, 0, 0]],
+    [first, 850, 0, [0, 50, 200]],
+    [increase, undefined, 0, [800, 0, 200]],
+    [increase, 40, 0, [800, 60, 200]],
+    [increase, undefined, 830, [0, 0, 200]],
+    [lastIncrease, undefined, 300, [500, 100, 0]],
+  ])(
+    'that names bill %d with the amount %s, after %d were paid, leaves %j until reversed',
+    (bill, birr, paid, open) => {
+      const debt = new RaisedBill();
+      if (paid) debt.story.pay(member, paid * 100);
+      const openBefore = debt.open;
+      const { events } = debt.story.confirm(debt.enterWriteOff(bill, birr));
+      expect(debt.open).toEqual(open);
+      debt.story.reverse(member, events[0]!.data['itemId'] as string);
+      expect(debt.open).toEqual(openBefore);
+    },
+  );
+
+  it('is refused above the increase that it names', () => {
+    expect(new RaisedBill().enterWriteOff(increase, 101).refusal?.code).toBe('ABOVE_OPEN');
+  });
+
+  it('can’t be approved once its increase is taken back', () => {
+    const debt = new RaisedBill();
+    const entry = debt.enterWriteOff(lastIncrease);
+    debt.billAgain(900);
+    expect(debt.story.confirm(entry).refusal?.code).toBe('NOTHING_OPEN');
+  });
+
+  it('stays with its increase when the bill goes down and up again', () => {
+    const debt = new RaisedBill();
+    passDays(debt.story, 60);
+    debt.story.confirm(debt.enterWriteOff(lastIncrease));
+    for (const birr of [1000, 900, 700, 1100]) {
+      debt.billAgain(birr);
+      expect(debt.story.owes(member) / 100).toBe(Math.min(birr, 900));
+    }
+  });
+});
+
+describe('A dispute about an increase', () => {
+  it.each<[string, (disputes: Disputes, opened: Answer) => unknown, number]>([
+    ['is withdrawn', (disputes, opened) => disputes.withdraws(opened, delegateOf(member)), 100],
+    ['lapses', (disputes, opened) => disputes.wait(31, opened), 100],
+    ['changes nothing', (disputes, opened) => disputes.decides(opened), 100],
+    ['ends with an excuse', (disputes, opened) => disputes.decides(opened, { excused: true }), 100],
+    ['lowers it', (disputes, opened) => disputes.decides(opened, { amount: etb(50) }), 50],
+    [
+      'is decided twice',
+      (disputes, opened) => [0, 70].map((birr) => disputes.decides(opened, { amount: etb(birr) })),
+      70,
+    ],
+  ])('leaves the overdue first bill alone if it %s', (_ending, end, rest) => {
+    const debt = new RaisedBill(20);
+    const listOtherDueDates = () => debt.bills.toSpliced(increase, 1).map((bill) => currentDueDate(debt.items, bill));
+    const dueDates = listOtherDueDates();
+    const opened = debt.dispute(increase);
+    expect([debt.disputes.at(opened).amount, debt.held]).toEqual([etb(100), [false, true, false]]);
+    end(debt.disputes, opened);
+    expect([debt.open, listOtherDueDates()]).toEqual([[800, rest, 200], dueDates]);
+    expect(debt.held).not.toContain(true);
+    const missed = { commitments: { k: 0, n: 1 } };
+    expect(trustIn(debt.story)).toMatchObject({ ...missed, byAccount: missed });
+    expect(lenderFiguresIn(debt.story).bills).toMatchObject([{ isExcused: false }]);
+    expect(debt.story.world.startOver()).toEqual([]);
+    expect(debt.disputes.at(debt.dispute(first)).amount).toEqual(etb(1000 + rest));
+  });
+
+  it('clears the record by an excuse if the other bills were paid in time', () => {
+    const debt = new RaisedBill();
+    debt.story.pay(member, 900_00);
+    passDays(debt.story, 60);
+    debt.disputes.decides(debt.dispute(lastIncrease), { excused: true });
+    expect(trustIn(debt.story).commitments.n).toBe(0);
+  });
+
+  it('blocks only the write-offs and disputes that include the increase', () => {
+    const debt = new RaisedBill();
+    debt.dispute(increase);
+    const answers = [first, lastIncrease].flatMap((bill) => [debt.enterWriteOff(bill), debt.dispute(bill)]);
+    expect(answers.map(({ refusal }) => refusal?.code)).toEqual([
+      'ITEM_DISPUTED',
+      'DISPUTED_ALREADY',
+      undefined,
+      undefined,
+    ]);
+  });
+
+  it.each([
+    [1000, 950],
+    [900, 850],
+    [870, 850],
+    [820, 820],
+    [700, 700],
+  ])('that ended at 50 turns a later bill of %d into %d', (billed, owed) => {
+    const debt = new RaisedBill();
+    debt.disputes.decides(debt.dispute(increase), { amount: etb(50) });
+    debt.billAgain(billed);
+    expect(debt.story.owes(member) / 100).toBe(owed);
+    debt.billAgain(1100);
+    expect(debt.story.owes(member) / 100).toBe(1050);
+  });
+
+  it('gets no amount once the increase is taken back', () => {
+    const debt = new RaisedBill();
+    const opened = debt.dispute(lastIncrease);
+    debt.billAgain(850);
+    expect(debt.disputes.decides(opened, { amount: etb(50) }).refusal?.code).toBe('BILL_VOIDED');
+  });
+});
+
+it.each([
+  ['0.5', 100_00],
+  ['0.6', 1100_00],
+])('What release %s recorded about an increase covers the %d minor units that it states', (_release, stated) => {
+  const { items, bills } = new RaisedBill();
+  expect(sumBy(billsNamedBy(items, bills[increase]!, stated), ({ left }) => left)).toBe(stated);
+});

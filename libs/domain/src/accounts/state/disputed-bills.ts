@@ -1,0 +1,34 @@
+// A dispute is noted on the bill that it names. It applies to the whole debt, unless that bill has `isIncreaseOnly`.
+import type { Instant, Money } from '@jointly/kernel';
+import { billsOfDebt } from './debts';
+import { billsOfIncrease, namesIncrease } from './increases';
+import type { Item, Items } from './items';
+
+/** The bills that the dispute noted on this bill applies to. */
+export const billsOfDispute = (items: Items, bill: Item): Item[] =>
+  bill.isIncreaseOnly ? billsOfIncrease(items, bill) : billsOfDebt(items, bill);
+
+/** Earlier releases did not note that a dispute is about an increase. The disputed amount shows it. */
+export const withDisputeScope = (items: Items, bill: Item, disputed: Money | undefined): Item =>
+  namesIncrease(items, bill, disputed?.minor) ? { ...bill, isIncreaseOnly: true } : bill;
+
+/** The bills whose disputes, if they have any, apply to this item. */
+export const billsCovering = (items: Items, item: Item): Item[] =>
+  billsOfDebt(items, item).filter(
+    (bill) => !bill.isIncreaseOnly || billsOfIncrease(items, bill).some(({ itemId }) => itemId === item.itemId),
+  );
+
+/** The id of the open dispute that holds an item. */
+export const findOpenDispute = (items: Items, item: Item): string | undefined =>
+  billsCovering(items, item).find(({ disputed }) => disputed !== undefined)?.disputed;
+
+export const isOnHold = (items: Items, item: Item): boolean => findOpenDispute(items, item) !== undefined;
+
+/** When the dispute ended that held an item at this time. Undefined if none held it, or if that one is open. */
+export const findEndOfHold = (items: Items, item: Item, at: Instant): Instant | undefined =>
+  billsCovering(items, item)
+    .flatMap(({ holds = [] }) => holds)
+    .find(({ from, until = at }) => from <= at && at < until)?.until;
+
+export const isExcused = (items: Items, item: Item): boolean =>
+  billsCovering(items, item).some(({ excused }) => excused);

@@ -1,0 +1,46 @@
+// Says which bills a write-off or a dispute covers. The id of an increase names only that increase. The id of the first
+// bill, or of a bill that took its place, names the whole debt.
+import { sumBy } from 'es-toolkit';
+import { billsOfDebt, findDebtId } from './debts';
+import { deferralId } from './item-ids';
+import { itemsOfDecisions, type Item, type Items } from './items';
+
+/** The bill that first asked for this amount, before it was issued again or deferred. */
+function findOrigin(items: Items, bill: Item): Item {
+  const earlierId = bill.continues?.billId ?? items.get(deferralId(bill.itemId))?.undoes;
+  const earlierBill = earlierId === undefined ? undefined : items.get(earlierId);
+  return earlierBill ? findOrigin(items, earlierBill) : bill;
+}
+
+/** An increase with the bills that issued it again or deferred it. */
+export function billsOfIncrease(items: Items, increase: Item): Item[] {
+  const { itemId: originId } = findOrigin(items, increase);
+  return billsOfDebt(items, increase).filter((bill) => findOrigin(items, bill).itemId === originId);
+}
+
+/** The bills that raised the debt further after this increase. */
+export const billsAfterIncrease = (items: Items, increase: Item): Item[] =>
+  billsOfDebt(items, increase).filter((bill) => findOrigin(items, bill).nth > findOrigin(items, increase).nth);
+
+/** Whether corrections took back all of a bill. A bill that mediators lowered to zero still stands. */
+export const isTakenBack = (items: Items, bill: Item): boolean =>
+  bill.left === 0 &&
+  !itemsOfDecisions(items).some(({ undoes, minor, left }) => undoes === bill.itemId && minor < 0 && left > 0);
+
+/**
+ * Whether the item adds to an earlier bill that still stands.
+ * @param statedMinor the amount of a recorded write-off or dispute. Release 0.6 let an increase name its whole debt.
+ *   What it recorded with more than the increase keeps that meaning, since people decide on the amount that they see.
+ */
+export function namesIncrease(items: Items, item: Item, statedMinor = 0): boolean {
+  if (item.undoes !== undefined || findDebtId(items, item) === item.itemId) return false;
+  const { nth } = findOrigin(items, item);
+  const earlierBills = billsOfDebt(items, item).filter((bill) => findOrigin(items, bill).nth < nth);
+  if (earlierBills.every((bill) => isTakenBack(items, bill))) return false;
+  const raisedBy = sumBy(billsOfIncrease(items, item), (bill) => Math.abs(bill.minor) - (bill.continues?.minor ?? 0));
+  return Math.abs(statedMinor) <= raisedBy;
+}
+
+/** The bills that a write-off or a new dispute covers if it names this item. */
+export const billsNamedBy = (items: Items, item: Item, statedMinor?: number): Item[] =>
+  namesIncrease(items, item, statedMinor) ? billsOfIncrease(items, item) : billsOfDebt(items, item);
