@@ -26,7 +26,7 @@ test('A raised bill is written off as a whole, and later payments leave nothing 
   await by.treasurer.does('voidInvoice', { invoiceId, reason: 'Too low.' });
   await record(100);
   await caughtUp(server);
-  const [bill] = (await delegate.ask('{ myObligations { id } }')).myObligations;
+  const [bill, increase] = (await delegate.ask('{ myObligations { id } }')).myObligations;
   const [treasurer] = await signIn(server, village, [by.treasurer]);
   const open = (path: string) => treasurer.goto(`${server.url}/village/money/${path}`);
 
@@ -40,6 +40,13 @@ test('A raised bill is written off as a whole, and later payments leave nothing 
     expect(accountItems.nodes).toEqual([]);
     return node.debt.writtenOff.amount;
   }
+
+  await step('offers to write off only the increase on its page', async () => {
+    await open(`items/${increase.id}`);
+    expect(await treasurer.locator('main').innerText()).toContain('covers only the increase');
+    await choose(treasurer, 'Write off the rest');
+    expect(await treasurer.getByRole('button', { name: 'Write off 10.00 ETB' }).count()).toBe(1);
+  });
 
   await step('writes off both parts', async () => {
     await open(`items/${bill.id}`);

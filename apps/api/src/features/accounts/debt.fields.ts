@@ -1,11 +1,15 @@
 import { sumBy } from 'es-toolkit';
+import { billsNamedBy } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
 import { described, idsOf, money, moneySchema, orThrow } from '@jointly/kernel';
 import { Type } from '@sinclair/typebox';
-import { accounts, defineDocument, itemShape } from '@jointly/read-models';
+import { accounts, defineDocument, itemShape, type ItemDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
+import type { Viewer } from '../../core/rights/viewer';
 import { cutOffAt, findCutOff } from './audited-items';
 import { itemsShownTo } from './item.queries';
 import { loadRemainders, toAccountKey } from './left-to-enter';
+import { listRelatedBillIds } from './related-bills';
 
 const debtShape = defineDocument('Debt', 'A first bill with all bills that replace or raise it.', {
   bills: described(
@@ -17,22 +21,36 @@ const debtShape = defineDocument('Debt', 'A first bill with all bills that repla
   writtenOff: described(moneySchema, 'What is written off, and was not paid later.'),
 });
 
+async function describeDebt(viewer: Viewer, allBills: readonly ItemDocument[], models: ReadModels) {
+  const { currency } = orThrow(allBills[0], 'the first bill of a debt').amount;
+  const bills = await itemsShownTo(viewer, idsOf(allBills), models);
+  const addUp = (field: 'amount' | 'open' | 'writtenOff') =>
+    money(
+      sumBy(bills, (bill) => bill[field].minor),
+      currency,
+    );
+  return { bills, amount: addUp('amount'), open: addUp('open'), writtenOff: addUp('writtenOff') };
+}
+
 export const debtOfItem = defineField(itemShape, 'debt', {
   description:
-    'The whole debt that a payment, a dispute or a write-off covers if it names this item. Unless the item is a corrected bill, this is the item alone.',
+    'The whole debt that a payment covers if it names this item. Unless the item is a corrected bill, this is the item alone.',
+  type: debtShape,
+  cost: 2,
+  waitsFor: [accounts],
+  answer: async (viewer, { id }, models) => describeDebt(viewer, await models.accounts.billsOfDebts([id]), models),
+});
+
+export const namedDebt = defineField(itemShape, 'namedDebt', {
+  description:
+    'What a write-off or a dispute covers if it names this item. For an increase, this is only the increase. For any other item, it is `debt`.',
   type: debtShape,
   cost: 2,
   waitsFor: [accounts],
   async answer(viewer, { id }, models) {
-    const allBills = await models.accounts.billsOfDebts([id]);
-    const { currency } = orThrow(allBills[0], 'the first bill of a debt').amount;
-    const bills = await itemsShownTo(viewer, idsOf(allBills), models);
-    const addUp = (field: 'amount' | 'open' | 'writtenOff') =>
-      money(
-        sumBy(bills, (bill) => bill[field].minor),
-        currency,
-      );
-    return { bills, amount: addUp('amount'), open: addUp('open'), writtenOff: addUp('writtenOff') };
+    const [item] = await models.accounts.itemsById([id]);
+    const billIds = await listRelatedBillIds(orThrow(item, 'an item that is shown'), billsNamedBy, models);
+    return describeDebt(viewer, await models.accounts.itemsById(billIds), models);
   },
 });
 

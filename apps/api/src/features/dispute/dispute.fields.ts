@@ -2,7 +2,7 @@
 import { sortBy } from 'es-toolkit';
 import { orThrow } from '@jointly/kernel';
 import { uniq } from 'es-toolkit';
-import { ApproveDisputeOutcome, buildDisputeId, ProposeDisputeOutcome } from '@jointly/domain';
+import { ApproveDisputeOutcome, billsCovering, buildDisputeId, ProposeDisputeOutcome } from '@jointly/domain';
 import {
   accounts,
   directory,
@@ -19,6 +19,7 @@ import { JointAction } from '../../core/graphql/types/interfaces';
 import { defineField } from '../../core/fields/define-field';
 import { filterAsync } from '../../core/queries/filter-async';
 import { defineQuery } from '../../core/queries/query';
+import { listRelatedBillIds } from '../accounts/related-bills';
 import { peopleShownTo } from '../parties/association.fields';
 import { refusalNow, type Who } from '../../core/queries/refusal';
 import type { Viewer } from '../../core/rights/viewer';
@@ -130,8 +131,9 @@ export const disputeOfItem = defineField(itemShape, 'lastDispute', {
     const [item] = await models.accounts.itemsById([id]);
     if (!item?.actionId) return null;
     // The id of a dispute follows from its item, so a dispute is found even if the item does not name it.
-    const { partyId, actionId, disputeId, debtBillIds = [id] } = item;
-    const disputeIds = disputeId ? [disputeId] : debtBillIds.map((billId) => buildDisputeId(partyId, billId, actionId));
+    const { partyId, actionId, disputeId } = item;
+    const billIds = await listRelatedBillIds(item, billsCovering, models);
+    const disputeIds = disputeId ? [disputeId] : billIds.map((billId) => buildDisputeId(partyId, billId, actionId));
     return sortBy(await disputesShownTo(viewer, disputeIds, models), ['endsAt']).at(-1) ?? null;
   },
 });

@@ -64,7 +64,12 @@ function GiveUpForm({ bill }: OfBill) {
     <MenuForm
       title={t('sale.partPayment.giveUp', { amount })}
       mutation="writeOff"
-      values={{ itemId: bill.id, beforeDue: 'true' }}
+      values={{
+        itemId: bill.id,
+        'amount.amount': bill.open.amount,
+        'amount.currency': bill.open.currency,
+        beforeDue: 'true',
+      }}
       submit={t('money.writeOff.submit', { amount })}
       done={t('money.writeOff.done', { amount })}
       isDangerous

@@ -24,7 +24,9 @@ export const dispute: Page = async (visit, id) => {
   const { node, lineActions, proposals } = await visit.query(disputeDocument, { id, firm: firm?.id ?? '-', isLine });
   if (!node) return undefined;
   const latestDispute = findDispute(node, id, firm);
-  const amount = latestDispute?.amount ?? (node.__typename === 'AccountItem' ? node.debt.amount : null);
+  const mayOpen = lineActions && maySend({ viewerActions: lineActions }, 'openDispute');
+  const namedAmount = node.__typename === 'AccountItem' ? node.namedDebt.amount : null;
+  const amount = mayOpen ? namedAmount : (latestDispute?.amount ?? namedAmount);
   return withHeader(
     {
       back: seesMoney(visit) ? [linkTo('money'), t('navigation.to.money')] : undefined,
@@ -44,9 +46,7 @@ export const dispute: Page = async (visit, id) => {
         </Stack>
         <Stack>
           {latestDispute && <Steps dispute={latestDispute} />}
-          {firm && lineActions && maySend({ viewerActions: lineActions }, 'openDispute') && (
-            <DisputeForm firm={firm} lineId={id} />
-          )}
+          {firm && mayOpen && <DisputeForm firm={firm} lineId={id} />}
           {!latestDispute && lineActions?.length === 0 && <Notice>{t('dispute.nothingToDispute')}</Notice>}
           {!latestDispute && lineActions?.map(({ refusal }) => refusal && <Notice>{format.refusal(refusal)}</Notice>)}
         </Stack>

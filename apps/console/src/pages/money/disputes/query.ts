@@ -78,7 +78,7 @@ export const disputeDocument = graphql(
         ... on AccountItem {
           id
           kind
-          debt {
+          namedDebt {
             amount {
               amount
               currency

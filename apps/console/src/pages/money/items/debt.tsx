@@ -1,4 +1,4 @@
-// A corrected bill can be several items with their own due dates. A payment, a write-off or a dispute covers them all.
+// A corrected bill can be several items with their own due dates.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import { Notice } from '../../../components';
@@ -22,6 +22,9 @@ export const debtFields = graphql(`
     bills {
       id
       dueAt
+      dispute {
+        id
+      }
       open {
         amount
         currency
@@ -36,14 +39,21 @@ export const debtFields = graphql(`
 
 export type Debt = ResultOf<typeof debtFields>;
 
+interface OtherPartsProps {
+  readonly debt: Debt;
+  readonly namedDebt: Debt;
+  readonly itemId: string;
+}
+
 /** Says that the item is a part of a larger debt, and links to the other parts. */
-export function OtherParts({ debt, itemId }: { readonly debt: Debt; readonly itemId: string }) {
+export function OtherParts({ debt, namedDebt, itemId }: OtherPartsProps) {
   const { t, format, linkTo } = useMemberVisit();
   const otherParts = debt.bills.filter(({ id, amount }) => id !== itemId && !isZero(amount));
   if (otherParts.length === 0) return null;
+  const isIncrease = namedDebt.bills.length < debt.bills.length;
   return (
     <Notice>
-      {t('money.item.partOfDebt', { amount: format.money(debt.amount) })}
+      {t(isIncrease ? 'money.item.increase' : 'money.item.partOfDebt', { amount: format.money(debt.amount) })}
       {otherParts.map(({ id, amount }) => (
         <>
           {' '}

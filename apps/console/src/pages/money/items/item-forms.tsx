@@ -73,8 +73,8 @@ export function AboutItem({ book, item }: Omit<ItemProps, 'then'>) {
 
 export function WriteOffForm({ book, item, debt, then }: ItemProps & { readonly debt: Debt }) {
   const { t, format } = useVisit();
-  const { id, dispute, inFavourOf } = item;
-  if (dispute) return <small>{t('money.writeOff.afterDispute')}</small>;
+  const { id, inFavourOf } = item;
+  if (debt.bills.some(({ dispute }) => dispute)) return <small>{t('money.writeOff.afterDispute')}</small>;
   const [dueAt] = debt.bills.flatMap((bill) => (isAboveZero(bill.open) && bill.dueAt) || []).sort();
   const isNotDueYet = dueAt !== undefined && Date.parse(dueAt) > Date.parse(format.now);
   const amount = format.money(debt.open);

@@ -39,6 +39,9 @@ const document = graphql(
               id
             }
           }
+          namedDebt {
+            ...DebtFields
+          }
           debt {
             ...DebtFields
           }
@@ -146,7 +149,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
       )}
       {hasWaitingCorrection && <Notice tone="wait">{t('money.correct.waits')}</Notice>}
       {showFacts(visit, book, node, reversalReasons)}
-      <OtherParts debt={node.debt} itemId={id} />
+      <OtherParts debt={node.debt} namedDebt={node.namedDebt} itemId={id} />
       {isOpen && node.notice?.status === 'OPEN' && <CheckNotice {...props} notice={node.notice} />}
       {isChangeable && node.countedAt && item.status === 'POSTED' && (
         <EvidenceForm {...props} isWaiting={node.addedEvidence !== null} />
@@ -155,6 +158,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
         <OfferedForms
           {...props}
           debt={node.debt}
+          namedDebt={node.namedDebt}
           waiting={waitingEntries}
           foreignOpen={node.foreignOpen}
           line={node.batchLine}

@@ -15,6 +15,8 @@ import type { Waiting } from './waiting';
 
 interface OfferedFormsProps extends ItemProps {
   readonly debt: Debt;
+  /** What a write-off of the item covers. */
+  readonly namedDebt: Debt;
   /** Set if the item is a line of a run of dues or of an opening list. */
   readonly line: { readonly party: { readonly id: string } | null } | null;
   /** The entries about this item that wait for a second person's approval. */
@@ -25,11 +27,11 @@ interface OfferedFormsProps extends ItemProps {
 
 export function OfferedForms({ waiting: waitingEntries, foreignOpen, line: batchLine, ...props }: OfferedFormsProps) {
   const visit = useMemberVisit();
-  const { book, item, debt } = props;
+  const { book, item, debt, namedDebt } = props;
   const uncoveredAmount = calculateUncovered(debt, waitingEntries);
   const hasUncovered = Number(uncoveredAmount) > 0;
   const mayChange = waitingEntries.length === 0 && mayChangeAccount(visit, book, item.party);
-  const canBeWrittenOff = hasUncovered && !isReservedCredit(item) && !item.undoes;
+  const canBeWrittenOff = isAboveZero(namedDebt.open) && !isReservedCredit(item) && !item.undoes;
   const canBePaidLate =
     !hasUncovered && waitingEntries.length === 0 && item.inFavourOf === 'ASSOCIATION' && isAboveZero(debt.writtenOff);
   return (
@@ -90,7 +92,7 @@ function isReversible({ id, kind, paidAt, categoryAccount, batch, party, action 
 }
 
 type CorrectionFormsProps = ItemProps &
-  Pick<OfferedFormsProps, 'line' | 'debt'> & { readonly canBeWrittenOff: boolean };
+  Pick<OfferedFormsProps, 'line' | 'namedDebt'> & { readonly canBeWrittenOff: boolean };
 
 function CorrectionForms({ line: batchLine, canBeWrittenOff, ...props }: CorrectionFormsProps) {
   const visit = useMemberVisit();
@@ -103,7 +105,7 @@ function CorrectionForms({ line: batchLine, canBeWrittenOff, ...props }: Correct
       {offersCorrection && (
         <MenuLink href={visit.linkTo('money', 'items', item.id, 'correct')} label={visit.t('mend.correct')} />
       )}
-      {canBeWrittenOff && <WriteOffForm {...props} />}
+      {canBeWrittenOff && <WriteOffForm {...props} debt={props.namedDebt} />}
       {batchLine && <WithdrawLineForm {...props} partyId={batchLine.party?.id} />}
       {canBeReversed && <ReverseForm {...props} />}
     </>
