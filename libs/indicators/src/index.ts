@@ -36,6 +36,7 @@ export * from './states';
 export * from './together';
 export * from './assets/utilisation';
 export type { ResultLine } from './results/line';
+export * from './results/formula-changes';
 export * from './results/lines';
 export * from './results/row-shape';
 export * from './results/rows';

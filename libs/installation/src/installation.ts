@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { CommandExecutor, LogRows, openSqliteFeed, openSqliteSnapshots, type EventStore } from '@jointly/event-store';
 import type { Contact } from '@jointly/domain';
+import { buildFormulaNote, resultsFormulaVersion } from '@jointly/indicators';
 import { wallClock, type Clock } from '@jointly/kernel';
 import {
   accessTokens,
@@ -227,6 +228,7 @@ function openExecutor({ store, keys, clock, snapshotsPath, log }: ExecutorParts)
   const snapshots = openSqliteSnapshots(snapshotsPath, (err, stream) =>
     log.warn({ err, stream }, 'a snapshot could not be used; the log is read instead'),
   );
-  const executor = new CommandExecutor({ store, registry, aggregates, sealer, clock, snapshots });
+  const commonLookups = buildFormulaNote(resultsFormulaVersion);
+  const executor = new CommandExecutor({ store, registry, aggregates, sealer, clock, snapshots, commonLookups });
   return { executor, sealer, lostKeys, snapshots };
 }

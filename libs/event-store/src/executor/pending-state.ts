@@ -33,6 +33,8 @@ export interface EventParts {
   readonly registry: EventRegistry;
   readonly sealer: Sealer;
   readonly clock: ClockKind;
+  /** Values that are added to `metadata.lookups` of every event. */
+  readonly commonLookups?: JsonObject | undefined;
   /** Returns 16 random bytes as base64url. */
   salt(): string;
 }
@@ -178,7 +180,8 @@ export class PendingState {
 
   /** Gives an event the next revision, and folds it into the state. */
   private addEvent(event: SealedEvent, { recordedAt, occurredAt, metadata }: Origin): void {
-    const { clock, salt } = this.eventParts;
+    const { clock, salt, commonLookups } = this.eventParts;
+    const lookupsField = commonLookups && { lookups: { ...metadata.lookups, ...commonLookups } };
     const { stream } = this.committed;
     const storedEvent: StoredEvent = {
       eventId: event.eventId,
@@ -190,7 +193,7 @@ export class PendingState {
       revision: this.revision + 1,
       occurredAt,
       recordedAt,
-      metadata: { ...metadata, clock, salt: salt() },
+      metadata: { ...metadata, ...lookupsField, clock, salt: salt() },
     };
     this.state = this.aggregate.evolve(this.state, storedEvent);
     this.events.push(storedEvent);

@@ -14,8 +14,8 @@ import { buildSavingsOfVersion3 } from './saved/version-3';
 import { placeKey, StandingFacts } from './standing-facts';
 
 /**
- * Must be raised with every change of how lines are made or added up. A closed statement names its version, so the
- * savings of each version from 3 on must stay computable.
+ * Must be raised with every change of how lines are made or added up. Closed statements and finished quarters keep
+ * their version, so each version from 3 on must stay computable.
  */
 export const resultsFormulaVersion = 5;
 

@@ -1,7 +1,7 @@
 // What the read model of facts stores: the facts from which indicators are computed, and their present results. A fact
 // is what an event means for participation, savings or reliability. "The association's time" is the latest time at
 // which any of its events was recorded, so it never runs backwards.
-import type { CountTimeline, SavingsSums } from '@jointly/indicators';
+import type { CountTimeline, SavingsSums, FormulaChange } from '@jointly/indicators';
 import type { AssociationRules, OrderOutcome } from '@jointly/domain';
 import type { EnterpriseId, Instant } from '@jointly/kernel';
 
@@ -85,4 +85,5 @@ export interface AssociationTime {
   /** Null before the association was founded. */
   readonly rules: AssociationRules | null;
   readonly timeZone?: string | undefined;
+  readonly formulaChanges?: readonly FormulaChange[] | undefined;
 }

@@ -2,7 +2,7 @@
 // savings or reliability. Each fact is stored, and is folded into a small state for its enterprise and joint action.
 // Such a state is called a "part". When a part changes, the totals of its member and of the association are updated.
 // `asOf` is always the association's time: the latest time at which any of its events was recorded.
-import { spreadOverInvitations } from '@jointly/indicators';
+import { spreadOverInvitations, withNotedFormula } from '@jointly/indicators';
 import {
   actingCategories,
   allAggregates,
@@ -77,13 +77,14 @@ function noteOutcome(event: Recorded, after: unknown, outcomes: Documents<Outcom
   outcomes.putLazily([outcome.actionId, outcome.of], () => ({ ...outcome, isKept: outcome.isKept() }));
 }
 
-/** Stores the association's last event, time, rules and time zone. The time never runs backwards. */
+/** Stores the association's last event, time, rules, time zone and formulas. The time never runs backwards. */
 function noteTime(event: Recorded, times: Documents<AssociationTime>): AssociationTime {
   const { sequence, recordedAt } = event;
   const previous = times.get(wholeAssociation);
   const asOf = previous ? latest(previous.asOf, recordedAt) : recordedAt;
   const timeZone = previous?.timeZone ?? findTimeZone(event);
-  const time = { sequence, asOf, rules: findRules(event) ?? previous?.rules ?? null, timeZone };
+  const formulaChanges = withNotedFormula(previous?.formulaChanges, event.metadata.lookups, asOf);
+  const time = { sequence, asOf, rules: findRules(event) ?? previous?.rules ?? null, timeZone, formulaChanges };
   times.put(wholeAssociation, time);
   return time;
 }

@@ -5,6 +5,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { sql } from 'kysely';
 import {
   commitmentLines,
+  findVersionBefore,
   FoldInParts,
   folds,
   followStock,
@@ -70,6 +71,12 @@ export class ResultQueries {
   /** Returns a copy of these queries whose lines use only the facts within the limit. */
   knownAt(limit: KnowledgeLimit): ResultQueries {
     return new ResultQueries(this.reader, limit);
+  }
+
+  /** The version of the formula for a quarter: the one at its end, or the present one while it runs. */
+  async versionOfQuarter({ until }: Period, now: Instant): Promise<number> {
+    if (until > now) return resultsFormulaVersion;
+    return findVersionBefore(until, (await this.reader.get('times'))?.formulaChanges);
   }
 
   /** The lines of what happened in a period, or at any time. */

@@ -1,5 +1,5 @@
 // A cluster's savings, participation and kept commitments by quarter, as far as a viewer may see them.
-import { uniq } from 'es-toolkit';
+import { mapAsync, memoize, uniq } from 'es-toolkit';
 import { addUpResults, linesByEnd, type Period, type Ratio, type ResultLine } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import { earliest, money, orThrow, type Money } from '@jointly/kernel';
@@ -14,6 +14,7 @@ import { withoutWithheld } from './withheld-actions';
 export interface Quarter extends Period {
   readonly clusterId: string;
   readonly isOver: boolean;
+  readonly formulaVersion: number;
   readonly lines: readonly ResultLine[];
 }
 
@@ -24,17 +25,16 @@ export async function readQuarters(viewer: Viewer, clusterId: string, models: Re
   const lines = await models.results.lines(scope);
   const periods = await listQuartersSince(lines.map(({ at }) => at).reduce(earliest, foundedAt), models);
   const ends = periods.map(({ until }) => until);
-  const linesByQuarter = linesByEnd(lines, ends);
+  const readLinesByQuarter = memoize(async (version: number) =>
+    linesByEnd(await models.results.lines(scope, { version }), ends),
+  );
   const now = models.clock.now();
-  return periods
-    .map(({ from, until }) => ({
-      clusterId,
-      from,
-      until,
-      isOver: until <= now,
-      lines: linesByQuarter.get(until) ?? [],
-    }))
-    .filter(({ isOver }) => isOver || viewer.seesTotals);
+  const shownPeriods = periods.filter(({ until }) => until <= now || viewer.seesTotals);
+  return mapAsync(shownPeriods, async (period) => {
+    const formulaVersion = await models.results.versionOfQuarter(period, now);
+    const ownLines = (await readLinesByQuarter(formulaVersion)).get(period.until) ?? [];
+    return { clusterId, ...period, isOver: period.until <= now, formulaVersion, lines: ownLines };
+  });
 }
 
 /** Those who see totals get what was saved in the quarter, as in their reports. The agency gets what was recorded. */

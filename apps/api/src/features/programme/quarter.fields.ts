@@ -21,6 +21,7 @@ const quarterShape = defineDocument('ClusterQuarter', 'What a cluster’s member
   start: described(instantSchema, 'The first moment of the three months, which is included.'),
   end: described(instantSchema, 'Its end, exclusive.'),
   isOver: described(Type.Boolean(), 'False for the running quarter, which the role PROGRAMME does not get.'),
+  formulaVersion: described(Type.Integer(), 'Its version of `results`. A finished quarter keeps the one at its end.'),
   actions: described(Type.Integer(), 'The joint actions in which members did something.'),
   participants: nullable(ratioShape, `The members that did something, as in \`ResultRow.participants\`. ${nullIfFew}`),
   participantsSoFar: nullable(ratioShape, `The same since the first quarter of the list. ${nullIfFew}`),
@@ -56,7 +57,7 @@ export const quarters = defineField(clusterShape, 'quarters', {
     const sumsSoFar = new ResultSums();
     const rows: Static<typeof quarterShape>[] = [];
     for (const quarter of (await readQuarters(viewer, id, models)).slice(-(last ?? 8))) {
-      const { from, until, isOver, lines } = quarter;
+      const { from, until, isOver, formulaVersion, lines } = quarter;
       const sums = new ResultSums().add(lines);
       const { actions, participants, softSaved } = sums.row(currency, listMembersDuring(enterprises, quarter));
       const membersSoFar = listMembersDuring(enterprises, { from: rows[0]?.start ?? from, until });
@@ -64,6 +65,7 @@ export const quarters = defineField(clusterShape, 'quarters', {
         start: from,
         end: until,
         isOver,
+        formulaVersion,
         actions,
         participants: unlessFew(participants),
         participantsSoFar: unlessFew(sumsSoFar.include(sums).row(currency, membersSoFar).participants),

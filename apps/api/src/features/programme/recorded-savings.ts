@@ -1,5 +1,5 @@
 // The savings that were recorded in a finished quarter. They never change, so asking twice reveals nothing: a
-// correction counts in the quarter in which it is made.
+// correction counts in the quarter in which it is made, and the quarter keeps the formula of its time.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { flatMapAsync, sortBy } from 'es-toolkit';
 import { maxClusters } from '@jointly/domain';
@@ -13,10 +13,12 @@ import { chooseShownSums, listSavers, listSavings } from './saving-groups';
 
 /** Lists the savings that were recorded by the quarter's end and, negated, those recorded by its start. */
 export function readRecordedSavings({ from, until }: Period, models: ReadModels) {
+  const period = { from, until };
   async function readKnownAt(asOf: Instant, sign: number) {
     await nextTurn();
     const { currency } = await requireAssociation(models);
-    const lines = (await models.results.linesByAction(undefined, { asOf, period: { from, until } })).flat();
+    const version = await models.results.versionOfQuarter(period, models.clock.now());
+    const lines = (await models.results.linesByAction(undefined, { asOf, period, version })).flat();
     return [...groupBy(lines, ({ action }) => action.id)].flatMap(([actionId, actionLines]) =>
       listSavings(actionLines, currency).map(({ member, minor }) => ({ actionId, member, minor: sign * minor })),
     );

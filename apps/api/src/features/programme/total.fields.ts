@@ -18,6 +18,7 @@ import { listWithheldActions } from './withheld-actions';
 const totalsShape = defineDocument('QuarterTotals', 'What all members did together in a quarter that is over.', {
   start: described(instantSchema, 'The first moment of the three months, which is included.'),
   end: described(instantSchema, 'Its end, exclusive.'),
+  formulaVersion: described(Type.Integer(), 'The version of `results` at the quarter’s end, which the quarter keeps.'),
   members: described(Type.Integer(), 'The enterprises that were members for long enough in the quarter.'),
   takingPart: described(Type.Integer(), 'Of these members, those that met an obligation in the quarter.'),
   participants: described(ratioShape, 'The members that did something in the quarter, as in `ResultRow.participants`.'),
@@ -56,17 +57,21 @@ export const quarterTotals = defineField('Query', 'quarterTotals', {
     const { k: takingPart, n: members } = await models.periods.participationRate(period);
     const { entries } = await models.directory.enterprises(wholeList);
     const allMembers = listMembersDuring(await withEarlierAdmissions(entries, models), period);
-    const { participants, saved } = addUpResults(await models.results.lines({}, { period }), currency, allMembers);
+    const version = await models.results.versionOfQuarter(period, models.clock.now());
+    const lines = await models.results.lines({}, { period, version });
+    const { participants, saved } = addUpResults(lines, currency, allMembers);
     if (Math.max(takingPart, participants.k) < smallestGroup) return null;
+    const counts = { start, end, formulaVersion: version, members, takingPart, participants };
     // An officer who sees the other joint actions could subtract them from the quarter's savings.
-    const withheldLines = await models.results.lines({ action: await listWithheldActions(viewer, models) }, { period });
-    if (withheldLines.length > 0) return { start, end, members, takingPart, participants, achieved: null, saved: null };
+    const action = await listWithheldActions(viewer, models);
+    const withheldLines = await models.results.lines({ action }, { period, version });
+    if (withheldLines.length > 0) return { ...counts, achieved: null, saved: null };
     const own = viewer.seesTotals ? [] : await viewer.ownEnterprises();
     const recorded = sumOfLargeGroup(await readRecordedSavings(period, models), own);
     const savings = {
       achieved: viewer.seesTotals ? saved : null,
       saved: recorded === null ? null : money(recorded, currency),
     };
-    return { start, end, members, takingPart, participants, ...savings };
+    return { ...counts, ...savings };
   },
 });
