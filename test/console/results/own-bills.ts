@@ -25,9 +25,10 @@ export async function begin() {
 
 export type Scene = Awaited<ReturnType<typeof begin>>;
 
+/** The first bill of the latest debt names all of that debt. */
 async function findLastBill({ server, member }: Scene): Promise<string> {
   await caughtUp(server);
-  return (await member.by.ask('{ myObligations { id } }')).myObligations.at(-1).id;
+  return (await member.by.ask('{ myObligations { debt { bills { id } } } }')).myObligations.at(-1).debt.bills[0].id;
 }
 
 export async function writeOffLastBill(scene: Scene): Promise<void> {

@@ -9,7 +9,9 @@ import { isOnHold } from './state/disputed-bills';
 import { billsNamedBy } from './state/increases';
 import { lenderFiguresIn, member, passDays, trustIn } from './trust.fixture';
 
-const [first, increase, lastIncrease] = [0, 1, 2];
+const first = 0;
+const increase = 1;
+const lastIncrease = 2;
 
 class RaisedBill {
   readonly story = new RoundStory().agreed([article('SALT', '10')]).opened();

@@ -11,7 +11,7 @@ export function isDebtExcused(account: OpenAccount, bill: Item, counting: Counti
   const excusedBills = counting.listDisputed(items, bill).filter(({ excused }) => excused);
   if (excusedBills.length === 0) return false;
   if (excusedBills.some(({ isIncreaseOnly }) => !isIncreaseOnly)) return true;
-  const otherBills = counting.listBills(items, bill).filter((other) => !isExcused(items, other));
+  const otherBills = counting.listBills(items, bill).filter((item) => !isExcused(items, item));
   return !listParts(account, otherBills, counting).some(isUnpaidOrLate);
 }
 
