@@ -50,13 +50,15 @@ function judgeDebt(world: SimulatedWorld, account: PlainAccount, bills: AccountI
   const paymentsCount = !isUnbilledPrepayment(world, account, bill) && !isOwnUse(account, bill);
   const isBroken = parts.some(({ isMissed, isLate }) => isMissed || (isLate && paymentsCount));
   const isPaid = parts.every(({ isSettled }) => isSettled) && parts.some(({ hasTimelyPayment }) => hasTimelyPayment);
-  const hasResult = isBroken ? !isExcused(world, bills) : isPaid && paymentsCount;
+  const hasResult = isBroken ? !isExcused(world, account, bills, now) : isPaid && paymentsCount;
   const member = bill.whose.party.id;
   const at = sortBy(parts, ['dueAt'])[0]!.dueAt;
   return {
     member,
     subject: bill.action!.part,
-    isInDefault: parts.some(({ isOverdue, isGivenUp }) => isOverdue || (isGivenUp && !isExcused(world, bills))),
+    isInDefault: parts.some(
+      ({ isOverdue, isGivenUp }) => isOverdue || (isGivenUp && !isExcused(world, account, bills, now)),
+    ),
     commitment: hasResult ? { actionId: bill.action!.id, member, at, isKept: !isBroken } : undefined,
   };
 }
@@ -107,7 +109,23 @@ function listSettlements({ items, matches }: PlainAccount, bill: AccountItem, du
   return ownMatches.map(({ credit, minor }) => ({ way: findWay(credit), minor }));
 }
 
-function isExcused(world: SimulatedWorld, bills: readonly AccountItem[]): boolean {
+/** The excuse for an increase clears a debt only if its other bills were paid in time. */
+function isExcused(world: SimulatedWorld, account: PlainAccount, bills: readonly AccountItem[], now: Instant): boolean {
+  const excusedBills = bills.filter((bill) => hasExcuse(world, [bill]));
+  if (excusedBills.length === 0) return false;
+  if (excusedBills.some(({ isIncreaseOnly }) => !isIncreaseOnly)) return true;
+  function findFirstId(id: string): string {
+    const { continues } = account.items.get(id)!;
+    return continues ? findFirstId(continues.billId) : id;
+  }
+  const excusedIds = excusedBills.map(({ itemId }) => findFirstId(itemId));
+  return bills
+    .filter(({ itemId, left }) => left > 0 && !excusedIds.includes(findFirstId(itemId)))
+    .map((bill) => judgePart(account, [bill], now, world.timeZone))
+    .every(({ isSettled, isLate }) => isSettled && !isLate);
+}
+
+function hasExcuse(world: SimulatedWorld, bills: readonly AccountItem[]): boolean {
   const decisions = listEvents(world, 'DisputeDecided').map(({ data }) => data);
   return keepLatest(decisions, ({ disputeId }) => disputeId).some(
     ({ excused, lineId, enterpriseId }) =>

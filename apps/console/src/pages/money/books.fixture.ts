@@ -18,7 +18,7 @@ const unpaidBill = (differences: object) => ({
 export function item(differences: object) {
   const bill = unpaidBill(differences);
   const debt = { amount: bill.amount, open: bill.open, writtenOff: etb('0.00'), bills: [bill] };
-  return { originalAmount: bill.amount, ...bill, debt };
+  return { originalAmount: bill.amount, ...bill, debt, namedDebt: debt };
 }
 
 export const page = (nodes: readonly object[]) => ({ nodes, pageInfo: noMore });
