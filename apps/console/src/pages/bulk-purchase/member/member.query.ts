@@ -110,6 +110,15 @@ export const memberDocument = graphql(
             charge {
               id
               dueAt
+              debt {
+                bills {
+                  id
+                  amount {
+                    amount
+                    currency
+                  }
+                }
+              }
               furtherParts {
                 dueAt
                 open {

@@ -90,10 +90,12 @@ export function Bill({
   const wasSettledByPaying = !isWrittenOff && hasBill(bills);
   const settledTitle = wasSettledByPaying ? 'purchase.allPaid' : 'money.empty.payables';
   const titleWithoutDebt = credit ? 'purchase.dueBack' : settledTitle;
+  // A complaint about the purchase is about the whole debt, which an increase would not name.
+  const firstBill = latestBill.charge?.debt.bills.find(({ amount }) => Number(amount.amount) > 0) ?? latestBill.charge;
   const footer = (
     <>
       <a href={linkAs(firm.id, 'why', purchase.id)}>{t('purchase.explainSaving')}</a>
-      {latestBill.charge && <a href={linkAs(firm.id, 'disputes', latestBill.charge.id)}>{t('dispute.title')}</a>}
+      {firstBill && <a href={linkAs(firm.id, 'disputes', firstBill.id)}>{t('dispute.title')}</a>}
     </>
   );
   return (
