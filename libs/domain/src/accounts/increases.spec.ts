@@ -64,6 +64,8 @@ describe('A write-off of a raised bill', () => {
     [first, 850, 0, [0, 50, 200]],
     [increase, undefined, 0, [800, 0, 200]],
     [increase, 40, 0, [800, 60, 200]],
+    // Programs for 0.6 state the amount of the whole debt.
+    [increase, 1100, 0, [0, 0, 0]],
     [increase, undefined, 830, [0, 0, 200]],
     [lastIncrease, undefined, 300, [500, 100, 0]],
   ])(
@@ -79,8 +81,8 @@ describe('A write-off of a raised bill', () => {
     },
   );
 
-  it('is refused above the increase that it names', () => {
-    expect(new RaisedBill().enterWriteOff(increase, 101).refusal?.code).toBe('ABOVE_OPEN');
+  it('is refused above the whole debt', () => {
+    expect(new RaisedBill().enterWriteOff(increase, 1101).refusal?.code).toBe('ABOVE_OPEN');
   });
 
   it('can’t be approved once its increase is taken back', () => {

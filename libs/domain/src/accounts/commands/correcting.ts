@@ -42,14 +42,15 @@ function correctionDateField(state: AccountState, itemId: string, now: Instant, 
   return datedAt && { datedAt };
 }
 
-type WritingOff = OnItem & { readonly replaces?: string };
+type WritingOff = OnItem & { readonly replaces?: string; readonly amount?: Money };
 
 /** A correction that names the same bill covers the same bills as the write-off that it replaces. */
-function listBillsToWriteOff(state: AccountState, { itemId, replaces }: WritingOff): Item[] {
+function listBillsToWriteOff(state: AccountState, { itemId, replaces, amount }: WritingOff): Item[] {
   const item = findItem(state, itemId);
   if (!item) return [];
   const replaced = findItem(state, replaces);
-  return billsNamedBy(requireExisting(state).items, item, replaced?.meantFor === itemId ? replaced.minor : undefined);
+  const replacedMinor = replaced?.meantFor === itemId ? Math.abs(replaced.minor) : 0;
+  return billsNamedBy(requireExisting(state).items, item, Math.max(replacedMinor, amount?.minor ?? 0));
 }
 
 const isOverdue: AccountRule<WritingOff & { readonly beforeDue?: boolean }> = ({ data, now }, state, known) => {
@@ -69,11 +70,7 @@ const isOverdue: AccountRule<WritingOff & { readonly beforeDue?: boolean }> = ({
 const sumOpen = (state: AccountState, data: WritingOff): number =>
   sumBy(listBillsToWriteOff(state, data), ({ open }) => open);
 
-const isWithinOpenAmount: AccountRule<WritingOff & { readonly amount?: Money }> = (
-  { data },
-  state,
-  { association },
-) => {
+const isWithinOpenAmount: AccountRule<WritingOff> = ({ data }, state, { association }) => {
   const { amount } = data;
   if (!amount) return undefined;
   const open = money(sumOpen(state, data), amount.currency);
@@ -89,7 +86,7 @@ export const WriteOff = accountCommand({
   fields: {
     itemId: described(
       idSchema,
-      'The debt, or the lost advance, to write off. The first bill names the whole debt, and an increase names only itself.',
+      'The debt, or the lost advance, to write off. The first bill names the whole debt, and an increase names only itself, unless `amount` is above that increase.',
     ),
     reason: described(reasonSchema, 'Why it will not be paid.'),
     beforeDue: optional(Type.Boolean(), 'True to write it off although it is not due yet.'),

@@ -29,8 +29,8 @@ export const isTakenBack = (items: Items, bill: Item): boolean =>
 
 /**
  * Whether the item adds to an earlier bill that still stands.
- * @param statedMinor the amount of a recorded write-off or dispute. Release 0.6 let an increase name its whole debt.
- *   What it recorded with more than the increase keeps that meaning, since people decide on the amount that they see.
+ * @param statedMinor the amount of a write-off or a recorded dispute. Release 0.6 let an increase name its whole debt.
+ *   An amount above the increase keeps that meaning, since people decide on the amount that they see.
  */
 export function namesIncrease(items: Items, item: Item, statedMinor = 0): boolean {
   if (item.undoes !== undefined || findDebtId(items, item) === item.itemId) return false;
