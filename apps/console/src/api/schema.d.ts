@@ -87,6 +87,7 @@ export type introspection_types = {
       'lastDispute': { name: 'lastDispute'; type: { kind: 'OBJECT'; name: 'Dispute'; ofType: null; } };
       'leftToEnter': { name: 'leftToEnter'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'memberInvoice': { name: 'memberInvoice'; type: { kind: 'OBJECT'; name: 'MemberInvoice'; ofType: null; } };
+      'namedDebt': { name: 'namedDebt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Debt'; ofType: null; }; } };
       'open': { name: 'open'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'originalAmount': { name: 'originalAmount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'paidAt': { name: 'paidAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
@@ -1347,6 +1348,7 @@ export type introspection_types = {
       'vision': { name: 'vision'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
     'ClusterQuarter': { kind: 'OBJECT'; name: 'ClusterQuarter'; fields: { 'actions': { name: 'actions'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'end': { name: 'end'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'formulaVersion': { name: 'formulaVersion'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'isOver': { name: 'isOver'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'kept': { name: 'kept'; type: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; } };
       'participants': { name: 'participants'; type: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; } };
@@ -4304,6 +4306,7 @@ export type introspection_types = {
       'suppliersPaid': { name: 'suppliersPaid'; type: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; } }; }; };
     'QuarterTotals': { kind: 'OBJECT'; name: 'QuarterTotals'; fields: { 'achieved': { name: 'achieved'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'end': { name: 'end'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'formulaVersion': { name: 'formulaVersion'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'members': { name: 'members'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'participants': { name: 'participants'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; }; } };
