@@ -1,16 +1,9 @@
 import { existsSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
 import { chromium, type Browser, type BrowserContextOptions, type Page } from 'playwright-core';
+import { listBrowserPlaces } from './browser-places';
 
-const names = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome'];
-const folders = (process.env['PATH'] ?? '').split(delimiter);
-const places = [
-  ...folders.flatMap((folder) => names.map((name) => join(folder, name))),
-  '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
-  chromium.executablePath(),
-];
-/** Chromium or Chrome as this machine has it. */
-export const executablePath = places.find((place) => existsSync(place));
+/** Chromium, Chrome or Edge as this machine has it. */
+export const executablePath = [...listBrowserPlaces(process.env), chromium.executablePath()].find(existsSync);
 
 export const openBrowser = (): Promise<Browser> => chromium.launch({ executablePath: executablePath! });
 
