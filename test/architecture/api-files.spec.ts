@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, join, sep } from 'node:path';
 import { root } from './tree';
 
 /** What a file with each role declares. The first role that fits counts. */
@@ -19,6 +19,7 @@ const declaresResolver = /@(Resolver|ResolveField|Mutation|Subscription)\(|@Quer
 
 const folder = join(root, 'apps/api/src');
 const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  .map((path) => path.replaceAll(sep, '/'))
   .filter((path) => /^(core|features)\/.*(?<!\.spec|\.fixture)\.ts$/.test(path))
   .map((path) => ({ path, source: readFileSync(join(folder, path), 'utf8') }));
 

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { basename, join, relative } from 'node:path';
+import { basename, join, relative, sep } from 'node:path';
 import { plant, root, type Tree } from './tree';
 
 const drawers = ['utils', 'util', 'common', 'helpers', 'helper', 'misc', 'shared', 'lib'];
@@ -9,7 +9,7 @@ const longest = 300;
 function disorder(path: string): string[] {
   return ['apps', 'libs', 'test'].flatMap((room) =>
     readdirSync(join(path, room), { recursive: true, withFileTypes: true }).flatMap((entry) => {
-      const name = relative(path, join(entry.parentPath, entry.name));
+      const name = relative(path, join(entry.parentPath, entry.name)).replaceAll(sep, '/');
       if (drawers.includes(basename(entry.name, '.ts'))) return [`${name} is a drawer: name it after what it holds.`];
       // Nobody reads what is generated from the schema.
       if (!entry.isFile() || !/(?<!\.d|\.generated)\.ts$/.test(entry.name)) return [];

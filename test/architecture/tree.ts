@@ -25,7 +25,7 @@ export async function plant(files: Readonly<Record<string, string>>): Promise<Tr
   const path = await mkdtemp(join(tmpdir(), 'jointly-architecture-'));
   await mkdir(join(path, 'scripts'));
   for (const name of configuration) await copyFile(join(root, name), join(path, name));
-  await symlink(join(root, 'node_modules'), join(path, 'node_modules'), 'dir');
+  await symlink(join(root, 'node_modules'), join(path, 'node_modules'), 'junction');
   for (const [name, source] of Object.entries(files)) {
     await mkdir(dirname(join(path, name)), { recursive: true });
     await writeFile(join(path, name), source);

@@ -8,7 +8,7 @@ import { freshDirectory } from '../support/harness/spawned-server';
 export function copyTypedClient(startPageHtml: string) {
   const folder = freshDirectory();
   cpSync('docs/examples/typed-client', folder, { recursive: true });
-  symlinkSync(resolve('node_modules'), join(folder, 'node_modules'));
+  symlinkSync(resolve('node_modules'), join(folder, 'node_modules'), 'junction');
   writeFileSync(join(folder, '.env'), /<pre id="env">([^<]*)/.exec(startPageHtml)![1]!);
   return {
     run: (command: string) => promisify(exec)(command, { cwd: folder }),

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join, resolve, sep } from 'node:path';
 import { readSettings, settingsTable } from '../../apps/api/src/core/settings/settings';
 
 // Without types of its own here.
@@ -169,7 +169,8 @@ describe('Dockerfile', () => {
       .filter((file) => /(?<!\.spec|\.fixture)\.tsx?$/.test(file))
       .flatMap((file) =>
         [...read(file).matchAll(/__dirname, '([^']+)'/g)].map(([, path]) => join('dist', dirname(file), path!)),
-      );
+      )
+      .map((path) => path.replaceAll(sep, '/'));
     expect(needed).toContainEqual(expect.stringMatching(/^docs/));
     const isShipped = (path: string) => path === '.' || shipped.some((folder) => path.startsWith(`${folder}/`));
     expect(needed.filter((path) => !isShipped(path))).toEqual([]);

@@ -1,6 +1,5 @@
-import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
+import { dirname, join, resolve, sep } from 'node:path';
 import { compact, difference, groupBy, memoize } from 'es-toolkit';
 import { deprecations } from '../../apps/api/src/core/graphql/deprecations';
 import {
@@ -15,8 +14,10 @@ import {
 
 const root = resolve(__dirname, '../..');
 const read = memoize((path: string): string => readFileSync(join(root, path), 'utf8'));
-const files = execFileSync('find', ['README.md', 'docs', 'apps', '-type', 'f'], { cwd: root, encoding: 'utf8' })
-  .split('\n')
+const listFolder = (folder: string): string[] =>
+  readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((path) => join(folder, path));
+const files = ['README.md', ...listFolder('docs'), ...listFolder('apps')]
+  .map((path) => path.replaceAll(sep, '/'))
   .filter((path) => /\.(md|graphql|tsx?|mjs)$/.test(path))
   .filter((path) => !/node_modules|\/testing\/|\.(d|spec|fixture|generated)\.ts$|schema\.graphql$/.test(path));
 const sources = files.filter((path) => /\.(tsx?|mjs)$/.test(path));

@@ -4,20 +4,23 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { makeDataDirectory, UnusableDataDirectory } from './data-directory';
 
+/** Windows has no modes of files. */
+const itOnUnix = process.platform === 'win32' ? it.skip : it;
+
 describe('The data directory', () => {
   const base = mkdtempSync(join(tmpdir(), 'jointly-data-directory-'));
   const file = join(base, 'file');
   beforeAll(() => writeFileSync(file, ''));
   afterAll(() => rmSync(base, { recursive: true }));
 
-  it('is created with mode 0700, and keeps it at the next start', () => {
+  itOnUnix('is created with mode 0700, and keeps it at the next start', () => {
     const directory = join(base, 'a', 'b');
     makeDataDirectory(directory);
     makeDataDirectory(directory);
     expect(statSync(directory).mode & 0o777).toBe(0o700);
   });
 
-  it('is changed from mode 0755 to 0700', () => {
+  itOnUnix('is changed from mode 0755 to 0700', () => {
     const directory = join(base, 'open');
     mkdirSync(directory);
     chmodSync(directory, 0o755);
@@ -33,7 +36,7 @@ describe('The data directory', () => {
     expect(() => makeDataDirectory(directory)).toThrow(/^Nothing can be kept in .* set JOINTLY_DATA_DIR to another/);
   });
 
-  it.each(['keys', 'bids', 'sign-in', 'first-data'])(
+  itOnUnix.each(['keys', 'bids', 'sign-in', 'first-data'])(
     'is refused if its folder %s is not writable, such as after a command run as root',
     (part) => {
       const directory = join(base, `of-two-${part}`);

@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { SMTPServer, type SMTPServerOptions } from 'smtp-server';
@@ -6,11 +5,8 @@ import { createMailChannel } from './mail';
 
 const letter = { type: 'tasks.waiting', language: 'en', subject: '', text: 'Seed', short: 'Seed', parts: {} };
 const mailFrom = 'jointly@example.org';
-/** The stand-in has a certificate that nobody has signed. */
+/** The stand-in has the certificate that comes with smtp-server, which nobody trusts. */
 const trusting = '?tls.rejectUnauthorized=false';
-
-const newCertificate = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=mail -keyout -';
-const pem = execFileSync('openssl', newCertificate.split(' '), { stdio: 'pipe' });
 
 const servers: SMTPServer[] = [];
 afterAll(() => Promise.all(servers.map((smtp) => new Promise<void>((done) => smtp.close(() => done())))));
@@ -18,8 +14,6 @@ afterAll(() => Promise.all(servers.map((smtp) => new Promise<void>((done) => smt
 async function mailServer(options: SMTPServerOptions = {}) {
   const logins: unknown[][] = [];
   const smtp = new SMTPServer({
-    key: pem,
-    cert: pem,
     closeTimeout: 50,
     onAuth: ({ username, password }, _session, done) => {
       logins.push([username, password]);

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { openDatabase } from '@jointly/sqlite';
 import { openMemoryEventStore } from '@jointly/event-store/testing';
 import { associationId } from '@jointly/kernel';
@@ -79,9 +79,9 @@ describe('An association can’t read another association’s rows', () => {
   });
 
   it('through raw SQL, since no query names a table without the Reader', () => {
-    const sources = readdirSync(__dirname, { recursive: true, encoding: 'utf8' }).filter((path) =>
-      /\/.*(?<!\.spec)\.ts$/.test(path),
-    );
+    const sources = readdirSync(__dirname, { recursive: true, encoding: 'utf8' })
+      .map((path) => path.replaceAll(sep, '/'))
+      .filter((path) => /\/.*(?<!\.spec)\.ts$/.test(path));
     const namesTable = /\b(FROM|JOIN) (?!json_each|\$)|\.selectFrom\(|\bKysely</;
     expect(sources.filter((path) => namesTable.test(readFileSync(join(__dirname, path), 'utf8')))).toEqual([]);
   });

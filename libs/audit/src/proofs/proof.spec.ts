@@ -60,17 +60,19 @@ describe('An inclusion proof of one event', () => {
   it('is accepted by the standalone checker, which rejects a changed one', () => {
     for (const sequence of [1, 2, 37, entries.length]) {
       writeFileSync(file, proofOf(sequence));
-      expect(String(execFileSync('node', [checker, file, formatNoteKey(key)]))).toContain(entries[sequence - 1]!.body);
+      expect(String(execFileSync(process.execPath, [checker, file, formatNoteKey(key)]))).toContain(
+        entries[sequence - 1]!.body,
+      );
     }
     writeFileSync(file, proofOf(37).replace('index 36', 'index 35'));
-    expect(spawnSync('node', [checker, file, formatNoteKey(key)]).status).toBe(2);
+    expect(spawnSync(process.execPath, [checker, file, formatNoteKey(key)]).status).toBe(2);
   });
 
   it('is rejected if its path is longer than the tree is high', () => {
     const [head, ...rest] = proofOf(1).split('\n\n');
     const more = `\n${head!.split('\n').at(-1)}`.repeat(30);
     writeFileSync(file, [`${head}${more}`, ...rest].join('\n\n'));
-    expect(spawnSync('node', [checker, file, formatNoteKey(key)]).status).toBe(2);
+    expect(spawnSync(process.execPath, [checker, file, formatNoteKey(key)]).status).toBe(2);
   });
 
   it('is invalid for another event, another tree or another key', () => {

@@ -16,6 +16,9 @@ import { deriveSecrets, openKeys, rotateMasterKey, UnusableMasterKey, WrongMaste
 const reop = associationId('reop');
 const samara = associationId('samara');
 
+/** Windows has no modes of files. */
+const itOnUnix = process.platform === 'win32' ? it.skip : it;
+
 describe('the key directory', () => {
   let parent: string;
   let directory: string;
@@ -26,7 +29,7 @@ describe('the key directory', () => {
   afterEach(() => rmSync(parent, { recursive: true }));
   const modeOf = (name = ''): number => statSync(join(directory, name)).mode & 0o777;
 
-  it('is open to its owner alone, and so is every file in it', () => {
+  itOnUnix('is open to its owner alone, and so is every file in it', () => {
     const keys = openKeys(directory);
     keys.store.keyFor(reop, 'person_1');
     expect(modeOf()).toBe(0o700);
@@ -60,7 +63,7 @@ describe('the key directory', () => {
     expect(existsSync(join(directory, 'master.key'))).toBe(false);
   });
 
-  it('refuses a master key that others may read', () => {
+  itOnUnix('refuses a master key that others may read', () => {
     openKeys(directory).store.close();
     chmodSync(join(directory, 'master.key'), 0o640);
     expect(() => openKeys(directory)).toThrow(/chmod 600/);

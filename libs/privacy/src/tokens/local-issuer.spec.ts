@@ -6,6 +6,9 @@ import { localIssuerName, openLocalIssuer } from './local-issuer';
 
 const fresh = () => mkdtempSync(join(tmpdir(), 'jointly-issuer-'));
 
+/** Windows has no modes of files. */
+const itOnUnix = process.platform === 'win32' ? it.skip : it;
+
 describe('the installation’s own issuer of tokens', () => {
   it('issues tokens with a subject, a lifetime and the audience "jointly"', async () => {
     const issuer = await openLocalIssuer(fresh());
@@ -26,7 +29,7 @@ describe('the installation’s own issuer of tokens', () => {
     await expect(jwtVerify(token, later.publicKey)).resolves.toBeDefined();
   });
 
-  it('stores its private key with mode 0600', async () => {
+  itOnUnix('stores its private key with mode 0600', async () => {
     const directory = fresh();
     await openLocalIssuer(directory);
     expect(statSync(join(directory, 'auth', 'token-key.json')).mode & 0o777).toBe(0o600);
@@ -38,7 +41,7 @@ describe('the installation’s own issuer of tokens', () => {
     writeFileSync(join(directory, 'auth', 'token-key.json.half'), '{"crv":');
     await openLocalIssuer(directory);
     writeFileSync(join(directory, 'auth', 'token-key.json'), '');
-    await expect(openLocalIssuer(directory)).rejects.toThrow(/auth\/token-key\.json is damaged\. Delete it/);
+    await expect(openLocalIssuer(directory)).rejects.toThrow(/auth[\\/]token-key\.json is damaged\. Delete it/);
   });
 
   it('does not advise deleting a key file that it only fails to read', async () => {

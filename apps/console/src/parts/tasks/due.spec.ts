@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { sep } from 'node:path';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { declaredForms } from '../../pages';
@@ -22,6 +23,7 @@ it('No step that waits is shown by the name of its mutation', () => {
 it('Every step that a kind of joint action names has a title for its task', () => {
   const files = ['apps/api/src/features', 'libs/domain/src/kinds']
     .flatMap((folder) => readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) => `${folder}/${file}`))
+    .map((file) => file.replaceAll(sep, '/'))
     .filter((file) => /\/(tasks|steps|next-step\.fields)\.ts$/.test(file));
   const source = files.map((file) => readFileSync(file, 'utf8')).join();
   const steps = [...declaredForms.keys()].filter((command) => source.includes(`'${command}'`));
