@@ -6,13 +6,10 @@ import { openDatabase, type Database } from '@jointly/sqlite';
  * So no lock has to be removed by hand.
  */
 export class Turns {
-  private readonly lock: Database;
   private lastTurn: Promise<unknown> = Promise.resolve();
 
   /** @param path an empty file that stays, on a disk with file locks */
-  constructor(path: string) {
-    this.lock = openDatabase(path, { timeout: 0 });
-  }
+  constructor(private readonly path: string) {}
 
   /** Runs the work when all earlier work is done, here and in other processes. */
   take<Result>(work: () => Promise<Result>): Promise<Result> {
@@ -22,18 +19,20 @@ export class Turns {
   }
 
   private async runAlone<Result>(work: () => Promise<Result>): Promise<Result> {
-    while (!this.tryToLock()) await after(5);
+    const lock = openDatabase(this.path, { timeout: 0 });
     try {
+      while (!this.tryToLock(lock)) await after(5);
       return await work();
     } finally {
-      this.lock.exec('ROLLBACK');
+      // This frees the lock. Windows could not move or remove the folder while the file is open.
+      lock.close();
     }
   }
 
   /** The lock is a write transaction on the empty database, since only one process at a time can have one. */
-  private tryToLock(): boolean {
+  private tryToLock(lock: Database): boolean {
     try {
-      this.lock.exec('BEGIN IMMEDIATE');
+      lock.exec('BEGIN IMMEDIATE');
       return true;
     } catch (error) {
       if ((error as { code?: string }).code === 'SQLITE_BUSY') return false;

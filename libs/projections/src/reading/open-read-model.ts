@@ -22,7 +22,6 @@ const readingDriver = (file: Connection): Driver =>
     beginTransaction: async () => {
       throw new Error('Read models are only read.');
     },
-    destroy: async () => file.close(),
   });
 
 /**
@@ -48,8 +47,12 @@ export function readWith<Database>(file: Connection): Kysely<Database> {
       createQueryCompiler: () => new SqliteQueryCompiler(),
     },
   });
-  // Compiled queries go straight to the file. Most answers are cached there, and Kysely's own steps would take longer.
-  return Object.assign(database, { executeQuery: <Row>(query: CompiledQuery) => file.executeQuery<Row>(query) });
+  return Object.assign(database, {
+    // Compiled queries go straight to the file. Most answers are cached there, and Kysely's own steps take longer.
+    executeQuery: <Row>(query: CompiledQuery) => file.executeQuery<Row>(query),
+    // Kysely would close only a driver that has run a query.
+    destroy: async () => void file.close(),
+  });
 }
 
 /**
