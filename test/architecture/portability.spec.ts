@@ -86,6 +86,16 @@ it('Each locked binary for Linux has its like for macOS and Windows', () => {
   expect(needed.filter((start) => !names.some((name) => name.startsWith(start)))).toEqual([]);
 });
 
+it.each(['/jointly/libs/kernel/src/index.ts', '/jointly/node_modules/jose/index.js', '/jointly/test/demo/figures.ts'])(
+  'Jest loads %s in the same way on Windows',
+  (path) => {
+    const { projects } = jest.requireActual<{ projects: { transform: object }[] }>('../../jest.config.cjs');
+    const patterns = projects.flatMap(({ transform }) => Object.keys(transform));
+    const listMatches = (file: string) => patterns.filter((pattern) => new RegExp(pattern).test(file));
+    expect(listMatches(`C:${path.replaceAll('/', '\\')}`)).toEqual(listMatches(path));
+  },
+);
+
 it('No npm script needs a Unix shell', () => {
   const scripts = Object.values<string>(JSON.parse(readFileSync('package.json', 'utf8')).scripts);
   const commands = scripts.flatMap((script) => script.split(' && '));

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { makeDataDirectory, UnusableDataDirectory } from './data-directory';
 
-/** Windows has no modes of files. */
+// oxlint-disable-next-line jointly/no-silenced-test -- files have no modes on Windows
 const itOnUnix = process.platform === 'win32' ? it.skip : it;
 
 describe('The data directory', () => {

@@ -13,6 +13,8 @@ afterAll(() => Promise.all(servers.map((smtp) => new Promise<void>((done) => smt
 
 async function mailServer(options: SMTPServerOptions = {}) {
   const logins: unknown[][] = [];
+  // smtp-server warns that the key of its certificate is public.
+  const warning = jest.spyOn(console, 'error').mockImplementation();
   const smtp = new SMTPServer({
     closeTimeout: 50,
     onAuth: ({ username, password }, _session, done) => {
@@ -22,6 +24,7 @@ async function mailServer(options: SMTPServerOptions = {}) {
     onData: (stream, _session, done) => void stream.resume().once('end', () => setTimeout(done, 20)),
     ...options,
   });
+  warning.mockRestore();
   servers.push(smtp.on('error', () => undefined));
   await once(smtp.listen(0, '127.0.0.1'), 'listening');
   return { host: `127.0.0.1:${(smtp.server.address() as AddressInfo).port}`, logins };

@@ -16,7 +16,7 @@ import { deriveSecrets, openKeys, rotateMasterKey, UnusableMasterKey, WrongMaste
 const reop = associationId('reop');
 const samara = associationId('samara');
 
-/** Windows has no modes of files. */
+// oxlint-disable-next-line jointly/no-silenced-test -- files have no modes on Windows
 const itOnUnix = process.platform === 'win32' ? it.skip : it;
 
 describe('the key directory', () => {

@@ -6,7 +6,7 @@ import { localIssuerName, openLocalIssuer } from './local-issuer';
 
 const fresh = () => mkdtempSync(join(tmpdir(), 'jointly-issuer-'));
 
-/** Windows has no modes of files. */
+// oxlint-disable-next-line jointly/no-silenced-test -- files have no modes on Windows
 const itOnUnix = process.platform === 'win32' ? it.skip : it;
 
 describe('the installation’s own issuer of tokens', () => {

@@ -7,7 +7,10 @@ import { removeTemporaryDirectories, start, temporaryDirectory } from '../testin
 
 afterAll(removeTemporaryDirectories);
 
-it('A reader’s first query during the switch to a rebuilt file gets the rows of the old file', async () => {
+// oxlint-disable-next-line jointly/no-silenced-test -- Windows can't replace an open file, so the switch waits for a restart
+const itOnUnix = process.platform === 'win32' ? it.skip : it;
+
+itOnUnix('A reader’s first query during the switch to a rebuilt file gets the rows of the old file', async () => {
   const feed = logOf(numbers(10));
   const directory = temporaryDirectory();
   const before = start(feed, directory, [ledger]);

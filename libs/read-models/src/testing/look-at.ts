@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { linkSync, mkdtempSync } from 'node:fs';
+import { copyFileSync, linkSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TSchema } from '@sinclair/typebox';
@@ -45,6 +45,9 @@ function seal(schema: TSchema, value: JsonValue): JsonValue {
 /** The files that were built so far, by a hash of the read model's name and of the events that it follows. */
 const builtFiles = new Map<string, string>();
 
+/** Windows allows a file only 1,024 names. */
+const reuseFile = process.platform === 'win32' ? copyFileSync : linkSync;
+
 /** Stories differ in few read models, and creating tables is slow. So a file with the same events is used again. */
 async function buildReadModels(world: World, directory: string): Promise<void> {
   const events = world.log.map((event, index) => ({
@@ -56,7 +59,7 @@ async function buildReadModels(world: World, directory: string): Promise<void> {
     const followed = events.filter(({ category }) => model.categories.includes(category));
     const key = hash('sha256', model.name + followed.map(({ digest }) => digest).join());
     const built = builtFiles.get(key);
-    if (built) linkSync(built, projectionPath(directory, model));
+    if (built) reuseFile(built, projectionPath(directory, model));
     else missing.set(key, model);
   }
   if (missing.size === 0) return;
