@@ -46,6 +46,10 @@ function chooseBookingTime(now: Instant): { date: string; bookFrom: Instant; boo
   return { date: bookFrom.slice(0, 10), bookFrom, bookUntil: later(bookFrom, 2 * hourMs) };
 }
 
+/** Builds the message that lets people in after the first story. */
+export const earlyInvitationTo = (page: string): string =>
+  `\nYou can try the first story while the others play. Open this page:\n\n  ${page}\n`;
+
 /** Builds the message for people, which has the address of the start page. */
 export const invitationTo = (page: string): string =>
   `\nThe demo is ready. Open this page and choose a role:\n\n  ${page}\n\nCtrl+C stops the demo and removes its data.`;

@@ -1,3 +1,4 @@
+import { Mutex } from 'es-toolkit';
 import { days, instant, later, type Instant } from '@jointly/kernel';
 import { Failure } from '@jointly/terminal';
 
@@ -9,6 +10,7 @@ import { Failure } from '@jointly/terminal';
 export class ServerClock {
   /** What people will do later, the earliest first. */
   private readonly appointments: { readonly at: Instant; readonly act: () => Promise<unknown> }[] = [];
+  private readonly hold = new Mutex();
 
   private constructor(
     readonly url: string,
@@ -56,8 +58,14 @@ export class ServerClock {
     await this.moveTo(to);
   }
 
+  /** Does some work during which no story moves the clock. */
+  async holdDuring<Result>(work: () => Promise<Result>): Promise<Result> {
+    await this.hold.acquire();
+    return work().finally(() => this.hold.release());
+  }
+
   private async moveTo(to: Instant): Promise<void> {
-    if (to > this.time) this.time = await this.ask('POST', { to });
+    if (to > this.time) this.time = await this.holdDuring(() => this.ask('POST', { to }));
   }
 
   private async ask(method: 'GET' | 'POST', body?: object): Promise<Instant> {

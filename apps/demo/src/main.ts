@@ -11,6 +11,7 @@ const program = new Command('demo')
       .env('JOINTLY_PORT')
       .argParser(portNumber),
   )
+  .option('--page-port <number>', 'the port of the start page (default: any that is free)', portNumber)
   .action((options: DemoOptions) => demo(options));
 
 function portNumber(text: string): number {
@@ -18,4 +19,8 @@ function portNumber(text: string): number {
   return Number(text);
 }
 
-program.parseAsync().catch(report);
+// The start page and an interrupted story would keep the process alive.
+void program
+  .parseAsync()
+  .catch(report)
+  .finally(() => process.exit());

@@ -3,6 +3,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
+import { orThrow } from '@jointly/kernel';
 import { Failure } from '@jointly/terminal';
 
 const serverScript = join(__dirname, '../../api/src/main.js');
@@ -11,26 +12,30 @@ const memoryOptions = ['--max-semi-space-size=32'];
 
 /** A server that ends with this process. */
 export interface ServerProcess {
-  readonly url: string;
+  /** Resolves when the server listens. If it ends before that, it has printed the reason, and this rejects. */
+  readonly url: Promise<string>;
   /** Resolves when the server has ended, by itself or by `stop`. */
   readonly ended: Promise<void>;
-  stop(): void;
+  stop(): Promise<void>;
 }
 
-/**
- * Starts the API in a child process, with `settings` as environment variables, and waits until it listens.
- * @throws Failure if the server ends before it listens; it has then printed the reason on standard error
- */
-export async function startServer(settings: Readonly<Record<string, string>>): Promise<ServerProcess> {
+/** Starts the API in a child process, with `settings` as environment variables. */
+export function startServer(settings: Readonly<Record<string, string>>): ServerProcess {
   const child = spawn(process.execPath, [...memoryOptions, serverScript], {
     env: { ...withoutJointlySettings(process.env), ...settings },
-    stdio: ['ignore', 'pipe', 'inherit'],
+    // The server stops when the channel `ipc` closes, even if this process is killed.
+    stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
   });
   const ended = new Promise<void>((resolve) => child.once('exit', () => resolve()));
-  process.once('exit', () => child.kill());
-  const url = await Promise.race([readAddress(child.stdout), ended]);
-  if (url === undefined) throw new Failure('The server did not start.');
-  return { url, ended, stop: () => child.kill() };
+  const stop = (): Promise<void> => {
+    // Its data is thrown away, and Windows leaves a program only seconds after its terminal has closed.
+    child.kill('SIGKILL');
+    return ended;
+  };
+  process.prependOnceListener('exit', () => void stop());
+  const address = readAddress(orThrow(child.stdout ?? undefined, 'the output of the server'));
+  const failure = ended.then(() => Promise.reject(new Failure('The server did not start.')));
+  return { url: Promise.race([address, failure]), ended, stop };
 }
 
 /**

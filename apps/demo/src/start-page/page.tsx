@@ -1,11 +1,10 @@
 // The page that the demo's one link opens.
 import { orThrow } from '@jointly/kernel';
 import { uniqBy, upperFirst } from 'es-toolkit';
-import { render } from 'preact-render-to-string';
 import { buildExampleVariables } from '../announcement';
 import { listCasts, listGuests, member, officer, type Guest, type Played } from '../guests';
+import { renderPage, Sights } from './frame';
 import { listSights } from './sights';
-import { style } from './style';
 
 /** The roles to try first, each with what to look at. */
 const tours: Readonly<Record<string, string>> = {
@@ -66,41 +65,23 @@ function Tours({ visitors, graphiqlLink }: { readonly visitors: readonly Guest[]
 export function startPage(played: Played, graphiqlLink: string): string {
   const { url, mark } = played;
   const visitors = listVisitors(played);
-  return `<!doctype html>${render(
-    <html lang="en">
-      <head>
-        <meta name="viewport" content="width=device-width" />
-        <title>Jointly demo</title>
-        <style dangerouslySetInnerHTML={{ __html: style }} />
-      </head>
-      <body>
-        <main>
-          <h1>Jointly demo</h1>
-          <p>Choose a role. Come back to this page to try another. All names and figures are invented.</p>
-          <Tours visitors={visitors} graphiqlLink={graphiqlLink} />
-          <h2>What members do together</h2>
-          <ul class="cards">
-            {listSights(played).map(({ name, title, who, about }) => (
-              <li>
-                <a href={`/see/${name}`}>{title}</a>
-                <small>{who}</small>
-                {about}
-              </li>
-            ))}
-          </ul>
-          <h2>Other roles</h2>
-          <ul>
-            {visitors.map((visitor) => !tours[visitor.role] && <Person {...visitor} />)}
-            <li>
-              <a href={`${url}/marks/${mark.code}`}>Customer</a>
-              <small>Checks a quality mark, without signing in</small>
-            </li>
-          </ul>
-          <ForDevelopers played={played} visitors={visitors} />
-        </main>
-      </body>
-    </html>,
-  )}`;
+  return renderPage(
+    <>
+      <p>Choose a role. Come back to this page to try another. All names and figures are invented.</p>
+      <Tours visitors={visitors} graphiqlLink={graphiqlLink} />
+      <h2>What members do together</h2>
+      <Sights sights={listSights(played)} />
+      <h2>Other roles</h2>
+      <ul>
+        {visitors.map((visitor) => !tours[visitor.role] && <Person {...visitor} />)}
+        <li>
+          <a href={`${url}/marks/${mark.code}`}>Customer</a>
+          <small>Checks a quality mark, without signing in</small>
+        </li>
+      </ul>
+      <ForDevelopers played={played} visitors={visitors} />
+    </>,
+  );
 }
 
 const listClientSettings = ({ url, cast, now }: Played): string[] => [

@@ -1,10 +1,13 @@
-// The examples that the start page links to: four joint actions, and a consortium that does business.
+// The examples that the start page links to.
 import type { Actor } from '../actor';
 import { buildExampleVariables } from '../announcement';
+import { requireMember, type Cast } from '../founding';
 import { member, officer, type Played } from '../guests';
+import type { Founded } from '../play/consortium/story';
+import type { Sharing } from '../play/equipment/asset';
 
 /** A card on the start page. Its link signs a person in and opens one page of the console. */
-interface Sight {
+export interface Sight {
   /** The last part of its link on the start page. */
   readonly name: string;
   readonly title: string;
@@ -17,6 +20,43 @@ interface Sight {
   readonly path: string;
 }
 
+export const listCompanySights = ({ cast, consortiumId }: Founded): Sight[] => [
+  {
+    name: 'company',
+    title: 'Chair a company',
+    about: 'Fifty oil pressers founded a company and voted for a refinery. See its shares, meetings and books.',
+    ...member('chair of a company', requireMember(cast, 0)),
+    path: `/consortia/${consortiumId}`,
+  },
+  {
+    name: 'association',
+    title: 'Coordinate an association',
+    about: 'The company’s founders have not bought together yet. Record their first purchase.',
+    ...officer(cast, 'coordinator'),
+    path: '',
+  },
+];
+
+export const listCocoaSights = ({ cast, assets }: Sharing, saleId: string): Sight[] => [
+  {
+    name: 'nursery',
+    title: 'Share a nursery',
+    about: 'Cocoa families own a nursery together. See who used it, and what they paid.',
+    ...officer(cast, 'coordinator'),
+    path: `/equipment/${Object.values(assets)[0]}`,
+  },
+  describeSale(cast, saleId),
+];
+
+const describeSale = (cocoaFamilies: Cast, saleId: string): Sight => ({
+  name: 'sale',
+  title: 'Sell together',
+  about: 'Eight families sold their cocoa to one exporter. See who got how much.',
+  ...officer(cocoaFamilies, 'coordinator'),
+  path: `/sales/${saleId}`,
+});
+
+/** The examples that are shown once all stories have ended. */
 export function listSights(played: Played): Sight[] {
   const { cast, equipment, exporters } = played;
   const { underwayId, assetId, saleId, campaignId } = buildExampleVariables(played);
@@ -36,13 +76,7 @@ export function listSights(played: Played): Sight[] {
       ...garmentMakers,
       path: `/equipment/${assetId}`,
     },
-    {
-      name: 'sale',
-      title: 'Sell together',
-      about: 'Eight families sold their cocoa to one exporter. See who got how much.',
-      ...officer(equipment.nursery.cast, 'coordinator'),
-      path: `/sales/${saleId}`,
-    },
+    describeSale(equipment.nursery.cast, saleId),
     {
       name: 'campaign',
       title: 'Go to a fair together',

@@ -7,18 +7,21 @@ import { foundConsortium, callAndOpenMeeting, reportVoteCount, vote, type Consor
 import type { WithId } from '../../actor';
 
 /** An association and the consortium that its members founded. */
-interface Founded {
+export interface Founded {
   readonly cast: Cast;
   readonly consortiumId: string;
 }
 
 export type Consortia = Readonly<Record<'company' | 'board' | 'guarantees', Founded>>;
 
-/** A company votes on its refinery, an association elects its board, and shoemakers pay for the debt of one of them. */
-export async function foundConsortia(playScene: PlayScene): Promise<Consortia> {
+/** Oil pressers found a company, which votes on its refinery. */
+export const foundCompany = (playScene: PlayScene): Promise<Founded> =>
+  playScene(founders, 'Oil pressers found a company', 112, playCompany);
+
+/** An association elects its board, and shoemakers pay for the debt of one of them. */
+export async function foundOtherConsortia(playScene: PlayScene): Promise<Omit<Consortia, 'company'>> {
   // The numbers are the steps of the progress bar, without those for admitting the members.
   return {
-    company: await playScene(founders, 'Oil pressers found a company', 112, playCompany),
     board: await playScene(carParts, 'Suppliers of car parts elect their board', 65, playBoardElection),
     guarantees: await playScene(shoemakers, 'Shoemakers guarantee each other’s debts', 19, playGuarantee),
   };

@@ -1,0 +1,35 @@
+// What the start page has both during and after the stories.
+import type { ComponentChildren } from 'preact';
+import { render } from 'preact-render-to-string';
+import type { Sight } from './sights';
+import { style } from './style';
+
+export const renderPage = (content: ComponentChildren, head?: ComponentChildren): string =>
+  `<!doctype html>${render(
+    <html lang="en">
+      <head>
+        <meta name="viewport" content="width=device-width" />
+        {head}
+        <title>Jointly demo</title>
+        <style dangerouslySetInnerHTML={{ __html: style }} />
+      </head>
+      <body>
+        <main>
+          <h1>Jointly demo</h1>
+          {content}
+        </main>
+      </body>
+    </html>,
+  )}`;
+
+export const Sights = ({ sights }: { readonly sights: readonly Sight[] }) => (
+  <ul class="cards">
+    {sights.map(({ name, title, who, about }) => (
+      <li>
+        <a href={`/see/${name}`}>{title}</a>
+        <small>{who}</small>
+        {about}
+      </li>
+    ))}
+  </ul>
+);
