@@ -10,7 +10,6 @@ import { documents } from '../../apps/console/src/api/graphql';
 import '../../apps/console/src/messages';
 import '../../apps/console/src/pages';
 import type { Client } from '../support/harness/client';
-import { afterTest } from '../support/harness/story';
 import { schema } from '../security/permissions/requests';
 import { sample, type Named } from '../security/permissions/samples';
 
@@ -33,10 +32,13 @@ export async function expectSameAnswerCompiled(ask: (document: string) => Promis
   expect([document, withoutVolatileValues(await ask(document))]).toEqual([document, interpreted]);
 }
 
-/** Until the test ends, new servers in this process compile a query at its second use. */
+/** During the present group of tests, new servers in this process compile a query at its second use. */
 export function compileAtSecondUse(): void {
-  const replaced = jest.replaceProperty(limits, 'usesBeforeCompiling', 1);
-  afterTest(() => replaced.restore());
+  let replaced: jest.ReplaceProperty<number>;
+  beforeAll(() => {
+    replaced = jest.replaceProperty(limits, 'usesBeforeCompiling', 1);
+  });
+  afterAll(() => replaced.restore());
 }
 
 /** A query as a page has sent it, with its variables and the reader's rights. */
@@ -45,7 +47,7 @@ interface Use {
   readonly answerLength: number;
 }
 
-/** Until the test ends, notes for each document of the pages the use that got the longest answer. */
+/** During the present group of tests, notes for each document of the pages the use that got the longest answer. */
 export function recordQueries(): ReadonlyMap<string, Use> {
   const uses = new Map<string, Use>();
   const recording = (server: Server): Server => ({
@@ -61,8 +63,12 @@ export function recordQueries(): ReadonlyMap<string, Use> {
   const app = openConsole();
   const respond = app.respond.bind(app);
   // A spy would keep every page.
-  app.respond = (request, server) => respond(request, recording(server));
-  afterTest(() => (app.respond = respond));
+  beforeAll(() => {
+    app.respond = (request, server) => respond(request, recording(server));
+  });
+  afterAll(() => {
+    app.respond = respond;
+  });
   return uses;
 }
 

@@ -6,7 +6,6 @@ import { caughtUp } from '../support/harness/caught-up';
 import { Client } from '../support/harness/client';
 import { freshDirectory, SpawnedServer } from '../support/harness/spawned-server';
 import { eventsAfter, restoredCopy } from '../support/harness/starting-over';
-import { afterTest, step } from '../support/harness/story';
 import { clutterOf } from '../console/driver/clutter';
 import { compileAtSecondUse, expectSameAnswersCompiled, recordQueries } from './compiled-queries';
 import type { Ready } from './demo-process';
@@ -17,20 +16,22 @@ import { tryWrongAddresses } from './wrong-addresses';
 import { tryWrongDates } from './wrong-dates';
 import { expectHelp } from './wrong-address-help';
 
-/** Starts a server in this process from a backup, and expects the same events, books, phases and indicators. */
-async function restore(demo: Ready): Promise<SpawnedServer> {
+/** Starts a server in this process from a backup. Notes what it has before any test changes it. */
+async function restore(demo: Ready) {
   await caughtUp(demo);
   const restored = await restoredCopy(demo.dataDirectory, freshDirectory());
   const events = await eventsAfter(restored);
   const settings = { JOINTLY_CLOCK_START: events.at(-1)!.recordedAt, JOINTLY_WORK_PER_PERSON: '1000000' };
   const server = await SpawnedServer.here(restored, settings);
-  afterTest(() => server.stop());
-  expect((await caughtUp(server)).processes.filter(({ state }) => state !== 'running')).toEqual([]);
+  const { processes } = await caughtUp(server);
   const added = (await eventsAfter(restored)).slice(events.length);
-  expect(added.filter(({ type }) => type !== 'LogRestored')).toEqual([]);
-  for (const [party, tokens] of Object.entries(demo.tokens))
-    if (party in demo.members) expect(await figuresAt(server.url, tokens)).toEqual(await figuresAt(demo.url, tokens));
-  return server;
+  return { server, processes, added, figures: await readFigures(server.url, demo) };
+}
+
+async function readFigures(url: string, { members, tokens }: Ready): Promise<Record<string, object>> {
+  const figures: Record<string, object> = {};
+  for (const association of Object.keys(members)) figures[association] = await figuresAt(url, tokens[association]!);
+  return figures;
 }
 
 async function expectGoodLooks({ url }: SpawnedServer, pages: readonly Found[]): Promise<void> {
@@ -63,56 +64,72 @@ function visitAsOrganisers({ url, tokens }: Ready): Promise<Visitor[]> {
 }
 
 /** Opens all kinds of pages once, and runs every check on them. A restored copy serves them, since it can be watched. */
-export async function expectSoundCopy(demo: Ready, coordinator: Visitor, visitors: readonly Visitor[]): Promise<void> {
+export function checkRestoredCopy(demo: () => Ready, visitors: ReadonlyMap<string, Visitor>): void {
   compileAtSecondUse();
   const uses = recordQueries();
-  const organisers = await visitAsOrganisers(demo);
-  const server = await restore(demo);
-  const atCopy = (visitor: Visitor): Visitor => ({ ...visitor, open: (path) => visitor.open(server.url + path) });
-  const { pages, downloads, brokenLinks, opened } = await findPages([...visitors, ...organisers].map(atCopy));
+  let copy: Awaited<ReturnType<typeof restore>>;
+  let found: Awaited<ReturnType<typeof findPages>>;
+  const atCopy = (visitor: Visitor): Visitor => ({ ...visitor, open: (path) => visitor.open(copy.server.url + path) });
+  const coordinator = () => atCopy(visitors.get('coordinator')!);
 
-  await step('every link leads to a page or a download', () => {
-    expect(brokenLinks).toEqual([]);
-    expect(downloads).toContainEqual(expect.stringContaining('/audit/history'));
+  beforeAll(async () => {
+    // The cashier is a second treasurer.
+    const people = [...visitors].flatMap(([role, visitor]) => (role === 'cashier' ? [] : visitor));
+    const organisers = await visitAsOrganisers(demo());
+    copy = await restore(demo());
+    found = await findPages([...people, ...organisers].map(atCopy));
   });
 
-  await step('no page has too many buttons or tabs, and rare steps are in menus', async () => {
+  it('all processes run, and add no event', () => {
+    expect(copy.processes.filter(({ state }) => state !== 'running')).toEqual([]);
+    expect(copy.added.filter(({ type }) => type !== 'LogRestored')).toEqual([]);
+  });
+
+  it('books, phases and indicators are the same', async () => {
+    expect(copy.figures).toEqual(await readFigures(demo().url, demo()));
+  });
+
+  it('every link leads to a page or a download', () => {
+    expect(found.brokenLinks).toEqual([]);
+    expect(found.downloads).toContainEqual(expect.stringContaining('/audit/history'));
+  });
+
+  it('no page has too many buttons or tabs, and rare steps are in menus', async () => {
     const faults: string[] = [];
-    for (const { place, html } of pages) {
+    for (const { place, html } of found.pages) {
       faults.push(...clutterOf(place, html));
       // The server runs in this process, and needs turns to look after its connections.
       await nextTurn();
     }
     expect(faults).toEqual([]);
-    expect(pages.filter(({ html }) => html.includes('id="no-step"')).map(({ place }) => place)).toEqual([]);
+    expect(found.pages.filter(({ html }) => html.includes('id="no-step"')).map(({ place }) => place)).toEqual([]);
   });
 
-  await step('each label has one figure', async () => {
-    expectSameFigures([...pages, ...(await furtherPages(atCopy(coordinator), demo.members['reop'] ?? []))]);
+  it('each label has one figure', async () => {
+    expectSameFigures([...found.pages, ...(await furtherPages(coordinator(), demo().members['reop'] ?? []))]);
   });
 
-  await step('each query of the console and the manual gives the same answer when it is compiled', async () => {
-    const { settledId, enterpriseId } = demo.variables;
-    const ids = { ...demo.variables, id: settledId, purchaseId: settledId, firm: enterpriseId };
-    await expectSameAnswersCompiled(uses, await Client.of(server, 'coordinator', demo.association), ids);
+  it('each query of the console and the manual gives the same answer when it is compiled', async () => {
+    const { settledId, enterpriseId } = demo().variables;
+    const ids = { ...demo().variables, id: settledId, purchaseId: settledId, firm: enterpriseId };
+    await expectSameAnswersCompiled(uses, await Client.of(copy.server, 'coordinator', demo().association), ids);
   });
 
-  await step('no mistyped address gives a server error or a file of other figures', async () => {
-    const { count, faults } = await tryWrongAddresses(opened);
+  it('no mistyped address gives a server error or a file of other figures', async () => {
+    const { count, faults } = await tryWrongAddresses(found.opened);
     expect(faults).toEqual([]);
     expect(count).toBeGreaterThan(2_000);
   });
 
-  await step('a wrong address says what is wrong, and leads on', () => expectHelp(atCopy(coordinator), pages));
+  it('a wrong address says what is wrong, and leads on', () => expectHelp(coordinator(), found.pages));
 
-  await step('no date in a query or a mutation gives a server error', async () => {
-    const tokens = Object.values(demo.tokens).flatMap(({ coordinator: token }) => token ?? []);
-    const { count, faults } = await tryWrongDates(server.url, tokens);
+  it('no date in a query or a mutation gives a server error', async () => {
+    const tokens = Object.values(demo().tokens).flatMap(({ coordinator: token }) => token ?? []);
+    const { count, faults } = await tryWrongDates(copy.server.url, tokens);
     expect(faults).toEqual([]);
     expect(count).toBeGreaterThan(1_000);
   });
 
-  await step('no page is too long, or has overflow, overlapping text or a fault by axe', () =>
-    expectGoodLooks(server, pages),
-  );
+  it('no page is too long, or has overflow, overlapping text or a fault by axe', () =>
+    expectGoodLooks(copy.server, found.pages));
 }

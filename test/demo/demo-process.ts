@@ -20,17 +20,26 @@ export interface Ready {
   readonly variables: Readonly<Record<'settledId' | 'underwayId' | 'enterpriseId' | 'assetId', string>>;
 }
 
-/** Plays the demonstration in a process of its own. @throws if it ends before it is ready */
-export async function playDemo(settings: object = {}): Promise<{ ready: Ready; stop: () => Promise<unknown> }> {
-  const demo = spawn(process.execPath, ['dist/apps/demo/src/main.js', '--json'], {
+/** Starts the demonstration in a process of its own. */
+export function spawnDemo(words: readonly string[], settings: object = {}) {
+  const child = spawn(process.execPath, ['dist/apps/demo/src/main.js', ...words], {
     env: { ...process.env, ...settings },
-    stdio: ['ignore', 'pipe', 'inherit'],
   });
-  const ended = once(demo, 'exit');
-  const stop = () => {
-    demo.kill();
+  child.stderr.pipe(process.stderr);
+  // The server shares the demo's standard error, so this waits for both.
+  const ended = once(child, 'close');
+  const stop = (signal?: NodeJS.Signals) => {
+    child.kill(signal);
     return ended;
   };
-  for await (const line of createInterface({ input: demo.stdout })) return { ready: JSON.parse(line) as Ready, stop };
+  return { child, ended, stop };
+}
+
+/** Reads the output of `--json`. @throws if the demonstration ends before it is ready */
+export async function waitUntilReady({ child, ended }: ReturnType<typeof spawnDemo>): Promise<Ready> {
+  for await (const line of createInterface({ input: child.stdout })) return JSON.parse(line) as Ready;
   throw new Error(`The demonstration ended with ${String(await ended)}.`);
 }
+
+/** The settings that give a process this folder for temporary files, on every system. */
+export const withTemporaryFolder = (folder: string) => ({ TMPDIR: folder, TEMP: folder });

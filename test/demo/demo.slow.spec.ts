@@ -1,16 +1,16 @@
-import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { figuresOfAll } from '../released/totals';
 import { jointly } from '../support/harness/command-line';
-import { playDemo, type Ready } from './demo-process';
+import type { Ready } from './demo-process';
 import { checkBooks } from './demo-books';
 import { checkYearOfOilPressers } from './demo-year';
 import { expectSameAnswerCompiled } from './compiled-queries';
-import { expectSoundCopy } from './demo-copy';
-import { expectStartPage } from './demo-start-page';
+import { checkRestoredCopy } from './demo-copy';
+import { startOwnDemo } from './own-demo';
 import { visitWith, type Visitor } from './every-page';
 import { expectBillsToAddUp, expectResultsOnTwoSheets } from './results-pages';
-import { freshDirectory } from '../support/harness/spawned-server';
+import { SpawnedServer } from '../support/harness/spawned-server';
 import { step } from '../support/harness/story';
 
 const root = resolve(__dirname, '../..');
@@ -24,21 +24,12 @@ interface Answer {
 const example = (name: string): string => readFileSync(join(examples, `${name}.graphql`), 'utf8');
 
 describe('The demo installation', () => {
-  const directory = freshDirectory();
   const visitors = new Map<string, Visitor>();
   let ready: Ready;
-  let stop: () => Promise<unknown>;
 
   beforeAll(async () => {
-    // What is set for an installation of the person's own is not for a demonstration, except where it listens.
-    const own = { JOINTLY_PORT: '0', JOINTLY_EVENT_STORE_URL: 'esdb://nowhere', JOINTLY_MASTER_KEY: 'x' };
-    ({ ready, stop } = await playDemo({ TMPDIR: directory, ...own }));
+    ({ ready } = await startOwnDemo({}, SpawnedServer.start));
     for (const [role, link] of Object.entries(ready.links)) visitors.set(role, await visitWith(link));
-  });
-
-  afterAll(async () => {
-    await stop();
-    rmSync(directory, { recursive: true, force: true });
   });
 
   it('has data that passes an audit, and running totals that equal those computed from all events', async () => {
@@ -253,13 +244,7 @@ describe('The demo installation', () => {
     expect(visitors.get('treasurer of members who share a machine')!.home.pathname).toBe('/atuntaqui');
   });
 
-  it('has sound pages when restored from a backup: the same figures, no broken link and no layout fault', async () => {
-    // The cashier is a second treasurer.
-    const people = [...visitors].flatMap(([role, visitor]) => (role === 'cashier' ? [] : visitor));
-    await expectSoundCopy(ready, coordinatorsPages(), people);
-  }, 1_800_000);
-
-  it('prints one link, to a page from which a visitor can sign in with any role', () => expectStartPage(ready));
+  describe('has sound pages when restored from a backup:', () => checkRestoredCopy(() => ready, visitors));
 
   it('prints the example query, and a working token for each person', async () => {
     expect(ready.query).toBe(example('jobs/03-results'));

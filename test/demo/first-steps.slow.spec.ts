@@ -1,4 +1,4 @@
-// What a developer does first. It changes the figures, so it has a demo of its own.
+// What a developer does first. It changes the figures, so it has a copy of the demo of its own.
 import { readFileSync } from 'node:fs';
 import { decodeHTML } from 'entities';
 import { print } from 'graphql';
@@ -7,9 +7,11 @@ import { readJobs } from '../../apps/api/src/core/http/jobs';
 import { browser, describeInBrowser } from '../console/browser/browser';
 import { newPhone } from '../console/browser/chromium';
 import { caughtUp } from '../support/harness/caught-up';
+import { SpawnedServer } from '../support/harness/spawned-server';
 import { step } from '../support/harness/story';
 import { expectSameAnswerCompiled } from './compiled-queries';
-import { playDemo, type Ready } from './demo-process';
+import type { Ready } from './demo-process';
+import { startOwnDemo } from './own-demo';
 import { copyTypedClient } from './typed-client';
 
 const readme = readFileSync('README.md', 'utf8');
@@ -20,7 +22,6 @@ const operations = readJobs().flatMap((job) =>
 );
 
 let ready: Ready;
-let stop: () => Promise<unknown>;
 let startPage: string;
 let link: string;
 let tabs: Record<string, { token: string; variables: object }>;
@@ -41,8 +42,7 @@ async function sendIn(file: string, query: string) {
 const readFigures = () => sendIn('03-results.graphql', readmeQuery!);
 
 beforeAll(async () => {
-  ({ ready, stop } = await playDemo({ JOINTLY_PORT: '0' }));
-  startPage = await (await fetch(ready.startPage)).text();
+  ({ ready, startPage } = await startOwnDemo({}, SpawnedServer.start));
   link = decodeHTML(/href="([^"]*)">GraphiQL/.exec(startPage)![1]!);
   tabs = JSON.parse(new URLSearchParams(new URL(link).hash).get('tabs')!);
   // The README's steps come before all tests, since those change the figures.
@@ -50,9 +50,8 @@ beforeAll(async () => {
   await sendIn('02-approve.graphql', operations.find(({ name }) => name === 'Approve')!.query);
   firstFigures = await readFigures();
 });
-afterAll(() => stop());
 
-it('The README’s steps give the figures that it shows', () => {
+it('The README’s steps give the figures that it shows, although a visitor signed in while the stories played', () => {
   expect(firstFigures).toEqual(JSON.parse(readmeAnswer!));
 });
 
@@ -119,6 +118,7 @@ describeInBrowser('GraphiQL', () => {
     const page = await openLaptop();
     await page.goto(link.replaceAll(tabs['02-approve.graphql']!.token, 'earlier'));
     expect(await runTab(page, 'Approve')).toMatchObject({ token: 'earlier' });
+    await page.route(ready.startPage, (route) => route.fulfill({ body: startPage, contentType: 'text/html' }));
     await page.goto(ready.startPage);
     await page.getByRole('link', { name: 'GraphiQL', exact: true }).click();
     expect(await runTab(page, 'Record')).toEqual(tabs['01-record.graphql']);
