@@ -30,7 +30,7 @@ it('The demo prints its link while stories play, keeps those closed, and leaves 
   const demo = startDemo();
   const page = await readLink(demo.child.stdout);
   for (const path of ['', 'as/coordinator', 'code/operator', 'see/purchase'])
-    expect(await (await fetch(page + path)).text()).toMatch(/"refresh".*Chair a company.*still playing/);
+    expect(await (await fetch(page + path)).text()).toMatch(/"refresh".*Chair a company.*still playing/s);
   demo.child.stdout.destroy();
   expect(await demo.stop('SIGHUP')).toEqual([0, null]);
   expect(readdirSync(demo.folder)).toEqual([]);

@@ -31,7 +31,7 @@ export const listCompanySights = ({ cast, consortiumId }: Founded): Sight[] => [
   {
     name: 'association',
     title: 'Coordinate an association',
-    about: 'The company’s founders have not bought together yet. Record their first purchase.',
+    about: 'So far, the founders’ refinery has only cost money. Add a supplier, and record their first purchase.',
     ...officer(cast, 'coordinator'),
     path: '',
   },
