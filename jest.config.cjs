@@ -3,6 +3,9 @@ const slow = '**/*.slow.spec.ts';
 
 const swc = '<rootDir>/test/support/jest/spec-transformer.cjs';
 
+/** Jest adapts the slashes of other patterns to Windows, but not those in `transform`. */
+const loadedByNode = /[\\/]node_modules[\\/]|[\\/](apps|libs)[\\/][^\\/]+[\\/]src[\\/].*\.tsx?$/.source;
+
 /** @returns {import('jest').Config} */
 const project = (displayName, config) => ({
   displayName,
@@ -12,7 +15,7 @@ const project = (displayName, config) => ({
   moduleNameMapper: { '^fast-check$': '<rootDir>/test/support/jest/fast-check.cjs' },
   transform: {
     '\\.spec\\.ts$': swc,
-    '/node_modules/|/(apps|libs)/[^/]+/src/.*\\.tsx?$': '<rootDir>/test/support/jest/load-once.cjs',
+    [loadedByNode]: '<rootDir>/test/support/jest/load-once.cjs',
     '\\.ts$': swc,
   },
   transformIgnorePatterns: ['/node_modules/(@?jest|@swc|expect|pretty-format)', '\\.(json|node)$'],

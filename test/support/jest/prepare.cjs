@@ -35,5 +35,6 @@ module.exports = () => {
   const folder = mkdtempSync(join(fastPlace(), 'jointly-test-'));
   // Some tests run the product as another user.
   chmodSync(folder, 0o755);
-  globalThis.testFiles = process.env.TMPDIR = folder;
+  // Windows reads TEMP, and other systems read TMPDIR.
+  globalThis.testFiles = process.env.TMPDIR = process.env.TEMP = folder;
 };
