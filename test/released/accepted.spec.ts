@@ -26,7 +26,7 @@ const overlapping = (entries: readonly Corrected[]): Corrected[] =>
     (entry) =>
       entry.at.includes('*', 1) &&
       entries.some(
-        (otherEntry) => JSON.stringify(otherEntry.now) !== JSON.stringify(entry.now) && fits(entry.at, otherEntry.at),
+        (otherEntry) => fits(entry.at, otherEntry.at) && JSON.stringify(otherEntry.now) !== JSON.stringify(entry.now),
       ),
   );
 

@@ -28,6 +28,11 @@ const typesByIdPrefix: Readonly<Record<string, string>> = {
   item: 'AccountItem',
   proposal: 'Proposal',
   dispute: 'Dispute',
+  round: 'OrderRound',
+  recorded: 'RecordedAction',
+  agreement: 'SupplyAgreement',
+  priceList: 'PriceList',
+  memberInvoice: 'MemberInvoice',
 };
 
 export const people = ['coordinator', 'treasurer', 'member-1'];
@@ -103,7 +108,28 @@ export async function failuresIn(
     purchaseId: firstId('BulkPurchase'),
     id: firstId('BulkPurchase'),
   };
-  const queries = Object.values(schema.getQueryType()!.getFields()).flatMap((field) => {
+  const requests = [
+    ...listQueries(schema, given).flatMap((document) => askers.map((person): Request => ({ person, document }))),
+    ...[...idsByType].flatMap(([type, ids]) => listNodeRequests(schema, given, type, ids)),
+  ];
+  const failures = new Set<string>();
+  for (const { person, document, variables } of requests) {
+    const { body } = await clients[people.indexOf(person)]!.inTurn(document, variables);
+    for (const { message, path, extensions } of (body as Answer).errors ?? [])
+      if (!expectedCodes.has(extensions.code))
+        failures.add(`${person} of ${association}: ${extensions.code} at ${path?.join('.')}: ${message}`);
+  }
+  return [...failures];
+}
+
+interface Request {
+  readonly person: string;
+  readonly document: string;
+  readonly variables?: object;
+}
+
+function listQueries(schema: GraphQLSchema, given: Given): string[] {
+  return Object.values(schema.getQueryType()!.getFields()).flatMap((field) => {
     // The items of an earlier time take no further filters, and `end` takes the place of `asOf` in results.
     const values = ['accountItems', 'results'].includes(field.name) ? omit(given, ['asOf']) : given;
     // `calendarFeed` needs one of its two optional arguments, so it is never asked without any.
@@ -111,23 +137,20 @@ export async function failuresIn(
     const selections = everyField(schema, getNamedType(field.type), given, 1);
     return calls.flatMap((call) => selections.map((selection) => `{ ${call} { ${selection} } }`));
   });
-  const nodesFor = (personIndex: number) =>
-    [...idsByType].flatMap(([type, ids]) => {
-      const id = ids[Math.floor((personIndex * ids.length) / people.length)]!;
-      const selections = everyField(schema, schema.getType(type)!, given, 1);
-      return selections.map((selection) => `{ node(id: "${id}") { ... on ${type} { ${selection} } } }`);
-    });
-  const failures = new Set<string>();
-  for (const [personIndex, client] of clients.entries())
-    for (const document of [...(askers.includes(people[personIndex]!) ? queries : []), ...nodesFor(personIndex)]) {
-      const { body } = await client.inTurn(document);
-      for (const { message, path, extensions } of (body as Answer).errors ?? [])
-        if (!expectedCodes.has(extensions.code))
-          failures.add(
-            `${people[personIndex]} of ${association}: ${extensions.code} at ${path?.join('.')}: ${message}`,
-          );
-    }
-  return [...failures];
+}
+
+/**
+ * The id is a variable, so that the server checks each long document once for all people. Its name differs in each
+ * association, since further uses would make the server compile it.
+ */
+function listNodeRequests(schema: GraphQLSchema, given: Given, type: string, ids: readonly string[]): Request[] {
+  return everyField(schema, schema.getType(type)!, given, 1).flatMap((selection) =>
+    people.map((person, index) => ({
+      person,
+      document: `query ${ids[0]}($id: ID!) { node(id: $id) { ... on ${type} { ${selection} } } }`,
+      variables: { id: ids[Math.floor((index * ids.length) / people.length)] },
+    })),
+  );
 }
 
 interface Answer {

@@ -1,5 +1,5 @@
 import { Client, proposals, verdict } from '../support/harness/client';
-import { jointly } from '../support/harness/command-line';
+import { expectSoundLog } from '../support/harness/command-line';
 import { releasedServer } from './release';
 
 const tendering = 'purchase_25393a379bd45b928cb538aab965999c';
@@ -30,8 +30,7 @@ it('A purchase saved by an earlier release leaves out a member’s order if its 
     bulkPurchase: { offerComparison: { quantity: { value: '1200' } } },
     own: { part: { commitment: { status: 'WITHDRAWN', counts: false } } },
   });
-  const { out } = await jointly(server.directory, ['audit', 'verify', server.directory]);
-  expect(out).toContain('No fault was found');
+  await expectSoundLog(server, 'reop');
   // This also starts the processes over, and fails if they record anything.
   await server.discard();
 });

@@ -2,23 +2,33 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
-import { escapeRegExp } from 'es-toolkit';
+import { escapeRegExp, memoize } from 'es-toolkit';
 import { buildSchema, type GraphQLSchema } from 'graphql';
 import { caughtUp, type Health } from '../support/harness/caught-up';
 import { Client } from '../support/harness/client';
+import { copyOfOncePerRun } from '../support/harness/once-per-run';
 import { freshDirectory, SpawnedServer } from '../support/harness/spawned-server';
+import type { Recording } from './program/recording';
 
-/** The commits of the releases 0.1 to 0.4, each with a time just after the last event of its data. Each has a folder here. */
+/** The commits of the releases 0.1 to 0.6, each with a time just after the last event of its data. Each has a folder here. */
 const clocks = {
   '8a6b21a3': '2026-01-28T06:00:00.000Z',
   f4bd5063: '2026-01-29T14:00:00.000Z',
   '7afe978b': '2026-10-07T09:30:00.000Z',
   fa96beda: '2026-10-07T09:30:00.000Z',
+  dc0f24f9: '2026-10-07T09:30:00.000Z',
+  b30349d0: '2026-10-07T12:30:00.000Z',
 };
 
 export type Release = keyof typeof clocks;
 
 export const releases = Object.keys(clocks) as Release[];
+
+/** Of 0.1 to 0.4, only queries were recorded. */
+export const earlyReleases = releases.slice(0, 4);
+
+/** From 0.5 on, a recorded program also sends mutations. */
+export const laterReleases = releases.slice(4);
 
 export const fileOf = (release: Release, name: string): Buffer => readFileSync(join(__dirname, release, name));
 
@@ -26,22 +36,37 @@ export const fileOf = (release: Release, name: string): Buffer => readFileSync(j
 export const releasedSchema = (release: Release): GraphQLSchema =>
   buildSchema(brotliDecompressSync(fileOf(release, 'schema.graphql.br')).toString());
 
-/** A copy of a data directory that a release wrote, without read models, papers and sealed bids. */
-export function releasedData(release: Release): string {
-  const directory = freshDirectory();
+export const readRecording = (release: Release): Recording =>
+  JSON.parse(brotliDecompressSync(fileOf(release, 'program.json.br')).toString()) as Recording;
+
+/** A copy of a data directory that a release wrote. It has papers from 0.5 on, and read models from 0.6 on. */
+export function releasedData(release: Release, directory = freshDirectory()): string {
   const input = brotliDecompressSync(fileOf(release, 'data.tar.br'));
   execFileSync('tar', ['-x', '-C', directory, '--strip-components=1'], { input });
   return directory;
 }
 
-/** Starts a server on that data, and waits until it has read its whole log. */
+/**
+ * Starts a server on that data, and waits until it has read its whole log.
+ * @param directory by default, a copy of the data whose read models are already built
+ */
 export async function releasedServer(
   release: Release,
-  directory = releasedData(release),
+  directory?: string,
+  furtherSettings: Record<string, string> = {},
 ): Promise<{ server: SpawnedServer; health: Health }> {
-  const settings = { JOINTLY_CLOCK_START: clocks[release], JOINTLY_WORK_PER_PERSON: '1000000' };
-  const server = await SpawnedServer.here(directory, settings);
+  const settings = { JOINTLY_CLOCK_START: clocks[release], JOINTLY_WORK_PER_PERSON: '1000000', ...furtherSettings };
+  const server = await SpawnedServer.here(directory ?? (await foldedData(release)), settings);
   return { server, health: await caughtUp(server) };
+}
+
+/** A copy of the data after its first start, which happens once in a run. */
+async function foldedData(release: Release): Promise<string> {
+  const copy = await copyOfOncePerRun(release, async (folder) => {
+    const { server } = await releasedServer(release, releasedData(release, folder));
+    await server.stop();
+  });
+  return copy.folder;
 }
 
 interface Question {
@@ -54,8 +79,12 @@ interface Question {
 }
 
 /** Questions about that data, with the answers of the release. */
-export const questionsOf = (release: Release): Question[] =>
-  (JSON.parse(fileOf(release, 'answers.json').toString()) as Question[]).map((question) => ({ ...question, release }));
+export function questionsOf(release: Release): Question[] {
+  const questions = laterReleases.includes(release)
+    ? readRecording(release).questions
+    : (JSON.parse(fileOf(release, 'answers.json').toString()) as Question[]);
+  return questions.map((question) => ({ ...question, release }));
+}
 
 /** Where a server's answer differs from the released one. */
 export async function differencesAt(server: SpawnedServer, question: Question): Promise<string[]> {
@@ -88,21 +117,30 @@ const correctedHere: Corrected[] = [
   },
 ];
 
+const toRegExp = memoize((pattern: string) => new RegExp(`^${pattern.split('*').map(escapeRegExp).join('.*')}$`));
+
 /** Whether a place is one of those that an entry's `at` names. */
-export const fits = (pattern: string, at: string): boolean =>
-  new RegExp(`^${pattern.split('*').map(escapeRegExp).join('.*')}$`).test(at);
+export const fits = (pattern: string, at: string): boolean => toRegExp(pattern).test(at);
 
 export const isAbout = (release: Release, entry: Corrected): boolean =>
   [release, '*'].includes(entry.release ?? releases[0] ?? '');
 
+/** The entries that have accepted a difference in this spec. */
+export const usedCorrections = new Set<Corrected>();
+
 /** Whether a result differs from the released one on purpose: `accepted.json` says so, with the reason. */
-export const isCorrected = (release: Release, at: string, now: unknown): boolean =>
-  [...corrected, ...correctedHere].some(
+export function isCorrected(release: Release, at: string, now: unknown): boolean {
+  const value = JSON.stringify(now);
+  const entries = [...corrected, ...correctedHere].filter(
     (entry) =>
-      isAbout(release, entry) &&
-      (!('now' in entry) || JSON.stringify(entry.now) === JSON.stringify(now)) &&
-      fits(entry.at, at),
+      isAbout(release, entry) && (!('now' in entry) || JSON.stringify(entry.now) === value) && fits(entry.at, at),
   );
+  for (const entry of entries) usedCorrections.add(entry);
+  return entries.length > 0;
+}
+
+/** A recording has `{ "~": "string" }` where only the type is promised, as of a cursor or a new id. */
+export const promisedType = (released: unknown): string | undefined => (released as { '~'?: string } | null)?.['~'];
 
 /**
  * Lists where an answer lacks what the released one had, or says something else. New fields are no difference.
@@ -115,6 +153,7 @@ export function differences(release: Release, at: string, released: unknown, cur
     if (released === current) return [];
     return unlessCorrected(current, `was ${JSON.stringify(released)} and is ${JSON.stringify(current)}`);
   }
+  if (promisedType(released) === typeof current) return [];
   if (current === null || typeof current !== 'object') return unlessCorrected(current, `is ${JSON.stringify(current)}`);
   if (Array.isArray(released) && Array.isArray(current)) {
     const inElements = released

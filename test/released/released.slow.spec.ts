@@ -1,23 +1,27 @@
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { openDatabase } from '@jointly/sqlite';
 import { buildSchema } from 'graphql';
-import { openSqliteEventStore } from '@jointly/event-store';
-import { jointly } from '../support/harness/command-line';
-import { freshDirectory, type SpawnedServer } from '../support/harness/spawned-server';
+import type { SpawnedServer } from '../support/harness/spawned-server';
 import { eventsAfter } from '../support/harness/starting-over';
 import { afterTest, step } from '../support/harness/story';
 import { findChangedCells, findLostValues } from './contents';
 import { failuresIn, people } from './failures';
 import { differencesOfPages } from './pages';
 import { expectPinnedValues } from './pinned';
-import { differencesAt, questionsOf, releasedData, releasedServer, releases, type Release } from './release';
+import { differencesAt, earlyReleases, questionsOf, releasedData, releasedServer } from './release';
+import {
+  expectNoFault,
+  expectRunningProcesses,
+  expectSoundExport,
+  expectSoundStatements,
+  expectTablesOfNewLog,
+} from './stored-data';
 
 const root = join(__dirname, '../..');
 const schema = buildSchema(readFileSync(join(root, 'schema.graphql'), 'utf8'));
 
 /** Who sends every query in which association. From f4bd5063 on, one association has what was new in a release. */
-const askers: Record<Release, Record<string, readonly string[]>> = {
+const askers: Record<string, Record<string, readonly string[]>> = {
   '8a6b21a3': {
     reop: ['coordinator'],
     atuntaqui: ['member-1'],
@@ -32,10 +36,12 @@ const askers: Record<Release, Record<string, readonly string[]>> = {
   fa96beda: { harbour: ['treasurer'] },
 };
 
-test.each(releases)(
+test.each(earlyReleases)(
   'The data that commit %s wrote still opens, verifies and gives the same answers',
   async (release) => {
-    const { server, health } = await releasedServer(release);
+    // Several specs share the read models of f4bd5063. test/storage/backup asks its questions after a cold start.
+    const coldData = release === 'f4bd5063' ? undefined : releasedData(release);
+    const { server, health } = await releasedServer(release, coldData);
     afterTest(() => rmSync(server.directory, { recursive: true }));
     afterTest(() => server.stop());
     const expectSameAnswers = async (at: SpawnedServer): Promise<void> => {
@@ -44,19 +50,9 @@ test.each(releases)(
       expect(differences).toEqual([]);
     };
 
-    await step('opens with every process running', () => {
-      expect(health.processes.length).toBeGreaterThan(5);
-      expect(health.processes.filter(({ state }) => state !== 'running')).toEqual([]);
-    });
+    await step('opens with every process running', () => expectRunningProcesses(health));
 
-    await step('has the same tables as a new log, unless the format version has changed', async () => {
-      const directory = freshDirectory();
-      await (await openSqliteEventStore({ directory, clock: 'controlled' })).close();
-      const released = layoutOf(join(server.directory, 'log'));
-      const fresh = layoutOf(directory);
-      rmSync(directory, { recursive: true });
-      expect(fresh.format === released.format ? fresh : released).toEqual(released);
-    });
+    await step('has the same tables as a new log', () => expectTablesOfNewLog(server.directory));
 
     await step('gives the same answers to queries as that release did', () => expectSameAnswers(server));
 
@@ -65,14 +61,16 @@ test.each(releases)(
         expect([...(await findLostValues(server)), ...(await findChangedCells(server))]).toEqual([]);
       });
 
-    await step('passes "jointly audit verify"', async () => {
-      const { code, out } = await jointly(server.directory, ['audit', 'verify', server.directory]);
-      expect([code, out]).toEqual([0, expect.stringContaining('No fault was found')]);
-    });
+    await step('passes "jointly audit verify"', () => expectNoFault(server.directory));
+
+    if (release === '7afe978b' || release === 'fa96beda')
+      await step('has closed statements that follow from its events', () =>
+        expectSoundStatements(server.directory, 'harbour'),
+      );
 
     await step('has no field that answers INTERNAL, whoever asks', async () => {
       const failures: string[] = [];
-      for (const [association, who] of Object.entries(askers[release]))
+      for (const [association, who] of Object.entries(askers[release]!))
         failures.push(...(await failuresIn(server, association, who, schema)));
       expect(failures).toEqual([]);
     });
@@ -85,7 +83,7 @@ test.each(releases)(
       const { length } = await eventsAfter(directory);
       const again = await releasedServer(release, directory);
       afterTest(() => again.server.stop());
-      expect(again.health.processes.filter(({ state }) => state !== 'running')).toEqual([]);
+      expectRunningProcesses(again.health);
       expect((await eventsAfter(directory)).slice(length)).toEqual([]);
       await expectSameAnswers(again.server);
       restarted = again.server;
@@ -107,31 +105,6 @@ describe.each([
   ['fa96beda', 'harbour'],
 ] as const)('An audit export that commit %s wrote', (release, association) => {
   it('still verifies, with the key and the checkpoint that the auditor kept', async () => {
-    const directory = releasedData(release);
-    const [file, key, checkpoint] = [`${association}.ndjson`, 'log.key', 'kept.txt'].map((name) =>
-      join(directory, 'export', name),
-    );
-    const { code, out } = await jointly(directory, [
-      'audit',
-      'verify',
-      file!,
-      '--key',
-      key!,
-      '--checkpoint',
-      checkpoint!,
-    ]);
-    expect([code, out]).toEqual([0, expect.stringContaining('No fault was found')]);
+    await expectSoundExport(releasedData(release), association);
   });
 });
-
-/** The number of a log's format, and its tables without comments. */
-function layoutOf(directory: string): { readonly format: unknown; readonly tables: readonly string[] } {
-  const db = openDatabase(join(directory, 'log.db'), { readonly: true });
-  const tables = db
-    .prepare<[], string>("SELECT sql FROM sqlite_master WHERE type = 'table' ORDER BY name")
-    .pluck()
-    .all();
-  const format = db.pragma('user_version', { simple: true });
-  db.close();
-  return { format, tables: tables.map((sql) => sql.replace(/--.*/g, '')) };
-}
