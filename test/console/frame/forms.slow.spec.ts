@@ -1,23 +1,15 @@
-import { randomUUID } from 'node:crypto';
 import { Client } from '../../support/harness/client';
-import { crawl, type Crawled } from '../../support/harness/crawl';
+import { crawl } from '../../support/harness/crawl';
 import { signedIn, type Browsing } from '../../support/harness/sign-in';
 import { afterTest, step } from '../../support/harness/story';
 import { giveRole, type Village } from '../../support/scenes/village';
 import { releasedServer } from '../../released/release';
-import {
-  formsOn,
-  oneDownloadOfEachKind,
-  onePageOfEachKind,
-  outlineOfForms,
-  withoutNumbers,
-  type Form,
-} from './found-forms';
+import { oneFormOfEachKind, onePageOfEachKind } from './found-forms';
+import { checkGuards } from './guard-faults';
+import { findFaultsOfMissingFields } from './missing-fields';
+import { crawlOldData } from './old-pages';
 
-/** The console reads these in the same way for every mutation. */
-const generalFields = new Set(['do', 'idempotencyKey', 'then', 'notice.done']);
-
-test('On the data of an earlier release, every page opens and every form is answered without a server error', async () => {
+test('On the data of release 0.2, the pages open, and their forms are guarded and give no server error', async () => {
   const { server } = await releasedServer('f4bd5063');
   afterTest(() => server.discard());
 
@@ -72,55 +64,22 @@ test('On the data of an earlier release, every page opens and every form is answ
     });
   });
 
-  await step('The pages and forms that people reach', async () => {
-    const people = [
-      ...['coordinator', 'treasurer', 'member-1', 'member-11'].map((who) => ['reop', who]),
-      ...['atuntaqui', 'bosawas'].flatMap((place) =>
-        ['coordinator', 'member-1'].map((who) => [place, `${place}-${who}`]),
-      ),
-      ['medina', 'medina-treasurer'],
-    ] as [string, string][];
-    const forms = new Map<string, Form & { readonly open: Browsing }>();
+  const { pages, pagesWithMenuForms } = await crawlOldData(server);
 
-    await step('never answer 403 or a server error', async () => {
-      const failed: string[] = [];
-      const choices = new Map(['coordinator', 'treasurer', 'member-1'].map((role) => [role, onePageOfEachKind()]));
-      const isNewDownload = oneDownloadOfEachKind();
-      const byOutline = new Map<string, { page: Crawled; open: Browsing }>();
-      for (const [association, who] of people) {
-        const open = await signedIn(server, await Client.of(server, who, association));
-        const choice = choices.get(who.replace(`${association}-`, '')) ?? onePageOfEachKind();
-        for (const page of await crawl(open, [`/${association}`], (path) => choice(path) || isNewDownload(path))) {
-          if (page.isPage) byOutline.set(outlineOfForms(page), { page, open });
-          if (page.status === 403 || page.status >= 500) failed.push(`${page.status} ${who} ${page.path}`);
-        }
-      }
-      for (const { page, open } of byOutline.values())
-        for (const form of formsOn(page)) forms.set(form.kind, { ...form, open });
-      expect(failed).toEqual([]);
-      expect(forms.size).toBeGreaterThan(50);
-    });
+  await step('no page answers 403 or a server error', () => {
+    const failed = pages.filter(({ status }) => status === 403 || status >= 500);
+    expect(failed.map(({ status, path, linkedFrom }) => `${status} at ${path}, from ${linkedFrom}`)).toEqual([]);
+  });
 
-    await step('answer without a fault of the server if any one field is missing', async () => {
-      // A form that is taken can end the session or the rights with which the others are sent.
-      const isLast = ({ kind }: Form): number =>
-        Number(/^(signOut|revokeRole|endMandate|endMember|reportLost)/.test(kind));
-      const failed: string[] = [];
-      const tried = new Set<string>();
-      for (const { kind, path, fields, open } of [...forms.values()].sort((a, b) => isLast(a) - isLast(b)))
-        for (const missing of new Set(fields.map(([name]) => withoutNumbers(name)))) {
-          // Forms of one mutation share most of their fields.
-          const attempt = generalFields.has(missing) ? missing : `${kind.split(' ')[0]} ${missing}`;
-          if (tried.has(attempt)) continue;
-          tried.add(attempt);
-          const body = new FormData();
-          for (const [name, value] of fields)
-            if (withoutNumbers(name) !== missing) body.append(name, name === 'idempotencyKey' ? randomUUID() : value);
-          const answer = await open(path, body);
-          await answer.arrayBuffer();
-          if (answer.status >= 500) failed.push(`${kind.split(' ')[0]} at ${path} without ${missing}`);
-        }
-      expect(failed).toEqual([]);
-    });
+  await step('each form asks about a concurrent edit, or has a reason not to', async () => {
+    const { faults, guarded } = await checkGuards(pagesWithMenuForms);
+    expect(faults).toEqual([]);
+    expect(guarded.size).toBeGreaterThan(20);
+  });
+
+  await step('each form is answered without a fault if any one field is missing', async () => {
+    const forms = await oneFormOfEachKind(pages);
+    expect(forms.length).toBeGreaterThan(50);
+    expect(await findFaultsOfMissingFields(forms)).toEqual([]);
   });
 });

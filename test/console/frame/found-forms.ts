@@ -1,13 +1,25 @@
 // Collects one page and one form of each kind.
-import { uniq } from 'es-toolkit';
+import { randomUUID } from 'node:crypto';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { uniq, uniqBy } from 'es-toolkit';
 import { firstOfEachKind, type Choice, type Crawled } from '../../support/harness/crawl';
+import type { Browsing } from '../../support/harness/sign-in';
 import { fieldsIn, parse, type Element } from '../driver/dom';
 
+/** A page, with the session of the person who opened it. */
+export interface OpenedPage extends Crawled {
+  readonly open: Browsing;
+}
+
 export interface Form {
+  /** Empty for a form that only shows something, such as the preview of a list. */
+  readonly mutation: string;
   /** The same for forms that differ only in their values and in their number of rows. */
   readonly kind: string;
   readonly path: string;
   readonly fields: readonly (readonly [name: string, value: string | File])[];
+  readonly element: Element;
+  readonly open: Browsing;
 }
 
 export const withoutNumbers = (name: string): string => name.replace(/\d+/g, '0');
@@ -19,17 +31,21 @@ const sampleValuesByType: Readonly<Record<string, string | File>> = {
   file: new File(['%PDF-1.7'], 'paper.pdf'),
 };
 
-function describeForm(path: string, form: Element): Form {
-  const fields = fieldsIn(form)
+function describeForm({ path, open }: OpenedPage, element: Element): Form {
+  const fields = fieldsIn(element)
     .filter(({ name }) => name)
     .map(
       ({ name, type, value }) =>
         [name, type === 'hidden' ? value : value || (sampleValuesByType[type] ?? '1')] as const,
     );
   // The hidden field `do` has the name of the form's mutation.
-  const names = new Set(fields.map(([name, value]) => (name === 'do' ? (value as string) : withoutNumbers(name))));
-  return { kind: [...names].join(' '), path: form.getAttribute('action') ?? path, fields };
+  const mutation = (fields.find(([name]) => name === 'do')?.[1] ?? '') as string;
+  const kind = uniq([mutation, ...fields.map(([name]) => withoutNumbers(name))]).join(' ');
+  return { mutation, kind, path: element.getAttribute('action') ?? path, fields, element, open };
 }
+
+/** Many links to a member's pages name its firm. For the delegate of one firm, they lead to the same pages as without. */
+export const withoutFirm = (path: string): string => path.replace(/(?<=[?&])for=\w+&|[?&]for=\w+$/, '');
 
 /** Joint actions of one kind have other forms in other stages, so several pages of them are opened. */
 const pagesOfAKind = (kind: string): number => (kind === '/purchases/purchase' ? 5 : 1);
@@ -39,7 +55,8 @@ const pagesOfAKind = (kind: string): number => (kind === '/purchases/purchase' ?
  * the association in its kind, so that it is opened in each association. The pages below it don't.
  */
 function kindOf(path: string): string {
-  const kind = path.replace(/_\w+|\/\d+|=[^&]*/g, '');
+  const [page, ...parameters] = path.replace(/_\w+|\/\d+|=[^&]*/g, '').split(/[?&]/);
+  const kind = [page, ...parameters.toSorted()].join('?');
   return /^\/\w+\/\w+$/.test(kind) ? kind : kind.replace(/^\/\w+/, '');
 }
 
@@ -55,9 +72,48 @@ export function oneDownloadOfEachKind(): Choice {
   return (path) => path.includes('download=') && !path.includes('=xlsx') && isFirst(path);
 }
 
-/** Lists the field names and mutations of a page's forms. Of pages with the same outline, only one has to be parsed. */
-export const outlineOfForms = ({ text }: Crawled): string =>
-  uniq(text.match(/ name="(do" value=")?[^"]*/g)?.map(withoutNumbers) ?? []).join();
+/** Lists the field names and mutations in a part of a page. */
+const outlineOf = (html: string): string =>
+  uniq(html.match(/ name="(do" value=")?[^"]*/g)?.map(withoutNumbers) ?? []).join();
 
-export const formsOn = ({ path, text }: Crawled): Form[] =>
-  [...parse(text).querySelectorAll('form[method=post]')].map((form) => describeForm(path, form));
+/** Parsing is costly, so it leaves out what is around the forms, unless a field stands outside of its form. */
+function cutOutForms({ text }: Crawled): string[] {
+  if (text.includes(' form="')) return [text];
+  const forms = text.match(/<form [^>]*method="post".*?<\/form>/gs) ?? [];
+  return forms.filter((html) => html.includes(' name="'));
+}
+
+const parseForms = (page: OpenedPage, html: string): Form[] =>
+  [...parse(html).querySelectorAll('form[method=post]')].map((form) => describeForm(page, form));
+
+export const formsOn = (page: OpenedPage): Form[] => cutOutForms(page).flatMap((html) => parseForms(page, html));
+
+export async function oneFormOfEachKind(pages: readonly OpenedPage[]): Promise<Form[]> {
+  const forms: Form[] = [];
+  const isNew = firstOfEachKind(outlineOf);
+  for (const page of pages) {
+    for (const html of cutOutForms(page)) if (isNew(html)) forms.push(...parseForms(page, html));
+    // The server runs in this process, and needs turns to look after its connections.
+    await nextTurn();
+  }
+  return uniqBy(forms, ({ kind }) => kind);
+}
+
+/** Sends a form with its sample values, but without the field `missing`. */
+export function sendForm({ path, fields, open }: Form, missing?: string): Promise<Response> {
+  const body = new FormData();
+  for (const [name, value] of fields)
+    if (withoutNumbers(name) !== missing) body.append(name, name === 'idempotencyKey' ? randomUUID() : value);
+  return open(path, body);
+}
+
+/** Sends the forms that save nothing. Some forms, such as that for dues, stand only in such a preview. */
+export async function openPreviews(forms: readonly Form[]): Promise<OpenedPage[]> {
+  const previews: OpenedPage[] = [];
+  for (const form of forms.filter(({ mutation }) => !mutation)) {
+    const { path, open } = form;
+    const answer = await sendForm(form);
+    previews.push({ path, open, linkedFrom: path, status: answer.status, isPage: true, text: await answer.text() });
+  }
+  return previews;
+}

@@ -1,6 +1,7 @@
 // Checks that a form is guarded against concurrent edits. No check saves anything.
-import type { Browsing } from '../../support/harness/sign-in';
+import { declaredForms } from '../../../apps/console/src/pages';
 import { fieldsIn, type Element } from '../driver/dom';
+import { formsOn, type Form, type OpenedPage } from './found-forms';
 
 type FirstValue = [name: string, kind: string, value: string | null];
 
@@ -8,7 +9,7 @@ export const readField = (form: Element, name: string): string | undefined =>
   fieldsIn(form).find((field) => field.name === name)?.value;
 
 /** Lists the fields for text, figures and dates that begin with a value. */
-export const listFilledFields = (form: Element): string[] =>
+const listFilledFields = (form: Element): string[] =>
   fieldsIn(form)
     .filter(({ name, type, value }) => name && value && /^(text|tel|date)/.test(type))
     .map(({ name }) => name);
@@ -17,7 +18,7 @@ export const listFilledFields = (form: Element): string[] =>
  * Sends a guarded form as if one field had held another value when it was opened, and the person had typed a third.
  * The server has to find the form again, and to ask about that field.
  */
-export async function findGuardFaults(open: Browsing, path: string, form: Element): Promise<string[]> {
+async function findMergeFaults({ open, path, element: form }: Form): Promise<string[]> {
   const firstValues = JSON.parse(readField(form, 'firstValues') ?? '[]') as FirstValue[];
   const edited = firstValues.find(([, kind]) => kind === 'typed');
   if (!edited) return [];
@@ -31,4 +32,26 @@ export async function findGuardFaults(open: Browsing, path: string, form: Elemen
     .filter((name) => !body.has(name))
     .map((name) => `does not merge ${name}`);
   return answer.includes('you entered “789”') ? faults : [...faults, `does not ask about ${edited[0]}`];
+}
+
+/** A step or a choice may suggest a day. Any other filled field would send a saved value back. */
+function findFalseReasons({ mutation, element: form }: Form): string[] {
+  const reason = declaredForms.get(mutation)?.unguarded;
+  if (reason !== 'takesStep' && reason !== 'statesChoice') return [];
+  return listFilledFields(form)
+    .filter((name) => !/\.(at|start|end)$/.test(name))
+    .map((name) => `is unguarded, but begins with a value in ${name}`);
+}
+
+/** Checks the forms on these pages. @returns the faults, and the mutations that have a guarded form */
+export async function checkGuards(pages: readonly OpenedPage[]): Promise<{ faults: string[]; guarded: Set<string> }> {
+  const faults: string[] = [];
+  const guarded = new Set<string>();
+  for (const page of pages)
+    for (const form of formsOn(page)) {
+      if (readField(form.element, 'firstValues')) guarded.add(form.mutation);
+      const found = [...findFalseReasons(form), ...(await findMergeFaults(form))];
+      faults.push(...found.map((fault) => `${form.mutation} at ${form.path} ${fault}`));
+    }
+  return { faults, guarded };
 }
