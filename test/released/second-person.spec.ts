@@ -2,25 +2,46 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { allCommands } from '@jointly/domain';
 import { lowerFirst } from 'es-toolkit';
-import { assertObjectType, getNamedType } from 'graphql';
-import { earlyReleases, releasedSchema, releases, type Release } from './release';
+import { releasedSchema, releases } from './release';
 
-/** From 0.5 on, this leaves out the mutations that already answered with proposals. */
-function listMutations(release: Release): string[] {
-  const isEarly = earlyReleases.includes(release);
-  return Object.values(releasedSchema(release).getMutationType()!.getFields())
-    .filter(({ type }) => isEarly || !('proposals' in assertObjectType(getNamedType(type)).getFields()))
-    .map(({ name }) => name);
-}
+/** These came with 0.5 or 0.6, and could wait from the start. No program had to change for them. */
+const alwaysWaited = [
+  'addLateGrant',
+  'buyAtKnownPrice',
+  'correctAssetDetails',
+  'correctCluster',
+  'correctCompletedRun',
+  'correctFoundersPayee',
+  'correctFundingTarget',
+  'correctGrant',
+  'correctGuaranteedDebt',
+  'correctPriceAlone',
+  'correctSaleTerms',
+  'editMarkProducts',
+  'editMarkRequirements',
+  'moveBidDeadline',
+  'moveSaleDate',
+  'reclassifyEnterprise',
+  'recordJointAction',
+  'recordPastUse',
+  'recordSaleDeliveries',
+  'withdrawGuaranteeClaim',
+  'withdrawMarkLicence',
+  'withdrawRecordedAction',
+  'withdrawShare',
+  'withdrawUse',
+];
 
 it('The notes on upgrading list each released mutation that has been made to wait for a second person', () => {
   const notes = readFileSync(join(__dirname, '../../docs/upgrading.md'), 'utf8');
   const listed = notes.match(/^\| `[^|]+/gm)?.join() ?? '';
-  const released = new Set(releases.flatMap(listMutations));
+  const released = new Set(
+    releases.flatMap((release) => Object.keys(releasedSchema(release).getMutationType()?.getFields() ?? {})),
+  );
   const waiting = allCommands
     .filter(({ steps }) => steps)
     .map(({ type }) => lowerFirst(type))
-    .filter((name) => released.has(name));
+    .filter((name) => released.has(name) && !alwaysWaited.includes(name));
   expect(waiting.length).toBeGreaterThan(20);
   expect(waiting.filter((name) => !listed.includes(`\`${name}\``))).toEqual([]);
 });
