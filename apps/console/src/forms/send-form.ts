@@ -1,5 +1,7 @@
 // Sends the forms of an association's pages to the API.
 import type { Refusal, Sent, Server } from '@jointly/console-contract';
+import { namesNothing } from '../address/refused-argument';
+import { unclear } from '../texts/typed';
 import { takesPart, type MemberVisit } from '../visit';
 import { runChecks } from './checks';
 import type { DeclaredForms, FormDeclaration } from './define-form';
@@ -40,17 +42,33 @@ export interface Outcome extends Pick<Sent, 'awaitsApproval' | 'waitingIds' | 'w
   readonly savedMutations?: readonly string[];
 }
 
+/** Returns the checked form, or the reasons not to send it yet. */
+async function checkAndAsk(
+  { member, aboutRepeat }: Sender,
+  form: FormData,
+  declaration: FormDeclaration,
+): Promise<FormData | Refusal[]> {
+  try {
+    const checkedForm = await runChecks(declaration, form, member);
+    if (!(checkedForm instanceof FormData)) return [checkedForm];
+    const questions = await askQuestions(declaration, form, member, aboutRepeat);
+    return questions.length > 0 ? questions : checkedForm;
+  } catch (error) {
+    // Checks and questions look up the form's ids before the mutation has validated them.
+    if (namesNothing(error, [])) return [unclear('FORM_INCOMPLETE', {})];
+    throw error;
+  }
+}
+
 /**
  * Runs the form's checks and questions, and then sends the form to the API. A form with rows can become several
  * requests. A refused request does not stop the others.
  */
 export async function sendForm(sender: Sender, form: FormData, declaration: FormDeclaration): Promise<Outcome> {
   const { server, member } = sender;
-  const checkedForm = await runChecks(declaration, form, member);
+  const checkedForm = await checkAndAsk(sender, form, declaration);
   const isRefused = !(checkedForm instanceof FormData);
-  if (isRefused) return { reasons: [checkedForm] };
-  const questions = await askQuestions(declaration, form, member, sender.aboutRepeat);
-  if (questions.length > 0) return { reasons: questions };
+  if (isRefused) return { reasons: checkedForm };
   const reasons: Refusal[] = [];
   const savedMutations: string[] = [];
   let awaitsApproval: NonNullable<Sent['awaitsApproval']> = false;
