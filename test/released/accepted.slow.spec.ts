@@ -16,7 +16,8 @@ const lacksValue = (entry: Corrected): boolean =>
 /** A leading `*` only adds the same answer after a restore. A formula has one version in all answers. */
 function isWide({ at }: Corrected): boolean {
   if (at.endsWith('formulaVersion') || mayBeAnything.test(at)) return false;
-  const namesAnswerOrAsker = /^\*?(answer|route|page|command|message|schema|document|setting) (\*, as )?[^*]/.test(at);
+  const namesAnswerOrAsker =
+    /^\*?(answer|mutation|route|page|command|message|schema|document|setting) (\*, as )?[^*]/.test(at);
   return !namesAnswerOrAsker || at.endsWith('*');
 }
 
