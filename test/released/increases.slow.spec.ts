@@ -41,8 +41,7 @@ test('Programs for 0.5 and 0.6 can name the increase of a bill', async () => {
     const [bill, increase] = (await by.ask('{ myObligations { id } }')).myObligations;
     const query = `{ node(id: "${bill.id}") { ... on AccountItem { debt { open { amount } } } } }`;
     const readOwed = () => caughtUp(server).then(async () => (await by.ask(query)).node.debt.open.amount);
-    const party = { kind: 'MEMBER', id: enterpriseId };
-    const writeOff = { party, itemId: increase.id, reason: 'Closed down.', beforeDue: true };
+    const writeOff = { itemId: increase.id, reason: 'Closed down.', beforeDue: true };
     return { by, enterpriseId, bill, increase, writeOff, readOwed };
   }
 

@@ -10,7 +10,7 @@ export async function listRelatedBillIds(
   models: ReadModels,
 ): Promise<string[]> {
   if (!debtBillIds) return [id];
-  const { state } = await models.load<OpenAccount>(accountStream(models.association, partyId, bookId));
+  const { state } = await models.load<OpenAccount>(accountStream(models.association, partyId, bookId ?? undefined));
   const bill = orThrow(state.items.get(id), 'a bill on its account');
   return chooseBills(state.items, bill).map(({ itemId }) => itemId);
 }
