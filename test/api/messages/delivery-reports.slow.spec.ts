@@ -77,7 +77,9 @@ test.each([
     );
 
   await step('the message goes by mail, once, and the doctor names the reason', async () => {
-    await Promise.all([0, 0, 1].map((index) => sms.report(server, phoneOf(index), 'lost')));
+    // The mail server stays silent until the provider has its answers.
+    receivers.greetsAfter = Promise.all([0, 0, 1].map((index) => sms.report(server, phoneOf(index), 'lost')));
+    await receivers.greetsAfter;
     await moveClock(server, '2026-01-06T05:35:00Z');
     await awaitEvents(server, 'PhoneOrderMessageLost', 2);
     await awaitEvents(server, 'PhoneOrderTold', 4);
@@ -102,14 +104,53 @@ test.each([
   await step('so does a lost sign-in code', async () => {
     const body = new URLSearchParams({ to: phoneOf(0), then: '/village/money' });
     await fetch(`${server.url}/enter`, { method: 'POST', headers: { origin: settings.JOINTLY_PUBLIC_URL }, body });
+    await awaitEvents(server, 'DeliveryReportAwaited', 7);
     await sms.report(server, phoneOf(0), 'lost');
     await receivers.told(email, '?then=%2Fvillage%2Fmoney');
+  });
+
+  await step('the lost code still counts, and the page that a stranger named is not in the log', async () => {
+    expect(countEvents(server, 'RecordSignInCodeFailed')).toBe(0);
+    expect(countEvents(server, '/village/money')).toBe(0);
   });
 
   await step('the order of the member who heard nothing does not bind', async () => {
     await moveClock(server, '2026-01-07T06:30:00Z');
     expect(countEvents(server, 'BasketSet')).toBe(2);
   });
+});
+
+test('A lost text message is mailed only if the person still needs it', async () => {
+  const sms = await startSmsProvider();
+  const { receivers, settingsWith } = await startMailServer();
+  const server = await SpawnedServer.here(undefined, settingsWith(sms.settings));
+  afterTest(() => server.discard().finally(sms.stop));
+  const village = await found(server, 'village', 2);
+  const { coordinator, treasurer } = village.by;
+  const { personId } = village.members[0]!;
+  for (const contact of [{ phone: phoneOf(0) }, { email }]) await isReachedBy(village, personId, contact);
+  const loadReportId = async () => (await coordinator.ask('{ lostPhones { id } }')).lostPhones[0].id;
+
+  await step('a warning about a lost phone was mailed already', async () => {
+    await coordinator.does('reportLostPhone', { personId });
+    await treasurer.does('confirmLostPhone', { personId, reportId: await loadReportId() });
+    await awaitEvents(server, 'MessageSent', 1);
+    await sms.report(server, phoneOf(0), 'lost');
+    await awaitEvents(server, 'DeliveryReportClosed', 1);
+  });
+
+  await step('another member’s warning is outdated', async () => {
+    for (const contact of [{ phone: phoneOf(1) }, { email: 'other@example.org' }])
+      await isReachedBy(village, village.members[1]!.personId, contact);
+    await awaitEvents(server, 'MessageSent', 2);
+    await treasurer.does('cancelLostPhone', { personId, reportId: await loadReportId() });
+    await sms.report(server, phoneOf(1), 'lost');
+    await awaitEvents(server, 'DeliveryReportClosed', 2);
+  });
+
+  await server.stop();
+  expect(receivers.mails).toMatchObject([{ to: email, text: expect.stringContaining('lost their phone') }]);
+  expect(countEvents(server, 'MessageRefused')).toBe(0);
 });
 
 test('The doctor says why text messages fail, even if mails replace them all', async () => {

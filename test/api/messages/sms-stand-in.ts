@@ -21,6 +21,11 @@ export async function startSmsProvider() {
   const texts: { to: string; message: string }[] = [];
   /** For a number: the status code of its messages, or that they are taken without an answer. */
   const fates = new Map<string, number | 'no answer'>();
+  /** Each message has its own id. The first one to a number is "ATXid_<number>". */
+  const newestIdOf = (number: string): string => {
+    const count = texts.filter(({ to }) => to === number).length;
+    return count > 1 ? `ATXid_${number}_${count}` : `ATXid_${number}`;
+  };
   const server = createServer((request, response) => {
     void text(request).then((body) => {
       if (request.headers['apikey'] !== 'sms-sesame') return response.writeHead(401).end('It is invalid.');
@@ -31,13 +36,13 @@ export async function startSmsProvider() {
       if (statusCode === 'no answer') return request.socket.destroy();
       return response
         .writeHead(201)
-        .end(JSON.stringify({ SMSMessageData: { Recipients: [{ statusCode, messageId: `ATXid_${to}` }] } }));
+        .end(JSON.stringify({ SMSMessageData: { Recipients: [{ statusCode, messageId: newestIdOf(to) }] } }));
     });
   });
   const report: Report = ({ url }, phoneNumber, outcome) => {
     const result =
       outcome === 'lost' ? { status: 'Rejected', failureReason: 'DoNotDisturbRejection' } : { status: 'Success' };
-    const body = new URLSearchParams({ id: `ATXid_${phoneNumber}`, phoneNumber, ...result });
+    const body = new URLSearchParams({ id: newestIdOf(phoneNumber), phoneNumber, ...result });
     return fetch(`${url}/sms-reports`, { method: 'POST', body });
   };
   return { texts, fates, report, ...(await listenAs('africastalking', server)) };

@@ -25,6 +25,10 @@ const lost = (isAboutRecipient: boolean) => ({
   losses: [{ at: minute(1), reason: 'Why', isAboutRecipient }],
 });
 
+test('The warning names the instant of the loss', () => {
+  expect(explainLosses([lost(false)], minute(5))).toContain(minute(1));
+});
+
 test.each([
   ['one filtered message', true, [lost(false)], 5],
   ['one telephone that is off', false, [lost(true)], 5],

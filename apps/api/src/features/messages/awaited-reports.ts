@@ -5,7 +5,6 @@ import {
   nextTry,
   NoteBidDeadlineMessageLost,
   NotePhoneOrderMessageLost,
-  RecordSignInCodeFailed,
   suspiciousLossCount,
   type AwaitedReport,
   type MessagesState,
@@ -40,13 +39,13 @@ export async function awaitReport(
   } catch (err) {
     // This happens while an older server shares the log. A loss would go unnoticed, so nobody counts as told.
     log.warn({ err }, 'a delivery report can’t be awaited');
-    if (!message.signIn) await takeBack(message, models);
+    await takeBack(message, models);
   }
 }
 
 /** Takes back what was recorded because the message was sent. Each command has its effect only once. */
 export async function takeBack(message: SentText, models: ReadModels): Promise<void> {
-  const { personId, messageId, phoneOrders = [], tender, signIn } = message;
+  const { personId, messageId, phoneOrders = [], tender } = message;
   const key = `${messageId} lost`;
   for (const order of phoneOrders)
     await sendAsSystem(NotePhoneOrderMessageLost, { ...order, personId }, models, `${key} ${order.wordId}`);
@@ -54,8 +53,6 @@ export async function takeBack(message: SentText, models: ReadModels): Promise<v
     const move = { purchaseId: tender.purchaseId, supplierIds: [personId], closesAt: tender.movedTo };
     await sendAsSystem(NoteBidDeadlineMessageLost, move, models, key);
   }
-  if (signIn)
-    await sendAsSystem(RecordSignInCodeFailed, { sheetId: messageId, personId, sentTo: 'PHONE' }, models, key);
 }
 
 const longestPauseBeforeBinding = 5 * 60_000;
@@ -77,5 +74,5 @@ export function explainLosses(states: readonly MessagesState[], now: Instant): s
   const allLosses = states.flatMap(({ losses = [] }) => losses);
   const losses = sortBy(allLosses, ['at']).filter(({ at }) => isCurrent(at));
   const loss = losses.findLast(({ isAboutRecipient }) => !isAboutRecipient || losses.length >= suspiciousLossCount);
-  return loss && `A text message was lost on ${loss.at.slice(0, 10)}, and none has arrived since: ${loss.reason}`;
+  return loss && `A text message was lost at ${loss.at}, and none has arrived since: ${loss.reason}`;
 }

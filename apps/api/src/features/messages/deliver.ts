@@ -38,14 +38,16 @@ export async function deliver(
   const { channel, doubt } = receipt;
   const sendToOthers = async () => {
     const current = await reloadContacts(context, personId, noticeId);
-    await handOver(contactsAfter(channel, current.contacts), sending);
+    return handOver(contactsAfter(channel, current.contacts), sending);
   };
   // A warning about a lost phone also goes to the person's other contacts.
-  if (isWarned) sendToOthers().catch(() => undefined);
+  const copy = isWarned ? sendToOthers().catch(() => undefined) : undefined;
   // An order by phone must not bind a member who may not have heard of it.
   const phoneOrders = doubt ? [] : await recordAsTold(written, personId, messageId, models);
+  const isMailed = receipt.reportId !== undefined && (await copy) !== undefined;
+  const followUp = isMailed ? { isMailed: true as const } : { phoneOrders };
   // After a crash before the last of these steps, the message is sent again, and that one's report is awaited.
-  await awaitReport(receipt, { ...message, phoneOrders, ...ifSet({ topics }) }, models, parts);
+  await awaitReport(receipt, { ...message, ...followUp, ...ifSet({ topics }) }, models, parts);
   await sendAsSystem(RecordMessageSent, { ...message, channel }, models, messageId);
   if (doubt) await sendAsSystem(RecordMessageRefused, { personId, messageId, channel }, models);
 }

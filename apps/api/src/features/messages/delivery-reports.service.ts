@@ -1,4 +1,4 @@
-import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
+import { Inject, Injectable, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 import { mapAsync } from 'es-toolkit';
 import type { FastifyInstance, FastifyPluginCallback } from 'fastify';
@@ -19,14 +19,20 @@ import { Letters } from './letters.service';
 import { MessagePages } from './message-pages.service';
 import { replaceMessage } from './replace';
 
+const pauseBetweenUnknownLosses = 60_000;
+
 /** Learns of text messages that a provider has accepted and then not delivered, whichever server sent them. */
 @Injectable()
-export class DeliveryReports implements OnModuleInit {
+export class DeliveryReports implements OnModuleInit, OnModuleDestroy {
   /** Why text messages are lost at present. */
   fault: string | undefined;
   private readonly askedAt = new LRUCache<string, Instant>(upToEntries(100_000));
   /** A report can arrive before it is awaited. */
   private readonly posted = new LRUCache<string, Report>(upToEntries(5_000));
+  /** What `readAll` last found, by report id. Anybody can post a report, so an unknown id must load nothing. */
+  private readonly known = new Map<string, { readonly message: AwaitedReport; readonly models: ReadModels }>();
+  private readonly followUps = new Set<Promise<unknown>>();
+  private unknownLossLoggedAt = -Infinity;
 
   constructor(
     @Inject(INSTALLATION) private readonly installation: Installation,
@@ -41,9 +47,16 @@ export class DeliveryReports implements OnModuleInit {
       void this.host.httpAdapter.getInstance<FastifyInstance>().register(this.route);
   }
 
+  async onModuleDestroy(): Promise<void> {
+    await Promise.all(this.followUps);
+  }
+
   async readAll(signal: AbortSignal): Promise<void> {
     const associations = await this.loadAll();
     this.fault = explainLosses(associations, this.installation.models.clock.now());
+    this.known.clear();
+    for (const { awaited = [], models } of associations)
+      for (const message of awaited) this.known.set(message.reportId, { message, models });
     for (const { awaited = [], models } of associations)
       await inParallel(awaited, async (message) => {
         if (!signal.aborted) await this.read(message, models, signal).catch(this.logFailure);
@@ -96,23 +109,31 @@ export class DeliveryReports implements OnModuleInit {
     if (events.length === 0 || !association) return;
     log.warn({ personId, why: loss.reason }, 'a text message was reported as undelivered');
     const parts = { installation, log, letters };
-    if (signIn) await this.pages.sendByMail(association, personId, signIn);
+    if (signIn) await this.pages.replaceCode(message, association);
     else if (tender) await replaceSupplierMessage(message, association, parts);
     else await replaceMessage(message, { ...association, models }, parts);
   }
 
-  /** An awaited report is in the log before the provider gets its answer. */
+  /** The provider's answer waits only for the taking back. A report that is not known yet is left to `readAll`. */
   private async receive(form: URLSearchParams): Promise<void> {
     const report = readPostedReport(form);
     if (!report) return;
     const id = hashPostedId(form.get('id') ?? '', this.installation);
     this.posted.set(id, report);
-    for (const { awaited, models } of await this.loadAll()) {
-      const message = awaited?.find(({ reportId }) => reportId === id);
-      if (message) return this.read(message, models);
-    }
-    // The doctor's test message is such a one.
-    if (report.loss) this.log.info({ why: report.loss.reason }, 'an unknown text message was reported as undelivered');
+    const known = this.known.get(id);
+    if (!known) return this.logUnknownLoss(report);
+    this.known.delete(id);
+    if (report.loss) await takeBack(known.message, known.models);
+    const followUp = this.read(known.message, known.models).catch(this.logFailure);
+    this.followUps.add(followUp);
+    void followUp.finally(() => this.followUps.delete(followUp));
+  }
+
+  /** The doctor's test message is unknown to the server, and the operator needs the reason for its loss. */
+  private logUnknownLoss({ loss }: Report): void {
+    if (!loss || performance.now() < this.unknownLossLoggedAt + pauseBetweenUnknownLosses) return;
+    this.unknownLossLoggedAt = performance.now();
+    this.log.info({ why: loss.reason }, 'a new or unknown text message was reported as undelivered');
   }
 
   /** The provider does not sign its reports. Only the provider knows a message's random id. */

@@ -1,15 +1,17 @@
 import { randomUUID } from 'node:crypto';
 import { Inject, Injectable } from '@nestjs/common';
 import { mapAsync } from 'es-toolkit';
+import { LRUCache } from 'lru-cache';
 import {
   ChooseMessages,
   isContactConfirmed,
   SendSignInCode,
+  type AwaitedReport,
   type Contact,
   type MessagesState,
   hasValidCodes,
 } from '@jointly/domain';
-import { ifSet, type AssociationId, type PersonId } from '@jointly/kernel';
+import { ifSet, upToEntries, type AssociationId, type PersonId } from '@jointly/kernel';
 import { directory, type AssociationDocument, type PersonDocument } from '@jointly/read-models';
 import type { Logger } from 'pino';
 import type { Installation } from '@jointly/installation';
@@ -48,15 +50,12 @@ interface CodeOccasion {
   readonly failedContacts?: readonly Contact[];
 }
 
-/** Anybody can name a page, and its parameters may be personal. So the log gets only a plain path. */
-function toRecordedOccasion({ targetPath, sheetKey }: CodeOccasion) {
-  const [plainPath = '/'] = /^[\w/-]{1,400}/.exec(targetPath) ?? [];
-  return { targetPath: plainPath, ...ifSet({ sheetKey }) };
-}
-
 /** What people can do without signing in: have a code sent to them, and choose how messages reach them. */
 @Injectable()
 export class MessagePages implements MessageServer {
+  /** The page that each code opens, by its sheet's id. Anybody can name a page, so it stays out of the log. */
+  private readonly targetPaths = new LRUCache<string, string>(upToEntries(1_000));
+
   constructor(
     @Inject(INSTALLATION) private readonly installation: Installation,
     @Inject(LOGGER) private readonly log: Logger,
@@ -242,23 +241,25 @@ export class MessagePages implements MessageServer {
       hasOtherContact && contact === 'PHONE'
         ? () => this.sendByMail(associationDocument, personId, occasion)
         : undefined;
+    if (sendElsewhere) this.targetPaths.set(sheetId, targetPath);
     // The delivery is not awaited, so that the codes of other associations do not wait for its retries.
     this.deliveries
-      .send({
-        association,
-        personId,
-        contact,
-        address,
-        sheetId,
-        letter,
-        signIn: toRecordedOccasion(occasion),
-        sendElsewhere,
-      })
+      .send({ association, personId, contact, address, sheetId, letter, signIn: ifSet({ sheetKey }), sendElsewhere })
       .catch(this.logFailure);
   }
 
+  /** Replaces a lost code by an e-mail. After a restart or on another server, its link opens the home page. */
+  replaceCode({ personId, messageId, signIn }: AwaitedReport, association: AssociationDocument): Promise<void> {
+    const targetPath = this.targetPaths.get(messageId) ?? `/${association.id}`;
+    return this.sendByMail(association, personId, { ...signIn, targetPath });
+  }
+
   /** The person is read again, since their address may have changed while the text message was on its way. */
-  async sendByMail(association: AssociationDocument, personId: PersonId, occasion: CodeOccasion): Promise<void> {
+  private async sendByMail(
+    association: AssociationDocument,
+    personId: PersonId,
+    occasion: CodeOccasion,
+  ): Promise<void> {
     const models = this.installation.models.of(association.id);
     await models.status.waitFor([directory.name], await models.head(), 60_000);
     const [person] = await models.directory.personsById([personId]);

@@ -11,10 +11,13 @@ import { topicsFor } from './tasks';
 export async function replaceMessage(lost: AwaitedReport, context: AssociationContext, parts: DeliveryParts) {
   const { personId, messageId, noticeId } = lost;
   const { models } = context;
+  if (lost.isMailed) return;
   if (noticeId && (await isNoticeWithdrawn(noticeId, models))) return;
   const recipient = await reloadContacts(context, personId, noticeId);
   const contacts = contactsAfter('PHONE', recipient.contacts);
   const written = contacts.length > 0 && (await writeAgain(lost, recipient, context, parts));
+  const isNothingLeftToSay = written === undefined;
+  if (isNothingLeftToSay) return;
   const sending = written && prepareSending(written.letter, lost, models, parts);
   const receipt = sending && (await handOver(contacts, sending).catch(() => undefined));
   // The time to object begins again with the message that replaces the lost one.

@@ -82,11 +82,13 @@ export const DeliveryReportAwaited = defineEvent(
         mostInMessage,
       ),
     ),
+    /** The same message has also gone by e-mail, so its loss needs no replacement. */
+    isMailed: optionalFlag(),
     // One of the next four fields says what the message was about, so that any server can write it again.
     topics: optional(listSchema(keySchema, mostInMessage)),
     noticeId,
     tender: optional(objectSchema({ purchaseId: idSchema, key: keySchema, movedTo: optional(instantSchema) })),
-    signIn: optional(objectSchema({ targetPath: keySchema, sheetKey: optional(keySchema) })),
+    signIn: optional(objectSchema({ sheetKey: optional(keySchema) })),
   },
 );
 
