@@ -7,7 +7,7 @@ import { afterTest } from '../../support/harness/story';
 import { crawlDemo } from './demo-pages';
 import { oneFormOfEachKind, openPreviews } from './found-forms';
 import { checkGuards } from './guard-faults';
-import { findFaultsOfMissingFields } from './missing-fields';
+import { eachIdAndTheRest, findFaultsOfMissingFields } from './missing-fields';
 
 /** The forms that need a stage, a role or an input which the crawl of the demo does not have. */
 const unreachedForms = JSON.parse(readFileSync(join(__dirname, 'unreached-forms.json'), 'utf8')) as string[];
@@ -31,6 +31,6 @@ test('Every declared form is guarded and gives no server error in the demo, or i
     newlyUnreached: difference(unreached, unreachedForms),
     needlesslyListed: difference(unreachedForms, unreached),
     guards: (await checkGuards(pages)).faults,
-    missingFields: await findFaultsOfMissingFields(forms),
+    missingFields: await findFaultsOfMissingFields(forms, eachIdAndTheRest),
   }).toEqual({ failedPages: [], newlyUnreached: [], needlesslyListed: [], guards: [], missingFields: [] });
 });

@@ -6,7 +6,7 @@ import { giveRole, type Village } from '../../support/scenes/village';
 import { releasedServer } from '../../released/release';
 import { oneFormOfEachKind, onePageOfEachKind } from './found-forms';
 import { checkGuards } from './guard-faults';
-import { findFaultsOfMissingFields } from './missing-fields';
+import { eachField, findFaultsOfMissingFields } from './missing-fields';
 import { crawlOldData } from './old-pages';
 
 test('On the data of release 0.2, the pages open, and their forms are guarded and give no server error', async () => {
@@ -80,6 +80,6 @@ test('On the data of release 0.2, the pages open, and their forms are guarded an
   await step('each form is answered without a fault if any one field is missing', async () => {
     const forms = await oneFormOfEachKind(pages);
     expect(forms.length).toBeGreaterThan(50);
-    expect(await findFaultsOfMissingFields(forms)).toEqual([]);
+    expect(await findFaultsOfMissingFields(forms, eachField)).toEqual([]);
   });
 });

@@ -99,11 +99,11 @@ export async function oneFormOfEachKind(pages: readonly OpenedPage[]): Promise<F
   return uniqBy(forms, ({ kind }) => kind);
 }
 
-/** Sends a form with its sample values, but without the field `missing`. */
-export function sendForm({ path, fields, open }: Form, missing?: string): Promise<Response> {
+/** Sends a form with its sample values, but without the `missing` fields. */
+export function sendForm({ path, fields, open }: Form, missing: readonly string[] = []): Promise<Response> {
   const body = new FormData();
   for (const [name, value] of fields)
-    if (withoutNumbers(name) !== missing) body.append(name, name === 'idempotencyKey' ? randomUUID() : value);
+    if (!missing.includes(withoutNumbers(name))) body.append(name, name === 'idempotencyKey' ? randomUUID() : value);
   return open(path, body);
 }
 
