@@ -45,6 +45,18 @@ function unpack(release: Release): string {
   return directory;
 }
 
+async function expectSoundBackup(release: Release): Promise<void> {
+  const recording = readRecording(release);
+  const directory = join(freshDirectory(), 'data');
+  const backup = join(__dirname, release, 'backup.tar.gz.age');
+  const restored = await jointly(directory, ['backup', 'restore', backup], { JOINTLY_BACKUP_SECRET: backupSecret });
+  expect(restored).toMatchObject({ code: 0 });
+  const { server } = await releasedServer(release, directory);
+  afterTest(() => server.discard());
+  const program = new Program(release, server, { ...recording, seen: {} });
+  expect(await program.send(recording.afterRestore, 'from the whole backup, answer')).toEqual([]);
+}
+
 describe.each(laterReleases)('After an upgrade from commit %s,', (release) => {
   const recording = readRecording(release);
   const association = associations[release]!;
@@ -67,6 +79,8 @@ describe.each(laterReleases)('After an upgrade from commit %s,', (release) => {
       ]).toEqual([]);
     });
 
+    await step('its backup is restored, and gives the same answers', () => expectSoundBackup(release));
+
     await step('accepted.json has no entry that these answers do not need', () => {
       const entries = corrected.filter((entry) => entry.release === release && /^\*?(answer|page) /.test(entry.at));
       expect(entries.filter((entry) => !usedCorrections.has(entry))).toEqual([]);
@@ -77,17 +91,6 @@ describe.each(laterReleases)('After an upgrade from commit %s,', (release) => {
     });
 
     await step('the old and new events pass "jointly audit verify"', () => expectNoFault(server.directory));
-  });
-
-  test('its backup is restored, and gives the same answers', async () => {
-    const directory = join(freshDirectory(), 'data');
-    const backup = join(__dirname, release, 'backup.tar.gz.age');
-    const restored = await jointly(directory, ['backup', 'restore', backup], { JOINTLY_BACKUP_SECRET: backupSecret });
-    expect(restored).toMatchObject({ code: 0 });
-    const { server } = await releasedServer(release, directory);
-    afterTest(() => server.discard());
-    const program = new Program(release, server, { ...recording, seen: {} });
-    expect(await program.send(recording.afterRestore, 'from the whole backup, answer')).toEqual([]);
   });
 
   test('its audit export still verifies', () => expectSoundExport(unpack(release), association));
