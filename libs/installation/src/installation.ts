@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { CommandExecutor, LogRows, openSqliteFeed, openSqliteSnapshots, type EventStore } from '@jointly/event-store';
 import type { Contact } from '@jointly/domain';
-import { buildFormulaNote, resultsFormulaVersion } from '@jointly/indicators';
 import { wallClock, type Clock } from '@jointly/kernel';
 import {
   accessTokens,
@@ -13,7 +12,7 @@ import {
 } from '@jointly/privacy';
 import { ControlledClock } from '@jointly/processes';
 import { requireWholeLog } from '@jointly/projections';
-import { readModels } from '@jointly/read-models';
+import { formulaNote, readModels } from '@jointly/read-models';
 import type { Logger } from 'pino';
 import { openSharedFiles } from '@jointly/papers';
 import { openChannels } from '@jointly/messages';
@@ -228,7 +227,14 @@ function openExecutor({ store, keys, clock, snapshotsPath, log }: ExecutorParts)
   const snapshots = openSqliteSnapshots(snapshotsPath, (err, stream) =>
     log.warn({ err, stream }, 'a snapshot could not be used; the log is read instead'),
   );
-  const commonLookups = buildFormulaNote(resultsFormulaVersion);
-  const executor = new CommandExecutor({ store, registry, aggregates, sealer, clock, snapshots, commonLookups });
+  const executor = new CommandExecutor({
+    store,
+    registry,
+    aggregates,
+    sealer,
+    clock,
+    snapshots,
+    commonLookups: formulaNote,
+  });
   return { executor, sealer, lostKeys, snapshots };
 }

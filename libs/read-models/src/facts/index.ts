@@ -1,7 +1,7 @@
 // Facts tell in the same words what happened in joint actions of every kind. Indicators are computed from them.
 export * from './documents';
 export { AssociationRecordQueries } from './association-record';
-export { facts } from './projection';
+export { facts, formulaNote } from './projection';
 export { RecordQueries } from './records';
 export { PastFigures, type LogTime, type RecordedFact } from './past';
 export { isStandingTie, TieQueries, type Tie } from './ties';

@@ -2,7 +2,7 @@
 // savings or reliability. Each fact is stored, and is folded into a small state for its enterprise and joint action.
 // Such a state is called a "part". When a part changes, the totals of its member and of the association are updated.
 // `asOf` is always the association's time: the latest time at which any of its events was recorded.
-import { spreadOverInvitations, withNotedFormula } from '@jointly/indicators';
+import { buildFormulaNote, resultsFormulaVersion, spreadOverInvitations, withNotedFormula } from '@jointly/indicators';
 import {
   actingCategories,
   allAggregates,
@@ -95,3 +95,6 @@ function findRules(event: DomainEvent): AssociationTime['rules'] | undefined {
     ? associationEvent.data.rules
     : undefined;
 }
+
+/** What a server adds to each event, so that this projection knows when the server's formula began. */
+export const formulaNote = buildFormulaNote(resultsFormulaVersion);
