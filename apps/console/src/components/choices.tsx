@@ -63,6 +63,13 @@ export const FieldGroup = ({ label, children }: { readonly label: string; readon
   </fieldset>
 );
 
+/** Says which choice the next fields depend on. It is shown only by a browser that can't hide them. */
+export const Condition = ({ choice, isExcluded }: { readonly choice: string; readonly isExcluded?: boolean }) => (
+  <b class="condition" hidden>
+    {useVisit().t(isExcluded ? 'common.notFor' : 'common.onlyFor', { choice })}
+  </b>
+);
+
 /** A checkbox with fields that are in view only while it is ticked. */
 export const CheckboxWithFields = ({
   label,
@@ -73,6 +80,7 @@ export const CheckboxWithFields = ({
     <Checkbox {...tick}>{label}</Checkbox>
     {children && (
       <div class="group inline" role="group" aria-label={label}>
+        <Condition choice={label} />
         {children}
       </div>
     )}

@@ -103,6 +103,8 @@ textarea { inline-size: 100%; padding-block: .5rem }
 .stepper :is(button, .btn) { inline-size: 2.5rem; padding: 0; border: 0; background: none; box-shadow: none }
 .stepper input { inline-size: 2.25rem; padding: 0; border: 0; background: none; font-weight: 600; text-align: center }
 .stepper.wide input { inline-size: 5.5rem; font-size: 1.125rem }
+/* The room for − stays, so that + does not move when − appears. */
+.stepper.wide input:first-child { margin-inline-start: 2.5rem }
 .chosen .stepper { border-color: var(--main); background: var(--good-bg) }
 .checkout { position: sticky; inset-block-end: 0; z-index: 2; display: grid; gap: .5rem; margin: 0 -1rem -2rem; padding: .625rem 1rem .75rem; border-block-start: 1px solid var(--line); background: var(--card); box-shadow: var(--float) }
 .checkout :is(button, .btn) { min-block-size: 3rem; font-size: 1rem }

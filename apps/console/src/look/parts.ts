@@ -2,6 +2,12 @@
 export const parts = `
 /* Fields that belong to a checkbox */
 @supports selector(:has(a)) { .unfolds:not(:has(> .choice > :checked)) > .group { display: none } }
+/* Other browsers show all fields. They say when these apply, and drop the checkboxes that would only unfold them. */
+@supports not selector(:has(a)) {
+  b.condition { display: block !important; flex-basis: 100%; margin-bottom: .5rem }
+  .unless-planned, .if-bought { padding: .75rem; border: 1px solid var(--line); border-radius: .625rem }
+  .shares > .choice { display: none }
+}
 
 /* Page header and tabs */
 .head { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: flex-end; gap: .75rem 1rem }

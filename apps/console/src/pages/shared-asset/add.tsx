@@ -1,6 +1,6 @@
 import { compact } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
-import { CheckboxList, Form, Hidden, Input, Stack } from '../../components';
+import { CheckboxList, Condition, Form, Hidden, Input, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import { isViewer, type MemberVisit } from '../../visit';
 import { Cluster, loadClusters } from '../../parts/pickers/clusters';
@@ -61,6 +61,7 @@ export async function addMachine(visit: MemberVisit): Promise<PageContent> {
         <Stack>
           <KindFields />
           <div class="unless-planned">
+            <Condition choice={t('equipment.origins.plan')} isExcluded />
             <Input name="reading" />
           </div>
         </Stack>

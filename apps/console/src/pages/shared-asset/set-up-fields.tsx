@@ -1,7 +1,7 @@
 // The fields that open a machine for bookings with one approval: its value, its tariff and a hire rate. The browser
 // requires none of them, since a machine that is only planned has none. `completeSetUp` checks them.
 import type { ComponentProps } from 'preact';
-import { Input, Stack } from '../../components';
+import { Condition, Input, Stack } from '../../components';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { CreditorField, type Suppliers } from '../../parts/funding/creditor';
 import { useVisit } from '../../visit';
@@ -39,6 +39,7 @@ function ValueFields({ currency, suppliers, papers }: SetUpProps) {
         required={false}
       />
       <div class="if-bought">
+        <Condition choice={t('equipment.origins.false')} />
         <Stack>
           <CreditorField name="acquisition.supplierId" suppliers={suppliers} />
           <EarlierPaper of={papers?.evidence} label={t('funding.invoice')} />
@@ -109,6 +110,7 @@ export function SetUpFields({ mayBePlan, ...props }: SetUpProps & { readonly may
     <>
       <Input name="acquisition.isAlreadyOwned" type="radio" label={t('equipment.origin')} options={origins} />
       <div class="unless-planned">
+        {mayBePlan && <Condition choice={t('equipment.origins.plan')} isExcluded />}
         <Stack>
           <ValueFields {...props} />
           <PriceFields {...props} />

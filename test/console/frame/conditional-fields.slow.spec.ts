@@ -1,0 +1,33 @@
+import { foundOnSharedServer } from '../../support/scenes/shared-server';
+import { describeInBrowser, openPhoneLike } from '../browser/browser';
+import { signIn } from '../driver';
+import type { HttpPage } from '../driver/http-page';
+
+/** Opens a page for the coordinator. To imitate an older browser, `:has` gets a name that no browser knows. */
+async function open(path: string, selector: ':has(' | ':unknown(') {
+  const { server, village, home } = await foundOnSharedServer(1, ['coordinator', 'treasurer']);
+  const [page] = await signIn(server, village, [village.by.coordinator]);
+  const phone = await openPhoneLike(page as HttpPage);
+  await phone.route('**/*.css', async (route) => {
+    const response = await route.fetch();
+    await route.fulfill({ response, body: (await response.text()).replaceAll(':has(', selector) });
+  });
+  await phone.goto(`${home}/${path}`);
+  return phone;
+}
+
+describeInBrowser('Fields that depend on a choice', () => {
+  it.each([
+    ['equipment/new', 'Not for “We plan to buy or borrow it”'],
+    ['money/entry', 'Only for “Not paid yet'],
+  ])('name that choice on %s only if the browser can’t hide them', async (path, condition) => {
+    expect(await (await open(path, ':unknown(')).locator('main').innerText()).toContain(condition);
+    expect(await (await open(path, ':has(')).locator('main').innerText()).not.toContain(condition);
+  });
+
+  it('need no checkbox to unfold them in an older browser', async () => {
+    const phone = await open('recorded/new', ':unknown(');
+    expect(await phone.locator('.own').first().isVisible()).toBe(true);
+    expect(await phone.locator('[name=hasOwnAmounts]').isVisible()).toBe(false);
+  });
+});
