@@ -181,3 +181,24 @@ it.each([
   const { items, bills } = new RaisedBill();
   expect(sumBy(billsNamedBy(items, bills[increase]!, stated), ({ left }) => left)).toBe(stated);
 });
+
+it('A decision on an increase credits the tax of that increase, whatever rates the first bill has', () => {
+  const articles = [article('SALT', '10'), article('OIL', '10', { taxRate: '0.15' })];
+  const story = new RoundStory({ rules: { salesTax: '0.15' } }).agreed(articles).opened();
+  story.closedWith({ SALT: 10, OIL: 20 }, { SALT: 10 }).ordered().received();
+  for (const OIL of [16, 20]) {
+    passDays(story, 2);
+    story.handedOut(member, { SALT: 10, OIL }).billed();
+  }
+  const { itemId: lineId, action } = openItems(story.account(member)).at(-1)!;
+  const disputes = new Disputes(story);
+  const opened = disputes.opens({ enterpriseId: member, lineId, action: action! });
+  for (const [birr, net, tax] of [
+    [23, -20_00, -3_00],
+    [0, -40_00, -6_00],
+  ] as const) {
+    disputes.decides(opened, { amount: etb(birr) });
+    const creditNote = story.world.log.findLast(({ type }) => type === 'DecisionInvoiced')!.data['memberInvoice'];
+    expect(creditNote).toMatchObject({ taxes: [{ rate: '0.15', net, tax }] });
+  }
+});

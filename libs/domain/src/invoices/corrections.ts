@@ -18,7 +18,7 @@ import {
 import { isPrepayment } from '../accounts/state/item-ids';
 import { getRules, mayKeepBooks, type AssociationLookups } from '../authority';
 import { withAssociation } from '../framework/lookups';
-import { idSchema, type FieldValues } from '../framework/schemas';
+import { idSchema, type FieldValues, optionalFlag } from '../framework/schemas';
 import { systemOnly } from '../framework/system-only';
 import { billedAmounts, buildDecisionContent, type TaxedAction } from './decision-lines';
 import { ofMember, type InvoiceBookEvent } from './events';
@@ -74,21 +74,22 @@ type DecisionLookups = AssociationLookups & LogLookups & { readonly action: Stre
 export const InvoiceDecision = numbersCommand({
   type: 'InvoiceDecision',
   description: 'The system issues a credit note for what a decision on a dispute takes off a bill, or the opposite.',
-  fields: { ...ofMember, itemId: idSchema, undoes: idSchema, amount: moneySchema },
+  fields: { ...ofMember, itemId: idSchema, undoes: idSchema, amount: moneySchema, lowersIncrease: optionalFlag() },
   lookups: (command) => ({
     ...withAssociation(command),
     ...withLog(command),
     action: streamId(command.data.action.kind, command.association, command.data.action.id),
   }),
   rules: [systemOnly],
-  decide: ({ data: { amount: total, ...data }, now }, numbers, known: DecisionLookups) => {
+  decide: ({ data: { amount: total, lowersIncrease, ...data }, now }, numbers, known: DecisionLookups) => {
     const billingId = partId('billing', data.itemId, data.enterpriseId);
     // A prepayment has no invoice yet. Its later invoice will ignore the decision, so the decision needs a document.
     const hasInvoices = numbers.actions.has(data.action.id) || isPrepayment(data.undoes);
     if (numbers.billings.has(billingId) || !hasInvoices) return accept();
     const rules = getRules(known.association);
     // The total is split among the tax rates of the changed item: an earlier decision's document, or else the bill.
-    const amountsByTaxRate = numbers.decisions.get(data.undoes) ?? billedAmounts(known.action.state, data, rules);
+    const amountsByTaxRate =
+      numbers.decisions.get(data.undoes) ?? billedAmounts(known.action.state, data, rules, lowersIncrease);
     const dueAt = total.minor > 0 ? daysAfter(now, rules.paymentDueDays) : now;
     const memberInvoice = {
       billingId,

@@ -25,6 +25,8 @@ export interface TaxedAction {
    * For joint actions whose bills can have several tax rates: the amounts of each bill, by the id of its account item.
    */
   readonly taxedItems?: Map<string, GrossAmounts>;
+  /** The own amounts of the increases that `taxedItems` lists with those of their first bill. */
+  readonly taxedIncreases?: Map<string, GrossAmounts>;
   /** For joint actions with one tax rate for each billing: the billings, by their ids. */
   readonly allocations?: Map<string, { readonly taxRate?: string }>;
   readonly terms?: { readonly buyerOfRecord?: string };
@@ -38,10 +40,14 @@ export function billedAmounts(
   action: TaxedAction,
   { enterpriseId, undoes }: { readonly enterpriseId: string; readonly undoes: string },
   rules: Pick<AssociationRules, 'salesTax'>,
+  lowersIncrease = false,
 ): GrossAmounts {
-  const { taxedItems, allocations, terms = {} } = action;
+  const { taxedItems, taxedIncreases, allocations, terms = {} } = action;
+  const isChangedItem = (_amounts: GrossAmounts, itemId: string) => undoes.startsWith(itemId);
+  const amountsOfIncrease = lowersIncrease && taxedIncreases?.find(isChangedItem);
+  if (amountsOfIncrease) return amountsOfIncrease;
   const hasRatesPerBill = allocations === undefined;
-  if (hasRatesPerBill) return taxedItems?.find((_amounts, itemId) => undoes.startsWith(itemId)) ?? [];
+  if (hasRatesPerBill) return taxedItems?.find(isChangedItem) ?? [];
   const billingOfItem = allocations.find((_billing, id) => undoes.startsWith(partId('charge', id, enterpriseId)));
   const billing = billingOfItem ?? allocations.last();
   // A prepayment can be changed before anything was billed. The rate then comes from the association's rules.

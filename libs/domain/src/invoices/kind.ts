@@ -57,7 +57,7 @@ function numberBilling(event: RecordedEvent): Reaction[] {
  * Builds the command that issues a credit note or an invoice, if the decision on a dispute made this posting. So a
  * member's documents always add up to what the member owes.
  */
-function invoiceDecision({ party, action, itemId, undoes, amount, byDispute }: Posting): Reaction[] {
+function invoiceDecision({ party, action, itemId, undoes, amount, byDispute, lowersIncrease }: Posting): Reaction[] {
   const isChangeByDecision = byDispute && undoes !== undefined;
   if (!isChangeByDecision || !action || amount.minor === 0) return [];
   if (!billingCategories.includes(action.kind)) return [];
@@ -65,7 +65,7 @@ function invoiceDecision({ party, action, itemId, undoes, amount, byDispute }: P
   const isMonthlyCharge = action.part?.startsWith('billing') === true;
   if (action.kind === 'sharedAsset' && !isMonthlyCharge) return [];
   const data = { action: { kind: action.kind, id: action.id }, enterpriseId: party.id, itemId, undoes, amount };
-  return [{ type: InvoiceDecision.type, data }];
+  return [{ type: InvoiceDecision.type, data: { ...data, ...(lowersIncrease && { lowersIncrease }) } }];
 }
 
 /**

@@ -16,6 +16,7 @@ import { withoutPaidCredit } from '../rules/lowered-advances';
 import { obligationFields, newDebt, type Obligation } from '../rules/obligation';
 import { Postings } from '../rules/postings';
 import { openAccount, findItem, type AccountState, type OpenAccount } from '../state/account';
+import { billsOfIncrease } from '../state/increases';
 import { ownCharges } from '../state/continued-bills';
 import { postingDateField } from '../state/dates';
 import { chooseDebtId } from '../state/debt-of-bill';
@@ -58,7 +59,7 @@ export const PostObligation = systemCommand({
     const postings = new Postings(account, now, details, matchesOnce);
     if (lowersDebtByDecision) postDecision(postings, obligation, namedItem, amount.minor);
     else if (amount.minor !== 0) postChanges(postings, obligation, amount, now, getRules(association));
-    return accept(...postings.events.map(markChangeByDispute));
+    return accept(...postings.events.map((event) => markChangeByDispute(postings.account, event)));
   },
 });
 
@@ -93,8 +94,12 @@ function withDebtId({ items }: OpenAccount, obligation: Obligation, bill: NewIte
   return { ...bill, debtId: chooseDebtId(items, party, billWithDocuments, intent) };
 }
 
-const markChangeByDispute = (event: Postings['events'][number]): AccountEvent =>
-  isChangeByDispute(event.data) ? { ...event, data: { ...event.data, byDispute: true } } : event;
+function markChangeByDispute({ items }: OpenAccount, event: Postings['events'][number]): AccountEvent {
+  if (!isChangeByDispute(event.data)) return event;
+  const bill = items.get(event.data.undoes ?? '');
+  const lowersIncrease = bill && !bill.undoes && billsOfIncrease(items, bill).some((item) => item.isIncreaseOnly);
+  return { ...event, data: { ...event.data, byDispute: true, ...(lowersIncrease && { lowersIncrease }) } };
+}
 
 /**
  * Records that a new decision on a dispute replaces an earlier reduction, although there is nothing to cancel. That

@@ -183,6 +183,7 @@ export const ItemPosted = defineEvent(
       'The numbers of earlier documents that `document` credits or replaces. Earlier versions left it out.',
     ),
     byDispute: optionalFlag('Set if a decision on a dispute changes a debt. Earlier versions left it out.'),
+    lowersIncrease: optionalFlag('That dispute is only about an increase, so the increase’s rates of tax apply.'),
     ...effects,
     /** For example, a write-off has no lines if the debt was paid before the write-off was confirmed. */
     lines: described(

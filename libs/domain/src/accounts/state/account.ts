@@ -109,7 +109,16 @@ export function openAccount(
   };
 }
 
-const keepFieldsOfItem = createOmitter(['matches', 'standing', 'party', 'book', 'lines', 'takings', 'byDispute']);
+const keepFieldsOfItem = createOmitter([
+  'matches',
+  'standing',
+  'party',
+  'book',
+  'lines',
+  'takings',
+  'byDispute',
+  'lowersIncrease',
+]);
 
 /** Adds an item with all changes of its posting. */
 export function withPosting(before: OpenAccount, posting: Posting): OpenAccount {

@@ -28,7 +28,12 @@ export function withBill(round: Round, data: RoundData<'RoundMemberBilled'>): Ro
   };
   if (memberInvoice.taxes.length === 0) return billedRound;
   const itemId = partId('item', memberInvoice.billingId, enterpriseId);
-  return { ...billedRound, taxedItems: (round.taxedItems ?? Map()).set(itemId, chooseTaxedAmounts(round, data)) };
+  const amounts = chooseTaxedAmounts(round, data);
+  const taxedRound: Round = { ...billedRound, taxedItems: (round.taxedItems ?? Map()).set(itemId, amounts) };
+  const isIncrease = memberInvoice.corrects !== undefined && memberInvoice.total.minor > 0;
+  if (!isIncrease || amounts.length === 1) return taxedRound;
+  const ownAmounts = calculateGrossAmounts(memberInvoice);
+  return { ...taxedRound, taxedIncreases: (round.taxedIncreases ?? Map()).set(itemId, ownAmounts) };
 }
 
 /**

@@ -167,6 +167,8 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   readonly bills: Map<EnterpriseId, MemberBill>;
   /** The members' documents that state tax, by the ids of their items. */
   readonly taxedItems?: Map<string, GrossAmounts>;
+  /** The own amounts of increases of bills with several rates. Snapshots of 0.6 lack them, and then `taxedItems` applies. */
+  readonly taxedIncreases?: Map<string, GrossAmounts>;
   /** Whether the receipt, a hand-out or an invoice has changed since the last billing. */
   readonly isUnbilled: boolean;
 }
