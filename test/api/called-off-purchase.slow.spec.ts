@@ -1,5 +1,5 @@
 import { FlourPurchase } from '../docs/flour-purchase';
-import { proposals, verdict } from '../support/harness/client';
+import { moveClock, proposals, verdict } from '../support/harness/client';
 import { SpawnedServer } from '../support/harness/spawned-server';
 import { afterTest } from '../support/harness/story';
 import { found } from '../support/scenes/village';
@@ -13,6 +13,8 @@ test('Nobody took part in a purchase that was called off after its goods were ac
   const readTotal = async () =>
     (await flour.ask('{ results { total { actions saved { amount } participants { k } } } }')).results.total;
   expect(await readTotal()).toEqual({ actions: 1, saved: { amount: '150.00' }, participants: { k: 3 } });
+  await moveClock(server, '2026-04-02T08:00:00Z');
+  const readQuarter = () => flour.ask('{ quarterTotals(at: "2026-02-01T00:00:00Z") { saved { amount } } }');
 
   const { bulkPurchases } = await flour.ask(
     '{ bulkPurchases(first: 1) { nodes { id invoices { id } deliveries { id } } } }',
@@ -30,4 +32,6 @@ test('Nobody took part in a purchase that was called off after its goods were ac
     if (answer['proposals'].length > 0) await approver.does('decide', verdict(answer));
   }
   expect(await readTotal()).toEqual({ actions: 0, saved: { amount: '0.00' }, participants: { k: 0 } });
+  // What a finished quarter has recorded never changes.
+  expect(await readQuarter()).toEqual({ quarterTotals: { saved: { amount: '150.00' } } });
 });

@@ -60,7 +60,11 @@ export const quarterTotals = defineField('Query', 'quarterTotals', {
     const version = await models.results.versionOfQuarter(period, models.clock.now());
     const lines = await models.results.lines({}, { period, version });
     const { participants, saved } = addUpResults(lines, currency, allMembers);
-    if (Math.max(takingPart, participants.k) < smallestGroup) return null;
+    if (Math.max(takingPart, participants.k) < smallestGroup) {
+      // A later correction can take participants away, but not a quarter that was shown.
+      const linesAtEnd = await models.results.lines({}, { period, version, asOf: end });
+      if (addUpResults(linesAtEnd, currency, allMembers).participants.k < smallestGroup) return null;
+    }
     const counts = { start, end, formulaVersion: version, members, takingPart, participants };
     // An officer who sees the other joint actions could subtract them from the quarter's savings.
     const action = await listWithheldActions(viewer, models);
