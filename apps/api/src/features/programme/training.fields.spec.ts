@@ -26,6 +26,7 @@ const counts = async (
     name: (text: string) => text,
     clock: { now: () => '2026-02-01T00:00:00.000Z' },
     directory: {
+      association: () => Promise.resolve({ timeZone: 'Africa/Dakar' }),
       trainings: () => Promise.resolve([{ heldAt: '2026-01-05T09:00:00.000Z', enterpriseIds }]),
       mandates: () => Promise.resolve(mandates),
       enterprisesById: (ids: readonly string[]) => Promise.resolve(ids.map((id) => ({ id, kind }))),

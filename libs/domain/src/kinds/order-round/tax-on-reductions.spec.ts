@@ -146,7 +146,7 @@ describe('A mediator’s credit note', () => {
   it('uses the tax rate of a later invoice if that invoice is the disputed one', () => {
     const story = received(list, [{ OIL: 1 }, { BOX: 1 }]).billed();
     story.handedOut(bekele, { BOX: 0 }).handedOut(ama, { BOX: 1 }).billed();
-    dispute(story)(170);
+    dispute(story)(60);
     expect(documentsIn(story).at(-1)?.taxes).toEqual([{ rate: '0.2', net: -50_00, tax: -10_00 }]);
   });
 
