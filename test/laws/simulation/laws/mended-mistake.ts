@@ -38,6 +38,7 @@ export const mendedMistakeOf = (name: string, variant: Variant): Law => ({
   title: mendedMistake.title,
   async check({ history, play }) {
     const wasMade = await requireNoTrace(play, name, variant, history.seed);
+    requireThat(listVariants(mistakes[name]!).includes(variant), `The mistake "${name}" can’t be ${variant}.`);
     requireThat(wasMade, `The mistake "${name}" was not made.`);
   },
 });
@@ -46,7 +47,6 @@ export const mendedMistakeOf = (name: string, variant: Variant): Law => ({
 export async function requireNoTrace(play: Play, name: string, variant: Variant, seed: number): Promise<boolean> {
   const mistake = mistakes[name];
   if (!mistake) throw new Error(`There is no mistake "${name}".`);
-  requireThat(listVariants(mistake).includes(variant), `The mistake "${name}" can’t be ${variant}.`);
   const prepared = play
     .fork()
     .step('consortia get a budget', approveBudget)
