@@ -13,9 +13,11 @@ if [[ $* == "$FAILS"* ]]; then
 fi
 if [[ $* == *test* ]]; then echo 'Tests:  5 passed, 5 total'; fi`;
 
+const programs = ['install_programs', 'restore_driver', 'keep_driver'].map((name) => `${name}() { :; }`).join('\n');
+
 async function runCi(args: string[], failing = 'nothing') {
   const script = readFileSync(join(root, '.ci/run'), 'utf8');
-  const tree = await plant({ '.ci/run': script, '.ci/programs': 'install_programs() { :; }', npm });
+  const tree = await plant({ '.ci/run': script, '.ci/programs': programs, npm });
   afterTest(tree.remove);
   chmodSync(join(tree.path, 'npm'), 0o755);
   const env = { PATH: `${tree.path}:${process.env['PATH']}`, FAILS: failing };
