@@ -82,7 +82,7 @@ test.each([
     await receivers.greetsAfter;
     await moveClock(server, '2026-01-06T05:35:00Z');
     await awaitEvents(server, 'PhoneOrderMessageLost', 2);
-    await awaitEvents(server, 'PhoneOrderTold', 4);
+    await awaitEvents(server, 'PhoneOrderTold', 1);
     expect(receivers.mails).toMatchObject([{ to: email, text: expect.stringContaining('Your order by phone') }]);
     expect(await awaitFinding(/^warning/)).toMatch(new RegExp(`^(?!.*(sesame|2519)).*${reason}`));
   });
@@ -118,6 +118,36 @@ test.each([
     await moveClock(server, '2026-01-07T06:30:00Z');
     expect(countEvents(server, 'BasketSet')).toBe(2);
   });
+});
+
+test.each([
+  ['Twilio', startTwilio, 2],
+  ['Africa’s Talking', startSmsProvider, 1],
+])('An order whose message %s loses does not bind after a day without a server', async (_name, start, boundCount) => {
+  const sms = await start();
+  const settings = { ...sms.settings, JOINTLY_PUBLIC_URL: sms.settings.JOINTLY_SMS_URL };
+  let server = await SpawnedServer.here(undefined, settings);
+  afterTest(() => server.discard().finally(sms.stop));
+  await orderByPhone(server, 3);
+  await server.stop();
+  // Nobody hears what Africa's Talking posts now. The third message gets no report, which only Twilio can confirm.
+  if (start === startTwilio) await sms.report(server, phoneOf(0), 'lost');
+  server = await SpawnedServer.here(server.directory, { ...settings, JOINTLY_CLOCK_START: '2026-01-07T12:00:00.000Z' });
+  await sms.report(server, phoneOf(1), 'delivered');
+  await awaitEvents(server, 'BasketSet', boundCount);
+  await moveClock(server, '2026-01-09T12:00:00Z');
+  await awaitEvents(server, 'DeliveryReportClosed', 3);
+  expect([countEvents(server, 'PhoneOrderTold'), countEvents(server, 'BasketSet')]).toEqual([boundCount, boundCount]);
+});
+
+test('An order binds after a day without a report, if the server has listened all the time', async () => {
+  const sms = await startSmsProvider();
+  const settings = { ...sms.settings, JOINTLY_PUBLIC_URL: sms.settings.JOINTLY_SMS_URL };
+  const server = await SpawnedServer.here(undefined, settings);
+  afterTest(() => server.discard().finally(sms.stop));
+  await orderByPhone(server, 1);
+  await moveClock(server, '2026-01-07T05:30:00Z');
+  expect(await awaitEvents(server, 'BasketSet', 1)).toBe(1);
 });
 
 test('A lost text message is mailed only if the person still needs it', async () => {

@@ -38,12 +38,12 @@ test('An SMS is sent again only if it is certain that the provider did not accep
   const outcomes = async () => [eventsOf('MessageSent'), eventsOf('MessageRefused'), countOf(unpaid)].join();
   await eventually(outcomes, (counts) => counts === '2,2,1', 30_000);
   expect(sms.texts.find(({ to }) => to === reached)?.message).toContain('Your order by phone');
-  expect(eventsOf('PhoneOrderTold')).toBe(1);
+  expect([eventsOf('DeliveryReportAwaited'), eventsOf('PhoneOrderTold')]).toEqual([1, 0]);
 
   sms.fates.delete(unpaid);
   await moveClock(server, '2026-01-06T05:50:00Z');
   await eventually(
-    async () => eventsOf('PhoneOrderTold'),
+    async () => eventsOf('DeliveryReportAwaited'),
     (count) => count === 2,
     30_000,
   );

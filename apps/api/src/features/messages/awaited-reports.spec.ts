@@ -8,7 +8,7 @@ const minutesInDay = 24 * 60;
 
 function listMinutesOfAsking(phoneOrders: readonly object[]): number[] {
   let askedAt: Instant | undefined;
-  return range(minutesInDay).filter((count) => {
+  return range(minutesInDay + 1).filter((count) => {
     const isDue = isTimeToAsk({ since: minute(0), phoneOrders } as AwaitedReport, askedAt, minute(count));
     if (isDue) askedAt = minute(count);
     return isDue;
@@ -17,7 +17,7 @@ function listMinutesOfAsking(phoneOrders: readonly object[]): number[] {
 
 test('A provider is asked at growing intervals, but also just before an order by phone binds', () => {
   expect(listMinutesOfAsking([])).toEqual([0, 1, 4, 16, 64, 256, 1024]);
-  expect(listMinutesOfAsking([{}]).at(-1)).toBeGreaterThanOrEqual(minutesInDay - 5);
+  expect(listMinutesOfAsking([{}]).at(-1)).toBe(minutesInDay);
 });
 
 const lost = (isAboutRecipient: boolean) => ({

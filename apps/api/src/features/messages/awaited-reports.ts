@@ -5,12 +5,14 @@ import {
   nextTry,
   NoteBidDeadlineMessageLost,
   NotePhoneOrderMessageLost,
+  NotePhoneOrderTold,
+  orderRoundStream,
   suspiciousLossCount,
   type AwaitedReport,
   type MessagesState,
 } from '@jointly/domain';
 import type { Installation, ReadModels } from '@jointly/installation';
-import { daysAfter, later, type Instant } from '@jointly/kernel';
+import { daysAfter, ifSet, later, type Instant } from '@jointly/kernel';
 import type { Receipt } from '@jointly/messages';
 import { sendAsSystem } from '../../core/commands/as-system';
 import type { DeliveryParts } from './hand-over';
@@ -39,29 +41,52 @@ export async function awaitReport(
   } catch (err) {
     // This happens while an older server shares the log. A loss would go unnoticed, so nobody counts as told.
     log.warn({ err }, 'a delivery report can’t be awaited');
-    await takeBack(message, models);
+    await recordSupplierAsUntold(message, models);
   }
 }
 
-/** Takes back what was recorded because the message was sent. Each command has its effect only once. */
-export async function takeBack(message: SentText, models: ReadModels): Promise<void> {
-  const { personId, messageId, phoneOrders = [], tender } = message;
-  const key = `${messageId} lost`;
+/**
+ * Lets the message's orders by phone bind a day after it was sent.
+ * @param sentAt absent for a message that was sent just now
+ */
+export async function recordAsTold(message: SentText, models: ReadModels, sentAt?: Instant): Promise<void> {
+  const { personId, phoneOrders = [] } = message;
   for (const order of phoneOrders)
-    await sendAsSystem(NotePhoneOrderMessageLost, { ...order, personId }, models, `${key} ${order.wordId}`);
-  if (tender?.movedTo) {
-    const move = { purchaseId: tender.purchaseId, supplierIds: [personId], closesAt: tender.movedTo };
-    await sendAsSystem(NoteBidDeadlineMessageLost, move, models, key);
-  }
+    await sendAsSystem(NotePhoneOrderTold, { ...order, personId, ...ifSet({ sentAt }) }, models);
 }
 
-const longestPauseBeforeBinding = 5 * 60_000;
+/** Counts an awaited message as delivered. Its orders by phone bind at once if their day to object is over. */
+export async function recordAsDelivered(message: AwaitedReport, models: ReadModels, { executor }: Installation) {
+  await recordAsTold(message, models, message.since);
+  for (const { roundId } of message.phoneOrders ?? [])
+    await executor.recordDueDeadlines(orderRoundStream(models.association, roundId));
+}
 
-/** A provider is asked at growing intervals. They stay short while an order by phone is about to bind. */
-export function isTimeToAsk({ since, phoneOrders = [] }: AwaitedReport, askedAt: Instant | undefined, now: Instant) {
+/** Records the loss in the joint actions that the message was about. Each command has its effect only once. */
+export async function recordAsLost(message: SentText, models: ReadModels): Promise<void> {
+  const { personId, messageId, phoneOrders = [] } = message;
+  for (const order of phoneOrders)
+    await sendAsSystem(NotePhoneOrderMessageLost, { ...order, personId }, models, `${messageId} lost ${order.wordId}`);
+  await recordSupplierAsUntold(message, models);
+}
+
+export async function recordSupplierAsUntold({ personId, messageId, tender }: SentText, models: ReadModels) {
+  if (!tender?.movedTo) return;
+  const move = { purchaseId: tender.purchaseId, supplierIds: [personId], closesAt: tender.movedTo };
+  await sendAsSystem(NoteBidDeadlineMessageLost, move, models, `${messageId} lost`);
+}
+
+export const isDayOld = ({ since }: AwaitedReport, now: Instant): boolean => now >= daysAfter(since, 1);
+
+const longestPauseForOrders = 60 * 60_000;
+
+/** A provider is asked at growing intervals. For an order by phone, it is also asked when the day to object ends. */
+export function isTimeToAsk(message: AwaitedReport, askedAt: Instant | undefined, now: Instant): boolean {
+  const { since, phoneOrders = [] } = message;
   if (!askedAt || now >= nextTry({ since, triedAt: askedAt })) return true;
-  const isAboutToBind = phoneOrders.length > 0 && now < daysAfter(since, 1);
-  return isAboutToBind && now >= later(askedAt, longestPauseBeforeBinding);
+  if (phoneOrders.length === 0) return false;
+  const hasDayJustEnded = isDayOld(message, now) && !isDayOld(message, askedAt);
+  return hasDayJustEnded || now >= later(askedAt, longestPauseForOrders);
 }
 
 /**

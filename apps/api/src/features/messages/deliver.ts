@@ -1,17 +1,11 @@
 // Delivers a message that this server has claimed.
-import {
-  NotePhoneOrderTold,
-  RecordMessageRefused,
-  RecordMessageSent,
-  type AwaitedReport,
-  type Contact,
-} from '@jointly/domain';
+import { RecordMessageRefused, RecordMessageSent, type AwaitedReport, type Contact } from '@jointly/domain';
 import { ifSet, orThrow, type PersonId } from '@jointly/kernel';
 import type { Letter } from '@jointly/messages';
 import type { AssociationDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { sendAsSystem } from '../../core/commands/as-system';
-import { awaitReport } from './awaited-reports';
+import { awaitReport, recordAsTold } from './awaited-reports';
 import { contactsAfter, handOver, type DeliveryParts, type Sending } from './hand-over';
 import { listNoticeContacts } from './notices';
 import { loadRecipient } from './people';
@@ -29,7 +23,7 @@ export async function deliver(
   parts: DeliveryParts,
 ): Promise<void> {
   const { models } = context;
-  const { letter, topics, noticeId } = written;
+  const { letter, topics, noticeId, phoneOrders = [] } = written;
   const message = { personId, messageId, ...ifSet({ noticeId }) };
   const sending = prepareSending(letter, message, models, parts);
   const { contacts, isWarned } = await reloadContacts(context, personId, noticeId);
@@ -42,9 +36,10 @@ export async function deliver(
   };
   // A warning about a lost phone also goes to the person's other contacts.
   const copy = isWarned ? sendToOthers().catch(() => undefined) : undefined;
-  // An order by phone must not bind a member who may not have heard of it.
-  const phoneOrders = doubt ? [] : await recordAsTold(written, personId, messageId, models);
   const isMailed = receipt.reportId !== undefined && (await copy) !== undefined;
+  // An order by phone must not bind a member who may not have heard of it.
+  const mayBeLost = Boolean(doubt ?? receipt.reportId) && !isMailed;
+  if (!mayBeLost) await recordAsTold({ ...message, phoneOrders }, models);
   const followUp = isMailed ? { isMailed: true as const } : { phoneOrders };
   // After a crash before the last of these steps, the message is sent again, and that one's report is awaited.
   await awaitReport(receipt, { ...message, ...followUp, ...ifSet({ topics }) }, models, parts);
@@ -61,24 +56,6 @@ export function prepareSending(
   const onRefused = (channel: Contact) =>
     sendAsSystem(RecordMessageRefused, { personId, messageId, channel, isFinal: true }, models);
   return { personId, messageId, letter, channels: installation.channels, log, onRefused };
-}
-
-/**
- * Returns the orders whose time to object began with this message, and not with one to another delegate.
- * @param key the same for all tries of one message
- */
-export async function recordAsTold(
-  { phoneOrders = [] }: WrittenMessage,
-  personId: PersonId,
-  key: string,
-  models: ReadModels,
-) {
-  const toldOrders: typeof phoneOrders = [];
-  for (const order of phoneOrders) {
-    const outcome = await sendAsSystem(NotePhoneOrderTold, { ...order, personId }, models, `${key} ${order.wordId}`);
-    if (outcome.repeated || outcome.events.length > 0) toldOrders.push(order);
-  }
-  return toldOrders;
 }
 
 /** Reads a person again, since they may have changed their address or stopped messages in the meantime. */

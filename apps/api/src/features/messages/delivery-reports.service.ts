@@ -12,7 +12,16 @@ import { sendAsSystem } from '../../core/commands/as-system';
 import { inParallel } from '../../core/commands/each';
 import { INSTALLATION, LOGGER } from '../../core/installation/tokens';
 import { awaitReadModels } from './tasks';
-import { daysToWait, explainLosses, hashPostedId, isTimeToAsk, takeBack } from './awaited-reports';
+import {
+  daysToWait,
+  explainLosses,
+  hashPostedId,
+  isDayOld,
+  isTimeToAsk,
+  recordAsDelivered,
+  recordAsLost,
+  recordSupplierAsUntold,
+} from './awaited-reports';
 import { replaceSupplierMessage } from './bid-reminders';
 import { describeFailure } from './hand-over';
 import { Letters } from './letters.service';
@@ -31,6 +40,10 @@ export class DeliveryReports implements OnModuleInit, OnModuleDestroy {
   private readonly posted = new LRUCache<string, Report>(upToEntries(5_000));
   /** What `readAll` last found, by report id. Anybody can post a report, so an unknown id must load nothing. */
   private readonly known = new Map<string, { readonly message: AwaitedReport; readonly models: ReadModels }>();
+  /** The reports that were awaited before this server started. They may have been posted while no server listened. */
+  private awaitedAtStart: ReadonlySet<string> | undefined;
+  /** The messages that got a report, or were judged without one. */
+  private readonly judged = new LRUCache<string, true>(upToEntries(100_000));
   private readonly followUps = new Set<Promise<unknown>>();
   private unknownLossLoggedAt = -Infinity;
 
@@ -57,6 +70,7 @@ export class DeliveryReports implements OnModuleInit, OnModuleDestroy {
     this.known.clear();
     for (const { awaited = [], models } of associations)
       for (const message of awaited) this.known.set(message.reportId, { message, models });
+    this.awaitedAtStart ??= new Set(this.known.keys());
     for (const { awaited = [], models } of associations)
       await inParallel(awaited, async (message) => {
         if (!signal.aborted) await this.read(message, models, signal).catch(this.logFailure);
@@ -78,22 +92,37 @@ export class DeliveryReports implements OnModuleInit, OnModuleDestroy {
   private async read(message: AwaitedReport, models: ReadModels, signal?: AbortSignal): Promise<void> {
     const { reportId, since } = message;
     const now = models.clock.now();
-    const report = this.posted.get(reportId) ?? (await this.askIfDue(message, now));
-    if (report?.loss) await this.followUp(message, report.loss, models, signal);
-    else if (report) await sendAsSystem(CloseDeliveryReport, { reportId, hasArrived: true }, models);
-    else if (now > daysAfter(since, daysToWait)) await sendAsSystem(CloseDeliveryReport, { reportId }, models);
-    if (report) this.posted.delete(reportId);
+    const { fetchReport } = this.installation.channels.PHONE ?? {};
+    const isAsking = fetchReport !== undefined && isTimeToAsk(message, this.askedAt.get(reportId), now);
+    if (isAsking) this.askedAt.set(reportId, now);
+    const report = isAsking ? await fetchReport(reportId) : this.posted.get(reportId);
+    if (report) {
+      this.judged.set(reportId, true);
+      if (report.loss) await this.followUp(message, report.loss, models, signal);
+      else await this.closeAsDelivered(message, models);
+      this.posted.delete(reportId);
+      return;
+    }
+    if (isDayOld(message, now) && (isAsking || !fetchReport)) await this.judgeWithoutReport(message, models);
+    if (now > daysAfter(since, daysToWait)) await sendAsSystem(CloseDeliveryReport, { reportId }, models);
   }
 
-  private async askIfDue(message: AwaitedReport, now: Instant): Promise<Report | undefined> {
+  private async closeAsDelivered(message: AwaitedReport, models: ReadModels): Promise<void> {
+    await recordAsDelivered(message, models, this.installation);
+    await sendAsSystem(CloseDeliveryReport, { reportId: message.reportId, hasArrived: true }, models);
+  }
+
+  /** Some networks report nothing. So a message counts after a day, unless the report of its loss could have been missed. */
+  private async judgeWithoutReport(message: AwaitedReport, models: ReadModels): Promise<void> {
     const { reportId } = message;
-    const fetchReport = this.installation.channels.PHONE?.fetchReport;
-    if (!fetchReport || !isTimeToAsk(message, this.askedAt.get(reportId), now)) return undefined;
-    this.askedAt.set(reportId, now);
-    return fetchReport(reportId);
+    if (this.judged.has(reportId)) return;
+    const mayBeMissed = !this.installation.channels.PHONE?.fetchReport && this.awaitedAtStart?.has(reportId);
+    if (mayBeMissed) await recordSupplierAsUntold(message, models);
+    else await recordAsDelivered(message, models, this.installation);
+    this.judged.set(reportId, true);
   }
 
-  /** Taking back comes first, so that no crash leaves a closed report with an order that still binds. */
+  /** The loss is recorded first, so that no crash leaves a closed report with a supplier who still counts as told. */
   private async followUp(
     message: AwaitedReport,
     loss: NonNullable<Report['loss']>,
@@ -102,7 +131,7 @@ export class DeliveryReports implements OnModuleInit, OnModuleDestroy {
   ) {
     const { installation, log, letters } = this;
     const { reportId, personId, signIn, tender } = message;
-    await takeBack(message, models);
+    await recordAsLost(message, models);
     await awaitReadModels(models, await models.head(), signal);
     const association = await models.directory.association();
     const { events } = await sendAsSystem(CloseDeliveryReport, { reportId, loss }, models);
@@ -114,7 +143,7 @@ export class DeliveryReports implements OnModuleInit, OnModuleDestroy {
     else await replaceMessage(message, { ...association, models }, parts);
   }
 
-  /** The provider's answer waits only for the taking back. A report that is not known yet is left to `readAll`. */
+  /** The provider's answer waits only until a loss is recorded. A report that is not known yet is left to `readAll`. */
   private async receive(form: URLSearchParams): Promise<void> {
     const report = readPostedReport(form);
     if (!report) return;
@@ -123,7 +152,7 @@ export class DeliveryReports implements OnModuleInit, OnModuleDestroy {
     const known = this.known.get(id);
     if (!known) return this.logUnknownLoss(report);
     this.known.delete(id);
-    if (report.loss) await takeBack(known.message, known.models);
+    if (report.loss) await recordAsLost(known.message, known.models);
     const followUp = this.read(known.message, known.models).catch(this.logFailure);
     this.followUps.add(followUp);
     void followUp.finally(() => this.followUps.delete(followUp));

@@ -1,7 +1,8 @@
 // Replaces a lost text message by an e-mail. The log has no letters, so the message is written again.
 import { noMessages, RecordMessageRefused, type AwaitedReport } from '@jointly/domain';
 import { sendAsSystem } from '../../core/commands/as-system';
-import { prepareSending, recordAsTold, reloadContacts, type AssociationContext, type WrittenMessage } from './deliver';
+import { recordAsTold } from './awaited-reports';
+import { prepareSending, reloadContacts, type AssociationContext, type WrittenMessage } from './deliver';
 import { contactsAfter, handOver, type DeliveryParts } from './hand-over';
 import { chooseNewsFinders } from './news/finders';
 import { isNoticeWithdrawn, loadDueNotices } from './notices';
@@ -20,8 +21,8 @@ export async function replaceMessage(lost: AwaitedReport, context: AssociationCo
   if (isNothingLeftToSay) return;
   const sending = written && prepareSending(written.letter, lost, models, parts);
   const receipt = sending && (await handOver(contacts, sending).catch(() => undefined));
-  // The time to object begins again with the message that replaces the lost one.
-  if (written && receipt) await recordAsTold(written, personId, `${messageId} again`, models);
+  // The time to object begins with the message that replaces the lost one.
+  if (written && receipt) await recordAsTold({ ...written, personId, messageId }, models);
   else await sendAsSystem(RecordMessageRefused, { personId, messageId, channel: 'PHONE' }, models);
 }
 

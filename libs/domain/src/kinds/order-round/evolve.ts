@@ -6,6 +6,7 @@ import { omit } from 'es-toolkit';
 import { Map } from 'immutable';
 import {
   daysAfter,
+  latest,
   Decimal,
   ifSet,
   type EnterpriseId,
@@ -196,10 +197,10 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
     };
     return { ...round, words: round.words.set(wordId, { ...word, recordedBy }) };
   },
-  PhoneOrderTold: (round, { data: { wordId }, occurredAt }) => ({
-    ...round,
-    phoneOrdersBindAt: (round.phoneOrdersBindAt ?? Map()).set(wordId, daysAfter(occurredAt, 1)),
-  }),
+  PhoneOrderTold: (round, { data: { wordId, sentAt }, occurredAt }) => {
+    const bindsAt = latest(occurredAt, daysAfter(sentAt ?? occurredAt, 1));
+    return { ...round, phoneOrdersBindAt: (round.phoneOrdersBindAt ?? Map()).set(wordId, bindsAt) };
+  },
   PhoneOrderMessageLost: (round, { data: { wordId } }) => ({
     ...round,
     ...ifSet({ phoneOrdersBindAt: round.phoneOrdersBindAt?.delete(wordId) }),

@@ -65,11 +65,22 @@ describe('An order by phone', () => {
 
   it('does not become binding by a lost message, but a day after the one that replaces it', () => {
     const story = phoned();
-    story.told();
     story.does(NotePhoneOrderMessageLost, { ...story.word, personId: delegate }, systemActor);
     story.waits(days(1));
     story.told();
     story.waits(days(1) - 1);
+    expect(story.quantity).toBeUndefined();
+    story.waits(1);
+    expect(story.quantity).toBe('3');
+  });
+
+  it('becomes binding a day after its message was sent, although the report came later and another message was lost', () => {
+    const story = phoned();
+    const message = { ...story.word, personId: delegate };
+    const sentAt = story.world.now;
+    story.waits(days(1) - 1);
+    story.does(NotePhoneOrderTold, { ...message, sentAt }, systemActor);
+    story.does(NotePhoneOrderMessageLost, message, systemActor);
     expect(story.quantity).toBeUndefined();
     story.waits(1);
     expect(story.quantity).toBe('3');

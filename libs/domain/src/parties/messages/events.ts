@@ -75,7 +75,7 @@ export const DeliveryReportAwaited = defineEvent(
     reportId,
     personId: personIdSchema,
     messageId: idSchema,
-    /** The orders by phone whose time to object began with this message. */
+    /** The orders by phone that the message tells of. */
     phoneOrders: optional(
       listSchema(
         objectSchema({ roundId: idSchema, wordId: idSchema, enterpriseId: enterpriseIdSchema }),

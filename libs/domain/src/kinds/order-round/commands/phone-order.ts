@@ -15,7 +15,7 @@ import {
   type PaperEvent,
 } from '../../../authority';
 import { getOrThrow } from '../../../framework/get-or-throw';
-import { enterpriseIdSchema, idSchema, personIdSchema } from '../../../framework/schemas';
+import { enterpriseIdSchema, idSchema, instantSchema, personIdSchema } from '../../../framework/schemas';
 import { systemOnly } from '../../../framework/system-only';
 import { actsFor } from '../../../party-states/enterprise/state';
 import type { RoundData, RoundEvent } from '../events';
@@ -69,11 +69,12 @@ export const RecordPhoneOrder = roundCommand<RoundLookups & MemberLookups, typeo
 });
 
 const notificationFields = { wordId: idSchema, enterpriseId: enterpriseIdSchema, personId: personIdSchema };
+const toldFields = { ...notificationFields, sentAt: optional(instantSchema) };
 
-export const NotePhoneOrderTold = roundCommand<RoundLookups & MemberLookups, typeof notificationFields>({
+export const NotePhoneOrderTold = roundCommand<RoundLookups & MemberLookups, typeof toldFields>({
   type: 'NotePhoneOrderTold',
   description: 'The system records that it sent a member’s delegate a message about an order by phone.',
-  fields: notificationFields,
+  fields: toldFields,
   lookups: withRoundMember,
   allowed: [systemOnly],
   decide: ({ data: { enterpriseId, ...data }, now }, { words, phoneOrdersBindAt }, { enterprise }) => {
@@ -98,8 +99,9 @@ export const NotePhoneOrderMessageLost = roundCommand<RoundLookups & MemberLooku
   lookups: withRoundMember,
   allowed: [systemOnly],
   decide: ({ data: { enterpriseId: _, ...data } }, { words, phoneOrdersBindAt }) => {
-    const isAboutToBind = words.has(data.wordId) && phoneOrdersBindAt?.has(data.wordId);
-    return isAboutToBind ? accept({ type: 'PhoneOrderMessageLost', data }) : accept();
+    // The loss does not matter if another message has reached the member.
+    const isUntold = words.has(data.wordId) && !phoneOrdersBindAt?.has(data.wordId);
+    return isUntold ? accept({ type: 'PhoneOrderMessageLost', data }) : accept();
   },
 });
 

@@ -129,7 +129,13 @@ export const PhoneOrderRecorded = defineEvent(
 export const PhoneOrderTold = defineEvent(
   'PhoneOrderTold',
   'A member was sent a message about its order by phone, which binds a day later unless somebody rejects it.',
-  { wordId: idSchema, ...ofRound, personId: personIdSchema },
+  {
+    wordId: idSchema,
+    ...ofRound,
+    personId: personIdSchema,
+    /** When the message was sent, if its delivery report was awaited first. */
+    sentAt: optional(instantSchema),
+  },
 );
 
 export const PhoneOrderMessageLost = defineEvent(
