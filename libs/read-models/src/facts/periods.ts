@@ -102,6 +102,21 @@ export class PeriodQueries {
     });
   }
 
+  /** The participants of a period, as they were known at its end. */
+  participantsAtEnd(period: Period): Promise<ReadonlySet<EnterpriseId>> {
+    return this.reader.cached(['participantsAtEnd', period.from, period.until], async () => {
+      const participants = new Set<EnterpriseId>();
+      const inPeriod = sql`AND "lastAt" >= ${period.from} AND since < ${period.until}`;
+      for (const action of await this.reader.find('actions', {}, inPeriod)) {
+        const { participation } = await this.partsAtEnd(action, {}, period);
+        const state = partFolds.participation.merge(participation);
+        for (const enterprise of findPeriodParticipants(state, period)) participants.add(enterprise);
+        await nextTurn();
+      }
+      return participants;
+    });
+  }
+
   /** Each member's part in each recorded action, as it stood at `asOf` or stands now. */
   recordedDays(asOf?: Instant, actionIds?: ReadonlySet<string>) {
     return readRecordedDays(this.reader, asOf, actionIds);

@@ -1,6 +1,7 @@
 // An association's totals for a quarter, for people who follow several associations.
 import { Type, type Static } from '@sinclair/typebox';
-import { addUpResults, ratioShape } from '@jointly/indicators';
+import { addUpResults, ratioShape, type Period } from '@jointly/indicators';
+import type { ReadModels } from '@jointly/installation';
 import { instantSchema } from '@jointly/domain';
 import { money, moneySchema, nullable, described, type Instant } from '@jointly/kernel';
 import { directory, facts, defineDocument, wholeList } from '@jointly/read-models';
@@ -37,6 +38,21 @@ class QuarterArgs {
   at!: Instant;
 }
 
+async function readResults(request: { period: Period; version: number; asOf?: Instant }, models: ReadModels) {
+  const { currency } = await requireAssociation(models);
+  const { entries } = await models.directory.enterprises(wholeList);
+  const members = listMembersDuring(await withEarlierAdmissions(entries, models, request.asOf), request.period);
+  return addUpResults(await models.results.lines({}, request), currency, members);
+}
+
+/** A later correction or change of the rules can take participants away, but not the savings that a quarter has shown. */
+async function wasShownAtEnd(period: Period, version: number, models: ReadModels): Promise<boolean> {
+  const { participants } = await readResults({ period, version, asOf: period.until }, models);
+  if (participants.k >= smallestGroup) return true;
+  const hasSavings = sumOfLargeGroup(await readRecordedSavings(period, models), []) !== null;
+  return hasSavings && (await models.periods.participantsAtEnd(period)).size >= smallestGroup;
+}
+
 /**
  * The totals of one calendar quarter. The viewer can't choose another period, since the difference between two
  * overlapping periods could reveal the figures of one member.
@@ -55,16 +71,10 @@ export const quarterTotals = defineField('Query', 'quarterTotals', {
     if (!followsCluster(viewer) || end > models.clock.now()) return null;
     // A ratio has the form "`k` out of `n`".
     const { k: takingPart, n: members } = await models.periods.participationRate(period);
-    const { entries } = await models.directory.enterprises(wholeList);
-    const allMembers = listMembersDuring(await withEarlierAdmissions(entries, models), period);
     const version = await models.results.versionOfQuarter(period, models.clock.now());
-    const lines = await models.results.lines({}, { period, version });
-    const { participants, saved } = addUpResults(lines, currency, allMembers);
-    if (Math.max(takingPart, participants.k) < smallestGroup) {
-      // A later correction can take participants away, but not a quarter that was shown.
-      const linesAtEnd = await models.results.lines({}, { period, version, asOf: end });
-      if (addUpResults(linesAtEnd, currency, allMembers).participants.k < smallestGroup) return null;
-    }
+    const { participants, saved } = await readResults({ period, version }, models);
+    const hasFewParticipants = Math.max(takingPart, participants.k) < smallestGroup;
+    if (hasFewParticipants && !(await wasShownAtEnd(period, version, models))) return null;
     const counts = { start, end, formulaVersion: version, members, takingPart, participants };
     // An officer who sees the other joint actions could subtract them from the quarter's savings.
     const action = await listWithheldActions(viewer, models);
