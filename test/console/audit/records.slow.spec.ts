@@ -222,3 +222,10 @@ test('An association shows members its track record, and a member gives a lender
     expect(await yearOf(2027)).toMatchObject({ returning: { k: 2, n: 3 }, growingStakes: null });
   });
 });
+
+test('The association’s record gets a tab for the new year at local midnight', async () => {
+  await moveClock(server, '2029-12-31T21:30:00Z');
+  const [page] = await signIn(server, village, [village.by.coordinator]);
+  await page.goto(`${server.url}/mill/records`);
+  expect(await page.getByRole('link', { name: /^20\d\d$/ }).allInnerTexts()).toEqual(['2028', '2029', '2030']);
+});
