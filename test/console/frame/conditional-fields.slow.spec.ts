@@ -25,6 +25,19 @@ describeInBrowser('Fields that depend on a choice', () => {
     expect(await (await open(path, ':has(')).locator('main').innerText()).not.toContain(condition);
   });
 
+  it('are shown and explained if they were filled in without their choice', async () => {
+    const phone = await open('money/expense', ':has(');
+    await phone.getByLabel('Category').selectOption({ index: 1 });
+    await phone.getByLabel('Amount').fill('10');
+    await phone.locator('[name=reason]').fill('Paper');
+    await phone.locator('[name=isUnpaid]').check();
+    await phone.getByLabel('Due on').fill('2026-02-01');
+    await phone.locator('[name=isUnpaid]').uncheck();
+    await phone.locator('[name=reason]').press('Enter');
+    await phone.getByText('Tick it, or empty those fields').first().waitFor();
+    expect(await phone.getByLabel('Due on').isVisible()).toBe(true);
+  });
+
   it('need no checkbox to unfold them in an older browser', async () => {
     const phone = await open('recorded/new', ':unknown(');
     expect(await phone.locator('.own').first().isVisible()).toBe(true);

@@ -1,7 +1,7 @@
 /** Page header, tabs, cards, figures, badges, steps, tasks, approvals and timelines. */
 export const parts = `
 /* Fields that belong to a checkbox */
-@supports selector(:has(a)) { .unfolds:not(:has(> .choice > :checked)) > .group { display: none } }
+@supports selector(:has(a)) { .unfolds:not(:has(> .choice > :checked, [aria-invalid])) > .group { display: none } }
 /* Other browsers show all fields. They say when these apply, and drop the checkboxes that would only unfold them. */
 @supports not selector(:has(a)) {
   b.condition { display: block !important; flex-basis: 100%; margin-bottom: .5rem }

@@ -11,7 +11,7 @@ import { askAboutIncomeOrExpense, askAboutPayment, askAboutTransfer } from './pa
 import { askAboutDate } from './payments/late-entry';
 import { askAboutYear } from './payments/long-ago';
 import { askAboutAmount } from './payments/owed';
-import { askAboutCountInBank } from './payments/own-entries';
+import { askAboutCountInBank, requireTickForUnpaid } from './payments/own-entries';
 import { askAboutTickedPayments, askAboutTickedYears, requireTickedDays, requireTickedPayment } from './ticking/checks';
 import { requireNoteOnDoubts } from './year/close';
 import { splitAddedTills } from './till';
@@ -26,7 +26,7 @@ export const moneyForms = [
   defineForm('dismissPaymentNotice', { unguarded: 'takesStep' }),
   defineForm('enterIncomeOrExpense', {
     unguarded: 'addsEntry',
-    checks: [...keepRecorded, splitAddedTills],
+    checks: [...keepRecorded, splitAddedTills, requireTickForUnpaid],
     questions: [askAboutIncomeOrExpense, askAboutCountInBank, askAboutYear('paidAt'), askAboutDueDate],
   }),
   defineForm('enterPayments', {

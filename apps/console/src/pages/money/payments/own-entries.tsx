@@ -1,9 +1,10 @@
 // The form for a book's own income and expenses, such as rent or bank fees. They can be paid, unpaid, or refunded.
 import { Card, Checkbox, CheckboxWithFields, Form, Input } from '../../../components';
 import { readText } from '../../../forms/form-text';
-import type { Ask } from '../../../forms/define-form';
+import type { Ask, Check } from '../../../forms/define-form';
 import { question } from '../../../forms/questions';
 import { loadActiveSuppliers } from '../../../parts/pickers/parties';
+import { unclear } from '../../../texts/typed';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { listCategories } from '../categories';
@@ -18,6 +19,13 @@ export const askAboutCountInBank: Ask = (form) =>
   /:(shortfall|overage)$/.test(readText(form, 'account')) && /^bank/i.test(readText(form, 'through'))
     ? [question('COUNTED_IN_BANK', 'bank', {}, 'through')]
     : [];
+
+/** The fields of an unpaid entry are sent even if its box is not ticked. */
+export const requireTickForUnpaid: Check = (form) => {
+  const filledField = ['dueAt.end', 'supplierId'].find((name) => readText(form, name) !== '');
+  if (!filledField || form.has('isUnpaid')) return form;
+  return { ...unclear('UNPAID_NOT_TICKED', {}), path: filledField.replace('.end', '') };
+};
 
 /**
  * Makes the page with the form.
