@@ -3,6 +3,7 @@
 // `reader.cached` is a version: the answer stays cached until that text changes.
 // A fact is what an event means for these figures. A `Part` is the state of one member in one joint action.
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import type { AssociationRules } from '@jointly/domain';
 import {
   calculateActionResults,
   findEarlierStarts,
@@ -102,8 +103,13 @@ export class PeriodQueries {
     });
   }
 
-  /** The participants of a period, as they were known at its end. */
-  participantsAtEnd(period: Period): Promise<ReadonlySet<EnterpriseId>> {
+  /** The rate of participation as it was known at the period's end, by the rules of that time. */
+  async participationRateAtEnd(period: Period, rules: AssociationRules): Promise<Ratio> {
+    const memberships = withEarlierStarts(await this.memberships(), await this.earlierStarts(period.until));
+    return participationRate(await this.participantsAtEnd(period), memberships, period, rules.participation);
+  }
+
+  private participantsAtEnd(period: Period): Promise<ReadonlySet<EnterpriseId>> {
     return this.reader.cached(['participantsAtEnd', period.from, period.until], async () => {
       const participants = new Set<EnterpriseId>();
       const inPeriod = sql`AND "lastAt" >= ${period.from} AND since < ${period.until}`;

@@ -2,7 +2,7 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { addUpResults, ratioShape, type Period } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
-import { instantSchema } from '@jointly/domain';
+import { associationStream, instantSchema, rulesAt, type ActiveAssociation } from '@jointly/domain';
 import { money, moneySchema, nullable, described, type Instant } from '@jointly/kernel';
 import { directory, facts, defineDocument, wholeList } from '@jointly/read-models';
 import { Arg } from '../../core/fields/arg-decorators';
@@ -45,12 +45,12 @@ async function readResults(request: { period: Period; version: number; asOf?: In
   return addUpResults(await models.results.lines({}, request), currency, members);
 }
 
-/** A later correction or change of the rules can take participants away, but not the savings that a quarter has shown. */
+/** A later correction or change of the rules can take participants away, but not a quarter that was shown. */
 async function wasShownAtEnd(period: Period, version: number, models: ReadModels): Promise<boolean> {
   const { participants } = await readResults({ period, version, asOf: period.until }, models);
   if (participants.k >= smallestGroup) return true;
-  const hasSavings = sumOfLargeGroup(await readRecordedSavings(period, models), []) !== null;
-  return hasSavings && (await models.periods.participantsAtEnd(period)).size >= smallestGroup;
+  const { state } = await models.load<ActiveAssociation>(associationStream(models.association));
+  return (await models.periods.participationRateAtEnd(period, rulesAt(state, period.until))).k >= smallestGroup;
 }
 
 /**
