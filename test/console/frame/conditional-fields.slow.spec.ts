@@ -20,6 +20,7 @@ describeInBrowser('Fields that depend on a choice', () => {
   it.each([
     ['equipment/new', 'Not for “We plan to buy or borrow it”'],
     ['money/entry', 'Only for “Not paid yet'],
+    ['recorded/new', 'Amounts per member are optional'],
   ])('name that choice on %s only if the browser can’t hide them', async (path, condition) => {
     expect(await (await open(path, ':unknown(')).locator('main').innerText()).toContain(condition);
     expect(await (await open(path, ':has(')).locator('main').innerText()).not.toContain(condition);

@@ -69,6 +69,8 @@ textarea { inline-size: 100%; padding-block: .5rem }
 .share :is(label, output) { display: block; color: var(--soft); font-size: var(--small); font-weight: 400 }
 @supports selector(:has(a)) {
   .shares:not(:has([name=hasOwnAmounts]:checked, .own:not(:placeholder-shown))) .field:has(.own) { display: none }
+  /* Typed amounts count, whether the box is ticked or not. */
+  .shares:has(.own:not(:placeholder-shown)) .choice:has([name=hasOwnAmounts]) { display: none }
   .shares:not(:has([name=hasDays]:checked)) .field:has([type=date]) { display: none }
 }
 .shares output:empty { display: none }
@@ -106,7 +108,7 @@ textarea { inline-size: 100%; padding-block: .5rem }
 /* The room for − stays, so that + does not move when − appears. */
 .stepper.wide input:first-child { margin-inline-start: 2.5rem }
 .chosen .stepper { border-color: var(--main); background: var(--good-bg) }
-.checkout { position: sticky; inset-block-end: 0; z-index: 2; display: grid; gap: .5rem; margin: 0 -1rem -2rem; padding: .625rem 1rem .75rem; border-block-start: 1px solid var(--line); background: var(--card); box-shadow: var(--float) }
+.checkout { position: sticky; inset-block-end: 0; z-index: 2; display: grid; gap: .5rem; margin: 0 -1rem; padding: .625rem 1rem .75rem; border-block-start: 1px solid var(--line); background: var(--card); box-shadow: var(--float) }
 .checkout :is(button, .btn) { min-block-size: 3rem; font-size: 1rem }
 .checkout .figure { font-size: 1.5rem }
 .saving { padding: .375rem .75rem; border-radius: .5rem; background: var(--gold-bg); color: var(--gold-ink); font-size: .875rem }

@@ -4,7 +4,7 @@ export const parts = `
 @supports selector(:has(a)) { .unfolds:not(:has(> .choice > :checked, [aria-invalid])) > .group { display: none } }
 /* Other browsers show all fields. They say when these apply, and drop the checkboxes that would only unfold them. */
 @supports not selector(:has(a)) {
-  b.condition { display: block !important; flex-basis: 100%; margin-bottom: .5rem }
+  .condition[hidden] { display: block !important; flex-basis: 100%; margin-bottom: .5rem }
   .unless-planned, .if-bought { padding: .75rem; border: 1px solid var(--line); border-radius: .625rem }
   .shares > .choice { display: none }
 }

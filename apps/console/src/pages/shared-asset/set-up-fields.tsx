@@ -39,7 +39,7 @@ function ValueFields({ currency, suppliers, papers }: SetUpProps) {
         required={false}
       />
       <div class="if-bought">
-        <Condition choice={t('equipment.origins.false')} />
+        <Condition choice={t('equipment.newToUs')} />
         <Stack>
           <CreditorField name="acquisition.supplierId" suppliers={suppliers} />
           <EarlierPaper of={papers?.evidence} label={t('funding.invoice')} />

@@ -27,6 +27,9 @@ export function MemberRows({ form, members, outputs }: RowsProps) {
     <section class="shares stack tight">
       <h2>{t('recorded.form.who')}</h2>
       <small>{t('recorded.form.whoHint', { kind })}</small>
+      <small class="condition" hidden>
+        {t('recorded.form.amountsOptional')}
+      </small>
       {kind === 'MACHINE' && <Checkbox name="hasDays">{t('recorded.form.days')}</Checkbox>}
       <Hidden values={{ rowCount: rows.length }} />
       <div>
