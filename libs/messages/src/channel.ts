@@ -25,8 +25,10 @@ export interface Receipt {
   readonly reportId?: string | undefined;
 }
 
-/** A provider's last word on a letter. Without a `loss`, the letter has arrived. */
+/** A provider's report on a letter. If it is empty, the letter has arrived. */
 export interface Report {
+  /** The network keeps the letter until it can reach the telephone. Another report will follow. */
+  readonly isDelayed?: true;
   readonly loss?: {
     /** Sentences for the operator, without contacts or secrets. */
     readonly reason: string;

@@ -134,20 +134,27 @@ test.each([
   if (start === startTwilio) await sms.report(server, phoneOf(0), 'lost');
   server = await SpawnedServer.here(server.directory, { ...settings, JOINTLY_CLOCK_START: '2026-01-07T12:00:00.000Z' });
   await sms.report(server, phoneOf(1), 'delivered');
-  await awaitEvents(server, 'BasketSet', boundCount);
+  await awaitEvents(server, 'PhoneOrderTold', boundCount);
+  // A message that arrives only now leaves a whole day to object.
+  if (start === startSmsProvider) expect(countEvents(server, 'BasketSet')).toBe(0);
   await moveClock(server, '2026-01-09T12:00:00Z');
   await awaitEvents(server, 'DeliveryReportClosed', 3);
   expect([countEvents(server, 'PhoneOrderTold'), countEvents(server, 'BasketSet')]).toEqual([boundCount, boundCount]);
 });
 
-test('An order binds after a day without a report, if the server has listened all the time', async () => {
+test('An order binds after a day without a report, unless its message is known to be delayed', async () => {
   const sms = await startSmsProvider();
   const settings = { ...sms.settings, JOINTLY_PUBLIC_URL: sms.settings.JOINTLY_SMS_URL };
   const server = await SpawnedServer.here(undefined, settings);
   afterTest(() => server.discard().finally(sms.stop));
-  await orderByPhone(server, 1);
+  await orderByPhone(server, 2);
+  const body = new URLSearchParams({ id: `ATXid_${phoneOf(0)}`, status: 'Buffered' });
+  await fetch(`${server.url}/sms-reports`, { method: 'POST', body });
   await moveClock(server, '2026-01-07T05:30:00Z');
-  expect(await awaitEvents(server, 'BasketSet', 1)).toBe(1);
+  await awaitEvents(server, 'BasketSet', 1);
+  await moveClock(server, '2026-01-09T12:00:00Z');
+  await awaitEvents(server, 'DeliveryReportClosed', 2);
+  expect(countEvents(server, 'BasketSet')).toBe(1);
 });
 
 test('A lost text message is mailed only if the person still needs it', async () => {

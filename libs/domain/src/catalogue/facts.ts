@@ -113,6 +113,7 @@ const registerFacts: FactTable<unknown, RegisterEvent> = {
     'MessageSent',
     'MessageRefused',
     'DeliveryReportAwaited',
+    'DeliveryReportRequired',
     'DeliveryReportClosed',
     'MessagesChosen',
     'LegalIdentityReserved',

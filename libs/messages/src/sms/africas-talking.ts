@@ -38,9 +38,10 @@ const lostStatuses = new Set(['Failed', 'Rejected', 'AbsentSubscriber', 'Expired
 /** Such as AbsentSubscriber, UserIsInactive and UserDoesNotExist. */
 const causeWithRecipient = /^(Absent|User|NotNetwork)/;
 
-/** Reads a posted delivery report. Returns undefined while the message is on its way. */
+/** Reads a posted delivery report. Returns undefined for a status with which networks end that report no deliveries. */
 export function readPostedReport(form: URLSearchParams): Report | undefined {
   const status = form.get('status') ?? '';
+  if (status === 'Buffered') return { isDelayed: true };
   if (!lostStatuses.has(status)) return status === 'Success' ? {} : undefined;
   // Anybody can post a report, so only one word of it is kept.
   const [cause = ''] = /^[a-z]{1,40}/i.exec(form.get('failureReason') ?? '') ?? [];

@@ -2,11 +2,12 @@
 import { sortBy } from 'es-toolkit';
 import {
   AwaitDeliveryReport,
+  CloseDeliveryReport,
   nextTry,
   NoteBidDeadlineMessageLost,
   NotePhoneOrderMessageLost,
   NotePhoneOrderTold,
-  orderRoundStream,
+  RequireDeliveryReport,
   suspiciousLossCount,
   type AwaitedReport,
   type MessagesState,
@@ -20,7 +21,7 @@ import type { DeliveryParts } from './hand-over';
 type SentText = Omit<AwaitedReport, 'reportId' | 'since'>;
 
 /** Networks try for a few days to reach a telephone. */
-export const daysToWait = 3;
+const daysToWait = 3;
 
 /** Posted reports are not signed, so a reader of the log could forge one with the id itself. */
 export const hashPostedId = (id: string, { keys }: Installation): string =>
@@ -46,25 +47,27 @@ export async function awaitReport(
 }
 
 /**
- * Lets the message's orders by phone bind a day after it was sent.
- * @param sentAt absent for a message that was sent just now
+ * Begins the day to object for the message's orders by phone.
+ * @param toldAt absent for now
  */
-export async function recordAsTold(message: SentText, models: ReadModels, sentAt?: Instant): Promise<void> {
+export async function recordAsTold(message: SentText, models: ReadModels, toldAt?: Instant): Promise<void> {
   const { personId, phoneOrders = [] } = message;
   for (const order of phoneOrders)
-    await sendAsSystem(NotePhoneOrderTold, { ...order, personId, ...ifSet({ sentAt }) }, models);
+    await sendAsSystem(NotePhoneOrderTold, { ...order, personId, ...ifSet({ toldAt }) }, models);
 }
 
-/** Counts an awaited message as delivered. Its orders by phone bind at once if their day to object is over. */
-export async function recordAsDelivered(message: AwaitedReport, models: ReadModels, { executor }: Installation) {
-  await recordAsTold(message, models, message.since);
-  for (const { roundId } of message.phoneOrders ?? [])
-    await executor.recordDueDeadlines(orderRoundStream(models.association, roundId));
+/** Returns false if the report was required or closed already, or if nothing depends on it. */
+export async function requireReport(message: AwaitedReport, models: ReadModels): Promise<boolean> {
+  const { reportId, isRequired, phoneOrders = [], tender } = message;
+  if (isRequired || (phoneOrders.length === 0 && !tender?.movedTo)) return false;
+  const { events } = await sendAsSystem(RequireDeliveryReport, { reportId }, models);
+  return events.length > 0;
 }
 
 /** Records the loss in the joint actions that the message was about. Each command has its effect only once. */
-export async function recordAsLost(message: SentText, models: ReadModels): Promise<void> {
+export async function recordAsLost(message: AwaitedReport, models: ReadModels): Promise<void> {
   const { personId, messageId, phoneOrders = [] } = message;
+  await requireReport(message, models);
   for (const order of phoneOrders)
     await sendAsSystem(NotePhoneOrderMessageLost, { ...order, personId }, models, `${messageId} lost ${order.wordId}`);
   await recordSupplierAsUntold(message, models);
@@ -74,6 +77,10 @@ export async function recordSupplierAsUntold({ personId, messageId, tender }: Se
   if (!tender?.movedTo) return;
   const move = { purchaseId: tender.purchaseId, supplierIds: [personId], closesAt: tender.movedTo };
   await sendAsSystem(NoteBidDeadlineMessageLost, move, models, `${messageId} lost`);
+}
+
+export async function closeIfOverdue({ reportId, since }: AwaitedReport, models: ReadModels): Promise<void> {
+  if (models.clock.now() > daysAfter(since, daysToWait)) await sendAsSystem(CloseDeliveryReport, { reportId }, models);
 }
 
 export const isDayOld = ({ since }: AwaitedReport, now: Instant): boolean => now >= daysAfter(since, 1);

@@ -4,23 +4,30 @@ import { mapAsync } from 'es-toolkit';
 import type { FastifyInstance, FastifyPluginCallback } from 'fastify';
 import { LRUCache } from 'lru-cache';
 import type { Logger } from 'pino';
-import { CloseDeliveryReport, messagesStream, type AwaitedReport, type MessagesState } from '@jointly/domain';
+import {
+  CloseDeliveryReport,
+  messagesStream,
+  orderRoundStream,
+  type AwaitedReport,
+  type MessagesState,
+} from '@jointly/domain';
 import type { Installation, ReadModels } from '@jointly/installation';
-import { daysAfter, upToEntries, type Instant } from '@jointly/kernel';
+import { upToEntries, type Instant } from '@jointly/kernel';
 import { readPostedReport, type Report } from '@jointly/messages';
 import { sendAsSystem } from '../../core/commands/as-system';
 import { inParallel } from '../../core/commands/each';
 import { INSTALLATION, LOGGER } from '../../core/installation/tokens';
 import { awaitReadModels } from './tasks';
 import {
-  daysToWait,
+  closeIfOverdue,
   explainLosses,
   hashPostedId,
   isDayOld,
   isTimeToAsk,
-  recordAsDelivered,
   recordAsLost,
+  recordAsTold,
   recordSupplierAsUntold,
+  requireReport,
 } from './awaited-reports';
 import { replaceSupplierMessage } from './bid-reminders';
 import { describeFailure } from './hand-over';
@@ -42,8 +49,6 @@ export class DeliveryReports implements OnModuleInit, OnModuleDestroy {
   private readonly known = new Map<string, { readonly message: AwaitedReport; readonly models: ReadModels }>();
   /** The reports that were awaited before this server started. They may have been posted while no server listened. */
   private awaitedAtStart: ReadonlySet<string> | undefined;
-  /** The messages that got a report, or were judged without one. */
-  private readonly judged = new LRUCache<string, true>(upToEntries(100_000));
   private readonly followUps = new Set<Promise<unknown>>();
   private unknownLossLoggedAt = -Infinity;
 
@@ -93,33 +98,35 @@ export class DeliveryReports implements OnModuleInit, OnModuleDestroy {
     const { reportId, since } = message;
     const now = models.clock.now();
     const { fetchReport } = this.installation.channels.PHONE ?? {};
-    const isAsking = fetchReport !== undefined && isTimeToAsk(message, this.askedAt.get(reportId), now);
-    if (isAsking) this.askedAt.set(reportId, now);
-    const report = isAsking ? await fetchReport(reportId) : this.posted.get(reportId);
-    if (report) {
-      this.judged.set(reportId, true);
-      if (report.loss) await this.followUp(message, report.loss, models, signal);
-      else await this.closeAsDelivered(message, models);
-      this.posted.delete(reportId);
+    const askedAt = this.askedAt.get(reportId);
+    if (fetchReport && !isTimeToAsk(message, askedAt, now)) return closeIfOverdue(message, models);
+    this.askedAt.set(reportId, now);
+    const report = fetchReport ? await fetchReport(reportId) : this.posted.get(reportId);
+    if (report?.loss) return this.followUp(message, report.loss, models, signal);
+    if (report && !report.isDelayed) {
+      // A fetched report does not say when the message arrived. That was after the previous question.
+      await this.countAsDelivered(message, fetchReport ? (askedAt ?? since) : now, models);
+      await sendAsSystem(CloseDeliveryReport, { reportId, hasArrived: true }, models);
       return;
     }
-    if (isDayOld(message, now) && (isAsking || !fetchReport)) await this.judgeWithoutReport(message, models);
-    if (now > daysAfter(since, daysToWait)) await sendAsSystem(CloseDeliveryReport, { reportId }, models);
-  }
-
-  private async closeAsDelivered(message: AwaitedReport, models: ReadModels): Promise<void> {
-    await recordAsDelivered(message, models, this.installation);
-    await sendAsSystem(CloseDeliveryReport, { reportId: message.reportId, hasArrived: true }, models);
+    if (report) await requireReport(message, models);
+    else if (isDayOld(message, now)) await this.judgeWithoutReport(message, models);
+    await closeIfOverdue(message, models);
   }
 
   /** Some networks report nothing. So a message counts after a day, unless the report of its loss could have been missed. */
   private async judgeWithoutReport(message: AwaitedReport, models: ReadModels): Promise<void> {
-    const { reportId } = message;
-    if (this.judged.has(reportId)) return;
-    const mayBeMissed = !this.installation.channels.PHONE?.fetchReport && this.awaitedAtStart?.has(reportId);
+    if (!(await requireReport(message, models))) return;
+    const mayBeMissed = !this.installation.channels.PHONE?.fetchReport && this.awaitedAtStart?.has(message.reportId);
     if (mayBeMissed) await recordSupplierAsUntold(message, models);
-    else await recordAsDelivered(message, models, this.installation);
-    this.judged.set(reportId, true);
+    else await this.countAsDelivered(message, message.since, models);
+  }
+
+  /** The message's orders by phone bind at once if their day to object is over. */
+  private async countAsDelivered(message: AwaitedReport, at: Instant, models: ReadModels): Promise<void> {
+    await recordAsTold(message, models, at);
+    for (const { roundId } of message.phoneOrders ?? [])
+      await this.installation.executor.recordDueDeadlines(orderRoundStream(models.association, roundId));
   }
 
   /** The loss is recorded first, so that no crash leaves a closed report with a supplier who still counts as told. */
@@ -148,10 +155,12 @@ export class DeliveryReports implements OnModuleInit, OnModuleDestroy {
     const report = readPostedReport(form);
     if (!report) return;
     const id = hashPostedId(form.get('id') ?? '', this.installation);
+    // The report of a delay can arrive after the last one.
+    if (report.isDelayed && this.posted.has(id)) return;
     this.posted.set(id, report);
     const known = this.known.get(id);
     if (!known) return this.logUnknownLoss(report);
-    this.known.delete(id);
+    if (!report.isDelayed) this.known.delete(id);
     if (report.loss) await recordAsLost(known.message, known.models);
     const followUp = this.read(known.message, known.models).catch(this.logFailure);
     this.followUps.add(followUp);

@@ -197,8 +197,8 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
     };
     return { ...round, words: round.words.set(wordId, { ...word, recordedBy }) };
   },
-  PhoneOrderTold: (round, { data: { wordId, sentAt }, occurredAt }) => {
-    const bindsAt = latest(occurredAt, daysAfter(sentAt ?? occurredAt, 1));
+  PhoneOrderTold: (round, { data: { wordId, toldAt }, occurredAt }) => {
+    const bindsAt = latest(occurredAt, daysAfter(toldAt ?? occurredAt, 1));
     return { ...round, phoneOrdersBindAt: (round.phoneOrdersBindAt ?? Map()).set(wordId, bindsAt) };
   },
   PhoneOrderMessageLost: (round, { data: { wordId } }) => ({

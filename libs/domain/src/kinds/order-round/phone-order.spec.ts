@@ -74,12 +74,12 @@ describe('An order by phone', () => {
     expect(story.quantity).toBe('3');
   });
 
-  it('becomes binding a day after its message was sent, although the report came later and another message was lost', () => {
+  it('becomes binding a day after its message arrived, although the report came later and another message was lost', () => {
     const story = phoned();
     const message = { ...story.word, personId: delegate };
-    const sentAt = story.world.now;
+    const toldAt = story.world.now;
     story.waits(days(1) - 1);
-    story.does(NotePhoneOrderTold, { ...message, sentAt }, systemActor);
+    story.does(NotePhoneOrderTold, { ...message, toldAt }, systemActor);
     story.does(NotePhoneOrderMessageLost, message, systemActor);
     expect(story.quantity).toBeUndefined();
     story.waits(1);

@@ -19,6 +19,7 @@ import { evolveMessages, isStillToBeSent, nextTry, noMessages, type MessagesStat
 import {
   DeliveryReportAwaited,
   DeliveryReportClosed,
+  DeliveryReportRequired,
   MessageClaimed,
   MessageRefused,
   MessagesBegun,
@@ -103,6 +104,17 @@ export const AwaitDeliveryReport = reportCommand({
   decide: recordAs('DeliveryReportAwaited'),
 });
 
+/** Only the first server gets an event, and none does once the report is closed. */
+export const RequireDeliveryReport = reportCommand({
+  type: 'RequireDeliveryReport',
+  description: 'The system records that a missing report no longer decides on a text message.',
+  fields: DeliveryReportRequired.schema.properties,
+  decide: ({ data }, { awaited = [] }) => {
+    const isOpen = awaited.some(({ reportId, isRequired }) => reportId === data.reportId && !isRequired);
+    return isOpen ? accept({ type: 'DeliveryReportRequired', data }) : accept();
+  },
+});
+
 /** If several servers learn of a report, only one of them gets an event and replaces a lost message. */
 export const CloseDeliveryReport = reportCommand({
   type: 'CloseDeliveryReport',
@@ -142,6 +154,7 @@ export const messages: Aggregate<MessagesState, MessageEvent> = {
     ChooseMessages,
     RecordMessageRefused,
     AwaitDeliveryReport,
+    RequireDeliveryReport,
     CloseDeliveryReport,
   ],
 };

@@ -92,6 +92,12 @@ export const DeliveryReportAwaited = defineEvent(
   },
 );
 
+export const DeliveryReportRequired = defineEvent(
+  'DeliveryReportRequired',
+  'From now on, only a report can change whether a text message counts as delivered.',
+  { reportId },
+);
+
 export const DeliveryReportClosed = defineEvent(
   'DeliveryReportClosed',
   'A provider reported that a text message has arrived or is lost, or gave no report in time.',

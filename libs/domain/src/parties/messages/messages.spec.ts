@@ -3,6 +3,7 @@ import { coordinator, given, hawi, morning, personRegistered } from '../../testi
 import {
   AwaitDeliveryReport,
   CloseDeliveryReport,
+  RequireDeliveryReport,
   BeginMessages,
   ChooseMessages,
   ClaimMessage,
@@ -65,6 +66,15 @@ it('Only the first of two servers closes a delivery report, and the reason of th
   const closed = awaited.next.when(CloseDeliveryReport, report, by(minutes(1)));
   expect(closed.state<MessagesState>()).toMatchObject({ awaited: [], losses: [report.loss] });
   closed.next.when(CloseDeliveryReport, report, by(minutes(2))).then();
+});
+
+it('A delivery report is required only once, and not after it was closed', () => {
+  const report = { reportId: 'SM1' };
+  const awaited = () => given().when(AwaitDeliveryReport, { ...report, personId: hawi, messageId }, by(morning)).next;
+  const required = awaited().when(RequireDeliveryReport, report, by(minutes(1)));
+  expect(required.state<MessagesState>().awaited).toMatchObject([{ since: morning, isRequired: true }]);
+  const closed = awaited().when(CloseDeliveryReport, report, by(minutes(1)));
+  for (const { next } of [required, closed]) next.when(RequireDeliveryReport, report, by(minutes(2))).then();
 });
 
 it('BeginMessages records the id of the event log for which the sending of messages has begun', () => {

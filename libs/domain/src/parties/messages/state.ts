@@ -23,7 +23,11 @@ export interface Message {
 }
 
 /** A text message whose provider has not reported yet. */
-export type AwaitedReport = FieldValues<typeof DeliveryReportAwaited.schema.properties> & { readonly since: Instant };
+export type AwaitedReport = FieldValues<typeof DeliveryReportAwaited.schema.properties> & {
+  readonly since: Instant;
+  /** Set once a day without a report no longer decides whether the message counts as delivered. */
+  readonly isRequired?: true;
+};
 
 /** So many losses in a row point to the installation, even if the provider blames each telephone. */
 export const suspiciousLossCount = 5;
@@ -97,6 +101,10 @@ export const evolveMessages = evolveByType<MessagesState, MessageEvent>({
   DeliveryReportAwaited: (state, { data, occurredAt: since }) => ({
     ...state,
     awaited: [...listOtherReports(state, data.reportId), { ...data, since }],
+  }),
+  DeliveryReportRequired: ({ awaited = [], ...state }, { data: { reportId } }) => ({
+    ...state,
+    awaited: awaited.map((report) => (report.reportId === reportId ? { ...report, isRequired: true } : report)),
   }),
   DeliveryReportClosed: (state, { data: { reportId, hasArrived, loss }, occurredAt: at }) => ({
     ...state,

@@ -1,5 +1,5 @@
 // An officer enters a basket that a member ordered by phone, without a signed paper. The basket binds once the member
-// or a second person confirms it, or a day after the member was sent a message about it. Until then it waits in
+// or a second person confirms it, or a day after the member got a message about it. Until then it waits in
 // `round.words`, which holds the unconfirmed commands by their `wordId`. The field `said` of such a command is its
 // input.
 import { Type } from '@sinclair/typebox';
@@ -53,7 +53,7 @@ const findLatestLines = ({ words, baskets }: Round, member: EnterpriseId) =>
 export const RecordPhoneOrder = roundCommand<RoundLookups & MemberLookups, typeof phoneOrderFields>({
   type: 'RecordPhoneOrder',
   description:
-    'A coordinator or a treasurer enters a basket without a paper. It binds once the member or another officer confirms it with `decide`, or a day after the member was sent a message. It never replaces the member’s own basket. It takes two people.',
+    'A coordinator or a treasurer enters a basket without a paper. It binds once the member or another officer confirms it with `decide`, or a day after the member got a message. It never replaces the member’s own basket. It takes two people.',
   fields: phoneOrderFields,
   lookups: withRoundMember,
   allowed: coordinatorsAndTreasurers,
@@ -69,7 +69,7 @@ export const RecordPhoneOrder = roundCommand<RoundLookups & MemberLookups, typeo
 });
 
 const notificationFields = { wordId: idSchema, enterpriseId: enterpriseIdSchema, personId: personIdSchema };
-const toldFields = { ...notificationFields, sentAt: optional(instantSchema) };
+const toldFields = { ...notificationFields, toldAt: optional(instantSchema) };
 
 export const NotePhoneOrderTold = roundCommand<RoundLookups & MemberLookups, typeof toldFields>({
   type: 'NotePhoneOrderTold',

@@ -133,8 +133,8 @@ export const PhoneOrderTold = defineEvent(
     wordId: idSchema,
     ...ofRound,
     personId: personIdSchema,
-    /** When the message was sent, if its delivery report was awaited first. */
-    sentAt: optional(instantSchema),
+    /** When the day to object began, if a delivery report was awaited first. */
+    toldAt: optional(instantSchema),
   },
 );
 
