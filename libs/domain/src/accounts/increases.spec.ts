@@ -1,12 +1,11 @@
 // A member's bill of 800 is raised by 100, and then by 200. Amounts are in birr.
-import { sumBy } from 'es-toolkit';
+import { omit } from 'es-toolkit';
 import { article, delegateOf, Disputes, etb, memberId, RoundStory, treasurer, type Answer } from '../testing';
 import { WriteOff } from './commands/correcting';
 import { memberParty } from './settlement/postings';
 import { currentDueDate } from './state/account';
 import { openItems } from './state/balances';
 import { isOnHold } from './state/disputed-bills';
-import { billsNamedBy } from './state/increases';
 import { lenderFiguresIn, member, passDays, trustIn } from './trust.fixture';
 
 const first = 0;
@@ -18,9 +17,9 @@ class RaisedBill {
   readonly disputes = new Disputes(this.story);
   private readonly ids: string[];
 
-  constructor(daysBetweenBills = 2) {
+  constructor(daysBetweenBills = 2, amounts = [800, 900, 1100]) {
     this.story.closedWith({ SALT: 120 }, { SALT: 10 }).ordered().received().handedOut(memberId(2), { SALT: 10 });
-    for (const birr of [800, 900, 1100]) {
+    for (const birr of amounts) {
       passDays(this.story, daysBetweenBills);
       this.billAgain(birr);
     }
@@ -174,12 +173,34 @@ describe('A dispute about an increase', () => {
   });
 });
 
-it.each([
-  ['0.5', 100_00],
-  ['0.6', 1100_00],
-])('What release %s recorded about an increase covers the %d minor units that it states', (_release, stated) => {
-  const { items, bills } = new RaisedBill();
-  expect(sumBy(billsNamedBy(items, bills[increase]!, stated), ({ left }) => left)).toBe(stated);
+describe('A bill of 100 that was mistyped as 1,100 and then corrected to 110', () => {
+  const mistyped = () => new RaisedBill(2, [100, 1100, 110]);
+
+  it.each([
+    [undefined, 100],
+    [10, 100],
+    [110, 0],
+  ])('is written off with its increase’s id and the amount %s down to %d', (birr, owed) => {
+    const debt = mistyped();
+    debt.story.confirm(debt.enterWriteOff(increase, birr));
+    expect(debt.story.owes(member) / 100).toBe(owed);
+  });
+
+  it.each([
+    ['0.5', 10, ['isIncreaseOnly', 'countsFrom'], 100],
+    ['0.6', 110, ['isIncreaseOnly'], 0],
+  ])('gets decisions on what a dispute of release %s states', (_release, stated, newerFields, undisputed) => {
+    const [debt, model] = [mistyped(), mistyped()];
+    const opened = model.dispute(increase);
+    for (const { stream, type, data } of model.story.world.log.slice(debt.story.world.log.length)) {
+      const amountField = type === 'DisputeOpened' && { amount: etb(stated) };
+      debt.story.world.tell(stream, { type, data: { ...omit(data, newerFields), ...amountField } });
+    }
+    for (const birr of [5, 7]) {
+      debt.disputes.decides(opened, { amount: etb(birr) });
+      expect(debt.story.owes(member) / 100).toBe(undisputed + birr);
+    }
+  });
 });
 
 it('A decision on an increase credits the tax of that increase, whatever rates the first bill has', () => {

@@ -138,11 +138,11 @@ export const ProposeDisputeOutcome = disputeCommand({
 });
 
 /** Empty if the disputed line is on no account. */
-function listDisputedBills({ of: { lineId }, amount }: Dispute, { state }: AccountLookups['account']): Item[] {
+function listDisputedBills({ of: { lineId } }: Dispute, { state }: AccountLookups['account']): Item[] {
   const bill = findItem(state, lineId);
   if (!bill) return [];
   const { items } = requireExisting(state);
-  return billsOfDispute(items, withDisputeScope(items, bill, amount));
+  return billsOfDispute(items, withDisputeScope(items, bill));
 }
 
 /** While the disputed bill is voided, an amount can be proposed, but not approved. */

@@ -21,7 +21,7 @@ import { idSchema, instantSchema, reasonSchema } from '../../framework/schemas';
 import { buildReversal } from '../rules/postings';
 import { currentDueDate, findItem, type AccountState, type Item } from '../state/account';
 import { isOnHold } from '../state/disputed-bills';
-import { billsNamedBy } from '../state/increases';
+import { billsNamedBy, reachesBeyondIncrease } from '../state/increases';
 import { dateField, dateRefusal } from '../state/dates';
 import type { CategoryLookups } from '../years/categories';
 import { accountCommand, withPartyAndBanks, type AccountRule, type PartyLookups } from './account-command';
@@ -44,13 +44,11 @@ function correctionDateField(state: AccountState, itemId: string, now: Instant, 
 
 type WritingOff = OnItem & { readonly replaces?: string; readonly amount?: Money };
 
-/** A correction that names the same bill covers the same bills as the write-off that it replaces. */
-function listBillsToWriteOff(state: AccountState, { itemId, replaces, amount }: WritingOff): Item[] {
-  const item = findItem(state, itemId);
+function listBillsToWriteOff(state: AccountState, data: WritingOff): Item[] {
+  const item = findItem(state, data.itemId);
   if (!item) return [];
-  const replaced = findItem(state, replaces);
-  const replacedMinor = replaced?.meantFor === itemId ? Math.abs(replaced.minor) : 0;
-  return billsNamedBy(requireExisting(state).items, item, Math.max(replacedMinor, amount?.minor ?? 0));
+  const { items } = requireExisting(state);
+  return billsNamedBy(items, item, reachesBeyondIncrease(items, item, data));
 }
 
 const isOverdue: AccountRule<WritingOff & { readonly beforeDue?: boolean }> = ({ data, now }, state, known) => {

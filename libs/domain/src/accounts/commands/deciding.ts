@@ -46,11 +46,11 @@ const namesFormerParty: AccountRule<Confirming> = ({ data: { itemId, formerParty
   isEqual(getEntry(state, itemId).movedFrom?.party, formerParty) ? undefined : noSuch('payment', 'formerParty');
 
 /** No amount is written off twice, since the spare approval would forgive a later increase. */
-function writeOffRefusal(state: AccountState, { meantFor, amount }: Entered): Refusal | undefined {
+function writeOffRefusal(state: AccountState, { meantFor, amount, coversDebt }: Entered): Refusal | undefined {
   const bill = findItem(state, meantFor);
   if (!bill) return undefined;
   const { items, currency } = requireExisting(state);
-  const bills = billsNamedBy(items, bill, amount.minor);
+  const bills = billsNamedBy(items, bill, coversDebt);
   if (bills.some((item) => isOnHold(items, item))) return refusal('ITEM_DISPUTED');
   const open = sumBy(bills, (item) => item.open);
   if (open === 0) return refusal('NOTHING_OPEN');

@@ -12,6 +12,7 @@ import { effectsOfDispute } from '../rules/effects';
 import { Postings } from '../rules/postings';
 import { findItem } from '../state/account';
 import { withDisputeScope } from '../state/disputed-bills';
+import { reachesBeyondIncrease } from '../state/increases';
 import { systemCommand } from './system-command';
 
 type DisputeLookups = {
@@ -48,8 +49,9 @@ export const DisputeItem = systemCommand({
     const isDecided = dispute.state.status === 'DECIDED' || undefined;
     const countsFrom = isDisputed ? startOfDueDay(now, requireExisting(association.state).timeZone) : undefined;
     // A new dispute does not inherit the scope of an earlier one.
-    const bill = isDisputed ? omit(item, ['isIncreaseOnly']) : item;
-    const { isIncreaseOnly } = withDisputeScope(account.items, bill, dispute.state.amount);
+    const coversDebt = reachesBeyondIncrease(account.items, item, dispute.state) || undefined;
+    const bill = isDisputed ? { ...omit(item, ['isIncreaseOnly']), coversDebt } : item;
+    const { isIncreaseOnly } = withDisputeScope(account.items, bill);
     const disputedItem = {
       ...account.whose,
       itemId,

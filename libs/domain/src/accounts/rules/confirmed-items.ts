@@ -36,6 +36,7 @@ export function postEntry(
     'settledAmount',
     'hasEvidence',
     'meantFor',
+    'coversDebt',
     'alsoFor',
     'replaces',
   ]);
@@ -83,13 +84,13 @@ function wasSettledLate(account: OpenAccount, billId: string, reversedId: string
  */
 function listBillsToSettle(
   items: Items,
-  { kind, amount, settledAmount }: Entered,
+  { kind, amount, settledAmount, coversDebt }: Entered,
   namedIds: readonly string[],
 ): string[] {
   // One invoice can also bill a prepayment again, which is another debt.
   const ids = kind === 'PAYMENT' ? namedIds.flatMap((id) => partsOfBill(items, id)) : namedIds;
   const listBills = (bill: Item) =>
-    kind === 'WRITE_OFF' ? billsNamedBy(items, bill, amount.minor) : billsOfDebt(items, bill);
+    kind === 'WRITE_OFF' ? billsNamedBy(items, bill, coversDebt) : billsOfDebt(items, bill);
   const wholeDebts = ids
     .flatMap((id) => sortBy(listBills(getOrThrow(items, id)), [(bill) => currentDueDate(items, bill)]))
     .map(({ itemId }) => itemId);

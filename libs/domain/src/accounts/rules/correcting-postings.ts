@@ -138,7 +138,7 @@ function swapReduction(postings: Postings, obligation: Obligation, { reductionId
  */
 export function postDecision(postings: Postings, obligation: Obligation, disputedBill: Item, decided: number): void {
   const { items, currency } = postings.account;
-  const bills = listBillsToDecide(items, withDisputeScope(items, disputedBill, obligation.disputed));
+  const bills = listBillsToDecide(items, withDisputeScope(items, disputedBill));
   const billed = sumBy(bills, ({ left }) => left);
   const opening = obligation.disputed?.minor ?? Math.min(billed, disputedBill.minor);
   // Mediators who decide again, and lower a corrected bill, decide on that bill.

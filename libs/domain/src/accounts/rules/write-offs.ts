@@ -38,9 +38,9 @@ function sumRecovered(draft: Draft, { itemId }: Item, bills: readonly Item[]): n
 }
 
 /** Release 0.6 could match a write-off with another bill than the increase that it names. It then covers the debt. */
-function listCoveredBills(draft: Draft, { meantFor, minor }: Item, matchedBill: Item): Item[] {
+function listCoveredBills(draft: Draft, { meantFor, coversDebt }: Item, matchedBill: Item): Item[] {
   const { items } = draft.account;
-  const bills = billsNamedBy(items, draft.item(meantFor ?? matchedBill.itemId), minor);
+  const bills = billsNamedBy(items, draft.item(meantFor ?? matchedBill.itemId), coversDebt);
   return bills.some(({ itemId }) => itemId === matchedBill.itemId) ? bills : billsOfDebt(items, matchedBill);
 }
 

@@ -26,6 +26,8 @@ export type Match = MatchChange;
 export type Entered = NewItem & {
   /** The item that it settles first. */
   readonly meantFor?: string;
+  /** Set for a write-off that names an increase, but covers its whole debt. */
+  readonly coversDebt?: true;
   /** The items that it settles next. */
   readonly alsoFor?: readonly string[];
   /** The wrong entry that is reversed when this one is confirmed. */

@@ -1,5 +1,5 @@
 // A dispute is noted on the bill that it names. It applies to the whole debt, unless that bill has `isIncreaseOnly`.
-import type { Instant, Money } from '@jointly/kernel';
+import type { Instant } from '@jointly/kernel';
 import { billsOfDebt } from './debts';
 import { billsOfIncrease, namesIncrease } from './increases';
 import type { Item, Items } from './items';
@@ -8,9 +8,9 @@ import type { Item, Items } from './items';
 export const billsOfDispute = (items: Items, bill: Item): Item[] =>
   bill.isIncreaseOnly ? billsOfIncrease(items, bill) : billsOfDebt(items, bill);
 
-/** Earlier releases did not note that a dispute is about an increase. The disputed amount shows it. */
-export const withDisputeScope = (items: Items, bill: Item, disputed: Money | undefined): Item =>
-  namesIncrease(items, bill, disputed?.minor) ? { ...bill, isIncreaseOnly: true } : bill;
+/** Earlier releases did not note that a dispute is about an increase. */
+export const withDisputeScope = (items: Items, bill: Item): Item =>
+  !bill.coversDebt && namesIncrease(items, bill) ? { ...bill, isIncreaseOnly: true } : bill;
 
 /** The bills whose disputes, if they have any, apply to this item. */
 export const billsCovering = (items: Items, item: Item): Item[] =>

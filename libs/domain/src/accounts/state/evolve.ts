@@ -9,6 +9,7 @@ import {
   withEffects,
   currentDueDate,
   isMembersPayment,
+  findItem,
   openAccount,
   withoutBinding,
   withPosting,
@@ -19,7 +20,7 @@ import {
 } from './account';
 import { getAccountingDate } from './dates';
 import { billsOfDispute } from './disputed-bills';
-import { namesIncrease } from './increases';
+import { namesIncrease, reachesBeyondIncrease } from './increases';
 
 /** These fields of an entry are for people to read. No decision needs them, so the state leaves them out. */
 const textsOfEntry = ['reference', 'reason', 'correctedFrom', 'leftOutRows', 'categoryName', 'bankNames'] as const;
@@ -36,9 +37,11 @@ function withWaitingEntry(
   const account = withChangedNotices(openAccount(state, data), takesUp, { takenUpBy: data.itemId });
   // An entry keeps its date, however late it is confirmed.
   const dateFields = !data.paidAt && { datedAt: getAccountingDate({ data, occurredAt }) };
+  const writtenOff = data.kind === 'WRITE_OFF' && findItem(account, data.meantFor);
   const entry = Object.assign(keepFieldsOfEntry(data), {
     ...dateFields,
     ...(evidence && { hasEvidence: true as const }),
+    ...(writtenOff && reachesBeyondIncrease(account.items, writtenOff, data) && { coversDebt: true as const }),
     enteredBy: metadata.actor,
   });
   return { ...account, entered: account.entered.set(data.itemId, entry) };
@@ -53,8 +56,8 @@ function withRecordedPosting(
   const account = withPosting(before, { ...data, datedAt: getAccountingDate({ data, occurredAt }) });
   const settlesDebts = data.kind === 'PAYMENT' || data.kind === 'WRITE_OFF';
   if (!data.bound && !settlesDebts) return account;
-  const { hasEvidence, meantFor } = before.entered.get(data.itemId) ?? {};
-  const writeOffFields = data.kind === 'WRITE_OFF' && ifSet({ meantFor });
+  const { hasEvidence, meantFor, coversDebt } = before.entered.get(data.itemId) ?? {};
+  const writeOffFields = data.kind === 'WRITE_OFF' && ifSet({ meantFor, coversDebt });
   const settlingFields = settlesDebts && { postedAt: recordedAt, ...ifSet({ hasEvidence }) };
   const advanceFields = data.bound && { boundAt: recordedAt };
   return withChangedItem(account, data.itemId, { ...settlingFields, ...writeOffFields, ...advanceFields });
@@ -77,6 +80,8 @@ function withDispute(
   const holds = disputeId === undefined ? endedHolds : [...endedHolds, { from: occurredAt }];
   let account = withChangedItem(before, itemId, { disputed: disputeId, disputedAt, holds, excused, decidedBy });
   if (isIncreaseOnly !== item.isIncreaseOnly) account = withChangedItem(account, itemId, { isIncreaseOnly });
+  const coversDebt = (!isIncreaseOnly && namesIncrease(before.items, item)) || undefined;
+  if (disputeId && coversDebt !== item.coversDebt) account = withChangedItem(account, itemId, { coversDebt });
   const decidedBills = isDecided ? billsOfDispute(before.items, { ...item, isIncreaseOnly }) : [];
   for (const bill of decidedBills) account = withChangedItem(account, bill.itemId, { isDecided: true });
   return withEffects(account, data);

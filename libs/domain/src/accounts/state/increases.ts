@@ -1,6 +1,7 @@
 // Says which bills a write-off or a dispute covers. The id of an increase names only that increase. The id of the first
 // bill, or of a bill that took its place, names the whole debt.
 import { sumBy } from 'es-toolkit';
+import type { Money } from '@jointly/kernel';
 import { billsOfDebt, findDebtId } from './debts';
 import { deferralId } from './item-ids';
 import { itemsOfDecisions, type Item, type Items } from './items';
@@ -27,20 +28,30 @@ export const isTakenBack = (items: Items, bill: Item): boolean =>
   bill.left === 0 &&
   !itemsOfDecisions(items).some(({ undoes, minor, left }) => undoes === bill.itemId && minor < 0 && left > 0);
 
-/**
- * Whether the item adds to an earlier bill that still stands.
- * @param statedMinor the amount of a write-off or a recorded dispute. Release 0.6 let an increase name its whole debt.
- *   An amount above the increase keeps that meaning, since people decide on the amount that they see.
- */
-export function namesIncrease(items: Items, item: Item, statedMinor = 0): boolean {
+/** Whether the item adds to an earlier bill that still stands. */
+export function namesIncrease(items: Items, item: Item): boolean {
   if (item.undoes !== undefined || findDebtId(items, item) === item.itemId) return false;
   const { nth } = findOrigin(items, item);
   const earlierBills = billsOfDebt(items, item).filter((bill) => findOrigin(items, bill).nth < nth);
-  if (earlierBills.every((bill) => isTakenBack(items, bill))) return false;
-  const raisedBy = sumBy(billsOfIncrease(items, item), (bill) => Math.abs(bill.minor) - (bill.continues?.minor ?? 0));
-  return Math.abs(statedMinor) <= raisedBy;
+  return earlierBills.some((bill) => !isTakenBack(items, bill));
+}
+
+interface Naming {
+  readonly amount?: Money | undefined;
+  readonly replaces?: string;
+}
+
+/**
+ * Whether a write-off or a dispute that names an increase means the whole debt, as in release 0.6. An amount above the
+ * increase keeps that meaning, and so does the correction of such a write-off. This is asked when it is entered.
+ */
+export function reachesBeyondIncrease(items: Items, item: Item, { amount, replaces }: Naming): boolean {
+  if (!namesIncrease(items, item)) return false;
+  const replaced = replaces === undefined ? undefined : items.get(replaces);
+  if (replaced?.coversDebt && replaced.meantFor === item.itemId) return true;
+  return Math.abs(amount?.minor ?? 0) > sumBy(billsOfIncrease(items, item), ({ left }) => left);
 }
 
 /** The bills that a write-off or a new dispute covers if it names this item. */
-export const billsNamedBy = (items: Items, item: Item, statedMinor?: number): Item[] =>
-  namesIncrease(items, item, statedMinor) ? billsOfIncrease(items, item) : billsOfDebt(items, item);
+export const billsNamedBy = (items: Items, item: Item, coversDebt = false): Item[] =>
+  !coversDebt && namesIncrease(items, item) ? billsOfIncrease(items, item) : billsOfDebt(items, item);

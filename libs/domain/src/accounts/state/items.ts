@@ -21,6 +21,8 @@ export interface Item extends Readonly<Omit<NewItem, 'amount' | 'dueAt' | 'count
   readonly postedAt?: Instant;
   /** For a write-off: the bill that it names. */
   readonly meantFor?: string;
+  /** Set if this write-off, or this bill's latest dispute, names an increase but covers its whole debt. */
+  readonly coversDebt?: true | undefined;
   /** Set for a payment that was entered with evidence, or got it later from two people. */
   readonly hasEvidence?: true;
   /** Evidence that was added to a payment and waits for a second person. */
