@@ -10,13 +10,19 @@ import { stateForm, type Opening } from './opening';
 
 export const periodFigure = 'period';
 
+/** These versions of snapshots changed no figure of a period, so earlier exports are still compared. */
+const compatibleSnapshots = ['orderRound 9'];
+
 /**
  * The version of the line. A reader compares the figures only if it has the same version. Opening values hold the
  * states of streams, so the versions of all snapshots are added in. If an aggregate without a snapshot needs a field
  * that its earlier states lack, raise the version of `stateForm`.
  */
 const periodFormula =
-  stateForm.version + resultsFormulaVersion + sumBy(allAggregates, ({ snapshot }) => snapshot?.version ?? 0);
+  stateForm.version +
+  resultsFormulaVersion +
+  sumBy(allAggregates, ({ snapshot }) => snapshot?.version ?? 0) -
+  compatibleSnapshots.length;
 
 export interface ShownPeriod {
   readonly opening: Opening;
