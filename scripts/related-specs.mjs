@@ -7,6 +7,17 @@ const groups = new Set(
   'apps libs test src api console domain read-models core features kinds pages journeys support'.split(' '),
 );
 
+/** The shorter names that specs use for a feature. */
+const otherNames = new Map([
+  ['bulk-purchase', ['purchase']],
+  ['order-round', ['round']],
+  ['joint-sale', ['sale']],
+  ['shared-asset', ['machine', 'equipment']],
+  ['recorded-action', ['record', 'past-action']],
+  ['consortium', ['consortia']],
+  ['accounts', ['money']],
+]);
+
 /** For example, `libs/read-models/src/campaign/projection.ts` belongs to "campaign", and `libs/backup/src/daily.ts` to "backup". */
 function nameFeature(file) {
   const name = file.split('/').find((part) => !groups.has(part));
@@ -22,7 +33,10 @@ const withoutEndings = (file) => file.replace(/\.[^/]*$/, '');
 function listRelated(changed, specs) {
   const sources = changed.filter((file) => file.includes('/') && !file.endsWith('.spec.ts'));
   const folders = new Set(sources.map(posix.dirname));
-  const features = sources.map(nameFeature).map(asWords);
+  const features = sources
+    .map(nameFeature)
+    .flatMap((name) => [name, ...(otherNames.get(name) ?? [])])
+    .map(asWords);
   return specs.filter(
     (spec) => folders.has(posix.dirname(spec)) || features.some((feature) => asWords(spec).includes(feature)),
   );

@@ -33,6 +33,11 @@ describe('npm run check', () => {
     expect(choose('libs/backup/src/daily.ts').chosen).toEqual([backup]);
   });
 
+  it('finds the specs that use a feature’s shorter name', () => {
+    const spec = 'test/console/purchases/two-officers.slow.spec.ts';
+    expect(chooseSpecs(['libs/domain/src/kinds/bulk-purchase/index.ts'], [spec], () => 1, 9).chosen).toEqual([spec]);
+  });
+
   it('runs the specs beside a changed file', () => {
     expect(choose('apps/api/src/serve.ts').chosen).toEqual([proxy]);
   });
