@@ -92,6 +92,15 @@ describe('The demo installation', () => {
     });
   });
 
+  it('quotes the correction of a machine’s use, but not with a mistyped year', async () => {
+    const quote = (year: number) =>
+      `correctionQuote(start: "2025-04-01T08:00:00Z", end: "${year}-04-01T10:00:00Z") { amount }`;
+    const bookings = `bookings(first: 9) { nodes { usual: ${quote(2025)} mistyped: ${quote(2052)} } }`;
+    const query = `{ sharedAsset(id: "${ready.variables.assetId}") { ${bookings} } }`;
+    const { data } = await ask(query, ready.tokens['atuntaqui']!['coordinator']!);
+    expect(data!['sharedAsset'].bookings.nodes).toContainEqual({ usual: expect.anything(), mistyped: null });
+  });
+
   it('has a missed machine booking that was disputed and then excused', async () => {
     const { data } = await ask(example('disputes'), ready.tokens['atuntaqui']!['coordinator']!, ready.variables);
     expect(data!['sharedAsset'].disputes).toMatchObject([

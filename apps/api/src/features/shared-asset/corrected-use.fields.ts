@@ -4,7 +4,7 @@ import { ID } from '@nestjs/graphql';
 import type { Static } from '@sinclair/typebox';
 import { Matches } from 'class-validator';
 import { CorrectUse, quoteCorrectedTimes, quoteEntry, findUseToCorrect } from '@jointly/domain';
-import { described, ifSet, instantSchema, moneySchema, nullable, type Instant } from '@jointly/kernel';
+import { daysAfter, described, ifSet, instantSchema, moneySchema, nullable, type Instant } from '@jointly/kernel';
 import { bookingShape, defineDocument, directory, proposalShape, sharedAssets } from '@jointly/read-models';
 import type { ProposalDocument } from '@jointly/read-models';
 import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
@@ -71,9 +71,12 @@ class CorrectionArgs {
   lastReading?: string | null;
 }
 
+/** The work grows with each day of a use, so a mistyped year would block the server. */
+const mostDaysToQuote = 3_660;
+
 export const correctionQuote = defineField(bookingShape, 'correctionQuote', {
   description:
-    'What a billed use would cost after a correction. A downtime can still lower the bill of a new entry. Null if it has no price, or if the viewer does not keep the asset or the books.',
+    'What a billed use would cost after a correction. A downtime can still lower the bill of a new entry. Null if it has no price or lasts over ten years, or if the viewer does not keep the asset or the books.',
   type: moneySchema,
   nullable: true,
   args: CorrectionArgs,
@@ -81,7 +84,7 @@ export const correctionQuote = defineField(bookingShape, 'correctionQuote', {
   waitsFor: [sharedAssets, directory],
   async answer(viewer, { id, start, end, enterpriseId, firstReading, lastReading }, models) {
     const [booking] = await bookingsShownTo(viewer, [id], models);
-    if (!booking || end <= start) return null;
+    if (!booking || end <= start || end > daysAfter(start, mostDaysToQuote)) return null;
     const { all: seesEveryUse } = await assetVisibility(viewer, booking.assetId, models);
     if (!seesEveryUse) return null;
     const asset = await loadAsset(booking.assetId, models);
