@@ -190,7 +190,8 @@ describe('A bill of 100 that was mistyped as 1,100 and then corrected to 110', (
     ['0.5', 10, ['isIncreaseOnly', 'countsFrom'], 100],
     ['0.6', 110, ['isIncreaseOnly'], 0],
   ])('gets decisions on what a dispute of release %s states', (_release, stated, newerFields, undisputed) => {
-    const [debt, model] = [mistyped(), mistyped()];
+    const debt = mistyped();
+    const model = mistyped();
     const opened = model.dispute(increase);
     for (const { stream, type, data } of model.story.world.log.slice(debt.story.world.log.length)) {
       const amountField = type === 'DisputeOpened' && { amount: etb(stated) };

@@ -11,13 +11,19 @@ import { deferRestoredAmount } from '../rules/deferring';
 import { effectsOfDispute } from '../rules/effects';
 import { Postings } from '../rules/postings';
 import { findItem } from '../state/account';
+import { sumOfDebt } from '../state/debts';
 import { withDisputeScope } from '../state/disputed-bills';
 import { reachesBeyondIncrease } from '../state/increases';
+import type { Item, Items } from '../state/items';
 import { systemCommand } from './system-command';
 
 type DisputeLookups = {
   readonly dispute: StreamState<{ readonly status: string; readonly amount?: Money; readonly excused?: true }>;
 };
+
+/** Release 0.6 opened a dispute about an increase with the amount of the whole debt. */
+const statesWholeDebt = (items: Items, item: Item, amount: Money | undefined): boolean =>
+  reachesBeyondIncrease(items, item, { amount }) && amount?.minor === sumOfDebt(items, item, 'left');
 
 /**
  * A process sends this command for the events of a dispute, and may repeat it for an old event. So the command changes
@@ -49,7 +55,7 @@ export const DisputeItem = systemCommand({
     const isDecided = dispute.state.status === 'DECIDED' || undefined;
     const countsFrom = isDisputed ? startOfDueDay(now, requireExisting(association.state).timeZone) : undefined;
     // A new dispute does not inherit the scope of an earlier one.
-    const coversDebt = reachesBeyondIncrease(account.items, item, dispute.state) || undefined;
+    const coversDebt = statesWholeDebt(account.items, item, dispute.state.amount) || undefined;
     const bill = isDisputed ? { ...omit(item, ['isIncreaseOnly']), coversDebt } : item;
     const { isIncreaseOnly } = withDisputeScope(account.items, bill);
     const disputedItem = {
