@@ -59,9 +59,10 @@ test('A supplier whose text message may have been lost gets no second one, and o
   const unanswered = phoneOf(7);
   const reached = phoneOf(8);
   const lost = phoneOf(9);
+  const delayed = phoneOf(6);
   sms.fates.set(unanswered, 'no answer');
   const supplierIds: string[] = [];
-  for (const phone of [unanswered, reached, lost])
+  for (const phone of [unanswered, reached, lost, delayed])
     supplierIds.push((await coordinator.does('registerSupplier', { name: phone, phone }, 'supplierId')).supplierId);
   const purchaseId = await demanded(village);
   const invitation = { purchaseId, supplierIds, closesAt: '2026-01-14T15:00:00Z', delivery: 'Our store' };
@@ -74,10 +75,10 @@ test('A supplier whose text message may have been lost gets no second one, and o
       ({ length }) => length >= count,
       30_000,
     );
-  await textsAfter(3);
+  await textsAfter(4);
   await eventually(
     async () => countEvents(server, 'NewBidDeadlineTold'),
-    (count) => count === 2,
+    (count) => count === 3,
     30_000,
   );
 
@@ -91,11 +92,21 @@ test('A supplier whose text message may have been lost gets no second one, and o
     30_000,
   );
 
+  // The network keeps the fourth supplier's message for over a day.
+  const delay = new URLSearchParams({ id: `ATXid_${delayed}`, status: 'Buffered' });
+  await fetch(`${server.url}/sms-reports`, { method: 'POST', body: delay });
+  await moveClock(server, '2026-01-07T08:00:00Z');
+  await eventually(
+    () => coordinator.ask(query, { id: purchaseId }),
+    ({ bulkPurchase }) => bulkPurchase.tender.invited[3].isUntold,
+    30_000,
+  );
+
   // On the day before the deadline, only the supplier who is known to be told is reminded.
   await moveClock(server, '2026-01-11T16:00:00Z');
-  expect((await textsAfter(4)).sort()).toEqual([unanswered, reached, reached, lost]);
+  expect((await textsAfter(5)).sort()).toEqual([delayed, unanswered, reached, reached, lost]);
   const { invited } = (await coordinator.ask(query, { id: purchaseId })).bulkPurchase.tender;
-  expect(invited).toEqual([{ isUntold: true }, { isUntold: false }, { isUntold: true }]);
+  expect(invited).toEqual([{ isUntold: true }, { isUntold: false }, { isUntold: true }, { isUntold: true }]);
 });
 
 test('What a provider does not deliver goes by mail', async () => {

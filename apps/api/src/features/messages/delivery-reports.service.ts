@@ -110,16 +110,17 @@ export class DeliveryReports implements OnModuleInit, OnModuleDestroy {
       return;
     }
     if (report) await requireReport(message, models);
-    else if (isDayOld(message, now)) await this.judgeWithoutReport(message, models);
+    if (isDayOld(message, now)) await this.judgeAfterDay(message, report, models);
     await closeIfOverdue(message, models);
   }
 
-  /** Some networks report nothing. So a message counts after a day, unless the report of its loss could have been missed. */
-  private async judgeWithoutReport(message: AwaitedReport, models: ReadModels): Promise<void> {
-    if (!(await requireReport(message, models))) return;
+  /** Some networks report nothing. So a message counts after a day, unless it is delayed or its loss may have been missed. */
+  private async judgeAfterDay(message: AwaitedReport, report: Report | undefined, models: ReadModels): Promise<void> {
     const mayBeMissed = !this.installation.channels.PHONE?.fetchReport && this.awaitedAtStart?.has(message.reportId);
-    if (mayBeMissed) await recordSupplierAsUntold(message, models);
-    else await this.countAsDelivered(message, message.since, models);
+    const isInDoubt = report?.isDelayed ?? (mayBeMissed && !message.isRequired);
+    if (isInDoubt) await recordSupplierAsUntold(message, models);
+    const isFirstToJudge = await requireReport(message, models);
+    if (isFirstToJudge && !isInDoubt) await this.countAsDelivered(message, message.since, models);
   }
 
   /** The message's orders by phone bind at once if their day to object is over. */

@@ -74,7 +74,7 @@ const input = objectSchema({
 });
 
 const description =
-  'A coordinator or a treasurer enters what members ordered, promised, pledged or booked by phone. A row binds once its member or another officer confirms it with `decide`. Only a basket also binds a day after its member was sent a message. A row replaces the member’s earlier row, and never its own answer. Rows that `userErrors` does not name were entered, or were there already. It takes two people.';
+  'A coordinator or a treasurer enters what members ordered, promised, pledged or booked by phone. A row binds once its member or another officer confirms it with `decide`. Only a basket also binds a day after its member got a message. A row replaces the member’s earlier row, and never its own answer. Rows that `userErrors` does not name were entered, or were there already. It takes two people.';
 
 const presentTerms = defineQuery({
   waitsFor: [],
