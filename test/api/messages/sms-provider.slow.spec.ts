@@ -1,4 +1,4 @@
-import { eventually, moveClock, proposals, verdict } from '../../support/harness/client';
+import { Client, eventually, moveClock, proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { signedIn } from '../../support/harness/sign-in';
 import { afterTest, step } from '../../support/harness/story';
@@ -50,12 +50,14 @@ test('An SMS is sent again only if it is certain that the provider did not accep
   expect([reached, unanswered, invalid, unpaid].map(countOf)).toEqual([1, 1, 1, 2]);
 });
 
-test('A supplier whose text message may have been lost gets no second one, and officers are asked to tell the supplier themselves', async () => {
+test.each([false, true])('Officers must tell a supplier whose text may be lost (restart: %s)', async (restarts) => {
   const sms = await startSmsProvider();
-  const server = await SpawnedServer.here(undefined, { ...sms.settings, JOINTLY_PUBLIC_URL: 'http://127.0.0.1:4310' });
+  const settings = { ...sms.settings, JOINTLY_PUBLIC_URL: 'http://127.0.0.1:4310' };
+  let server = await SpawnedServer.here(undefined, settings);
   afterTest(() => server.discard().finally(sms.stop));
   const village = await found(server, 'village', 3);
-  const { coordinator, approver } = village.by;
+  const { approver } = village.by;
+  let { coordinator } = village.by;
   const unanswered = phoneOf(7);
   const reached = phoneOf(8);
   const lost = phoneOf(9);
@@ -95,6 +97,17 @@ test('A supplier whose text message may have been lost gets no second one, and o
   // The network keeps the fourth supplier's message for over a day.
   const delay = new URLSearchParams({ id: `ATXid_${delayed}`, status: 'Buffered' });
   await fetch(`${server.url}/sms-reports`, { method: 'POST', body: delay });
+  if (restarts) {
+    await sms.report(server, reached, 'delivered');
+    await eventually(
+      async () => countEvents(server, 'DeliveryReportClosed'),
+      (count) => count === 2,
+      30_000,
+    );
+    await server.stop();
+    server = await SpawnedServer.here(server.directory, settings);
+    coordinator = await Client.of(server, 'coordinator@village', 'village');
+  }
   await moveClock(server, '2026-01-07T08:00:00Z');
   await eventually(
     () => coordinator.ask(query, { id: purchaseId }),

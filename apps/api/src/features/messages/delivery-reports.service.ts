@@ -109,7 +109,8 @@ export class DeliveryReports implements OnModuleInit, OnModuleDestroy {
       await sendAsSystem(CloseDeliveryReport, { reportId, hasArrived: true }, models);
       return;
     }
-    if (report) await requireReport(message, models);
+    // A supplier counts as told until its message is judged, so a delay must leave that judgement open.
+    if (report?.isDelayed && !message.tender) await requireReport(message, models);
     if (isDayOld(message, now)) await this.judgeAfterDay(message, report, models);
     await closeIfOverdue(message, models);
   }
