@@ -86,6 +86,14 @@ describe('An order by phone', () => {
     expect(story.quantity).toBe('3');
   });
 
+  it('does not become binding if release 0.6 recorded its message as sent and then as lost', () => {
+    const story = phoned();
+    const { data } = story.told().events[0]!;
+    story.world.tell(story.stream, { type: 'PhoneOrderMessageLost', data });
+    story.waits(days(2));
+    expect([story.quantity, story.round.words.size]).toEqual([undefined, 1]);
+  });
+
   it('blocks the round’s order if the message about it reached nobody who acts for the member', () => {
     const story = phoned();
     story.told(delegateOf(memberId(2)));
