@@ -38,7 +38,7 @@ const lostStatuses = new Set(['Failed', 'Rejected', 'AbsentSubscriber', 'Expired
 /** Such as AbsentSubscriber, UserIsInactive and UserDoesNotExist. */
 const causeWithRecipient = /^(Absent|User|NotNetwork)/;
 
-/** Reads a posted delivery report. Returns undefined for a status with which networks end that report no deliveries. */
+/** Reads a posted delivery report. Returns undefined if it only says that the message was passed on. */
 export function readPostedReport(form: URLSearchParams): Report | undefined {
   const status = form.get('status') ?? '';
   if (status === 'Buffered') return { isDelayed: true };

@@ -48,7 +48,7 @@ export async function awaitReport(
 
 /**
  * Begins the day to object for the message's orders by phone.
- * @param toldAt absent for now
+ * @param toldAt when that day began, if it was before now
  */
 export async function recordAsTold(message: SentText, models: ReadModels, toldAt?: Instant): Promise<void> {
   const { personId, phoneOrders = [] } = message;
