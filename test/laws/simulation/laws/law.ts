@@ -17,6 +17,8 @@ export interface Law {
   readonly title: string;
   /** Set if the law takes seconds. It is then checked on few histories. */
   readonly isSlow?: true;
+  /** Set if the law plays cases of its own, and takes only the seed and the time zone from a history. */
+  readonly needsNoHistory?: true;
   /** @throws Breach */
   check(played: Played): Promise<void>;
 }

@@ -1,18 +1,19 @@
-// Enters a case as a billed record, some days after it has happened.
+// Enters a case as a billed record.
 import { withWholeDays, type RecordInput } from '@jointly/domain';
 import { oilCluster, paper, secondTreasurer, supplierId } from '@jointly/domain/testing';
 import { buyerId } from '../../founding';
 import { enterRecord } from '../../moves/record';
 import { receipt } from '../../moves/record-statements';
 import type { Play } from '../../play';
-import { buyerPays, sumValue, toMoney, toPrice, type Case, type Way } from './cases';
+import { findDay, sumValue, toMoney, toPrice, type Case, type Way } from './cases';
+import { sumTax } from './invoice';
 
 function describeAmounts(papers: Case) {
-  const { kind, rows, freight, taxPercent, grant } = papers;
+  const { kind, rows, freight, grant } = papers;
   return {
     amount: toMoney(sumValue(papers)),
     ...(freight > 0 && { costs: toMoney(freight) }),
-    ...(taxPercent > 0 && { tax: toMoney(((sumValue(papers) + freight) * taxPercent) / 100) }),
+    ...(sumTax(papers) > 0 && { tax: toMoney(sumTax(papers)) }),
     ...(grant > 0 && { grant: toMoney(grant) }),
     rows: rows.map(({ enterpriseId, quantity, amount }) => ({
       enterpriseId,
@@ -28,19 +29,17 @@ function enter(play: Play, papers: Case): void {
     clusterId: oilCluster,
     kind,
     title: 'Done together',
-    happenedAt: play.now,
+    happenedAt: findDay(papers),
     supplierId: kind === 'SALE' ? buyerId : supplierId,
     settlement: 'BILLED',
     evidence: paper,
     priceAlone: toPrice(priceAlone),
-    ...(isProven && { comparedAt: play.now, comparisonEvidence: receipt }),
+    ...(isProven && { comparedAt: findDay(papers), comparisonEvidence: receipt }),
     ...describeAmounts(papers),
   };
-  play.wait(5);
   // A sale's gain would be soft if its approver had sold too. The second treasurer has no firm.
   play.firstApprovers = [secondTreasurer];
   enterRecord(play, withWholeDays(statement, play.world.timeZone));
-  buyerPays(play);
 }
 
 export const asRecord: Way = { PURCHASE: enter, SALE: enter, CAMPAIGN: enter, MACHINE: enter };

@@ -8,23 +8,20 @@ import { readMeter } from '../../moves/machine-bookings';
 import { purchase } from '../../moves/purchase';
 import { purchaseOf } from '../../moves/purchase-settling';
 import { receipt } from '../../moves/record-statements';
-import { sale } from '../../moves/sale';
 import { created, type Play } from '../../play';
-import { buyerPays, carrierId, sumQuantities, sumValue, toMoney, toPrice, type Case, type Way } from './cases';
+import { sumQuantities, sumValue, toMoney, toPrice, type Case, type Way } from './cases';
+import { listFreight, listInvoiceLines } from './invoice';
+import { grade, listSaleCosts, openPurchase, openSale, orderAtQuotedMaximum } from './presets';
 
 const quoted = (play: Play) => ({ source: 'The shop', quotedAt: play.now, evidence: receipt });
 
-function order(play: Play, { rows, unitPrice, priceAlone, isProven, freight }: Case): string {
+function order(play: Play, papers: Case): string {
+  const { rows, unitPrice, priceAlone, isProven, freight } = papers;
   const stagesUpToInvitation = 1;
-  const purchaseId = advance(play, purchase, purchase.open(play), stagesUpToInvitation);
+  const purchaseId = advance(play, purchase, openPurchase(play, papers), stagesUpToInvitation);
   const { termsVersion } = purchaseOf(play, purchaseId);
-  const orders = rows.map(({ enterpriseId, quantity }) => ({
-    purchaseId,
-    termsVersion,
-    enterpriseId,
-    quantity: kg(quantity),
-  }));
-  for (const wanted of orders) play.member(domain.RegisterDemand, wanted);
+  for (const { enterpriseId, quantity } of rows)
+    play.member(domain.RegisterDemand, { purchaseId, termsVersion, enterpriseId, quantity: kg(quantity) });
   play.officer(domain.CloseDemand, { purchaseId });
   const schedule = [{ from: '0', unitPrice: toPrice(priceAlone) }];
   const basis = isProven ? 'STANDALONE' : 'BENCHMARK';
@@ -33,29 +30,22 @@ function order(play: Play, { rows, unitPrice, priceAlone, isProven, freight }: C
   const offer = { purchaseId, supplierId, tiers, charges: listFreight(freight), expiresAt: play.inDays(200) };
   const offerId = created(play.officer(domain.RecordOffer, { ...offer, evidence: paper }), 'offerId');
   play.officer(domain.AwardDirectly, { purchaseId, offerId, reason: 'It is the only offer.' });
-  const maximumLandedUnitPrice = toPrice(2 * unitPrice);
-  for (const wanted of orders) play.member(domain.MakeCommitment, { ...wanted, maximumLandedUnitPrice });
-  play.officer(domain.ConfirmPurchase, { purchaseId });
+  orderAtQuotedMaximum(play, purchaseId, papers);
   return purchaseId;
 }
-
-const listFreight = (minor: number) => (minor > 0 ? [{ kind: 'FREIGHT' as const, amount: toMoney(minor) }] : []);
 
 function buy(play: Play, papers: Case): void {
   const purchaseId = order(play, papers);
   const quantity = kg(sumQuantities(papers));
   const deliveryId = created(play.officer(domain.RecordDelivery, { purchaseId, quantity }), 'deliveryId');
   play.officer(domain.InspectDelivery, { purchaseId, deliveryId, accepted: quantity, rejected: kg(0) });
-  const tax = papers.taxPercent > 0 && { taxRate: String(papers.taxPercent / 100) };
-  const goods = { kind: 'GOODS' as const, amount: toMoney(sumValue(papers)) };
-  const lines = [goods, ...listFreight(papers.freight)].map((line) => ({ ...line, ...tax }));
+  const lines = listInvoiceLines(papers);
   play.officer(domain.RecordInvoice, { purchaseId, supplierId, number: '1', lines, evidence: paper });
 }
 
-const grade = 'ordinary';
-
-function contract(play: Play, { rows, unitPrice, priceAlone }: Case): string {
-  const saleId = sale.open(play);
+function contract(play: Play, papers: Case): string {
+  const { rows, unitPrice, priceAlone } = papers;
+  const saleId = openSale(play, papers);
   const pricedAt = (minor: number) => ({ saleId, prices: [{ grade, unitPrice: toPrice(minor) }], evidence: paper });
   for (const { enterpriseId, quantity } of rows)
     play.member(domain.PromiseToSell, { saleId, enterpriseId, promised: [{ grade, quantity: kg(quantity) }] });
@@ -72,21 +62,13 @@ function sell(play: Play, papers: Case): void {
   const weighing = { ...onPaper, grade, weighedAt: play.now };
   for (const { enterpriseId, quantity } of papers.rows)
     play.officer(domain.RecordSaleDelivery, { ...weighing, enterpriseId, quantity: kg(quantity) });
-  for (const { amount } of listFreight(papers.freight))
-    play.officer(domain.RecordSaleCost, {
-      ...onPaper,
-      what: 'Transport',
-      amount,
-      borneBy: 'ALL',
-      supplierId: carrierId,
-    });
+  for (const cost of listSaleCosts(papers))
+    play.officer(domain.RecordSaleCost, { ...onPaper, ...cost, borneBy: 'ALL' });
   const deliveries = play.ids(saleId, 'deliveryId').map((deliveryId) => ({ deliveryId }));
   play.officer(domain.SendSaleLot, { saleId, reference: 'Waybill', deliveries });
   play.officer(domain.CloseSaleDeliveries, { saleId });
   const lotId = play.anyId(saleId, 'lotId');
   play.officer(domain.RecordSaleLotResult, { ...onPaper, lotId, accepted: kg(sumQuantities(papers)) });
-  buyerPays(play);
-  play.officer(domain.ShareSaleProceeds, { saleId });
 }
 
 function holdFair(play: Play, papers: Case): void {
