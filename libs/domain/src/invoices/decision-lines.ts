@@ -1,6 +1,6 @@
 // When mediators change a bill, they decide on an amount that includes tax. The credit note or invoice for it has to
 // state that tax, at the rates of the bill. So a reduction of 121 on a bill with 21 % tax is 100 net and 21 tax.
-import type { Map } from 'immutable';
+import { Map } from 'immutable';
 import { sumBy } from 'es-toolkit';
 import { allocate, Decimal, ifSet, partId, sumMinor, type Money } from '@jointly/kernel';
 import { isPrepayment } from '../accounts/state/item-ids';
@@ -30,6 +30,29 @@ export interface TaxedAction {
   /** For joint actions with one tax rate for each billing: the billings, by their ids. */
   readonly allocations?: Map<string, { readonly taxRate?: string }>;
   readonly terms?: { readonly buyerOfRecord?: string };
+}
+
+/**
+ * Notes the amounts by which a mediators' reduction of this document is split among tax rates. A reduction moves
+ * between a bill and its corrections, and must keep its tax. So they all go by the bill, unless they add a rate.
+ */
+export function noteTaxedItem(
+  { taxedItems = Map(), taxedIncreases = Map() }: Pick<TaxedAction, 'taxedItems' | 'taxedIncreases'>,
+  invoice: MemberInvoice,
+  toItemId: (billingId: string) => string,
+  isApartFromBill = false,
+) {
+  const { billingId, corrects, taxes, total } = invoice;
+  if (taxes.length === 0) return {};
+  const ownAmounts = calculateGrossAmounts(invoice);
+  const billAmounts = corrects === undefined || isApartFromBill ? [] : taxedItems.get(toItemId(corrects), []);
+  const billRates = billAmounts.map(({ taxRate }) => taxRate);
+  const amounts = ownAmounts.every(({ taxRate }) => billRates.includes(taxRate)) ? billAmounts : ownAmounts;
+  const isMixedIncrease = corrects !== undefined && total.minor > 0 && amounts.length !== 1;
+  return {
+    taxedItems: taxedItems.set(toItemId(billingId), amounts),
+    ...(isMixedIncrease && { taxedIncreases: taxedIncreases.set(toItemId(billingId), ownAmounts) }),
+  };
 }
 
 /**

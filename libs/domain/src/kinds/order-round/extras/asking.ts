@@ -2,11 +2,11 @@
 // they are not billed. This is called a "taking", and `round.asked` has the goods that wait for each member's answer.
 import { Type } from '@sinclair/typebox';
 import { accept, Decimal, described, money, sumMinor, type EnterpriseId } from '@jointly/kernel';
+import { buildFeeLine } from '../../../billing/member-bill';
 import { requiresRole, type MemberLookups } from '../../../authority';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { amountSchema, memberIdSchema } from '../../../framework/schemas';
 import { sumWithTax } from '../../../invoices/content';
-import { roundedPart } from '../../../parts/tax';
 import { isNotBusy, memberRoundCommand, roundCommand, type RoundRule } from '../commands/round-command';
 import type { ArticleQuantity } from '../events/billing';
 import { listPriceOf, minorAt } from '../price-list/article';
@@ -28,7 +28,7 @@ export function costOfTaking(round: Round, articles: Articles, lines: readonly A
     const article = getOrThrow(articles, code);
     return { minor: minorAt(listPriceOf(article), quantity), taxRate: article.taxRate };
   });
-  const fee = { minor: roundedPart(sumMinor(goods), round.fee).toNumber(), taxRate: round.salesTax ?? '0' };
+  const fee = buildFeeLine(sumMinor(goods), round);
   return money(sumWithTax([...goods, ...depositsOn(articles, lines), fee]), round.currency);
 }
 

@@ -8,7 +8,7 @@ import type { Sums } from '../events/billing';
 import type { Articles } from '../price-list/price-list';
 import { listTakerBaskets, type Round } from '../state';
 import { BriefCache } from './brief-cache';
-import { correctingLines } from './correction';
+import { correctingLines } from '../../../billing/correction';
 import { calculateFreightWeights, shareFreight } from './freight';
 import {
   awaitedInvoice,

@@ -1,15 +1,15 @@
 // Calculates what one member pays in a round, and what it saves over buying alone. Amounts are in minor units.
-import { Decimal, ifSet, sumMinor } from '@jointly/kernel';
-import { roundedProduct } from '../../../framework/decimal-texts';
+import { Decimal, sumMinor } from '@jointly/kernel';
+import { addTax, buildFeeLine } from '../../../billing/member-bill';
 import { getOrThrow } from '../../../framework/get-or-throw';
-import { describeQuantityParts, taxOnLines, type BilledLine } from '../../../invoices/content';
+import { describeQuantityParts, type BilledLine } from '../../../invoices/content';
 import type { Sums } from '../events/billing';
 import { isDepositOnly, sharesCharges } from '../extras/articles';
 import { minorAt, type Article } from '../price-list/article';
 import { indexArticles, type Articles } from '../price-list/price-list';
 import type { Basket, MemberBill, Round } from '../state';
 import { listTakenQuantities, getChargedQuantity, getKeptQuantity, withoutFreePart } from './quantities';
-import { mergeBilledLines, reverseBilledLine } from './correction';
+import { mergeBilledLines, reverseBilledLine } from '../../../billing/correction';
 import { createMemberPriceLookup } from './invoice';
 import { depositAmounts } from './order';
 import { reliefLines } from './relief';
@@ -75,11 +75,8 @@ interface MemberCharges {
   readonly sharedLines: readonly BilledLine[];
 }
 
-/** The association's fee is a percentage of goods, freight and shared lines. */
-const calculateFee = (round: Round, base: number): number => roundedProduct(Math.max(0, base), round.fee);
-
 /** Lists all that the member is charged, before a relief and returned empties. */
-function listChargedLines(round: Round, articles: Articles, charges: MemberCharges, fee: number): BilledLine[] {
+function listChargedLines(round: Round, articles: Articles, charges: MemberCharges, fee: BilledLine): BilledLine[] {
   const { goodsLines, freight, sharedLines } = charges;
   const articlesByCode = indexArticles(articles);
   const depositLines = goodsLines
@@ -90,7 +87,7 @@ function listChargedLines(round: Round, articles: Articles, charges: MemberCharg
     ...depositLines,
     { kind: 'FREIGHT', minor: freight, taxRate: round.terms.freightTaxRate },
     ...sharedLines,
-    { kind: 'FEE', minor: fee, ...ifSet({ taxRate: round.salesTax }) },
+    fee,
   ];
 }
 
@@ -134,48 +131,31 @@ export function calculateMemberBill(
   const sharedAmount = sumMinor(sharedLines);
   const deliveredLines = keepDeliveredGoods(round, goodsLines);
   const freight = deliveredLines.length > 0 ? charges.freight : 0;
-  const fee = calculateFee(round, goods + freight + sharedAmount);
+  const fee = buildFeeLine(goods + freight + sharedAmount, round);
   const chargedLines = listChargedLines(round, articles, { goodsLines, freight, sharedLines }, fee);
 
   // A relief is a negative line. It takes off whatever exceeds the limit that the member accepted with its basket.
   const relief = reliefLines(round, articles, basket, chargedLines);
   // An article without a price, such as a crate, shows only its deposit.
   const shownLines = chargedLines.filter(({ kind, code }) => kind !== 'GOODS' || !isDepositOnly(round, code));
-  const lines = mergeBilledLines([...shownLines, ...relief, ...buildEmptiesLines(round, articles, basket)]);
-  const net = sumMinor(lines);
-  const tax = taxOnLines(lines);
-  const otherCharges = net - goods - freight - fee;
+  const emptiesLines = buildEmptiesLines(round, articles, basket);
+  const { lines, net, tax, total } = addTax(mergeBilledLines([...shownLines, ...relief, ...emptiesLines]), round);
+  const otherCharges = net - goods - freight - fee.minor;
 
   // The surcharges are what the member pays on top of its delivered goods. They lower its saving.
   const reliefOnSharedLines = Math.min(-sumMinor(relief), Math.max(0, sharedAmount));
-  const feeOnDelivered = calculateFee(round, sumMinor(deliveredLines) + freight + sharedAmount);
+  const feeOnDelivered = buildFeeLine(sumMinor(deliveredLines) + freight + sharedAmount, round).minor;
   const surcharges = freight + feeOnDelivered + sharedAmount - reliefOnSharedLines;
   const sums = {
     goods,
     freight,
-    fee,
+    fee: fee.minor,
     ...(otherCharges !== 0 && { other: otherCharges }),
     tax,
-    total: net + tax,
+    total,
     ...calculateSaving(round, articles, deliveredLines, surcharges),
   };
-  const isRegisteredForTax = round.salesTax !== undefined;
-  return { lines: isRegisteredForTax ? lines : withTaxAsCost(lines, tax), sums };
-}
-
-function withoutTaxRate(line: BilledLine): BilledLine {
-  const { kind, code, name, quantity, unit, unitPrice, minor } = line;
-  // Nearly all lines are for an article. To name their fields is much faster than to copy all but one.
-  const isPlainArticle = code && name && quantity && unit && unitPrice && !line.freeQuantity && !line.returnedQuantity;
-  if (isPlainArticle) return { kind, code, name, quantity, unit, unitPrice, minor };
-  const { taxRate: _taxRate, ...untaxedLine } = line;
-  return untaxedLine;
-}
-
-/** An association that is not registered for tax must not state any, so it passes the supplier's tax on as a cost. */
-function withTaxAsCost(lines: readonly BilledLine[], tax: number): BilledLine[] {
-  const untaxedLines = lines.map(withoutTaxRate);
-  return mergeBilledLines([...untaxedLines, { kind: 'SUPPLIER_TAX', minor: tax }]);
+  return { lines: mergeBilledLines(lines), sums };
 }
 
 /**

@@ -8,7 +8,7 @@ import type { Articles } from '../price-list/price-list';
 import { requireBasket, requireReceipt, type BilledRound } from '../required-parts';
 import type { MemberBill } from '../state';
 import { BriefCache } from './brief-cache';
-import { correctingLines, correctingTaxes } from './correction';
+import { correctingLines, correctingTaxes } from '../../../billing/correction';
 import { combineRecordedInvoices } from './invoice';
 import { createBasketPricer, calculateMemberBill, keepDeliveredGoods } from './member-bill';
 import { classifyEmpties } from './refunds';

@@ -2,10 +2,10 @@
 // whole cases. Each line of a basket has the quantity that the member wants, and the `most` that it accepts to help
 // fill a case. Plain numbers are amounts in minor units.
 import { Decimal, getOrAdd, money, orThrow, sumMinor, type Money } from '@jointly/kernel';
+import { buildFeeLine } from '../../../billing/member-bill';
 import { sumDecimalTexts } from '../../../framework/decimal-texts';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { sumWithTax } from '../../../invoices/content';
-import { roundedPart } from '../../../parts/tax';
 import { unitPriceAt } from '../../../parts/tiers';
 import type { SupplyTerms } from '../agreement/events';
 import type { BasketLine, OrderLine } from '../events/ordering';
@@ -134,16 +134,12 @@ export const valueAtListPrices = (articles: Articles, lines: readonly BasketLine
   sumMinor(atListPrices(articles, lines));
 
 /** The parts of the most that a basket can cost: its goods, all the freight, the fee on both, and the deposits. */
-export function highestAmounts(
-  { terms, fee, salesTax = '0' }: Round,
-  articles: Articles,
-  lines: readonly BasketLine[],
-) {
+export function highestAmounts(round: Round, articles: Articles, lines: readonly BasketLine[]) {
   if (lines.length === 0) return [];
+  const { terms } = round;
   const accepted = lines.map(({ article, quantity, most = quantity }) => ({ article, quantity: most }));
   const costs = [...atListPrices(articles, accepted), { minor: terms.freight.minor, taxRate: terms.freightTaxRate }];
-  const ownFee = { minor: roundedPart(sumMinor(costs), fee).toNumber(), taxRate: salesTax };
-  return [...costs, ownFee, ...depositsOn(articles, accepted)];
+  return [...costs, buildFeeLine(sumMinor(costs), round), ...depositsOn(articles, accepted)];
 }
 
 /** The most that a basket can cost without tax. */

@@ -3,7 +3,7 @@
 // 4 kg.
 import { uniq, compact } from 'es-toolkit';
 import { Decimal, groupBy, indexBy, orThrow, sumMinor } from '@jointly/kernel';
-import { computeTaxes, type BilledLine, type BilledTax } from '../../../invoices/content';
+import { computeTaxes, type BilledLine, type BilledTax } from '../invoices/content';
 
 /**
  * Builds a key that is equal for two lines that bill the same thing. A share of a supplier's charge (OTHER) and a
