@@ -1,7 +1,7 @@
 // For each restating command: a story that is ready for it, and an input with all the fields that it keeps.
 import { ApproveSaleContract, RecordTraining, RegisterGuest, SetBankAccount } from '@jointly/domain';
-import { daysAfter, type PersonId } from '@jointly/kernel';
-import { article, AssetStory, PurchaseStory, RoundStory, SaleStory, Story } from '@jointly/domain/testing';
+import { daysAfter, parseStreamId, type PersonId } from '@jointly/kernel';
+import { article, AssetStory, PurchaseStory, RecordStory, RoundStory, SaleStory, Story } from '@jointly/domain/testing';
 import { committee, easyRules, etb, idIn, kg, memberId, morning, oilCluster } from '@jointly/domain/testing';
 import { paper as evidence, supplierId, treasurer, type Answer } from '@jointly/domain/testing';
 
@@ -62,6 +62,18 @@ export const entries: Readonly<Record<string, (field?: string) => Entry>> = {
     story: new AssetStory(),
     input: { price: etb(600), salvage: etb(0), lifeYears: 5, donated: etb(200), supplierId },
   }),
+  RecordJointAction(field) {
+    const story = new RecordStory();
+    const rows = story.flour.rows.map((row) => ({ ...row, taxRate: '0.1' }));
+    const purchase = { purchaseFee: '0.05', salesTax: '0.19', tax: etb(51), rows };
+    const terms = field === 'commission' ? { kind: 'SALE', commission: etb(12) } : purchase;
+    const prepareSecond = (first: Answer) => {
+      story.id = parseStreamId(first.events[0]!.stream).id;
+      story.approves();
+      return { corrects: story.id };
+    };
+    return { story, input: { ...story.flour, settlement: 'BILLED', ...terms }, prepareSecond };
+  },
   AdoptClusterPlan() {
     const story = new Story();
     const newer = { isLowerBetter: true, forWhom: 'Pressers', every: 'YEAR', reporterId: addPerson(story) };

@@ -22,6 +22,7 @@ const keptByOwnRule = {
   proposePriceChange: 'article.aliases article.limit',
   proposeSupplyTerms: 'terms.fee',
   recordAcquisition: 'isAlreadyOwned',
+  recordJointAction: 'tieBreakDay',
   recordRoundEmpties: 'byDeposit',
   recordRoundReceipt: 'occurredAt',
   retireAsset: 'buyerId salePrice',

@@ -11,6 +11,7 @@ import {
   judgeRecordProof,
   listConcernedMembers,
   listDebtChanges,
+  listTransferChanges,
   recordStatementFields,
   toRecordPart,
   withRecordApproval,
@@ -66,6 +67,10 @@ function pairWithApproved({ data, metadata, recordedAt }: RecordedEvent, approva
     postings: [
       stated.postings.map(({ party, amount }) => [party, amount.minor]),
       listDebtChanges(change).map(({ party, minor }) => [party, minor]),
+    ],
+    'fees or taxes': [
+      (stated.transfers ?? []).map((transfer) => omit(transfer, ['itemId'])),
+      listTransferChanges(change),
     ],
     details: [statementIn(stated), statementIn(after ?? {})],
   };

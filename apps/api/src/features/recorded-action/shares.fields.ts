@@ -18,9 +18,10 @@ import { domainData, nestedInputType } from '../../core/graphql/types/input';
 const figuresSchema = named(
   'RecordFigures',
   'The fields of `recordJointAction` from which the members’ shares follow.',
-  Type.Object(
-    pick(recordStatementFields, ['kind', 'happenedAt', 'amount', 'costs', 'tax', 'grant', 'priceAlone', 'rows']),
-  ),
+  Type.Object({
+    ...pick(recordStatementFields, ['kind', 'happenedAt', 'amount', 'costs', 'tax', 'grant', 'priceAlone', 'rows']),
+    ...pick(recordStatementFields, ['purchaseFee', 'salesTax', 'commission', 'tieBreakDay']),
+  }),
 );
 
 const shareShape = defineDocument(
@@ -36,7 +37,7 @@ class FiguresArgs {
 
 export const recordShares = defineField('Query', 'recordShares', {
   description:
-    'What `recordJointAction` would calculate for each member. It saves nothing. Empty if the figures would be refused. Null if the viewer may not see all members’ figures.',
+    'What `recordJointAction` would calculate for each member of a billed record. For any other, leave out `purchaseFee`. It saves nothing. Empty if the figures would be refused. Null if the viewer may not see all members’ figures.',
   type: [shareShape],
   args: FiguresArgs,
   waitsFor: [directory],
@@ -46,7 +47,7 @@ export const recordShares = defineField('Query', 'recordShares', {
     if (!association || !viewer.seesMembers) return null;
     if (!Value.Check(figuresSchema, figures)) return [];
     const { currency, timeZone } = association;
-    const statement = withWholeDays(figures, timeZone);
+    const statement = withWholeDays({ ...figures, settlement: 'BILLED' as const }, timeZone);
     return recordFiguresRefusal(statement, currency) ? [] : calculateRecordShares(statement, currency);
   },
 });

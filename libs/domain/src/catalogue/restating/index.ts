@@ -5,11 +5,21 @@ import type { AnyCommandDefinition } from '@jointly/kernel';
 import { ofAccounts } from './accounts';
 import { ofAssets, ofPurchases, ofSales } from './joint-actions';
 import { ofClusters, ofRoles } from './parties';
+import { ofRecords } from './records';
 import { ofRounds } from './rounds';
 
 export { listAbsentFields, withValueAt } from './paths';
 
-export const restatingCommands = [ofAccounts, ofAssets, ofClusters, ofPurchases, ofRoles, ofRounds, ofSales].flat();
+export const restatingCommands = [
+  ofAccounts,
+  ofAssets,
+  ofClusters,
+  ofPurchases,
+  ofRecords,
+  ofRoles,
+  ofRounds,
+  ofSales,
+].flat();
 
 export function withKeptValues(definition: AnyCommandDefinition): AnyCommandDefinition {
   const restating = restatingCommands.find(({ type }) => type === definition.type);

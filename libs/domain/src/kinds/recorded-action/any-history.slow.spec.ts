@@ -31,12 +31,19 @@ const anyStep = fc.record({
 });
 type Step = typeof anyStep extends fc.Arbitrary<infer Value> ? Value : never;
 
+const termsByKind = {
+  PURCHASE: { purchaseFee: '0.035', salesTax: '0.19' },
+  SALE: { tax: etb(21), commission: etb(10) },
+  CAMPAIGN: {},
+  MACHINE: {},
+};
+
 class History extends RecordStory {
   readonly disputes = new Disputes(this);
   readonly disputing = new Set<string>();
 
   constructor(readonly kind: RecordStatement['kind']) {
-    super();
+    super({ rules: { salesTax: '0.19' } });
     this.world.tell(supplierStream(testAssociation, secondSupplier), supplierRegistered(secondSupplier));
     this.saves(10_000_00).records({ kind, settlement: 'BILLED' });
   }
@@ -70,7 +77,14 @@ class History extends RecordStory {
       quantity ? { enterpriseId: memberId(index + 1), quantity: `${quantity}` } : [],
     );
     const extraField = { PURCHASE: 'tax', SALE: 'costs', CAMPAIGN: 'grant', MACHINE: 'costs' }[kind];
-    const figures = { kind, settlement, rows, amount: etb(goods), [extraField]: etb(extra) };
+    const figures = {
+      ...(settlement === 'BILLED' && extra > 0 && termsByKind[kind]),
+      kind,
+      settlement,
+      rows,
+      amount: etb(goods),
+      [extraField]: etb(extra),
+    };
     const happenedAt = daysBefore(this.flour.happenedAt, daysEarlier);
     if (this.record.current) this.corrects({ ...figures, happenedAt, supplierId: supplier, reference });
     else this.records(figures);
@@ -94,6 +108,15 @@ function expectRightAccount(history: History, party: string): void {
   expect(originals.filter(({ left, document }) => left > 0 && document !== after.reference)).toEqual([]);
 }
 
+/** Fee and tax stand only on the day of the version that counts. */
+function expectRightTransfers(history: History): void {
+  const items = [...(history.account(associationBook).items?.values() ?? [])];
+  const outdated = items
+    .filter(({ itemId }) => itemId.startsWith('transfer_'))
+    .filter(({ datedAt }) => datedAt !== history.record.current?.happenedAt);
+  expect(sumBy(outdated, ({ minor }) => minor)).toBe(0);
+}
+
 function expectSoundPostings(history: History, party: string): void {
   let checked = emptyCheck;
   for (const event of history.of(new RegExp(`^account-.*${party}$`))) {
@@ -109,6 +132,7 @@ test.each(['PURCHASE', 'SALE', 'CAMPAIGN', 'MACHINE'] as const)('The accounts fo
     for (const step of steps) {
       history.play(step);
       for (const party of parties) expectRightAccount(history, party);
+      expectRightTransfers(history);
       expect(history.balance(/^action:/)).toBe(0);
     }
     for (const party of parties) expectSoundPostings(history, party);

@@ -22,13 +22,14 @@ import { enterpriseStream, supplierStream } from '../../framework/streams';
 import type { CreditorLookups } from '../../joint-action/creditor';
 import type { RecordPosting } from './events';
 import { refusal } from './refusals';
-import { calculateRecordShares, calculateRecordTotal } from './shares';
+import { calculateRecordShares } from './shares';
 import type { RecordStatement } from './statement';
+import { calculateRecordTotal } from './totals';
 
 /** What a party owes, in minor units. It is negative if the party is owed it. */
 type Debt = { readonly party: Party; readonly minor: number };
 
-/** The debts add up to zero. The costs of a sale and a grant name no party, and so are on the book's own account. */
+/** The debts add up to the association's own share. A sale's costs and a grant are on the book's own account. */
 function listDebts(statement: RecordStatement | undefined, currency: Currency): Debt[] {
   if (statement?.settlement !== 'BILLED') return [];
   const { kind, supplierId, costs, grant } = statement;

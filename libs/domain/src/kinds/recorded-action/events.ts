@@ -16,6 +16,7 @@ import {
   idSchema,
   instantSchema,
   objectSchema,
+  oneOfSchema,
   optionalFlag,
   personIdSchema,
   positiveIntegerSchema,
@@ -57,11 +58,21 @@ const postingSchema = objectSchema({
 /** A change of what a party owes. It is negative if the party owes less, or is owed more. */
 export type RecordPosting = Static<typeof postingSchema>;
 
+const transferSchema = objectSchema({
+  itemId: idSchema,
+  purpose: oneOfSchema(['FEE', 'TAX', 'RECOVERED_TAX']),
+  amount: moneySchema,
+  datedAt: instantSchema,
+});
+/** A change of the association's fee or commission, of the tax that it owes, or of the tax that it gets back. */
+export type RecordTransfer = Static<typeof transferSchema>;
+
 const decisionFields = {
   recordId: idSchema,
   enteredBy: personIdSchema,
   approvedBy: Type.Array(personIdSchema),
   postings: Type.Array(postingSchema),
+  transfers: optional(Type.Array(transferSchema)),
   /** The parties that have items of an earlier version. */
   accountsToUpdate: Type.Array(partySchema),
   dueAt: instantSchema,

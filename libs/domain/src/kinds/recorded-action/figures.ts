@@ -1,16 +1,18 @@
 // Checks that the figures of a statement fit together, so that each member's share can be calculated.
-import { Decimal, inputRefusal, money, type Currency, type Refusal } from '@jointly/kernel';
+import { compact } from 'es-toolkit';
+import { Decimal, inputRefusal, money, sumMinor, type Currency, type Refusal } from '@jointly/kernel';
 import { findFirstRefusal } from '../../framework/first-refusal';
 import { priceTimes } from '../../framework/price';
 import { amountRefusal, inMinor, moneyRefusal } from '../../joint-action/amounts';
 import { largeQuantityRefusal } from '../../parts/item';
 import { refusal } from './refusals';
-import { amountToShare, calculateRecordTotal, sumOwnAmounts, sumRowQuantities } from './shares';
 import type { RecordRow, RecordStatement } from './statement';
+import { taxRatesRefusal } from './tax-rates';
+import { amountToShare, calculateRecordTotal, sumOwnAmounts, sumRowQuantities } from './totals';
 
 export const recordFiguresRefusal = (statement: RecordStatement, currency: Currency): Refusal | undefined =>
   fieldsOfKindRefusal(statement) ??
-  findFirstRefusal(['amount', 'costs', 'tax', 'grant', 'priceAlone'] as const, (field) =>
+  findFirstRefusal(['amount', 'costs', 'tax', 'grant', 'commission', 'priceAlone'] as const, (field) =>
     moneyRefusal({ currency }, statement[field], field),
   ) ??
   findFirstRefusal(
@@ -22,15 +24,25 @@ export const recordFiguresRefusal = (statement: RecordStatement, currency: Curre
       repeatedMemberRefusal(statement, row, index),
   ) ??
   sharingRefusal(statement, currency) ??
-  totalRefusal(statement, currency);
+  totalRefusal(statement, currency) ??
+  taxRatesRefusal(statement, currency);
 
-function fieldsOfKindRefusal({ kind, tax, grant, machineId, rows }: RecordStatement): Refusal | undefined {
-  if (tax && kind === 'SALE') return inputRefusal('tax', 'must be left out for a sale');
-  if (grant && kind !== 'CAMPAIGN') return inputRefusal('grant', 'must be left out, except for a campaign');
-  if (kind === 'MACHINE') return undefined;
-  if (machineId) return inputRefusal('machineId', 'must be left out, except for a machine');
-  const index = rows.findIndex(({ usedAt }) => usedAt);
-  return index < 0 ? undefined : inputRefusal(`rows.${index}.usedAt`, 'must be left out, except for a machine');
+function fieldsOfKindRefusal(statement: RecordStatement): Refusal | undefined {
+  const { kind, settlement, rows } = statement;
+  const refuseUnless = (ownKind: typeof kind, field: string, value: unknown) =>
+    value && kind !== ownKind
+      ? inputRefusal(field, `must be left out, except for a ${ownKind.toLowerCase()}`)
+      : undefined;
+  if (statement.commission && (kind !== 'SALE' || settlement !== 'BILLED'))
+    return inputRefusal('commission', 'must be left out, except for a billed sale');
+  return (
+    refuseUnless('CAMPAIGN', 'grant', statement.grant) ??
+    refuseUnless('MACHINE', 'machineId', statement.machineId) ??
+    refuseUnless('PURCHASE', 'purchaseFee', statement.purchaseFee) ??
+    refuseUnless('PURCHASE', 'salesTax', statement.salesTax) ??
+    findFirstRefusal(rows, ({ usedAt }, index) => refuseUnless('MACHINE', `rows.${index}.usedAt`, usedAt)) ??
+    findFirstRefusal(rows, ({ taxRate }, index) => refuseUnless('PURCHASE', `rows.${index}.taxRate`, taxRate))
+  );
 }
 
 /** Either all rows have a quantity or none. Only a member that paid for a campaign without a stand has zero. */
@@ -47,7 +59,7 @@ function quantityRefusal(statement: RecordStatement, { quantity, amount }: Recor
 
 function repeatedMemberRefusal({ rows, priceAlone }: RecordStatement, row: RecordRow, index: number) {
   const earlierRows = rows.slice(0, index).filter(({ enterpriseId }) => enterpriseId === row.enterpriseId);
-  if (earlierRows.some(({ usedAt }) => usedAt === row.usedAt))
+  if (earlierRows.some(({ usedAt, taxRate }) => usedAt === row.usedAt && taxRate === row.taxRate))
     return refusal('MEMBER_IN_TWO_ROWS', { field: `rows.${index}.enterpriseId` });
   const isPartlyCompared = !priceAlone && earlierRows.some(({ alone }) => Boolean(alone) !== Boolean(row.alone));
   return isPartlyCompared ? refusal('ROWS_PARTLY_COMPARED', { field: `rows.${index}.alone` }) : undefined;
@@ -58,14 +70,16 @@ function sharingRefusal(statement: RecordStatement, currency: Currency): Refusal
   const hasRowsThatShare = rows.some((row) => !row.amount);
   if (hasRowsThatShare && !amount) return refusal('TOTAL_NEEDED');
   const rest = amountToShare(statement);
-  if (hasRowsThatShare ? rest >= 0 : rest === 0) return undefined;
+  // A total above the rows may hide a forgotten member, and one far below them a missing digit.
+  const isDiscount = rest <= 0 && -rest <= sumOwnAmounts(rows) / 2;
+  if (hasRowsThatShare ? rest >= 0 : isDiscount) return undefined;
   return refusal('ROWS_DO_NOT_ADD_UP', { sum: money(sumOwnAmounts(rows) + (grant?.minor ?? 0), currency) });
 }
 
 function totalRefusal(statement: RecordStatement, currency: Currency): Refusal | undefined {
-  const { kind, costs, priceAlone, rows } = statement;
+  const { kind, costs, commission, tax, priceAlone, rows } = statement;
   const total = calculateRecordTotal(statement, currency);
-  if (kind === 'SALE' && costs && costs.minor > total.minor) return refusal('COSTS_ABOVE_SALE');
+  if (kind === 'SALE' && sumMinor(compact([costs, commission, tax])) > total.minor) return refusal('COSTS_ABOVE_SALE');
   const alone = priceAlone && inMinor(priceTimes(priceAlone, sumRowQuantities(rows)), currency);
   const aloneInRows = Decimal.sum(...rows.map((row) => row.alone?.minor ?? 0));
   return (

@@ -15,9 +15,12 @@ export { readRecordCurrency } from './proposals';
 export * from './proof';
 export * from './recording';
 export { refusal as recordRefusal } from './refusals';
-export { calculateRecordShares, calculateRecordTotal, recordShareFields, type RecordShare } from './shares';
+export { calculateRecordShares, recordShareFields, type RecordShare } from './shares';
+export { keepOddCents } from './sharing';
 export { withApproval as withRecordApproval, type RecordedAction, type RecordedActionState } from './state';
 export * from './statement';
+export { calculateRecordTotal } from './totals';
+export { listTransferChanges } from './transfers';
 export { findFirmsIn, findMissingApprovals, findWaitingRecord } from './waiting';
 
 /** A joint action that two officers recorded after it had happened. It contains no promise. */

@@ -4,7 +4,7 @@ import { compact, isEqual, sumBy, uniq } from 'es-toolkit';
 import { Decimal, type EnterpriseId } from '@jointly/kernel';
 import { listDebtChanges, type RecordChange } from './billing';
 import { calculateRecordShares, type RecordShare } from './shares';
-import type { RecordStatement } from './statement';
+import type { RecordRow, RecordStatement } from './statement';
 
 /** The members that have a row, or are the supplier or buyer, before or after the change. */
 export const listConcernedMembers = ({ before, after }: Omit<RecordChange, 'currency'>): EnterpriseId[] =>
@@ -20,14 +20,16 @@ export function isSingledOut(member: EnterpriseId, change: RecordChange): boolea
   return isParty || hasSpecialAmount(member, change) || gainsByCorrection(member, change);
 }
 
-/** Shares of one price differ by up to this many minor units, because goods and costs are rounded separately. */
-const rounding = 2;
+/** Shares of one price differ by up to this many minor units, since goods, costs and fee are rounded separately. */
+const roundingOf = ({ fee }: RecordShare): number => (fee ? 3 : 2);
+
+const typedFigures = ['amount', 'alone', 'taxRate'] as const;
 
 function hasSpecialAmount(member: EnterpriseId, { after, currency }: RecordChange): boolean {
   const shares = after ? calculateRecordShares(after, currency) : [];
   const own = shares.find(({ enterpriseId }) => enterpriseId === member);
   if (!after || !own) return false;
-  if (shares.length === 1 || hasOwnFigure(member, after, 'amount') || hasOwnFigure(member, after, 'alone')) return true;
+  if (shares.length === 1 || typedFigures.some((figure) => hasOwnFigure(member, after, figure))) return true;
   const sign = after.kind === 'SALE' ? 1 : -1;
   const measuredShares = shares.filter((share) => sizeOf(share).gt(0));
   const comparedShares = measuredShares.filter(({ alone }) => alone);
@@ -40,7 +42,7 @@ function hasSpecialAmount(member: EnterpriseId, { after, currency }: RecordChang
 const rowsOf = (member: EnterpriseId, { rows }: RecordStatement) => rows.filter((row) => row.enterpriseId === member);
 
 /** Whether this figure was typed for the member, while it is calculated or missing for others who took something. */
-const hasOwnFigure = (member: EnterpriseId, statement: RecordStatement, figure: 'amount' | 'alone'): boolean =>
+const hasOwnFigure = (member: EnterpriseId, statement: RecordStatement, figure: keyof RecordRow): boolean =>
   rowsOf(member, statement).some((row) => row[figure]) &&
   statement.rows.some((row) => !row[figure] && row.quantity !== '0');
 
@@ -53,7 +55,7 @@ function isAboveAverage(own: RecordShare, shares: readonly RecordShare[], figure
   const atAverage = sizeOf(own)
     .times(sumBy(shares, figureOf))
     .div(Decimal.sum(...shares.map(sizeOf)));
-  return atAverage.plus(rounding).lt(figureOf(own));
+  return atAverage.plus(roundingOf(own)).lt(figureOf(own));
 }
 
 /** A gain of fewer members may be one of the two officers' firms alone. */

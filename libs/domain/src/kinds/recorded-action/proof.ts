@@ -8,7 +8,7 @@ import { calculateRecordShares } from './shares';
 import type { RecordStatement } from './statement';
 
 const pickJudgedFacts = (record: RecordStatement & SavingPapers) => ({
-  ...pick(record, ['happenedAt', 'comparedAt', 'amount', 'costs', 'priceAlone', 'rows']),
+  ...pick(record, ['happenedAt', 'comparedAt', 'amount', 'costs', 'commission', 'priceAlone', 'rows']),
   papers: [record.evidence?.sha256, record.comparisonEvidence?.sha256],
 });
 

@@ -1,26 +1,49 @@
 // A record waits as a proposed change. Beside its input, the approver sees what follows from it and what it replaces.
-import { compact, isEqual, pick, uniq } from 'es-toolkit';
+import { compact, isEqual, omit, pick, uniq } from 'es-toolkit';
 import { indexBy, money, orThrow, sumMoney, type Currency, type JsonObject } from '@jointly/kernel';
 import type { ProposalsOf } from '../../framework/proposals';
 import { listDebtChanges } from './billing';
 import type { RecordedActionEvent } from './events';
 import type { RecordInput } from './recording';
-import { calculateRecordShares, calculateRecordTotal, type RecordShare } from './shares';
+import { calculateRecordShares, getBillingTerms, type RecordShare } from './shares';
 import type { RecordedAction } from './state';
 import { recordStatementFields, type RecordStatement } from './statement';
+import { amountToShare, calculateRecordTotal } from './totals';
+import { calculateOwnShare } from './transfers';
 
 /** The currency of a statement that has passed the rules. */
 export const readRecordCurrency = ({ amount, rows }: RecordStatement): Currency =>
   orThrow(amount ?? rows[0]?.amount, 'an amount of the record').currency;
 
-const describeShare = ({ quantity, amount, tax, subsidy, alone, saved }: RecordShare, { kind }: RecordStatement) => ({
+const describeShare = (
+  { quantity, amount, fee, tax, subsidy, alone, saved }: RecordShare,
+  { kind }: RecordStatement,
+) => ({
   quantity,
   ...(kind === 'SALE' ? { memberGets: amount, atTheGate: alone, gain: saved } : { cost: amount, alone, saved }),
+  ...(kind === 'SALE' ? { commission: fee } : { includedFee: fee }),
   ...(tax.minor > 0 && { tax }),
   ...(subsidy.minor > 0 && { granted: subsidy }),
 });
 
 const listMembers = (statement?: RecordStatement) => statement?.rows.map(({ enterpriseId }) => enterpriseId) ?? [];
+
+/** The discount, the rates that take effect, and what they bring the association. */
+function describeTerms(statement: RecordStatement, currency: Currency) {
+  const ifAny = (minor = 0) => (minor > 0 ? money(minor, currency) : undefined);
+  const { fee: purchaseFee, salesTax } = getBillingTerms(statement);
+  const ownShare = calculateOwnShare(statement, currency);
+  return {
+    discount: ifAny(-amountToShare(statement)),
+    purchaseFee,
+    salesTax,
+    [statement.kind === 'SALE' ? 'commission' : 'fee']: ifAny(ownShare.FEE),
+    taxOwed: ifAny(ownShare.TAX),
+    recovered: ifAny(ownShare.RECOVERED_TAX),
+    // The members' shares show who gets an odd cent.
+    tieBreakDay: undefined,
+  };
+}
 
 /** The figures of one version. Old and new rows are paired by their place, so both versions list the same members. */
 function describeFigures(statement: RecordStatement, versions: readonly (RecordStatement | undefined)[]) {
@@ -37,6 +60,7 @@ function describeFigures(statement: RecordStatement, versions: readonly (RecordS
     priceAlone: undefined,
     unitPriceAlone: statement.priceAlone,
     total: calculateRecordTotal(statement, currency),
+    ...describeTerms(statement, currency),
     saved: savings.length > 0 ? sumMoney(savings, currency) : undefined,
     members,
     rows: compact(versions).some(hasDetailsInRows) ? statement.rows : undefined,
@@ -44,8 +68,9 @@ function describeFigures(statement: RecordStatement, versions: readonly (RecordS
 }
 
 /** Whether the rows say more than the members' shares do. */
-const hasDetailsInRows = ({ rows, costs }: RecordStatement): boolean =>
-  rows.some(({ usedAt, amount }) => usedAt ?? (amount && costs));
+const hasDetailsInRows = (statement: RecordStatement): boolean =>
+  amountToShare(statement) < 0 ||
+  statement.rows.some(({ usedAt, taxRate, amount }) => usedAt ?? taxRate ?? (amount && statement.costs));
 
 function describePostings(before: RecordStatement | undefined, after: RecordStatement | undefined) {
   const currency = readRecordCurrency(orThrow(after ?? before, 'a version of the record'));
@@ -83,7 +108,12 @@ const changesOfWithdrawal = {
     postings: current && describePostings(current, undefined),
   }),
   before: (_input: JsonObject, { current }: RecordedAction) =>
-    current ? { ...pick(current, ['costs', 'grant']), ...describeFigures(current, [current]) } : {},
+    current
+      ? {
+          ...pick(current, ['costs', 'grant']),
+          ...omit(describeFigures(current, [current]), ['purchaseFee', 'salesTax']),
+        }
+      : {},
 };
 
 export const recordProposals: ProposalsOf<RecordedActionEvent, RecordedAction> = {

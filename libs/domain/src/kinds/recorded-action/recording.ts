@@ -6,6 +6,7 @@ import {
   daysAfter,
   defineCommand,
   inputRefusal,
+  newId,
   optional,
   type Command,
   type PersonId,
@@ -38,9 +39,12 @@ import { listConcernedMembers } from './interests';
 import { judgeRecordProof } from './proof';
 import { recordCommand } from './record-command';
 import { refusal } from './refusals';
-import { calculateRecordShares, calculateRecordTotal } from './shares';
+import { calculateRecordShares } from './shares';
+import { keepOddCents } from './sharing';
 import { findCurrentVersion, findPart, newRecord, type RecordedAction, type RecordedActionState } from './state';
 import { deriveRecordId, maxRecordRows, recordStatementFields, type RecordStatement } from './statement';
+import { calculateRecordTotal } from './totals';
+import { listTransferChanges } from './transfers';
 import { joinRefusal } from '../../parties/duplicates';
 
 const fields = {
@@ -102,6 +106,15 @@ const isValidStatement: RecordPolicy = ({ association, data, now }, state, known
   );
 };
 
+/** A sale that was taxed can still be corrected after the registration has ended. */
+const mayChargeTax: RecordPolicy = ({ data: { kind, tax } }, state, { association }) => {
+  if (kind !== 'SALE' || !tax || findCurrentVersion(state)?.tax) return undefined;
+  const isRegistered = Number(getRules(association).salesTax) > 0;
+  return isRegistered
+    ? undefined
+    : inputRefusal('tax', 'must be left out for a sale, unless you are registered for tax');
+};
+
 /** The fields that say who decided on a change, and what it posts. The term of a bill starts with the approval. */
 function describeDecision(
   { id, association, actor: enteredBy, now }: Command<unknown>,
@@ -112,7 +125,12 @@ function describeDecision(
   const { currency } = requireExisting(known.association.state);
   const postings = markErased(buildPostings(id, { before, after, currency }), association, known);
   const dueAt = daysAfter(now, getRules(known.association).paymentDueDays);
-  return { recordId, enteredBy, approvedBy: [...approvedBy], postings, accountsToUpdate: [...billedParties], dueAt };
+  const transfers = listTransferChanges({ before, after, currency }).map((transfer, index) => ({
+    itemId: newId('transfer', id, String(index)),
+    ...transfer,
+  }));
+  const books = { postings, ...(transfers.length > 0 && { transfers }), accountsToUpdate: [...billedParties] };
+  return { recordId, enteredBy, approvedBy: [...approvedBy], ...books, dueAt };
 }
 
 function recordedEvent(command: Command<RecordInput>, record: RecordedAction, known: Lookups): RecordedActionEvent {
@@ -134,7 +152,7 @@ function recordedEvent(command: Command<RecordInput>, record: RecordedAction, kn
   };
 }
 
-export const RecordJointAction = needsApprovals(
+const proposeRecord = needsApprovals(
   defineCommand<RecordInput, RecordedActionState, Lookups, RecordedActionEvent>({
     type: 'RecordJointAction',
     description:
@@ -149,6 +167,7 @@ export const RecordJointAction = needsApprovals(
       supplierIsKnown,
       isNewOrCorrection,
       namesMembers,
+      mayChargeTax,
       isValidStatement,
     ],
     decide(command, state, known) {
@@ -157,6 +176,13 @@ export const RecordJointAction = needsApprovals(
     },
   }),
 );
+
+/** The proposal itself says which odd cents it keeps, so that its approver sees the shares that take effect. */
+export const RecordJointAction: typeof proposeRecord = {
+  ...proposeRecord,
+  decide: (command, state, known) =>
+    proposeRecord.decide({ ...command, data: keepOddCents(command.data, findCurrentVersion(state)) }, state, known),
+};
 
 export const WithdrawRecordedAction = needsApprovals(
   recordCommand<AssociationLookups, { reason: typeof objectionSchema }>({

@@ -24,8 +24,12 @@ export const recordRefusals = {
   TOTAL_NEEDED: ['The total is missing. Enter it, or give each member its own amount.', 'amount'],
   USE_IN_OTHER_MONTH: ['This day is not in the month of the record. Record each month separately.', 'rows'],
   ROWS_DO_NOT_ADD_UP: [
-    'The members’ amounts and the grant add up to {sum}, which does not fit the total. Check the rows and the total.',
+    'The parts add up to {sum}, which does not fit the total. Look for a missing row or a typing mistake, and enter freight and tax separately. If every row has an amount, a discount can take off up to half.',
     'amount',
+  ],
+  TAX_DOES_NOT_FIT: [
+    'The rates in the rows give {sum} of tax. Enter the tax on the invoice, and check the rates.',
+    'tax',
   ],
   TOO_LARGE_TO_BILL: [
     'Purchases above {limit} need sealed bids here, so this one can’t be billed afterwards. Record it as settled outside these books.',

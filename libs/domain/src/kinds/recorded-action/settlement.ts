@@ -1,12 +1,12 @@
 import type { Party } from '../../accounts/events';
-import { memberParty, ownAccount, postDebt } from '../../accounts/settlement/postings';
+import { memberParty, ownAccount, postDebt, postTransfer } from '../../accounts/settlement/postings';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import type { RecordedActionEvent, RecordVersion } from './events';
 
 /** Posts what a billed record, its correction or its withdrawal changes on each account. It never posts a payment. */
 export const recordSettlementProcess = defineProcessManager<RecordedActionEvent>('record-settlement', {
-  JointActionRecorded: ({ data }) => [...followRecord(data, data.accountsToUpdate), ...postChanges(data)],
-  RecordedActionWithdrawn: ({ data }) => [...followRecord(data, data.accountsToUpdate), ...postChanges(data)],
+  JointActionRecorded: ({ data }) => postDecision(data),
+  RecordedActionWithdrawn: ({ data }) => postDecision(data),
   RecordedActionConfirmed: ({ data }) => followRecord(data, [memberParty(data.enterpriseId)]),
   RecordedActionObjectedTo: ({ data }) => followRecord(data, [memberParty(data.enterpriseId)]),
 });
@@ -18,7 +18,26 @@ const actionOf = ({ recordId: id }: OfRecord) => ({ kind: 'recordedAction', id }
 const followRecord = (record: OfRecord, parties: readonly Party[]): Reaction[] =>
   parties.map((party) => ({ type: 'FollowRecord', data: { party, action: actionOf(record) } }));
 
-const postChanges = ({ postings, dueAt, ...record }: Pick<RecordVersion, 'recordId' | 'postings' | 'dueAt'>) =>
+type Decision = Pick<RecordVersion, 'recordId' | 'accountsToUpdate' | 'postings' | 'transfers' | 'dueAt'>;
+
+const postDecision = (decision: Decision): Reaction[] => [
+  ...followRecord(decision, decision.accountsToUpdate),
+  ...postDebts(decision),
+  ...postTransfers(decision),
+];
+
+const ledgerAccounts = {
+  FEE: { against: 'reserve', to: 'action' },
+  TAX: { against: 'tax', to: 'action' },
+  RECOVERED_TAX: { against: 'action', to: 'tax' },
+};
+
+const postTransfers = ({ transfers = [], ...record }: Decision) =>
+  transfers.flatMap(({ purpose, ...item }) =>
+    postTransfer({ ...item, ...ledgerAccounts[purpose], action: actionOf(record) }),
+  );
+
+const postDebts = ({ postings, dueAt, ...record }: Decision) =>
   postings.flatMap(({ party, isErased, ...item }) => {
     const action = { ...actionOf(record), ...(isErased && { part: party.id }) };
     return postDebt(isErased ? ownAccount() : party, { ...item, action, dueAt, corrects: true });

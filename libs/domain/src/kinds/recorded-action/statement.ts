@@ -12,6 +12,7 @@ import {
   nameSchema,
   nonEmptyListSchema,
   objectSchema,
+  shareSchema,
   textSchema,
   type FieldValues,
 } from '../../framework/schemas';
@@ -44,6 +45,10 @@ const rowSchema = named(
       'Its own part of the record’s `amount`, such as the value of its goods or its contribution. Rows without one share the rest by quantity.',
     ),
     alone: optional(amountSchema, 'What it would have paid or earned alone. Absent to use `priceAlone`.'),
+    taxRate: optional(
+      shareSchema,
+      'For a purchase with several rates: the tax on these goods, such as "0.07". Costs and rows without one share the rest of `tax`.',
+    ),
     usedAt: optional(instantSchema, 'For a machine: the day of this use, in the month of the record.'),
   }),
 );
@@ -61,18 +66,34 @@ export const recordStatementFields = {
   unit: optional(textSchema(20), 'The unit of the quantities, such as kg or h.'),
   amount: optional(
     amountSchema,
-    'What the goods, the campaign or the machine cost, or what the buyer paid. Absent if every row has its own amount.',
+    'What the goods, the campaign or the machine cost, or what the buyer paid. If every row has its own amount, it can be absent, or up to half below their sum. That discount is shared by value.',
   ),
   costs: optional(amountSchema, 'Freight and other costs beside `amount`. In a sale, they lower the proceeds.'),
-  tax: optional(amountSchema, 'The supplier’s tax, which members pay on top. Savings compare prices without it.'),
+  tax: optional(
+    amountSchema,
+    'The supplier’s tax, which members pay on top. In a sale, the buyer pays it, and the association must be registered for tax. Savings compare prices without it.',
+  ),
+  purchaseFee: optional(
+    shareSchema,
+    'For a purchase, if it is billed: the association’s fee on goods and costs, such as "0.05". The pages preset the rule of this name.',
+  ),
+  salesTax: optional(
+    shareSchema,
+    'For a purchase, if it is billed: the association’s own rate of tax. Above zero, it taxes the fee, gets `tax` back, and owes the tax in the members’ bills. The pages preset the rule of this name.',
+  ),
+  commission: optional(amountSchema, 'For a billed sale: what the association keeps of the proceeds, for its reserve.'),
   grant: optional(amountSchema, 'For a campaign: the part of `amount` that a grant paid. It is no saving.'),
   priceAlone: optional(unitPriceSchema, 'What a member would have paid or earned alone for one unit, without tax.'),
   comparedAt: optional(instantSchema, 'The date of the paper with the price alone.'),
   hasAgentHelped: optional(Type.Boolean(), 'Whether a development agent helped. If not, it counts as run without one.'),
+  tieBreakDay: optional(
+    instantSchema,
+    'The day that decides who gets an odd cent, if it is not `happenedAt`. A correction always keeps that of the version that counts.',
+  ),
   settlement: settlementSchema,
   rows: described(
     nonEmptyListSchema(rowSchema, maxRecordRows),
-    'One row for each member that took part. For a machine, a member can have one for each day.',
+    'One row for each member that took part. A member can have one for each rate of tax or, for a machine, for each day.',
   ),
 };
 export type RecordStatement = FieldValues<typeof recordStatementFields>;

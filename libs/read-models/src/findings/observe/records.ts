@@ -62,7 +62,7 @@ function describePrices({ recordId, unit = '', parts, total }: RecordVersion) {
   return {
     unit: isMixed ? recordId : unit,
     priceAlone: maxBy(pricesAlone, ({ amount }) => Number(amount)),
-    pricePaid: priceOf(parts, ({ amount, subsidy }) => amount.minor + subsidy.minor),
+    pricePaid: priceOf(parts, ({ amount, subsidy, fee }) => amount.minor + subsidy.minor - (fee?.minor ?? 0)),
   };
 }
 

@@ -1,7 +1,7 @@
 // Tells a member its own part in a recorded action. The new records of one day are one piece of news, so that an
 // imported list costs one message.
 import { groupBy, partition } from 'es-toolkit';
-import { daysBefore, formatMoney, localDay } from '@jointly/kernel';
+import { addMoney, daysBefore, formatMoney, localDay } from '@jointly/kernel';
 import type { PartChange } from '@jointly/read-models';
 import { requireAssociation } from '../../../core/queries/states';
 import { isRecent, startOfNews, type FindNews, type FoundNews } from '../../joint-actions/news';
@@ -9,11 +9,12 @@ import { isRecent, startOfNews, type FindNews, type FoundNews } from '../../join
 /** The most parts that one piece of news lists. The member's page has all. */
 const mostListed = 30;
 
-const describePart = ({ title, kind, happenedAt, unit = '', part: { amount, quantity } }: PartChange) => ({
+/** The amount includes fee and tax, like the member's bill. */
+const describePart = ({ title, kind, happenedAt, unit = '', part: { amount, tax, quantity } }: PartChange) => ({
   title,
   kind,
   at: happenedAt,
-  amount: { amount: formatMoney(amount), currency: amount.currency },
+  amount: { amount: formatMoney(addMoney(amount, tax)), currency: amount.currency },
   ...(quantity && { quantity: { value: quantity, unit } }),
 });
 

@@ -1,7 +1,7 @@
 // Compares an action in a list with the record that was entered for it before.
 import type { Static } from '@sinclair/typebox';
-import { compact, isEqual } from 'es-toolkit';
-import type { RecordInput, RecordShare } from '@jointly/domain';
+import { compact, isEqual, pick } from 'es-toolkit';
+import { calculateRecordShares, keepOddCents, type RecordInput, type RecordShare } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { enumSchema } from '@jointly/kernel';
 import { wholeList, type RecordedActionDocument, type RecordVersionDocument } from '@jointly/read-models';
@@ -49,9 +49,14 @@ const toFigures = (shares: readonly RecordShare[]) =>
     ]),
   );
 
-export function compareWithRecord(shares: readonly RecordShare[], record: RecordedActionDocument): Status {
+/** A list states no fee, so its figures are compared under the terms of each version. */
+export function compareWithRecord(input: RecordInput, record: RecordedActionDocument): Status {
   if (isRemoved(record)) return 'REMOVED';
-  const hasSameFigures = ({ parts }: RecordVersionDocument) => isEqual(toFigures(parts), toFigures(shares));
+  function hasSameFigures(version: RecordVersionDocument): boolean {
+    const terms = pick(version, ['settlement', 'purchaseFee', 'salesTax', 'commission']);
+    const shares = calculateRecordShares(keepOddCents({ ...input, ...terms }, version), record.currency);
+    return isEqual(toFigures(version.parts), toFigures(shares));
+  }
   if (hasSameFigures(record.correction ?? record)) return 'UNCHANGED';
   return listVersions(record).some(hasSameFigures) ? 'CORRECTED' : 'DIFFERENT';
 }
@@ -60,5 +65,5 @@ export function compareWithRecord(shares: readonly RecordShare[], record: Record
 export function canBeReplaced(record: RecordedActionDocument, input: RecordInput): boolean {
   const { evidence, comparisonEvidence, settlement, tax, machineId, rows, correction } = record;
   const hasMore = [evidence, comparisonEvidence, tax && !input.tax, machineId, correction].some(Boolean);
-  return !hasMore && settlement === 'OUTSIDE' && !rows.some(({ usedAt }) => usedAt);
+  return !hasMore && settlement === 'OUTSIDE' && !rows.some(({ usedAt, taxRate }) => usedAt ?? taxRate);
 }

@@ -1,13 +1,7 @@
 // Plans what the import does with each action of a list. The preview shows this plan, and the import carries it out.
 import { setImmediate as letOthersGo } from 'node:timers/promises';
 import { omit, pick } from 'es-toolkit';
-import {
-  calculateRecordShares,
-  deriveRecordId,
-  recordFiguresRefusal,
-  RecordJointAction,
-  type RecordInput,
-} from '@jointly/domain';
+import { deriveRecordId, recordFiguresRefusal, RecordJointAction, type RecordInput } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { inputRefusals, orThrow, type Refusal } from '@jointly/kernel';
 import { recordedActions, type RecordedActionDocument } from '@jointly/read-models';
@@ -56,7 +50,7 @@ const keptFields = [
 function planBesideRecord(action: PlannedAction, record: RecordedActionDocument, { choices }: SentList): PlannedAction {
   const refusal = action.refusal ?? recordFiguresRefusal(action.input, record.currency);
   if (refusal) return { ...action, refusal };
-  const status = compareWithRecord(calculateRecordShares(action.input, record.currency), record);
+  const status = compareWithRecord(action.input, record);
   if (status === 'UNCHANGED') return { ...action, recordId: record.id, status, isSent: false };
   const code = `RECORD:${record.id}`;
   const options = canBeReplaced(record, action.input) ? ['KEEP', 'SEND'] : ['KEEP'];

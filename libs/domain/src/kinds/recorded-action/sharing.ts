@@ -1,0 +1,58 @@
+// Divides each amount of a record among its members, exact to the minor unit.
+import { allocate, Decimal, money, type Currency, type EnterpriseId, type Instant } from '@jointly/kernel';
+import type { RecordRow, RecordStatement } from './statement';
+import { createTaxWeigher, hasTaxRates, sumByRates } from './tax-rates';
+import { amountToShare, sumOwnAmounts, sumRowQuantities, weighForRest } from './totals';
+
+export type Member = { readonly id: EnterpriseId; readonly rows: readonly RecordRow[] };
+type PartOf = (member: Member) => number;
+type Share = (line: string, minor: number | undefined, weigh: (member: Member) => Decimal | number) => PartOf;
+
+const getTieBreakDay = ({ tieBreakDay, happenedAt }: RecordStatement): Instant => tieBreakDay ?? happenedAt;
+
+/** Gives a correction the odd cents of the version that it replaces. */
+export function keepOddCents<Statement extends RecordStatement>(after: Statement, before?: RecordStatement): Statement {
+  if (!before || getTieBreakDay(before) === getTieBreakDay(after)) return after;
+  return { ...after, tieBreakDay: getTieBreakDay(before) };
+}
+
+function createSharer(statement: RecordStatement, members: readonly Member[], currency: Currency): Share {
+  return (line, minor, weigh) => {
+    if (!minor) return () => 0;
+    const isUnweighted = members.every((member) => new Decimal(weigh(member)).isZero());
+    const weights = members.map((member) => ({ id: member.id, weight: new Decimal(isUnweighted ? 1 : weigh(member)) }));
+    const parts = allocate(money(minor, currency), weights, { action: getTieBreakDay(statement), line });
+    return ({ id }) => parts.get(id)?.minor ?? 0;
+  };
+}
+
+/** Tax follows what it is charged on. Members pay none in a sale. */
+function shareTax(statement: RecordStatement, share: Share, goodsOf: PartOf, costsOf: PartOf): PartOf {
+  const tax = statement.kind === 'SALE' ? 0 : (statement.tax?.minor ?? 0);
+  if (!hasTaxRates(statement)) return share('tax', tax, (member) => goodsOf(member) + costsOf(member));
+  const weigh = createTaxWeigher(statement);
+  const { taxByRates, valueWithoutRate } = sumByRates(statement);
+  const ratedTax = valueWithoutRate > 0 ? Math.min(tax, taxByRates) : tax;
+  const ratedTaxOf = share('rated tax', ratedTax, ({ rows }) => weigh(rows).taxByRates);
+  const restOf = share('tax', tax - ratedTax, (member) => weigh(member.rows).valueWithoutRate.plus(costsOf(member)));
+  return (member) => ratedTaxOf(member) + restOf(member);
+}
+
+/** Costs, a commission and a grant are shared by quantity or, without quantities, by value. */
+export function shareAmounts(statement: RecordStatement, members: readonly Member[], currency: Currency) {
+  const { costs, commission, grant, rows } = statement;
+  const share = createSharer(statement, members, currency);
+  const rest = amountToShare(statement);
+  const restOf = share('goods', rest, (member) => weighForRest(rest, member.rows));
+  const goodsOf = (member: Member) => sumOwnAmounts(member.rows) + restOf(member);
+  const sizeOf = sumRowQuantities(rows).isZero() ? goodsOf : (member: Member) => sumRowQuantities(member.rows);
+  const costsOf = share('costs', costs?.minor, sizeOf);
+  return {
+    goodsOf,
+    costsOf,
+    taxOf: shareTax(statement, share, goodsOf, costsOf),
+    commissionOf: share('commission', commission?.minor, sizeOf),
+    subsidyOf: share('grant', grant?.minor, sizeOf),
+  };
+}
+export type SharedAmounts = ReturnType<typeof shareAmounts>;

@@ -1,0 +1,35 @@
+// The association's own part in a billed record: its fee, the tax that it owes, and the tax that it gets back.
+import { sumBy } from 'es-toolkit';
+import { money, type Currency } from '@jointly/kernel';
+import type { RecordChange } from './billing';
+import type { RecordTransfer } from './events';
+import { calculateRecordShares, getBillingTerms } from './shares';
+import type { RecordStatement } from './statement';
+
+type OwnShare = Partial<Record<RecordTransfer['purpose'], number>>;
+
+/** The amounts are in minor units. */
+export function calculateOwnShare(statement: RecordStatement | undefined, currency: Currency): OwnShare {
+  if (statement?.settlement !== 'BILLED') return {};
+  const shares = calculateRecordShares(statement, currency);
+  const fee = sumBy(shares, (share) => share.fee?.minor ?? 0);
+  const statedTax = statement.tax?.minor ?? 0;
+  if (statement.kind === 'SALE') return { FEE: fee, TAX: statedTax };
+  if (getBillingTerms(statement).salesTax === undefined) return { FEE: fee };
+  return { FEE: fee, TAX: sumBy(shares, ({ tax }) => tax.minor), RECOVERED_TAX: statedTax };
+}
+
+/** Lists the differences for each day. So a corrected day moves the whole amounts. */
+export function listTransferChanges({ before, after, currency }: RecordChange): Omit<RecordTransfer, 'itemId'>[] {
+  const days = new Set([after, before].flatMap((version) => version?.happenedAt ?? []));
+  return [...days].flatMap((datedAt) => {
+    const shareOnDay = (version?: RecordStatement) =>
+      version?.happenedAt === datedAt ? calculateOwnShare(version, currency) : {};
+    const oldShare = shareOnDay(before);
+    const newShare = shareOnDay(after);
+    return (['FEE', 'TAX', 'RECOVERED_TAX'] as const).flatMap((purpose) => {
+      const minor = (newShare[purpose] ?? 0) - (oldShare[purpose] ?? 0);
+      return minor === 0 ? [] : { purpose, amount: money(minor, currency), datedAt };
+    });
+  });
+}
