@@ -45,3 +45,4 @@ export { placeKey, standingKey, StandingFacts } from './results/standing-facts';
 export { compareBills, locateBill } from './results/saved/comparisons';
 export { isFundingForUpkeep } from './results/saved/funders';
 export { followStock } from './results/saved/stock';
+export { calculatePaidPrice } from './results/saved/paid-proceeds';

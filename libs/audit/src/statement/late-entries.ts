@@ -123,7 +123,8 @@ export class LateEntries {
     if (event.type === 'ItemPosted' || event.type === 'ItemEntered') {
       const date = getAccountingDate(event);
       if (isWithin(period, latest(date, openFrom ?? date))) return true;
-      if (event.data['kind'] === 'PAYMENT') return false;
+      // Only a buyer's payment changes savings.
+      if (event.data['kind'] === 'PAYMENT' && !changes.some(({ fact }) => fact.fact === 'owedByBuyer')) return false;
     }
     const days = changes.filter(changesSavings).flatMap((change) => this.dates.listDays(change, event.recordedAt));
     if (days.length > 0) return days.some((day) => isWithin(period, day));

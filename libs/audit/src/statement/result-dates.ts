@@ -8,7 +8,7 @@ export interface FactChange {
   readonly former: ResultFact | undefined;
 }
 
-/** Whether the fact says something new about savings. That a bill was paid does not. */
+/** Whether the fact says something new about savings. That a member's bill was paid does not. */
 export function changesSavings({ fact, former }: FactChange): boolean {
   if (fact.fact !== 'item') return !isEqual(fact, former);
   const isBill = fact.heading === 'billed' || fact.heading === 'earned';
@@ -40,8 +40,11 @@ export class ResultDates {
   listDays({ fact, former }: FactChange, recordedAt: Instant): Instant[] {
     if (fact.fact === 'tookPart') return xor(fact.times, former?.fact === 'tookPart' ? former.times : []);
     if (fact.fact === 'happened') return former?.fact === 'happened' ? [fact.at, former.at] : [fact.at];
+    const standing = this.getStanding(fact.action.id);
+    const concernsAllSellers = fact.fact === 'proceeds' || fact.fact === 'owedByBuyer';
+    if (concernsAllSellers) return standing.named('tookPart').map((deed) => standing.dateOf({ ...deed, at: recordedAt }));
     const datingFact = this.invoicedUses.get(fact.action.part) ?? fact;
-    return [this.getStanding(fact.action.id).dateOf({ at: recordedAt, ...datingFact })];
+    return [standing.dateOf({ at: recordedAt, ...datingFact })];
   }
 
   private getStanding(actionId: string): StandingFacts {

@@ -2,7 +2,7 @@
 // under a heading such as "billed" or "earned". A `borne` fact is a cost that the association bears itself.
 // An item's `left` is the part that was not reversed, `open` the unsettled part, and `lost` the part that was written
 // off. `against` is the ledger account on the other side of the item.
-import { kindOfAction } from '@jointly/indicators';
+import { isRecorded, kindOfAction } from '@jointly/indicators';
 import {
   ifSet,
   sumMinor,
@@ -42,7 +42,7 @@ function changedItemFacts(
     const item = getOrThrow(account.items, itemId);
     if (item.undoes !== undefined) return [];
     const at = item.datedAt ?? occurredAt;
-    return [...memberItemFacts(account, item, at), ...associationCostFacts(findItem(before, itemId), item, at)];
+    return [...memberItemFacts(account, item, at), ...buyerFacts(account, item), ...associationCostFacts(findItem(before, itemId), item, at)];
   });
 }
 
@@ -56,6 +56,14 @@ function memberItemFacts({ whose: { party } }: OpenAccount, item: Item, at: Inst
   // Other items of capital pay shares back.
   const isContribution = against === 'capital' && (isOfFunding(action) || id.startsWith('charge_'));
   return [{ fact: 'item', action, enterprise: party.id as EnterpriseId, id, heading, ...amounts, at, isContribution }];
+}
+
+/** In a sale that is run step by step, the buyer's bills are those for a lot. */
+function buyerFacts({ whose: { party } }: OpenAccount, item: Item): ResultFact[] {
+  const { itemId: id, kind, action, minor, open, lost } = item;
+  if (party.kind !== 'SUPPLIER' || kind !== 'OBLIGATION' || minor <= 0 || !action) return [];
+  const isForGoods = kindOfAction(action) === 'JOINT_SALE' && (isRecorded(action) || action.part !== undefined);
+  return isForGoods ? [{ fact: 'owedByBuyer', action, id, open, lost }] : [];
 }
 
 const isOfFunding = ({ part = '' }: Action): boolean => part.startsWith('funding_');

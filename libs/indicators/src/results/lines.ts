@@ -8,6 +8,7 @@ import type { ReliabilityState } from '../reliability/reliability';
 import { findCountedResult } from '../reliability/results';
 import { withoutUnearned } from '../reliability/unearned';
 import type { ResultLine } from './line';
+import { countPaidProceeds } from './saved/paid-proceeds';
 import { buildSavings } from './saved/saved';
 import { followStock, type StockUse } from './saved/stock';
 import { buildSavingsOfVersion3 } from './saved/version-3';
@@ -17,7 +18,7 @@ import { placeKey, StandingFacts } from './standing-facts';
  * Must be raised with every change of how lines are made or added up. Closed statements and finished quarters keep
  * their version, so each version from 3 on must stay computable.
  */
-export const resultsFormulaVersion = 5;
+export const resultsFormulaVersion = 6;
 
 /** The oldest version that can be computed. A statement that names no version has this one. */
 export const oldestResultsFormulaVersion = 3;
@@ -48,7 +49,8 @@ export function linesOfFacts(
 ): ResultLine[] {
   const lines = [...groupBy(recorded, ({ action }) => action.id)].flatMap(([actionId, factsOfAction]) => {
     // `StandingFacts` keeps only the facts that no later fact has replaced.
-    const facts = new StandingFacts(version < 5 ? factsOfAction : factsOfAction.map(softenUnchecked));
+    const stated = new StandingFacts(version < 5 ? factsOfAction : factsOfAction.map(softenUnchecked));
+    const facts = version < 6 ? stated : countPaidProceeds(stated);
     const savings = version === 3 ? buildSavingsOfVersion3(facts) : buildSavings(facts, stockUse.get(actionId));
     const bills = [...buildAccountLines(facts), ...buildOutsideLines(facts)];
     return [...buildDeedLines(facts), ...buildContributionLines(facts), ...savings, ...bills];

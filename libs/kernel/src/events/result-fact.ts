@@ -16,6 +16,25 @@ export interface AmountAlone {
   readonly minor: number;
 }
 
+/** What a sale in the books has credited to its sellers. It counts as far as the buyer has paid. */
+export interface SaleProceeds {
+  /** What the buyer was billed for the goods, and as tax on top. */
+  readonly price: number;
+  readonly tax: number;
+  /** The part of the price that was shared, before costs. */
+  readonly shared: number;
+  /** The part of the costs that the association keeps. */
+  readonly commission: number;
+  readonly sellers: readonly {
+    readonly enterprise: EnterpriseId;
+    /** Its part of what was shared, after costs. */
+    readonly earned: number;
+    readonly baselines: readonly AmountAlone[];
+  }[];
+}
+
+export const noProceeds: SaleProceeds = { price: 0, tax: 0, shared: 0, commission: 0, sellers: [] };
+
 export type AccountHeading = 'billed' | 'earned' | 'invested' | 'dividends' | 'dues';
 
 /** Facts about one member. Amounts have the sign of its account: positive if it owes them. */
@@ -95,6 +114,10 @@ interface ActionFacts {
   borne: { id: string; minor: number; at: Instant; isFinancing?: true };
   /** What the association charges a sale itself. A negative amount states what has been shared of all such charges. */
   charged: { id: string; minor: number; at: Instant };
+  /** Unless it is `noProceeds`, this takes the place of the sellers' `compared` from version 6 on. */
+  proceeds: SaleProceeds & { at: Instant };
+  /** How much of a buyer's bill is `open`, and how much was written off (`lost`). Both include tax. */
+  owedByBuyer: { id: string; open: number; lost: number };
   /** What a purchase or round leaves to the later rounds of its book, or takes from earlier ones. */
   stock: {
     book: string;

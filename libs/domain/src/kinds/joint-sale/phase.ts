@@ -24,7 +24,7 @@ export type JointSalePhase = Static<typeof salePhases>;
 export const isOpen = ({ open }: Sale, purpose: string): boolean => open.get(purpose, 0) > 0;
 
 /** Whether members will deliver nothing more, and the buyer has judged everything. */
-function isJudged(sale: Sale): boolean {
+export function isJudged(sale: Sale): boolean {
   const { ended, deliveries, lots } = sale;
   if (awaitsWeights(sale)) return false;
   const sentDeliveryCount = sumBy([...lots.values()], (lot) => lot.deliveries.length);

@@ -1,9 +1,7 @@
 // Translates a sale into the facts behind members' results: who delivered (`tookPart`), when (`happened`), and what
 // each member's proceeds are compared with (`compared`).
 import {
-  gatePrice,
   latest,
-  sumAmounts,
   type EnterpriseId,
   type Instant,
   type RecordedEvent,
@@ -12,7 +10,8 @@ import {
 import { requireExisting } from '../../framework/existing';
 import type { ResultTable } from '../../framework/fact-table';
 import type { JointSaleEvent, SaleData } from './events';
-import { isPaidAsBilled } from './phase';
+import { describeInterimProceeds, hasInterimProceeds, listGateBaselines, sumCommission } from './interim-proceeds';
+import { isOpen, isPaidAsBilled } from './phase';
 import { creditedTo, latestShares, type JointSaleState, type Sale } from './state';
 import { isGainProven } from './proof';
 
@@ -26,14 +25,18 @@ export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
 
   SaleProceedsShared: (before, event, sale) => {
     const times = [...sale.deliveries.values()].map(({ weighedAt }) => weighedAt);
-    const charges = sharedCharges(before, event, sale);
+    const amounts = [...sharedCharges(before, event, sale), ...interimProceeds(before, event, sale)];
     return times.length > 0
-      ? [{ fact: 'happened', action: actionOf(sale), at: times.reduce(latest) }, ...charges]
-      : charges;
+      ? [{ fact: 'happened', action: actionOf(sale), at: times.reduce(latest) }, ...amounts]
+      : amounts;
   },
 
-  SaleCostRecorded: (_before, { data: { supplierId, itemId: id, difference }, occurredAt: at }, sale) =>
-    supplierId === undefined ? [{ fact: 'charged', action: actionOf(sale), id, minor: difference.minor, at }] : [],
+  SaleCostRecorded: (before, event, sale) => {
+    const { supplierId, itemId: id, difference } = event.data;
+    const proceeds = interimProceeds(before, event, sale);
+    if (supplierId !== undefined) return proceeds;
+    return [{ fact: 'charged', action: actionOf(sale), id, minor: difference.minor, at: event.occurredAt }, ...proceeds];
+  },
   JointSaleCancelled: sharedCharges,
 
   MemberProceedsShared: (_before, { data, occurredAt }, sale) => [compareShare(sale, data, occurredAt)],
@@ -47,28 +50,43 @@ export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
   SaleLotBilledAgain: changedGains,
   SaleAdvanceCorrected: changedGains,
   SaleSettlementRecorded: changedGains,
+  SaleContracted: interimProceeds,
+  SaleHandOverEnded: interimProceeds,
+  SalePricesRejected: interimProceeds,
+  SalePromised: interimProceeds,
+  SalePromiseExcused: interimProceeds,
+  SaleWeighingClosed: interimProceeds,
 };
 
 const actionOf = ({ saleId: id }: Sale) => ({ kind: 'jointSale', id });
 
 /** A sharing puts the association's own charges on the members, and a cancellation makes them a loss. */
 function sharedCharges(_before: JointSaleState, { occurredAt: at }: RecordedEvent, sale: Sale): ResultFact[] {
-  const ownCosts = [...sale.costs.values()].filter(({ supplierId }) => supplierId === undefined);
-  return [{ fact: 'charged', action: actionOf(sale), id: 'shared', minor: 0 - sumAmounts(ownCosts), at }];
+  return [{ fact: 'charged', action: actionOf(sale), id: 'shared', minor: 0 - sumCommission(sale), at }];
+}
+
+function interimProceeds(state: JointSaleState, { type, occurredAt: at }: RecordedEvent, sale: Sale): ResultFact[] {
+  const before = requireExisting(state);
+  if (!hasInterimProceeds(sale) && !hasInterimProceeds(before)) return [];
+  const settlesNoLot = sale.lots.every((_lot, lotId) => isOpen(sale, lotId) === isOpen(before, lotId));
+  if (type === 'SaleSettlementRecorded' && settlesNoLot) return [];
+  const proceeds = describeInterimProceeds(sale, type === 'SaleProceedsShared');
+  return [{ fact: 'proceeds', action: actionOf(sale), at, ...proceeds }];
 }
 
 /**
  * Compares members' shares again. That concerns all members if the sale has become complete or incomplete, or its
  * gain proven or unproven, and otherwise only the members whose advance has changed.
  */
-function changedGains(state: JointSaleState, { occurredAt }: RecordedEvent, sale: Sale): ResultFact[] {
+function changedGains(state: JointSaleState, event: RecordedEvent, sale: Sale): ResultFact[] {
   const before = requireExisting(state);
   const hasCompletenessChanged = isPaidAsBilled(sale) !== isPaidAsBilled(before);
   const concernsAll = hasCompletenessChanged || isGainProven(sale) !== isGainProven(before);
   const isCreditedAnew = (id: EnterpriseId) => creditedTo(sale, id).inAll.minor !== creditedTo(before, id).inAll.minor;
-  return latestShares(sale)
+  const comparisons = latestShares(sale)
     .filter(({ enterpriseId }) => concernsAll || isCreditedAnew(enterpriseId))
-    .map((share) => compareShare(sale, share, occurredAt));
+    .map((share) => compareShare(sale, share, event.occurredAt));
+  return [...comparisons, ...interimProceeds(before, event, sale)];
 }
 
 /**
@@ -76,11 +94,8 @@ function changedGains(state: JointSaleState, { occurredAt }: RecordedEvent, sale
  * if the share is final, the buyer has paid everything, and the member's credit still equals the share.
  */
 function compareShare(sale: Sale, share: SaleData<'MemberProceedsShared'>, at: Instant): ResultFact {
-  const { enterpriseId: enterprise, quantity, alone, due, isFinal } = share;
+  const { enterpriseId: enterprise, due, isFinal } = share;
   const isComparable = isFinal && isPaidAsBilled(sale) && creditedTo(sale, enterprise).inAll.minor === due.minor;
-  const hasGatePrice = alone.minor > 0 || quantity.value === '0';
-  const baselines =
-    isComparable && hasGatePrice ? [{ basis: gatePrice, class: 'HARD' as const, minor: alone.minor }] : [];
   return {
     fact: 'compared',
     action: actionOf(sale),
@@ -88,7 +103,7 @@ function compareShare(sale: Sale, share: SaleData<'MemberProceedsShared'>, at: I
     // Results are stated as costs, so income is negative.
     bill: -due.minor,
     compared: -due.minor,
-    baselines,
+    baselines: isComparable ? listGateBaselines(share) : [],
     ...(!isGainProven(sale) && { isUnchecked: true }),
     at,
   };

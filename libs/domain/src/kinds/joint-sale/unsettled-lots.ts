@@ -1,6 +1,7 @@
 // Finds out how much a buyer has paid for the lots whose bills are open. Only its account knows that.
 import { sumBy } from 'es-toolkit';
-import { Decimal, money, type AssociationId, type StreamId, type StreamState } from '@jointly/kernel';
+import { calculatePaidPrice } from '@jointly/indicators';
+import { money, type AssociationId, type StreamId, type StreamState } from '@jointly/kernel';
 import type { AccountState } from '../../accounts/state/account';
 import { openItems } from '../../accounts/state/balances';
 import { accountStream, bookOf } from '../../framework/streams';
@@ -20,17 +21,6 @@ function listOpenItems(accounts: BuyerAccounts, buyerId: string, lotId: string) 
   const account = accounts[buyerId]?.state as AccountState | undefined;
   if (!account || account.status === 'ABSENT') return [];
   return openItems(account).filter(({ kind, action }) => kind === 'OBLIGATION' && action?.part === lotId);
-}
-
-/** A payment covers the price and its tax in proportion. Returns the part for the price, rounded down. */
-function calculatePaidPrice(price: number, tax: number, open: number): number {
-  const paid = price + tax - open;
-  return paid > 0
-    ? new Decimal(paid)
-        .times(price)
-        .divToInt(price + tax)
-        .toNumber()
-    : 0;
 }
 
 /** Lists the lots whose bills are right, but open. What was written off counts as paid: the association bears it. */

@@ -1,0 +1,55 @@
+// States what members have got from a sale whose goods are all judged, while no final sharing counts. That is so if the
+// buyer has paid only a part, or owes something again.
+import { sumBy } from 'es-toolkit';
+import { gatePrice, noProceeds, sumAmounts, type AmountAlone, type SaleProceeds } from '@jointly/kernel';
+import { taxOfLot } from './invoice';
+import { isJudged, isPaidAsBilled } from './phase';
+import { isGainProven } from './proof';
+import { listShares } from './sharing';
+import { creditedTo, type Sale } from './state';
+
+type Share = ReturnType<typeof listShares>[number];
+
+export function hasInterimProceeds(sale: Sale): boolean {
+  const { shared, credits, gateCorrection } = sale;
+  const wasShared = shared !== undefined || credits.some(({ share }) => share !== undefined);
+  if (!wasShared || gateCorrection || !isJudged(sale)) return false;
+  const wasFinal = shared?.isFinal ?? credits.some(({ share }) => share?.isFinal === true);
+  return !wasFinal || !isPaidAsBilled(sale);
+}
+
+/** The association's own charges. */
+export const sumCommission = ({ costs }: Sale): number =>
+  sumAmounts([...costs.values()].filter(({ supplierId }) => supplierId === undefined));
+
+/** Goods without a traders' price have no baseline. */
+export function listGateBaselines({ alone, quantity }: Pick<Share, 'alone' | 'quantity'>, isHard = true): AmountAlone[] {
+  const hasGatePrice = alone.minor > 0 || quantity.value === '0';
+  return hasGatePrice ? [{ basis: gatePrice, class: isHard ? 'HARD' : 'SOFT', minor: alone.minor }] : [];
+}
+
+/** A member keeps its share if a bill is open again. Money that came after the last sharing is not the member's yet. */
+function findSharedProceeds(sale: Sale, { enterpriseId, proceeds, costs }: Share): number {
+  const { inAll, share } = creditedTo(sale, enterpriseId);
+  return Math.min(inAll.minor + costs.minor, Math.max(proceeds.minor, share?.proceeds.minor ?? 0));
+}
+
+/** @param isBeingShared whether the events that credit the members are about to follow */
+export function describeInterimProceeds(sale: Sale, isBeingShared: boolean): SaleProceeds {
+  if (!hasInterimProceeds(sale)) return noProceeds;
+  const lots = [...sale.lots.values()];
+  const shares = listShares(sale);
+  const isProven = isGainProven(sale);
+  const findProceeds = (share: Share) => (isBeingShared ? share.proceeds.minor : findSharedProceeds(sale, share));
+  return {
+    price: sumBy(lots, ({ result }) => result?.amount.minor ?? 0),
+    tax: sumBy(lots, (lot) => taxOfLot(lot)),
+    shared: sumBy(shares, findProceeds),
+    commission: sumCommission(sale),
+    sellers: shares.map((share) => ({
+      enterprise: share.enterpriseId,
+      earned: findProceeds(share) - share.costs.minor,
+      baselines: listGateBaselines(share, isProven),
+    })),
+  };
+}
