@@ -42,7 +42,8 @@ export class ResultDates {
     if (fact.fact === 'happened') return former?.fact === 'happened' ? [fact.at, former.at] : [fact.at];
     const standing = this.getStanding(fact.action.id);
     const concernsAllSellers = fact.fact === 'proceeds' || fact.fact === 'owedByBuyer';
-    if (concernsAllSellers) return standing.named('tookPart').map((deed) => standing.dateOf({ ...deed, at: recordedAt }));
+    if (concernsAllSellers)
+      return standing.named('tookPart').map((deed) => standing.dateOf({ ...deed, at: recordedAt }));
     const datingFact = this.invoicedUses.get(fact.action.part) ?? fact;
     return [standing.dateOf({ at: recordedAt, ...datingFact })];
   }

@@ -42,7 +42,11 @@ function changedItemFacts(
     const item = getOrThrow(account.items, itemId);
     if (item.undoes !== undefined) return [];
     const at = item.datedAt ?? occurredAt;
-    return [...memberItemFacts(account, item, at), ...buyerFacts(account, item), ...associationCostFacts(findItem(before, itemId), item, at)];
+    return [
+      ...memberItemFacts(account, item, at),
+      ...buyerFacts(account, item),
+      ...associationCostFacts(findItem(before, itemId), item, at),
+    ];
   });
 }
 

@@ -7,6 +7,7 @@ import {
   memberId,
   price,
   RecordStory,
+  supplierId,
   treasurer,
 } from '@jointly/domain/testing';
 import { addUpResults, kindOfAction, listResults } from '@jointly/indicators';
@@ -55,6 +56,11 @@ function withdraw(story: RecordStory): RecordStory {
   return story;
 }
 
+function withPaidSales(story: RecordStory): RecordStory {
+  if (story.owes(supplierId) > 0) story.pay(supplierId, story.owes(supplierId), { direction: 'IN' });
+  return story;
+}
+
 const firstBill = (story: RecordStory) => Object.keys(story.openOn(first))[0]!;
 
 function lowerBill(story: RecordStory, reason: string): RecordStory {
@@ -74,7 +80,7 @@ describe.each(['OUTSIDE', 'BILLED'] as const)('A record with the settlement %s',
     ['an estimated fair', { ...fair, ...soft }, 'CAMPAIGN', { softSaved: 150, usedUp: 510 }],
     ['a machine without a rate', { ...soft, kind: 'MACHINE', priceAlone: undefined }, 'SHARED_ASSET', { usedUp: 510 }],
   ] as const)('counts %s on its own day', async (_title, changes, kind, amounts) => {
-    const story = new RecordStory().records({ ...changes, settlement });
+    const story = withPaidSales(new RecordStory().records({ ...changes, settlement }));
     expect(await amountsOf(story)).toEqual(amounts);
     const lines = await linesOf(story);
     expect(addUpResults(lines, 'ETB').participants.k).toBe(3);
@@ -173,9 +179,9 @@ it.each([
     { ...sale, ...twoRows({ quantity: '300', amount: etb(15) }, { quantity: '300' }) },
     150,
   ],
-])('A record with %s has the same saving on its page and in the results', async (_title, changes, saved) => {
+])('A record with %s has the same saving as entered and in the results', async (_title, changes, saved) => {
   const story = new RecordStory().records(changes).records({ ...changes, ...billed, title: 'Billed flour' });
-  await lookAt(story, async ({ recordedActions, results }) => {
+  await lookAt(withPaidSales(story), async ({ recordedActions, results }) => {
     const { entries } = await recordedActions.records({ first: 2 });
     expect(entries.map((record) => record.saved)).toEqual([etb(saved), etb(saved)]);
     expect(addUpResults(await results.lines(), 'ETB').saved).toEqual(etb(2 * saved));

@@ -23,7 +23,10 @@ export const sumCommission = ({ costs }: Sale): number =>
   sumAmounts([...costs.values()].filter(({ supplierId }) => supplierId === undefined));
 
 /** Goods without a traders' price have no baseline. */
-export function listGateBaselines({ alone, quantity }: Pick<Share, 'alone' | 'quantity'>, isHard = true): AmountAlone[] {
+export function listGateBaselines(
+  { alone, quantity }: Pick<Share, 'alone' | 'quantity'>,
+  isHard = true,
+): AmountAlone[] {
   const hasGatePrice = alone.minor > 0 || quantity.value === '0';
   return hasGatePrice ? [{ basis: gatePrice, class: isHard ? 'HARD' : 'SOFT', minor: alone.minor }] : [];
 }

@@ -1,12 +1,6 @@
 // Translates a sale into the facts behind members' results: who delivered (`tookPart`), when (`happened`), and what
 // each member's proceeds are compared with (`compared`).
-import {
-  latest,
-  type EnterpriseId,
-  type Instant,
-  type RecordedEvent,
-  type ResultFact,
-} from '@jointly/kernel';
+import { latest, type EnterpriseId, type Instant, type RecordedEvent, type ResultFact } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import type { ResultTable } from '../../framework/fact-table';
 import type { JointSaleEvent, SaleData } from './events';
@@ -35,7 +29,10 @@ export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
     const { supplierId, itemId: id, difference } = event.data;
     const proceeds = interimProceeds(before, event, sale);
     if (supplierId !== undefined) return proceeds;
-    return [{ fact: 'charged', action: actionOf(sale), id, minor: difference.minor, at: event.occurredAt }, ...proceeds];
+    return [
+      { fact: 'charged', action: actionOf(sale), id, minor: difference.minor, at: event.occurredAt },
+      ...proceeds,
+    ];
   },
   JointSaleCancelled: sharedCharges,
 

@@ -7,6 +7,7 @@ import { sumAmounts, type RecordedEvent } from '@jointly/kernel';
 import { sumChargedItems, sumPayable } from '../../books';
 import { saleOf } from '../../moves/sale-state';
 import { requireSame, requireThat } from '../law';
+import { sumOwedByBuyer } from './money-that-came';
 import { paperReaders, type Paper } from './papers';
 import { isRent, sumAmount, type MemberPocket, type Pocket } from './pocket';
 import { billOf, isObjected } from './record';
@@ -15,7 +16,7 @@ export function checkComparisons(pocket: MemberPocket, whole: Pocket): void {
   const { kind } = pocket.action;
   if (kind === 'jointSale') return checkSale(pocket, whole);
   if (kind === 'campaign') return checkCampaign(pocket, whole);
-  if (kind === 'recordedAction') return checkRecord(pocket);
+  if (kind === 'recordedAction') return checkRecord(pocket, whole);
   const papers = paperReaders[kind]?.(pocket) ?? [];
   for (const paper of papers) checkPaper(pocket, paper);
   const otherLines = pocket.lines.filter(({ action }) => !papers.some(({ part }) => part === action.part));
@@ -100,7 +101,7 @@ const isUnconfirmed = ({ events }: MemberPocket, bookingId?: string): boolean =>
     ({ type, data }) => /^(AssetHandedOver|UseCorrected|UseConfirmed)/.test(type) && data['bookingId'] === bookingId,
   )?.data['isAsBooked'] === true;
 
-/** A gain counts once the last sharing is final and the sale is complete. */
+/** Until the last sharing is final and paid, `checkMoneyThatCame` checks the sum of the gains. */
 function checkSale(pocket: MemberPocket, whole: Pocket): void {
   const { play, name, action, member, lines, debts } = pocket;
   const sale = saleOf(play, action.id);
@@ -108,8 +109,7 @@ function checkSale(pocket: MemberPocket, whole: Pocket): void {
     .flatMap((event) => (event.type === 'MemberProceedsShared' ? event.data : []))
     .findLast(({ enterpriseId }) => enterpriseId === member);
   const shown = { alone: sumAmount(lines, 'incomeAlone'), received: sumAmount(lines, 'incomeTogether') };
-  const isLotUnpaid = whole.debts.some((debt) => debt.action?.part && debt.minor > 0 && debt.open > 0);
-  if (!share?.isFinal || isLotUnpaid) return requireSame(`The gain of ${name}`, shown, { alone: 0, received: 0 });
+  if (!share?.isFinal || sale.shared?.isFinal === false || sumOwedByBuyer(whole) > 0) return;
   const isClosed =
     /^(PAID|CLOSED)/.test(domain.salePhase(sale)) && domain.creditedTo(sale, member).inAll.minor === share.due.minor;
   if (domain.judgeGainProof(sale) !== 'PROVEN') {
@@ -142,7 +142,8 @@ function calculateRecordedAmounts(pocket: MemberPocket): ResultLine['amounts'] {
   return record.isHard ? { costAlone, costTogether, subsidy } : { softSaved: costAlone - costTogether - subsidy };
 }
 
-function checkRecord(pocket: MemberPocket): void {
+function checkRecord(pocket: MemberPocket, whole: Pocket): void {
+  if (sumOwedByBuyer(whole) > 0) return;
   const expected = calculateRecordedAmounts(pocket);
   for (const name of ['costAlone', 'costTogether', 'subsidy', 'incomeAlone', 'incomeTogether', 'softSaved'] as const)
     requireNear(`The ${name} of ${pocket.name}`, sumAmount(pocket.lines, name), expected[name] ?? 0);

@@ -11,6 +11,7 @@ import type { Play } from '../../play';
 import { Breach, type Law } from '../law';
 import { checkComparisons } from './comparisons';
 import { checkMember } from './member';
+import { checkMoneyThatCame } from './money-that-came';
 import { checkDays, checkOutsiders } from './outsiders';
 import { narrowToMember, readPocket } from './pocket';
 import { playSequel } from './sequel';
@@ -42,6 +43,7 @@ async function checkPlay(play: Play, figures: Figures): Promise<void> {
       checkComparisons(narrowToMember(whole, member), whole);
     }
     checkOutsiders(whole);
+    checkMoneyThatCame(whole);
     checkDays(whole);
     checkUncounted(whole);
   }
