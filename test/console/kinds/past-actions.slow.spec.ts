@@ -41,7 +41,7 @@ test('A record is approved, objected to, upheld, corrected and withdrawn on its 
     expect(await read(coordinator, '/sales')).not.toContain('Flour');
     expect(await read(coordinator, '/search?text=510')).toContain('Flour Recorded afterwards');
     expect(await read(member, '/search?text=510')).not.toContain('Flour');
-    expect(await read(coordinator, `/audit/replay?of=${recordId}`)).toMatch(/Saved \(proven\).*150.00/);
+    expect(await read(coordinator, `/audit/replay?of=${recordId}`)).toMatch(/Saved 150.00/);
   });
 
   await step('a member sees only its own part, and objects', async () => {

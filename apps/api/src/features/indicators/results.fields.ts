@@ -20,8 +20,15 @@ import {
   type ResultRow,
   type ResultSheet,
 } from '@jointly/indicators';
-import { described, earliest, instantSchema, later, moneySchema, orThrow, type Money } from '@jointly/kernel';
-import { accounts, associationShape, consortia, defineDocument, enterpriseShape } from '@jointly/read-models';
+import { described, earliest, groupBy, instantSchema, later, moneySchema, orThrow, type Money } from '@jointly/kernel';
+import {
+  accounts,
+  associationShape,
+  consortia,
+  defineDocument,
+  enterpriseShape,
+  recordedActionShape,
+} from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { JointAction } from '../../core/graphql/types/interfaces';
 import { describeProperty } from '../../core/graphql/types/output';
@@ -160,15 +167,21 @@ export const details = Object.keys(periodResultsShape.properties).map((name) =>
   }),
 );
 
-/** The figures of all times, or of the period of an auditor's permit. @throws Fault */
-async function readRow(viewer: Viewer, subject: Pick<ResultsArgs, 'actionId' | 'enterpriseId'>, models: ReadModels) {
+type Subject = Pick<ResultsArgs, 'actionId' | 'enterpriseId'>;
+
+/** The lines of all times, or of the period of an auditor's permit. @throws Fault */
+async function readPermittedLines(viewer: Viewer, subject: Subject, models: ReadModels) {
   const { start, ...scope } = await requireScope(viewer, subject, models);
   const end = permittedMoment(viewer, {});
   const { currency } = await requireAssociation(models);
   const isBeforeStart = (time: string) => start && time < start;
   const isAfterEnd = (time: string) => end && time >= end;
   const lines = (await models.results.lines(scope)).filter(({ at }) => !isBeforeStart(at) && !isAfterEnd(at));
-  const until = end ?? later(models.clock.now(), 1);
+  return { lines, currency, until: end ?? later(models.clock.now(), 1) };
+}
+
+async function readRow(viewer: Viewer, subject: Subject, models: ReadModels) {
+  const { lines, currency, until } = await readPermittedLines(viewer, subject, models);
   // A joint action's period begins with its first result, so members that had left before it don't count.
   const from = lines.map(({ at }) => at).reduce(earliest, later(until, -1));
   const members = subject.enterpriseId
@@ -184,6 +197,19 @@ export const resultsOfEnterprise = defineField(enterpriseShape, 'results', {
   description: 'Its savings, participation and kept commitments of all times. Null if the viewer may not see them.',
   answer: async (viewer, { id: enterpriseId }, models) =>
     (await viewer.sees(enterpriseId)) ? readRow(viewer, { enterpriseId }, models) : null,
+});
+
+export const resultsByMember = defineField(recordedActionShape, 'resultsByMember', {
+  ...rowField,
+  description: 'The `results` of each member that has any. Null if the viewer may not see all members.',
+  type: Type.Array(resultRowShape),
+  async answer(viewer, { id: actionId }, models) {
+    if (!viewer.seesMembers) return null;
+    const { lines, currency } = await readPermittedLines(viewer, { actionId }, models);
+    return [...groupBy(lines, ({ enterprise }) => enterprise ?? '')].flatMap(([enterpriseId, ofMember]) =>
+      enterpriseId ? { ...addUpResults(ofMember, currency, [enterpriseId]), enterpriseId } : [],
+    );
+  },
 });
 
 export const resultsInAction = defineField(JointAction, 'results', {

@@ -64,7 +64,7 @@ export const campaignSummary: LoadSummary = async (visit, id) => {
   const amount = { label: t('common.amount'), value: 'amount', place: 'key' } as const;
   return {
     stage: stageName(visit, campaignProgress(campaign.phase, visit)),
-    saving: { label: t('campaign.saved'), of: campaign.results },
+    saving: { label: t('campaign.saved'), of: campaign.results, isTotal: true },
     figures: [...listBudgetFigures(visit, campaign), ...fundingFigures(visit, campaign.fundings)],
     lists: [
       defineSummaryList(t('campaign.budget'), campaign.budget?.lines, {

@@ -28,7 +28,7 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
   if (!sale) return undefined;
   const { title, item, phase, progress, terms } = sale;
   // Until the member has a share of the proceeds, the page shows the gain that is expected from its promise and the
-  // contract. After that, the page shows the realised gain, which is known once the proceeds are shared in full.
+  // contract. After that, the page shows the realised gain, by the money that came.
   const actualGain = realisedGain(sale.results);
   const expectedGain = savings?.find(({ contracted }) => contracted)?.contracted;
   const hasShare = Boolean(sale.part?.share);

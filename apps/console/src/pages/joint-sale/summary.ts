@@ -54,7 +54,7 @@ export const saleSummary: LoadSummary = async (visit, id) => {
   });
   return {
     stage: stageName(visit, saleProgress(sale, visit)),
-    saving: { label: t('results.sale.saved'), of: sale.results },
+    saving: { label: t('results.sale.saved'), of: sale.results, isTotal: true },
     figures: [
       [t('sale.open.target'), sale.terms.target],
       [t('sale.promisedTotal'), sale.promised],

@@ -7,7 +7,7 @@ import { nameParty } from '../../parts/records/listed';
 import { listUses } from '../../parts/records/uses';
 import { joinWithCommas } from '../../texts/join';
 import type { Visit } from '../../visit';
-import type { Part, Version } from './query';
+import type { Part, ShownRecord, Version } from './query';
 
 /** An imported fair or machine may count something other than stands or hours. It then gets the general words. */
 const getKindOfUnit = ({ kind, unit }: Version) => (kind === 'SALE' || !unit || unit === 'h' ? kind : 'PURCHASE');
@@ -41,12 +41,26 @@ export function listRecordFigures(visit: Visit, version: Version): SummaryFigure
 export const getQuantity = ({ unit }: Version, quantity: string | null) =>
   quantity && (unit ? { value: quantity, unit } : Number(quantity));
 
+/** The record as it stands, or an earlier version, which has no results. */
+type AnyVersion = Version & Partial<Pick<ShownRecord, 'phase' | 'resultsByMember'>>;
+
+/** Only an approved record has results. Any other version shows the saving that was entered. */
+export function nameSaving({ t }: Visit, { kind, phase, isHard }: AnyVersion): string {
+  if (phase !== 'RECORDED') return t('recorded.page.savedAsEntered', { kind });
+  return isHard ? t('recorded.page.saved', { kind }) : t('results.estimated');
+}
+
 /** A part to which its member objects saves nothing, until officers have answered. */
-export const getCountedSaving = ({ answer, saved }: Part) => (answer === 'OBJECTED' ? null : saved);
+function findSaving({ phase, isHard, resultsByMember }: AnyVersion, { enterprise, answer, saved }: Part) {
+  if (!saved || answer === 'OBJECTED') return null;
+  if (phase !== 'RECORDED') return saved;
+  const results = resultsByMember?.find(({ enterpriseId }) => enterpriseId === enterprise?.id);
+  return isHard ? results?.saved : results?.softSaved;
+}
 
 export const answerTones = { NONE: undefined, CONFIRMED: 'good', OBJECTED: 'bad', UPHELD: undefined } as const;
 
-export function partColumns(visit: Visit, version: Version): TableColumns<Part> {
+export function partColumns(visit: Visit, version: AnyVersion): TableColumns<Part> {
   const { t } = visit;
   const { kind, parts } = version;
   const isCompared = parts.some(({ alone }) => alone);
@@ -65,7 +79,7 @@ export function partColumns(visit: Visit, version: Version): TableColumns<Part> 
       total: true,
     },
     alone: isCompared && { label: t('recorded.page.alone'), value: 'alone', total: true },
-    saved: isCompared && { label: t('recorded.page.saved', { kind }), value: getCountedSaving, total: true },
+    saved: isCompared && { label: nameSaving(visit, version), value: (part) => findSaving(version, part) },
     answer: parts.some(({ answer }) => answer !== 'NONE') && {
       label: t('recorded.page.answer'),
       value: ({ answer }) => t(`recorded.answers.${answer}`),

@@ -2,6 +2,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { moneyFields } from '../../parts/joint-actions/summary';
 import { recordRequestFields } from '../../parts/records/request';
+import { actionSavingFields } from '../../parts/results/action-savings';
 import { dueFields } from '../../parts/tasks/due';
 
 /** A record and its earlier versions have the same fields, but share no GraphQL type. */
@@ -23,6 +24,7 @@ export const shownRecordFields = graphql(
     fragment ShownRecordFields on RecordedAction {
       id phase currency withdrawnAt withdrawalReason
       ${versionFields}
+      resultsByMember { enterpriseId saved { ...MoneyFields } softSaved { ...MoneyFields } }
       earlierVersions { ${versionFields} }
     }
   ` as const,
@@ -36,6 +38,9 @@ export const recordDocument = graphql(
         ...ShownRecordFields
         ...DueFields
         proof
+        results(enterpriseId: $firm) {
+          ...ActionSavingFields
+        }
         rejectionReason
         viewerActions(enterpriseId: $firm) {
           command
@@ -55,7 +60,7 @@ export const recordDocument = graphql(
       }
     }
   `,
-  [shownRecordFields, dueFields, recordRequestFields],
+  [shownRecordFields, dueFields, recordRequestFields, actionSavingFields],
 );
 
 export type ShownRecord = NonNullable<ResultOf<typeof recordDocument>['recordedAction']>;

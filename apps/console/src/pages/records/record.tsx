@@ -9,7 +9,7 @@ import { PaymentStep, Waiting } from '../../parts/tasks/due';
 import { joinWithDots } from '../../texts/join';
 import { isCoordinator, isStaff, useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 import { Bills, loadBills } from './bills';
-import { getCountedSaving, partColumns } from './figures';
+import { partColumns } from './figures';
 import { loadCorrected } from './form/correction';
 import { AnswerObjections, linkToCorrection, ObjectionFromPaper } from './objections';
 import { OwnPart } from './own-part';
@@ -77,7 +77,7 @@ function ForMember({ record, firm }: RecordProps & { readonly firm: Firm }) {
   if (!part) return <Notice>{t('recorded.page.noPart')}</Notice>;
   return (
     <>
-      <Saving record={record} saved={getCountedSaving(part)} />
+      <Saving record={record} entered={part.answer === 'OBJECTED' ? null : part.saved} />
       <OwnPart record={record} part={part} />
     </>
   );
@@ -94,7 +94,7 @@ async function forOfficers(visit: MemberVisit, record: ShownRecord) {
   return (
     <>
       {statement && <AnswerObjections record={record} statement={statement} />}
-      <Saving record={record} saved={record.saved} />
+      <Saving record={record} entered={record.saved} />
       <Table<Part>
         title={visit.t('common.members')}
         rows={parts}

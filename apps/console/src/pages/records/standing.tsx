@@ -1,5 +1,5 @@
 // Where a record stands: what waits for approval, why it has ended, and what it saved.
-import { FinishedStage, Notice, Stat, Stats } from '../../components';
+import { Card, Facts, FinishedStage, Notice, Stat, Stats } from '../../components';
 import { Changes } from '../../parts/approvals/changes';
 import { Warnings } from '../../parts/approvals/warnings';
 import { WithdrawOrReject } from '../../parts/approvals/withdraw-or-reject';
@@ -7,7 +7,9 @@ import { isAboveZero } from '../../parts/money/amounts';
 import { withOrderedChanges } from '../../parts/records/changes';
 import { mayRecord } from '../../parts/records/listed';
 import { ApprovalsSoFar, getRequestSort, SimilarActions } from '../../parts/records/request';
+import { listSavingParts } from '../../parts/results/action-savings';
 import { useMemberVisit, useVisit } from '../../visit';
+import { nameSaving } from './figures';
 import { linkToCorrection } from './objections';
 import type { RecordProps, ShownRecord } from './query';
 import { Papers } from './versions';
@@ -53,24 +55,38 @@ export function Ending({ record }: RecordProps) {
   );
 }
 
-/** Shows the saving of all members or of one, and why it is proven or estimated. */
-export function Saving({ record, saved }: RecordProps & Pick<ShownRecord, 'saved'>) {
+/**
+ * Shows the saving of all members or of one, and why it is proven or estimated.
+ * @param entered the saving by the record's own figures. It is shown only until the record has results.
+ */
+export function Saving({ record, entered }: RecordProps & { readonly entered: ShownRecord['saved'] }) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const { kind, phase, proof } = record;
+  const { kind, phase, proof, isHard, results, settlement } = record;
   if (phase === 'REJECTED' || phase === 'WITHDRAWN') return null;
   const takesPapers = proof === 'LACKS_PAPERS' && mayRecord(visit) && record.proposals.length === 0;
   const reason = (
     <>
       {t(`recorded.proof.${proof}`)}{' '}
+      {kind === 'SALE' && settlement === 'BILLED' && `${t('recorded.page.gainsByPayments')} `}
       {takesPapers && <a href={`${linkToCorrection(visit, record.id)}#papers`}>{t('recorded.page.addPapers')}</a>}
     </>
   );
-  if (!saved) return proof === 'NOT_COMPARED' ? <Notice>{reason}</Notice> : null;
+  const counted = isHard ? results?.saved : results?.softSaved;
+  const saved = entered && (phase === 'RECORDED' ? counted : entered);
+  if (!saved) return proof === 'NOT_COMPARED' ? <Notice>{t(`recorded.proof.${proof}`)}</Notice> : null;
   const isSaved = phase === 'RECORDED' && isAboveZero(saved);
+  const parts = results ? listSavingParts(visit, results) : [];
   return (
-    <Stats isLarge>
-      <Stat label={t('recorded.page.saved', { kind })} value={saved} note={reason} isSaved={isSaved} />
-    </Stats>
+    <>
+      <Stats isLarge>
+        <Stat label={nameSaving(visit, record)} value={saved} note={reason} isSaved={isSaved} />
+      </Stats>
+      {parts.length > 0 && (
+        <Card>
+          <Facts of={parts} />
+        </Card>
+      )}
+    </>
   );
 }

@@ -34,7 +34,7 @@ export interface Summary {
   readonly stage: string;
   readonly figures: Some<SummaryFigure>;
   readonly lists: readonly SummaryList[];
-  readonly saving?: { readonly label: string; readonly of: ActionSaving };
+  readonly saving?: { readonly label: string; readonly of: ActionSaving; readonly isTotal?: boolean };
 }
 
 /**

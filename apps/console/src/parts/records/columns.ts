@@ -1,6 +1,8 @@
 import type { TableColumns } from '../../components';
 import { joinWithDots } from '../../texts/join';
 import { isStaff, type MemberVisit } from '../../visit';
+import { unlessZero } from '../money/amounts';
+import { isOnlyEstimated } from '../results/estimate';
 import { nameParty, type ListedRecord } from './listed';
 
 const statusTones = {
@@ -14,10 +16,14 @@ const statusTones = {
 export const getStatus = ({ phase, answers }: ListedRecord): keyof typeof statusTones =>
   phase === 'RECORDED' && answers?.some(({ answer }) => answer === 'OBJECTED') ? 'OBJECTED' : phase;
 
+/** An officer who may not see the total gets only the results of their own firm, which are not the record's. */
+function findSaving({ total, results }: ListedRecord) {
+  return total && results && unlessZero(isOnlyEstimated(results) ? results.softSaved : results.saved);
+}
+
 /** The columns of a table of records. The status is left out while all of them simply count. */
 export function recordColumns(visit: MemberVisit, records: readonly ListedRecord[]): TableColumns<ListedRecord> {
   const { t, format, linkTo } = visit;
-  const savingOf = ({ phase, saved }: ListedRecord) => (phase === 'RECORDED' ? saved : null);
   return {
     title: {
       label: t('common.title'),
@@ -33,10 +39,10 @@ export function recordColumns(visit: MemberVisit, records: readonly ListedRecord
     },
     party: { label: t('recorded.page.party'), value: (record) => nameParty(visit, record), place: 'wide-only' },
     total: { label: t(isStaff(visit) ? 'recorded.page.total' : 'recorded.page.yourPart'), value: 'total' },
-    saved: {
+    saved: records.some(findSaving) && {
       label: t('recorded.page.saved', { kind: 'ANY' }),
-      value: savingOf,
-      note: (record) => savingOf(record) && !record.isHard && t('recorded.page.estimated'),
+      value: findSaving,
+      note: ({ total, results }) => total && results && isOnlyEstimated(results) && t('recorded.page.estimated'),
     },
     status: records.some((record) => getStatus(record) !== 'RECORDED') && {
       label: t('common.status'),

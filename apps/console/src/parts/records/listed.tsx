@@ -10,7 +10,13 @@ import { moneyFields } from '../joint-actions/summary';
 
 const document = graphql(
   `
-    query ListRecords($after: String, $kind: RecordedActionKind, $isForFirm: Boolean!) {
+    query ListRecords(
+      $after: String
+      $kind: RecordedActionKind
+      $firm: ID
+      $isForFirm: Boolean!
+      $hasSavings: Boolean!
+    ) {
       recordedActions(first: 100, after: $after, kind: $kind) {
         pageInfo {
           hasNextPage
@@ -23,7 +29,6 @@ const document = graphql(
           phase
           happenedAt
           reference
-          isHard
           partyName
           supplier {
             name
@@ -34,8 +39,13 @@ const document = graphql(
           total {
             ...MoneyFields
           }
-          saved {
-            ...MoneyFields
+          results(enterpriseId: $firm) @include(if: $hasSavings) {
+            saved {
+              ...MoneyFields
+            }
+            softSaved {
+              ...MoneyFields
+            }
           }
           answers: parts @skip(if: $isForFirm) {
             answer
@@ -46,9 +56,6 @@ const document = graphql(
               id
             }
             amount {
-              ...MoneyFields
-            }
-            saved {
               ...MoneyFields
             }
           }
@@ -66,14 +73,16 @@ type Kind = ListedRecord['kind'];
 function keepOwnPart(record: ListedRecord, firmId: string): ListedRecord[] {
   const part = record.parts?.find(({ enterprise }) => enterprise?.id === firmId);
   if (!part || record.phase === 'WAITING' || record.phase === 'REJECTED') return [];
-  return [{ ...record, total: part.amount, saved: part.answer === 'OBJECTED' ? null : part.saved, answers: [part] }];
+  return [{ ...record, total: part.amount, answers: [part] }];
 }
 
 /** Loads the records by the day on which they happened, the latest first. A member gets those in which it took part. */
 export async function loadRecords(visit: MemberVisit, kind: Kind | null = null): Promise<ListedRecord[]> {
   if (!uses(visit, 'recorded')) return [];
   const firm = isStaff(visit) ? undefined : visit.firm;
-  const filter = { kind, isForFirm: Boolean(firm) };
+  // The lists of purchases, sales and campaigns show no savings. An auditor would leave one look in the log for each row.
+  const hasSavings = (kind === null || kind === 'MACHINE') && !visit.who.me?.roles.includes('AUDITOR');
+  const filter = { kind, firm: firm?.id ?? null, isForFirm: Boolean(firm), hasSavings };
   const records = await loadAll(async (after) => (await visit.query(document, { after, ...filter })).recordedActions);
   return orderBy(firm ? records.flatMap((record) => keepOwnPart(record, firm.id)) : records, ['happenedAt'], ['desc']);
 }

@@ -2,11 +2,15 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Stat } from '../../components';
 import { useVisit, type Visit } from '../../visit';
-import { isZero, negate } from '../money/amounts';
-import { calculateKept } from './associations-part';
+import { isZero } from '../money/amounts';
+import { listAssociationLines } from './associations-part';
 
 export const actionSavingFields = graphql(`
   fragment ActionSavingFields on ResultRow {
+    saved {
+      amount
+      currency
+    }
     membersSaved {
       amount
       currency
@@ -31,17 +35,27 @@ export type ActionSaving = ResultOf<typeof actionSavingFields> | null | undefine
 interface Props {
   readonly of: ActionSaving;
   readonly label: string;
+  /** Set if the label names the whole saving, with the association's part. Otherwise it names the members' saving. */
+  readonly isTotal?: boolean;
   readonly href?: string | undefined;
 }
 
+/** Lists what the whole saving consists of, if the association has a part in it. */
+export function listSavingParts({ t }: Visit, saving: NonNullable<ActionSaving>) {
+  const associationLines = listAssociationLines(t, saving);
+  if (associationLines.length === 0) return [];
+  return [[t('saving.membersSaved'), saving.membersSaved] as const, ...associationLines];
+}
+
 /** Lists a joint action's proven savings, its estimated savings, and what the association kept or bore, unless 0. */
-export function savingFigures({ t }: Visit, { of: saving, ...stat }: Props) {
+export function savingFigures(visit: Visit, { of: saving, isTotal, ...stat }: Props) {
   if (!saving) return [];
+  const { t } = visit;
+  const parts = isTotal ? listSavingParts(visit, saving) : listAssociationLines(t, saving);
   return [
-    { ...stat, value: saving.membersSaved, isSaved: true },
+    { ...stat, value: isTotal ? saving.saved : saving.membersSaved, isSaved: true },
     { label: t('results.estimated'), value: saving.softSaved, note: t('results.estimatedHelp') },
-    { label: t('results.gainOrLoss'), value: calculateKept(saving) },
-    { label: t('results.uncounted'), value: negate(saving.uncounted) },
+    ...parts.map(([label, value]) => ({ label, value })),
   ].filter(({ value }) => !isZero(value));
 }
 
