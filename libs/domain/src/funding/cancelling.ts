@@ -1,6 +1,7 @@
 // Returns the money of a funding, because its plan was given up or because the joint action is over. The givers are
 // the members who pledged and the grantors. Each gets back what it gave, less its part of what was spent or lost.
 // A funding has an `outcome` once it has closed, and `isRaised` if it ever reached its target.
+import { pick } from 'es-toolkit';
 import {
   accept,
   daysAfter,
@@ -14,6 +15,7 @@ import {
   type Money,
   type StreamState,
 } from '@jointly/kernel';
+import { tradeDayField } from '../accounts/settlement/trade-day';
 import { coordinatorsAndTreasurers, needsSecondPerson, type AssociationLookups } from '../authority';
 import { rejectLapsedPapers, type PaperEvent } from '../authority/unconfirmed-commands';
 import { getOrThrow } from '../framework/get-or-throw';
@@ -96,7 +98,7 @@ function endingEvents(
 ) {
   const terms = { borne: lossByGiver, returnId: newId('return', id), dueAt: daysAfter(now, funding.paymentDueDays) };
   const event: FundingEvent = { type: 'FundingCancelled', data: { ...ending, ...fundingIds(fund, funding) } };
-  return [event, ...returnEvents(fund, funding, terms)];
+  return [event, ...returnEvents(fund, funding, { ...terms, ...pick(ending, ['tradedAt']) })];
 }
 
 /**
@@ -142,7 +144,7 @@ export const CancelFunding = needsSecondPerson(
 export const ReturnUnspent = fundingCommand({
   type: 'ReturnUnspent',
   description: 'The system returns what is left of a funding when the funded joint action is over.',
-  fields: { fundingId: idSchema, spent: amountSchema },
+  fields: { fundingId: idSchema, spent: amountSchema, ...tradeDayField },
   lookups: () => ({}),
   allowed: [systemOnly],
   allowedWhenClosed: true,
@@ -153,7 +155,8 @@ export const ReturnUnspent = fundingCommand({
     const pledgeIds = [...funding.contributions.values()].map(({ pledgeId }) => pledgeId);
     const parts = [...funding.grants.keys(), ...pledgeIds].flatMap((id) => lossByGiver.get(id) ?? []);
     const lostAmount = sumMoney(parts, fund.currency);
-    return accept(...endingEvents(command, fund, funding, { lost: lostAmount, isSpent: true }, lossByGiver));
+    const ending: Ending = { lost: lostAmount, isSpent: true, ...pick(command.data, ['tradedAt']) };
+    return accept(...endingEvents(command, fund, funding, ending, lossByGiver));
   },
 });
 

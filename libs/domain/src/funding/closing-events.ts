@@ -2,6 +2,7 @@
 // who pledged and the grantors. `history.words` has the pledges and withdrawals that were recorded from signed papers,
 // and that still wait for a second person to confirm them.
 import { daysAfter, ifSet, partId, money, subtractMoney, type Instant, type Money } from '@jointly/kernel';
+import type { TradeDay } from '../accounts/settlement/trade-day';
 import { isWithdrawal, toConfirmedConsent, rejectLapsedPapers, type PaperEvent } from '../authority';
 import type { UnconfirmedCommand } from '../authority/unconfirmed-commands';
 import type { ByEnterprise } from '../framework/lookups';
@@ -67,7 +68,7 @@ const withoutContributions = (funding: Funding, members: readonly ByEnterprise[]
   contributions: funding.contributions.deleteAll(members.map(({ enterpriseId }) => enterpriseId)),
 });
 
-interface ReturnTerms {
+interface ReturnTerms extends TradeDay {
   /** What each giver bears, by the ids of pledges and grants; absent if nobody bears anything. */
   readonly borne?: ReadonlyMap<string, Money>;
   /** The ids of the new items on accounts are derived from this id, so it must differ for each command. */
@@ -79,12 +80,12 @@ interface ReturnTerms {
 export function returnEvents(
   history: FundingHistory,
   funding: Funding,
-  { borne: lossByGiver, returnId, dueAt }: ReturnTerms,
+  { borne: lossByGiver, returnId, ...dates }: ReturnTerms,
 ): FundingEvent[] {
   const changeOfDebt = (id: string, owedBefore: Money | undefined) => {
     const borne = lossByGiver?.get(id) ?? money(0, history.currency);
     if (!owedBefore || owedBefore.minor === borne.minor) return undefined;
-    return { itemId: partId('return', returnId, id), borne, difference: subtractMoney(borne, owedBefore), dueAt };
+    return { itemId: partId('return', returnId, id), borne, difference: subtractMoney(borne, owedBefore), ...dates };
   };
   const grantEvents = [...funding.grants].flatMap(([grantId, { goesBack, party, owed }]): FundingEvent[] => {
     // A grant that is never repaid stays owed in full, unless the target was missed.

@@ -11,6 +11,7 @@ import {
   type EventOf,
   type RecordedEventOfType,
 } from '@jointly/kernel';
+import { tradeDayField } from '../accounts/settlement/trade-day';
 import { partySchema, wholeActionSchema } from '../accounts/events';
 import { consentSchema, evidenceAbout } from '../parts/evidence';
 import {
@@ -33,7 +34,10 @@ const ofFunding = {
   fundingId: described(idSchema, 'The funding that it counts towards.'),
 };
 
-const isAfterReturn = optionalFlag('Set if what was left of the money had gone back already.');
+const afterReturnFields = {
+  isAfterReturn: optionalFlag('Set if what was left of the money had gone back already.'),
+  ...tradeDayField,
+};
 
 const ofMember = { ...ofFunding, pledgeId: idSchema, enterpriseId: enterpriseIdSchema };
 
@@ -92,7 +96,7 @@ export const GrantRecorded = defineEvent(
     /** The account on which the grant is owed, if the grantor has one. */
     party: optional(partySchema),
     dueAt: optional(instantSchema),
-    isAfterReturn,
+    ...afterReturnFields,
     evidence: evidenceAbout('fundingId'),
   },
 );
@@ -133,7 +137,7 @@ export const GrantWithdrawn = defineEvent(
     ...ofFunding,
     grantId: idSchema,
     bridge: optional(bridge),
-    isAfterReturn,
+    ...afterReturnFields,
     reason: personal(reasonSchema, 'fundingId'),
   },
 );
@@ -145,6 +149,7 @@ const returnFields = {
   /** The change of what the party owes. If negative, it owes less. */
   difference: moneySchema,
   dueAt: instantSchema,
+  ...tradeDayField,
 };
 
 export const GrantReturned = defineEvent('GrantReturned', 'What is left of a grant is repaid, or no longer owed.', {
@@ -187,6 +192,7 @@ export const FundingCancelled = defineEvent(
     wornGrants: optional(amountSchema, 'The grants that went into a retired asset. Their loss is not among its costs.'),
     /** Set if the money was spent for its purpose, and not lost. */
     isSpent: optionalFlag(),
+    ...tradeDayField,
     reason: optional(personal(reasonSchema, 'fundingId')),
   },
 );
@@ -214,7 +220,7 @@ export const FundingDeadlineMoved = defineEvent(
 export const FundingTargetCorrected = defineEvent(
   'FundingTargetCorrected',
   'The target of a funding was corrected. After the call, a ContributionRecalculated follows for each member whose contribution changes.',
-  { ...ofFunding, ...correctionFields, isAfterReturn },
+  { ...ofFunding, ...correctionFields, ...afterReturnFields },
 );
 
 export const PledgeCorrected = defineEvent(
@@ -228,7 +234,7 @@ export const PledgeCorrected = defineEvent(
       Type.Boolean(),
       'For a pledge that is added to an ended campaign: whether the member had what each would have paid for alone.',
     ),
-    isAfterReturn,
+    ...afterReturnFields,
     consent: consentSchema,
   },
 );
@@ -244,7 +250,7 @@ export const GrantCorrected = defineEvent(
     goesBack: grantReturn,
     party: optional(partySchema),
     ...postingFields,
-    isAfterReturn,
+    ...afterReturnFields,
   },
 );
 

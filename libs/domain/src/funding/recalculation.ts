@@ -27,8 +27,9 @@ export function finalContributionsRefusal(
 /** Whether the funding has ended, and its unspent money was returned to the members and grantors. */
 export const wasMoneyReturned = ({ outcome }: Funding): boolean => outcome === 'SPENT' || outcome === 'CANCELLED';
 
-/** Returns the field `isAfterReturn` to spread into a correction's event, or false if the money was not returned. */
-export const afterReturnField = (funding: Funding) => wasMoneyReturned(funding) && { isAfterReturn: true as const };
+/** Returns the fields to spread into a correction's event, or false if the money was not returned. */
+export const afterReturnField = (funding: Funding) =>
+  wasMoneyReturned(funding) && { isAfterReturn: true as const, ...ifSet({ tradedAt: funding.tradedAt }) };
 
 /**
  * Builds an event for each member whose contribution differs from what was called. There are none while the funding is

@@ -1,8 +1,9 @@
 import type { RecordedEvent } from '@jointly/kernel';
+import { defineSettlement } from '../accounts/settlement/trade-day';
 import type { AccountEvent } from '../accounts/events';
 import { creditor, memberParty, itemsWithNewStatus, postDebt, postCancellation } from '../accounts/settlement/postings';
 import { cancellationId } from '../accounts/state/item-ids';
-import { defineProcessManager, type Reaction } from '../framework/process-manager';
+import type { Reaction } from '../framework/process-manager';
 import type { FundingEvent, RecordedFundingEvent } from './events';
 import { partOfAction, type OfFunding } from './rules';
 import type { Grant } from './state';
@@ -14,7 +15,7 @@ import type { Grant } from './state';
  *
  * A `bridge` is a party that advances a grant. It owes the amount until the grantor pays, and then gets it back.
  */
-export const fundingSettlementProcess = defineProcessManager<FundingEvent | AccountEvent>(
+export const fundingSettlementProcess = defineSettlement<FundingEvent | AccountEvent>(
   'funding-settlement',
   {
     // If the grantor has no account, the book itself owes the grant.

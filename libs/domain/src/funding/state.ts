@@ -74,6 +74,8 @@ export interface Funding {
   readonly lost?: Money;
   /** The grants that went into a retired asset, and were counted as lost when the money was returned. */
   readonly wornGrants?: Money;
+  /** When the funded campaign ended. Later corrections count on that day. */
+  readonly tradedAt?: Instant;
 }
 
 /** All attempts to fund one joint action, in their order. */
@@ -157,11 +159,12 @@ const evolveByEvents = evolveByType<FundingState, FundingEvent>({
   ContributionCalled: (fund, { data: { amount, chargeId, ...ids } }) =>
     withContribution(fund, ids, { called: amount, owed: amount, chargeId }),
   ContributionSettlementRecorded: (fund, { data: { settled, ...ids } }) => withContribution(fund, ids, { settled }),
-  FundingCancelled: (fund, { data: { fundingId, lost, wornGrants, isSpent } }) =>
+  FundingCancelled: (fund, { data: { fundingId, lost, wornGrants, isSpent, tradedAt } }) =>
     withFunding(fund, fundingId, () => ({
       outcome: isSpent ? 'SPENT' : 'CANCELLED',
       lost,
       ...(wornGrants && { wornGrants }),
+      ...(tradedAt && { tradedAt }),
     })),
   ContributionReturned: (fund, { data: { borne, ...ids }, eventId }) =>
     withContribution(fund, ids, { owed: borne, boundBy: eventId }),

@@ -1,10 +1,11 @@
 // What the costs of shared assets and campaigns have in common.
-import { described, type PersonId, optional } from '@jointly/kernel';
+import { described, type Instant, type PersonId, optional } from '@jointly/kernel';
 import { secondPersonRefusal } from '../framework/approval';
 import { refusal, noSuch } from '../framework/refusals';
-import { idSchema } from '../framework/schemas';
+import { idSchema, instantSchema } from '../framework/schemas';
 import type { ActionRule } from '../joint-action/commands-on';
 import type { Map } from 'immutable';
+import { dateRefusal } from '../accounts/state/dates';
 
 /** A cost that one person recorded. It may wait for another person, and it can be voided. */
 export interface JudgedCost {
@@ -22,6 +23,16 @@ interface Costing {
 type CostRule = ActionRule<Costing, { readonly costId: string }>;
 
 export const costIdField = { costId: described(idSchema, 'The cost, by the id that it got when it was recorded.') };
+
+export const incurredAtField = {
+  incurredAt: optional(
+    instantSchema,
+    'When the cost counts in the books. Absent for the day of the corrected cost, or else of the last weighing or the campaign’s end, or else for now.',
+  ),
+};
+
+export const isIncurredByNow: ActionRule<unknown, { readonly incurredAt?: Instant }> = (_action, { data, now }) =>
+  dateRefusal(data.incurredAt, now, undefined, 'incurredAt');
 
 const notFound = noSuch('cost', 'costId');
 

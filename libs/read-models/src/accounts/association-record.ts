@@ -3,7 +3,7 @@
 // accounts. A case names its ratio in `of`, and says in `counts` whether it went well.
 import { endOfDueDay } from '@jointly/domain';
 import type { Observed, Period } from '@jointly/indicators';
-import { daysAfter, daysBefore, type Instant } from '@jointly/kernel';
+import { daysAfter, daysBefore, latest, type Instant } from '@jointly/kernel';
 import { wholeAssociation } from '@jointly/projections';
 import { sql } from 'kysely';
 import { parseFields, selectFields } from '../some-fields';
@@ -20,7 +20,7 @@ const daysToRecord = 7;
 
 /** A year has thousands of payments, so only these fields of each item are read. */
 const fields = ['id', 'kind', 'partyId', 'actionId', 'settlesId', 'disputeId', 'isReserved'] as const;
-const times = ['datedAt', 'dueAt', 'openedAt', 'paidAt', 'recordedAt', 'settledAt'] as const;
+const times = ['datedAt', 'dueAt', 'freedAt', 'openedAt', 'paidAt', 'recordedAt', 'settledAt'] as const;
 const selectedFields = [...fields, ...times];
 type Item = Pick<ItemDocument, (typeof selectedFields)[number]>;
 
@@ -30,9 +30,10 @@ const isReceived = ({ kind }: Item): boolean => kind === 'PAYMENT_IN' || kind ==
 function owedSince(item: Item): Instant | undefined {
   if (item.kind === 'CREDIT') return item.dueAt ?? item.datedAt;
   // `openedAt` is the latest date on which the open amount rose. A reserved payment is kept for its joint action.
-  const hasOpenedAgain = item.openedAt > item.datedAt;
+  const openedAt = latest(item.openedAt, item.freedAt ?? item.openedAt);
+  const hasOpenedAgain = openedAt > item.datedAt;
   const isRefund = isReceived(item) && !item.isReserved && hasOpenedAgain;
-  return isRefund ? item.openedAt : undefined;
+  return isRefund ? openedAt : undefined;
 }
 
 /**

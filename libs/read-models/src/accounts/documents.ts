@@ -265,6 +265,8 @@ export interface ItemDocument extends Omit<
   readonly correctedFrom?: SealedAt;
   /** The latest accounting date on which its open amount rose. Nothing can settle that amount earlier. */
   readonly openedAt: Instant;
+  /** When a correction that is dated back last raised its open amount. A refund is owed only from then. */
+  readonly freedAt?: Instant;
   /** For the item of a recorded action: the accounting dates of its matches, by their keys. */
   readonly matchDates?: Readonly<Record<string, Instant>>;
   /** The number of the first event about it. */

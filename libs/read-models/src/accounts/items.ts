@@ -1,7 +1,13 @@
 // Keeps the account items up to date: who owes what, what is still open, and who decided. An item is a debt, a payment,
 // a write-off or a transfer. An item that a person enters has no effect until it is posted, and may be rejected
 // instead.
-import { getAccountingDate, makePaymentReference, paymentOfDifference, absoluteAmount } from '@jointly/domain';
+import {
+  getAccountingDate,
+  isOfRecord,
+  makePaymentReference,
+  paymentOfDifference,
+  absoluteAmount,
+} from '@jointly/domain';
 import { ifSet, money, sealedAt } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { withSealPlaces } from '../documents';
@@ -143,6 +149,7 @@ export function updateOpenAmounts(
   noteOpenChanges(event, tables);
   const paidAt = 'paidAt' in data ? data.paidAt : undefined;
   const happenedAt = paidAt ?? occurredAt;
+  const freedAt = event.type === 'ItemPosted' && !isOfRecord(event.data) && event.data.undoes && event.data.countsFrom;
   for (const { itemId, open: unmatchedMinor, lost: writtenOffMinor = 0, dueAt } of data.standing) {
     const item = tables.items.getOrThrow(itemId);
     const open = isWriteOff(item) ? 0 : unmatchedMinor;
@@ -150,6 +157,7 @@ export function updateOpenAmounts(
       ...item,
       open: money(open, item.open.currency),
       writtenOff: money(writtenOffMinor, item.open.currency),
+      ...(freedAt && open > item.open.minor && { freedAt }),
       dueAt: dueAt ?? null,
       settledAt: open > 0 ? null : (item.settledAt ?? happenedAt),
       ...changedBy(event),

@@ -136,12 +136,10 @@ const addInvoice = (
   writer.add(invoiceId, { kind: 'PURCHASE', happenedAt, supplierId, reference, minor: total.minor, goods, paper });
 };
 
-const addLot = (
-  { data, occurredAt: happenedAt }: EventOf<'SaleLotJudged' | 'SaleLotBilledAgain'>,
-  writer: TradeWriter,
-) => {
+const addLot = ({ data, occurredAt }: EventOf<'SaleLotJudged' | 'SaleLotBilledAgain'>, writer: TradeWriter) => {
   const { lotId, buyerId: supplierId, difference } = data;
   const paper = 'evidence' in data ? data.evidence.sha256 : undefined;
+  const happenedAt = data.tradedAt ?? occurredAt;
   writer.add(lotId, { kind: 'SALE', happenedAt, supplierId, minor: difference.minor, ...ifSet({ paper }) });
 };
 
@@ -179,12 +177,21 @@ const folds: { readonly [Type in Event['type']]?: (event: EventOf<Type>, writer:
   SaleLotJudged: addLot,
   SaleLotBilledAgain: addLot,
   SaleDelivered: ({ data }, writer) => writer.addMembers([data.enterpriseId]),
-  SaleCostRecorded({ data: { costId, supplierId, amount, evidence }, occurredAt: happenedAt }, writer) {
-    const cost = { happenedAt, minor: amount.minor, ...ifSet({ supplierId, paper: evidence?.sha256 }) };
+  SaleCostRecorded({ data: { costId, supplierId, amount, evidence, tradedAt }, occurredAt }, writer) {
+    const cost = {
+      happenedAt: tradedAt ?? occurredAt,
+      minor: amount.minor,
+      ...ifSet({ supplierId, paper: evidence?.sha256 }),
+    };
     writer.put(costId, { kind: 'PURCHASE', ...cost }, amount.minor > 0 ? 'COUNTED' : 'VOID');
   },
-  CampaignCostRecorded({ data: { costId, supplierId, amount, evidence }, occurredAt: happenedAt }, writer) {
-    const cost = { happenedAt, minor: amount.minor, paper: evidence.sha256, ...ifSet({ supplierId }) };
+  CampaignCostRecorded({ data: { costId, supplierId, amount, evidence, tradedAt }, occurredAt }, writer) {
+    const cost = {
+      happenedAt: tradedAt ?? occurredAt,
+      minor: amount.minor,
+      paper: evidence.sha256,
+      ...ifSet({ supplierId }),
+    };
     writer.add(costId, { kind: 'CAMPAIGN', ...cost });
   },
   CampaignCostVoided: ({ data }, writer) => writer.remove(data.costId),

@@ -5,11 +5,12 @@ import { askAboutBudgetLines, askAboutCostPerMember } from '../../parts/prices-a
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { askAboutWaitingCorrection } from '../../parts/corrections/waiting-correction';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
+import { askAboutYear } from '../money/payments/long-ago';
 import { noteRenamedLines } from './budget';
 import { askAboutSecondCost } from './questions';
 
 export const campaignForms = [
-  defineForm('endCampaign', { unguarded: 'takesStep', questions: [askAboutCostPerMember] }),
+  defineForm('endCampaign', { unguarded: 'takesStep', questions: [askAboutCostPerMember, askAboutYear('happenedAt')] }),
   defineForm('openCampaign', { unguarded: 'addsEntry', questions: [askAboutSecondAction('Campaign')] }),
   defineForm('proposeCampaignBudget', {
     checks: [citeEarlierPaper, noteRenamedLines],
@@ -18,7 +19,7 @@ export const campaignForms = [
   defineForm('recordCampaignCost', {
     unguarded: 'addsEntry',
     checks: [citeEarlierPaper],
-    questions: [askAboutWaitingCorrection, askAboutSecondCost, showCorrection],
+    questions: [askAboutWaitingCorrection, askAboutSecondCost, askAboutYear('incurredAt'), showCorrection],
   }),
   defineForm('reportCampaignSales', { questions: [showCorrection] }),
   defineForm('voidCampaignCost', { unguarded: 'takesStep' }),

@@ -76,6 +76,12 @@ function EndFields({ campaign }: CampaignProps) {
           ticked={isOver(campaign) ? earlierParticipants : members}
         />
       )}
+      <Input
+        name="happenedAt"
+        day="start"
+        label={t('campaign.lastDay')}
+        hint={t(isOver(campaign) ? 'common.keepsDay' : 'campaign.lastDayHint')}
+      />
       {isOver(campaign) && <Input name="reason" label={t('campaign.cancelReason')} hint={t('campaign.cancelHelp')} />}
     </>
   );

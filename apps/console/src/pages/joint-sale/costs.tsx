@@ -67,6 +67,12 @@ export function CostFields({ sale, suppliers, cost }: Omit<CostProps, 'cost'> & 
         options={t.labels('sale.bearers', ['ALL', 'SHORT'])}
         value={cost?.borneBy}
       />
+      <Input
+        name="incurredAt"
+        day="start"
+        label={t('common.date')}
+        hint={t(cost ? 'common.keepsDay' : 'sale.fields.costDayHint')}
+      />
       <Input name="evidence" />
     </>
   );

@@ -1,5 +1,6 @@
 // The rules of this folder's forms. forms/define-form.ts says which forms need a line here.
 import { defineForm } from '../../forms/define-form';
+import { askAboutYear } from '../money/payments/long-ago';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { askAboutWaitingCorrection } from '../../parts/corrections/waiting-correction';
@@ -31,7 +32,9 @@ export const jointSaleForms = [
   }),
   defineForm('promiseToSell', { questions: [askAboutWaitingCorrection, askAboutPromise, showCorrection] }),
   defineForm('proposeSaleContract', { unguarded: 'confirmsShown' }),
-  defineForm('recordSaleCost', { questions: [askAboutWaitingCorrection, askAboutSecondCost, showCorrection] }),
+  defineForm('recordSaleCost', {
+    questions: [askAboutWaitingCorrection, askAboutSecondCost, askAboutYear('incurredAt'), showCorrection],
+  }),
   defineForm('recordSaleDeliveries', { unguarded: 'addsEntry', checks: [citeEarlierPaper, requireWholeRows] }),
   defineForm('recordSaleDelivery', {
     unguarded: 'addsEntry',

@@ -85,7 +85,7 @@ const item = {
   paidAt: optional(instantSchema, 'When the payment was made.'),
   countsFrom: optional(
     instantSchema,
-    'When a member’s payment counts as made for its reliability, if that is later than `paidAt`: it was entered late, without evidence. An item of a recorded action counts from its approval.',
+    'When a member’s payment counts as made for its reliability, if that is later than `paidAt`: it was entered late, without evidence. A member’s bill or credit that is dated back counts from its entry.',
   ),
   datedAt: optional(instantSchema, 'The accounting date. If absent, it is `paidAt`, or else the time of the event.'),
   dueAt: optional(instantSchema, 'When a debt is due. For a reversal: the new due date of what is open again.'),

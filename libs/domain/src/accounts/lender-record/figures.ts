@@ -20,7 +20,7 @@ import { listParts, type DebtPart } from '../member-record/debt-parts';
 import { isDebtExcused } from '../member-record/excuses';
 import { isPrepayment } from '../state/item-ids';
 import type { AccountState, Item, OpenAccount } from '../state/account';
-import { allItems, requireItemDate } from '../state/items';
+import { allItems, findIssueDate } from '../state/items';
 import { isUnconfirmed } from '../state/records';
 import type { PaymentFigures, RecordedBill } from './schema';
 
@@ -49,6 +49,7 @@ interface Bill {
 const isStrictFormula = ({ formulaVersion }: Counting): boolean => formulaVersion > 3;
 
 const unpaidAmount = ({ parts }: Bill): number => sumMinor(parts.filter(({ settledAt }) => !settledAt));
+const requireIssueDate = (item: Item): Instant => orThrow(findIssueDate(item), 'the date of a posted item');
 const isWrittenOff = ({ by }: Part): boolean => by?.kind === 'WRITE_OFF';
 const isPaidByOthers = ({ by }: Part): boolean => Boolean(by?.payer ?? by?.guaranteed);
 
@@ -58,7 +59,7 @@ const isPaidByOthers = ({ by }: Part): boolean => Boolean(by?.payer ?? by?.guara
  */
 function settlementDate(credit: Item, isStrict: boolean): Instant {
   if (isStrict && credit.countsFrom) return credit.countsFrom;
-  return credit.paidAt ?? requireItemDate(credit);
+  return credit.paidAt ?? requireIssueDate(credit);
 }
 
 function splitBySettlement({ open, credits, lateAfter }: DebtPart, isStrict: boolean): Part[] {
@@ -86,7 +87,7 @@ function toBill(account: OpenAccount, item: Item, counting: Counting): Bill | un
   if (parts.length === 0) return undefined;
   const isDisputed = counting.listDisputed(account.items, item).length > 0;
   const isExcused = isDebtExcused(account, item, counting);
-  return { item, billedAt: requireItemDate(item), dueAt, parts, isDisputed, isExcused };
+  return { item, billedAt: requireIssueDate(item), dueAt, parts, isDisputed, isExcused };
 }
 
 /** Lists the bills since `startsAt`, and older ones that are unpaid, by their due dates. */

@@ -12,6 +12,7 @@ import {
   sumMinor,
   type Instant,
 } from '@jointly/kernel';
+import { isOfRecord } from '../chart';
 import { currentDueDate, type Item, type OpenAccount } from '../state/account';
 import { settlingCredits } from '../state/balances';
 import { findChainId } from '../state/continued-bills';
@@ -112,8 +113,8 @@ function observeCredit(credit: Item, part: DebtPart): Observation {
   // A debt can be set off against money that the association owed the member. Within the grace period, that says
   // nothing about the member. After the grace period, it counts as a late payment.
   const isSetOff = kind === 'OBLIGATION';
-  // Officers choose when they record a sale, so its proceeds (which have `countsFrom`) get no grace period.
-  const isNeutral = isSetOff && at <= (countsFrom ? lateAfter : endOfGrace(part));
+  // Officers choose when they record a sale, so its proceeds get no grace period.
+  const isNeutral = isSetOff && at <= (countsFrom && isOfRecord(credit) ? lateAfter : endOfGrace(part));
   if (isNeutral) return { outcome: neutral, observedAt: dueAt };
   if (at <= lateAfter) return { outcome: '1', observedAt: at, paidAt: at };
   return {

@@ -18,7 +18,7 @@ import { billsOfChain, findChainId } from '../state/continued-bills';
 import { regainsPayments } from '../state/debt-of-bill';
 import { billsOfDebt } from '../state/debts';
 import { isPrepayment, isDeferral, isPostedByDecision, toObligationId, redatingId } from '../state/item-ids';
-import { isPostedAfter, itemsOfAction, itemsOfDecisions } from '../state/items';
+import { findIssueDate, findKnownDate, isPostedAfter, itemsOfAction, itemsOfDecisions } from '../state/items';
 import { findSwappedDecision, isStandingDecision } from './dispute-reductions';
 import type { Draft } from './draft';
 
@@ -78,7 +78,7 @@ function listMatchesSince(account: OpenAccount, creditId: string, correction: It
     const isOfSameRecord = isOfRecord(bill) && bill.action?.id === correction.action?.id;
     if (isOfSameRecord || findChainId(items, bill) === findChainId(items, correction)) return false;
     const dueAt = currentDueDate(items, bill) ?? now;
-    const fellDue = (correction.countsFrom ?? correction.datedAt ?? now) < dueAt && dueAt < now;
+    const fellDue = (findKnownDate(correction) ?? now) < dueAt && dueAt < now;
     if (bill.kind !== 'OBLIGATION' || fellDue) return false;
     const causeOfMatch = items.get(by);
     return causeOfMatch !== undefined && causeOfMatch.nth >= correction.nth;
@@ -142,7 +142,7 @@ export function calculateContinuableAmount(account: OpenAccount, bill: Item, red
  */
 function calculateOverdueOrSettled(account: OpenAccount, correction: Item, dueAt: Instant, now: Instant): number {
   const undoneMatches = listUndoneMatches(account, correction);
-  const wasPastDue = (correction.datedAt ?? now) > dueAt;
+  const wasPastDue = (findIssueDate(correction) ?? now) > dueAt;
   const amountTakenOff = -correction.minor;
   const unpaidAmount = amountTakenOff - sumMinor(undoneMatches);
   const overdueAmount = wasPastDue ? unpaidAmount : 0;
@@ -178,7 +178,7 @@ export function calculateRestorableAmount(account: OpenAccount, creditId: string
   const bill = getOrThrow(items, findOriginalItemId(items, creditId));
   const dueAt = currentDueDate(items, bill) ?? now;
   const countsForReliability = bill.observed !== undefined;
-  const fellDueSinceCredit = (credit.datedAt ?? now) <= dueAt && dueAt < now;
+  const fellDueSinceCredit = (findKnownDate(credit) ?? now) <= dueAt && dueAt < now;
   const canMakeLate = countsForReliability && fellDueSinceCredit;
   const isDecidedSince = itemsOfDecisions(items).some(
     ({ itemId, undoes, nth }) => undoes === bill.itemId && nth > credit.nth && isStandingDecision(items, itemId),

@@ -1,5 +1,6 @@
 // The items of an account, and the ways to find them. Old items may be packed (compressed); see `packing.ts`.
 import { orThrow, type Instant, type PersonId } from '@jointly/kernel';
+import { isOfRecord } from '../chart';
 import { allValues, valuesBy, type Index, type PackableMap } from '../../framework/packed-map';
 import type { Action, MatchChange, NewItem } from '../events';
 import { isPostedByDecision } from './item-ids';
@@ -107,9 +108,13 @@ export const itemsOfDecisions = (items: Items): Item[] =>
 export const itemsOfReserve = (items: Items): Item[] =>
   inPostingOrder(valuesBy(items, itemIndexes.reserve, reserveKey));
 
-/** The date of an item, as the member saw it. The item of a record is dated back, and was unknown until its approval. */
+/** The date of an item, as the member saw it. A bill or credit that is dated back was unknown until its entry. */
 export const findKnownDate = ({ kind, countsFrom, datedAt }: Item): Instant | undefined =>
   kind === 'OBLIGATION' ? (countsFrom ?? datedAt) : datedAt;
+
+/** When a bill or credit was issued. A record issues nothing, so its items have the day of its action. */
+export const findIssueDate = (item: Item): Instant | undefined =>
+  isOfRecord(item) ? item.datedAt : findKnownDate(item);
 
 /** Whether an item reached the account after this time. An earlier date on a payment or a write-off changes nothing. */
 export const isPostedAfter = (item: Item, at: Instant): boolean => (item.postedAt ?? findKnownDate(item) ?? at) > at;

@@ -1,5 +1,6 @@
 import { pick } from 'es-toolkit';
 import { addMoney, money, subtractMoney, type Money } from '@jointly/kernel';
+import { defineSettlement } from '../../accounts/settlement/trade-day';
 import type { AccountEvent, Action } from '../../accounts/events';
 import {
   postCredit,
@@ -13,7 +14,7 @@ import {
 } from '../../accounts/settlement/postings';
 import { wholeBillId } from '../../accounts/state/item-ids';
 import type { ByEnterprise } from '../../framework/lookups';
-import { defineProcessManager, type Reaction } from '../../framework/process-manager';
+import type { Reaction } from '../../framework/process-manager';
 import { associationBook } from '../../framework/streams';
 import { postOwnShare } from '../../accounts/settlement/own-share';
 import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
@@ -23,7 +24,7 @@ import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
  * member's part of the costs becomes a debt of that member. After many events it also sends `ContinuePurchase`, which
  * takes the purchase's next automatic step. In a posting, `undoes` names the earlier item that is reduced or reversed.
  */
-export const settlementProcess = defineProcessManager<BulkPurchaseEvent | AccountEvent>(
+export const settlementProcess = defineSettlement<BulkPurchaseEvent | AccountEvent>(
   'settlement',
   {
     InvoiceRecorded: ({ data }) => {
@@ -33,12 +34,7 @@ export const settlementProcess = defineProcessManager<BulkPurchaseEvent | Accoun
     InvoiceApproved: ({ data }) => [...postInvoice(data, data.credits), ...continuePurchase(data)],
     InvoiceVoided: ({ data }) => {
       const { purchaseId, supplierId, invoiceId: undoes, awaitsApproval } = data;
-      const cancellation = {
-        itemId: `${undoes}_void`,
-        action: purchaseAction(purchaseId),
-        undoes,
-        datedAt: data.invoicedAt,
-      };
+      const cancellation = { itemId: `${undoes}_void`, action: purchaseAction(purchaseId), undoes };
       // An invoice that still awaited approval was never posted, so there is nothing to reverse.
       if (awaitsApproval) return continuePurchase(data);
       return [
@@ -126,7 +122,6 @@ const postInvoice = (invoice: OwedInvoice, undoes?: string): Reaction[] => {
     undoes,
     document,
     ...pick(invoice, ['formerDocuments']),
-    datedAt: invoice.invoicedAt,
   };
   const isFromAssociation = supplierId === associationBook;
   if (isFromAssociation) return postInternalTransfers(invoice);
@@ -140,12 +135,11 @@ const postInvoice = (invoice: OwedInvoice, undoes?: string): Reaction[] => {
  * association gets back (`recovered`) is taken out of the purchase's costs. A `sign` of -1 reverses these transfers.
  */
 function postInternalTransfers(invoice: OwedInvoice | VoidedInvoice, sign: 1 | -1 = 1): Reaction[] {
-  const { purchaseId, supplierId, invoiceId: id, total, recovered, invoicedAt: datedAt } = invoice;
+  const { purchaseId, supplierId, invoiceId: id, total, recovered } = invoice;
   const suffix = sign > 0 ? '' : '_void';
   const transferFields = ({ minor, currency }: Money) => ({
     action: purchaseAction(purchaseId),
     amount: money(sign * minor, currency),
-    datedAt,
   });
   const postings: Reaction[] = [];
   const isFromAssociation = supplierId === associationBook;

@@ -11,13 +11,16 @@ import {
   optional,
   type Command,
   type EnterpriseId,
+  type Instant,
   type StreamState,
 } from '@jointly/kernel';
+import { dateRefusal } from '../../accounts/state/dates';
+import { dateTrade } from '../../accounts/settlement/trade-day';
 import { noSuch } from '../../framework/refusals';
 import { coordinatorsAndTreasurers, needsSecondPerson, type AssociationLookups } from '../../authority';
 import { openOrRaisedFundings, maxContributions, totalCalled } from '../../funding/rules';
 import type { FundingLookups } from '../../funding/state';
-import { enterpriseIdSchema, reasonSchema } from '../../framework/schemas';
+import { enterpriseIdSchema, instantSchema, reasonSchema } from '../../framework/schemas';
 import { unsharedSurplus, type PoolTotalsState } from '../../accounts/pool';
 import { sharingOutStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
@@ -52,7 +55,14 @@ const haveContributed: CampaignRule<Exhibiting, MoneyLookups> = (_campaign, { da
   return index < 0 ? undefined : noSuch('contributor', `enterpriseIds.${index}`);
 };
 
+const hasHappenedByNow: CampaignRule<{ readonly happenedAt?: Instant }> = (_campaign, { data, now }) =>
+  dateRefusal(data.happenedAt, now, undefined, 'happenedAt');
+
 const fields = {
+  happenedAt: optional(
+    instantSchema,
+    'Its last day, on which it counts in the books and the results. Absent for the day of its earlier end, or else for now.',
+  ),
   reason: optional(reasonSchema, 'Why it was cancelled. Absent if it took place.'),
   enterpriseIds: optional(
     Type.Array(enterpriseIdSchema, { maxItems: maxContributions, uniqueItems: true }),
@@ -91,9 +101,9 @@ export const EndCampaign = needsSecondPerson(
       pool: sharingOutStream(association, data.campaignId),
     }),
     allowed: coordinatorsAndTreasurers,
-    rules: [nothingWaits, repeatsTheReason, haveContributed],
+    rules: [nothingWaits, repeatsTheReason, haveContributed, hasHappenedByNow],
     replacesWaiting: withAnyInput,
-    decide: ({ data }, campaign, { funding, pool: { state: pool } }) => {
+    decide: ({ now, data: { happenedAt, ...data } }, campaign, { funding, pool: { state: pool } }) => {
       // The larger of two totals counts as spent. The total in the accounts (`pool`) also includes losses, such as a
       // lost advance. But a new cost reaches the accounts later than the campaign's own total.
       const recordedCosts = totalSpent(campaign);
@@ -112,9 +122,10 @@ export const EndCampaign = needsSecondPerson(
           openFundingId: findOpenFunding(funding.state)?.fundingId,
           lapsedBudgetId: campaign.proposed?.budgetId,
         });
+      const date = happenedAt ? { tradedAt: happenedAt } : dateTrade([now], campaign.ended);
       return accept({
         type: 'CampaignEnded',
-        data: { ...data, spent, fundingIds, enterpriseIds, parts, ...cancellationFields },
+        data: { ...data, ...date, spent, fundingIds, enterpriseIds, parts, ...cancellationFields },
       });
     },
   }),

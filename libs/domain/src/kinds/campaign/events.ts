@@ -11,6 +11,7 @@ import {
   type DataOfType,
   type EventOf,
 } from '@jointly/kernel';
+import { tradeDayField } from '../../accounts/settlement/trade-day';
 import { consentSchema, evidenceAbout } from '../../parts/evidence';
 import type { ActionEditEvent } from '../../party-states/entry/events';
 import {
@@ -139,6 +140,8 @@ const cost = {
   ...campaignCostFields,
   supplierId: optional(idSchema),
   dueAt: optional(instantSchema),
+  incurredAt: optional(instantSchema, 'The day that was stated for it.'),
+  ...tradeDayField,
 };
 
 export const CampaignCostRecorded = defineEvent(
@@ -202,6 +205,7 @@ export const CampaignEnded = defineEvent(
     /** Why it was cancelled; absent if it took place. */
     reason: optional(personal(reasonSchema, 'campaignId')),
     spent: amountSchema,
+    ...tradeDayField,
     isRecount: optionalFlag('Set if a later change of the costs, the budget, a pledge or a grant led to it.'),
     openFundingId: optional(idSchema, 'The funding that was still open when the campaign was cancelled.'),
     lapsedBudgetId: optional(idSchema, 'The budget that still waited for approval when the campaign was cancelled.'),

@@ -12,8 +12,8 @@ import { comparedSpending, type CampaignState } from './state';
 const kind = 'campaign';
 
 export const campaignResults: ResultTable<CampaignState, CampaignEvent> = {
-  CampaignEnded: (before, { data, occurredAt: at }, campaign) => {
-    const { campaignId: id, spent, enterpriseIds, parts } = data;
+  CampaignEnded: (before, { data, occurredAt }, campaign) => {
+    const { campaignId: id, spent, enterpriseIds, parts, tradedAt } = data;
     const action = { kind, id };
     const { alone, compared } = comparedSpending(campaign);
     const baselines = parts.length > 0 ? [{ ...standalone, minor: alone }] : [];
@@ -21,8 +21,9 @@ export const campaignResults: ResultTable<CampaignState, CampaignEvent> = {
     const users = isCancelled ? [] : enterpriseIds;
     const lost = isCancelled ? spent.minor : Math.max(0, spent.minor - totalSpent(campaign));
     const pooled: ResultFact = { fact: 'pooled', action, spent: spent.minor, compared, lost, baselines, users };
-    // Ending it again corrects its figures, and not its day.
-    return requireExisting(before).ended ? [pooled] : [{ fact: 'happened', action, at }, pooled];
+    const { ended } = requireExisting(before);
+    const keepsDay = ended && ended.tradedAt === tradedAt;
+    return keepsDay ? [pooled] : [{ fact: 'happened', action, at: tradedAt ?? occurredAt }, pooled];
   },
 
   CampaignSalesReported: (_before, { data, occurredAt }) => [comparedSales(data, -data.amount.minor, occurredAt)],

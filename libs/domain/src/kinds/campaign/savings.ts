@@ -1,7 +1,7 @@
 // Calculates what a campaign cost each contributor and what the contributor saved. The calculation is repeated if a
 // figure changes after the end. Only the "compared" budget lines count. These are the lines with a "price alone": what
 // one member would pay by itself, such as for its own stand at a fair.
-import { sum, sumBy, isEqual } from 'es-toolkit';
+import { sum, sumBy, isEqual, pick } from 'es-toolkit';
 import { addTo, Decimal, money, type Command, type EnterpriseId } from '@jointly/kernel';
 import { withAssociation } from '../../framework/lookups';
 import { fundingStream } from '../../framework/streams';
@@ -81,12 +81,12 @@ export function recountEvents(before: Campaign, after: Campaign, known: FundingL
 /** Builds the event that repeats a campaign's end, with each member's part by the present costs, pledges and grants. */
 export function endedAgainEvent(campaign: Campaign, ended: Ending, { funding }: FundingLookups): CampaignEvent {
   const fundings = openOrRaisedFundings(funding.state).filter(({ isRaised }) => isRaised);
-  const { campaignId, spent, enterpriseIds } = ended;
+  const kept = pick(ended, ['campaignId', 'spent', 'enterpriseIds', 'tradedAt']);
   // The reason for a cancellation is stored encrypted, and can't be read here. A fixed text takes its place.
   const wasCancelled = ended.reason !== undefined;
   const outcome = wasCancelled
     ? { parts: [], reason: 'It was cancelled before.' }
     : { parts: computeSavings(campaign, ended, fundings) };
   const fundingIds = fundings.map(({ fundingId }) => fundingId);
-  return { type: 'CampaignEnded', data: { campaignId, spent, fundingIds, enterpriseIds, ...outcome, isRecount: true } };
+  return { type: 'CampaignEnded', data: { ...kept, fundingIds, ...outcome, isRecount: true } };
 }

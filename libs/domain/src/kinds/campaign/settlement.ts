@@ -1,12 +1,14 @@
+import { ifSet } from '@jointly/kernel';
 import { creditor, postCredit, postCancellation } from '../../accounts/settlement/postings';
-import { defineProcessManager, type Reaction } from '../../framework/process-manager';
+import { defineSettlement } from '../../accounts/settlement/trade-day';
+import type { Reaction } from '../../framework/process-manager';
 import type { CampaignEvent, CampaignData } from './events';
 
 /**
  * Connects campaigns with accounts, as a table of reactions without state: costs are owed to suppliers, and after the
  * end each funding returns what was not spent.
  */
-export const campaignSettlementProcess = defineProcessManager<CampaignEvent>('campaign-settlement', {
+export const campaignSettlementProcess = defineSettlement<CampaignEvent>('campaign-settlement', {
   CampaignCostRecorded: ({ data }) => (data.awaitsApproval ? [] : postCost(data)),
   CampaignCostApproved: ({ data }) => postCost(data),
   CampaignCostVoided: ({ data: { campaignId, costId: undoes, supplierId } }) =>
@@ -16,11 +18,11 @@ export const campaignSettlementProcess = defineProcessManager<CampaignEvent>('ca
       undoes,
       isVoid: true,
     }),
-  CampaignEnded: ({ data: { campaignId: actionId, fundingIds, openFundingId, spent } }) =>
+  CampaignEnded: ({ data: { campaignId: actionId, fundingIds, openFundingId, spent, tradedAt } }) =>
     fundingIds.map((fundingId) =>
       fundingId === openFundingId
         ? { type: 'EndFundingOfCalledOffPlan', data: { actionId, fundingId } }
-        : { type: 'ReturnUnspent', data: { actionId, fundingId, spent } },
+        : { type: 'ReturnUnspent', data: { actionId, fundingId, spent, ...ifSet({ tradedAt }) } },
     ),
 });
 

@@ -3,6 +3,7 @@
 // after every change.
 import { compact, omit } from 'es-toolkit';
 import { accept, ifSet, defineIdKind, described, refuse, type Money } from '@jointly/kernel';
+import { dateTrade } from '../../accounts/settlement/trade-day';
 import { mayKeepBooks, undoneByTwo, type AssociationLookups } from '../../authority';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { noSuch } from '../../framework/refusals';
@@ -15,7 +16,9 @@ import {
   costIdField,
   costStands,
   findReplacedCosts,
+  incurredAtField,
   isApprovedCost,
+  isIncurredByNow,
   isProposedByAnother,
   voidedFor,
 } from '../../joint-action/cost';
@@ -79,6 +82,7 @@ const fields = {
   ...campaignCostFields,
   ...creditorFields,
   ...correctsField,
+  ...incurredAtField,
   evidence: described(evidenceSchema, 'The invoice or receipt.'),
 };
 
@@ -89,14 +93,16 @@ export const RecordCampaignCost = campaignCommand<CreditorLookups & FundingLooku
   fields,
   lookups: (command) => ({ ...withCreditor(command), ...withCampaignFunding(command) }),
   allowed: [...mayKeepBooks, supplierIsKnown],
-  rules: [namesBudgetLine, areValidAmounts('amount'), correctedCostStands],
+  rules: [namesBudgetLine, areValidAmounts('amount'), isIncurredByNow, correctedCostStands],
   decide: ({ id, now, actor: by, data: { corrects, ...data } }, campaign, known) => {
     const costId = newCampaignCostId(id);
     // A correction voids waiting costs at once. The wrong cost that counts stands until its correction counts.
     const { counted: countingId, waiting: waitingIds } = findReplacedCosts(campaign, corrects);
     const wrongCost = countingId === undefined ? undefined : getOrThrow(campaign.costs, countingId);
     const debt = supplierDebt({ now, data: { ...ifSet({ dueAt: wrongCost?.dueAt }), ...data } }, known);
-    const cost = { ...data, ...debt, ...ifSet({ corrects: countingId }) };
+    const usualDate = dateTrade([campaign.ended?.tradedAt ?? now], campaign.costs.get(corrects ?? ''));
+    const date = data.incurredAt ? { tradedAt: data.incurredAt } : usualDate;
+    const cost = { ...data, ...debt, ...date, ...ifSet({ corrects: countingId }) };
     const overspendingRefusal = costRefusal(campaign, costId, { ...cost, by }, known);
     if (overspendingRefusal) return refuse(overspendingRefusal);
     const after = withCounted(campaign, costId, { ...cost, by });

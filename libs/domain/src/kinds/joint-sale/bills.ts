@@ -22,6 +22,7 @@ import type { JointSaleEvent, LotResult, PriceList } from './events';
 import { invoiceLot, taxOfLot, type Charge } from './invoice';
 import { listCurrency } from './rules';
 import { requireContract, type Contract, type Lot, type Sale } from './state';
+import { dateLot } from './trade-day';
 
 /** A buyer with its prices. */
 type BuyerPrices = PriceList & Pick<Contract, 'buyerId'>;
@@ -121,7 +122,11 @@ interface Billing {
 export function takeBackFromWrongBuyer(sale: Sale, { id, dueAt }: Billing, lotId: string, lot: Lot): JointSaleEvent[] {
   const { result, contract, correctedContract } = lot;
   if (!result || !contract || !correctedContract || contract.buyerId === correctedContract.buyerId) return [];
-  const reversal = { amount: money(0, result.amount.currency), difference: negateMoney(result.amount) };
+  const reversal = {
+    amount: money(0, result.amount.currency),
+    difference: negateMoney(result.amount),
+    ...dateLot(sale, lot),
+  };
   const charge = { buyerId: contract.buyerId, chargeId: partId('charge', id, `${lotId}_removal`), dueAt };
   const creditNote = invoiceLot(sale, lot, [], charge);
   return [{ type: 'SaleLotBilledAgain', data: { saleId: sale.saleId, lotId, ...charge, ...reversal, ...creditNote } }];
@@ -135,7 +140,7 @@ export function chargeBuyer(sale: Sale, lot: Lot, result: LotResult, charge: Cha
   const amount = roundMoney(owed, sale.currency);
   const difference = billedLot.result ? subtractMoney(amount, billedLot.result.amount) : amount;
   const invoice = invoiceLot(sale, billedLot, listLines(sale, lot, contract, result), charge);
-  return { buyerId, amount, difference, ...charge, ...invoice };
+  return { buyerId, amount, difference, ...charge, ...invoice, ...dateLot(sale, lot) };
 }
 
 /** So many bills fit in one append beside the advances. */

@@ -256,13 +256,17 @@ function withAdvance(
 /** Stores how much of a lot the buyer accepted, and the contract by which the lot is billed. */
 function withLotResult(sale: Sale, data: SaleData<'SaleLotJudged'>): Sale {
   // `exchange` is the rate if the buyer pays in another currency.
-  const { lotId, accepted, deduction, exchange, amount, memberInvoice, chargeId } = data;
+  const { lotId, accepted, deduction, exchange, amount, memberInvoice, chargeId, tradedAt } = data;
   const { result: _, contract: billedContract, correctedContract, ...unjudgedLot } = getOrThrow(sale.lots, lotId);
   const contract = correctedContract ?? billedContract ?? sale.contract;
   const isResultWithdrawn = accepted === undefined;
   const lot = isResultWithdrawn
     ? unjudgedLot
-    : { ...unjudgedLot, result: { accepted, amount, ...ifSet({ deduction, exchange }) }, ...ifSet({ contract }) };
+    : {
+        ...unjudgedLot,
+        result: { accepted, amount, ...ifSet({ deduction, exchange, tradedAt }) },
+        ...ifSet({ contract }),
+      };
   const lots = sale.lots.set(lotId, withInvoice(lot, memberInvoice));
   return withOpenItem({ ...withoutSharedProceeds(sale), lots }, chargeId, lotId, chargeWithTax(data));
 }

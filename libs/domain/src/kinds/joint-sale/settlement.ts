@@ -1,6 +1,7 @@
 import { ifSet, parseStreamId, type Instant, type RecordedEvent } from '@jointly/kernel';
+import { defineSettlement } from '../../accounts/settlement/trade-day';
 import type { AccountEvent, Action, Party } from '../../accounts/events';
-import { defineProcessManager, type Consequence, type Reaction } from '../../framework/process-manager';
+import type { Consequence, Reaction } from '../../framework/process-manager';
 import {
   postCredit,
   memberParty,
@@ -16,7 +17,7 @@ import { changeOfTax, chargeWithTax } from './invoice';
  * Turns the events of a joint sale into commands on accounts. The buyer owes what it accepted (`postDebt`), and members
  * are owed their advances and their parts of the proceeds (`postCredit`). A buyer has an account as a supplier.
  */
-const postings = defineProcessManager<JointSaleEvent | AccountEvent>(
+const postings = defineSettlement<JointSaleEvent | AccountEvent>(
   'sale-settlement',
   {
     SaleDelivered: ({ data }) => creditAdvance(data),

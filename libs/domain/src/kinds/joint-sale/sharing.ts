@@ -67,7 +67,7 @@ function listLotWeights({ deliveries, terms }: Sale, lot: Lot): Part[] {
 }
 
 /** What is shared of a lot, in minor units. Nothing is shared at a price that is known to be wrong. */
-function findSharedIncome(sale: Sale, lotId: string, lot: Lot): number {
+export function findSharedIncome(sale: Sale, lotId: string, lot: Lot): number {
   if (!lot.result || awaitsCorrectedBill(lot)) return 0;
   const billed = lot.result.amount.minor;
   return isOpen(sale, lotId) ? Math.min(lot.sharedPart ?? 0, billed) : billed;

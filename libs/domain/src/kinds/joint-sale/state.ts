@@ -13,6 +13,7 @@ import {
   type PersonId,
   type Quantity,
 } from '@jointly/kernel';
+import type { TradeDay } from '../../accounts/settlement/trade-day';
 import type { Delegates } from '../../authority/delegates';
 import type { UnconfirmedCommands } from '../../authority/unconfirmed-commands';
 import type { BilledLine } from '../../invoices/content';
@@ -86,7 +87,7 @@ export interface Lot {
   readonly deliveries: readonly { readonly deliveryId: string; readonly quantity: Quantity }[];
   readonly sentBy: PersonId;
   /** The buyer's result, and the contract that applied. */
-  readonly result?: LotResult & { readonly accepted: Quantity; readonly amount: Money };
+  readonly result?: LotResult & TradeDay & { readonly accepted: Quantity; readonly amount: Money };
   readonly contract?: Contract;
   /** A corrected contract that changes the lot's bill. It stays here until the lot is billed again. */
   readonly correctedContract?: Contract;

@@ -9,6 +9,7 @@ import { accountStream, bookOf } from '../../framework/streams';
 import type { JointSaleEvent } from './events';
 import { listShares } from './sharing';
 import { creditedTo, requireContract, type Sale } from './state';
+import { dateProceeds } from './trade-day';
 
 function sumUnpaidCredits({ saleId }: Sale, account: AccountState | undefined): number {
   if (!account || account.status === 'ABSENT') return 0;
@@ -35,7 +36,12 @@ function listLoweredShares(sale: Sale, { association }: Command<unknown>, known:
 export function takeBackShares(sale: Sale, command: Command<unknown>, known: AssociationLookups): JointSaleEvent[] {
   const shares = listLoweredShares(sale, command, known);
   if (shares.every(({ amount }) => amount.minor === 0)) return [];
-  const sharing = { saleId: sale.saleId, shareId: newId('charge', command.id), dueAt: command.now };
+  const sharing = {
+    saleId: sale.saleId,
+    shareId: newId('charge', command.id),
+    dueAt: command.now,
+    ...dateProceeds(sale),
+  };
   const nothing = money(0, sale.currency);
   const keptAdvances = { fromBuyer: nothing, fromReserve: nothing, lost: nothing };
   return [

@@ -1,4 +1,5 @@
-import { ifSet, money, partId, type Instant } from '@jointly/kernel';
+import { money, partId } from '@jointly/kernel';
+import { defineSettlement } from '../../accounts/settlement/trade-day';
 import type { Action } from '../../accounts/events';
 import {
   memberParty,
@@ -9,7 +10,7 @@ import {
   postTransfer,
   supplierParty,
 } from '../../accounts/settlement/postings';
-import { defineProcessManager, type Reaction } from '../../framework/process-manager';
+import type { Reaction } from '../../framework/process-manager';
 import { postOwnShare } from '../../accounts/settlement/own-share';
 import type { AgreementEvent } from './agreement/events';
 import type { RoundData, RoundEvent } from './events';
@@ -21,7 +22,7 @@ import { isApartFromBill } from './rules/refunds';
  * agreement's ceiling, the invoice is owed to the supplier, and members owe their bills. A "waiver" is an amount that a
  * member need not pay ahead, which its account has to know.
  */
-export const roundSettlementProcess = defineProcessManager<RoundEvent | AgreementEvent>('round-settlement', {
+export const roundSettlementProcess = defineSettlement<RoundEvent | AgreementEvent>('round-settlement', {
   BasketSet: ({ data }) => (data.waiver ? noteWaiver(data.enterpriseId, actionOf(data)) : []),
   BasketRepriced: ({ data }) => continueIfUnfinished(data),
   BasketDropped: ({ data }) => noteWaiver(data.enterpriseId, actionOf(data)),
@@ -83,33 +84,32 @@ function postMemberDebt(data: RoundData<'RoundMemberBilled'>) {
   return postDebt(member, { ...debt, undoes, corrects: true, ...(isRevision && { revises: true }) });
 }
 
-/** Cancels a supplier's invoice or credit note and its recovered tax, at the date of that document. */
+/** Cancels a supplier's invoice or credit note and its recovered tax. */
 function postVoiding(owed: Owed): Reaction[] {
-  const { supplierId, invoiceId, recovered, invoicedAt: datedAt } = owed;
-  const cancellation = { itemId: `${invoiceId}_void`, action: actionOf(owed), undoes: invoiceId, datedAt };
+  const { supplierId, invoiceId, recovered } = owed;
+  const cancellation = { itemId: `${invoiceId}_void`, action: actionOf(owed), undoes: invoiceId };
   return [
     ...postCancellation(supplierParty(supplierId), cancellation),
-    ...postRecoveredTax(owed, `${invoiceId}_tax_void`, -recovered.minor, datedAt),
+    ...postRecoveredTax(owed, `${invoiceId}_tax_void`, -recovered.minor),
   ];
 }
 
 /** A credit note is posted as the opposite of an invoice. */
 function postInvoice(owed: Owed): Reaction[] {
-  const { invoiceId: itemId, number: document, total: amount, credits: undoes, dueAt, invoicedAt: datedAt } = owed;
-  const item = { itemId, action: actionOf(owed), amount, dueAt, undoes, document, datedAt };
+  const { invoiceId: itemId, number: document, total: amount, credits: undoes, dueAt } = owed;
+  const item = { itemId, action: actionOf(owed), amount, dueAt, undoes, document };
   return [
     ...postCredit(supplierParty(owed.supplierId), item),
-    ...postRecoveredTax(owed, `${itemId}_tax`, owed.recovered.minor, datedAt),
+    ...postRecoveredTax(owed, `${itemId}_tax`, owed.recovered.minor),
   ];
 }
 
 /** Tax that the association gets back is no cost of the round. */
-const postRecoveredTax = (owed: Owed, itemId: string, minor: number, datedAt?: Instant): Reaction[] =>
+const postRecoveredTax = (owed: Owed, itemId: string, minor: number): Reaction[] =>
   postTransfer({
     itemId,
     action: actionOf(owed),
     amount: money(minor, owed.total.currency),
     against: 'action',
     to: 'tax',
-    ...ifSet({ datedAt }),
   });

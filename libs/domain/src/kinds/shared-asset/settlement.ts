@@ -1,4 +1,5 @@
 import { ifSet, money, negateMoney, partId, subtractMoney } from '@jointly/kernel';
+import { defineSettlement } from '../../accounts/settlement/trade-day';
 import type { Action } from '../../accounts/events';
 import {
   creditor,
@@ -9,7 +10,7 @@ import {
   postTransfer,
 } from '../../accounts/settlement/postings';
 import { cancellationId, ownersPartId } from '../../accounts/state/item-ids';
-import { defineProcessManager, type Reaction } from '../../framework/process-manager';
+import type { Reaction } from '../../framework/process-manager';
 import { buildPriceItemId, type SharedAssetEvent, type RecordedSharedAssetEvent } from './events';
 import { sumPriceAndGrants } from './rules/depreciation';
 
@@ -19,7 +20,7 @@ import { sumPriceAndGrants } from './rules/depreciation';
  * `postCredit` what it is owed. `against` names the ledger account on the other side. A correction is posted as a
  * difference, and a reduction is first taken off the earlier item that `undoes` names.
  */
-export const assetSettlementProcess = defineProcessManager<SharedAssetEvent>('asset-settlement', {
+export const assetSettlementProcess = defineSettlement<SharedAssetEvent>('asset-settlement', {
   // A use with `invoiceAt` is posted later, with the monthly invoice.
   UsageBilled: ({ data }) => (data.invoiceAt ? [] : postUseCharge(data)),
   UsesInvoiced: ({ data }) => postMonthlyInvoice(data),
@@ -44,8 +45,14 @@ export const assetSettlementProcess = defineProcessManager<SharedAssetEvent>('as
   RunCostStated: ({ data }) => (data.awaitsApproval ? [] : postRunCost(data)),
   RunCostApproved: ({ data }) => postRunCost(data),
   CompletedRunCorrected: ({ data }) => postMovedRunCost(data),
-  BookingFeeWaived: ({ data: { assetId, bookingId, enterpriseId, chargeId: undoes, creditId: itemId } }) =>
-    postCancellation(memberParty(enterpriseId), { itemId, action: assetAction(assetId, bookingId), undoes }),
+  BookingFeeWaived: ({ data: { assetId, bookingId, enterpriseId, chargeId: undoes, creditId: itemId, cause } }) => {
+    const cancellation = { itemId, action: assetAction(assetId, bookingId), undoes };
+    // The fee was a mistake if the use was only entered late.
+    return postCancellation(memberParty(enterpriseId), {
+      ...cancellation,
+      ...(cause !== 'EXCUSED' && { isVoid: true }),
+    });
+  },
   RunCostShared: ({ data: { assetId, runId, enterpriseId, chargeId: itemId, amount, dueAt, replaces, revises } }) => {
     const part = { itemId, action: assetAction(assetId, runId), amount, dueAt };
     const correction = replaces && { amount: subtractMoney(amount, replaces), corrects: true as const };
@@ -222,6 +229,5 @@ const postCost = (
     action: assetAction(assetId),
     amount,
     dueAt,
-    datedAt: incurredAt,
     against,
   });

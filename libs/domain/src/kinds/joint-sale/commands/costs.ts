@@ -15,12 +15,14 @@ import { mayKeepBooks, type AssociationLookups } from '../../../authority';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema } from '../../../framework/schemas';
 import { areValidAmounts } from '../../../joint-action/amounts';
+import { incurredAtField, isIncurredByNow } from '../../../joint-action/cost';
 import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../joint-action/creditor';
 import { evidenceSchema } from '../../../parts/evidence';
 import { saleCostFields, type JointSaleEvent } from '../events';
 import type { SaleRule } from '../rules';
 import { saleSpendingRefusal } from '../spending';
 import type { Cost } from '../state';
+import { dateCost } from '../trade-day';
 import { saleCommand } from './sale-command';
 
 /** The id of the cost that this command records. */
@@ -55,13 +57,16 @@ const ownerMaySpend: SaleRule<NewCost, AssociationLookups> = (sale, { data }, kn
 };
 
 /** Removes a cost by recording it again with an amount of zero. */
-function removedEvent(saleId: string, { costId, supplierId, what, borneBy, amount }: Cost): JointSaleEvent {
+function removedEvent(saleId: string, { costId, supplierId, what, borneBy, amount, tradedAt }: Cost): JointSaleEvent {
   const removal = {
     amount: money(0, amount.currency),
     difference: negateMoney(amount),
     itemId: partId('cost', costId, 'removal'),
   };
-  return { type: 'SaleCostRecorded', data: { saleId, costId, what, borneBy, ...ifSet({ supplierId }), ...removal } };
+  return {
+    type: 'SaleCostRecorded',
+    data: { saleId, costId, what, borneBy, ...ifSet({ supplierId, tradedAt }), ...removal },
+  };
 }
 
 export const RecordSaleCost = saleCommand({
@@ -73,6 +78,7 @@ export const RecordSaleCost = saleCommand({
     corrects: optional(idSchema, 'The earlier cost that this one replaces. It may have named another creditor.'),
     ...saleCostFields,
     ...creditorFields,
+    ...incurredAtField,
     supplierId: described(
       creditorFields.supplierId,
       'The supplier or buyer who is owed it. Absent for a commission of the association, or of the consortium in whose book the sale is. That goes into its reserve.',
@@ -81,23 +87,24 @@ export const RecordSaleCost = saleCommand({
   },
   lookups: withCreditor,
   allowed: [...mayKeepBooks, supplierIsKnown],
-  rules: [isOfTheSameParty, correctsACost, areValidAmounts('amount'), ownerMaySpend],
-  decide: (command, { costs, currency }, known) => {
-    const { id, data } = command;
-    const { costId: replacedId, dueAt: _dueAt, corrects, ...cost } = data;
-    const wrongCost = corrects === undefined ? undefined : costs.get(corrects);
-    const isSameCreditor = wrongCost?.supplierId === data.supplierId;
-    // A correction keeps the cost's id. If the creditor changes, the wrong cost is removed and a new one is recorded.
-    const keptId = isSameCreditor ? wrongCost?.costId : undefined;
-    const costId = replacedId ?? keptId ?? newSaleCostId(id);
+  rules: [isOfTheSameParty, correctsACost, areValidAmounts('amount'), isIncurredByNow, ownerMaySpend],
+  decide: (command, sale, known) => {
+    const { costs, currency } = sale;
+    const { id, now, data } = command;
+    const { costId: replacedId, dueAt: _dueAt, corrects, incurredAt, ...cost } = data;
+    const wrongCost = costs.get(corrects ?? replacedId ?? '');
+    const date = incurredAt ? { tradedAt: incurredAt } : dateCost(sale, now, wrongCost);
+    // A correction keeps the cost's id. With another creditor or day, the wrong cost is removed and a new one recorded.
+    const keepsId = wrongCost && wrongCost.supplierId === data.supplierId && wrongCost.tradedAt === date.tradedAt;
+    const costId = keepsId ? wrongCost.costId : newSaleCostId(id);
     const earlierAmount = costs.get(costId)?.amount ?? money(0, currency);
     const difference = subtractMoney(cost.amount, earlierAmount);
     // The first amount is posted as the item `costId`. Each later difference is posted as an item with its own id.
     const itemId = costs.has(costId) ? newSaleCostId(id) : costId;
-    const removal = wrongCost && !isSameCreditor ? [removedEvent(data.saleId, wrongCost)] : [];
+    const removal = wrongCost && !keepsId ? [removedEvent(data.saleId, wrongCost)] : [];
     return accept<JointSaleEvent>(...removal, {
       type: 'SaleCostRecorded',
-      data: { ...cost, ...supplierDebt(command, known), costId, difference, itemId },
+      data: { ...cost, ...date, ...supplierDebt(command, known), costId, difference, itemId },
     });
   },
 });

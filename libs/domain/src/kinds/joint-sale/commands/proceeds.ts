@@ -26,7 +26,7 @@ import { partPaymentsField, type PartPayment } from '../events/proceeds';
 import { awaitsCorrectedBill, isComplete, isPaidAsBilled, salePhase } from '../phase';
 import { refusal } from '../refusals';
 import { isContracted, type SaleRule } from '../rules';
-import { hasSomethingToShare, isGainOutdated, listShares, totalKeptAdvances } from '../sharing';
+import { hasSomethingToShare, isGainOutdated, listShares, totalKeptAdvances, withPartPayments } from '../sharing';
 import { requireContract, type Cost, type Sale } from '../state';
 import { listBuyerAccounts, listUnsettledLots, type BuyerAccounts } from '../unsettled-lots';
 import { saleCommand } from './sale-command';
@@ -35,6 +35,7 @@ import { isGainProven } from '../proof';
 import { findInterested, singlesOutOfficersFirm } from '../sellers';
 import { askForPriceCheck, sellsNothing } from './price-check';
 import { takeBackShares } from '../taken-back';
+import { dateProceeds } from '../trade-day';
 
 type Sharing = { readonly partPayments?: readonly PartPayment[] };
 
@@ -110,7 +111,8 @@ const shareSaleProceeds = saleCommand({
     const isFinal = isComplete(sale);
     const shareId = newId('charge', id);
     const dueAt = daysAfter(now, getRules(known.association).paymentDueDays);
-    const shareFields = { saleId, shareId, dueAt, ...(isFinal && { isFinal: true as const }) };
+    const date = dateProceeds(withPartPayments(sale, partPayments));
+    const shareFields = { saleId, shareId, dueAt, ...date, ...(isFinal && { isFinal: true as const }) };
     const shared = { ...shareFields, buyerId: requireContract(sale).buyerId, ...coverKeptAdvances(sale, known) };
     const credits = listShares(sale, partPayments).filter(({ amount }) => isFinal || amount.minor !== 0);
     const interested = findInterested(sale, known);

@@ -1,5 +1,6 @@
 // Events that follow from a corrected contract, or from a corrected share of advances.
 import { defineEvent, moneySchema, optional } from '@jointly/kernel';
+import { tradeDayField } from '../../../accounts/settlement/trade-day';
 import { idSchema, instantSchema } from '../../../framework/schemas';
 import { memberInvoiceSchema } from '../../../invoices/content';
 import { saleIdField, saleMemberFields } from './terms';
@@ -18,6 +19,7 @@ export const SaleLotBilledAgain = defineEvent(
     memberInvoice: optional(memberInvoiceSchema, 'The buyer’s invoice or credit note. Its tax is charged too.'),
     chargeId: idSchema,
     dueAt: instantSchema,
+    ...tradeDayField,
   },
 );
 
@@ -31,6 +33,7 @@ export const SaleAdvanceCorrected = defineEvent(
     /** The change of the advance. */
     amount: moneySchema,
     creditId: idSchema,
+    ...tradeDayField,
     /** The earlier credit that a negative amount is taken off, unless it was paid out. */
     undoes: optional(idSchema),
   },

@@ -1,6 +1,7 @@
 // Events about what members hand over, and about the lots that go to the buyer.
 import { Type } from '@sinclair/typebox';
 import { defineEvent, moneySchema, optional, quantitySchema, described, enumSchema } from '@jointly/kernel';
+import { tradeDayField } from '../../../accounts/settlement/trade-day';
 import { consentSchema, evidenceAbout } from '../../../parts/evidence';
 import { exchangeSchema } from '../../../parts/exchange';
 import {
@@ -115,6 +116,7 @@ export const SaleLotJudged = defineEvent(
     memberInvoice: optional(memberInvoiceSchema, 'The buyer’s invoice or credit note. Its tax is charged too.'),
     chargeId: idSchema,
     dueAt: instantSchema,
+    ...tradeDayField,
     evidence: evidenceAbout('buyerId'),
   },
 );

@@ -10,6 +10,7 @@ import {
   described,
   enumSchema,
 } from '@jointly/kernel';
+import { tradeDayField } from '../../../accounts/settlement/trade-day';
 import { evidenceAbout } from '../../../parts/evidence';
 import {
   amountSchema,
@@ -46,6 +47,7 @@ export const SaleCostRecorded = defineEvent('SaleCostRecorded', 'A cost of selli
   difference: moneySchema,
   itemId: idSchema,
   dueAt: optional(instantSchema),
+  ...tradeDayField,
   evidence: optional(evidenceAbout('saleId')),
   isApproved: optionalFlag('Set if a second person approved it with a weighing sheet.'),
 });
@@ -87,6 +89,7 @@ export const SaleProceedsShared = defineEvent(
     fromReserve: moneySchema,
     lost: moneySchema,
     dueAt: instantSchema,
+    ...tradeDayField,
     isFinal,
     ...partPaymentsField,
     interestedIds,
@@ -114,6 +117,7 @@ export const MemberProceedsShared = defineEvent(
     amount: moneySchema,
     creditId: idSchema,
     dueAt: instantSchema,
+    ...tradeDayField,
     isFinal,
   },
 );

@@ -1,6 +1,7 @@
 // What a confirmed weighing sheet records, and what its approver is shown.
 import { compact, uniq } from 'es-toolkit';
 import { daysAfter, defineIdKind, groupBy, newId, type Command } from '@jointly/kernel';
+import { dateTrade } from '../../../accounts/settlement/trade-day';
 import { getRules, type AssociationLookups } from '../../../authority';
 import { advanceFor } from '../advances';
 import { deliveredEvent } from '../commands/delivery';
@@ -35,9 +36,10 @@ export function formLots(sale: Sale, { id, actor: sentBy, data }: Recording) {
 
 function recordCosts({ saleId }: Sale, { id, now, data }: Command<Sheet>, known: AssociationLookups): JointSaleEvent[] {
   const dueAt = daysAfter(now, getRules(known.association).paymentDueDays);
+  const date = dateTrade([data.weighedAt, ...listBrought(data).map(({ weighedAt }) => weighedAt)]);
   return (data.costs ?? []).map((cost, index) => {
     const costId = newId('cost', id, `${index}`);
-    const posting = { costId, itemId: costId, difference: cost.amount, dueAt };
+    const posting = { costId, itemId: costId, difference: cost.amount, dueAt, ...date };
     return { type: 'SaleCostRecorded', data: { saleId, ...cost, ...posting, borneBy: 'ALL', isApproved: true } };
   });
 }

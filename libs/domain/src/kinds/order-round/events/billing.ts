@@ -12,6 +12,7 @@ import {
   personal,
   quantityValueSchema,
 } from '@jointly/kernel';
+import { tradeDayField } from '../../../accounts/settlement/trade-day';
 import {
   amountSchema,
   enterpriseIdSchema,
@@ -208,6 +209,7 @@ export const RoundBilled = defineEvent('RoundBilled', 'The members of a round we
   ...ofRound,
   billingId: idSchema,
   dueAt: instantSchema,
+  ...tradeDayField,
   /** The freight is shared among the members in proportion to these weights. Later billings keep them. */
   weights: Type.Array(objectSchema({ enterpriseId: enterpriseIdSchema, weight: Type.String() })),
   /** The free lines of each invoice are shared in proportion to these weights, one for each basket by its number. */
@@ -239,6 +241,7 @@ export const RoundBilled = defineEvent('RoundBilled', 'The members of a round we
 export const RoundMemberBilled = defineEvent('RoundMemberBilled', 'A member got an invoice or a credit note.', {
   ...ofMember,
   memberInvoice: memberInvoiceSchema,
+  ...tradeDayField,
   sums: sumsSchema,
   /** What this document changes in the amount for goods that the member did not agree to, in minor units. */
   unsigned: optional(Type.Integer()),

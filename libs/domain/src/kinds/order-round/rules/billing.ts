@@ -2,6 +2,7 @@
 // after a correction. Amounts without a currency are in minor units.
 import { mapValues, sumBy } from 'es-toolkit';
 import { indexBy, money, type EnterpriseId } from '@jointly/kernel';
+import { dateTrade } from '../../../accounts/settlement/trade-day';
 import type { BilledLine } from '../../../invoices/content';
 import type { RoundData, RoundEvent } from '../events';
 import type { Sums } from '../events/billing';
@@ -130,6 +131,7 @@ function calculateBilling(round: Round, articles: Articles, reserve: number): Om
     borne: money(borne, currency),
     fromReserve: money(fromReserve, currency),
     change: changeSinceLastBilling,
+    ...dateTrade([round.receipt?.receivedAt], lastBilling),
     ...(invoiceWeights.length > 0 && { invoiceWeights }),
     ...(awaited !== 0 && { awaited: money(awaited, currency) }),
   };

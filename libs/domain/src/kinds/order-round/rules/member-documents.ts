@@ -44,7 +44,7 @@ interface Recipient {
 /** Builds a member's first invoice, or the document that leads from its earlier ones to the right bill. */
 function buildDocument(round: BilledRound, articles: Articles, recipient: Recipient): MemberBilled {
   const { enterpriseId, bill, isLastOfBilling } = recipient;
-  const { billingId, dueAt, members } = round.billing;
+  const { billingId, dueAt, tradedAt, members } = round.billing;
   const earlierBill = round.bills.get(enterpriseId);
   const earlierLines = earlierBill?.lines ?? [];
   const lines = [...correctingLines(earlierLines, bill.lines)];
@@ -65,6 +65,7 @@ function buildDocument(round: BilledRound, articles: Articles, recipient: Recipi
     roundId: round.roundId,
     enterpriseId,
     memberInvoice,
+    ...ifSet({ tradedAt }),
     sums: bill.sums,
     ...(unsignedChange !== 0 && { unsigned: unsignedChange }),
     ...classifyEmpties(round, enterpriseId, memberInvoice),

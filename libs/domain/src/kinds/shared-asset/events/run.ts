@@ -1,6 +1,7 @@
 // Events about joint runs, for which several members use an asset together.
 import { Type } from '@sinclair/typebox';
 import { defineEvent, optional, quantitySchema, described } from '@jointly/kernel';
+import { tradeDayField } from '../../../accounts/settlement/trade-day';
 import { consentSchema } from '../../../parts/evidence';
 import {
   amountSchema,
@@ -114,6 +115,7 @@ const costFields = {
   ...runIds,
   costId: idSchema,
   ...runCostFields,
+  ...tradeDayField,
   dueAt: optional(instantSchema),
   /** An earlier, wrong cost that was already shared. */
   replaces: optional(objectSchema({ costId: idSchema, cost: amountSchema })),
@@ -147,6 +149,7 @@ export const CompletedRunCorrected = defineEvent(
   {
     ...runIds,
     absent: someMembers,
+    ...tradeDayField,
     /**
      * Present if another supplier is owed the cost. It has the new debt and, in `former`, the debt that it replaces.
      */
@@ -173,6 +176,7 @@ export const RunCostShared = defineEvent(
     /** The amount from which a part of the cost counts in full for reliability. It is copied from RunScheduled. */
     reference: amountSchema,
     ...chargeFields,
+    ...tradeDayField,
     /** The member's part of the earlier cost. */
     replaces: optional(amountSchema),
     revises: optionalFlag('Set if what a dispute decided on the earlier bill still counts.'),

@@ -1,6 +1,7 @@
 // Events from the hand-over of an asset to the bill.
 import { Type } from '@sinclair/typebox';
 import { defineEvent, optional, personal, quantitySchema, described, moneySchema } from '@jointly/kernel';
+import { tradeDayField } from '../../../accounts/settlement/trade-day';
 import { consentSchema, evidenceAbout } from '../../../parts/evidence';
 import { unitPriceSchema } from '../../../framework/price';
 import {
@@ -145,6 +146,7 @@ export const UsageBilled = defineEvent(
   {
     ...bookingIdFields,
     ...chargeFields,
+    ...tradeDayField,
     /** Whether the user is a member. Members can get a part of the surplus for their use. */
     member: Type.Boolean(),
     /** If another enterprise owns the asset: its part of the amount. */
@@ -169,6 +171,7 @@ export const UsesInvoiced = defineEvent('UsesInvoiced', 'An enterprise got the i
   member: Type.Boolean(),
   owner: optional(objectSchema({ enterpriseId: enterpriseIdSchema, amount: moneySchema })),
   memberInvoice: memberInvoiceSchema,
+  ...tradeDayField,
 });
 
 export const BookingFeeCharged = defineEvent(

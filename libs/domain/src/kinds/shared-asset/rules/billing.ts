@@ -71,6 +71,7 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant, timing: 
   const charge = {
     chargeId,
     dueAt: calculateDueDate(booking, timeToPayStartsAt),
+    tradedAt: dateUse(asset, booking, invoiceAt),
     ...ifSet({ invoiceAt, credits: creditedInvoiceId }),
     ...(isInvoicedAtOnce && { isInvoicedAtOnce: true as const }),
     member: isMember,
@@ -90,6 +91,13 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant, timing: 
  */
 const findInvoiceTime = ({ timeZone }: Asset, { isInvoicedMonthly }: Booking, billedAt: Instant): Instant | undefined =>
   isInvoicedMonthly ? later(periodEnd('MONTH', billedAt, timeZone), -1) : undefined;
+
+/** A use counts in the books at its end. With monthly invoices, it counts at the latest at the end of that month. */
+function dateUse(asset: Asset, booking: Booking, invoiceAt: Instant | undefined): Instant {
+  const returnedAt = requireReturnTime(booking);
+  const endOfMonth = findInvoiceTime(asset, booking, returnedAt);
+  return invoiceAt && endOfMonth ? earliest(invoiceAt, endOfMonth) : returnedAt;
+}
 
 /** Returns the id of the monthly invoice that needs a credit note, because the new amount is less than it charged. */
 const findCreditedInvoiceId = (asset: Asset, use: Booking, amount: Money): string | undefined =>

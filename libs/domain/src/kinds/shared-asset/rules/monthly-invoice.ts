@@ -19,13 +19,14 @@ export function invoiceDue({ uninvoiced }: Asset): Deadline[] {
 export function invoiceEvent(asset: Asset): SharedAssetEvent {
   const uses = usesOfNextInvoice(asset);
   const firstUse = orThrow(uses[0], 'a use to invoice');
-  const { assetId, enterpriseId, member, chargeId, dueAt, credits: corrects } = firstUse;
+  const { assetId, enterpriseId, member, chargeId, dueAt, tradedAt, credits: corrects } = firstUse;
   const lines = uses.map((use) => toLine(use, asset));
   const total = money(sumMinor(lines), asset.currency);
   const billingId = partId('billing', chargeId, 'month');
-  const content = { deliveredAt: requireInvoiceTime(firstUse), dueAt, lines, taxes: [], total, lastOf: 1 };
+  const content = { deliveredAt: tradedAt ?? requireInvoiceTime(firstUse), dueAt, lines, taxes: [], total, lastOf: 1 };
   const memberInvoice = { billingId, ...ifSet({ corrects }), ...content };
-  return { type: 'UsesInvoiced', data: { assetId, enterpriseId, member, ...ownersPart(asset, total), memberInvoice } };
+  const data = { assetId, enterpriseId, member, ...ownersPart(asset, total), ...ifSet({ tradedAt }), memberInvoice };
+  return { type: 'UsesInvoiced', data };
 }
 
 /**

@@ -16,6 +16,7 @@ import {
   type Quantity,
   type Refusal,
 } from '@jointly/kernel';
+import { dateTrade } from '../../../accounts/settlement/trade-day';
 import { getRules, type AssociationLookups } from '../../../authority';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { noSuch } from '../../../framework/refusals';
@@ -137,10 +138,11 @@ export function runCostStatedEvents(asset: Asset, run: Run, { bill, known, now }
 }
 
 /** Returns the fields that the events about a run's cost have, including the earlier cost that this one replaces. */
-export const runCostData = ({ assetId }: Asset, { runId, bill: earlierBill }: Run, bill: RunBill) => ({
+export const runCostData = ({ assetId }: Asset, { runId, completed, bill: earlierBill }: Run, bill: RunBill) => ({
   assetId,
   runId,
   ...bill,
+  ...dateTrade([completed?.at]),
   ...(earlierBill && { replaces: { costId: earlierBill.costId, cost: earlierBill.cost } }),
 });
 
@@ -163,7 +165,7 @@ export function costSharedEvents(
     const attendance = { quantity, at, attended: !absent.includes(enterpriseId), reference };
     const chargeId = partId('charge', costId, enterpriseId);
     const amount = orThrow(parts.get(enterpriseId), 'a member’s part of the cost');
-    const charge = { chargeId, amount, dueAt: daysAfter(now, paymentDueDays) };
+    const charge = { chargeId, amount, dueAt: daysAfter(now, paymentDueDays), tradedAt: at };
     const replaces = replacedParts && {
       replaces: orThrow(replacedParts.get(enterpriseId), 'a member’s part of the earlier cost'),
       revises: true as const,

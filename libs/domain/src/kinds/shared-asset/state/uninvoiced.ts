@@ -8,9 +8,9 @@ import type { Asset, Booking, UninvoicedUse } from './asset';
 /** An invoice has no more lines than this. */
 const mostLines = 1400;
 
-/** Bills with the same key go onto the same invoice. */
-const buildInvoiceKey = ({ enterpriseId, invoiceAt, member, credits }: UninvoicedUse) =>
-  [enterpriseId, invoiceAt, member, credits].join();
+/** Bills with the same key go onto the same invoice. Uses of an earlier month get their own, which counts then. */
+const buildInvoiceKey = ({ enterpriseId, invoiceAt, tradedAt = invoiceAt, member, credits }: UninvoicedUse) =>
+  [enterpriseId, invoiceAt, tradedAt, member, credits].join();
 
 /** The bills on the next monthly invoice: the first one that waits, and the others of its enterprise and month. */
 export function usesOfNextInvoice({ uninvoiced = [] }: Asset): UninvoicedUse[] {
@@ -39,11 +39,16 @@ const isIssuedAtOnce = (use: UninvoicedUse): boolean => use.credits !== undefine
  * monthly bills, and takes along the bills of the same use that still wait.
  */
 export function addUninvoiced({ uninvoiced = [] }: Asset, bill: UninvoicedUse): UninvoicedUse[] {
-  const { bookingId, credits, invoiceAt, dueAt } = bill;
+  const { bookingId, credits, invoiceAt, dueAt, tradedAt } = bill;
   if (!isIssuedAtOnce(bill) || !invoiceAt) return [...uninvoiced, bill];
   const [billsOfSameUse, otherBills] = partition(uninvoiced, (use) => use.bookingId === bookingId);
   const [immediateBills, monthlyBills] = partition(otherBills, isIssuedAtOnce);
-  const billsBroughtForward = billsOfSameUse.map((use) => ({ ...use, ...ifSet({ credits }), invoiceAt, dueAt }));
+  const billsBroughtForward = billsOfSameUse.map((use) => ({
+    ...use,
+    ...ifSet({ credits, tradedAt }),
+    invoiceAt,
+    dueAt,
+  }));
   return [...immediateBills, ...billsBroughtForward, bill, ...monthlyBills];
 }
 

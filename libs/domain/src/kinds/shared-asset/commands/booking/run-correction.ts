@@ -50,7 +50,10 @@ export const CorrectCompletedRun = needsSecondPerson(
       const isOtherSupplier = supplierId !== bill.supplierId;
       // If the supplier changes, the debt moves from the former supplier to the new one, under a new id.
       const movedDebtField = isOtherSupplier
-        ? { moved: { ...supplierDebt(command, known), costId, cost: bill.cost, former: formerDebt } }
+        ? {
+            moved: { ...supplierDebt(command, known), costId, cost: bill.cost, former: formerDebt },
+            tradedAt: completed.at,
+          }
         : {};
       // The event with a member's part of the cost also says whether the member was absent. So that event is recorded
       // again, with the same amount, for each member whose absence changes.

@@ -72,7 +72,7 @@ function withoutParticipant(asset: Asset, { data }: RecordedSharedAssetEvent<'Ru
 
 type StatedCost = RecordedSharedAssetEvent<'RunCostApproved'>['data'];
 
-const toBill = (cost: StatedCost): RunBill => omit(cost, ['assetId', 'runId', 'replaces']);
+const toBill = (cost: StatedCost): RunBill => omit(cost, ['assetId', 'runId', 'replaces', 'tradedAt']);
 
 /** Sets the cost that the participants share, and removes any cost that waits for approval (`stated`). */
 function withBill(asset: Asset, cost: StatedCost): Asset {

@@ -1,0 +1,25 @@
+// A sale counts in the books when its goods were weighed.
+import type { Instant } from '@jointly/kernel';
+import { dateTrade, type TradeDay } from '../../accounts/settlement/trade-day';
+import { isComplete } from './phase';
+import { findSharedIncome } from './sharing';
+import { latestShares, type Cost, type Lot, type Sale } from './state';
+
+export function dateLot({ deliveries }: Sale, lot: Lot): TradeDay {
+  const weighings = lot.deliveries.map(({ deliveryId }) => deliveries.get(deliveryId)?.weighedAt);
+  return dateTrade(weighings, lot.result);
+}
+
+export function dateCost({ deliveries }: Sale, now: Instant, corrected: Cost | undefined): TradeDay {
+  const weighings = [...deliveries.values()].map(({ weighedAt }) => weighedAt);
+  return dateTrade(weighings.length > 0 ? weighings : [now], corrected);
+}
+
+/** Proceeds count with the last lot that is shared, and never before earlier proceeds, which they may take back. */
+export function dateProceeds(sale: Sale): TradeDay {
+  const lots = isComplete(sale) ? sale.lots : sale.lots.filter((lot, lotId) => findSharedIncome(sale, lotId, lot) > 0);
+  const entries: TradeDay[] = [...[...lots.values()].flatMap(({ result }) => result ?? []), ...latestShares(sale)];
+  const times = entries.map(({ tradedAt }) => tradedAt);
+  const isOfEarlierRelease = times.includes(undefined);
+  return isOfEarlierRelease ? {} : dateTrade(times);
+}
