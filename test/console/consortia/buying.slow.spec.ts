@@ -4,7 +4,7 @@ import { choose, newPage, openTask, paper, send, type Page } from '../driver';
 import { fillInSugar, read } from '../short-ways/sugar';
 import { actForFirm, findBrokenLinks, openOffice, payAll, textOf } from './office';
 
-const goods = { Name: 'Oilseed', Product: 'Niger seed', 'Unit, such as': 'kg' };
+const goods = { Name: 'Oilseed', Product: 'Niger seed', 'Unit, such as': 'kg', 'Tax on goods': '0' };
 const shopPrice = {
   'From quantity (kg)': '0',
   'ETB per kg': '12',

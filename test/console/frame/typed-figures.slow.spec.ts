@@ -20,6 +20,7 @@ describe('A typed number that can be read in two ways', () => {
     await fill('item.name', 'Niger');
     await fill('item.unit', 'kg');
     await fill('terms.minimumQuantity.value', '2.000');
+    await fill('terms.taxRate.percent', '5,5');
     await fill('terms.minimumMembers', '2');
     await fill('terms.demandClosesAt.end', '2026-01-20');
     await fill('terms.commitmentsCloseAt.end', '2026-02-10');

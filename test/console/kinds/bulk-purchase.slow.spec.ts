@@ -28,6 +28,7 @@ test('A bulk purchase goes from its opening to its savings, using only the conso
       'Unit, such as': 'kg',
       Name: 'Oilseed for spring',
       Product: 'Niger seed',
+      'Tax on goods': '0',
       'Total quantity': '500',
       'Number of members': '2',
       'Last day for requests': '2026-01-20',

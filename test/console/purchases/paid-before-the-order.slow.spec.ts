@@ -25,6 +25,7 @@ test('A bulk purchase that requires prepayment leaves members who have not paid 
     const said = {
       Name: 'Feed in bags',
       Product: 'Feed',
+      'Tax on goods': '0',
       'Total quantity': '200',
       'Pack size': '25',
       'Number of members': '2',

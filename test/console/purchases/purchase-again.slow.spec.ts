@@ -58,7 +58,7 @@ test('A purchase bills members for what was handed out, and is then repeated wit
     await coordinator.goto(purchase);
     await choose(coordinator, 'Do this again');
     await coordinator.getByRole('link', { name: 'Ask for offers' }).click();
-    await send(coordinator, 'Open purchase', { Name: 'Oilseed for autumn' });
+    await send(coordinator, 'Open purchase', { Name: 'Oilseed for autumn', 'Tax on goods': '0' });
     await coordinator.getByRole('heading', { name: 'Oilseed for autumn' }).waitFor();
     const invited = coordinator.getByText('No answer yet (3)');
     await eventually(

@@ -53,6 +53,7 @@ test('A coordinator and a treasurer run a whole purchase without any other offic
       'Unit, such as': 'kg',
       Name: 'Seed',
       Product: 'Niger seed',
+      'Tax on goods': '0',
       'Total quantity': '500',
       'Number of members': '2',
       'Last day for requests': '2026-01-20',

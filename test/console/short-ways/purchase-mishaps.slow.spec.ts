@@ -82,7 +82,7 @@ test('A purchase at a known price, with two officers who are members', async () 
     await treasurer.getByRole('button', { name: 'Accept delivery' }).click();
     expect(await treasurer.getByRole('main').innerText()).toContain('both its number and its paper');
     await treasurer.getByLabel('PDF of the invoice').setInputFiles(paper);
-    await send(treasurer, 'Accept delivery', { 'Invoice number': 'S-1', 'Tax (%)': '10' });
+    await send(treasurer, 'Accept delivery', { 'Invoice number': 'S-1', 'Tax on goods': '10', 'Tax on freight': '10' });
     expect(await read(treasurer, address)).toMatch(/4,169\.00/);
     expect(await read(delegate, address)).toMatch(/1,3(92|84)\.\d\d/);
   });

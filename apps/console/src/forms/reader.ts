@@ -12,7 +12,8 @@ const isFree = ({ amount }: Row): boolean => Number(amount?.amount) === 0;
 /** For some GraphQL input types, a test that says whether a row is left out although something was filled in. */
 const blankTestsByType: Readonly<Record<string, (row: Row) => boolean>> = {
   OfferChargeInput: isFree,
-  InvoiceLineInput: isFree,
+  // A line's rate of tax is filled in before its amount.
+  InvoiceLineInput: (row) => row.amount?.amount === undefined || isFree(row),
   // A member's row without any quantity is skipped. If it were sent without lines, it would empty the member's basket.
   ListedBasketInput: ({ lines }) => lines?.length === 0,
   HandOutInput: ({ lines }) => lines?.length === 0,

@@ -37,9 +37,9 @@ export function shares(): Invariant<BulkPurchaseEvent> {
   };
 }
 
-/** Whether the amount differs from the exact share by less than one minor unit. */
-function isExact({ weight, totalWeight, lineAmount, amount }: AllocatedLine): boolean {
+/** Whether the amount differs from the exact share by less than one minor unit. A stated tax is rounded apart. */
+function isExact({ weight, totalWeight, lineAmount, amount, tax }: AllocatedLine): boolean {
   const exactShare = new Decimal(lineAmount.minor).times(weight).div(totalWeight);
   const difference = exactShare.minus(amount.minor).abs();
-  return difference.lt(1);
+  return difference.lt(tax ? 2 : 1);
 }

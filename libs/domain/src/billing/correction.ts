@@ -25,6 +25,18 @@ export function mergeBilledLines(lines: readonly BilledLine[]): BilledLine[] {
   return goods.concat(mergedCharges);
 }
 
+/** Adds up the lines of one kind with the same price and rate, and drops those that cancel out. */
+export function sumLines(lines: readonly BilledLine[]): BilledLine[] {
+  const groups = groupBy(lines, ({ kind, unitPrice, taxRate }) => `${kind} ${unitPrice} ${taxRate}`);
+  return [...groups.values()].flatMap((group) => {
+    const latest = group.at(-1);
+    const minor = sumMinor(group);
+    const quantity = Decimal.sum(...group.map((line) => line.quantity ?? 0));
+    if (!latest || (minor === 0 && quantity.isZero())) return [];
+    return { ...latest, minor, ...(latest.quantity && { quantity: quantity.toFixed() }) };
+  });
+}
+
 const isSame = (billedLine: BilledLine, rightLine: BilledLine): boolean =>
   billedLine.name === rightLine.name &&
   billedLine.unit === rightLine.unit &&

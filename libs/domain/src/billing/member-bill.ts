@@ -1,9 +1,9 @@
 // Turns a member's goods and costs into its bill, with fee and tax. Purchases, rounds and records all bill this way.
 // Amounts are in minor units.
-import { ifSet, sumMinor } from '@jointly/kernel';
+import { allocate, Decimal, groupBy, ifSet, money, sumMinor, type Money } from '@jointly/kernel';
 import { sumBy } from 'es-toolkit';
 import { roundedProduct } from '../framework/decimal-texts';
-import { taxOnLines, type BilledLine } from '../invoices/content';
+import { taxOnLines, type BilledLine, type TaxedAmount } from '../invoices/content';
 
 export interface BillingTerms {
   /** The association's fee, as a share of the costs without tax. */
@@ -23,6 +23,14 @@ export const buildFeeLine = (net: number, terms: BillingTerms): BilledLine => ({
   minor: calculateFee(Math.max(0, net), terms),
   ...ifSet({ taxRate: terms.salesTax }),
 });
+
+/** Takes a net amount off a bill, at the rates of the lines that caused the excess. `action` decides the odd cents. */
+export function buildReliefLines(relief: Money, causes: readonly TaxedAmount[], action: string): BilledLine[] {
+  const byRate = groupBy(causes, ({ taxRate = '0' }) => new Decimal(taxRate).toFixed());
+  const shares = [...byRate].map(([id, lines]) => ({ id, weight: new Decimal(sumMinor(lines)) }));
+  const parts = allocate(money(-relief.minor, relief.currency), shares, { action, line: 'relief' });
+  return [...parts].map(([taxRate, { minor }]) => ({ kind: 'RELIEF', minor, taxRate }));
+}
 
 function withoutTax(line: Cost): BilledLine {
   const { kind, code, name, quantity, unit, unitPrice, minor } = line;

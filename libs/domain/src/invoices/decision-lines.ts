@@ -27,9 +27,9 @@ export interface TaxedAction {
   readonly taxedItems?: Map<string, GrossAmounts>;
   /** The own amounts of the increases that `taxedItems` lists with those of their first bill. */
   readonly taxedIncreases?: Map<string, GrossAmounts>;
-  /** For joint actions with one tax rate for each billing: the billings, by their ids. */
+  /** A purchase's billings by their ids, each with the rate of a registered association. */
   readonly allocations?: Map<string, { readonly taxRate?: string }>;
-  readonly terms?: { readonly buyerOfRecord?: string };
+  readonly terms?: { readonly buyerOfRecord?: string; readonly taxRate?: string };
 }
 
 /**
@@ -71,13 +71,17 @@ export function billedAmounts(
   if (amountsOfIncrease) return amountsOfIncrease;
   const hasRatesPerBill = allocations === undefined;
   if (hasRatesPerBill) return taxedItems?.find(isChangedItem) ?? [];
-  const billingOfItem = allocations.find((_billing, id) => undoes.startsWith(partId('charge', id, enterpriseId)));
-  const billing = billingOfItem ?? allocations.last();
+  const toChargeId = (id: string) => partId('charge', id, enterpriseId);
+  const billingId =
+    allocations.findKey((_billing, id) => undoes.startsWith(toChargeId(id))) ?? allocations.keySeq().last('');
+  const amountsOfBill = taxedItems?.get(toChargeId(billingId));
+  if (amountsOfBill) return amountsOfBill;
+  const billing = allocations.get(billingId);
   // A prepayment can be changed before anything was billed. The rate then comes from the association's rules.
   const isUnbilledPrepayment = !billing && isPrepayment(undoes);
   const taxRate = isUnbilledPrepayment ? outputTax({ terms }, rules) : billing?.taxRate;
   // The amounts serve only as weights, so any amount will do for a single rate.
-  return taxRate === undefined ? [] : [{ minor: 1, taxRate }];
+  return taxRate === undefined ? [] : [{ minor: 1, taxRate: terms.taxRate ?? taxRate }];
 }
 
 /** Splits an amount that includes tax. The rate is empty for an amount without tax. */

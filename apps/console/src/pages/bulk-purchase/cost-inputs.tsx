@@ -2,6 +2,7 @@ import { Hidden, Input } from '../../components';
 import { RecordedFigure } from '../../parts/corrections/compared-figures';
 import { withoutSign } from '../../parts/money/amounts';
 import { useVisit, type Visit } from '../../visit';
+import type { TaxRates } from './terms-fields';
 
 type CostKind = 'GOODS' | 'FREIGHT' | 'DUTY' | 'INSURANCE' | 'FEE' | 'OTHER';
 
@@ -20,6 +21,8 @@ interface CostInputsProps {
   /** The costs to begin with. */
   readonly costs?: readonly Cost[] | undefined;
   readonly currency: string;
+  /** The rates of tax with which the lines of a new invoice begin. */
+  readonly rates?: TaxRates;
 }
 
 function buildLabel({ t }: Visit, kind: CostKind, currency: string): string {
@@ -29,16 +32,20 @@ function buildLabel({ t }: Visit, kind: CostKind, currency: string): string {
   return `${t(`saving.costKinds.${kind}`)} (${currency})`;
 }
 
+const buildTaxLabel = ({ t }: Visit, kind: CostKind): string =>
+  t(kind === 'GOODS' || kind === 'FREIGHT' ? `purchase.tax.${kind}` : 'common.taxPercent');
+
 /**
  * The fields for the charges of an offer, or for the lines of an invoice. A recorded line keeps its description and its
  * rate of tax. `RecordedFigure` hides a charge's recorded amount in the form, so that a change has to be confirmed.
  */
-export function CostInputs({ list, kinds, costs = [], currency }: CostInputsProps) {
+export function CostInputs({ list, kinds, costs = [], currency, rates = {} }: CostInputsProps) {
   const visit = useVisit();
   const standardRows = kinds.map((kind): Cost => costs.find((cost) => cost.kind === kind) ?? { kind });
   const furtherRows = costs.filter((cost) => !standardRows.includes(cost));
   const rows = [...standardRows, ...furtherRows];
-  return rows.map(({ kind, amount, description, taxRate }, row) => (
+  const agreedRate = (kind: CostKind) => (kind === 'GOODS' ? rates.taxRate : (rates.freightTaxRate ?? rates.taxRate));
+  return rows.map(({ kind, amount, description, taxRate = agreedRate(kind) }, row) => (
     <>
       <Hidden values={{ [`${list}.${row}.kind`]: kind, [`${list}.${row}.description`]: description ?? undefined }} />
       <Input
@@ -48,11 +55,10 @@ export function CostInputs({ list, kinds, costs = [], currency }: CostInputsProp
         value={amount && withoutSign(amount)}
         expected={null}
       />
-      {list === 'charges' && amount && (
-        <RecordedFigure path={`charges.${row}.amount.amount`} of={amount} currency={currency} />
-      )}
-      {taxRate && (
-        <Input name={`${list}.${row}.taxRate`} label={visit.t('common.taxPercent')} value={taxRate} size={4} />
+      {list === 'charges' ? (
+        amount && <RecordedFigure path={`charges.${row}.amount.amount`} of={amount} currency={currency} />
+      ) : (
+        <Input name={`${list}.${row}.taxRate`} label={buildTaxLabel(visit, kind)} value={taxRate} size={4} />
       )}
     </>
   ));

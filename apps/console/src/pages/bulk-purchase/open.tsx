@@ -5,7 +5,7 @@ import { graphql } from '../../api/graphql';
 import { Card, Form, Input, Notice, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
 import { isCoordinator, type MemberVisit } from '../../visit';
-import { TermsFields, presetTerms } from './terms-fields';
+import { TaxRateFields, TermsFields, presetTerms } from './terms-fields';
 import { loadClusters } from '../../parts/pickers/clusters';
 import { bookValue } from '../../parts/joint-actions/book';
 import { ItemFields } from '../../parts/joint-actions/item-fields';
@@ -77,6 +77,10 @@ const previousDocument = graphql(`
   query PurchaseToRepeat($id: ID!) {
     bulkPurchase(id: $id) {
       title
+      terms {
+        taxRate
+        freightTaxRate
+      }
       item {
         name
       }
@@ -104,6 +108,7 @@ export async function openAgain(visit: MemberVisit, id: string): Promise<PageCon
       cancel={back}
     >
       <Input name="title" label={t('common.name')} value={previous.title} required />
+      <TaxRateFields rates={previous.terms.taxRate === null ? {} : previous.terms} />
       <Input
         name="demandClosesAt"
         day="end"

@@ -122,6 +122,9 @@ export const membersDocument = graphql(
               ...QuantityFields
             }
             allocations {
+              tax {
+                ...MoneyFields
+              }
               amount {
                 ...MoneyFields
               }

@@ -45,7 +45,7 @@ async function listMembers(visit: MemberVisit, id: string) {
       share: { label: t('purchase.handOut.share'), value: 'acceptedQuantity', ...totalledColumn },
       billed: {
         label: t('round.phase.BILLED'),
-        value: ({ allocations }) => sumValues(allocations.map(({ amount }) => amount)),
+        value: ({ allocations }) => sumValues(allocations.flatMap(({ amount, tax }) => (tax ? [amount, tax] : amount))),
         ...totalledColumn,
       },
     },

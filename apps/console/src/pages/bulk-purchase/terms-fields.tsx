@@ -14,9 +14,43 @@ export const presetTerms = {
   'terms.deliveryTolerance': '0.02',
 };
 
+export interface TaxRates {
+  readonly taxRate?: string | null | undefined;
+  readonly freightTaxRate?: string | null | undefined;
+}
+
+/** Asks for the rates of tax. A purchase that was opened without one (`null`) can keep its terms. */
+export function TaxRateFields({
+  prefix = '',
+  rates,
+}: {
+  readonly prefix?: string;
+  readonly rates?: TaxRates | undefined;
+}) {
+  const { t } = useVisit();
+  const { taxRate, freightTaxRate } = rates ?? {};
+  return (
+    <FieldGroup label={t('purchase.tax.title')}>
+      <Input
+        name={`${prefix}taxRate`}
+        label={t('purchase.tax.GOODS')}
+        hint={t('purchase.tax.hint')}
+        value={taxRate}
+        required={taxRate !== null}
+      />
+      <Input
+        name={`${prefix}freightTaxRate`}
+        label={t('purchase.tax.FREIGHT')}
+        hint={t('purchase.tax.freightHint')}
+        value={freightTaxRate}
+      />
+    </FieldGroup>
+  );
+}
+
 interface TermsProps {
   /** The present terms, if they are being edited. */
-  readonly terms?: {
+  readonly terms?: TaxRates & {
     readonly minimumQuantity: { readonly value: string; readonly unit: string };
     readonly minimumMembers: number;
     readonly demandClosesAt: string;
@@ -48,7 +82,7 @@ export function MinimumFields({ terms }: TermsProps) {
   );
 }
 
-/** The minimum, the deadlines and the payment in advance of a purchase. */
+/** The tax, the minimum, the deadlines and the payment in advance of a purchase. */
 export function TermsFields(props: TermsProps) {
   const { t, format } = useVisit();
   const { demandClosesAt, commitmentsCloseAt, packSize, prepayment } = props.terms ?? {};
@@ -57,6 +91,7 @@ export function TermsFields(props: TermsProps) {
     value ? { value } : { text: format.fieldInDays(usualDays) };
   return (
     <>
+      <TaxRateFields prefix="terms." rates={props.terms} />
       <MinimumFields {...props} />
       <FieldGroup label={t('purchase.open.deadlines')}>
         <Input

@@ -52,6 +52,10 @@ const document = graphql(
           allocations {
             lines {
               kind
+              tax {
+                amount
+                currency
+              }
               amount {
                 amount
                 currency
@@ -119,11 +123,13 @@ export const why: Page = async (visit, id, memberId = visit.firm?.id) => {
 type Purchase = ResultField<typeof document, 'bulkPurchase'>;
 
 /**
- * Lists the sum of each kind of cost. If these sums don't add up to `cost`, a last line shows the difference as
+ * Lists the sum of each cost without tax. If these sums don't add up to `cost`, a last line shows the difference as
  * adjustments. Sums of zero are left out, such as a charge that was taken back with a wrong invoice.
  */
 function listCosts({ t, format }: Visit, { part }: Purchase, cost: Money): [label: string, amount: string][] {
-  const lines = part?.allocations.flatMap((allocation) => allocation.lines) ?? [];
+  const lines = (part?.allocations ?? [])
+    .flatMap((allocation) => allocation.lines)
+    .map(({ kind, amount, tax }) => ({ kind, amount: tax ? add(amount, negate(tax)) : amount }));
   const linesByLabel = groupBy(lines, ({ kind }) => t(`saving.costKinds.${kind}`));
   const sums = [...linesByLabel].map(([label, linesOfKind]) => ({
     label,

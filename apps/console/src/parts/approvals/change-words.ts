@@ -81,7 +81,7 @@ const nameFieldPattern = /(number|reference|article|code|title|name|grades?|plot
 
 /** Matches the shares that can have the type NUMBER. */
 const shareFieldPattern =
-  /(taxRate|capitalRate|prepayment\.share|deliveryTolerance|lateReleaseOutcome|associationFee)$/;
+  /([tT]axRate|capitalRate|prepayment\.share|deliveryTolerance|lateReleaseOutcome|associationFee)$/;
 
 /** Formats a moment. Midnight is written as the day that begins then or, for a deadline, as the day that ends then. */
 function momentInWords({ format }: Visit, field: string, at: string): string {

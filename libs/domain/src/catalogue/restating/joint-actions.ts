@@ -1,4 +1,5 @@
 import { Decimal, later, millisecondsBetween } from '@jointly/kernel';
+import { BuyAtKnownPrice } from '../../kinds/bulk-purchase/known-price/buy';
 import { ChangeTerms, RecordDelivery, RecordInvoice, type Terms } from '../../kinds/bulk-purchase';
 import { prepaymentRefusal } from '../../kinds/bulk-purchase/commands/pooling/open';
 import { RecordSaleLotResult } from '../../kinds/joint-sale';
@@ -14,11 +15,21 @@ function findFittingPrepayment({ prepayment, commitmentsCloseAt }: Terms, newTer
 
 export const ofPurchases = [
   keeps(ChangeTerms, {
-    fields: ['terms.packSize', 'terms.prepayment', 'terms.prepayment.waivedForGoodRecord'],
+    fields: [
+      'terms.packSize',
+      'terms.prepayment',
+      'terms.prepayment.waivedForGoodRecord',
+      'terms.taxRate',
+      'terms.freightTaxRate',
+    ],
     findEarlier(purchase, { data }) {
       const terms = ifExisting(purchase)?.terms;
       return terms && { terms: { ...terms, prepayment: findFittingPrepayment(terms, data.terms) } };
     },
+  }),
+  keeps(BuyAtKnownPrice, {
+    fields: ['taxRate', 'freightTaxRate'],
+    findEarlier: (purchase) => ifExisting(purchase)?.terms,
   }),
   keeps(RecordDelivery, {
     fields: ['freeQuantity'],

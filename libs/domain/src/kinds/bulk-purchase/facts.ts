@@ -8,6 +8,7 @@ import { withoutFacts, type FactTable, type FactWithoutAction } from '../../fram
 import { amountAt } from '../../framework/price';
 import { baselineClass } from '../../joint-action/baseline';
 import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
+import { withoutSupplierTax } from './rules/estimate';
 import { withoutTax } from './rules/tax';
 import { memberCostOf } from './state/evolve/settlement';
 import type { Commitment, Purchase } from './state/purchase';
@@ -292,6 +293,6 @@ const savingFacts = (
       class: baselineClass[basis],
       quantity,
       baselineCost,
-      jointCost,
+      jointCost: stage === 'ESTIMATED' ? withoutSupplierTax(purchase, jointCost) : jointCost,
     });
   });

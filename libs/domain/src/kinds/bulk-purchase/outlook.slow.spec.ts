@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { quantityToDecimal } from '@jointly/kernel';
+import { estimateBill, sumQuantities } from './rules/pricing';
 import { amountRoundedDown } from '../../framework/price';
 import { delegateOf, PurchaseStory } from '../../testing';
 import { ConfirmPurchase, WithdrawFromPurchase } from './commands';
 import { orderPrices } from './rules/order-prices';
 import { calculatePurchaseOutlook } from './rules/outlook';
 import { awardedOffer, committedPool } from './rules/pool';
-import { highestShare, poolCost, sumQuantities } from './rules/pricing';
 
 const purchases = fc.record({
   wants: fc.array(fc.integer({ min: 1, max: 400 }), { minLength: 1, maxLength: 7 }),
@@ -73,9 +73,9 @@ describe('for any commitments and withdrawals, the calculated outlook of a purch
         const { purchase } = committed(scenario);
         const { bound, pool } = calculatePurchaseOutlook(purchase);
         for (const { quantity, maximumLandedUnitPrice } of bound.values()) {
-          const cost = poolCost(awardedOffer(purchase)!, purchase, pool.quantity);
+          const { landed } = estimateBill(awardedOffer(purchase)!, purchase, pool, quantityToDecimal(quantity));
           const most = amountRoundedDown(maximumLandedUnitPrice, quantity);
-          expect(highestShare(cost, pool, quantityToDecimal(quantity)).lte(most)).toBe(true);
+          expect(landed.lte(most)).toBe(true);
         }
       }),
       { numRuns: 100 },

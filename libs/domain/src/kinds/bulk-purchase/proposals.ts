@@ -1,8 +1,9 @@
 // A proposal is something that one person has entered and a second person has to approve. In a purchase, these are
 // awards, invitations to suppliers, bids on paper, baselines, hand-outs and invoices. The table at the end says which
 // events open and end proposals. The functions before it collect the values that the approver is shown.
-import { omit } from 'es-toolkit';
+import { omit, pick } from 'es-toolkit';
 import { ifSet, money, type EnterpriseId, type JsonObject } from '@jointly/kernel';
+import { exceedsAgreedRate } from './rules/tax';
 import { presentContacts, type Values } from '../../framework/changes';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { absoluteAmount, toTerms, type Proposal, type ProposalsOf } from '../../framework/proposals';
@@ -20,7 +21,7 @@ import { leftoverEffects, type Leftover } from './rules/leftover';
 import { moveEffects, type Move } from './rules/moved-order';
 import { awardedOffer } from './rules/pool';
 import { withApproved } from './rules/waiting-invoices';
-import { type Correcting } from './rules/purchase';
+import type { Correcting } from './rules/purchase';
 import { changesOfCorrectedPrice, describeKnownPrice } from './known-price/changes';
 
 type InvoiceData = Pick<
@@ -48,7 +49,9 @@ function comparedWithAgreement({ supplierId, invoiceId }: InvoiceData, purchase:
   const agreed = sums.agreed.round().toNumber();
   const invoiced = sums.invoiced.toNumber();
   const amount = (minor: number) => money(minor, purchase.currency);
-  return { agreed: amount(agreed), invoiced: amount(invoiced), difference: amount(invoiced - agreed) };
+  const hasHigherRate = exceedsAgreedRate(purchase, getOrThrow(purchase.invoices, invoiceId).lines);
+  const rates = hasHigherRate && { agreedTax: pick(purchase.terms, ['taxRate', 'freightTaxRate']) };
+  return { agreed: amount(agreed), invoiced: amount(invoiced), difference: amount(invoiced - agreed), ...rates };
 }
 
 function describeExcess(purchase: Purchase): Values {

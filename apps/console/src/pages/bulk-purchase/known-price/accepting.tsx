@@ -59,8 +59,13 @@ export function EnclosedInvoice({ purchase }: OfPurchase) {
       />
       <Input name="invoice.invoicedAt" day="start" />
       <FieldGroup label={t('purchase.known.netAmounts')}>
-        <CostInputs list="invoice.lines" kinds={['GOODS', 'FREIGHT']} costs={costs} currency={purchase.currency} />
-        <Input name="invoice.lines.0.taxRate" label={t('common.taxPercent')} size={4} />
+        <CostInputs
+          list="invoice.lines"
+          kinds={['GOODS', 'FREIGHT']}
+          costs={costs}
+          currency={purchase.currency}
+          rates={purchase.terms}
+        />
       </FieldGroup>
       <Input name="invoice.evidence" label={t('purchase.known.invoicePaper')} required={false} />
     </>
@@ -71,20 +76,14 @@ const prefix = 'invoice.';
 
 const hasNumber = (form: FormData): boolean => readText(form, 'invoice.number').trim() !== '';
 
-/** Drops the preset amounts if no invoice came. Otherwise, the one rate of tax applies to every filled line. */
+/** Drops the preset amounts if no invoice came. */
 export const completeInvoice: Check = (form, { t }) => {
   const isSent = hasNumber(form);
   const hasPaper = listAttached(form, 'invoice.evidence').length > 0;
   if (isSent !== hasPaper)
     return { ...unclear('HALF_AN_INVOICE', {}), path: isSent ? 'invoice.evidence' : 'invoice.number' };
   if (isSent && form.get('isLast') !== 'false') form.set('notice.done', t('purchase.known.billed'));
-  const request = toForm([...form].filter(([name]) => isSent || !name.startsWith(prefix)));
-  const rate = readText(form, 'invoice.lines.0.taxRate.percent');
-  for (const [name, amount] of isSent ? form : []) {
-    const line = /^(invoice\.lines\.\d+)\.amount\.amount$/.exec(name)?.[1];
-    if (line) request.set(`${line}.taxRate.percent`, amount === '' ? '' : rate);
-  }
-  return request;
+  return toForm([...form].filter(([name]) => isSent || !name.startsWith(prefix)));
 };
 
 export const askAboutEnclosedTotal: Ask = async (form, visit) => {

@@ -26,6 +26,8 @@ const purchaseDocument = graphql(
           }
           minimumMembers
           packSize
+          taxRate
+          freightTaxRate
           commitmentsCloseAt
           prepayment {
             share
@@ -119,6 +121,8 @@ function readFigures(purchase: Purchase) {
     supplierMemberId: knownPrice?.supplierMember?.id,
     tiers: prices?.tiers,
     charges: prices?.charges,
+    ...(terms.taxRate !== null && { taxRate: terms.taxRate }),
+    freightTaxRate: terms.freightTaxRate,
     payment: offer?.payment,
     priceAlone: baselines.findLast(({ schedule }) => schedule)?.schedule?.[0]?.unitPrice.amount,
     minimumQuantity: terms.minimumQuantity.value,
@@ -138,6 +142,7 @@ export function readWholePurchase(purchase: Purchase) {
   const provenBaseline = baseline?.evidence.sha256 === evidence?.sha256 ? undefined : baseline;
   return {
     ...readFigures(purchase),
+    taxRate: purchase.terms.taxRate,
     isRejected: !purchase.award,
     evidence,
     comparisonEvidence: provenBaseline?.evidence,

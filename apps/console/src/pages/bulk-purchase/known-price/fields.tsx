@@ -6,6 +6,7 @@ import { quantitySteps } from '../../../parts/joint-actions/item-fields';
 import type { Named } from '../../../parts/pickers/parties';
 import { useMemberVisit, useVisit } from '../../../visit';
 import { CostInputs } from '../cost-inputs';
+import { TaxRateFields } from '../terms-fields';
 import type { Earlier } from './earlier';
 import { findAddedSupplier } from '../add-supplier';
 
@@ -61,6 +62,7 @@ export function Price({ earlier, currency }: FieldsProps) {
         />
         <CostInputs list="charges" kinds={['FREIGHT']} costs={charges} currency={currency} />
       </FieldGroup>
+      <TaxRateFields rates={earlier} />
       <EarlierPaper of={evidence} label={t('purchase.known.offer')} />
     </>
   );

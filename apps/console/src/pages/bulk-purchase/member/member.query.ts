@@ -44,6 +44,8 @@ export const memberDocument = graphql(
         packSize
         terms {
           buyerOfRecord
+          taxRate
+          freightTaxRate
           prepayment {
             share
             dueAt
@@ -158,6 +160,12 @@ export const memberDocument = graphql(
             amount
             currency
           }
+        }
+        net {
+          amount
+        }
+        tax {
+          amount
         }
         highest {
           unitPrice {

@@ -14,7 +14,7 @@ import { memberDocument, type MyPurchase, type Parts } from './member.query';
 import { loadInvoices } from '../outcome.query';
 import { Bill, Prepayment, listPrepaymentTerms, loadCredit } from './payment';
 import { Pool } from './pool';
-import { getTaxFactor, Price } from './price';
+import { getTaxFactors, Price } from './price';
 import { Quantity, readQuantity, Wishes } from './quantity';
 import { PurchaseStages, ExpectedDelivery } from '../stage';
 import { withHeader } from '../../../parts/page-content';
@@ -134,7 +134,8 @@ function Terms(pageData: Parts) {
   if (findAnswerMutation(purchase) !== 'makeCommitment' || !quote) return null;
   const { threshold, commitmentsCloseAt, currency, item } = purchase;
   const maximumPrice = orThrow(getHighestPrice(visit, pageData), 'the highest price of a quoted order');
-  const priceWithTax = { ...maximumPrice, amount: getTaxFactor(pageData).times(maximumPrice.amount).toFixed() };
+  const { withTax } = getTaxFactors(pageData, maximumPrice);
+  const priceWithTax = { ...maximumPrice, amount: withTax.times(maximumPrice.amount).toDecimalPlaces(6).toFixed() };
   const sentences = [
     t('purchase.terms.threshold', {
       threshold: format.quantity(threshold.quantity),

@@ -5,14 +5,25 @@ import type { Parts } from './member.query';
 import { isProvenBasis } from '../../../parts/prices-alone/proof';
 import { useMemberVisit } from '../../../visit';
 
-/** A member's highest price is without tax. The association adds its tax if it resells the goods. */
-export const getTaxFactor = ({ purchase, rules }: Parts): Decimal =>
-  Decimal.sum(1, purchase.terms.buyerOfRecord === 'ASSOCIATION_AS_PRINCIPAL' ? (rules?.salesTax ?? 0) : 0);
+/**
+ * What a member's maximum price is multiplied by, to give its bill (`withTax`) and that bill without tax. The maximum
+ * includes the tax that the association can't reclaim. A registered association adds its tax on top.
+ */
+export function getTaxFactors({ purchase: { terms }, rules, quote }: Parts, maximum: { readonly amount: string }) {
+  const salesTax = terms.buyerOfRecord === 'ASSOCIATION_AS_PRINCIPAL' ? (rules?.salesTax ?? 0) : 0;
+  if (!quote?.tax) return { withTax: Decimal.sum(1, salesTax), withoutTax: new Decimal(1) };
+  const maximumTotal = Decimal.max(Decimal.mul(maximum.amount, quote.quantity.value), quote.present.total.amount);
+  if (Number(salesTax) === 0)
+    return { withTax: new Decimal(1), withoutTax: Decimal.div(quote.net.amount, quote.present.total.amount) };
+  // Nobody knows yet which rate a further cost would have.
+  const highestRate = Decimal.max(salesTax, terms.taxRate ?? 0, terms.freightTaxRate ?? 0);
+  const tax = maximumTotal.minus(quote.net.amount).times(highestRate).plus(quote.tax.amount);
+  return { withTax: tax.div(maximumTotal).plus(1), withoutTax: new Decimal(1) };
+}
 
 /**
- * Shows the most that the member can be charged, and what it saves. The maximum is the member's highest unit price
- * times the quantity, plus sales tax, rounded up to whole units of the currency. The saving is the cost of buying
- * alone, rounded down, minus that maximum. So the three figures on the card add up.
+ * Shows the most that the member can be charged, and the least that it saves, in whole units of the currency. Savings
+ * compare prices without tax, here as in the results.
  */
 export function Price(pageData: Parts) {
   const visit = useMemberVisit();
@@ -23,17 +34,22 @@ export function Price(pageData: Parts) {
   // Once the costs are shared, the page shows what the member has to pay instead of the most that it can be.
   const areCostsShared = Boolean(purchase.part?.allocations.length);
   if (areCostsShared) return null;
-  const taxFactor = getTaxFactor(pageData);
-  const maximumTotal = new Decimal(maximumUnitPrice.amount).times(quantity.value).times(taxFactor).ceil();
+  const { withTax, withoutTax } = getTaxFactors(pageData, maximumUnitPrice);
+  const totalAt = (factor: Decimal) =>
+    factor.times(maximumUnitPrice.amount).times(quantity.value).toDecimalPlaces(6).ceil();
+  const maximumTotal = totalAt(withTax);
+  const netTotal = totalAt(withoutTax);
   // After a short delivery, the quote is for more than the member gets. No saving is shown then.
   const isSameQuantity = Number(quote.quantity.value) === Number(quantity.value);
   // A baseline is the price of buying alone. A saving is promised only against a verified and proven one.
   const isProven = purchase.baselines.some(({ status, basis }) => status === 'VERIFIED' && isProvenBasis(basis));
   const costAlone = isSameQuantity && isProven ? quote.alone?.total : undefined;
   // Without a cost to compare with, the saving is zero.
-  const comparedCost = costAlone ? new Decimal(costAlone.amount).floor() : maximumTotal;
-  const saving = comparedCost.minus(maximumTotal);
+  const comparedCost = costAlone ? new Decimal(costAlone.amount).floor() : netTotal;
+  const saving = comparedCost.minus(netTotal);
   const formatSum = (sum: Decimal) => format.number(sum.toFixed());
+  const hasTax = maximumTotal.gt(netTotal);
+  const comparison = { alone: `${formatSum(comparedCost)} ${maximumUnitPrice.currency}`, net: formatSum(netTotal) };
   return (
     <Card
       title={t('common.youPayAtMost')}
@@ -46,9 +62,8 @@ export function Price(pageData: Parts) {
         />
       )}
       <small>
-        {t('purchase.price.allIncluded')}{' '}
-        {saving.gt(0) &&
-          t('purchase.price.alone', { alone: `${formatSum(comparedCost)} ${maximumUnitPrice.currency}` })}
+        {t(hasTax ? 'purchase.price.taxIncluded' : 'purchase.price.allIncluded')}{' '}
+        {saving.gt(0) && t(hasTax ? 'purchase.price.aloneWithoutTax' : 'purchase.price.alone', comparison)}
       </small>
     </Card>
   );

@@ -122,7 +122,7 @@ function InvoiceFields({ invoice, agreed, currency, isReturn }: InvoiceFieldsPro
       {onlyCredit ? (
         <CreditedAmount currency={currency} taxRate={onlyCredit.taxRate} recorded={withoutSign(onlyCredit.amount)} />
       ) : (
-        <FieldGroup label={t(invoice.creditsId ? 'purchase.fields.credited' : 'purchase.fields.amounts')}>
+        <FieldGroup label={t(invoice.creditsId ? 'purchase.fields.credited' : 'purchase.known.netAmounts')}>
           <CostInputs
             list="lines"
             kinds={hasGoods ? ['GOODS', 'FREIGHT', 'OTHER'] : ['FREIGHT', 'OTHER']}

@@ -1,5 +1,5 @@
 // Moves the dates of a purchase, and edits its other terms.
-import { mapKeys } from 'es-toolkit';
+import { mapKeys, mapValues } from 'es-toolkit';
 import { graphql, type ResultField } from '../../../api/graphql';
 import { maySend } from '../../../api/mutations';
 import { Hidden, Input, MenuForm } from '../../../components';
@@ -61,6 +61,8 @@ const document = graphql(`
         }
         minimumMembers
         packSize
+        taxRate
+        freightTaxRate
         demandClosesAt
         commitmentsCloseAt
         confirmationDays
@@ -102,15 +104,17 @@ function buildPresetFields({ format }: Visit, terms: Terms) {
 }
 
 /** The terms that can't change once bids, an award or orders build on them. They are then sent as hidden fields. */
-const buildFixedFields = ({ format }: Visit, { demandClosesAt, commitmentsCloseAt, packSize, prepayment }: Terms) =>
-  prefixNames({
+function buildFixedFields({ format }: Visit, terms: Terms) {
+  const { demandClosesAt, commitmentsCloseAt, packSize, taxRate, freightTaxRate, prepayment } = terms;
+  const figures = { packSize, taxRate, freightTaxRate, 'prepayment.share': prepayment?.share };
+  return prefixNames({
     demandClosesAt,
     commitmentsCloseAt,
-    packSize: packSize === null ? undefined : format.typed(packSize),
-    'prepayment.share': prepayment ? format.typed(prepayment.share) : undefined,
+    ...mapValues(figures, (figure) => (figure ? format.typed(figure) : undefined)),
     'prepayment.dueAt': prepayment?.dueAt,
     'prepayment.waivedForGoodRecord': prepayment?.waivedForGoodRecord?.toString(),
   });
+}
 
 export async function editTerms(visit: MemberVisit, id: string) {
   const { t } = visit;

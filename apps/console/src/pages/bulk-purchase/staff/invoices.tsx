@@ -37,8 +37,14 @@ export function NewInvoice({ purchase }: OfPurchase) {
       {offerCurrency !== ownCurrency && <Currencies all={[offerCurrency, ownCurrency]} named={currency} />}
       <Input name="number" label={t('common.invoiceNumber')} value={findRejectedNumber(purchase)} />
       <Input name="invoicedAt" day="start" />
-      <FieldGroup label={t('purchase.fields.amounts')}>
-        <CostInputs list="lines" kinds={['GOODS', 'FREIGHT', 'OTHER']} costs={agreed} currency={currency} />
+      <FieldGroup label={t('purchase.known.netAmounts')}>
+        <CostInputs
+          list="lines"
+          kinds={['GOODS', 'FREIGHT', 'OTHER']}
+          costs={agreed}
+          currency={currency}
+          rates={purchase.terms}
+        />
       </FieldGroup>
       {creditableInvoices.length > 0 && (
         <Input

@@ -58,6 +58,8 @@ export const staffDocument = graphql(
         }
         packSize
         terms {
+          taxRate
+          freightTaxRate
           prepayment {
             share
             dueAt

@@ -80,6 +80,13 @@ const toleranceSchema = Type.String({
   must: 'be a share below 1 with 4 decimals at most, such as "0.05"',
 });
 
+const taxRateSchema = Type.String({
+  title: 'Decimal',
+  isShare: true,
+  pattern: '^0(\\.\\d{1,6})?$',
+  must: 'be a share below 1 with 6 decimals at most, such as "0.15"',
+});
+
 const prepaymentTermsSchema = named(
   'PrepaymentTerms',
   'Money that members pay before the goods are ordered.',
@@ -136,6 +143,11 @@ export const termsSchema = named(
     surplusRule: { ...surplusRuleSchema, default: 'TO_ASSOCIATION' },
     allocation: described(allocationTermsSchema, 'How costs are shared.'),
     buyerOfRecord: buyerOfRecordSchema,
+    taxRate: optional(
+      taxRateSchema,
+      'The rate of tax on the goods: "0.07" is 7 %, and "0" is none. With it, members are billed as in a round: each pays the fee on its own costs without tax, and each line keeps its rate. Without it, quotes leave out the supplier’s tax, that tax bears the fee, and a registered association resells everything at its own rate.',
+    ),
+    freightTaxRate: optional(taxRateSchema, 'The rate on freight and other charges, if it differs from `taxRate`.'),
   }),
 );
 export type Terms = Static<typeof termsSchema>;
@@ -185,15 +197,7 @@ const line = {
   kind: described(costKindSchema, 'The kind of cost, such as goods or freight.'),
   description: optional(nameSchema, 'As written on the invoice.'),
   amount: described(moneySchema, 'The amount without tax.'),
-  taxRate: optional(
-    Type.String({
-      title: 'Decimal',
-      isShare: true,
-      pattern: '^0(\\.\\d{1,6})?$',
-      must: 'be a share below 1 with 6 decimals at most, such as "0.15"',
-    }),
-    'The rate of tax on it: "0.15" is 15 %. Absent for none.',
-  ),
+  taxRate: optional(taxRateSchema, 'The rate of tax on it: "0.15" is 15 %. Absent for none.'),
 };
 /** A line without an id, as commands contain it. A recorded line has one. */
 export const newInvoiceLineSchema = named('InvoiceLine', 'One line of an invoice.', objectSchema(line));
@@ -223,6 +227,7 @@ export const allocatedLineSchema = named(
     totalWeight: memberTotal(quantityValueSchema, 'The sum of all members’ measures.'),
     lineAmount: memberTotal(moneySchema, 'The whole line.'),
     amount: described(moneySchema, 'The member’s part, exact to the currency’s smallest unit.'),
+    tax: optional(moneySchema, 'The supplier’s tax in that part. Only terms with a `taxRate` state it.'),
   }),
 );
 export type AllocatedLine = Static<typeof allocatedLineSchema>;

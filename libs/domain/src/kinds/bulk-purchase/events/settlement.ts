@@ -207,7 +207,7 @@ export const CostsAllocated = defineEvent(
     borneByAssociation: moneySchema,
     /** The part that the association's reserve pays. The rest is a loss. */
     fromReserve: optional(moneySchema),
-    /** The rate of tax that is added to members' charges, and its total. */
+    /** The rate of a registered association, and all tax that is added to members' charges. */
     taxRate: optional(Type.String()),
     tax: optional(moneySchema),
     /** The part of the total that is the association's fee, which goes to its reserve. */

@@ -8,11 +8,14 @@ import {
   nameSchema,
   optionalFlag,
   instantSchema,
+  shareSchema,
 } from '../../../framework/schemas';
 import { itemSchema } from '../../../parts/item';
 import { termsSchema, termsVersionSchema } from './schemas';
 import { unitPriceSchema } from '../../../framework/price';
 import { evidenceSchema } from '../../../parts/evidence';
+
+const salesTax = optional(shareSchema, 'With a `taxRate`: the rate of a registered association, which quotes assume.');
 
 export const BulkPurchaseOpened = defineEvent(
   'BulkPurchaseOpened',
@@ -28,6 +31,7 @@ export const BulkPurchaseOpened = defineEvent(
     // Both are the association's rules at this time. Later changes of these rules don't affect the purchase.
     disclosure: frozenDisclosure,
     fee: frozenFee,
+    salesTax,
     roundsAlike: optionalFlag('An invoice’s id has no effect on which member pays an odd cent.'),
     previousPurchaseId: optional(idSchema, 'The purchase that it repeats.'),
     previousSupplierId: optional(idSchema, 'The supplier that was awarded that purchase.'),
@@ -64,6 +68,7 @@ export const TermsChanged = defineEvent(
     purchaseId: idSchema,
     terms: termsSchema,
     termsVersion: termsVersionSchema,
+    salesTax,
     keepsAnswers: optionalFlag(
       'Nothing is to the members’ disadvantage. Demands and offers under the version before still count.',
     ),

@@ -1,13 +1,12 @@
 // What the approver of a known price sees: the goods, both prices, the quantities and the deadline.
 import { pick } from 'es-toolkit';
-import { ifSet, quantityToDecimal, type Instant, type JsonObject } from '@jointly/kernel';
+import { ifSet, type Instant, type JsonObject } from '@jointly/kernel';
+import { priceSmallestOrder, toStatedOffer, type Figures, type Statement } from './statement';
 import type { Values } from '../../../framework/changes';
 import { toMoney } from '../rules/bounds';
 import { calculateOfferValue } from '../rules/pool';
 import type { Purchase } from '../state/purchase';
 import { judgeBasis } from './rules';
-import { toStatedOffer, type Figures, type Statement } from './statement';
-import { landedPrice } from '../rules/pricing';
 
 /** Fields that are set to undefined are shown in another form, or beside the changes. */
 function describeFigures(figures: Figures, purchase: Purchase, isSavingProven: boolean): Values {
@@ -17,11 +16,6 @@ function describeFigures(figures: Figures, purchase: Purchase, isSavingProven: b
   const parties = pick(figures, ['supplierId', 'supplierMemberId']);
   const bounds = pick(figures, ['minimumQuantity', 'maximumQuantity', 'maximumUnitPrice', 'commitmentsCloseAt']);
   const terms = pick(figures, ['payment', 'packSize', 'prepayment']);
-  const priceOfSmallestOrder = landedPrice(
-    toStatedOffer(figures),
-    purchase,
-    quantityToDecimal(figures.minimumQuantity),
-  );
   const value = calculateOfferValue(toStatedOffer(figures), purchase, maximumQuantity);
   return {
     ...parties,
@@ -31,9 +25,10 @@ function describeFigures(figures: Figures, purchase: Purchase, isSavingProven: b
     tiers: hasOnePrice ? undefined : tiers,
     freight: hasOnlyFreight ? charges[0]?.amount : undefined,
     charges: hasOnlyFreight ? undefined : charges,
+    ...pick(figures, ['taxRate', 'freightTaxRate']),
     ...(priceAlone && { unitPriceAlone: priceAlone, comparedAt: figures.comparedAt, isSavingProven }),
     ...bounds,
-    defaultMaximum: figures.maximumUnitPrice ? undefined : priceOfSmallestOrder,
+    defaultMaximum: figures.maximumUnitPrice ? undefined : priceSmallestOrder(figures, purchase),
     ...terms,
     minimumMembers: minimumMembers > 1 ? minimumMembers : undefined,
     largestValue: toMoney(value, purchase),

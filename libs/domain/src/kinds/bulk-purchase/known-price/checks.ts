@@ -1,6 +1,7 @@
 // Checks a statement by the rules that the long way applies to terms, baselines, offers and awards.
 import { isEqual } from 'es-toolkit';
-import { Decimal, inputRefusal, quantityToDecimal, type Command, type Policy } from '@jointly/kernel';
+import { Decimal, inputRefusal, type Command, type Policy } from '@jointly/kernel';
+import { priceSmallestOrder, toStatedOffer, type Statement } from './statement';
 import type { AssociationLookups } from '../../../authority';
 import { spendingRefusal } from '../../../book-owner/spending';
 import { findFirstRefusal } from '../../../framework/first-refusal';
@@ -16,12 +17,10 @@ import { refusal } from '../refusals';
 import { amountRefusal, toMoney } from '../rules/bounds';
 import { inWholePacks } from '../rules/packs';
 import { calculateOfferValue } from '../rules/pool';
-import { landedPrice } from '../rules/pricing';
 import { currencyRefusal, isUnderway, type PurchaseRule } from '../rules/purchase';
 import type { BulkPurchaseState } from '../state/purchase';
 import { needsNoSealedBid } from '../tender/rules';
 import { findVerifiedBaseline, lookUpFirm } from './rules';
-import { toStatedOffer, type Statement } from './statement';
 import { termsEvents } from './stating';
 import { withEvents } from '../state/evolve';
 
@@ -91,7 +90,7 @@ const canBeAwarded: StatementRule = (purchase, command, known) => {
 };
 
 const maximumCoversSmallestOrder: StatementRule = (purchase, { data }) => {
-  const price = landedPrice(toStatedOffer(data), purchase, quantityToDecimal(data.minimumQuantity));
+  const price = priceSmallestOrder(data, purchase);
   const isTooLow = data.maximumUnitPrice && new Decimal(data.maximumUnitPrice.amount).lt(price.amount);
   return isTooLow
     ? refusal('MAXIMUM_BELOW_PRICE', {

@@ -1,7 +1,9 @@
 // What a coordinator states about a purchase at a known price, and the terms and the offer that follow from it.
-import { described, ifSet, optional, type Instant } from '@jointly/kernel';
+import { described, ifSet, optional, type Instant, quantityToDecimal } from '@jointly/kernel';
+import { pricePerUnit, type UnitPrice, unitPriceSchema } from '../../../framework/price';
+import { estimateBill } from '../rules/pricing';
+import type { Purchase } from '../state/purchase';
 import { bookField } from '../../../framework/lookups';
-import { unitPriceSchema } from '../../../framework/price';
 import { actionFields, idSchema, instantSchema, nameSchema, type FieldValues } from '../../../framework/schemas';
 import { evidenceSchema } from '../../../parts/evidence';
 import { itemSchema } from '../../../parts/item';
@@ -19,6 +21,8 @@ export const statementFields = {
   supplierId: offerFields.supplierId,
   tiers: described(offerFields.tiers, 'The price without tax. A single price is one tier from "0".'),
   charges: optional(offerFields.charges, 'Charges for the whole order, such as freight.'),
+  taxRate: termFields.taxRate,
+  freightTaxRate: termFields.freightTaxRate,
   payment: offerFields.payment,
   evidence: described(evidenceSchema, 'The supplier’s offer or price list.'),
   priceAlone: optional(unitPriceSchema, 'What a member pays alone, without tax. Without it, no saving is counted.'),
@@ -55,10 +59,19 @@ const usualTerms = {
 } as const;
 
 /** Nobody states a demand, so the demand closes when the purchase opens. */
-export function toStatedTerms(statement: Statement, openedAt: Instant): Terms {
-  const { minimumQuantity, minimumMembers = 1, commitmentsCloseAt, packSize, prepayment } = statement;
+export function toStatedTerms(statement: Figures, openedAt: Instant): Terms {
+  const {
+    minimumQuantity,
+    minimumMembers = 1,
+    commitmentsCloseAt,
+    packSize,
+    prepayment,
+    taxRate,
+    freightTaxRate,
+  } = statement;
   const deadlines = { demandClosesAt: openedAt, commitmentsCloseAt };
-  return { ...usualTerms, minimumQuantity, minimumMembers, ...deadlines, ...ifSet({ packSize, prepayment }) };
+  const optionalTerms = ifSet({ packSize, prepayment, taxRate, freightTaxRate });
+  return { ...usualTerms, minimumQuantity, minimumMembers, ...deadlines, ...optionalTerms };
 }
 
 /** The offer can be approved only while members could still order. */
@@ -69,3 +82,11 @@ export const toStatedOffer = ({ supplierId, tiers, charges = [], payment, commit
   expiresAt: commitmentsCloseAt,
   ...ifSet({ payment }),
 });
+
+/** What a unit costs a member if only the smallest quantity is ordered. */
+export function priceSmallestOrder(figures: Figures, purchase: Purchase): UnitPrice {
+  const quantity = quantityToDecimal(figures.minimumQuantity);
+  const stated = { ...purchase, terms: toStatedTerms(figures, purchase.openedAt) };
+  const { landed } = estimateBill(toStatedOffer(figures), stated, { quantity, members: 1 }, quantity);
+  return pricePerUnit(landed, quantity, purchase.currency);
+}

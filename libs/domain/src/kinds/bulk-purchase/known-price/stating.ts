@@ -1,6 +1,7 @@
 // Turns a statement into the events that the long way records one by one: terms, baseline, offer and proposed award.
 import { isEqual, pick } from 'es-toolkit';
 import { ifSet, type Command } from '@jointly/kernel';
+import { salesTaxField } from '../rules/tax';
 import type { AssociationLookups } from '../../../authority';
 import { replacedReason } from '../../../framework/approval';
 import { requireExisting } from '../../../framework/existing';
@@ -35,10 +36,14 @@ export function termsEvents(
     timeZone: requireExisting(known.association.state).timeZone,
   };
   const statedEvent = { type: 'KnownPriceStated' as const, data: stated };
-  return state.status === 'ABSENT' ? [opened, statedEvent] : [statedEvent, ...correctedTermsEvents(state, data)];
+  return state.status === 'ABSENT' ? [opened, statedEvent] : [statedEvent, ...correctedTermsEvents(state, data, known)];
 }
 
-function correctedTermsEvents(purchase: Purchase, statement: Statement): BulkPurchaseEvent[] {
+function correctedTermsEvents(
+  purchase: Purchase,
+  statement: Statement,
+  known: AssociationLookups,
+): BulkPurchaseEvent[] {
   const { purchaseId } = purchase;
   const { commitmentsCloseAt, title = statement.item.name } = statement;
   const terms = toStatedTerms(statement, purchase.terms.demandClosesAt);
@@ -48,7 +53,10 @@ function correctedTermsEvents(purchase: Purchase, statement: Statement): BulkPur
   if (commitmentsCloseAt !== purchase.terms.commitmentsCloseAt)
     events.push({ type: 'PurchaseDatesMoved', data: { purchaseId, commitmentsCloseAt } });
   if (!isEqual(terms, { ...purchase.terms, commitmentsCloseAt }))
-    events.push({ type: 'TermsChanged', data: { purchaseId, terms, termsVersion, keepsAnswers: true } });
+    events.push({
+      type: 'TermsChanged',
+      data: { purchaseId, terms, termsVersion, ...salesTaxField(terms, known), keepsAnswers: true },
+    });
   return events;
 }
 

@@ -9,6 +9,7 @@ import {
   type Money,
   type Quantity,
 } from '@jointly/kernel';
+import { estimateTaxFactor } from './estimate';
 import type { Values } from '../../../framework/changes';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { amountRoundedDown } from '../../../framework/price';
@@ -65,11 +66,12 @@ export function withFollowingOrder(purchase: Purchase): Purchase {
 
 /** The cost of the order that no member pays: goods that nobody takes, and what exceeds maximum prices. */
 function uncoveredCost(purchase: Purchase, { landedCost, shares }: NonNullable<Purchase['confirmation']>): Money {
+  const taxFactor = estimateTaxFactor(purchase);
   const paidByMembers = sumDecimalsBy([...shares], ([member, { quantity, cost }]) => {
     const { maximumLandedUnitPrice } = getOrThrow(purchase.commitments, member);
-    return Decimal.min(cost.minor, amountRoundedDown(maximumLandedUnitPrice, quantity));
+    return Decimal.min(taxFactor.times(cost.minor), amountRoundedDown(maximumLandedUnitPrice, quantity));
   });
-  return toMoney(new Decimal(landedCost.minor).minus(paidByMembers), purchase);
+  return toMoney(taxFactor.times(landedCost.minor).minus(paidByMembers).round(), purchase);
 }
 
 /**

@@ -1,8 +1,8 @@
-import { quantityToDecimal, type EnterpriseId, type Money, type Quantity } from '@jointly/kernel';
+import { quantityToDecimal, type EnterpriseId, type Money, type Quantity, Decimal } from '@jointly/kernel';
+import { estimateBill } from './pricing';
 import type { Purchase } from '../state/purchase';
 import { toMoney } from './bounds';
-import { isBanded, quotedPool, requireAwardedOffer } from './pool';
-import { highestShare, poolCost } from './pricing';
+import { isBanded, quotedPool, awardedOffer, requireAwardedOffer } from './pool';
 
 /**
  * Estimates the most that the member would pay for this quantity under the awarded offer, with all charges. The price
@@ -12,6 +12,22 @@ import { highestShare, poolCost } from './pricing';
 export function estimatedCost(purchase: Purchase, enterprise: EnterpriseId, quantity: Quantity): Money {
   const wantedQuantity = quantityToDecimal(quantity);
   const pool = quotedPool(purchase, enterprise, wantedQuantity, isBanded(purchase));
-  const costOfPool = poolCost(requireAwardedOffer(purchase), purchase, pool.quantity);
-  return toMoney(highestShare(costOfPool, pool, wantedQuantity), purchase);
+  return toMoney(estimateBill(requireAwardedOffer(purchase), purchase, pool, wantedQuantity).landed, purchase);
 }
+
+/** What a cost without tax is multiplied by, to include the tax that the association can't reclaim. */
+export function estimateTaxFactor(purchase: Purchase): Decimal {
+  const offer = awardedOffer(purchase);
+  if (!offer || purchase.terms.taxRate === undefined) return new Decimal(1);
+  const quantity = quantityToDecimal(purchase.confirmation?.quantity ?? purchase.terms.minimumQuantity);
+  const { landed, net } = estimateBill(offer, purchase, { quantity, members: 1 }, quantity);
+  return net.isZero() ? new Decimal(1) : landed.div(net);
+}
+
+/** Makes a member's share of the order comparable with its maximum price. */
+export const withSupplierTax = (purchase: Purchase, cost: Money): Money =>
+  toMoney(estimateTaxFactor(purchase).times(cost.minor).floor(), purchase);
+
+/** Makes a member's estimated cost comparable with a price alone. */
+export const withoutSupplierTax = (purchase: Purchase, cost: Money): Money =>
+  toMoney(Decimal.div(cost.minor, estimateTaxFactor(purchase)).round(), purchase);

@@ -1,15 +1,14 @@
 // When suppliers' invoices are shared (an allocation, or "billing"), each member gets a numbered invoice for its part.
 // This file builds the content of that invoice.
-import type { Static } from '@sinclair/typebox';
-import { sumBy } from 'es-toolkit';
-import { currencyDigits, Decimal, money, orThrow, type EnterpriseId, type Money } from '@jointly/kernel';
+import { sumBy, sortBy } from 'es-toolkit';
+import { currencyDigits, Decimal, money, orThrow, type EnterpriseId, type Money, ifSet } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { describeQuantityParts, invoiceTotal, type BilledLine, type MemberInvoice } from '../../../invoices/content';
 import { costKindSchema } from '../events/schemas';
 import { memberCostOf } from '../state/evolve/settlement';
 import type { CostAllocation, Purchase } from '../state/purchase';
 import { requireConfirmation } from '../state/required-parts';
-import type { MemberAllocation } from './allocation';
+import { billMember, type MemberAllocation } from './member-bill';
 import { totalFree } from './free-goods';
 import { isTakenBack } from './corrected-invoices';
 
@@ -40,8 +39,9 @@ export function memberInvoiceMaker(
   return (member: MemberAllocation): MemberInvoice => {
     const { billings = [] } = memberCosts.get(member.enterpriseId) ?? {};
     const quantities = calculateUnstated(purchase, member, billsGoods);
-    const lines = billedLines(purchase, member, quantities).map((line) => ({ ...line, ...(taxRate && { taxRate }) }));
-    const taxes = taxRate ? [describeTax(member, taxRate)] : [];
+    const { lines: amounts, taxes } = billMember(purchase, member, taxRate);
+    const rateField = ifSet({ taxRate: taxRate && (purchase.terms.taxRate ?? taxRate) });
+    const lines = describeLines(purchase, member, amounts, quantities).map((line) => ({ ...rateField, ...line }));
     const total = invoiceTotal(lines, taxes, currency);
     // A credit note that corrects no particular billing names the member's latest one.
     const isCreditNote = total.minor < 0;
@@ -73,10 +73,6 @@ function calculateUnstated(purchase: Purchase, member: MemberAllocation, billsGo
     free: Decimal.min(kept, purchase.free?.get(enterpriseId)?.value ?? 0).minus(stated.freeQuantity ?? 0),
     returned: Decimal.sub(received ?? kept, kept).minus(stated.returnedQuantity ?? 0),
   };
-}
-
-function describeTax({ amount, tax }: MemberAllocation, rate: string) {
-  return { rate, net: amount.minor, tax: orThrow(tax, 'the tax on a member’s part').minor };
 }
 
 /**
@@ -114,16 +110,23 @@ function findCorrectedBilling({ invoices }: Purchase, invoiceIds: readonly strin
   return firstBillingIds.find((id) => id !== undefined && billings.includes(id));
 }
 
-/** One line for each kind of cost, and one for the part above the member's maximum price. */
-function billedLines(purchase: Purchase, { lines, relief }: MemberAllocation, quantities: Quantities): BilledLine[] {
-  const costKinds = Object.keys(costKindSchema.words) as Static<typeof costKindSchema>[];
-  const linesByKind = costKinds.map((kind): BilledLine => {
-    const minor = sumBy(lines, (line) => (line.kind === kind ? line.amount.minor : 0));
-    return kind === 'GOODS' ? goodsLine(purchase, minor, quantities) : { kind, minor };
-  });
-  // Subtracting from zero avoids the value -0.
-  const reliefLine: BilledLine = { kind: 'RELIEF', minor: 0 - relief.minor };
-  const invoiceLines = [...linesByKind, reliefLine].filter((line) => line.minor !== 0 || line.quantity !== undefined);
+const kindsInOrder = [...Object.keys(costKindSchema.words), 'RELIEF', 'SUPPLIER_TAX'];
+
+/** Sorts the lines, and states the goods. Goods at several rates have their quantity in a line of its own. */
+function describeLines(
+  purchase: Purchase,
+  { lines }: MemberAllocation,
+  amounts: readonly BilledLine[],
+  quantities: Quantities,
+): BilledLine[] {
+  const goodsLines = amounts.filter(({ kind }) => kind === 'GOODS');
+  const goods = goodsLines.length === 1 ? goodsLines[0] : undefined;
+  const otherLines = sortBy(
+    amounts.filter((line) => line !== goods),
+    [({ kind }) => kindsInOrder.indexOf(kind)],
+  );
+  const firstLine = { ...goods, ...goodsLine(purchase, goods?.minor ?? 0, quantities) };
+  const invoiceLines = [firstLine, ...otherLines].filter((line) => line.minor !== 0 || line.quantity !== undefined);
   // A member's part of a small amount can be nothing.
   if (invoiceLines.length > 0) return invoiceLines;
   return [{ kind: orThrow(lines[0], 'the first line of a member’s part').kind, minor: 0 }];

@@ -3,11 +3,11 @@
 // minimum quantity and number of members in its terms.
 import { Type, type Static } from '@sinclair/typebox';
 import { Decimal, described, named, oncePerState, quantityToDecimal, type EnterpriseId } from '@jointly/kernel';
+import { estimateBill } from './pricing';
 import { pricePerUnit, unitPriceSchema } from '../../../framework/price';
 import { idSchema, objectSchema } from '../../../framework/schemas';
 import { listMembersAboveMaximum, calculatePurchaseOutlook } from './outlook';
 import { awardedOffer, committedPool, isBanded, quotedPool, smallestPool } from './pool';
-import { highestShare, poolCost } from './pricing';
 import type { Purchase } from '../state/purchase';
 
 export const orderPriceShape = named(
@@ -46,7 +46,7 @@ export const orderPrices = oncePerState((purchase: Purchase): OrderPrice[] => {
       quotedPool(purchase, enterpriseId, memberQuantity, isBanded(purchase)),
     ];
     // The price has to cover the member's share both in the smallest pool and in the pool that it is quoted.
-    const shares = pools.map((pool) => highestShare(poolCost(offer, purchase, pool.quantity), pool, memberQuantity));
+    const shares = pools.map((pool) => estimateBill(offer, purchase, pool, memberQuantity).landed);
     const neededPrice = pricePerUnit(Decimal.max(...shares), memberQuantity, currency);
     const askedPrice = purchase.knownPrice?.maximumUnitPrice;
     return {

@@ -1,7 +1,7 @@
 // Calculates which members would stay committed at the price that the commitments reach.
 import { oncePerState, ifSet, quantityToDecimal, type EnterpriseId } from '@jointly/kernel';
+import { estimateBill, canBeOrdered, landedTotal, type Pool, toPool } from './pricing';
 import { amountRoundedDown } from '../../../framework/price';
-import { canBeOrdered, highestShare, landedTotal, poolCost, type Pool, toPool } from './pricing';
 import { awardedOffer } from './pool';
 import type { Commitment, Offer, Purchase } from '../state/purchase';
 
@@ -56,9 +56,8 @@ export function listMembersAboveMaximum(
 ): [EnterpriseId, Commitment][] {
   if (!offer) return [];
   const pool = toPool(bound);
-  const cost = poolCost(offer, purchase, pool.quantity);
   return [...bound].filter(([, { quantity, maximumLandedUnitPrice }]) => {
-    const share = highestShare(cost, pool, quantityToDecimal(quantity));
+    const share = estimateBill(offer, purchase, pool, quantityToDecimal(quantity)).landed;
     return share.gt(amountRoundedDown(maximumLandedUnitPrice, quantity));
   });
 }

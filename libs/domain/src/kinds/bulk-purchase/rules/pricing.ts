@@ -1,5 +1,7 @@
 import { sortBy } from 'es-toolkit';
 import { Decimal, orThrow, quantityToDecimal, sumDecimalsBy, type EnterpriseId, type Quantity } from '@jointly/kernel';
+import { calculateBill } from '../../../billing/member-bill';
+import { findAgreedRate } from '../state/supplier-tax';
 import { inMinor } from '../../../joint-action/amounts';
 import { roundedPart } from '../../../parts/tax';
 import { pricePerUnit, priceTimes, type UnitPrice } from '../../../framework/price';
@@ -19,7 +21,7 @@ export interface Pool {
 /**
  * The cost of a pool in whole minor units: the part that is shared by quantity, and the part that is shared equally.
  */
-export interface PoolCost {
+interface PoolCost {
   readonly byQuantity: Decimal;
   readonly byHead: Decimal;
 }
@@ -43,20 +45,26 @@ export const estimatedUnitPrice = (tiers: readonly Tier[], quantity: Decimal): U
 /** Rounds to whole minor units. A fraction of one is rounded up, since nobody can be paid less than one coin. */
 const roundToPayable = (minor: Decimal): Decimal => (minor.lt(1) ? minor.ceil() : minor.round());
 
-/**
- * The cost of goods at the pool's tier, rounded once, with all charges of the offer and the association's fee, shared
- * by the methods in the terms.
- */
-export function poolCost(offer: Priced, { terms, currency, fee: feeRate }: Purchase, quantity: Decimal): PoolCost {
-  const unitPrice = estimatedUnitPrice(offer.tiers, quantity);
-  const exactGoods = inMinor(priceTimes(unitPrice, quantity), currency);
-  const goods = roundToPayable(exactGoods);
-  const isByHead = ({ kind }: Offer['charges'][number]): boolean => terms.allocation[kind] === 'EQUAL';
-  const sumCharges = (charges: Offer['charges']): Decimal => sumDecimalsBy(charges, ({ amount }) => amount.minor);
-  const byQuantity = goods.plus(sumCharges(offer.charges.filter((charge) => !isByHead(charge))));
-  const byHead = sumCharges(offer.charges.filter(isByHead));
-  const fee = roundedPart(byQuantity.plus(byHead), feeRate);
-  return terms.allocation.FEE === 'EQUAL'
+/** The goods at the pool's tier, rounded once, and the offer's charges. */
+function listPoolCosts({ tiers, charges }: Priced, { terms, currency }: Purchase, quantity: Decimal) {
+  const goods = roundToPayable(inMinor(priceTimes(estimatedUnitPrice(tiers, quantity), quantity), currency));
+  return [
+    { kind: 'GOODS' as const, minor: goods, isByHead: false },
+    ...charges.map(({ kind, amount }) => ({
+      kind,
+      minor: new Decimal(amount.minor),
+      isByHead: terms.allocation[kind] === 'EQUAL',
+    })),
+  ];
+}
+
+/** The cost of goods, charges and the association's fee without tax, shared by the methods in the terms. */
+export function poolCost(offer: Priced, purchase: Purchase, quantity: Decimal): PoolCost {
+  const costs = listPoolCosts(offer, purchase, quantity);
+  const byQuantity = sumDecimalsBy(costs, ({ minor, isByHead }) => (isByHead ? 0 : minor));
+  const byHead = sumDecimalsBy(costs, ({ minor, isByHead }) => (isByHead ? minor : 0));
+  const fee = roundedPart(byQuantity.plus(byHead), purchase.fee);
+  return purchase.terms.allocation.FEE === 'EQUAL' && purchase.terms.taxRate === undefined
     ? { byQuantity, byHead: byHead.plus(fee) }
     : { byQuantity: byQuantity.plus(fee), byHead };
 }
@@ -72,14 +80,25 @@ export const landedPrice = (offer: Priced, purchase: Purchase, quantity: Decimal
   pricePerUnit(landedTotal(offer, purchase, quantity), quantity, purchase.currency);
 
 /**
- * The most that a member with the quantity `taken` can have to pay. Exact shares are rounded up or down by one minor
- * unit, and none exceeds this amount. Members are shown it, and their maximum prices are compared with it.
- * Example: 100.00 by quantity and 10.00 by head, for 3 members with 1 kg each, give 33.34 + 3.34 = 36.68.
+ * The most that a member with the quantity `taken` can have to pay, in minor units. Its shares are rounded up: 100.00
+ * by quantity and 10.00 by head, for 3 members with 1 kg each, give 33.34 + 3.34. Its maximum price has to cover
+ * `landed`, which includes the tax that the association can't reclaim. Terms without a rate say nothing of tax.
  */
-export function highestShare({ byQuantity, byHead }: PoolCost, pool: Pool, taken: Decimal): Decimal {
-  const shareByQuantity = byQuantity.times(taken).div(pool.quantity).ceil();
-  const shareByHead = byHead.div(pool.members).ceil();
-  return shareByQuantity.plus(shareByHead);
+export function estimateBill(offer: Priced, purchase: Purchase, pool: Pool, taken: Decimal) {
+  const shareOf = (minor: Decimal, isByHead: boolean) =>
+    (isByHead ? minor.div(pool.members) : minor.times(taken).div(pool.quantity)).ceil();
+  if (purchase.terms.taxRate === undefined) {
+    const { byQuantity, byHead } = poolCost(offer, purchase, pool.quantity);
+    const net = shareOf(byQuantity, false).plus(shareOf(byHead, true));
+    return { landed: net, net, tax: 0 };
+  }
+  const costs = listPoolCosts(offer, purchase, pool.quantity).map(({ kind, minor, isByHead }) => {
+    const share = shareOf(minor, isByHead);
+    const tax = share.times(findAgreedRate(purchase.terms, kind) ?? 0).ceil();
+    return { kind, minor: share.toNumber(), tax: tax.toNumber() };
+  });
+  const { net, tax, total } = calculateBill(costs, purchase);
+  return { landed: new Decimal(purchase.salesTax === undefined ? total : net), net: new Decimal(net), tax };
 }
 
 export const sumQuantities = (quantities: Iterable<Quantity>): Decimal =>

@@ -18,6 +18,7 @@ import {
   type Quantity,
   type Refusal,
 } from '@jointly/kernel';
+import { estimateBill, landedTotal, nextTier, type Pool } from './pricing';
 import { findFirstRefusal } from '../../../framework/first-refusal';
 import { amountAt, amountRoundedDown, pricePerUnit, unitPriceSchema } from '../../../framework/price';
 import { idSchema, instantSchema, objectSchema } from '../../../framework/schemas';
@@ -25,7 +26,6 @@ import { knownPriceAlone } from '../state/baseline';
 import { amountRefusal, highestCostAlone, highestTotal, toMoney } from './bounds';
 import { inWholePacks, smallestStep, memberQuantityRefusal } from './packs';
 import { committedPool, openOffers, quotedPool, smallestPool } from './pool';
-import { highestShare, landedTotal, nextTier, poolCost, type Pool } from './pricing';
 import type { Offer, Purchase } from '../state/purchase';
 import { largestQuantityRefusal } from '../known-price/rules';
 
@@ -88,6 +88,11 @@ export const quoteShape = named(
     quantity: described(quantitySchema, 'The quantity that was asked about.'),
     basis: described(quoteBasis, 'The pool for which the prices are calculated.'),
     present: described(landedPrice, 'The price for that pool, this quantity included.'),
+    net: described(moneySchema, 'The `present` total without tax.'),
+    tax: optional(
+      moneySchema,
+      'The tax on `net`. The prices include it unless the association reclaims it. Null if the terms state no rate.',
+    ),
     highest: described(
       landedPrice,
       'The price if the purchase just reaches its threshold, or the present price or the `maximumUnitPrice` of a known price if that is higher. A member that takes it as its maximum price is not released if the others order less than expected.',
@@ -138,6 +143,7 @@ export function quote(
   const priceInPool = (inPool: Pool, taken: Decimal): LandedPrice => priceAt(purchase, offer, inPool, taken);
   const present = priceInPool(pool, quantityTaken);
   const atThreshold = priceInPool(smallestPool(purchase, quantityTaken), quantityTaken);
+  const { net, tax } = estimateBill(offer, purchase, pool, quantityTaken);
   return {
     offerId: offer.offerId,
     awarded: purchase.award?.offerId === offer.offerId,
@@ -145,6 +151,8 @@ export function quote(
     pool: quantityFromDecimal(pool.quantity, quantity.unit),
     basis: pool.basis,
     present,
+    net: toMoney(net, purchase),
+    ...(purchase.terms.taxRate && { tax: money(tax, purchase.currency) }),
     // The smallest pool is usually the dearest. But if the fee is shared equally, large orders of others raise this
     // member's part of it.
     highest: atLeastAskedMaximum(
@@ -152,7 +160,7 @@ export function quote(
       quantity,
       present.total.minor > atThreshold.total.minor ? present : atThreshold,
     ),
-    ...comparedWithAlone(purchase, enterprise, quantity, present),
+    ...comparedWithAlone(purchase, enterprise, quantity, net),
     ...atNextTier(purchase, offer, pool, (largerTierPool) => priceInPool(largerTierPool, quantityTaken)),
     oneUnitMore: priceInPool(largerPool, largerQuantity),
     threshold: gapToThreshold(purchase),
@@ -213,11 +221,11 @@ function atNextTier(purchase: Purchase, offer: Offer, pool: Pool, priceInPool: (
   return { atNextTier: { ...priceInPool({ ...pool, quantity }), from: quantityFromDecimal(quantity, unit), gap } };
 }
 
-function comparedWithAlone(purchase: Purchase, enterprise: EnterpriseId, quantity: Quantity, together: LandedPrice) {
+function comparedWithAlone(purchase: Purchase, enterprise: EnterpriseId, quantity: Quantity, net: Decimal) {
   const unitPrice = knownPriceAlone(purchase, enterprise, quantity);
   if (!unitPrice) return {};
   const total = amountAt(unitPrice, quantity);
-  return { alone: { unitPrice, total }, saving: money(total.minor - together.total.minor, total.currency) };
+  return { alone: { unitPrice, total }, saving: money(total.minor - net.toNumber(), total.currency) };
 }
 
 /** At a known price, members may be asked for a maximum that leaves room for further costs. */
@@ -229,7 +237,7 @@ function atLeastAskedMaximum(purchase: Purchase, quantity: Quantity, price: Land
 }
 
 function priceAt(purchase: Purchase, offer: Offer, pool: Pool, taken: Decimal): LandedPrice {
-  const cost = highestShare(poolCost(offer, purchase, pool.quantity), pool, taken);
+  const cost = estimateBill(offer, purchase, pool, taken).landed;
   return { unitPrice: pricePerUnit(cost, taken, purchase.currency), total: toMoney(cost, purchase) };
 }
 

@@ -16,10 +16,11 @@ import {
   type Quantity,
   ifSet,
 } from '@jointly/kernel';
+import type { MemberAllocation } from './member-bill';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { associationBook } from '../../../framework/streams';
 import { maxMembersPerAppend } from '../../../parts/appends';
-import { allocateInvoices, isSharedAgain, type MemberAllocation } from './allocation';
+import { allocateInvoices, isSharedAgain } from './allocation';
 import type { BulkPurchaseEvent } from '../events';
 import { memberInvoiceMaker } from './member-invoice';
 import { findFormerNumbers, findReplacingNumbers, isReplaced } from './corrected-invoices';

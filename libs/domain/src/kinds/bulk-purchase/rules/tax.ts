@@ -1,7 +1,9 @@
 // Sales tax on invoices and on members' charges.
-import { addMoney, money, sumMoney, type Currency, type Money, type NewFact } from '@jointly/kernel';
+import { addMoney, money, sumMoney, type Currency, type Money, type NewFact, ifSet } from '@jointly/kernel';
+import { getRules, type AssociationLookups } from '../../../authority';
+import type { Terms, InvoiceLine } from '../events/schemas';
+import { findAgreedRate } from '../state/supplier-tax';
 import { outputTax, taxOn } from '../../../parts/tax';
-import type { InvoiceLine } from '../events/schemas';
 import type { Invoice, Purchase } from '../state/purchase';
 
 type Line = Pick<InvoiceLine, 'amount' | 'taxRate' | 'tax'>;
@@ -61,3 +63,11 @@ export function findOutputTax(purchase: Purchase, rules: { readonly salesTax?: s
   const allocationId = billed?.allocationId ?? invoices.get(correction?.corrects ?? '')?.firstAllocationId;
   return allocationId === undefined ? outputTax(purchase, rules) : allocations.get(allocationId)?.taxRate;
 }
+
+/** The field by which quotes know whether the association reclaims the tax that the terms state. */
+export const salesTaxField = (terms: Terms, { association }: AssociationLookups) =>
+  terms.taxRate === undefined ? {} : ifSet({ salesTax: outputTax({ terms }, getRules(association)) });
+
+/** Members' maximum prices don't limit the tax that a registered association adds, so the terms have to. */
+export const exceedsAgreedRate = ({ terms }: Purchase, lines: readonly InvoiceLine[]): boolean =>
+  lines.some(({ kind, amount, taxRate }) => amount.minor > 0 && Number(taxRate) > Number(findAgreedRate(terms, kind)));

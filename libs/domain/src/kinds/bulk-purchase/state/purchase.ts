@@ -1,4 +1,6 @@
 import type { Map } from 'immutable';
+import type { BilledLine } from '../../../invoices/content';
+import type { TaxedAction } from '../../../invoices/decision-lines';
 import type { Waivers } from '../../../accounts/rules/waiver';
 import type { EnterpriseId, EventId, Instant, Money, PersonId, Quantity } from '@jointly/kernel';
 import type { Delegates } from '../../../authority/delegates';
@@ -179,6 +181,8 @@ export interface MemberCost {
   readonly tax: Money;
   /** The suppliers' tax that is contained in `cost`, in minor units. Absent if there is none. */
   readonly supplierTax?: number;
+  /** `cost` by kind and rate, if a registered association resells each line at its own rate. */
+  readonly resold?: readonly BilledLine[];
   /** What its billings have used of its prepayment, and what their invoices state of it, in minor units. */
   readonly prepaid?: readonly { readonly billingId: string; readonly used: number; readonly stated: number }[];
   /** Whether it includes goods, and not only freight or fees. */
@@ -202,7 +206,7 @@ export interface CostAllocation {
   readonly dueAt: Instant;
   /** The allocation that this one reverses. */
   readonly undoes?: string;
-  /** The rate of the tax that is added. */
+  /** The rate of a registered association. */
   readonly taxRate?: string;
   /** Set if members get numbered invoices. */
   readonly invoiced?: true;
@@ -211,7 +215,7 @@ export interface CostAllocation {
 type Opened = Readonly<RecordedBulkPurchaseEvent<'BulkPurchaseOpened'>['data']>;
 
 /** The state of a purchase. Its phase is not stored, but derived in `phase.ts`. */
-export interface Purchase extends Opened, Accepted {
+export interface Purchase extends Opened, Accepted, Pick<TaxedAction, 'taxedItems' | 'taxedIncreases'> {
   readonly status: 'UNDERWAY' | 'FAILED' | 'CANCELLED' | 'CLOSED';
   /** Set once it was closed, even if reopened. The association then bears costs above maximum prices automatically. */
   readonly wasClosed?: true;

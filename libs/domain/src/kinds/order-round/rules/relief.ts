@@ -1,7 +1,8 @@
 // With its basket, a member accepts a limit: its largest quantities at list prices, with all the freight, the fee and
 // the deposits. A supplier's surcharge or a higher rate of tax can take a bill above that limit. The association then
 // takes the excess off the bill as a "relief", and bears it. Amounts are in minor units.
-import { allocate, Decimal, groupBy, money, sumMinor } from '@jointly/kernel';
+import { money, sumMinor } from '@jointly/kernel';
+import { buildReliefLines } from '../../../billing/member-bill';
 import { isAtMost } from '../../../framework/decimal-texts';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { sumWithTax, type BilledLine } from '../../../invoices/content';
@@ -56,16 +57,6 @@ const findCauses = (articles: Articles, chargedLines: readonly BilledLine[]): Bi
     return kind === 'GOODS' && taxRate !== getOrThrow(indexArticles(articles), code).taxRate;
   });
 
-/**
- * Builds the relief lines for this net amount. It is shared among the rates of tax of the lines that caused the excess.
- */
-function buildReduction({ currency, number }: Round, causes: readonly BilledLine[], net: number): BilledLine[] {
-  const byRate = groupBy(causes, ({ taxRate = '0' }) => new Decimal(taxRate).toFixed());
-  const shares = [...byRate].map(([id, lines]) => ({ id, weight: new Decimal(sumMinor(lines)) }));
-  const parts = allocate(money(-net, currency), shares, { action: String(number), line: 'relief' });
-  return [...parts].map(([taxRate, { minor }]) => ({ kind: 'RELIEF', minor, taxRate }));
-}
-
 /** Finds the smallest reduction that makes the bill fit, by a binary search between zero and `enough`. */
 function findSmallestReduction(
   buildLines: (net: number) => BilledLine[],
@@ -102,7 +93,7 @@ export function reliefLines(round: Round, articles: Articles, basket: Basket, ch
   const doesInvoiceStateTax = round.salesTax !== undefined;
   if (!doesInvoiceStateTax || wasBilledUntaxed(round, basket, excess)) return untaxedRelief;
   return findSmallestReduction(
-    (net) => buildReduction(round, causes, net),
+    (net) => buildReliefLines(money(net, round.currency), causes, String(round.number)),
     (reduction) => measureExcess([...chargedLines, ...reduction]) === 0,
     excess,
   );

@@ -1,6 +1,7 @@
 // Changes the terms of a purchase. Members answer again only if the change is to their disadvantage.
 import { isEqual, omit } from 'es-toolkit';
 import { accept, Decimal, described } from '@jointly/kernel';
+import { salesTaxField } from '../../rules/tax';
 import { requiresRole } from '../../../../authority';
 import { quantityRefusal } from '../../../../parts/item';
 import { termsSchema, termsVersionSchema, type Terms } from '../../events/schemas';
@@ -78,11 +79,11 @@ export const ChangeTerms = purchaseCommand({
   },
   allowed: [requiresRole('COORDINATOR')],
   rules: [hasNoWaitingPrice, changesLatestVersion, areChangeable],
-  decide: ({ data }, { terms }) => {
+  decide: ({ data }, { terms }, known) => {
     const keepsAnswersField = !isToDisadvantage(terms, data.terms) && { keepsAnswers: true as const };
     return accept({
       type: 'TermsChanged',
-      data: { ...data, termsVersion: data.termsVersion + 1, ...keepsAnswersField },
+      data: { ...data, termsVersion: data.termsVersion + 1, ...salesTaxField(data.terms, known), ...keepsAnswersField },
     });
   },
 });

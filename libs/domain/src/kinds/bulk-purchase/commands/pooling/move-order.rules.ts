@@ -1,6 +1,7 @@
 // The rules for moving an order or a demand that was entered for the wrong member (`fromEnterpriseId`) to the right
 // member (`enterpriseId`).
 import { Decimal, inputRefusal, quantityFromDecimal } from '@jointly/kernel';
+import { withSupplierTax } from '../../rules/estimate';
 import { amountRoundedDown, exactAmount } from '../../../../framework/price';
 import { noSuch } from '../../../../framework/refusals';
 import { mostToHandOut } from '../../hand-out/rules';
@@ -77,7 +78,7 @@ const coversPrice: MoveRule = (purchase, { data: { fromEnterpriseId, maximumLand
   if (!cost) return undefined;
   const mostWrongMemberPays = amountRoundedDown(order.maximumLandedUnitPrice, order.quantity);
   const mostRightMemberPays = amountRoundedDown(maximum, order.quantity);
-  const costToCover = Decimal.min(cost.minor, mostWrongMemberPays);
+  const costToCover = Decimal.min(withSupplierTax(purchase, cost).minor, mostWrongMemberPays);
   return mostRightMemberPays.lt(costToCover) ? refusal('MAXIMUM_BELOW_ORDER_PRICE') : undefined;
 };
 

@@ -15,6 +15,8 @@ import {
   type Policy,
   type StreamState,
 } from '@jointly/kernel';
+import { omit, pick } from 'es-toolkit';
+import { termsSchema, type Terms } from '../../events/schemas';
 import { bookOwnerCanAct, requiresRole, type AssociationLookups } from '../../../../authority';
 import { requireExisting } from '../../../../framework/existing';
 import { withAssociation } from '../../../../framework/lookups';
@@ -22,7 +24,6 @@ import { noSuch } from '../../../../framework/refusals';
 import { idSchema, instantSchema, nameSchema, objectSchema } from '../../../../framework/schemas';
 import { associationBook, bookOf, bulkPurchaseStream } from '../../../../framework/streams';
 import type { BulkPurchaseEvent } from '../../events';
-import type { Terms } from '../../events/schemas';
 import { awardedOffer } from '../../rules/pool';
 import type { BulkPurchaseState, Purchase } from '../../state/purchase';
 import { newPurchaseId, openedEvent, termsRefusal } from './open';
@@ -30,6 +31,8 @@ import { newPurchaseId, openedEvent, termsRefusal } from './open';
 const repetitionSchema = objectSchema({
   previousPurchaseId: described(idSchema, 'The purchase to repeat.'),
   title: optional(nameSchema, 'The new title. Absent for the same one.'),
+  taxRate: optional(termsSchema.properties.taxRate, 'The rate of tax on the goods. Absent for both earlier rates.'),
+  freightTaxRate: termsSchema.properties.freightTaxRate,
   demandClosesAt: optional(
     instantSchema,
     'When the demand closes. Absent for as long as members had last time. The later deadlines follow at the same intervals as last time.',
@@ -47,7 +50,9 @@ function repeatedTerms({ terms, openedAt, knownPrice }: Purchase, repetition: Re
   const prepayment = terms.prepayment && {
     prepayment: { ...terms.prepayment, dueAt: shiftDeadline(terms.prepayment.dueAt) },
   };
-  return { ...terms, demandClosesAt, commitmentsCloseAt: shiftDeadline(terms.commitmentsCloseAt), ...prepayment };
+  const deadlines = { demandClosesAt, commitmentsCloseAt: shiftDeadline(terms.commitmentsCloseAt) };
+  const keptTerms = repetition.taxRate === undefined ? terms : omit(terms, ['freightTaxRate']);
+  return { ...keptTerms, ...deadlines, ...prepayment, ...pick(repetition, ['taxRate', 'freightTaxRate']) };
 }
 
 /**

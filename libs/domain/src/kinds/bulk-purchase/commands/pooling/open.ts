@@ -10,6 +10,7 @@ import {
   type Instant,
   type Refusal,
 } from '@jointly/kernel';
+import { salesTaxField } from '../../rules/tax';
 import { bookOwnerCanAct, requiresRole, type AssociationLookups } from '../../../../authority';
 import { clusterExists, type ClusterLookups } from '../../../../programme/lookups';
 import { requireExisting } from '../../../../framework/existing';
@@ -60,7 +61,7 @@ export function openedEvent(id: CommandId, { book, ...data }: Opening, { associa
   // The purchase keeps these rules, even if the association changes them later.
   const frozenRules = { currency, disclosure, ...(takesFee && { fee }), roundsAlike: true as const };
   const purchase = { purchaseId: newPurchaseId(id, book), termsVersion: 1, ...frozenRules, ...data };
-  return { type: 'BulkPurchaseOpened' as const, data: purchase };
+  return { type: 'BulkPurchaseOpened' as const, data: { ...purchase, ...salesTaxField(data.terms, { association }) } };
 }
 
 /**

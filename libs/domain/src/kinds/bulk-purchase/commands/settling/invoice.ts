@@ -3,6 +3,7 @@
 // the invoice that a credit note reduces, and `corrects` names a wrongly entered invoice that the new one replaces.
 import { compact, sumBy } from 'es-toolkit';
 import { accept, daysAfter, Decimal, defineIdKind, sumDecimalsBy, type Money, ifSet } from '@jointly/kernel';
+import { exceedsAgreedRate, sumGrossOfLines, sumNetOfLines, allowedRounding } from '../../rules/tax';
 import {
   isNotClusterAgent,
   requiresRole,
@@ -32,11 +33,10 @@ import {
   type Correcting,
 } from '../../rules/purchase';
 import { mostLines } from '../../rules/share-costs';
-import { sumGrossOfLines, sumNetOfLines, allowedRounding } from '../../rules/tax';
 import type { Purchase } from '../../state/purchase';
 import { requireConfirmation } from '../../state/required-parts';
 import { purchaseCommand } from '../purchase-command';
-import { type BulkPurchaseEvent } from '../../events';
+import type { BulkPurchaseEvent } from '../../events';
 import { withInvoice } from '../../state/evolve/settlement';
 import { findReplacedInvoices, findWaitingCorrection, isWaiting, tookTwoPeople } from '../../rules/waiting-invoices';
 import { canBeVoided, invoiceVoidedEvent, isUndoneByTwo } from './deciding-invoices';
@@ -214,6 +214,7 @@ export const RecordInvoice = purchaseCommand({
       tookTwoPeople(creditedInvoice) ||
       correctsWhatTookTwo ||
       ownSupplyRefusal(findSupplyingMember(purchase, data.supplierId), command, known) !== undefined ||
+      (amounts.recovered !== undefined && exceedsAgreedRate(purchase, amounts.lines)) ||
       differsFromAgreement(purchase, data.supplierId, net, rules.invoiceTolerance);
     const invoiceData = { ...data, ...amounts, ...ifSet({ invoicedAt, corrects: countingId }), dueAt };
     const approvalFlags = {

@@ -1,6 +1,7 @@
 // Gives accepted goods that nobody has ordered to a member without an order. The member gets a commitment for them. The
 // order, all members' parts and their bills are then calculated again.
 import { accept, described, quantityFromDecimal, quantitySchema } from '@jointly/kernel';
+import { withSupplierTax } from '../../rules/estimate';
 import { requiresMembership, type MemberLookups } from '../../../../authority';
 import { amountRoundedDown, exactAmount, unitPriceSchema } from '../../../../framework/price';
 import { notInOwnMatter } from '../../../../joint-action/another-person';
@@ -55,8 +56,9 @@ const coversCost: LeftoverRule = (purchase, { data }) => {
     currencyRefusal(purchase, maximum, field) ?? amountRefusal(exactAmount(maximum, quantity), field);
   if (invalidPriceRefusal) return invalidPriceRefusal;
   const recalculatedOrder = withFollowingOrder(withLeftoverGiven(purchase, data)).confirmation;
-  const cost = recalculatedOrder?.shares.get(enterpriseId)?.cost;
-  if (!cost) return undefined;
+  const share = recalculatedOrder?.shares.get(enterpriseId);
+  if (!share) return undefined;
+  const cost = withSupplierTax(purchase, share.cost);
   const mostMemberPays = amountRoundedDown(maximum, quantity);
   return mostMemberPays.lt(cost.minor) ? refusal('MAXIMUM_BELOW_COST', { cost }) : undefined;
 };

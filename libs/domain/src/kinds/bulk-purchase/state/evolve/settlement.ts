@@ -11,15 +11,18 @@ import {
   type EnterpriseId,
   type Instant,
   type PersonId,
+  partId,
 } from '@jointly/kernel';
+import { sumLines } from '../../../../billing/correction';
+import { noteTaxedItem } from '../../../../invoices/decision-lines';
+import { listResoldParts, sumSupplierTax } from '../supplier-tax';
 import { describeQuantityParts } from '../../../../invoices/content';
 import { associationBook } from '../../../../framework/streams';
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
 import type { RecordedBulkPurchaseEvent } from '../../events';
-import { type BulkPurchaseState, type Invoice, type MemberCost, type Purchase, type Delivery } from '../purchase';
+import type { BulkPurchaseState, Invoice, MemberCost, Purchase, Delivery } from '../purchase';
 import type * as settlementEvents from '../../events/settlement';
-import { sumSupplierTax } from '../supplier-tax';
 import { withCostsToShareAgain, withoutOutdatedHandOut } from './hand-out';
 import { withoutOnePending, withPendingEvents } from './sharing';
 import { findEarlierReturns } from '../returns';
@@ -116,12 +119,14 @@ export function withCharge(
   purchase: Purchase,
   data: RecordedBulkPurchaseEvent<'MemberCostAllocated'>['data'],
 ): Purchase {
-  const { enterpriseId, chargeId, amount, tax, prepaid } = data;
+  const { enterpriseId, chargeId, amount, tax, prepaid, memberInvoice } = data;
+  const toChargeId = (billingId: string) => partId('charge', billingId, enterpriseId);
   const prepaidMinor = prepaid?.minor ?? 0;
   const leftToPay = amount.minor + (tax?.minor ?? 0) - prepaidMinor;
   const settled = leftToPay <= 0;
   return withoutOnePending({
     ...purchase,
+    ...(purchase.terms.taxRate && memberInvoice && noteTaxedItem(purchase, memberInvoice, toChargeId)),
     memberCosts: purchase.memberCosts.set(enterpriseId, memberCostWith(purchase, data)),
     charges: purchase.charges.set(chargeId, { enterpriseId, amount, settled }),
     prepayments: prepaid
@@ -245,11 +250,13 @@ function memberCostWith(
   const sumStated = (part: 'freeQuantity' | 'returnedQuantity') =>
     Decimal.sum(before[part] ?? 0, ...invoiceLines.map((line) => line[part]).filter((stated) => stated !== undefined));
   const supplierTax = (before.supplierTax ?? 0) + sumSupplierTax(purchase, lines);
+  const salesTax = purchase.terms.taxRate && purchase.allocations.get(allocated.allocationId)?.taxRate;
   return {
     cost: addMoney(before.cost, addMoney(amount, relief)),
     charged: addMoney(before.charged, amount),
     tax: tax ? addMoney(before.tax, tax) : before.tax,
     ...(supplierTax !== 0 && { supplierTax }),
+    ...(salesTax && { resold: sumLines([...(before.resold ?? []), ...listResoldParts(purchase, lines, salesTax)]) }),
     ...ifSet({ prepaid: prepaidParts }),
     includesGoods: before.includesGoods || lines.some(({ kind }) => kind === 'GOODS'),
     billings: memberInvoice ? [...before.billings, memberInvoice.billingId] : before.billings,

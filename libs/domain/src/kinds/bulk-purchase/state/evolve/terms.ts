@@ -14,8 +14,12 @@ export const isDemandFixed = ({ award, commitments, tender, knownPrice }: Purcha
  * Applies new terms. If they are worse for members, `keepsAnswers` is absent: earlier demands and offers stop counting,
  * and demand opens again.
  */
-export function withTerms(purchase: Purchase, { data }: RecordedBulkPurchaseEvent<'TermsChanged'>): Purchase {
-  const { terms, termsVersion, keepsAnswers } = data;
+export function withTerms(
+  { salesTax: _, ...before }: Purchase,
+  { data }: RecordedBulkPurchaseEvent<'TermsChanged'>,
+): Purchase {
+  const { terms, termsVersion, keepsAnswers, salesTax } = data;
+  const purchase = { ...before, ...ifSet({ salesTax }) };
   if (!keepsAnswers)
     return {
       ...purchase,
