@@ -1,4 +1,5 @@
 import { allIsListed } from './all-is-listed';
+import { anyDay } from './any-day';
 import { anyWay } from './any-way';
 import { besideThePoint } from './beside-the-point';
 import { deedsAndDebts } from './deeds-and-debts';
@@ -50,5 +51,6 @@ export const laws: readonly Law[] = [
   deedsAndDebts,
   anyWay,
   wasOffered,
+  anyDay,
 ];
 export const quickLaws = laws.filter(({ isSlow }) => !isSlow);

@@ -1,0 +1,69 @@
+// Notes the commands of a play with their true days, and types them again weeks later.
+import type { Answer } from '@jointly/domain/testing';
+import { latest, type AnyCommandDefinition, type Instant, type JsonObject, type PersonId } from '@jointly/kernel';
+import { sortBy } from 'es-toolkit';
+import { Play } from '../../play';
+
+interface Entry {
+  readonly definition: AnyCommandDefinition;
+  readonly data: JsonObject;
+  readonly people: readonly PersonId[];
+  readonly at: Instant;
+  /** Ids follow from the step's name, so a command gets the same ids whenever it is typed. */
+  readonly origin: string;
+}
+
+/** The optional fields for the true day. Other commands require theirs, take `occurredAt`, or need none. */
+const dayFields: Readonly<Record<string, string>> = {
+  EndCampaign: 'happenedAt',
+  RecordCampaignCost: 'incurredAt',
+  RecordInvoice: 'invoicedAt',
+  RecordRoundInvoice: 'invoicedAt',
+  WriteOff: 'datedAt',
+};
+
+function withTrueDay(type: string, data: JsonObject, at: Instant): JsonObject {
+  if (data['invoice']) return { ...data, invoice: withTrueDay('RecordInvoice', data['invoice'] as JsonObject, at) };
+  const field = dayFields[type];
+  return field && !data['corrects'] ? { [field]: at, ...data } : data;
+}
+
+/** Orders, promises and pledges bind when they are made. These commands begin to report what happened afterwards. */
+const firstReports = [
+  'RecordAssetCost',
+  'RecordCampaignCost',
+  'RecordDelivery',
+  'RecordJointAction',
+  'RecordRoundReceipt',
+  'RecordSaleDeliveries',
+  'RecordSaleDelivery',
+];
+
+export class Diary extends Play {
+  readonly entries: Entry[] = [];
+
+  override send(definition: AnyCommandDefinition, input: unknown, people: readonly PersonId[]): Answer {
+    const data = withTrueDay(definition.type, input as JsonObject, this.now);
+    this.entries.push({ definition, data, people, at: this.now, origin: this.world.origin });
+    return super.send(definition, data, people);
+  }
+
+  /** Lists the entries that can wait until this time. Members book a machine themselves, and so in time. */
+  listReports(until: Instant): Entry[] {
+    const first = this.entries.findIndex(({ definition }) => firstReports.includes(definition.type));
+    return this.entries.slice(first).filter(({ definition, at }) => at < until && definition.type !== 'RequestBooking');
+  }
+
+  /** Plays all entries in a new association. The late ones are typed together, at `typedAt`. */
+  typeLate(lateEntries: readonly Entry[], typedAt: Instant): Play {
+    const play = new Play({ timeZone: this.world.timeZone });
+    const findTime = (entry: Entry) => (lateEntries.includes(entry) ? latest(entry.at, typedAt) : entry.at);
+    for (const entry of sortBy(this.entries, [findTime])) {
+      const { definition, data, people, at, origin } = entry;
+      play.world.passTime(findTime(entry));
+      play.world.origin = origin;
+      play.send(definition, data, people, definition.mayBeRecordedLater && !data['corrects'] ? at : undefined);
+    }
+    return play;
+  }
+}
