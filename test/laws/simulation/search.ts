@@ -45,7 +45,7 @@ export async function trySeed(seed: number, laws: readonly Law[], shrinkSeconds 
   const stopAt = Date.now() + shrinkSeconds * 1000;
   let shortest: Finding | undefined;
   const holds = async (history: History): Promise<boolean> => {
-    if (shortest && Date.now() > stopAt) return true;
+    if (shortest && (shortest.law?.needsNoHistory || Date.now() > stopAt)) return true;
     const lawsToCheck = laws.filter((law) => !shortest || law === shortest.law);
     const finding = await findBreach(history, lawsToCheck);
     shortest = finding ?? shortest;

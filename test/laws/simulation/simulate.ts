@@ -1,8 +1,9 @@
 // `npm run simulate`: plays new seeds for some minutes, or one seed again. See docs/simulation.md.
 import { randomInt } from 'node:crypto';
 import { parseArgs } from 'node:util';
+import { chooseTimeZone } from './founding';
 import type { History } from './history';
-import { laws, quickLaws } from './laws';
+import { laws } from './laws';
 import type { Law } from './laws/law';
 import { findBreach, trySeed } from './search';
 
@@ -26,9 +27,18 @@ function findLaws(name: string): Law[] {
   return found;
 }
 
-const chosenLaws = values.law?.flatMap(findLaws);
+const chosenLaws = values.law?.flatMap(findLaws) ?? laws;
+const quickLaws = chosenLaws.filter(({ isSlow }) => !isSlow);
 
 const print = (text: string) => process.stdout.write(`${text}\n`);
+
+/** Laws that play cases of their own get a history without steps. */
+async function tryWithoutSteps(seed: number, lawsToCheck: readonly Law[]): Promise<string | undefined> {
+  const finding = await findBreach({ seed, timeZone: chooseTimeZone(seed), steps: [] }, lawsToCheck);
+  return finding?.report;
+}
+
+const playSeed = chosenLaws.every((law) => law.needsNoHistory) ? tryWithoutSteps : trySeed;
 
 async function simulate(firstSeed: number, minutes: number): Promise<void> {
   const endsAt = Date.now() + minutes * 60_000;
@@ -37,8 +47,8 @@ async function simulate(firstSeed: number, minutes: number): Promise<void> {
   print(`The first seed is ${firstSeed}.`);
   do {
     const seed = firstSeed + played;
-    const lawsToCheck = chosenLaws ?? (played % slowLawsEvery === 0 ? laws : quickLaws);
-    const report = await trySeed(seed, lawsToCheck, values['no-shrink'] ? 0 : undefined);
+    const lawsToCheck = played % slowLawsEvery === 0 || quickLaws.length === 0 ? chosenLaws : quickLaws;
+    const report = await playSeed(seed, lawsToCheck, values['no-shrink'] ? 0 : undefined);
     played++;
     if (report) {
       failed.push(seed);
@@ -50,7 +60,7 @@ async function simulate(firstSeed: number, minutes: number): Promise<void> {
 }
 
 async function replay(history: History): Promise<void> {
-  const finding = await findBreach(history, chosenLaws ?? laws);
+  const finding = await findBreach(history, chosenLaws);
   print(finding?.report ?? 'All laws hold.');
   if (finding) process.exitCode = 1;
 }

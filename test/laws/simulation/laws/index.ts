@@ -1,6 +1,6 @@
 import { allIsListed } from './all-is-listed';
 import { anyDay } from './any-day';
-import { anyWay } from './any-way';
+import { anyWay, anyWayInHledger } from './any-way';
 import { besideThePoint } from './beside-the-point';
 import { deedsAndDebts } from './deeds-and-debts';
 import { enteredAgain } from './entered-again';
@@ -50,6 +50,7 @@ export const laws: readonly Law[] = [
   verdict,
   deedsAndDebts,
   anyWay,
+  anyWayInHledger,
   wasOffered,
   anyDay,
 ];

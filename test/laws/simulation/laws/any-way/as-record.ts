@@ -1,30 +1,55 @@
 // Enters a case as a billed record.
+import { groupBy, sumBy } from 'es-toolkit';
 import { withWholeDays, type RecordInput } from '@jointly/domain';
 import { oilCluster, paper, secondTreasurer, supplierId } from '@jointly/domain/testing';
 import { buyerId } from '../../founding';
 import { enterRecord } from '../../moves/record';
 import { receipt } from '../../moves/record-statements';
 import type { Play } from '../../play';
-import { findDay, sumValue, toMoney, toPrice, type Case, type Way } from './cases';
+import { findDay, sumValue, toMoney, toPrice, type Case, type Goods, type Way } from './cases';
 import { sumTax } from './invoice';
 
-function describeAmounts(papers: Case) {
-  const { kind, rows, freight, grant } = papers;
-  return {
-    amount: toMoney(sumValue(papers)),
-    ...(freight > 0 && { costs: toMoney(freight) }),
-    ...(sumTax(papers) > 0 && { tax: toMoney(sumTax(papers)) }),
-    ...(grant > 0 && { grant: toMoney(grant) }),
-    rows: rows.map(({ enterpriseId, quantity, amount }) => ({
+/** Mixed goods have no quantities. A member has one row for each rate of tax. */
+function listMixedRows(papers: Case, second: Goods): RecordInput['rows'] {
+  return papers.rows.flatMap(({ enterpriseId, quantity, secondQuantity = 0 }) => {
+    const lines = [
+      { ...papers, quantity },
+      { ...second, quantity: secondQuantity },
+    ].filter((line) => line.quantity > 0);
+    return Object.entries(groupBy(lines, ({ taxRate }) => taxRate)).map(([taxRate, linesAtRate]) => ({
       enterpriseId,
-      quantity: String(quantity),
-      ...(kind === 'CAMPAIGN' && { amount: toMoney(amount) }),
-    })),
+      taxRate,
+      amount: toMoney(sumBy(linesAtRate, (line) => line.quantity * line.unitPrice)),
+      alone: toMoney(sumBy(linesAtRate, (line) => line.quantity * line.priceAlone)),
+    }));
+  });
+}
+
+function describeGoods(papers: Case) {
+  if (papers.secondArticle) return { rows: listMixedRows(papers, papers.secondArticle) };
+  const rows = papers.rows.map(({ enterpriseId, quantity, amount }) => ({
+    enterpriseId,
+    quantity: String(quantity),
+    ...(papers.kind === 'CAMPAIGN' && { amount: toMoney(amount) }),
+  }));
+  return { rows, amount: toMoney(sumValue(papers)), priceAlone: toPrice(papers.priceAlone) };
+}
+
+function describeCharges(papers: Case) {
+  const { kind, freight, grant, commission, rules } = papers;
+  const tax = sumTax(papers);
+  return {
+    ...(kind === 'PURCHASE' && rules),
+    ...((kind === 'CAMPAIGN' || kind === 'MACHINE') && { isTurnover: true }),
+    ...(freight > 0 && { costs: toMoney(freight) }),
+    ...(tax > 0 && { tax: toMoney(tax) }),
+    ...(grant > 0 && { grant: toMoney(grant) }),
+    ...(commission > 0 && { commission: toMoney(commission) }),
   };
 }
 
 function enter(play: Play, papers: Case): void {
-  const { kind, priceAlone, isProven } = papers;
+  const { kind, isProven } = papers;
   const statement: RecordInput = {
     clusterId: oilCluster,
     kind,
@@ -33,9 +58,9 @@ function enter(play: Play, papers: Case): void {
     supplierId: kind === 'SALE' ? buyerId : supplierId,
     settlement: 'BILLED',
     evidence: paper,
-    priceAlone: toPrice(priceAlone),
     ...(isProven && { comparedAt: findDay(papers), comparisonEvidence: receipt }),
-    ...describeAmounts(papers),
+    ...describeGoods(papers),
+    ...describeCharges(papers),
   };
   // A sale's gain would be soft if its approver had sold too. The second treasurer has no firm.
   play.firstApprovers = [secondTreasurer];

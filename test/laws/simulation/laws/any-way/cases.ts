@@ -116,7 +116,7 @@ function anyExtras(dice: Dice, { kind, rows, rules }: Case, hasOddCents: boolean
         ...dice.maybe({ shortfall: { amount: 1 + dice.below(3000), rest: dice.pick(['paid', 'written off']) } }),
       };
     case 'CAMPAIGN':
-      return { grant: anyAmount() };
+      return { grant: anyAmount(), taxRate: anyTaxRate(dice) };
     case 'MACHINE':
       return {};
   }

@@ -5,9 +5,10 @@ import { recordKinds } from '../../moves/record-statements';
 import { requireSame, type Law, type Played } from '../law';
 import { listRemarksOfAudit } from '../verdict';
 import { anyCase, type Case, type Player } from './cases';
+import { requireHledgerAgrees } from './journal';
 import { requireNoTrust } from './no-trust';
 import { readOutcome, type Outcome } from './outcome';
-import { beginCase, finishCase, listWays } from './playing';
+import { beginCase, finishCase, listWays, playCase } from './playing';
 import { withoutRounding } from './rounding';
 
 /** Purchases and sales have the most variants, and so come more often. */
@@ -25,6 +26,18 @@ export const anyWay: Law = {
     const papers = chooseCase(played);
     await requireSameByEachWay(papers);
     if (!papers.bills.endsWith('written off')) await requireNoTrust(papers);
+  },
+};
+
+export const anyWayInHledger: Law = {
+  title: 'Law 12, hledger agrees with the statements',
+  needsNoHistory: true,
+  isSlow: true,
+  async check(played) {
+    if (played.history.seed === 0) return;
+    const papers = chooseCase(played);
+    const [, enter] = new Dice(played.history.seed).pick(listWays(papers));
+    await requireHledgerAgrees(playCase(papers, enter));
   },
 };
 

@@ -3,7 +3,7 @@ import { groupBy, sumBy } from 'es-toolkit';
 import { Decimal } from '@jointly/kernel';
 import { sumValue, toMoney, type Case } from './cases';
 
-export const calculateTax = (minor: number, rate: string): number => new Decimal(minor).times(rate).round().toNumber();
+const calculateTax = (minor: number, rate: string): number => new Decimal(minor).times(rate).round().toNumber();
 
 export const listFreight = (minor: number) => (minor > 0 ? [{ kind: 'FREIGHT' as const, amount: toMoney(minor) }] : []);
 

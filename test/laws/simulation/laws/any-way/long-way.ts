@@ -1,6 +1,7 @@
 // Enters a case step by step, while it happens.
 import * as domain from '@jointly/domain';
 import { custodian, easyRules, hourlyTariff, kg, oilCluster, paper, supplierId } from '@jointly/domain/testing';
+import { allocate, Decimal } from '@jointly/kernel';
 import { buyerId } from '../../founding';
 import { campaign } from '../../moves/campaign';
 import { advance } from '../../moves/course';
@@ -10,7 +11,7 @@ import { purchaseOf } from '../../moves/purchase-settling';
 import { receipt } from '../../moves/record-statements';
 import { created, type Play } from '../../play';
 import { sumQuantities, sumValue, toMoney, toPrice, type Case, type Way } from './cases';
-import { listFreight, listInvoiceLines } from './invoice';
+import { listFreight, listInvoiceLines, sumInvoice, sumTax } from './invoice';
 import { grade, listSaleCosts, openPurchase, openSale, orderAtQuotedMaximum } from './presets';
 
 const quoted = (play: Play) => ({ source: 'The shop', quotedAt: play.now, evidence: receipt });
@@ -71,20 +72,29 @@ function sell(play: Play, papers: Case): void {
   play.officer(domain.RecordSaleLotResult, { ...onPaper, lotId, accepted: kg(sumQuantities(papers)) });
 }
 
+/** Members pledge the tax on top of their contributions. */
+function listPledges(papers: Case) {
+  const weights = papers.rows.map(({ enterpriseId: id, amount }) => ({ id, weight: new Decimal(amount) }));
+  const taxes = allocate(toMoney(sumTax(papers)), weights, { action: 'fair', line: 'tax' });
+  return papers.rows.map(({ enterpriseId, amount }) => ({
+    enterpriseId,
+    amount: toMoney(amount + (taxes.get(enterpriseId)?.minor ?? 0)),
+  }));
+}
+
 function holdFair(play: Play, papers: Case): void {
-  const { rows, grant, priceAlone } = papers;
+  const { rows, grant, priceAlone, taxRate } = papers;
   const campaignId = campaign.open(play);
   const funding = { actionId: campaignId };
-  const amount = toMoney(sumValue(papers));
+  const amount = toMoney(sumInvoice(papers));
   const lines = [{ name: 'Stands', amount, alone: toMoney(priceAlone) }];
   play.officer(domain.ProposeCampaignBudget, { campaignId, lines, assetIds: [], evidence: receipt });
   play.officer(domain.OpenFunding, { ...funding, target: amount, closesAt: play.inDays(60) });
   const grantor = { grantor: 'The town', goesBack: 'FIRST', evidence: paper } as const;
   if (grant > 0) play.officer(domain.RecordGrant, { ...funding, ...grantor, amount: toMoney(grant) });
-  for (const row of rows)
-    play.member(domain.Pledge, { ...funding, enterpriseId: row.enterpriseId, amount: toMoney(row.amount) });
+  for (const pledge of listPledges(papers)) play.member(domain.Pledge, { ...funding, ...pledge });
   play.officer(domain.CloseFunding, funding);
-  play.officer(domain.RecordCampaignCost, { campaignId, line: 'Stands', amount, supplierId, evidence: paper });
+  play.officer(domain.RecordCampaignCost, { campaignId, line: 'Stands', amount, taxRate, supplierId, evidence: paper });
   const enterpriseIds = rows.filter(({ quantity }) => quantity > 0).map(({ enterpriseId }) => enterpriseId);
   play.officer(domain.EndCampaign, { campaignId, enterpriseIds });
 }

@@ -2,7 +2,7 @@
 import { omit, pickBy } from 'es-toolkit';
 import { associationBook } from '@jointly/domain';
 import { kindOfAction, type ResultLine } from '@jointly/indicators';
-import { addTo, daysAfter } from '@jointly/kernel';
+import { addTo, daysAfter, orThrow } from '@jointly/kernel';
 import { AccountQueries, accounts, facts, readStatementFigures } from '@jointly/read-models';
 import { listItems } from '../../books';
 import { createFigureQueries, withReadModels, type Figures } from '../../figures';
@@ -43,14 +43,17 @@ async function readStatements({ world }: Play, queries: AccountQueries, models: 
   const cuts = { opening: cutAfter(0), closing: cutAfter(1) };
   const previousCuts = { opening: cutAfter(-1), closing: cutAfter(0) };
   const { figures } = await readStatementFigures(book, { cuts, previousCuts, closing: null }, models);
-  return (['income', 'expenses', 'assets', 'liabilities', 'funds'] as const).flatMap((section) =>
-    figures[section].rows.flatMap(({ group, amount, previous }): Entry[] => {
-      const name = `${section} ${group === 'OTHER_PARTIES' ? 'SUPPLIERS' : group}`;
-      return [
-        [`2026 ${name}`, previous.minor],
-        [`2027 ${name}`, amount.minor],
-      ];
-    }),
+  const rows = (['income', 'expenses', 'assets', 'liabilities', 'funds'] as const).flatMap((section) =>
+    figures[section].rows.map(({ group, ...amounts }) => ({
+      name: `${section} ${group === 'OTHER_PARTIES' ? 'SUPPLIERS' : group}`,
+      ...amounts,
+    })),
+  );
+  return [...rows, { name: 'saved', ...orThrow(figures.saved, 'the savings') }].flatMap(
+    ({ name, amount, previous }): Entry[] => [
+      [`2026 ${name}`, previous.minor],
+      [`2027 ${name}`, amount.minor],
+    ],
   );
 }
 
@@ -58,11 +61,14 @@ async function readStatements({ world }: Play, queries: AccountQueries, models: 
 function* listResults(lines: readonly ResultLine[], timeZone: string): Generator<Entry> {
   for (const { action, enterprise, at, amounts } of lines) {
     const kind = kindOfAction(action).replace('ORDER_ROUND', 'BULK_PURCHASE');
-    const subject = `${kind} ${new Date(at).toLocaleDateString('sv', { timeZone })}`;
+    const day = new Date(at).toLocaleDateString('sv', { timeZone });
     for (const [name, amount] of Object.entries(omit(amounts, ['deeds', 'due', 'kept']))) {
+      // A machine may invoice its uses at the end of their month.
+      const isByMonth = kind === 'SHARED_ASSET' && ['billed', 'unpaid', 'writtenOff'].includes(name);
+      const subject = `${kind} ${isByMonth ? day.slice(0, 7) : day}`;
       if (enterprise) yield [`${subject} ${enterprise} ${name}`, amount];
       yield [`${subject} ${name}`, amount];
     }
-    if (amounts.deeds) yield [`${subject} ${enterprise} took part`, 1];
+    if (amounts.deeds) yield [`${kind} ${day} ${enterprise} took part`, 1];
   }
 }

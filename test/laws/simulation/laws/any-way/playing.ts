@@ -11,14 +11,14 @@ import { Play } from '../../play';
 import { asRecord } from './as-record';
 import { asRound } from './as-round';
 import { findDay, sumValue, toMoney, type Case, type Player, type Way } from './cases';
-import { calculateTax } from './invoice';
 import { longWay } from './long-way';
 import { shortMachine } from './short-machine';
 import { shortPurchase } from './short-purchase';
 import { shortSale } from './short-sale';
 
 const daysUntilPayment = 11;
-const daysUntilRest = 25;
+/** By then a machine has issued its monthly invoices. */
+const daysUntilLatePayment = 30;
 
 /** Lists the ways in which this case can be entered. A single purchase has only one article. */
 export function listWays({ kind, bills, secondArticle }: Case): (readonly [name: string, enter: Player])[] {
@@ -48,7 +48,8 @@ export function beginCase(papers: Case, enter: Player, play = new Play(papers)):
 
 /** All plays end on the same day, when unpaid bills are overdue. Commitments are judged at the last event. */
 export function finishCase(papers: Case, play: Play): Play {
-  const paidAt = findDay(papers, papers.shortfall ? daysUntilRest : daysUntilPayment);
+  const isLate = papers.shortfall !== undefined || papers.kind === 'MACHINE';
+  const paidAt = findDay(papers, isLate ? daysUntilLatePayment : daysUntilPayment);
   play.world.passTime(paidAt);
   if (papers.shortfall) play.step('the buyer’s rest is settled', () => settleShortfall(play, papers, paidAt));
   if (papers.bills.endsWith('written off')) play.step('a bill is lost', () => loseFirstBill(play, papers, paidAt));
@@ -78,11 +79,12 @@ function loseFirstBill(play: Play, { rows, bills }: Case, paidAt: Instant): void
   }
 }
 
+/** A part payment covers price and tax in proportion. */
 function payAsBuyer(play: Play, papers: Case): void {
   const missing = papers.shortfall?.amount ?? 0;
   const paid = sumValue(papers) - missing;
   for (const bill of listDebtsOf(play, buyerId))
-    payOn(play, bill, findDay(papers, daysUntilPayment), paid + calculateTax(paid, papers.taxRate));
+    payOn(play, bill, findDay(papers, daysUntilPayment), Math.ceil((bill.open * paid) / sumValue(papers)));
   shareProceeds(play, missing > 0 ? paid : undefined);
 }
 

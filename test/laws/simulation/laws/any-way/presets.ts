@@ -11,8 +11,10 @@ export const grade = 'ordinary';
 
 const opening = { clusterId: oilCluster, title: 'Seed', item: { name: 'Seed', unit: 'kg', unitDecimals: 3 } };
 
-export function openPurchase(play: Play, papers: Case): string {
+export function openPurchase(play: Play, { taxRate, freightTaxRate }: Case): string {
   const terms: domain.Terms = {
+    taxRate,
+    freightTaxRate,
     minimumQuantity: kg(20),
     minimumMembers: 1,
     demandClosesAt: play.inDays(100),

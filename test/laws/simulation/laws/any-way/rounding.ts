@@ -1,6 +1,7 @@
 // By how many cents two ways may differ. Each joint action draws its own lot for an odd cent.
 import { union } from 'es-toolkit';
 import { sumQuantities, type Case } from './cases';
+import { listInvoiceLines } from './invoice';
 import type { Outcome } from './outcome';
 
 /** Counts the amounts that are shared among the members, and leave odd cents. */
@@ -10,20 +11,32 @@ function countOddShares(papers: Case): number {
   return amounts.filter((amount) => secondArticle || amount % sumQuantities(papers) !== 0).length;
 }
 
-/** Counts the rates that are applied to a member's share. An odd cent can tip the rounding of each. */
-function countRates({ kind, freightTaxRate, rules }: Case): number {
-  if (kind !== 'PURCHASE') return 0;
-  const feeRates = rules.purchaseFee ? [rules.purchaseFee, rules.salesTax ?? '0'] : [];
-  return [freightTaxRate, ...feeRates].filter((rate) => rate !== '0').length;
+/** Counts the rates of tax on a member's bill. A way may round each member's tax, or share the invoice's. */
+function countTaxRates(papers: Case): number {
+  if (papers.kind === 'SALE') return 0;
+  const { purchaseFee, salesTax = '0' } = papers.rules;
+  const rates = listInvoiceLines(papers).map(({ taxRate }) => taxRate);
+  const onFee = papers.kind === 'PURCHASE' && purchaseFee ? [salesTax] : [];
+  return [...rates, ...onFee].filter((rate) => rate !== '0').length;
 }
 
+const exactFigures = /took part|supplier_|third party|SUPPLIERS|UNSHARED|ACTION_INCOME|ACTION_COSTS|USE/;
+const netFigures = /(Alone|Together|softSaved|subsidy)$/;
+
 function countAllowedCents(name: string, papers: Case): number {
+  if (exactFigures.test(name)) return 0;
+  const { kind, rows, rules, bills, grant } = papers;
   const oddShares = countOddShares(papers);
-  if (oddShares === 0 || /took part|supplier_|third party|SUPPLIERS|UNSHARED/.test(name)) return 0;
-  const rates = countRates(papers);
-  if (name.includes('enterprise_')) return oddShares + rates;
-  // A write-off brings one member's share into the totals.
-  return rates * Math.floor(papers.rows.length / 2) + (papers.bills.endsWith('written off') ? oddShares + rates : 0);
+  // An odd cent of freight can tip the rounding of the fee.
+  const ofFee = kind === 'PURCHASE' && rules.purchaseFee ? oddShares : 0;
+  const ofTax = netFigures.test(name) && kind === 'PURCHASE' ? 0 : countTaxRates(papers);
+  const ofMember = oddShares + ofFee + ofTax;
+  // What is left of a bill is a rounded share of it. A write-off also brings one member's cents into the totals.
+  const ofWriteOff = bills.endsWith('written off') && oddShares + countTaxRates(papers) > 0 ? ofMember + 1 : 0;
+  if (name.includes('enterprise_')) return Math.max(ofMember, ofWriteOff);
+  // Exception: all stands of a campaign get the same subsidy. The association's line has the grant's odd cents.
+  const ofGrant = grant > 0 && /subsidy|borneByAssociation|uncounted/.test(name) ? oddShares : 0;
+  return (ofFee + ofTax + ofGrant) * Math.ceil(rows.length / 2) + ofWriteOff;
 }
 
 /** Replaces each figure by the expected one, if rounding explains the difference. */

@@ -12,7 +12,7 @@ function setUp(play: Play, { unitPrice, priceAlone }: Case): string {
     kind: 'EQUIPMENT',
     owner: { kind: 'ASSOCIATION' },
     custodians: [custodian],
-    rules: { ...easyRules, isBilledAsBooked: true },
+    rules: { ...easyRules, isBilledAsBooked: true, isInvoicedMonthly: true },
     acquisition: { price: toMoney(0), salvage: toMoney(0), lifeYears: 10, acquiredAt: play.now, isAlreadyOwned: true },
     tariff: { ...hourlyTariff, member: toPrice(unitPrice) },
     hireRate: { per: 'HOUR', rate: toPrice(priceAlone), quotedAt: play.now },

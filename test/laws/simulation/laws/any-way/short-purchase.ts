@@ -13,6 +13,8 @@ function buy(play: Play, papers: Case): void {
     ...describeSeed(play),
     tiers: [{ from: '0', unitPrice: toPrice(papers.unitPrice) }],
     charges: listFreight(papers.freight),
+    taxRate: papers.taxRate,
+    freightTaxRate: papers.freightTaxRate,
     maximumQuantity: kg(sumQuantities(papers)),
     priceAlone: toPrice(papers.priceAlone),
     comparisonEvidence: papers.isProven ? receipt : paper,
