@@ -80,6 +80,19 @@ export function CostFields({ campaign, suppliers, wrong }: CostsProps & { readon
       ) : (
         <Input name="amount" currency={currency} value={firstUnspentLine?.amount} expected={plannedAmounts} />
       )}
+      <Input
+        name="taxRate"
+        label={t('campaign.includedTax')}
+        value={wrong?.taxRate}
+        required={Boolean(wrong?.taxRate)}
+        size={4}
+      />
+      <Input
+        name="incurredAt"
+        day="start"
+        label={t('common.date')}
+        hint={t(wrong ? 'common.keepsDay' : 'campaign.costDayHint')}
+      />
       <CreditorField suppliers={suppliers} recorded={wrong?.supplier} />
       <EarlierPaper of={wrong?.evidence} label={t('funding.invoice')} />
     </>

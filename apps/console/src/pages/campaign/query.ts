@@ -62,6 +62,7 @@ export const campaignDocument = graphql(
           line
           status
           corrects
+          taxRate
           evidence {
             ...EarlierPaperFields
           }

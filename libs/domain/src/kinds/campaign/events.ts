@@ -29,6 +29,7 @@ import {
   objectSchema,
   textSchema,
   titleSchema,
+  shareSchema,
 } from '../../framework/schemas';
 import { correctsField } from '../../joint-action/cost';
 
@@ -132,6 +133,7 @@ export const CampaignBudgetRejected = defineEvent(
 export const campaignCostFields = {
   line: described(nameSchema, 'The line of the budget.'),
   amount: described(amountSchema, 'The sum of money, with the decimals of its currency.'),
+  taxRate: optional(shareSchema, 'The rate of tax that `amount` includes. Members pay it, and savings leave it out.'),
 };
 
 const cost = {

@@ -63,8 +63,8 @@ export const campaignProposals: ProposalsOf<CampaignEvent, Campaign> = {
     CampaignCostRecorded: {
       leftOut: ['corrects'],
       before: ({ corrects = '' }, { costs }) => {
-        const { line, amount, supplierId } = costs.get(corrects) ?? {};
-        return { line, amount, supplierId };
+        const { line, amount, taxRate, supplierId } = costs.get(corrects) ?? {};
+        return { line, amount, taxRate, supplierId };
       },
       effects: ({ line }, { lines }) => ({ budgeted: lines.find(({ name }) => name === line)?.amount }),
     },

@@ -15,12 +15,13 @@ export const campaignResults: ResultTable<CampaignState, CampaignEvent> = {
   CampaignEnded: (before, { data, occurredAt }, campaign) => {
     const { campaignId: id, spent, enterpriseIds, parts, tradedAt } = data;
     const action = { kind, id };
-    const { alone, compared } = comparedSpending(campaign);
+    const { alone, compared, tax } = comparedSpending(campaign);
     const baselines = parts.length > 0 ? [{ ...standalone, minor: alone }] : [];
     const isCancelled = data.reason !== undefined;
     const users = isCancelled ? [] : enterpriseIds;
     const lost = isCancelled ? spent.minor : Math.max(0, spent.minor - totalSpent(campaign));
-    const pooled: ResultFact = { fact: 'pooled', action, spent: spent.minor, compared, lost, baselines, users };
+    const amounts = { spent: spent.minor, compared, lost, ...(tax > 0 && !isCancelled && { tax }) };
+    const pooled: ResultFact = { fact: 'pooled', action, ...amounts, baselines, users };
     const { ended } = requireExisting(before);
     const keepsDay = ended && ended.tradedAt === tradedAt;
     return keepsDay ? [pooled] : [{ fact: 'happened', action, at: tradedAt ?? occurredAt }, pooled];

@@ -42,21 +42,25 @@ export function computeSavings(
   { spent, enterpriseIds }: Pick<Ending, 'spent' | 'enterpriseIds'>,
   fundings: readonly Funding[],
 ): Ending['parts'] {
-  const { alone, compared } = comparedSpending(campaign);
+  const { alone, compared, tax } = comparedSpending(campaign);
   if (compared === 0 || enterpriseIds.length === 0) return [];
   const toMoney = (minor: number) => money(minor, campaign.currency);
+  const net = spent.minor - tax;
   // Money pays for all budget lines in proportion to their costs. This gives the part of an amount that paid for the
   // compared lines, divided among `memberCount` members.
   const comparedPart = (minor: number, memberCount = 1) =>
-    new Decimal(minor).times(compared).div(spent.minor).div(memberCount).round().toNumber();
+    new Decimal(minor).times(compared).div(net).div(memberCount).round().toNumber();
   const borneByMember = borneByMembers(fundings, spent);
-  const paidByNoMember = spent.minor - sum([...borneByMember.values()]);
-  const subsidy = comparedPart(paidByNoMember, enterpriseIds.length);
+  const paidByMembers = sum([...borneByMember.values()]);
+  // Members pay the tax, as far as their money goes.
+  const netOfMembers = Math.max(0, paidByMembers - tax);
+  const withoutTax = (minor: number) => minor && Decimal.mul(minor, netOfMembers).div(paidByMembers).round().toNumber();
+  const subsidy = comparedPart(net - netOfMembers, enterpriseIds.length);
   const hasPaid = (member: EnterpriseId): boolean => (borneByMember.get(member) ?? 0) !== 0;
   const hadStand = (member: EnterpriseId): boolean => enterpriseIds.includes(member);
   const otherContributors = [...borneByMember.keys()].filter((member) => hasPaid(member) && !hadStand(member)).sort();
   return [...enterpriseIds, ...otherContributors].map((enterpriseId) => {
-    const ownMoney = comparedPart(borneByMember.get(enterpriseId) ?? 0);
+    const ownMoney = comparedPart(withoutTax(borneByMember.get(enterpriseId) ?? 0));
     return hadStand(enterpriseId)
       ? { enterpriseId, alone: toMoney(alone), cost: toMoney(ownMoney + subsidy), subsidy: toMoney(subsidy) }
       : { enterpriseId, alone: toMoney(0), cost: toMoney(ownMoney), subsidy: toMoney(0) };

@@ -3,6 +3,7 @@
 import { Map } from 'immutable';
 import { omit, sumBy } from 'es-toolkit';
 import {
+  Decimal,
   ifSet,
   type Currency,
   type EnterpriseId,
@@ -121,21 +122,26 @@ const evolveCampaignEvents = evolveByType<CampaignState, CampaignEvent>({
 export const evolveCampaign = (state: CampaignState, event: RecordedEvent<CampaignEvent>): Campaign =>
   withDelegate(evolveCampaignEvents(state, event), event);
 
-/** What was spent on a budget line so far, in minor units. */
-export function spentOn({ costs }: Campaign, name: string): number {
-  const costsOfLine = [...costs.values()].filter(({ line }) => line === name);
-  const countingCosts = costsOfLine.filter(({ awaitsApproval, voided }) => !awaitsApproval && !voided);
-  return sumBy(countingCosts, ({ amount }) => amount.minor);
-}
+const listCountingCosts = ({ costs }: Campaign, name: string): CampaignCost[] =>
+  [...costs.values()].filter(({ line, awaitsApproval, voided }) => line === name && !awaitsApproval && !voided);
+
+/** What was spent on a budget line so far, with tax, in minor units. */
+export const spentOn = (campaign: Campaign, name: string): number =>
+  sumBy(listCountingCosts(campaign, name), ({ amount }) => amount.minor);
+
+const calculateIncludedTax = ({ amount, taxRate = '0' }: CampaignCost): number =>
+  Decimal.mul(amount.minor, taxRate).div(Decimal.add(1, taxRate)).round().toNumber();
 
 /**
  * Adds up the budget lines that have a price alone and on which money was spent. `alone` is what one member would pay
- * for them by itself, and `compared` is what the campaign spent on them. Both are in minor units.
+ * for them by itself, and `compared` is what the campaign spent on them without tax. `tax` is that of all lines.
  */
-export function comparedSpending(campaign: Campaign): { alone: number; compared: number } {
+export function comparedSpending(campaign: Campaign): { alone: number; compared: number; tax: number } {
   const lines = campaign.lines.filter(({ name, alone }) => alone && spentOn(campaign, name) > 0);
+  const sumTax = ({ name }: BudgetLine) => sumBy(listCountingCosts(campaign, name), calculateIncludedTax);
   return {
     alone: sumBy(lines, ({ alone }) => alone?.minor ?? 0),
-    compared: sumBy(lines, ({ name }) => spentOn(campaign, name)),
+    compared: sumBy(lines, (line) => spentOn(campaign, line.name) - sumTax(line)),
+    tax: sumBy(campaign.lines, sumTax),
   };
 }

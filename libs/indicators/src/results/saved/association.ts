@@ -64,8 +64,10 @@ function sumGrantsOfPool(facts: StandingFacts) {
   const [pool] = facts.named('pooled');
   if (!pool) return undefined;
   const granted = sumMinor(facts.named('granted'));
-  const spentGrants = clamp(granted, 0, pool.spent);
-  return { granted, uncompared: scale(spentGrants, sumUncomparedSpending(pool), pool.spent) };
+  const { spent, tax = 0 } = pool;
+  const netGrants = clamp(granted, 0, spent - tax);
+  const grantedTax = clamp(granted, 0, spent) - netGrants;
+  return { granted, uncompared: grantedTax + scale(netGrants, sumUncomparedSpending(pool) - tax, spent - tax) };
 }
 
 function sumGrantsOfRecord(facts: StandingFacts, comparedSubsidy: number) {

@@ -140,8 +140,11 @@ function listPooledComparisons(facts: StandingFacts): Comparison[] {
   const [pool] = facts.named('pooled');
   const [campaignEnd] = facts.named('happened');
   if (!pool || !campaignEnd) return [];
-  const { action, spent, users: standHolders } = pool;
+  const { action, spent, tax = 0, users: standHolders } = pool;
+  const net = spent - tax;
   const grantedMinor = clamp(sumMinor(facts.named('granted')), 0, spent);
+  const netGrants = Math.min(grantedMinor, net);
+  const withoutTax = (minor: number) => scale(minor, net - netGrants, spent - grantedMinor);
   const contributions = facts.named('item').filter(({ isContribution }) => isContribution);
   const contributionsByMember = groupBy(contributions, ({ enterprise }) => enterprise);
   const members = uniq([...standHolders, ...contributionsByMember.keys()] as EnterpriseId[]);
@@ -149,15 +152,15 @@ function listPooledComparisons(facts: StandingFacts): Comparison[] {
     const items = contributionsByMember.get(enterprise) ?? [];
     const contributedMinor = sumMinor(items);
     const hadStand = standHolders.includes(enterprise);
-    // Of all that the pool has `spent`, only `pool.compared` was for the compared things. Contributions and grants
-    // count in that proportion.
+    // Of all that the pool has spent without tax, only `pool.compared` was for the compared things. Contributions
+    // and grants count in that proportion.
     return {
       action,
       enterprise,
       at: campaignEnd.at,
       baselines: hadStand ? pool.baselines : pool.baselines.map(withoutAmount),
-      compared: scale(contributedMinor, pool.compared, spent),
-      subsidy: hadStand ? scale(grantedMinor, pool.compared, spent * standHolders.length) : 0,
+      compared: scale(withoutTax(contributedMinor), pool.compared, net),
+      subsidy: hadStand ? scale(netGrants, pool.compared, net * standHolders.length) : 0,
       bill: { total: contributedMinor, items },
     };
   });
