@@ -19,6 +19,7 @@ import { baselineClass } from '../../joint-action/baseline';
 import type { BulkPurchaseEvent } from './events';
 import { sharedCost } from './rules/tax';
 import { memberCostOf } from './state/evolve/settlement';
+import { listArrivals } from './rules/trade-day';
 import type { Purchase } from './state/purchase';
 import { weighHolders } from './state/returns';
 
@@ -94,12 +95,6 @@ function billedQuantity(purchase: Purchase, enterprise: EnterpriseId): Quantity 
   const billed = billings.length > 0 ? invoicedQuantity : receivedQuantity;
   return quantityFromDecimal(Decimal.min(receivedQuantity, billed), purchase.item.unit);
 }
-
-/** Lists the times of arrival of the deliveries in which some goods were accepted. */
-const listArrivals = ({ deliveries }: Purchase): Instant[] =>
-  [...deliveries.values()]
-    .filter(({ inspection }) => inspection && inspection.accepted.value !== '0')
-    .map(({ arrivedAt }) => arrivedAt);
 
 /**
  * Whether members are billed for goods at present. They are not once the invoice is voided or credited in full. A bill

@@ -3,6 +3,7 @@
 // to the log: `members` is the number of events, and `parts` is the number of appends.
 import { Type } from '@sinclair/typebox';
 import { defineEvent, moneySchema, optional, personal, quantitySchema, described } from '@jointly/kernel';
+import { tradeDayField } from '../../../accounts/settlement/trade-day';
 import { memberInvoiceSchema } from '../../../invoices/content';
 import { evidenceAbout } from '../../../parts/evidence';
 import {
@@ -38,7 +39,7 @@ const foreignAmount = optional(
 );
 
 /** The invoice's own date, which is its accounting date. Absent if nobody gave one. */
-const invoicedAt = optional(instantSchema);
+const invoiceDates = { invoicedAt: optional(instantSchema), ...tradeDayField };
 
 const formerDocuments = optional(listSchema(nameSchema, 10), 'The numbers of the invoices that it may replace.');
 
@@ -137,7 +138,7 @@ export const InvoiceRecorded = defineEvent(
     total: moneySchema,
     foreignAmount,
     recovered,
-    invoicedAt,
+    ...invoiceDates,
     dueAt: instantSchema,
     evidence: evidenceAbout('supplierId'),
   },
@@ -156,7 +157,7 @@ export const InvoiceApproved = defineEvent(
     total: moneySchema,
     foreignAmount,
     recovered,
-    invoicedAt,
+    ...invoiceDates,
     dueAt: instantSchema,
     reason: optional(personal(reasonSchema, 'supplierId')),
   },
@@ -183,7 +184,7 @@ export const InvoiceVoided = defineEvent(
     supplierId: idSchema,
     total: moneySchema,
     recovered,
-    invoicedAt,
+    ...invoiceDates,
     /** Set if nobody had approved the invoice, so that it was not owed yet. */
     awaitsApproval: optionalFlag(),
     reason: personal(reasonSchema, 'supplierId'),
@@ -215,6 +216,7 @@ export const CostsAllocated = defineEvent(
     again: optionalFlag('The invoices are shared again by other quantities. Members get the difference.'),
     invoiced: optionalFlag('Members get numbered invoices. Absent if an earlier version began the billing.'),
     dueAt: instantSchema,
+    ...tradeDayField,
     parts: partsSchema,
   },
 );
@@ -251,6 +253,7 @@ export const MemberCostAllocated = defineEvent(
     /** The part that was asked for before the order. It is not charged again. */
     prepaid: optional(moneySchema),
     dueAt: instantSchema,
+    ...tradeDayField,
     memberInvoice: optional(memberInvoiceSchema),
   },
 );

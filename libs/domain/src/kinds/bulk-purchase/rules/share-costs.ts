@@ -12,6 +12,7 @@ import { isReplaced } from './corrected-invoices';
 import { issuesInvoices } from './member-invoice';
 import { allocationEvents, countLines } from './sharing';
 import { findOutputTax } from './tax';
+import { dateAllocation } from './trade-day';
 
 /** One decision calculates at most this many shares (lines times members), so that later commands do not wait long. */
 const mostShares = 15_000;
@@ -137,6 +138,7 @@ export function costAllocationEvents(
   const allocation = {
     invoiceIds,
     dueAt,
+    ...dateAllocation(purchase, firstInvoice),
     ...ifSet({ undoes: reversedId, taxRate }),
     ...(issuesInvoices(purchase) && { invoiced: true as const }),
   };

@@ -171,7 +171,7 @@ export const allocationEvents = (
   allocation: CostAllocation,
   members = allocateInvoices(purchase, allocation.invoiceIds, allocation.taxRate).members,
 ): MemberEvents => {
-  const { invoiceIds, dueAt, undoes, invoiced } = allocation;
+  const { invoiceIds, dueAt, tradedAt, undoes, invoiced } = allocation;
   const invoice = getOrThrow(purchase.invoices, orThrow(invoiceIds[0], 'the first invoice of an allocation'));
   // `document` is the number of the supplier's invoice. A charge with the same number as an earlier charge replaces
   // that charge. An invoice that is shared again only adds a difference, so its charge gets no number.
@@ -203,6 +203,7 @@ export const allocationEvents = (
       ...member,
       ...prepaid,
       dueAt,
+      ...ifSet({ tradedAt }),
       ...(makeInvoice && { memberInvoice: { ...makeInvoice(member), ...lastOfField } }),
     };
     return { type: 'MemberCostAllocated', data };

@@ -3,6 +3,7 @@ import type { BilledLine } from '../../../invoices/content';
 import type { TaxedAction } from '../../../invoices/decision-lines';
 import type { Waivers } from '../../../accounts/rules/waiver';
 import type { EnterpriseId, EventId, Instant, Money, PersonId, Quantity } from '@jointly/kernel';
+import type { TradeDay } from '../../../accounts/settlement/trade-day';
 import type { Delegates } from '../../../authority/delegates';
 import type { UnconfirmedCommands } from '../../../authority/unconfirmed-commands';
 import type { Progress } from '../../../parts/progress';
@@ -132,7 +133,7 @@ interface HandOut {
   readonly taken: Map<EnterpriseId, Quantity>;
 }
 
-export interface Invoice {
+export interface Invoice extends TradeDay {
   readonly supplierId: string;
   readonly number: string;
   readonly lines: readonly InvoiceLine[];
@@ -201,7 +202,7 @@ interface Charge {
   readonly settled: boolean;
 }
 
-export interface CostAllocation {
+export interface CostAllocation extends TradeDay {
   readonly invoiceIds: readonly string[];
   readonly dueAt: Instant;
   /** The allocation that this one reverses. */

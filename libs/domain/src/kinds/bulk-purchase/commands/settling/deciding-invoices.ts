@@ -92,6 +92,7 @@ function invoiceApprovedEvent(purchase: Purchase, data: OnInvoice & { readonly p
     'foreignAmount',
     'recovered',
     'invoicedAt',
+    'tradedAt',
     'dueAt',
   ]);
   const relatedInvoices = { ...pick(invoice, ['credits']), ...formerDocumentsField(purchase, invoice) };
@@ -191,7 +192,7 @@ export const VoidInvoice = undoneByTwo(voidInvoice, (purchase: Purchase, { invoi
 
 export function invoiceVoidedEvent({ purchaseId, invoices }: Purchase, invoiceId: string, reason: string) {
   const invoice = getOrThrow(invoices, invoiceId);
-  const debtFields = pick(invoice, ['supplierId', 'total', 'recovered', 'invoicedAt']);
+  const debtFields = pick(invoice, ['supplierId', 'total', 'recovered', 'invoicedAt', 'tradedAt']);
   // An invoice that nobody had approved was never owed to the supplier.
   const neverOwedField = invoice.approval === 'AWAITED' && { awaitsApproval: true as const };
   return { type: 'InvoiceVoided' as const, data: { purchaseId, invoiceId, reason, ...debtFields, ...neverOwedField } };

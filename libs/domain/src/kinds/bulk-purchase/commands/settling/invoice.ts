@@ -4,6 +4,7 @@
 import { compact, sumBy } from 'es-toolkit';
 import { accept, daysAfter, Decimal, defineIdKind, sumDecimalsBy, type Money, ifSet } from '@jointly/kernel';
 import { exceedsAgreedRate, sumGrossOfLines, sumNetOfLines, allowedRounding } from '../../rules/tax';
+import { dateTrade } from '../../../../accounts/settlement/trade-day';
 import {
   isNotClusterAgent,
   requiresRole,
@@ -216,7 +217,8 @@ export const RecordInvoice = purchaseCommand({
       ownSupplyRefusal(findSupplyingMember(purchase, data.supplierId), command, known) !== undefined ||
       (amounts.recovered !== undefined && exceedsAgreedRate(purchase, amounts.lines)) ||
       differsFromAgreement(purchase, data.supplierId, net, rules.invoiceTolerance);
-    const invoiceData = { ...data, ...amounts, ...ifSet({ invoicedAt, corrects: countingId }), dueAt };
+    const date = invoicedAt ? { invoicedAt } : dateTrade([now], correctedInvoice);
+    const invoiceData = { ...data, ...amounts, ...date, ...ifSet({ corrects: countingId }), dueAt };
     const approvalFlags = {
       ...(needsApproval && { awaitsApproval: true as const }),
       ...(waitsWithInvoice && { waitsWithInvoice }),

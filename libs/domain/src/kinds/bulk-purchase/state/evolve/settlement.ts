@@ -63,6 +63,7 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
         recovered,
         foreignAmount: data.foreignAmount,
         invoicedAt: data.invoicedAt,
+        tradedAt: data.tradedAt,
         credits,
         corrects: data.corrects,
         returned: data.returned,
@@ -108,7 +109,7 @@ export function withAllocation(
       mutableInvoices.set(id, invoice.voided ? invoice : { ...invoice, ...sharingFields });
     }
   });
-  const allocation = { invoiceIds, dueAt, ...ifSet({ undoes, taxRate, invoiced }) };
+  const allocation = { invoiceIds, dueAt, ...ifSet({ undoes, taxRate, invoiced, tradedAt: data.tradedAt }) };
   const fromReserve = purchase.fromReserve + (paidFromReserve?.minor ?? 0);
   const borne = purchase.borne + data.borneByAssociation.minor;
   const allocations = purchase.allocations.set(allocationId, allocation);

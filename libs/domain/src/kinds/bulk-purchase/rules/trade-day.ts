@@ -1,0 +1,17 @@
+import type { Instant } from '@jointly/kernel';
+import { dateTrade, type TradeDay } from '../../../accounts/settlement/trade-day';
+import type { Invoice, Purchase } from '../state/purchase';
+
+/** Lists the times of arrival of the deliveries in which some goods were accepted. */
+export const listArrivals = ({ deliveries }: Purchase): Instant[] =>
+  [...deliveries.values()]
+    .filter(({ inspection }) => inspection && inspection.accepted.value !== '0')
+    .map(({ arrivedAt }) => arrivedAt);
+
+/** Members' bills count when the goods arrived. Without any goods, the association's cost counts with its invoice. */
+export function dateAllocation(purchase: Purchase, invoice: Invoice): TradeDay {
+  const correctedId = invoice.allocationId ?? purchase.invoices.get(invoice.credits ?? '')?.allocationId;
+  const arrivals = listArrivals(purchase);
+  const times = arrivals.length > 0 ? arrivals : [invoice.invoicedAt ?? invoice.tradedAt];
+  return dateTrade(times, purchase.allocations.get(correctedId ?? ''));
+}
