@@ -17,6 +17,11 @@ export class Dice {
     return digest.readUInt32BE() % limit;
   }
 
+  /** Further dice, whose rolls leave the other choices of a recorded step as they are. */
+  aside(): Dice {
+    return new Dice(-this.seed);
+  }
+
   oneIn(times: number): boolean {
     return this.below(times) === times - 1;
   }

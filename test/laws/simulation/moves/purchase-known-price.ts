@@ -4,7 +4,7 @@ import { etb, kg, oilCluster, paper, price, supplierId } from '@jointly/domain/t
 import { members } from '../founding';
 import { created, type Play } from '../play';
 import { anyBook, type Moves } from './course';
-import { purchaseOf } from './purchase-settling';
+import { anyTaxRates, purchaseOf } from './purchase-settling';
 import { receipt } from './record-statements';
 
 export const describeSeed = (play: Play) => ({
@@ -31,6 +31,7 @@ export function acceptWithInvoice(play: Play, purchaseId: string, kilograms: num
 
 const anyStatement = (play: Play) => ({
   ...describeSeed(play),
+  ...anyTaxRates(play),
   ...(!play.dice.oneIn(3) && { comparisonEvidence: receipt }),
 });
 

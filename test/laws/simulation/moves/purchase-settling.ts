@@ -36,6 +36,9 @@ export function deliver(play: Play, purchaseId: string): void {
   play.officer(domain.DeclareDeliveryComplete, { purchaseId });
 }
 
+export const anyTaxRates = ({ dice }: Play) =>
+  dice.aside().pick([{}, { taxRate: '0.15' }, { taxRate: '0.07', freightTaxRate: '0.15' }, { taxRate: '0' }]);
+
 function invoice(play: Play, purchaseId: string, kind: domain.CostKind, birr: number, credit?: { credits: string }) {
   const number = `${purchaseId.slice(-4)}-${play.ids(purchaseId, 'invoiceId').length}`;
   const lines = [{ kind, amount: etb(birr), ...play.dice.maybe({ taxRate: '0.15' }) }];

@@ -8,7 +8,15 @@ import { created, type Play } from '../play';
 import { leave } from './association';
 import { advance, anyBook, reason, type Course, type Detours } from './course';
 import { pay, settleAction } from './payments';
-import { afterDelivery, afterInvoice, afterOrder, deliver, invoiceGoods, purchaseOf } from './purchase-settling';
+import {
+  afterDelivery,
+  afterInvoice,
+  afterOrder,
+  anyTaxRates,
+  deliver,
+  invoiceGoods,
+  purchaseOf,
+} from './purchase-settling';
 import { purchaseReturns } from './returns';
 
 const termsOf = (play: Play): domain.Terms => ({
@@ -20,7 +28,7 @@ const termsOf = (play: Play): domain.Terms => ({
 
 function open(play: Play): string {
   const prepayment = { share: play.dice.pick(['0.5', '1']), dueAt: play.inDays(155) };
-  const terms = { ...termsOf(play), ...play.dice.maybe({ prepayment }) };
+  const terms = { ...termsOf(play), ...anyTaxRates(play), ...play.dice.maybe({ prepayment }) };
   const item = { name: 'Seed', unit: 'kg', unitDecimals: 3 };
   const opening = { clusterId: oilCluster, title: 'Seed', item, terms, ...anyBook(play) };
   return created(play.officer(domain.OpenBulkPurchase, opening), 'purchaseId');

@@ -14,6 +14,7 @@ function describeFigures(figures: Figures, purchase: Purchase, isSavingProven: b
   const hasOnePrice = tiers.length === 1 && Number(tiers[0]?.from) === 0;
   const hasOnlyFreight = charges.length === 1 && charges[0]?.kind === 'FREIGHT';
   const parties = pick(figures, ['supplierId', 'supplierMemberId']);
+  const rates = pick(figures, ['taxRate', 'freightTaxRate']);
   const bounds = pick(figures, ['minimumQuantity', 'maximumQuantity', 'maximumUnitPrice', 'commitmentsCloseAt']);
   const terms = pick(figures, ['payment', 'packSize', 'prepayment']);
   const value = calculateOfferValue(toStatedOffer(figures), purchase, maximumQuantity);
@@ -25,7 +26,7 @@ function describeFigures(figures: Figures, purchase: Purchase, isSavingProven: b
     tiers: hasOnePrice ? undefined : tiers,
     freight: hasOnlyFreight ? charges[0]?.amount : undefined,
     charges: hasOnlyFreight ? undefined : charges,
-    ...pick(figures, ['taxRate', 'freightTaxRate']),
+    ...rates,
     ...(priceAlone && { unitPriceAlone: priceAlone, comparedAt: figures.comparedAt, isSavingProven }),
     ...bounds,
     defaultMaximum: figures.maximumUnitPrice ? undefined : priceSmallestOrder(figures, purchase),
