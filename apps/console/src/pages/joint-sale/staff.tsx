@@ -115,7 +115,7 @@ function Figures({ sale: { terms, promised, handedOver, contract, lots, results 
   const soldAmount = sumValues(lots.map(({ result }) => result?.amount)) as Money | undefined;
   return (
     <Stats>
-      <ActionSavings of={results} label={t('results.sale.saved')} />
+      <ActionSavings of={results} label={t('results.sale.saved')} isTotal />
       {soldAmount && <Stat label={t('sale.sold')} value={soldAmount} note={contract?.buyer?.name} />}
       {contract && handedOver && (
         <Stat

@@ -26,11 +26,11 @@ export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
   },
 
   SaleCostRecorded: (before, event, sale) => {
-    const { supplierId, itemId: id, difference } = event.data;
+    const { supplierId, itemId: id, difference, tradedAt: at = event.occurredAt } = event.data;
     const proceeds = interimProceeds(before, event, sale);
     if (supplierId !== undefined) return proceeds;
     return [
-      { fact: 'charged', action: actionOf(sale), id, minor: difference.minor, at: event.occurredAt },
+      { fact: 'charged', action: actionOf(sale), id, minor: difference.minor, at },
       ...proceeds,
     ];
   },
@@ -58,7 +58,8 @@ export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
 const actionOf = ({ saleId: id }: Sale) => ({ kind: 'jointSale', id });
 
 /** A sharing puts the association's own charges on the members, and a cancellation makes them a loss. */
-function sharedCharges(_before: JointSaleState, { occurredAt: at }: RecordedEvent, sale: Sale): ResultFact[] {
+function sharedCharges(_before: JointSaleState, { data, occurredAt }: RecordedEvent, sale: Sale): ResultFact[] {
+  const { tradedAt: at = occurredAt } = data as { readonly tradedAt?: Instant };
   return [{ fact: 'charged', action: actionOf(sale), id: 'shared', minor: 0 - sumCommission(sale), at }];
 }
 

@@ -17,7 +17,7 @@ export function sumPaidOutside(record: RecordVersion | undefined, member: string
 /** What outsiders charged by the invoice. The part of a member that objects is not established. */
 export function sumChargedOutside(record: RecordVersion | undefined): number {
   if (record?.settlement !== 'OUTSIDE') return 0;
-  const { kind, total, costs, parts } = record;
-  const charged = kind === 'SALE' ? (costs?.minor ?? 0) - total.minor : total.minor;
+  const { kind, total, costs, tax, parts } = record;
+  const charged = kind === 'SALE' ? (costs?.minor ?? 0) + (tax?.minor ?? 0) - total.minor : total.minor;
   return charged - sumBy(parts.filter(isObjected), (part) => billOf(record, part) + part.subsidy.minor);
 }
