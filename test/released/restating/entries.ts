@@ -2,7 +2,17 @@
 import { ApproveSaleContract, RecordTraining, RegisterGuest, SetBankAccount } from '@jointly/domain';
 import { daysAfter, parseStreamId, type PersonId } from '@jointly/kernel';
 import { article, AssetStory, PurchaseStory, RecordStory, RoundStory, SaleStory, Story } from '@jointly/domain/testing';
-import { committee, easyRules, etb, idIn, kg, memberId, morning, oilCluster } from '@jointly/domain/testing';
+import {
+  CampaignStory,
+  committee,
+  easyRules,
+  etb,
+  idIn,
+  kg,
+  memberId,
+  morning,
+  oilCluster,
+} from '@jointly/domain/testing';
 import { paper as evidence, supplierId, treasurer, type Answer } from '@jointly/domain/testing';
 
 interface Entry {
@@ -57,6 +67,11 @@ export const entries: Readonly<Record<string, (field?: string) => Entry>> = {
     story: new AssetStory(),
     input: { rulesVersion: 1, rules: { ...easyRules, isBilledAsBooked: true, isInvoicedMonthly: true } },
     prepareSecond: () => ({ rulesVersion: 2 }),
+  }),
+  RecordCampaignCost: () => ({
+    story: new CampaignStory().budgets(600),
+    input: { line: 'Stands', amount: etb(600), taxRate: '0.2', supplierId, evidence },
+    prepareSecond: correcting('costId'),
   }),
   RecordAcquisition: () => ({
     story: new AssetStory(),

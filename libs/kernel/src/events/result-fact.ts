@@ -104,6 +104,8 @@ interface ActionFacts {
     users: readonly EnterpriseId[];
     /** The part of `spent` for which nobody got anything: lost advances, or all of it after a cancellation. */
     lost: number;
+    /** The tax in `spent`. Members pay it, and grants only what their contributions don't cover. */
+    tax?: number;
   };
   /** A grant towards what was spent. */
   granted: { id: string; minor: number };

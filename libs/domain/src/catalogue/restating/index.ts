@@ -3,6 +3,7 @@
 // therefore state all that takes effect, and neither an approval nor an audit adds anything.
 import type { AnyCommandDefinition } from '@jointly/kernel';
 import { ofAccounts } from './accounts';
+import { ofCampaigns } from './campaigns';
 import { ofAssets, ofPurchases, ofSales } from './joint-actions';
 import { ofClusters, ofRoles } from './parties';
 import { ofRecords } from './records';
@@ -13,6 +14,7 @@ export { listAbsentFields, withValueAt } from './paths';
 export const restatingCommands = [
   ofAccounts,
   ofAssets,
+  ofCampaigns,
   ofClusters,
   ofPurchases,
   ofRecords,
