@@ -51,7 +51,8 @@ export function linesOfFacts(
     // `StandingFacts` keeps only the facts that no later fact has replaced.
     const stated = new StandingFacts(version < 5 ? factsOfAction : factsOfAction.map(softenUnchecked));
     const facts = version < 6 ? stated : countPaidProceeds(stated);
-    const savings = version === 3 ? buildSavingsOfVersion3(facts) : buildSavings(facts, stockUse.get(actionId));
+    const savings =
+      version === 3 ? buildSavingsOfVersion3(facts) : buildSavings(facts, stockUse.get(actionId), version);
     const bills = [...buildAccountLines(facts), ...buildOutsideLines(facts)];
     return [...buildDeedLines(facts), ...buildContributionLines(facts), ...savings, ...bills];
   });

@@ -189,6 +189,13 @@ export const listPaidUses = (facts: StandingFacts) =>
     };
   });
 
+/** Lists what was written off beyond each bill's compared amount. In a purchase, that is tax. */
+export const listLostTax = (facts: StandingFacts) =>
+  listBilledComparisons(facts).map(({ at, compared, bill }) => {
+    const tax = bill.total - compared;
+    return { at, minor: tax - takeOffWriteOff(bill, tax) };
+  });
+
 /** Lists the grants in a record by member, each with the part that paid for things which are not lost. */
 export const listSubsidies = (facts: StandingFacts) =>
   listBilledComparisons(facts).map(({ subsidy, bill }) => ({ subsidy, received: takeOffWriteOff(bill, subsidy) }));

@@ -14,7 +14,7 @@ import { restateBills } from './restated-bills';
 import { withholdMargin, type StockUse } from './stock';
 import { withholdGain, withholdUnsharedCharges } from './withheld-gain';
 
-export function buildSavings(recorded: StandingFacts, stockUse?: StockUse): ResultLine[] {
+export function buildSavings(recorded: StandingFacts, stockUse: StockUse | undefined, version: number): ResultLine[] {
   if (!hasSavings(recorded)) return [];
   const facts = restateBills(recorded);
   const comparisons = compareBills(facts);
@@ -26,7 +26,8 @@ export function buildSavings(recorded: StandingFacts, stockUse?: StockUse): Resu
     ...withholdUnsharedCharges(facts),
   ];
   // A thing without a hard baseline is worth at most its cost, so the association's gain on it is no saving.
-  const withheld = facts.action.kind === 'orderRound' ? withholdMargin(facts, stockUse) : withholdGain(facts, lines);
+  const withheld =
+    facts.action.kind === 'orderRound' ? withholdMargin(facts, stockUse) : withholdGain(facts, lines, version);
   return [...lines, ...withheld, ...buildFunderLines(facts), ...buildSurplusLines(facts, comparisons)];
 }
 

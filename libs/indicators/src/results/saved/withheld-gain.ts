@@ -4,9 +4,10 @@
 import { sortBy, sumBy } from 'es-toolkit';
 import { groupBy, sumMinor, type Instant } from '@jointly/kernel';
 import type { ResultLine } from '../line';
+import { kindOfAction } from '../rows';
 import { placeKey, type StandingFacts } from '../standing-facts';
 import { ownLine } from './association';
-import { listPaidUses, scale } from './comparisons';
+import { listLostTax, listPaidUses, scale } from './comparisons';
 import { listHardPlaces, sumUncomparedSpending } from './rest-of-bills';
 
 /** Takes a gain out of the savings, and lowers the worth of the uncompared things to their cost. */
@@ -53,22 +54,25 @@ function listBills(facts: StandingFacts, lines: readonly ResultLine[]): Change[]
   }));
 }
 
-function listChanges(facts: StandingFacts, lines: readonly ResultLine[]): Change[] {
+function listChanges(facts: StandingFacts, lines: readonly ResultLine[], version: number): Change[] {
+  const lostTax = version >= 6 && kindOfAction(facts.action) === 'BULK_PURCHASE' ? listLostTax(facts) : [];
   const isFee = ({ action, comparison }: ResultLine) => action.kind === 'sharedAsset' && !comparison;
   return [
     ...listBills(facts, lines),
     ...lines.map(({ at, amounts }) => ({ at, cost: amounts.borneByAssociation ?? 0 })),
     // A fee for staying away lowers what the association bears, but makes nothing cheaper.
     ...lines.filter(isFee).map(({ at, amounts }) => ({ at, cost: amounts.costTogether ?? 0 })),
+    // The tax on a bill that was written off makes no other member's goods dearer.
+    ...lostTax.map(({ at, minor }) => ({ at, cost: -minor })),
     // Leftovers are recovered by later sales, and must not be recovered here too.
     ...facts.named('stock').map((stock) => ({ at: facts.dateOf(stock), cost: -stock.leftovers })),
   ];
 }
 
 /** Builds the changes of the withheld amount over time. Things share the cost so far by their bills. */
-export function withholdGain(facts: StandingFacts, lines: readonly ResultLine[]): ResultLine[] {
+export function withholdGain(facts: StandingFacts, lines: readonly ResultLine[], version: number): ResultLine[] {
   const total: Amounts = { cost: 0, billed: 0, received: 0, paid: 0 };
-  const changesByTime = groupBy(sortBy(listChanges(facts, lines), ['at']), ({ at }) => at);
+  const changesByTime = groupBy(sortBy(listChanges(facts, lines, version), ['at']), ({ at }) => at);
   let withheldBefore = 0;
   return [...changesByTime].map(([at, changes]) => {
     for (const name of amountNames) total[name] += sumBy(changes, (change) => change[name] ?? 0);

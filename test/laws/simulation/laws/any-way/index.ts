@@ -59,7 +59,7 @@ export async function requireSameByEachWay(papers: Case): Promise<Outcome | unde
 export async function playAndRead(papers: Case, enter: Player) {
   const play = beginCase(papers, enter);
   const meanwhile = Object.entries(papers.shortfall ? await readOutcome(play) : {})
-    .filter(([name]) => /incomeAlone|incomeTogether|softSaved|borneByAssociation|took part|TAX/.test(name))
+    .filter(([name]) => /incomeAlone|incomeTogether|softSaved|borneByAssociation| saved|took part|TAX/.test(name))
     .map(([name, amount]) => [`meanwhile ${name}`, amount]);
   const outcome: Outcome = { ...(await readOutcome(finishCase(papers, play))), ...Object.fromEntries(meanwhile) };
   return { play, outcome };

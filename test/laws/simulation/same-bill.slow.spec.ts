@@ -1,0 +1,86 @@
+// Cases in which the ways once disagreed, with figures that were calculated from their papers.
+import { memberId } from '@jointly/domain/testing';
+import { itWith } from '../../storage/faults/real-faults';
+import { requireSameByEachWay } from './laws/any-way';
+import { asRecord } from './laws/any-way/as-record';
+import { asRound } from './laws/any-way/as-round';
+import { noExtras, type Case } from './laws/any-way/cases';
+import { requireHledgerAgrees } from './laws/any-way/journal';
+import { playCase } from './laws/any-way/playing';
+
+const twoRows = (quantity: number, amount: number) =>
+  [1, 2].map((number) => ({ enterpriseId: memberId(number), quantity, amount }));
+
+const flour: Case = {
+  ...noExtras,
+  kind: 'PURCHASE',
+  timeZone: 'Pacific/Fiji',
+  day: '2026-12-28',
+  rules: {},
+  rows: twoRows(10, 100_00),
+  unitPrice: 10_00,
+  priceAlone: 14_00,
+  bills: 'paid',
+};
+const registered = { salesTax: '0.19' };
+const withFee = { purchaseFee: '0.05' };
+const withTwoRates = { rules: { ...registered, ...withFee }, taxRate: '0.07', freight: 20_00, freightTaxRate: '0.19' };
+
+const cocoa: Case = {
+  ...flour,
+  kind: 'SALE',
+  rules: registered,
+  rows: twoRows(100, 600_00),
+  unitPrice: 6_00,
+  priceAlone: 5_00,
+  taxRate: '0.1',
+  commission: 60_00,
+};
+
+const bill = 'bill of enterprise_1';
+
+describe('Two members buy for 100.00 each, or 140.00 alone. By every way,', () => {
+  it.each<[string, Partial<Case>, Record<string, number>]>([
+    ['the maximum allows for a tax of 23 %', { taxRate: '0.23' }, { [bill]: 123_00, '2026 saved': 80_00 }],
+    ['a group at 19 % bills flour at 7 %', { rules: registered, taxRate: '0.07' }, { [bill]: 107_00 }],
+    ['the fee is on the net amount', { rules: withFee, taxRate: '0.19' }, { [bill]: 124_00 }],
+    [
+      'the tax on a bill that is written off is lost, whatever fee the other member pays',
+      { rules: withFee, taxRate: '0.19', isProven: false, bills: 'written off' },
+      { '2026 saved': -119_00 },
+    ],
+  ])('%s', async (_title, changes, expected) => {
+    expect(await requireSameByEachWay({ ...flour, ...changes })).toMatchObject(expected);
+  });
+});
+
+it('A sale of 1,200 plus tax gains 190 by every way, while the buyer has paid for 1,190', async () => {
+  const outcome = await requireSameByEachWay({ ...cocoa, shortfall: { amount: 10_00, rest: 'paid' } });
+  expect(outcome).toMatchObject({
+    'meanwhile 2026 saved': 190_00,
+    '2026 saved': 200_00,
+    '2026 liabilities TAX': 120_00,
+    '2026 income ACTION_FEES': 60_00,
+  });
+});
+
+it('Two stands for 1,000 plus tax, or 700 each alone, save 400 by every way, and are costs of the year', async () => {
+  const fair = { rows: twoRows(1, 400_00), grant: 200_00, priceAlone: 700_00, taxRate: '0.19' };
+  expect(await requireSameByEachWay({ ...flour, kind: 'CAMPAIGN', ...fair })).toMatchObject({
+    [bill]: 495_00,
+    '2026 saved': 400_00,
+    '2026 expenses ACTION_COSTS': 1_190_00,
+  });
+});
+
+itWith(['hledger'], 'hledger finds the tax and fees of a round and a recorded sale in their year', async () => {
+  const play = playCase({ ...cocoa, rules: withTwoRates.rules }, (started) => {
+    asRound.PURCHASE?.(started, { ...flour, ...withTwoRates });
+    asRecord.SALE(started, cocoa);
+  });
+  const [first, second] = await requireHledgerAgrees(play);
+  // Each member pays a fee of 5.50 with 1.05 of tax. The buyer pays in January.
+  expect(first).toMatchObject({ tax: '-122.10 ETB', fees: '-71.00 ETB', 'party:supplier_buyer': '1320.00 ETB' });
+  expect(second).toMatchObject({ tax: '-122.10 ETB', results: '-71.00 ETB', bank: '50193.10 ETB' });
+  expect(second).not.toHaveProperty('fees');
+});
