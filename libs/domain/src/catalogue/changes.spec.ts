@@ -53,6 +53,10 @@ const notListed = Object.values({
     'SaleContractProposed.reason',
   ],
   'It is alike for every cost on a weighing sheet': ['SaleCostRecorded.borneBy', 'SaleCostRecorded.dueAt'],
+  'It repeats the listed day, or is the day of the entry or of the trade': [
+    ...['InvoiceRecorded', 'InvoiceApproved', 'SaleProceedsShared', 'CampaignCostRecorded', 'CampaignCostApproved'],
+    ...['RunCostStated', 'RunCostApproved', 'RunCostShared'],
+  ].map((event) => `${event}.tradedAt`),
   'The statutes set it': [
     'VotesCounted.electorate',
     'VotesCounted.quorum',

@@ -188,7 +188,7 @@ const withdrawGrant = fundingCommand({
     const borne = money(0, fund.currency);
     const correction = { itemId: newId('return', id), borne, difference: subtractMoney(borne, owed), dueAt };
     return accept<FundingEvent>(
-      { type: 'GrantReturned', data: { ...ids, ...ifSet({ party }), ...correction } },
+      { type: 'GrantReturned', data: { ...ids, ...ifSet({ party, tradedAt: funding.tradedAt }), ...correction } },
       { type: 'GrantWithdrawn', data: { ...ids, ...ifSet({ bridge }), ...afterReturnField(funding), reason } },
     );
   },

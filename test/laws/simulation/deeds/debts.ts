@@ -95,13 +95,13 @@ type Way = 'on time' | 'late' | 'very late' | 'set off' | 'by others' | 'by a gu
 function listSettlements({ items, matches }: PlainAccount, bill: AccountItem, dueAt: Instant, lastMoment: Instant) {
   const graceEndsAt = latest(lastMoment, daysAfter(dueAt, bill.observed?.graceDays ?? 0));
   function findWay(creditId: string): Way {
-    const { kind, payer, guaranteed, countsFrom, paidAt, datedAt } = items.get(
+    const { kind, action, payer, guaranteed, countsFrom, paidAt, datedAt } = items.get(
       paymentOfDifference(creditId) ?? creditId,
     )!;
     const at = countsFrom ?? paidAt ?? datedAt!;
     if (kind === 'WRITE_OFF') return 'written off';
     if (payer || guaranteed) return paidAt ? 'by others' : 'by a guarantee';
-    if (kind === 'OBLIGATION' && at <= (countsFrom ? lastMoment : graceEndsAt)) return 'set off';
+    if (kind === 'OBLIGATION' && at <= (action?.kind === 'recordedAction' ? lastMoment : graceEndsAt)) return 'set off';
     if (at <= lastMoment) return 'on time';
     return at <= daysAfter(lastMoment, 90) ? 'late' : 'very late';
   }

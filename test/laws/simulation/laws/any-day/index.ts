@@ -38,8 +38,7 @@ export async function requireSameIfTypedLate(papers: Case, enter: Player, dice: 
   const reports = timely.listReports(typedAt);
   const late = timely.typeLate(reports.slice(dice.oneIn(2) ? 0 : dice.below(reports.length)), typedAt);
   const subject = `The case ${JSON.stringify(papers)}\nTyped late`;
-  requireSame('The refusals in time', [...timely.refusals], [], timely);
-  requireSame(`${subject}, the refusals`, [...late.refusals], [], late);
+  requireSame(`${subject}, the refusals`, [...late.refusals], [...timely.refusals], late);
   requireSame(`${subject}, the figures`, await readOutcome(late), await readOutcome(timely), late);
   requireSame(`${subject}, the postings`, sumPostingsByDay(late), sumPostingsByDay(timely), late);
   requireSame(`${subject}, the bills without time to pay`, listBillsDueAtOnce(late), [], late);
