@@ -95,15 +95,21 @@ function billFaults(
 
 /**
  * Checks that the money of a round adds up, in minor units:
- * members' invoices + cost that the association bears = supplier's cost + association's fee + tax that it owes.
+ * members' invoices + cost that the association bears + deposits that it claims = supplier's cost + its fee + tax that it owes.
  */
 function balanceFaults({ billing, invoices, salesTax }: Round, billedTotal: number): string[] {
-  const { sums, borne: borneByAssociation, awaited: awaitedInvoice } = orThrow(billing, 'the billing of the round');
+  const {
+    sums,
+    borne: borneByAssociation,
+    awaited: awaitedInvoice,
+    deposits,
+  } = orThrow(billing, 'the billing of the round');
   // The supplier's cost is without the tax that the association recovers. It includes an invoice that is still to come.
   const invoicedCost = sumBy(invoices, ({ owed }) => owed.total.minor - owed.recovered.minor);
   const supplierCost = invoicedCost + (awaitedInvoice?.minor ?? 0);
   const taxOwed = salesTax === undefined ? 0 : sums.tax;
-  const difference = billedTotal + borneByAssociation.minor - supplierCost - sums.fee - taxOwed;
+  const claimed = deposits ? deposits.paid - deposits.settled : 0;
+  const difference = billedTotal + claimed + borneByAssociation.minor - supplierCost - sums.fee - taxOwed;
   return difference === 0 ? [] : [`the members’ invoices are off by ${difference}`];
 }
 

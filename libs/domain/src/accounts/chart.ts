@@ -66,10 +66,10 @@ export const categoryOfAccount = (account = '') =>
 /**
  * The pattern of accounts that a book has only once. `equity` is capital that members paid into the book itself, and
  * `loan` what it borrowed. Each line of an opening list is posted against `opening`. The balance that remains on
- * `opening` then goes to the reserve.
+ * `opening` then goes to the reserve. `empties` has the deposits that suppliers have yet to credit.
  */
 export const accountsOfBook =
-  'bank(:[a-z_]{1,40})?|cash|mobile|tax|loss|reserve(:[A-Za-z0-9_-]{1,80})?|opening|equity|loan|(revenue|expense):[a-z_]{1,40}';
+  'bank(:[a-z_]{1,40})?|cash|mobile|tax|loss|reserve(:[A-Za-z0-9_-]{1,80})?|opening|equity|loan|empties|(revenue|expense):[a-z_]{1,40}';
 
 export const moneyPlaceSchema = enumSchema('MoneyPlace', 'Where a book keeps money.', {
   BANK: 'In the bank.',
@@ -96,7 +96,7 @@ export type AccountClass = 'ASSET' | 'LIABILITY' | 'EQUITY' | 'INCOME' | 'EXPENS
 
 /** The first part of an account's name gives its class. A `surplus` that was shared out reduces equity. */
 const classes: Readonly<Record<AccountClass, readonly string[]>> = {
-  ASSET: ['bank', 'cash', 'mobile', 'party', 'asset', 'action'],
+  ASSET: ['bank', 'cash', 'mobile', 'party', 'asset', 'action', 'empties'],
   LIABILITY: ['tax', 'loan'],
   EQUITY: ['reserve', 'opening', 'equity', 'capital', 'grant', 'surplus'],
   INCOME: ['revenue', 'use', 'income'],
@@ -110,7 +110,7 @@ const classes: Readonly<Record<AccountClass, readonly string[]>> = {
  */
 export function classOfAccount(account: string, balance = 0): AccountClass {
   const [group = ''] = account.split(':');
-  if (balance < 0 && (group === 'party' || group === 'action')) return 'LIABILITY';
+  if (balance < 0 && ['party', 'action', 'empties'].includes(group)) return 'LIABILITY';
   if (balance > 0 && group === 'tax') return 'ASSET';
   const accountClass = (Object.keys(classes) as AccountClass[]).find((name) => classes[name].includes(group));
   if (!accountClass) throw new Error(`The chart of accounts has no account ${account}.`);

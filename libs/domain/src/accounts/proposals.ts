@@ -19,7 +19,7 @@ type Figures = Pick<Entry, 'party' | 'kind' | 'undoes' | 'amount' | 'against' | 
 function transferAccounts({ amount, against, to, action }: Figures): { readonly from?: string; readonly to?: string } {
   if (against === undefined || to === undefined) return {};
   const isIncomeOrExpense = categoryOfAccount(to) !== undefined;
-  if (action || isIncomeOrExpense) return {};
+  if ((action && against !== 'empties') || isIncomeOrExpense) return {};
   if (amount.minor > 0) return { from: codeOfAccount(against), to: codeOfAccount(to) };
   return { from: codeOfAccount(to), to: codeOfAccount(against) };
 }

@@ -218,6 +218,7 @@ export const commonRefusals = {
     'A consortium’s loss can’t be entered as a transfer, because its members decide on spending. Enter it as an outgoing payment to the party BOOK with the consortium’s id.',
     'to',
   ],
+  ABOVE_DEPOSITS: ['Suppliers owe only {claim} for empties. Enter that amount or less.', 'amount'],
   ABOVE_OPEN: ['Only {open} of this bill is open. Enter that amount or less.', 'amount'],
   CORRECTION_WAITS: ['A correction of this entry waits already. Have it approved or withdraw it first.', 'REFRESH'],
   ALREADY_REVERSED: ['This was reversed already.', 'itemId', 'REFRESH'],

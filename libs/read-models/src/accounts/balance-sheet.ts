@@ -12,7 +12,7 @@ export const balanceSheetShape = defineDocument(
   {
     money: described(moneySchema, 'The money in the bank, in cash and in mobile accounts.'),
     receivables: described(moneySchema, 'What members and others owe.'),
-    assets: described(moneySchema, 'The value of assets after depreciation.'),
+    assets: described(moneySchema, 'The value of assets after depreciation, and the deposits on empties.'),
     unshared: described(
       moneySchema,
       'What joint actions cost beyond what their members were charged. Negative if members were charged more.',
@@ -48,7 +48,7 @@ export function buildBalanceSheet(
   return {
     money: debit(sumAccounts(/^(bank(:.+)?|cash|mobile)$/)),
     receivables: debit(debts),
-    assets: debit(sumAccounts(/^asset:/)),
+    assets: debit(sumAccounts(/^(asset:|empties$)/)),
     unshared: debit(sumAccounts(/^action:/)),
     payables: credit(sumAccounts(/^(party:|loan$)/) - debts),
     tax: credit(sumAccounts(/^tax$/)),

@@ -82,6 +82,6 @@ export function describeOwnBusiness(item: ItemData): OwnFields {
     const categoryField = classOfAccount(categoryAccount) === 'INCOME' ? 'incomeCategory' : 'expenseCategory';
     return { categoryAccount, [categoryField]: category };
   }
-  const isPlainTransfer = kind === 'TRANSFER' && !action && amount.minor > 0;
+  const isPlainTransfer = kind === 'TRANSFER' && (!action || counterAccount === 'empties') && amount.minor > 0;
   return isPlainTransfer ? ifSet({ fromAccount: counterAccount, toAccount: targetAccount }) : {};
 }

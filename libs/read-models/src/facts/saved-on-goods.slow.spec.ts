@@ -139,10 +139,10 @@ describe('A deposit changes no saving', () => {
     story.does(domain.RecordRoundEmpties, { enterpriseId: first, lines, isFromEarlierRounds: true });
   }
 
-  it('once the supplier has credited the crates that a member returned', async () => {
+  it('before or after the supplier has credited the crates that a member returned', async () => {
     const story = billRound({ ...flour, deposit: price('3') }, 2);
     returnEmpties(story, 'FLOUR');
-    expect(await resultsOf(story.billed())).toMatchObject({ saved: etb(20 - 6) });
+    expect(await resultsOf(story.billed())).toMatchObject({ saved: etb(20) });
     const freeLines = [{ name: 'Crates', amount: etb(-6), taxRate: '0', borneBy: 'ASSOCIATION' as const }];
     story
       .opened()
@@ -153,16 +153,16 @@ describe('A deposit changes no saving', () => {
     expect(await resultsOf(story.billed())).toMatchObject({ saved: etb(30) });
   });
 
-  it('once a later invoice credits empties that came back by their deposit', async () => {
+  it('before or after a later invoice credits empties that came back by their deposit', async () => {
     const story = billRound(article('JAM', '10', { deposit: price('3') }), 2);
     story.does(domain.RecordRoundEmpties, { enterpriseId: first, byDeposit: { deposit: price('3'), quantity: 2 } });
     story.does(domain.BillRound, {}, treasurer);
-    expect(await resultsOf(story)).toMatchObject({ saved: etb(-6) });
+    expect(await resultsOf(story)).toMatchObject({ saved: etb(0) });
     const freeLines = [{ name: 'Jars', amount: etb(-6), taxRate: '0', borneBy: 'ASSOCIATION' as const }];
     story.opened().closedWith({ JAM: 2 }).ordered().received();
     story.invoice({ freeLines, total: etb(20) });
     expect(await resultsOf(story.billed())).toMatchObject({ saved: etb(0) });
-    expect([story.balance('loss'), story.balance('reserve')]).toEqual([6_00, -6_00]);
+    expect([story.balance('loss'), story.balance('reserve')]).toEqual([0, 0]);
   });
 
   it('if the crates are the association’s own', async () => {
@@ -202,9 +202,9 @@ describe('Goods without a shop price give neither a saving nor a loss', () => {
     });
     expect(await resultsOf(story.billed())).toMatchObject({ saved: etb(0), uncounted: etb(20) });
   });
+});
 
-  it('if mediators waive the deposit on the association’s own crates', async () => {
-    const story = sellFromShelf(new RoundStory().agreed([salt]), { name: 'Crate', deposit: price('6') });
-    expect(await resultsOf(lowerBill(story, 0))).toMatchObject({ saved: etb(0), uncompared: etb(0) });
-  });
+it('A deposit that mediators waive is a loss, since the crate can still be returned for it', async () => {
+  const story = sellFromShelf(new RoundStory().agreed([salt]), { name: 'Crate', deposit: price('6') });
+  expect(await resultsOf(lowerBill(story, 0))).toMatchObject({ saved: etb(-6), uncompared: etb(0) });
 });

@@ -8,11 +8,12 @@ import type { RoundTables } from './tables';
 
 type Billed = RecordedOfType<RoundEvent, 'RoundMemberBilled'>;
 type Returned = RecordedOfType<RoundEvent, 'RoundEmptiesReturned'>;
+type Moved = RecordedOfType<RoundEvent, 'BasketMoved'>;
 
 const noDeposits = { billed: 0, beyond: 0, unitDeposits: [], hasUnbilledEmpties: false, hasReturnsByDeposit: false };
 
 function updateDeposits(
-  { data: { roundId, enterpriseId }, sequence }: Billed | Returned,
+  { data: { roundId, enterpriseId }, sequence }: Billed | Returned | Moved,
   { deposits }: RoundTables,
   change: (earlier: DepositsDocument) => Partial<DepositsDocument>,
 ): void {
@@ -38,5 +39,18 @@ export function noteEmpties(event: Returned, tables: RoundTables): void {
     beyond: beyondDeposits?.minor ?? beyond,
     hasUnbilledEmpties: true,
     hasReturnsByDeposit: hasReturnsByDeposit || byDeposit !== undefined,
+  }));
+}
+
+/** The billed amounts follow with the two members' next documents. */
+export function moveDeposits(event: Moved, tables: RoundTables): void {
+  const { roundId, fromEnterpriseId, empties = [] } = event.data;
+  const moved = tables.deposits.get([roundId, fromEnterpriseId]);
+  if (!moved || empties.length === 0) return;
+  tables.deposits.put([roundId, fromEnterpriseId], { ...moved, beyond: 0, hasUnbilledEmpties: true });
+  updateDeposits(event, tables, ({ beyond, hasReturnsByDeposit }) => ({
+    beyond: beyond + moved.beyond,
+    hasUnbilledEmpties: true,
+    hasReturnsByDeposit: hasReturnsByDeposit || moved.hasReturnsByDeposit,
   }));
 }

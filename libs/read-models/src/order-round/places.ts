@@ -71,3 +71,12 @@ export function choosePlace(event: Event<'RoundPlaceChosen'>, tables: RoundTable
     round = tables.rounds.get(roundIdOf(round.agreementId, round.number + 1));
   } while (round && inheritsChoice(round));
 }
+
+/** A moved basket stays at its place, unless the right member has one of its own. */
+export function movePlace({ data }: Event<'BasketMoved'>, { placeChoices }: RoundTables): void {
+  const choices = placeChoices.get(data.roundId);
+  const choice = choices?.members[data.fromEnterpriseId];
+  if (!choices || !choice) return;
+  const moved = { [data.enterpriseId]: { placeId: choice.placeId, name: choice.name } };
+  placeChoices.put(data.roundId, { ...choices, members: { ...moved, ...choices.members } });
+}

@@ -12,10 +12,10 @@ import {
   withSealPlaces,
   type FoldsInto,
 } from '../documents';
-import { addBilledDeposits, noteEmpties } from './deposits';
+import { addBilledDeposits, moveDeposits, noteEmpties } from './deposits';
 import type { AnswerDocument, OrderRoundDocument } from './documents';
 import { setExtra } from './extras';
-import { carryChoices, choosePlace, setPlaces } from './places';
+import { carryChoices, choosePlace, movePlace, setPlaces } from './places';
 import type { RoundTables } from './tables';
 
 type Event<Type extends RoundEvent['type']> = RecordedOfType<RoundEvent, Type>;
@@ -69,6 +69,15 @@ function takeNewerPrices({ data }: Event<'RoundPricesChanged'>, { rounds }: Roun
   rounds.put(roundId, { ...round, ...prices, progress });
 }
 
+function moveBelongings(event: Event<'BasketMoved'>, tables: RoundTables): void {
+  const { roundId, fromEnterpriseId, enterpriseId } = event.data;
+  moveDeposits(event, tables);
+  movePlace(event, tables);
+  const notice = { roundId, enterpriseId, since: event.sequence, at: event.occurredAt };
+  for (const notices of [tables.handOuts, tables.askedTakings])
+    if (notices.get([roundId, fromEnterpriseId])) notices.put([roundId, enterpriseId], notice);
+}
+
 /** Moves a basket that was entered for the wrong member. If the round is billed already, an officer has work again. */
 function moveBasket(event: Event<'BasketMoved'>, tables: RoundTables): void {
   const { roundId, fromEnterpriseId, enterpriseId } = event.data;
@@ -76,6 +85,7 @@ function moveBasket(event: Event<'BasketMoved'>, tables: RoundTables): void {
   const eventOfWrongMember = { ...event, data: { ...event.data, enterpriseId: fromEnterpriseId } };
   storeAnswer(event, tables, { status, mended: { how: 'ADDED', at: event.occurredAt } });
   storeAnswer(eventOfWrongMember, tables, { status: 'EMPTY', mended: { how: 'REMOVED', at: event.occurredAt } });
+  if (event.data.empties) moveBelongings(event, tables);
   tables.rounds.update(roundId, ({ billedAt, work, invoices }) => ({
     work: billedAt ? 'WAITS' : work,
     invoices: invoices.map((paper) => {

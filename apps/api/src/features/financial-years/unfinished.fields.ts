@@ -61,12 +61,16 @@ export const unfinishedWork = defineField('Query', 'unfinishedWork', {
     const overdrawnAmounts = balances
       .filter(([account, minor]) => isMoneyAccount(account) && minor < 0)
       .map(([, minor]) => -minor);
+    const deposits = balances
+      .filter(([account, minor]) => account === 'empties' && minor > 0)
+      .map(([, minor]) => minor);
     const items = await book.queries.unfinishedItems(year.endsAt);
     const unfinishedEntries: UnfinishedWork[] = [
       ...items.map(({ kind, count, minor }) => summarize(kind, [minor], count)),
       summarize('UNAPPROVED_INVOICES', await listWaitingInvoiceAmounts(book, models)),
       summarize('UNSHARED_COSTS', unsharedAmounts),
       summarize('NEGATIVE_MONEY', overdrawnAmounts),
+      summarize('UNCREDITED_EMPTIES', deposits),
       { kind: 'UNINVOICED_ORDERS', count: await countUnbilled(book, year.endsAt, models), amount: null },
     ];
     return sortBy(unfinishedEntries, [({ kind }) => orderOfKinds.indexOf(kind)]).filter(({ count }) => count > 0);

@@ -6,7 +6,9 @@ import { Type } from '@sinclair/typebox';
 import {
   agreedAmount,
   BillRound,
-  calculateRoundBills,
+  bookOf,
+  ownAccountStream,
+  type AccountState,
   calculateAssociationCost,
   figuresToAccept,
   mostFiguresAtOnce,
@@ -53,29 +55,29 @@ const billingShape = defineDocument('RoundBilling', 'What all members of a round
  * Returns the totals that members were billed. If the round has changed since, it calculates those of the next billing.
  * `borne` is the amount that the association bears itself.
  */
-function findTotals(round: Round, articles: Articles) {
-  if (round.isUnbilled) {
-    const { sums } = calculateRoundBills(round, articles);
-    return { sums, ...calculateAssociationCost(round, articles, sums) };
-  }
+function findTotals(round: Round, articles: Articles, account: AccountState) {
+  if (round.isUnbilled) return calculateAssociationCost(round, articles, account);
   const { sums, borne, supplierTotal } = orThrow(round.billing, 'the billing of a billed round');
   return { sums, borne: borne.minor, supplierTotal: supplierTotal.minor };
 }
 
-/** Calculates all figures of the billing. The result is cached for each state of the round. */
+/** Calculates all figures of the billing. The result is cached for each state of the round and of its book. */
 const billingFigures = oncePerState((round: Round) =>
-  oncePerState((articles: Articles) => {
-    const { currency, isUnbilled } = round;
-    const invoice = standingInvoice(round, articles);
-    const { sums, ...totals } = findTotals(round, articles);
-    const amounts = {
-      ...totals,
-      agreed: agreedAmount(round, articles),
-      invoiced: calculateInvoiceNet(invoice),
-      supplierFreight: invoice.freight,
-    };
-    return { isBilled: !isUnbilled, ...toShownSums(sums, currency), ...asMoney(amounts, currency) };
-  }),
+  oncePerState((articles: Articles) =>
+    oncePerState((account: AccountState) => {
+      const { currency, isUnbilled } = round;
+      const invoice = standingInvoice(round, articles);
+      const { sums, borne, supplierTotal } = findTotals(round, articles, account);
+      const amounts = {
+        borne,
+        supplierTotal,
+        agreed: agreedAmount(round, articles),
+        invoiced: calculateInvoiceNet(invoice),
+        supplierFreight: invoice.freight,
+      };
+      return { isBilled: !isUnbilled, ...toShownSums(sums, currency), ...asMoney(amounts, currency) };
+    }),
+  ),
 );
 
 export const billing = defineField(orderRoundShape, 'billing', {
@@ -86,7 +88,9 @@ export const billing = defineField(orderRoundShape, 'billing', {
   waitsFor: [],
   async answer(viewer, { id }, models) {
     const { round, articles } = await loadRound(id, models);
-    return viewer.seesTotals && round.receipt ? billingFigures(round)(articles) : null;
+    if (!viewer.seesTotals || !round.receipt) return null;
+    const account = await models.load<AccountState>(ownAccountStream(models.association, bookOf(id)));
+    return billingFigures(round)(articles)(account.state);
   },
 });
 

@@ -17,6 +17,7 @@ import { isOnHold } from '../state/disputed-bills';
 import { billsNamedBy } from '../state/increases';
 import { accountApproval, type AccountRule, hasInterest, partyAndBook } from './account-command';
 import { coverRefusal } from './cover';
+import { emptiesRefusal } from './empties';
 import { jointActionSchema } from './enter-payment';
 import type { OnItem } from './entries';
 import { aboveBillRefusal } from './foreign-payment';
@@ -68,6 +69,7 @@ const isStillPossible: AccountRule<Confirming> = ({ now, data: { itemId, party, 
     const alreadyReversedRefusal = reversalRefusal(accountOfReplaced(state, known), reversedId);
     if (alreadyReversedRefusal) return alreadyReversedRefusal;
   }
+  if (entry.against === 'empties') return emptiesRefusal(withoutReplaced(state, entry, now), entry);
   const isPlainReversal = undoes !== undefined;
   if (isPlainReversal) return undefined;
   if (kind === 'WRITE_OFF') return writeOffRefusal(withoutReplaced(state, entry, now), entry);

@@ -23,6 +23,7 @@ import type { AccountEvent } from '../events';
 import { findItem, type AccountState, type OpenAccount } from '../state/account';
 import { dateField, dateRefusal } from '../state/dates';
 import { allItems } from '../state/items';
+import { emptiesRefusal, losingRoundField } from './empties';
 import { isValidAmount, newItemId, statementFields } from './entries';
 import { canReplace, onceReplaced, replacesField } from './replacing';
 import { accountOfPlace, bankAccountFor, bankAccountRefusal, bankNamesField } from '../years/bank-accounts';
@@ -38,6 +39,8 @@ const ownAccountSchema = enumSchema('OwnAccount', 'An account of the book itself
   LOSS: 'The book’s own losses. Below zero, its own gains.',
   LOAN: 'What the book has borrowed. A loan comes in from LOAN to BANK, and is paid back from BANK to LOAN.',
   EQUITY: 'Capital that members paid into the book itself. It comes in and is paid back as a loan is.',
+  EMPTIES:
+    'The deposits that suppliers owe for empties. A transfer to LOSS gives them up. One to BANK, CASH or MOBILE records that they were paid back.',
 });
 
 const transfer = objectSchema({
@@ -64,6 +67,15 @@ const isNotInFuture: Rule = ({ data, now }) => dateRefusal(data.datedAt, now);
 const sourceOf = ({ from, fromBankAccount }: Transfer) => ({ through: from, bankAccount: fromBankAccount });
 const targetOf = ({ to, toBankAccount }: Transfer) => ({ through: to, bankAccount: toBankAccount });
 
+const toItem = (data: Transfer) => ({
+  kind: 'TRANSFER' as const,
+  amount: data.amount,
+  against: accountOfPlace(sourceOf(data)),
+  to: accountOfPlace(targetOf(data)),
+});
+
+const fitsDeposits: Rule = ({ data }, state) => emptiesRefusal(state, toItem(data));
+
 const bankAccountsExist: Rule = ({ data }, _state, known) =>
   bankAccountRefusal(sourceOf(data), 'fromBankAccount', known) ??
   bankAccountRefusal(targetOf(data), 'toBankAccount', known);
@@ -81,7 +93,7 @@ const isEquity = (account: Transfer['to']): boolean => ['LOSS', 'RESERVE', 'EQUI
  */
 const keepsMoneyOfConsortium: Rule = ({ data: { from, to } }, _state, { owner }) => {
   const isConsortiumsBook = owner !== undefined;
-  const takesMoneyOut = isEquity(to) && !isEquity(from);
+  const takesMoneyOut = isEquity(to) && !isEquity(from) && from !== 'EMPTIES';
   return isConsortiumsBook && takesMoneyOut ? refusal('ENTER_PAYMENT') : undefined;
 };
 
@@ -125,20 +137,18 @@ export const EnterTransfer = defineCommand<Transfer, AccountState, CategoryLooku
     mayRepay,
     canReplace,
     onceReplaced(repaysWhatIsOwed),
+    onceReplaced(fitsDeposits),
   ],
-  decide: ({ id, data }, state, known) => {
+  decide: ({ id, now, data }, state, known) => {
     const entered = omit(data, ['from', 'to', 'fromBankAccount', 'toBankAccount']);
     const { book: partyId = associationBook } = entered;
-    const item = {
-      kind: 'TRANSFER' as const,
-      against: accountOfPlace(sourceOf(data)),
-      to: accountOfPlace(targetOf(data)),
-    };
+    const item = toItem(data);
+    const round = losingRoundField(state, item, data.datedAt ?? now);
     const names = bankNamesField(known, item, findItem(state, data.replaces));
     const whose = { party: { kind: 'BOOK' as const, id: partyId }, partyId };
     return accept({
       type: 'ItemEntered',
-      data: { ...entered, ...whose, itemId: newItemId(id), ...item, ...names },
+      data: { ...entered, ...whose, itemId: newItemId(id), ...item, ...round, ...names },
     });
   },
 });

@@ -11,13 +11,16 @@ import { systemOnly } from '../../framework/system-only';
 import { isJointAction } from '../chart';
 import { ItemEntered, ofAccount, partySchema, type AccountEvent, type Party } from '../events';
 import { reverseReplaced } from '../rules/confirmed-items';
-import { Postings } from '../rules/postings';
-import { findItem, noAccount, reversibleAmount, type AccountState, type Item } from '../state/account';
+import { buildReversal, Postings } from '../rules/postings';
+import { findItem, noAccount, type AccountState, type Item } from '../state/account';
 import { paymentOfDifference } from '../state/item-ids';
 import type { AccountRule, PartyLookups } from './account-command';
+import { emptiesRefusal } from './empties';
 
-export const reversalRefusal = (state: AccountState, id: string) =>
-  reversibleAmount(requireExisting(state).items, id) === 0 ? refusal('ALREADY_REVERSED') : undefined;
+export function reversalRefusal(state: AccountState, id: string) {
+  const reversal = buildReversal(requireExisting(state), id, id);
+  return reversal.amount.minor === 0 ? refusal('ALREADY_REVERSED') : emptiesRefusal(state, reversal);
+}
 
 /**
  * Returns why a person may not reverse an item, or undefined if they may. An item that a joint action posted can be
@@ -31,11 +34,12 @@ export function refusalToReverse(state: AccountState, id: string) {
 }
 
 /** Whether the item is a debt from a joint action, or a line of dues or of an opening list. */
-function isPostedBySystem({ action, kind }: Item): boolean {
+function isPostedBySystem({ action, kind, against, to, minor, undoes }: Item): boolean {
   // The book's own bills and claims have no `action`.
   if (!action) return false;
   const isOpeningBalance = kind === 'TRANSFER' && !isJointAction(action);
-  return kind === 'OBLIGATION' || isOpeningBalance;
+  const isBilledDeposit = to === 'empties' || (against === 'empties' && minor < 0 && !undoes);
+  return kind === 'OBLIGATION' || isOpeningBalance || isBilledDeposit;
 }
 
 interface Replacing {

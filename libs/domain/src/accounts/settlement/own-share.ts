@@ -1,5 +1,5 @@
 // The association's own part in a purchase: what it bears, the tax that it owes, and its fee.
-import { subtractMoney, type Money } from '@jointly/kernel';
+import { money, negateMoney, type Money } from '@jointly/kernel';
 import type { Action } from '../events';
 import { postTransfer } from './postings';
 import type { Reaction } from '../../framework/process-manager';
@@ -9,6 +9,12 @@ interface OwnShare {
   readonly borne: Money;
   /** The part of `borne` that the reserve covers. The rest is a loss. */
   readonly fromReserve?: Money | undefined;
+  /** The part of that loss which is not for leftovers, so that no sale takes it back. */
+  readonly otherLoss?: Money | undefined;
+  /** What is added to the deposits that suppliers owe for empties. */
+  readonly deposits?: Money | undefined;
+  /** The deposits that had been given up, and came back. */
+  readonly regained?: Money | undefined;
   readonly tax?: Money | undefined;
   readonly fee?: Money | undefined;
 }
@@ -18,13 +24,18 @@ interface OwnShare {
  * `action` has the costs of the joint action that were not charged to members yet.
  * @param id the id of the decision that the transfers follow from. The id of each transfer begins with it.
  */
-export function postOwnShare(action: Action, id: string, { borne, fromReserve, tax, fee }: OwnShare): Reaction[] {
+export function postOwnShare(action: Action, id: string, share: OwnShare): Reaction[] {
+  const { borne, fromReserve, otherLoss, deposits, regained, tax, fee } = share;
+  const leftovers = money(borne.minor - (fromReserve?.minor ?? 0) - (otherLoss?.minor ?? 0), borne.currency);
   // A transfer credits the ledger account `against` and debits the ledger account `to`.
   const transfer = (idSuffix: string, amount: Money | undefined, against: string, to: string): Reaction[] =>
     amount ? postTransfer({ itemId: `${id}_${idSuffix}`, action, amount, against, to }) : [];
   return [
     ...transfer('excess', fromReserve, 'action', 'reserve'),
-    ...transfer('loss', fromReserve ? subtractMoney(borne, fromReserve) : borne, 'action', 'loss'),
+    ...transfer('loss', leftovers, 'action', 'loss'),
+    ...transfer('cost', otherLoss, 'action', 'loss'),
+    ...transfer('deposits', deposits, 'action', 'empties'),
+    ...transfer('regained', regained && negateMoney(regained), 'empties', 'loss'),
     ...transfer('tax', tax, 'tax', 'action'),
     ...transfer('fee', fee, 'reserve', 'action'),
   ];

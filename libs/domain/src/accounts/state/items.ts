@@ -76,9 +76,10 @@ export const isOfAction = ({ action }: Pick<Item, 'action'>, { kind, id }: Actio
 /** The part of its amount that was not reversed, with the sign of the amount. */
 export const signedAmountLeft = ({ minor, left }: Item): number => Math.sign(minor) * left;
 
-/** The indexes `decisions` and `reserve` only mark items, so each files all its items under one fixed key. */
+/** The indexes `decisions`, `reserve` and `store` only mark items, so each files all its items under one fixed key. */
 const decisionsKey = 'outcome_';
 const reserveKey = 'reserve';
+const storeKey = 'store';
 
 /** Commands search items by these keys. The indexes let them unpack few old items, or none. */
 export const itemIndexes = {
@@ -86,6 +87,7 @@ export const itemIndexes = {
   document: ({ document }) => document,
   decisions: ({ itemId }) => (isPostedByDecision(itemId) ? decisionsKey : undefined),
   reserve: ({ against, to }) => (against === 'reserve' || to === 'reserve' ? reserveKey : undefined),
+  store: ({ against, to }) => (against === 'empties' || to === 'empties' || to === 'loss' ? storeKey : undefined),
 } satisfies Record<string, Index<Item>>;
 
 // oxlint-disable-next-line jointly/no-hand-written-idiom -- each posting sorts several times, and sortBy is much slower
@@ -107,6 +109,9 @@ export const itemsOfDecisions = (items: Items): Item[] =>
 /** The items that changed the book's free reserve. */
 export const itemsOfReserve = (items: Items): Item[] =>
   inPostingOrder(valuesBy(items, itemIndexes.reserve, reserveKey));
+
+/** The transfers that changed the book's deposits on empties, or wrote something off. */
+export const itemsOfStore = (items: Items): Item[] => inPostingOrder(valuesBy(items, itemIndexes.store, storeKey));
 
 /** The date of an item, as the member saw it. A bill or credit that is dated back was unknown until its entry. */
 export const findKnownDate = ({ kind, countsFrom, datedAt }: Item): Instant | undefined =>

@@ -33,6 +33,7 @@ export const accountGroupSchema = enumSchema('AccountGroup', 'A group of account
   ...prefixed('EXPENSE', expenseCategorySchema.words),
   ACTION_COSTS: 'Costs of a joint action, including depreciation.',
   LOSSES: 'What was written off, and other losses and gains.',
+  EMPTIES: 'Deposits on empties that suppliers have yet to credit, or that members will get back.',
 });
 export type AccountGroup = Static<typeof accountGroupSchema>;
 
@@ -65,6 +66,7 @@ const groupsByName: Readonly<Record<string, AccountGroup>> = {
   income: 'ACTION_INCOME',
   cost: 'ACTION_COSTS',
   loss: 'LOSSES',
+  empties: 'EMPTIES',
 };
 
 function groupOfParty(partyId: string): AccountGroup {
@@ -90,6 +92,7 @@ export const defaultAccountNumbers: Readonly<Record<AccountGroup, string>> = {
   MEMBERS: '1200',
   OTHER_PARTIES: '1290',
   UNSHARED: '1300',
+  EMPTIES: '1400',
   EQUIPMENT: '1500',
   SUPPLIERS: '2000',
   TAX: '2200',

@@ -1,4 +1,4 @@
-import { pick } from 'es-toolkit';
+import { omit, pick } from 'es-toolkit';
 import { Decimal } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { ProposeSupplyTerms, RecordRoundInvoice, RecordRoundReceipt } from '../../kinds/order-round';
@@ -60,12 +60,14 @@ export const ofRounds = [
     adjust: (data, round, known) => ({ ...data, ...fitFreeGoods(requireExisting(round), resolveAliases(data, known)) }),
   }),
   keeps(RecordRoundInvoice, {
-    fields: ['returned'],
+    fields: ['returned', 'freeLines.*.isRebate'],
     findEarlier(round, { data }, known) {
       const paper = round.status === 'ABSENT' ? undefined : findInvoice(round, data.corrects ?? '');
+      const findLine = (name: string) => paper?.freeLines?.findLast((line) => line.name === name);
+      if (data.freeLines?.length) return { freeLines: data.freeLines.map(({ name }) => findLine(name)) };
       if (!paper?.returned || !data.credits || hasOwnFigures(resolveAliases(data, known), paper)) return undefined;
       return { returned: paper.returned.map((goods) => pick(goods, ['enterpriseId', 'article', 'quantity'])) };
     },
-    adjust: ({ freight: _, ...data }) => ({ ...data, lines: [] }),
+    adjust: (data) => (data.freeLines?.length ? data : { ...omit(data, ['freight']), lines: [] }),
   }),
 ];

@@ -152,7 +152,7 @@ function expectBalancedBooks(story: RoundStory, suppliers = [supplierId]): void 
   const { sums, borne, awaited } = billing!;
   const members = sumBy(story.members, (member) => story.owes(member));
   const cost = (awaited?.minor ?? 0) - sumBy(suppliers, (id) => story.owes(id));
-  expect(members + borne.minor).toBe(cost + sums.fee - story.balance('tax'));
+  expect(members + borne.minor + story.balance('empties')).toBe(cost + sums.fee - story.balance('tax'));
   expect(story.balance(/^action/) + (awaited?.minor ?? 0)).toBe(0);
   expect(sums.freight).toBeLessThanOrEqual(terms.freight.minor);
   expect(salesTax !== undefined || story.balance('tax') === 0).toBe(true);

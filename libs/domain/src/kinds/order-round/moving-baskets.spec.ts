@@ -1,8 +1,8 @@
 import { indexBy } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
-import { approvalsIn, etb, idIn, memberId, paper, RoundStory, treasurer, article } from '../../testing';
+import { approvalsIn, etb, idIn, memberId, paper, price, RoundStory, honey, treasurer, article } from '../../testing';
 import { orderRound } from './aggregate';
-import { BillRound, MoveRoundBasket } from './commands';
+import { BillRound, MoveRoundBasket, RecordRoundEmpties, RecordRoundExtra } from './commands';
 
 const first = memberId(1);
 const wrong = memberId(2);
@@ -64,5 +64,50 @@ describe('A basket that was entered for the wrong member', () => {
   it('can’t be moved to a member that has a basket of its own', () => {
     const move = { fromEnterpriseId: wrong, enterpriseId: first, evidence: paper };
     expect(closed().tries(MoveRoundBasket, move).refusal?.code).toBe('HAS_OWN_BASKET');
+  });
+});
+
+describe('A moved basket of 130, with 30 of deposits', () => {
+  const agreed = () => new RoundStory().agreed([article('JUICE', '10', { deposit: price('3') })]);
+  const delivered = (story = agreed()) => invoiced(story.opened().closedWith({ JUICE: 1 }, { JUICE: 10 }));
+  const byArticle = (count: number) => ({ lines: [{ article: 'JUICE', quantity: String(count) }] });
+  const byDeposit = (quantity: number) => ({ byDeposit: { deposit: price('3'), quantity }, heldElsewhere: etb(30) });
+
+  function returns(story: RoundStory, empties: object, enterpriseId = wrong): RoundStory {
+    story.does(RecordRoundEmpties, { enterpriseId, isFromEarlierRounds: true, ...empties });
+    return story;
+  }
+
+  describe.each([
+    ['by their article', byArticle],
+    ['by their deposit', byDeposit],
+  ])('whose crates came back %s', (_title, crates) => {
+    it.each<[string, (story: RoundStory) => RoundStory]>([
+      ['before the billing', (story) => bills(moves(returns(story, crates(4))))],
+      ['if the bill had them', (story) => moves(bills(returns(story, crates(4))))],
+      ['after their refund', (story) => moves(bills(returns(bills(story), crates(4))))],
+    ])('takes them along %s, and back', (_when, play) => {
+      const story = play(delivered());
+      expect(debts(story)).toEqual([13, 0, 118]);
+      expect(debts(moves(story, right, wrong))).toEqual([13, 118, 0]);
+    });
+
+    it('leaves both members the crates of their earlier baskets', () => {
+      const story = delivered(bills(invoiced(agreed().opened().closedWith({ JUICE: 1 }, { JUICE: 2 }, { JUICE: 2 }))));
+      moves(bills(returns(returns(story, crates(12)), crates(1), right)));
+      expect(debts(story)).toEqual([26, 20, 123]);
+      expect(debts(moves(story, right, wrong))).toEqual([26, 120, 23]);
+    });
+  });
+
+  it('does not take the right member’s own crates back to the other', () => {
+    const story = bills(returns(returns(delivered(), byDeposit(4)), byDeposit(2), right));
+    expect(debts(moves(moves(story), right, wrong))).toEqual([13, 118, -6]);
+  });
+
+  it('takes along the goods that wait for the member’s answer', () => {
+    const story = delivered();
+    story.does(RecordRoundExtra, { ...honey, enterpriseId: wrong, quantity: '1', asksMember: true });
+    expect([...moves(story).round.asked!.keys()]).toEqual([right]);
   });
 });

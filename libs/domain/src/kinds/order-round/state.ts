@@ -144,6 +144,8 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   /** What each member took of each article, where that differs from its share. */
   readonly handOuts: Map<EnterpriseId, Map<string, HandedOut>>;
   readonly empties?: Map<EnterpriseId, Map<string, HandedOut>>;
+  /** The empties that each member had returned before a basket was moved to it. They stay if it moves on. */
+  readonly ownEmpties?: Map<EnterpriseId, Map<string, string>>;
   /** The part of each member's empties that a second person approved beyond its paid deposits. */
   readonly beyondDeposits?: Map<EnterpriseId, Money>;
   /** The articles that are not on the price list, or have another price, by their codes. */

@@ -205,6 +205,7 @@ export const unfinishedShape = defineDocument('UnfinishedWork', 'Something to lo
       DISPUTED_ITEMS: 'Bills are disputed.',
       OVERDUE_DEBTS: 'Debts that were overdue at the end of the year are still unpaid.',
       NEGATIVE_MONEY: 'The bank, the cash box or mobile money is below zero.',
+      UNCREDITED_EMPTIES: 'Suppliers have not credited deposits. Give them up if the empties are gone.',
     }),
     'Its kind. Each value of the enum says what it means.',
   ),

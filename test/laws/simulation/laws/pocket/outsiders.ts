@@ -27,7 +27,7 @@ export function sumUsedUp(pocket: Pocket): number {
   const gifts = sumTransfers(pocket, 'grant', 'asset') + forgivenPrice;
   // The account `action` has the costs that nobody was billed for yet, less what members were asked to pay ahead.
   const prepaid = sumBy(members, (member) => narrowToMember(pocket, member).prepaid);
-  const held = sumBalance(pocket, /^(asset|action):/) + prepaid;
+  const held = sumBalance(pocket, /^(asset:|action:|empties$)/) + prepaid;
   return billsLessProceeds + rentToCome + lostAdvances + openingValues + gifts - sumBalance(pocket, /^tax$/) - held;
 }
 

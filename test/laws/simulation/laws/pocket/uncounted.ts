@@ -67,20 +67,19 @@ function readAsBilled(pocket: Pocket) {
 }
 
 function checkRounds(pockets: readonly Pocket[], mostSurplus: number): void {
-  const shelf = { leftovers: 0, deposits: 0 };
+  const shelf = { leftovers: 0 };
   for (const { name, round, lines, debts, postings } of sortBy(pockets.flatMap(readAsBilled), [
     'receivedAt',
     'billedAt',
   ])) {
-    const { leftovers, margin, deposits } = calculateStock(round);
-    const heldDeposits = Math.max(deposits, -shelf.deposits);
+    const { leftovers, ...stock } = calculateStock(round);
+    const margin = Math.max(0, stock.margin) + stock.credits;
     const beyondLeftovers = Math.max(0, margin - shelf.leftovers - leftovers);
-    shelf.deposits += heldDeposits;
-    shelf.leftovers = Math.max(0, shelf.leftovers + leftovers - Math.max(0, margin));
+    shelf.leftovers = Math.max(0, shelf.leftovers + leftovers - margin);
     const changesOfBills =
       sumBy(debts, ({ lost }) => lost) +
       sumBy(postings, ({ byDispute, amount }) => (byDispute ? Math.abs(amount.minor) : 0));
-    const withheld = sumAmount(lines, 'uncounted') - heldDeposits;
+    const withheld = sumAmount(lines, 'uncounted');
     const fits =
       withheld <= beyondLeftovers + changesOfBills && withheld >= beyondLeftovers - changesOfBills - mostSurplus;
     requireThat(fits, `${name} leaves ${withheld} uncounted, and took in ${beyondLeftovers} beyond the leftovers.`);

@@ -2,7 +2,6 @@
 // correction. Most rules here make sure that two people have seen every quantity and price that is billed.
 import { Type } from '@sinclair/typebox';
 import { accept, daysAfter, defineIdKind, optional } from '@jointly/kernel';
-import { freeReserve } from '../../../accounts/state/balances';
 import { isNotClusterAgent, requiresRole, getRules } from '../../../authority';
 import type { AccountLookups } from '../../../accounts/lookups';
 import { idSchema, listSchema } from '../../../framework/schemas';
@@ -15,6 +14,7 @@ import { billingEvents } from '../rules/billing';
 import { awaitsInvoice } from '../rules/invoice';
 import { exceedsAgreed } from '../rules/invoice-approval';
 import { noInvoiceWaits } from './invoice-rules';
+import { lookUpBook } from './own-book';
 import { isNotBusy, isReceived, roundCommand, withRound, type RoundLookups, type RoundRule } from './round-command';
 
 const hasUnbilledChanges: RoundRule = ({ isUnbilled }) => (isUnbilled ? undefined : refusal('NOTHING_TO_BILL'));
@@ -85,11 +85,13 @@ export const BillRound = roundCommand<RoundLookups & AccountLookups, typeof bill
   ],
   decide: (command, round, known) => {
     const { id, now } = command;
-    const reserve = freeReserve(known.account.state, { kind: 'orderRound', id: round.roundId });
     const dueAt = daysAfter(now, getRules(known.association).paymentDueDays);
     return accept(
       ...acceptanceEvents(round, command, known),
-      ...billingEvents(round, getRoundArticles(round, known), reserve, { billingId: newBillingId(id), dueAt }),
+      ...billingEvents(round, getRoundArticles(round, known), lookUpBook(command, round, known), {
+        billingId: newBillingId(id),
+        dueAt,
+      }),
     );
   },
 });

@@ -1,16 +1,16 @@
 // A return changes its member's bill in the step that records, approves or voids its credit note. If the round has
 // other unbilled changes, a treasurer checks those and bills them together with the return.
-import { daysAfter, defineIdKind, lookUpFurther, type Command } from '@jointly/kernel';
-import type { AccountLookups } from '../../../accounts/lookups';
-import { freeReserve } from '../../../accounts/state/balances';
+import { daysAfter, defineIdKind, type Command } from '@jointly/kernel';
+import type { AccountState } from '../../../accounts/state/account';
 import { getRules } from '../../../authority';
-import { bookOf, ownAccountStream } from '../../../framework/streams';
 import type { RoundEvent } from '../events';
 import { getRoundArticles } from '../extras/articles';
 import type { Articles } from '../price-list/price-list';
 import { billingEvents, calculateAssociationCost, calculateBillDifferences } from '../rules/billing';
+import { sumClaimed } from '../rules/deposit-claim';
 import { figuresToAccept } from '../extras/figures';
 import { withVoidedPaper, type Round } from '../state';
+import { lookUpBook } from './own-book';
 import type { RoundLookups } from './round-command';
 
 function withoutWaitingPaper(round: Round): Round {
@@ -22,15 +22,17 @@ const hasUncheckedEntry = (entries: Round['empties']) =>
   entries?.some((lines) => lines.some(({ by }) => by !== undefined));
 
 /** A paper that waits or was rejected marks the round as unbilled too, so the figures are compared. */
-function isAsBilled(round: Round, articles: Articles): boolean {
+function isAsBilled(round: Round, articles: Articles, account: AccountState): boolean {
   const { billing, isUnbilled, receipt, handOuts, empties } = round;
   if (!billing) return false;
   if (!isUnbilled) return true;
   if (receipt?.isRecounted || [handOuts, empties].some(hasUncheckedEntry)) return false;
+  const { borne, deposits } = calculateAssociationCost(round, articles, account);
   return (
     figuresToAccept(round, articles).length === 0 &&
     calculateBillDifferences(round, articles).length === 0 &&
-    calculateAssociationCost(round, articles, billing.sums).borne === billing.borne.minor
+    borne === billing.borne.minor &&
+    sumClaimed(deposits) === sumClaimed(billing.deposits)
   );
 }
 
@@ -41,12 +43,9 @@ export function returnBillingEvents(
   known: RoundLookups,
 ): RoundEvent[] {
   const articles = getRoundArticles(before, known);
-  if (!isAsBilled(withoutWaitingPaper(before), articles)) return [];
-  const { roundId } = before;
-  const { account } = lookUpFurther(known, {
-    account: ownAccountStream(association, bookOf(roundId)),
-  }) as AccountLookups;
-  return billingEvents(after, articles, freeReserve(account.state, { kind: 'orderRound', id: roundId }), {
+  const book = lookUpBook({ association }, before, known);
+  if (!isAsBilled(withoutWaitingPaper(before), articles, book.account)) return [];
+  return billingEvents(after, articles, book, {
     billingId: defineIdKind('billing')(id),
     dueAt: daysAfter(now, getRules(known.association).paymentDueDays),
   });

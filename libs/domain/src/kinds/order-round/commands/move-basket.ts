@@ -2,12 +2,16 @@
 import { accept, daysAfter, defineIdKind, type Command } from '@jointly/kernel';
 import { getRules, type MemberLookups } from '../../../authority';
 import { findConsent, mayMove, moveFields, recordMove, type MovedBetween } from '../../../joint-action/moving';
+import { listChanges } from '../../../framework/changes';
 import { noSuch } from '../../../framework/refusals';
 import { getRoundArticles } from '../extras/articles';
+import type { Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { billingEvents } from '../rules/billing';
-import { takesPart, withMovedBasket } from '../rules/moved-basket';
+import { takesPart, withMovedBasket, type BasketMove } from '../rules/moved-basket';
+import { listMovedEmpties } from '../rules/moved-empties';
 import type { Round } from '../state';
+import { lookUpBook } from './own-book';
 import {
   isNotBusy,
   roomRefusal,
@@ -26,21 +30,25 @@ const onlyWrongMemberTakesPart: RoundRule<MovedBetween> = (round, { data }) => {
  * Builds the events that bill the move at once, if the round was billed already. If other changes are unbilled, there
  * are no events, and a treasurer bills the move together with those changes.
  */
-function rebillingEvents({ id, now, data }: Command<MovedBetween>, round: Round, known: RoundLookups) {
+function rebillingEvents({ id, now, association, data }: Command<BasketMove>, round: Round, known: RoundLookups) {
   if (!round.billing || round.isUnbilled) return [];
   const dueAt = daysAfter(now, getRules(known.association).paymentDueDays);
   // The association's reserve pays no more than it did before the move.
-  const freeReserve = 0;
-  return billingEvents(withMovedBasket(round, data), getRoundArticles(round, known), freeReserve, {
+  const book = { ...lookUpBook({ association }, round, known), reserve: 0 };
+  return billingEvents(withMovedBasket(round, data), getRoundArticles(round, known), book, {
     billingId: defineIdKind('billing')(id),
     dueAt,
   });
 }
 
+/** Shows the person who confirms the move which empties follow the basket. */
+export const listMoveChanges = (round: Round, articles: Articles, { fromEnterpriseId }: MovedBetween) =>
+  listChanges({}, { movedEmpties: listMovedEmpties(round, articles, fromEnterpriseId) }, {});
+
 export const MoveRoundBasket = roundCommand<RoundLookups & MemberLookups, typeof moveFields>({
   type: 'MoveRoundBasket',
   description:
-    'A coordinator or treasurer moves a basket that was entered for the wrong member, with the right member’s signed paper. Its goods, freight and bill follow. Somebody who acts for neither member confirms it. It takes two people.',
+    'A coordinator or treasurer moves a basket that was entered for the wrong member, with the right member’s signed paper. Its goods, returned empties, freight and bill follow. Somebody who acts for neither member confirms it. It takes two people.',
   fields: moveFields,
   lookups: withRoundMember,
   allowed: mayMove,
@@ -50,7 +58,8 @@ export const MoveRoundBasket = roundCommand<RoundLookups & MemberLookups, typeof
     const consent = findConsent(command.data);
     // The move is only recorded at first. It is carried out once a second person has confirmed it.
     if (!consent) return recordMove(command, round);
-    const movedEvent = { type: 'BasketMoved' as const, data: { roundId, enterpriseId, fromEnterpriseId, consent } };
-    return accept(movedEvent, ...rebillingEvents(command, round, known));
+    const empties = listMovedEmpties(round, getRoundArticles(round, known), fromEnterpriseId);
+    const data = { roundId, enterpriseId, fromEnterpriseId, consent, empties };
+    return accept({ type: 'BasketMoved' as const, data }, ...rebillingEvents({ ...command, data }, round, known));
   },
 });

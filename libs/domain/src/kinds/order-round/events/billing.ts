@@ -29,6 +29,7 @@ import { unitPriceSchema } from '../../../framework/price';
 import { articleCodeSchema, articleSchema } from '../price-list/article';
 import { goesOn, ofMember, ofRound } from './ordering';
 import { creditedReturnSchema } from './returns';
+import { billedDepositsSchema, billedShelfSchema } from './store';
 
 export const articleQuantitySchema = named(
   'ArticleQuantity',
@@ -41,6 +42,8 @@ export type ArticleQuantity = Static<typeof articleQuantitySchema>;
 const freeGoodsSchema = objectSchema({
   ...articleQuantitySchema.properties,
   unitDecimals: articleSchema.properties.unitDecimals,
+  /** Set if they first go to the members that would get less than was ordered for them. Absent up to 0.6. */
+  fillsOrders: optional(Type.Literal(true)),
 });
 export type FreeGoods = Static<typeof freeGoodsSchema>;
 
@@ -112,6 +115,10 @@ export const freeLineSchema = named(
       MEMBERS: 'The members share it by the value of their goods.',
       ASSOCIATION: 'The association.',
     }),
+    isRebate: optional(
+      Type.Boolean(),
+      'True if a credit for the association is not for empties. Otherwise it first settles the deposits that suppliers owe.',
+    ),
   }),
 );
 export type FreeLine = Static<typeof freeLineSchema>;
@@ -234,8 +241,19 @@ export const RoundBilled = defineEvent('RoundBilled', 'The members of a round we
   borne: moneySchema,
   /** The part of `borne` that the association's reserve pays. */
   fromReserve: moneySchema,
+  /** Both are absent up to 0.6. */
+  deposits: optional(billedDepositsSchema),
+  shelf: optional(billedShelfSchema),
   /** What this billing changes in the association's own accounts. */
-  change: objectSchema({ borne: moneySchema, fromReserve: moneySchema, tax: moneySchema, fee: moneySchema }),
+  change: objectSchema({
+    borne: moneySchema,
+    fromReserve: moneySchema,
+    tax: moneySchema,
+    fee: moneySchema,
+    otherLoss: optional(moneySchema),
+    deposits: optional(moneySchema),
+    regained: optional(moneySchema),
+  }),
 });
 
 export const RoundMemberBilled = defineEvent('RoundMemberBilled', 'A member got an invoice or a credit note.', {

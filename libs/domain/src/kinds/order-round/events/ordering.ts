@@ -153,7 +153,13 @@ export const BasketDropped = defineEvent(
 export const BasketMoved = defineEvent(
   'BasketMoved',
   'A basket that was entered for another member was moved to this one, with its goods and its part of the freight.',
-  { ...ofMember, fromEnterpriseId: enterpriseIdSchema, consent: consentSchema },
+  {
+    ...ofMember,
+    fromEnterpriseId: enterpriseIdSchema,
+    consent: consentSchema,
+    /** The returned empties that follow. Absent up to 0.6, when they stayed, as did goods that awaited an answer. */
+    empties: optional(Type.Array(objectSchema({ article: articleCodeSchema, quantity: quantityValueSchema }))),
+  },
 );
 
 export const BasketsClosed = defineEvent('BasketsClosed', 'The deadline passed, and the baskets are binding.', ofRound);

@@ -3,6 +3,7 @@
 import { mapValues, sumBy } from 'es-toolkit';
 import { indexBy, money, type EnterpriseId } from '@jointly/kernel';
 import { dateTrade } from '../../../accounts/settlement/trade-day';
+import type { AccountState } from '../../../accounts/state/account';
 import type { BilledLine } from '../../../invoices/content';
 import type { RoundData, RoundEvent } from '../events';
 import type { Sums } from '../events/billing';
@@ -10,6 +11,7 @@ import type { Articles } from '../price-list/price-list';
 import { listTakerBaskets, type Round } from '../state';
 import { BriefCache } from './brief-cache';
 import { correctingLines } from '../../../billing/correction';
+import { calculateDeposits, sumClaimed } from './deposit-claim';
 import { calculateFreightWeights, shareFreight } from './freight';
 import {
   awaitedInvoice,
@@ -22,6 +24,7 @@ import { createBasketPricer, calculateMemberBill, keepDeliveredGoods, noSums } f
 import { billsOfBilling, memberBillEvents } from './member-documents';
 import { calculateInvoiceWeights, createLineSharer } from './shared-lines';
 import { listReturns, sumWithheld } from './returns';
+import { divideBorneCost, type OwnBook } from './write-off';
 
 type Billing = RoundData<'RoundBilled'>;
 
@@ -79,10 +82,12 @@ export const calculateBillDifferences = (round: Round, articles: Articles) =>
 /**
  * Calculates what the suppliers get (`supplierTotal`), the cost of goods that they have yet to invoice (`awaited`), and
  * the cost that members don't pay (`borne`). If suppliers charge 1,000 and members pay 900 for goods and 60 for
- * freight, the association bears 40. A negative amount is a gain.
+ * freight, the association bears 40. A negative amount is a gain. Deposits are neither.
+ * @param account the book's own account
  */
-export function calculateAssociationCost(round: Round, articles: Articles, memberSums: Sums) {
-  const { goods, freight, other: otherCharges = 0, tax } = memberSums;
+export function calculateAssociationCost(round: Round, articles: Articles, account: AccountState) {
+  const { bills, sums } = calculateRoundBills(round, articles);
+  const { goods, freight, other: otherCharges = 0, tax } = sums;
   const outstandingInvoice = awaitedInvoice(round, articles);
   // An association that is registered for tax gets the suppliers' tax back. Any other passes it on to its members.
   const isTaxCost = round.salesTax === undefined;
@@ -93,44 +98,50 @@ export function calculateAssociationCost(round: Round, articles: Articles, membe
     : calculateInvoiceNet(outstandingInvoice);
   const invoicedNet = calculateInvoiceNet(combineRecordedInvoices(round)) + sumWithheld(listReturns(round));
   const cost = isTaxCost ? supplierTotal - tax : invoicedNet + awaited;
-  return { supplierTotal, awaited, borne: cost - goods - freight - otherCharges };
+  const deposits = calculateDeposits(round, articles, { bills, supplierTotal }, account);
+  return {
+    sums,
+    supplierTotal,
+    awaited,
+    deposits,
+    borne: cost - goods - freight - otherCharges - sumClaimed(deposits),
+  };
 }
 
-/**
- * Calculates the figures of the event `RoundBilled`.
- * @param reserve the association's free reserve, without what this round added to it
- */
-function calculateBilling(round: Round, articles: Articles, reserve: number): Omit<Billing, 'billingId' | 'dueAt'> {
-  const { roundId, currency, billing: lastBilling, salesTax } = round;
+type OwnFigures = Pick<Billing, 'sums' | 'borne' | 'fromReserve' | 'deposits' | 'shelf'>;
+
+function calculateChange({ billing: last, currency, salesTax }: Round, next: OwnFigures): Billing['change'] {
+  const difference = (read: (figures: OwnFigures) => number) => money(read(next) - (last ? read(last) : 0), currency);
+  return {
+    borne: difference(({ borne }) => borne.minor),
+    fromReserve: difference(({ fromReserve }) => fromReserve.minor),
+    tax: difference(({ sums }) => (salesTax === undefined ? 0 : sums.tax)),
+    fee: difference(({ sums }) => sums.fee),
+    otherLoss: difference(({ shelf }) => shelf?.otherLoss ?? 0),
+    deposits: difference(({ deposits }) => sumClaimed(deposits)),
+    regained: difference(({ deposits }) => deposits?.regained ?? 0),
+  };
+}
+
+/** Calculates the figures of the event `RoundBilled`. */
+function calculateBilling(round: Round, articles: Articles, book: OwnBook): Omit<Billing, 'billingId' | 'dueAt'> {
+  const { roundId, currency, billing: lastBilling } = round;
   const { weights, invoiceWeights, bills, sums } = calculateRoundBills(round, articles);
   const membersWithChanges = bills
     .filter(({ enterpriseId, lines }) => listCorrections(round, enterpriseId, lines).length > 0)
     .map((bill) => ({ enterpriseId: bill.enterpriseId, freight: bill.sums.freight }));
   billsOfBilling.keep(membersWithChanges, articles, indexBy(bills, 'enterpriseId'));
 
-  const { supplierTotal, awaited, borne } = calculateAssociationCost(round, articles, sums);
-  const alreadyPaidFromReserve = Math.max(0, lastBilling?.fromReserve.minor ?? 0);
-  // The reserve holds the gain of an earlier billing, which this billing replaces.
-  const earlierGain = Math.max(0, -(lastBilling?.fromReserve.minor ?? 0));
-  // A gain goes to the reserve. What the reserve can't pay is a loss.
-  const fromReserve = Math.min(borne, Math.max(0, reserve - earlierGain) + alreadyPaidFromReserve);
-
-  const difference = (currentMinor: number, lastMinor = 0) => money(currentMinor - lastMinor, currency);
-  const changeSinceLastBilling = {
-    borne: difference(borne, lastBilling?.borne.minor),
-    fromReserve: difference(fromReserve, lastBilling?.fromReserve.minor),
-    tax: salesTax === undefined ? money(0, currency) : difference(sums.tax, lastBilling?.sums.tax),
-    fee: difference(sums.fee, lastBilling?.sums.fee),
-  };
+  const { supplierTotal, awaited, borne, deposits } = calculateAssociationCost(round, articles, book.account);
+  const { fromReserve, shelf } = divideBorneCost(round, bills, borne, book);
+  const figures = { sums, borne: money(borne, currency), fromReserve: money(fromReserve, currency), deposits, shelf };
   return {
     roundId,
     weights,
     members: membersWithChanges,
-    sums,
     supplierTotal: money(supplierTotal, currency),
-    borne: money(borne, currency),
-    fromReserve: money(fromReserve, currency),
-    change: changeSinceLastBilling,
+    ...figures,
+    change: calculateChange(round, figures),
     ...dateTrade([round.receipt?.receivedAt], lastBilling),
     ...(invoiceWeights.length > 0 && { invoiceWeights }),
     ...(awaited !== 0 && { awaited: money(awaited, currency) }),
@@ -141,10 +152,10 @@ function calculateBilling(round: Round, articles: Articles, reserve: number): Om
 export function billingEvents(
   round: Round,
   articles: Articles,
-  reserve: number,
+  book: OwnBook,
   idAndDueDate: Pick<Billing, 'billingId' | 'dueAt'>,
 ): RoundEvent[] {
-  const billing = { ...calculateBilling(round, articles, reserve), ...idAndDueDate };
+  const billing = { ...calculateBilling(round, articles, book), ...idAndDueDate };
   const documents = memberBillEvents({ ...round, billing: { ...billing, done: 0 } }, articles);
   return [{ type: 'RoundBilled', data: billing }, ...documents];
 }

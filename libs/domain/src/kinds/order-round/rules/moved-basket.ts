@@ -1,12 +1,16 @@
 // What changes if a basket was entered for the wrong member, and is moved to the right one.
 import { Map } from 'immutable';
-import { ifSet, money, type EnterpriseId, type EventId } from '@jointly/kernel';
+import { Decimal, ifSet, money, type EnterpriseId, type EventId } from '@jointly/kernel';
 import { withWaiver } from '../../../accounts/rules/waiver';
 import type { Values } from '../../../framework/changes';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { MovedBetween } from '../../../joint-action/moving';
+import type { RoundData } from '../events';
 import { isInOrder, type Basket, type Round, type SupplierInvoice } from '../state';
+import { moveEmpties } from './moved-empties';
 import { listTakenQuantities } from './quantities';
+
+export type BasketMove = MovedBetween & Pick<RoundData<'BasketMoved'>, 'empties'>;
 
 /** Whether the member has a basket in the order, or takes leftovers. */
 export const takesPart = ({ baskets, handOuts }: Round, member: EnterpriseId): boolean =>
@@ -50,11 +54,23 @@ function withMovedReturns(paper: SupplierInvoice, move: MovedBetween): SupplierI
   return { ...paper, ...ifSet({ returned, replaces }) };
 }
 
+/** The right member is asked to confirm the further goods, in addition to any that it was asked about already. */
+function moveAsked({ asked }: Round, { fromEnterpriseId, enterpriseId }: MovedBetween): Partial<Round> {
+  const moved = asked?.get(fromEnterpriseId);
+  if (!asked || !moved) return {};
+  const own = asked.get(enterpriseId);
+  const totals = moved.map((line, code) => ({
+    ...line,
+    quantity: Decimal.sum(line.quantity, own?.get(code)?.quantity ?? 0).toFixed(),
+  }));
+  return { asked: asked.delete(fromEnterpriseId).set(enterpriseId, own?.merge(totals) ?? totals) };
+}
+
 /**
  * Returns the round after the move. The right member gets the basket, its goods and its part of the freight. Each of
  * the two members that was billed keeps at least an empty hand-out, so that the next billing corrects its bill.
  */
-export function withMovedBasket(round: Round, move: MovedBetween, eventId?: EventId): Round {
+export function withMovedBasket(round: Round, move: BasketMove, eventId?: EventId): Round {
   const { fromEnterpriseId: wrongMember, enterpriseId: rightMember } = move;
   const swap = (id: EnterpriseId): EnterpriseId => {
     if (id === wrongMember) return rightMember;
@@ -71,6 +87,7 @@ export function withMovedBasket(round: Round, move: MovedBetween, eventId?: Even
   return {
     ...withWaiver(round, wrongMember, noWaiver),
     ...moveBaskets(round, move, eventId),
+    ...(move.empties && { ...moveEmpties(round, move, move.empties), ...moveAsked(round, move) }),
     invoices: round.invoices.map((paper) => withMovedReturns(paper, move)),
     allotted: allotted.map(moveEntry),
     replanned: replanned.map(moveEntry),

@@ -1,7 +1,7 @@
 // Calculates what a billed round leaves on the association's shelf, and what it takes in for goods whose saving nobody
 // has proved. Results set the two against each other across rounds. Amounts are in minor units, and include tax unless
 // the association is registered for it.
-import { sumBy, union } from 'es-toolkit';
+import { clamp, sumBy, union } from 'es-toolkit';
 import { Decimal, getOrAdd, sumMinor } from '@jointly/kernel';
 import { sumDecimalTexts } from '../../../framework/decimal-texts';
 import { sumWithTax, type BilledLine } from '../../../invoices/content';
@@ -14,11 +14,17 @@ import { combineRecordedInvoices, linesByArticle } from './invoice';
 import { getReceivedQuantity } from './quantities';
 import { countReturned, listReturns } from './returns';
 
-const sumInBooks = ({ salesTax }: Round, amounts: readonly { minor: number; taxRate: string }[]): number =>
+export type Bills = readonly Pick<MemberBill, 'lines'>[];
+
+/** Keeps an amount between zero and the whole, which may be negative. */
+export const limitToPartOf = (whole: number, minor: number): number =>
+  clamp(minor, Math.min(0, whole), Math.max(0, whole));
+
+export const sumInBooks = ({ salesTax }: Round, amounts: readonly { minor: number; taxRate: string }[]): number =>
   salesTax === undefined ? sumWithTax(amounts) : sumMinor(amounts);
 
 /** Adds up a bill's lines of these kinds for goods that did not come with this round's delivery. */
-function sumFromShelf(round: Round, { lines }: MemberBill, ...kinds: BilledLine['kind'][]): number {
+export function sumFromShelf(round: Round, { lines }: Bills[number], ...kinds: BilledLine['kind'][]): number {
   if (!round.extras) return 0;
   const amounts = lines.flatMap(({ kind, code = '', minor }) => {
     const extra = round.extras?.get(code);
@@ -43,15 +49,19 @@ function calculateUncomparedPart(
 const calculateMargin = (round: Round, bill: MemberBill): number =>
   sumFromShelf(round, bill, 'GOODS') + calculateUncomparedPart(round, bill.sums, bill.sums.fee);
 
+/** Only the deposits that a release up to 0.6 billed are a gain or a cost. The books hold all later ones apart. */
+const limitToGained = ({ billing }: Round, deposits: number): number =>
+  billing?.deposits ? limitToPartOf(0 - (billing.deposits.former?.paid ?? 0), deposits) : deposits;
+
 /** Says what a bill asks for things without a hard baseline, and how much of that the association keeps or holds. */
 export function describeUncompared(round: Round, bill: MemberBill, compared: number) {
   const charges = bill.lines.filter(({ kind }) => kind !== 'EMPTIES' && kind !== 'SUPPLIER_TAX');
   const net = sumMinor(charges) - (baselineClass[round.basis] === 'HARD' ? compared : 0);
-  return { net, kept: calculateMargin(round, bill) + sumFromShelf(round, bill, 'DEPOSIT') };
+  return { net, kept: calculateMargin(round, bill) + limitToGained(round, sumFromShelf(round, bill, 'DEPOSIT')) };
 }
 
 /** The cost of the goods that arrived, and that no member took at the round's own prices. */
-function calculateLeftovers(round: Round, bills: readonly MemberBill[]): number {
+export function calculateLeftovers(round: Round, bills: Bills): number {
   const invoiced = linesByArticle(combineRecordedInvoices(round));
   const takenByCode = new Map<string, string[]>();
   for (const { lines } of bills)
@@ -82,17 +92,18 @@ function sumOwnFreeLines(round: Round): number {
 export function calculateStock(round: Round) {
   const bills = [...round.bills.values()];
   const fromShelf = (...kinds: BilledLine['kind'][]) => sumBy(bills, (bill) => sumFromShelf(round, bill, ...kinds));
-  const deposits = fromShelf('DEPOSIT', 'EMPTIES');
+  const deposits = limitToGained(round, fromShelf('DEPOSIT', 'EMPTIES'));
+  const empties = sumMinor(bills.flatMap(({ lines }) => lines.filter(({ kind }) => kind === 'EMPTIES')));
+  const ownCharges = sumOwnFreeLines(round) + (round.billing?.deposits?.settled ?? 0);
   // Members can pay more for the delivery than it cost, as when their scales show more than the supplier's.
-  const unpaidDelivery = (round.billing?.borne.minor ?? 0) + fromShelf('GOODS') + deposits - sumOwnFreeLines(round);
+  const unpaidDelivery = (round.billing?.borne.minor ?? 0) + fromShelf('GOODS') + deposits - ownCharges;
   const values = { goods: sumBy(bills, ({ sums }) => sums.goods), covered: sumBy(bills, ({ sums }) => sums.covered) };
   const overpaid = calculateUncomparedPart(round, values, Math.max(0, -unpaidDelivery));
   return {
     leftovers: Math.min(calculateLeftovers(round, bills), Math.max(0, unpaidDelivery)),
     margin: sumBy(bills, (bill) => calculateMargin(round, bill)) + overpaid,
     deposits,
-    refunds:
-      fromShelf('EMPTIES') - sumMinor(bills.flatMap(({ lines }) => lines.filter(({ kind }) => kind === 'EMPTIES'))),
-    credits: calculateUncomparedPart(round, values, Math.max(0, -sumOwnFreeLines(round))),
+    refunds: 0 - limitToGained(round, empties - fromShelf('EMPTIES')),
+    credits: calculateUncomparedPart(round, values, Math.max(0, -ownCharges)),
   };
 }

@@ -1,0 +1,31 @@
+// What a billing records about deposits and leftovers. Amounts are the round's totals in minor units, and include tax
+// unless the association is registered for it.
+import { Type, type Static } from '@sinclair/typebox';
+import { optional } from '@jointly/kernel';
+import { objectSchema } from '../../../framework/schemas';
+
+const depositFlows = {
+  /** The deposits that the association paid or refunded, less those that members paid. */
+  paid: Type.Integer(),
+  /** Suppliers' credits that may be for empties. */
+  credits: Type.Integer(),
+};
+
+export const billedDepositsSchema = objectSchema({
+  ...depositFlows,
+  /** The part of `credits` that settles deposits. The rest is a gain. */
+  settled: Type.Integer(),
+  /** The deposits that had been given up, and came back after all. */
+  regained: Type.Integer(),
+  /** What a release up to 0.6 billed as a cost or a gain. The other amounts leave it out. */
+  former: optional(objectSchema(depositFlows)),
+});
+export type BilledDeposits = Static<typeof billedDepositsSchema>;
+
+export const billedShelfSchema = objectSchema({
+  sales: Type.Integer(),
+  /** The part of `sales` that takes a write-off back. Below zero, other rounds sold this round's leftovers. */
+  recovered: Type.Integer(),
+  /** The part of the round's own write-off that is not for leftovers. */
+  otherLoss: Type.Integer(),
+});

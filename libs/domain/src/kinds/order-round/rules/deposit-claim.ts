@@ -1,0 +1,79 @@
+// A deposit is neither a cost nor a gain. What a round pays for deposits beyond what it takes in is a claim of its
+// book, until a supplier's credit in this or a later round settles it. Amounts are in minor units.
+import { clamp } from 'es-toolkit';
+import type { AccountState } from '../../../accounts/state/account';
+import { sumDepositClaim, sumLostDeposits } from '../../../accounts/state/store';
+import type { BilledDeposits } from '../events/store';
+import type { Articles } from '../price-list/price-list';
+import type { Round } from '../state';
+import { combineRecordedInvoices, standingInvoice } from './invoice';
+import { depositAmounts } from './order';
+import { limitToPartOf, sumInBooks, type Bills } from './stock';
+
+function listBilled(articles: Articles, bills: Bills, ...kinds: string[]) {
+  return bills
+    .flatMap(({ lines }) => lines.filter(({ kind }) => kinds.includes(kind)))
+    .map(({ code = '', minor }) => ({ minor, taxRate: articles.get(code)?.depositTaxRate ?? '0' }));
+}
+
+/** The deposits that suppliers invoice and that members get back, less those that members pay. */
+function sumPaid(round: Round, articles: Articles, bills: Bills): number {
+  const invoiced = standingInvoice(round, articles).lines.flatMap((line) => depositAmounts(line, line.quantity));
+  const billed = listBilled(articles, bills, 'DEPOSIT', 'EMPTIES');
+  return sumInBooks(round, [...invoiced, ...billed.map((line) => ({ ...line, minor: -line.minor }))]);
+}
+
+function sumCredits(round: Round): number {
+  const credits = combineRecordedInvoices(round)
+    .freeLines.filter(({ borneBy, amount, isRebate }) => borneBy === 'ASSOCIATION' && amount.minor < 0 && !isRebate)
+    .map(({ amount, taxRate }) => ({ minor: -amount.minor, taxRate }));
+  return sumInBooks(round, credits);
+}
+
+const noDeposits: BilledDeposits = { paid: 0, credits: 0, settled: 0, regained: 0 };
+
+/** Up to 0.6, a billing made deposits a cost and credits a gain. They stay so, and only further ones are a claim. */
+function findLastDeposits(round: Round, articles: Articles, bills: Bills, supplierTotal: number): BilledDeposits {
+  const { billing } = round;
+  if (!billing || billing.deposits) return billing?.deposits ?? noDeposits;
+  const sumRefunds = (ofBills: Bills) => -sumInBooks(round, listBilled(articles, ofBills, 'EMPTIES'));
+  const furtherRefunds = Math.max(0, sumRefunds(bills) - sumRefunds([...round.bills.values()]));
+  const furtherCredits = Math.max(0, billing.supplierTotal.minor - supplierTotal);
+  const former = {
+    paid: sumPaid(round, articles, bills) - furtherRefunds,
+    credits: Math.max(0, sumCredits(round) - furtherCredits),
+  };
+  return { ...noDeposits, former };
+}
+
+/** What the round adds to its book's claim. */
+export const sumClaimed = ({ paid, settled }: BilledDeposits = noDeposits): number => paid - settled;
+
+/** Only a change of the round's own figures settles more or less, so that billing it again moves nothing else. */
+function settle(last: BilledDeposits, paid: number, credits: number, account: AccountState): BilledDeposits {
+  if (paid === last.paid && credits === last.credits) return last;
+  const morePaid = paid - last.paid;
+  const claim = sumDepositClaim(account) + morePaid;
+  const lost = sumLostDeposits(account);
+  const mostSettled = Math.max(0, morePaid) + Math.max(0, credits - last.credits);
+  const settled = clamp(last.settled + clamp(claim + lost, Math.min(0, morePaid), mostSettled), 0, credits);
+  const moreSettled = settled - last.settled;
+  // What comes back beyond the claim had been given up. It is lost again if its credit is withdrawn.
+  const cameBack = Math.max(0, Math.min(moreSettled - claim, moreSettled - morePaid, lost));
+  const withdrawn = Math.max(0, Math.min(0, morePaid) - moreSettled);
+  return { paid, credits, settled, regained: Math.max(0, last.regained + cameBack - withdrawn) };
+}
+
+export function calculateDeposits(
+  round: Round,
+  articles: Articles,
+  { bills, supplierTotal }: { readonly bills: Bills; readonly supplierTotal: number },
+  account: AccountState,
+): BilledDeposits {
+  const last = findLastDeposits(round, articles, bills, supplierTotal);
+  const paid = sumPaid(round, articles, bills);
+  const credits = sumCredits(round);
+  if (!last.former) return settle(last, paid, credits, account);
+  const former = { paid: limitToPartOf(last.former.paid, paid), credits: Math.min(last.former.credits, credits) };
+  return { ...settle(last, paid - former.paid, credits - former.credits, account), former };
+}

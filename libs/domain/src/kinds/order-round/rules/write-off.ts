@@ -1,0 +1,51 @@
+// Divides what the association bears in a round between its reserve and a write-off. Sales from the shelf first take
+// back the leftovers that the book wrote off. Amounts are in minor units.
+import { sumBy } from 'es-toolkit';
+import type { AccountState } from '../../../accounts/state/account';
+import { sumOtherLeftovers } from '../../../accounts/state/store';
+import type { Round } from '../state';
+import { calculateLeftovers, sumFromShelf, type Bills } from './stock';
+
+export interface OwnBook {
+  readonly account: AccountState;
+  /** What the reserve may pay, without what this round added to it. */
+  readonly reserve: number;
+}
+
+/** Leaves out the round's own leftovers at a lower price. */
+function sumShelfSales(round: Round, bills: Bills): number {
+  if (!round.extras) return 0;
+  const isFromShelf = ({ code = '' }) => round.extras?.get(code)?.source === 'SHELF';
+  return sumBy(bills, ({ lines }) => sumFromShelf(round, { lines: lines.filter(isFromShelf) }, 'GOODS'));
+}
+
+/** A sale that is billed again takes back no leftovers that were written off after it. */
+function calculateRecovered(round: Round, sales: number, account: AccountState): number {
+  if (sales === 0 && !round.billing) return 0;
+  const last = round.billing?.shelf ?? { sales: sumShelfSales(round, [...round.bills.values()]), recovered: 0 };
+  const most = Math.max(0, last.recovered) + Math.max(0, sales - last.sales);
+  return Math.min(sales, most, sumOtherLeftovers(account, { kind: 'orderRound', id: round.roundId }));
+}
+
+/** A gain goes to the reserve. What the reserve can't pay is a loss. */
+function calculateReservePart({ billing }: Round, cost: number, reserve: number): number {
+  const alreadyPaid = Math.max(0, billing?.fromReserve.minor ?? 0);
+  // The reserve holds the gain of an earlier billing, which this billing replaces.
+  const earlierGain = Math.max(0, -(billing?.fromReserve.minor ?? 0));
+  return Math.min(cost, Math.max(0, reserve - earlierGain) + alreadyPaid);
+}
+
+/** Up to 0.6, a round's write-off was one amount. It is not divided afterwards. */
+const isFromFormerRelease = ({ billing }: Round): boolean =>
+  billing !== undefined && (!billing.deposits || billing.deposits.former !== undefined);
+
+export function divideBorneCost(round: Round, bills: Bills, borne: number, { account, reserve }: OwnBook) {
+  const sales = sumShelfSales(round, bills);
+  const recovered = calculateRecovered(round, sales, account);
+  const fromReserve = calculateReservePart(round, borne + recovered, reserve);
+  const loss = borne + recovered - fromReserve;
+  const ownSold = sumBy(bills, (bill) => sumFromShelf(round, bill, 'GOODS')) - recovered;
+  const unsold = loss > 0 ? Math.max(0, calculateLeftovers(round, bills) - ownSold) : 0;
+  const otherLoss = isFromFormerRelease(round) ? 0 : Math.max(0, loss - unsold);
+  return { fromReserve, shelf: { sales, recovered, otherLoss } };
+}

@@ -1,0 +1,163 @@
+import * as domain from '@jointly/domain';
+import { article, billAccepting, coordinator, etb, idIn, memberId, price } from '@jointly/domain/testing';
+import { RoundStory, takeExtra, treasurer } from '@jointly/domain/testing';
+import { addUpResults } from '@jointly/indicators';
+import { lookAt } from '../testing/look-at';
+
+const enterpriseId = memberId(1);
+const party = { kind: 'BOOK', id: 'association' } as const;
+const juice = article('JUICE', '10', { priceAlone: price('12'), deposit: price('3') });
+const flour = article('FLOUR', '6', { priceAlone: price('10'), caseSize: '10' });
+
+/** Figures that are not named must be zero. */
+async function expectFigures(story: RoundStory, figures: object): Promise<void> {
+  const { saved } = await lookAt(story, async ({ results }) => addUpResults(await results.lines(), 'ETB'));
+  expect({
+    saved: saved.minor / 100,
+    claim: story.balance('empties') / 100,
+    writtenOff: story.balance('loss') / 100,
+    fees: 0 - story.balance('reserve') / 100,
+    unshared: story.balance(/^action/),
+  }).toEqual({ saved: 0, claim: 0, writtenOff: 0, fees: 0, unshared: 0, ...figures });
+}
+
+const buy = (goods: domain.Article, quantity: number, rules = {}) =>
+  new RoundStory({ rules })
+    .agreed([goods], { fillFrom: '0.5' })
+    .opened()
+    .closedWith({ [goods.code]: quantity })
+    .ordered()
+    .received()
+    .billed();
+
+function refund(story: RoundStory, quantity = '10'): RoundStory {
+  story.does(domain.RecordRoundEmpties, { enterpriseId, lines: [{ article: 'JUICE', quantity }] });
+  return story.billed();
+}
+
+/** The next round brings ten more crates, which save 20. */
+function credit(story: RoundStory, amount: number, line = {}, total = 130 - amount): RoundStory {
+  const freeLines = [{ name: 'Credit', amount: etb(-amount), taxRate: '0', borneBy: 'ASSOCIATION' as const, ...line }];
+  story.opened().closedWith({ JUICE: 10 }).ordered().received();
+  story.invoice({ freeLines, total: etb(total) });
+  return story.billed();
+}
+
+const transfer = (story: RoundStory, amount: number, to: 'LOSS' | 'CASH' | 'RESERVE' = 'LOSS') =>
+  story.tries(domain.EnterTransfer, { from: 'EMPTIES', to, amount: etb(amount), reason: 'They broke.' }, treasurer);
+
+const confirm = (story: RoundStory, itemId: string) => story.tries(domain.ConfirmItem, { party, itemId }, coordinator);
+
+function giveUp(story: RoundStory, amount: number): string {
+  const itemId = idIn(transfer(story, amount), 'itemId');
+  expect(confirm(story, itemId).refusal).toBeUndefined();
+  return itemId;
+}
+
+const reverse = (story: RoundStory, itemId: string) =>
+  story.tries(domain.ReverseItem, { party, itemId, reason: 'They were found.' }, treasurer);
+
+function sell(story: RoundStory, quantity: string, amount: string, more = {}): RoundStory {
+  story.opened().closedWith().does(domain.SkipRoundOrder, {});
+  takeExtra(story, enterpriseId, { name: 'Flour', unit: 'bag', quantity, unitPrice: price(amount), ...more });
+  expect(billAccepting(story).refusal).toBeUndefined();
+  return story;
+}
+
+describe('The deposit on returned crates', () => {
+  it('is a claim that follows their count', async () => {
+    const story = refund(buy(juice, 10));
+    await expectFigures(story, { saved: 20, claim: 30 });
+    await expectFigures(refund(story, '4'), { saved: 20, claim: 12 });
+  });
+
+  it.each([
+    [12, {}, { saved: 40, claim: 18 }],
+    [30, {}, { saved: 40 }],
+    [35, {}, { saved: 45, fees: 5 }],
+    [12, { isRebate: true }, { saved: 52, claim: 30, fees: 12 }],
+  ])('meets a later credit of %d with %j', (amount, line, figures) =>
+    expectFigures(credit(refund(buy(juice, 10)), amount, line), figures),
+  );
+
+  it.each([
+    [{}, 36],
+    [{ salesTax: '0.2' }, 30],
+  ])('includes only tax that is not reclaimed, under the rules %j', async (rules, claim) => {
+    const story = refund(buy({ ...juice, depositTaxRate: '0.2' }, 10, rules));
+    await expectFigures(story, { saved: 20, claim });
+    await expectFigures(credit(story, 30, { taxRate: '0.2' }, 100), { saved: 40 });
+  });
+
+  it('is lost once two people give it up, until they reverse that', async () => {
+    const story = refund(buy(juice, 10));
+    const itemId = idIn(transfer(story, 30), 'itemId');
+    await expectFigures(story, { saved: 20, claim: 30 });
+    confirm(story, itemId);
+    await expectFigures(story, { saved: -10, writtenOff: 30 });
+    confirm(story, idIn(reverse(story, itemId), 'itemId'));
+    await expectFigures(story, { saved: 20, claim: 30 });
+  });
+
+  it('is regained only once if the supplier credits it after all', async () => {
+    const story = refund(buy(juice, 10));
+    const itemId = giveUp(story, 30);
+    await expectFigures(credit(story, 30), { saved: 40 });
+    expect(reverse(story, itemId).refusal?.code).toBe('ALREADY_REVERSED');
+  });
+
+  it('is not lost if the crates that were given up were miscounted', async () => {
+    const story = refund(buy(juice, 10));
+    giveUp(story, 30);
+    await expectFigures(refund(story, '1'), { saved: 17, writtenOff: 3 });
+  });
+
+  it('can be paid back in cash, but never leaves the books twice', async () => {
+    const story = refund(buy(juice, 10));
+    expect(transfer(story, 31).refusal?.code).toBe('ABOVE_DEPOSITS');
+    expect(transfer(story, 1, 'RESERVE').refusal?.field).toBe('to');
+    const waitingId = idIn(transfer(story, 30), 'itemId');
+    confirm(story, idIn(transfer(story, 30, 'CASH'), 'itemId'));
+    expect(confirm(story, waitingId).refusal?.code).toBe('ABOVE_DEPOSITS');
+    await expectFigures(story, { saved: 20 });
+  });
+});
+
+describe('Leftovers of 24 that were written off', () => {
+  it.each([
+    ['4', '6', { saved: 24 }],
+    ['1', '6', { saved: 6, writtenOff: 18 }],
+    ['4', '5', { saved: 20, writtenOff: 4 }],
+    ['4', '8', { saved: 24, fees: 8 }],
+  ])('are taken back by a sale of %s at %s', (quantity, amount, figures) =>
+    expectFigures(sell(buy(flour, 6), quantity, amount), figures),
+  );
+
+  it('are taken back only once', () =>
+    expectFigures(sell(sell(buy(flour, 6), '3', '6'), '3', '6'), { saved: 24, fees: 12 }));
+
+  it.each([{}, { salesTax: '0.1' }])('are taken back with their tax and deposit, under the rules %j', (rules) => {
+    const figures = { taxRate: '0.1', deposit: price('2') };
+    return expectFigures(sell(buy({ ...flour, ...figures }, 6, rules), '4', '6', figures), { saved: 24 });
+  });
+
+  it('are written off again if the sale is corrected', async () => {
+    const story = sell(buy(flour, 6), '4', '8');
+    billAccepting(story.handedOut(enterpriseId, { [story.round.extras!.last()!.code]: 1 }));
+    await expectFigures(story, { saved: 8, writtenOff: 16 });
+  });
+
+  it('leave no write-off below zero if their own round is corrected after the sale', async () => {
+    const story = buy(flour, 6).handedOut(enterpriseId, { FLOUR: 5 }).billed();
+    const { roundId } = story.round;
+    const members = [{ enterpriseId, lines: [{ article: 'FLOUR', quantity: '6' }] }];
+    sell(story, '5', '6').does(domain.RecordRoundHandOut, { roundId, members });
+    story.does(domain.BillRound, { roundId }, treasurer);
+    await expectFigures(story, { saved: 24, fees: 6 });
+  });
+});
+
+it('A sale from the shelf takes back no other cost that was written off', async () => {
+  const story = credit(buy(juice, 10), -2);
+  await expectFigures(sell(story, '1', '6'), { saved: 38, writtenOff: 2, fees: 6 });
+});
