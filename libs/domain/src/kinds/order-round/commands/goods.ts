@@ -63,10 +63,20 @@ const hasValidFreeGoods: RoundRule<Count> = (round, { data: { lines, freeGoods =
     return decimalsRefusal(free, article, field);
   });
 
-const listFreeGoods = (articles: Articles, lines: readonly ArticleQuantity[] = []) =>
+/** Free goods that an earlier release has shared keep their members. */
+function fillsOrdersField({ receipt }: Round, article: string) {
+  const earlier = receipt?.free?.get(article);
+  return (!earlier || earlier.fillsOrders) && { fillsOrders: true as const };
+}
+
+const listFreeGoods = (round: Round, articles: Articles, lines: readonly ArticleQuantity[] = []) =>
   lines
     .filter(({ quantity }) => quantity !== '0')
-    .map((line) => ({ ...line, unitDecimals: getOrThrow(articles, line.article).unitDecimals }));
+    .map((line) => ({
+      ...line,
+      unitDecimals: getOrThrow(articles, line.article).unitDecimals,
+      ...fillsOrdersField(round, line.article),
+    }));
 
 /**
  * Lists the articles that have to be shared among the baskets again, because their quantity has changed. Once goods
@@ -131,7 +141,7 @@ export const RecordRoundReceipt = roundCommand({
     const lines = data.lines.filter(({ article, quantity }) => quantity !== getOrderedQuantity(round, article));
     const differences = Map(lines.map(({ article, quantity }) => [article, quantity]));
     const correction = isCorrection && { isCorrection };
-    const freeGoods = listFreeGoods(listDeliverableArticles(round, known), statedFree);
+    const freeGoods = listFreeGoods(round, listDeliverableArticles(round, known), statedFree);
     const roundWithReceipt = {
       ...round,
       receipt: { receivedAt, recordedBy, differences, free: byArticle(freeGoods), ...correction },

@@ -10,9 +10,19 @@ import { createTieIds } from './ties';
 export const findPaidPlan = ({ allotted, replanned }: Round, article: string) =>
   replanned.get(article) ?? allotted.get(article);
 
-function shareArticle(round: Round, { article, ...free }: FreeGoods): Map<EnterpriseId, Decimal | undefined> {
-  const parts = [...(findPaidPlan(round, article) ?? [])]
-    .map(([member, paid]) => ({ member, number: getOrThrow(round.baskets, member).number, weight: new Decimal(paid) }))
+type Quantities = Iterable<[EnterpriseId, Decimal | string]>;
+
+function shareBy(
+  round: Round,
+  { article, ...free }: FreeGoods,
+  weights: Quantities,
+): Map<EnterpriseId, Decimal | undefined> {
+  const parts = [...weights]
+    .map(([member, weight]) => ({
+      member,
+      number: getOrThrow(round.baskets, member).number,
+      weight: new Decimal(weight),
+    }))
     .filter(({ weight }) => weight.gt(0));
   if (parts.length === 0) return new Map();
   const tieIdOf = createTieIds(
@@ -23,6 +33,23 @@ function shareArticle(round: Round, { article, ...free }: FreeGoods): Map<Enterp
   const tieBreaker = { action: String(round.number), line: article };
   const quantities = allocateQuantity(new Decimal(free.quantity), shares, free.unitDecimals, tieBreaker);
   return new Map(parts.map(({ member, number }) => [member, quantities.get(tieIdOf(number))]));
+}
+
+/** If fewer goods are paid for than were ordered, the free ones make up for that first. */
+function shareArticle(round: Round, free: FreeGoods): Map<EnterpriseId, Decimal | undefined> {
+  const paid = findPaidPlan(round, free.article);
+  const ordered = round.allotted.get(free.article);
+  if (!free.fillsOrders || !paid || !ordered) return shareBy(round, free, paid ?? []);
+  const filled = paid.mergeWith((left, right) => Decimal.max(left, right).toFixed(), ordered);
+  const missing = filled.map((quantity, member) => Decimal.sub(quantity, paid.get(member, '0')));
+  const rest = Decimal.sub(free.quantity, Decimal.sum(0, ...missing.values()));
+  if (rest.lte(0)) {
+    const withoutPart = paid.filter((quantity) => quantity !== '0').map(() => new Decimal(0));
+    const withPart = [...shareBy(round, free, missing)].filter(([, part]) => part?.gt(0));
+    return new Map([...withoutPart, ...withPart]);
+  }
+  const further = shareBy(round, { ...free, quantity: rest.toFixed() }, filled);
+  return new Map([...further].map(([member, part]) => [member, part?.plus(missing.get(member, 0))]));
 }
 
 type Plan = NonNullable<ReturnType<typeof findPaidPlan>>;
