@@ -191,6 +191,7 @@ function Actions({ book, tab }: InBook & { readonly tab: Tab }) {
     <>
       <MenuLink href={book.linkTo('transfer')} label={t('money.forms.transfer.title')} />
       <MenuLink href={book.linkTo('tax')} label={t('money.transfer.TAX')} />
+      <MenuLink href={book.linkTo('empties')} label={t('year.groups.EMPTIES')} />
       {consortium && <MenuLink href={book.linkTo('dues')} label={t('money.tabs.dues')} />}
       {consortium && <MenuLink href={book.linkTo('lend')} label={t('money.lendTitle')} />}
       <MenuLink href={book.linkTo('payments')} label={t('money.tabs.payments')} />

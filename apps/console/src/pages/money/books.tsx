@@ -14,6 +14,7 @@ import { categories } from './categories';
 import { cash } from './payments/cash';
 import { cashFile } from './payments/cash-file';
 import { cashBook } from './cash-book/cash-book';
+import { depositsOnEmpties } from './payments/empties';
 import { lend } from './payments/lend';
 import { openItems } from './open-items/open-items';
 import { openItemsFile } from './open-items/file';
@@ -54,6 +55,7 @@ const lists: BookPages = {
   'annual-statement': printedStatement,
   'close-year': closeYear,
   journal,
+  empties: depositsOnEmpties,
 };
 const forms: BookPages = {
   bank,

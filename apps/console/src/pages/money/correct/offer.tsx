@@ -17,14 +17,14 @@ export const mayChangeAccount = ({ who }: MemberVisit, book: Book, party: { read
  * Returns the name of the form that corrects an item. Returns undefined for loans, reversals, and items that a joint
  * action has posted. It also does so for the difference between a payment and its bill, whose id ends with "_diff".
  */
-export function findCorrectionFormName({ kind, action, batch, categoryAccount, undoes, id }: Item) {
+export function findCorrectionFormName({ kind, action, batch, categoryAccount, undoes, id, fromAccount }: Item) {
   if (undoes || id.endsWith('_diff')) return undefined;
   if (kind === 'WRITE_OFF') return 'writeOff';
   if (batch) return 'batchLine';
   const isPayment = kind.startsWith('PAYMENT') || kind === 'DEPOSIT' || kind === 'ADVANCE';
   // A payment that names a consortium as its joint action is a loan.
   if (isPayment) return action?.__typename === 'Consortium' ? undefined : 'payment';
-  if (action) return undefined;
+  if (action || fromAccount === 'empties') return undefined;
   if (categoryAccount) return 'ownEntry';
   return kind === 'TRANSFER' ? 'transfer' : undefined;
 }

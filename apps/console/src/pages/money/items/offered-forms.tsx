@@ -77,7 +77,7 @@ function PaymentForms({ uncoveredAmount, foreignOpen, ...props }: PaymentFormsPr
 }
 
 /** Whether the item can be reversed on its own page. */
-function isReversible({ id, kind, paidAt, categoryAccount, batch, party, action }: Item): boolean {
+function isReversible({ id, kind, paidAt, categoryAccount, batch, party, action, fromAccount }: Item): boolean {
   const isPayment = Boolean(paidAt);
   if (isPayment) return true;
   // A payment's difference is reversed with the payment.
@@ -87,8 +87,8 @@ function isReversible({ id, kind, paidAt, categoryAccount, batch, party, action 
   // A batch's entry without a party is changed only with its batch.
   const isBoundToBatch = batch && !party;
   if (kind === 'WRITE_OFF' || kind === 'REVERSAL') return !isDifference && !isBoundToBatch;
-  // A joint action's transfer is corrected in that action.
-  return kind === 'TRANSFER' && !action;
+  // A joint action's transfer is corrected in that action, unless people gave up deposits with it.
+  return kind === 'TRANSFER' && (!action || fromAccount === 'empties');
 }
 
 type CorrectionFormsProps = ItemProps &

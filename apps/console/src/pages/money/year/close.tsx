@@ -121,6 +121,7 @@ function Unfinished({ book, work }: InBook & { readonly work: NonNullable<Figure
     DISPUTED_ITEMS: linkTo('disputes'),
     OVERDUE_DEBTS: withQuery(book.linkTo('receive'), { show: 'overdue' }),
     NEGATIVE_MONEY: book.linkTo(),
+    UNCREDITED_EMPTIES: book.linkTo('empties'),
   };
   if (work.length === 0) return <Notice tone="good">{t('year.close.nothingUnfinished')}</Notice>;
   return (

@@ -38,6 +38,7 @@ const document = graphql(`
           name
           taxRate
           borneBy
+          isRebate
           amount {
             amount
             currency

@@ -1,6 +1,6 @@
 // The fields for the lines of an invoice or a credit note.
 import { range } from 'es-toolkit';
-import { Card, FieldGroup, Hidden, Input, type Column } from '../../../components';
+import { Card, Checkbox, FieldGroup, Hidden, Input, type Column } from '../../../components';
 import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { useVisit } from '../../../visit';
 import { LinesTable } from './lines-table';
@@ -73,6 +73,7 @@ interface FreeLinesProps {
     readonly amount: { readonly amount: string };
     readonly taxRate: string | null;
     readonly borneBy: string;
+    readonly isRebate?: boolean | null;
   }[];
 }
 
@@ -103,6 +104,9 @@ export function FreeLines({ currency, lines = [] }: FreeLinesProps) {
         value={lines[index]?.taxRate}
       />
       <Input name={`freeLines.${index}.borneBy`} options={costBearerOptions} value={lines[index]?.borneBy} />
+      <Checkbox name={`freeLines.${index}.isRebate`} checked={lines[index]?.isRebate === true}>
+        {t('round.freeLines.isRebate')}
+      </Checkbox>
     </FieldGroup>
   );
   return (

@@ -40,6 +40,7 @@ const document = graphql(
             name
             taxRate
             borneBy
+            isRebate
             amount {
               amount
             }
@@ -93,9 +94,10 @@ function unchangedFields({ format }: MemberVisit, { number, supplier, freeLines 
     fields[`lines.${row}.taxRate`] = format.typed(taxRate);
     if (row > 0) setMoney(`lines.${row}.unitPrice`, unitPrice);
   }
-  for (const [row, { name, amount, taxRate, borneBy }] of freeLines.entries()) {
+  for (const [row, { name, amount, taxRate, borneBy, isRebate }] of freeLines.entries()) {
     fields[`freeLines.${row}.name`] = name;
     fields[`freeLines.${row}.borneBy`] = borneBy;
+    if (isRebate) fields[`freeLines.${row}.isRebate`] = 'true';
     fields[`freeLines.${row}.taxRate`] = format.typed(taxRate ?? '0');
     fields[`freeLines.${row}.amount.isSigned`] = 'true';
     setMoney(`freeLines.${row}.amount`, amount);

@@ -1,0 +1,73 @@
+// The deposits that suppliers owe for the empties in the store, and the form that gives them up or records their payment.
+import { withQuery } from '../../../address/with-query';
+import { graphql } from '../../../api/graphql';
+import { Card, Form, Input, Notice, Stat, Stats } from '../../../components';
+import { withoutSign } from '../../../parts/money/amounts';
+import { withHeader } from '../../../parts/page-content';
+import type { Money } from '../../../texts/formatter';
+import { useVisit, type MemberVisit } from '../../../visit';
+import type { Book, InBook } from '../book';
+import { loadWaiting } from '../items/waiting';
+import { listTills } from '../till';
+import { AccountingDate } from './pay';
+
+const document = graphql(`
+  query DepositsOnEmpties($book: ID!) {
+    trialBalance(book: $book) {
+      account
+      balance {
+        amount
+        currency
+      }
+    }
+  }
+`);
+
+function DepositsForm({ book, claim }: InBook & { readonly claim: Money }) {
+  const visit = useVisit();
+  const { t } = visit;
+  const tills = Object.entries(listTills(visit, book));
+  const payments = tills.map(([till, account]) => [till, t('money.empties.paidInto', { account })]);
+  const outcomes = { LOSS: t('money.empties.lost'), ...Object.fromEntries(payments) };
+  return (
+    <Card>
+      <Form
+        mutation="enterTransfer"
+        submit={t('money.empties.submit')}
+        values={{ book: book.consortium, from: 'EMPTIES' }}
+        then={book.linkTo('empties')}
+        cancel={book.linkTo()}
+        done={t('money.tax.done')}
+      >
+        <Input name="to" label={t('money.empties.outcome')} options={outcomes} blank="" required />
+        <Input name="amount" currency={book.currency} value={claim} expected={null} size={14} />
+        <Input name="reason" />
+        <AccountingDate />
+      </Form>
+    </Card>
+  );
+}
+
+export async function depositsOnEmpties(visit: MemberVisit, book: Book) {
+  const { t, format } = visit;
+  const { trialBalance } = await visit.query(document, { book: book.id });
+  const nothing = { amount: '0', currency: book.currency };
+  const claim = trialBalance?.find(({ account }) => account === 'empties')?.balance ?? nothing;
+  const waiting = (await loadWaiting(visit, book.id, book.id)).filter(({ fromAccount }) => fromAccount === 'empties');
+  const label = t(Number(claim.amount) < 0 ? 'year.liabilities.EMPTIES' : 'year.assets.EMPTIES');
+  return withHeader(
+    { back: book.back, title: t('year.groups.EMPTIES'), note: t('money.empties.help'), isNarrow: true },
+    <>
+      <Stats>
+        <Stat label={label} value={withoutSign(claim)} />
+      </Stats>
+      {waiting.map(({ kind, amount }) => (
+        <Notice tone="wait">
+          {t('money.item.waiting', { kind: t(`money.entryKinds.${kind}`), amount: format.money(amount) })}
+        </Notice>
+      ))}
+      {book.mayRecord && Number(claim.amount) > 0 && <DepositsForm book={book} claim={claim} />}
+      <a href={withQuery(book.linkTo('payments'), { show: 'corrections' })}>{t('money.empties.earlier')}</a>
+    </>,
+  );
+}
