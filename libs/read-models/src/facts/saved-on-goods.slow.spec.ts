@@ -205,6 +205,6 @@ describe('Goods without a shop price give neither a saving nor a loss', () => {
 });
 
 it('A deposit that mediators waive is a loss, since the crate can still be returned for it', async () => {
-  const story = sellFromShelf(new RoundStory().agreed([salt]), { name: 'Crate', deposit: price('6') });
+  const story = sellFromShelf(new RoundStory().agreed([flour]), { name: 'Crate', deposit: price('6') });
   expect(await resultsOf(lowerBill(story, 0))).toMatchObject({ saved: etb(-6), uncompared: etb(0) });
 });

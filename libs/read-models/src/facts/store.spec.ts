@@ -149,10 +149,10 @@ describe('Leftovers of 24 that were written off', () => {
 
   it('leave no write-off below zero if their own round is corrected after the sale', async () => {
     const story = buy(flour, 6).handedOut(enterpriseId, { FLOUR: 5 }).billed();
-    const { roundId } = story.round;
+    const firstRound = { roundId: story.round.roundId };
     const members = [{ enterpriseId, lines: [{ article: 'FLOUR', quantity: '6' }] }];
-    sell(story, '5', '6').does(domain.RecordRoundHandOut, { roundId, members });
-    story.does(domain.BillRound, { roundId }, treasurer);
+    sell(story, '5', '6').does(domain.RecordRoundHandOut, { ...firstRound, members });
+    story.does(domain.BillRound, { ...firstRound, isBeforeInvoice: false }, treasurer);
     await expectFigures(story, { saved: 24, fees: 6 });
   });
 });

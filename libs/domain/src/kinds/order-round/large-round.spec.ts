@@ -19,10 +19,15 @@ story.ordered().received();
 function beginBilling() {
   const readPrice = jest.fn(() => price('2'));
   const articles = story.articles.set('A0', Object.defineProperty({ ...listed[0]! }, 'priceAlone', { get: readPrice }));
-  const [first, ...documents] = billingEvents(story.round, articles, 0, {
-    billingId: 'billing_1',
-    dueAt: story.world.now,
-  });
+  const [first, ...documents] = billingEvents(
+    story.round,
+    articles,
+    { account: { status: 'ABSENT' }, reserve: 0 },
+    {
+      billingId: 'billing_1',
+      dueAt: story.world.now,
+    },
+  );
   const billing = { ...(first!.data as RoundData<'RoundBilled'>), done: documents.length };
   return { round: { ...story.round, billing }, articles, readPrice };
 }
