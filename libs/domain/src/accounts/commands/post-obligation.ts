@@ -2,11 +2,11 @@
 // correction of earlier ones, or a cancellation, which has no amount. `rules/obligation.ts` explains its fields.
 // An obligation names the item that it cancels in `undoes`. A "reduction" is an item by which the decision on a dispute
 // lowered a bill.
-import { accept, money, ifSet, type Cause, type Command, type Instant, type Money } from '@jointly/kernel';
+import { accept, money, ifSet, type Cause, type Instant, type Money } from '@jointly/kernel';
 import { getRules, type AssociationLookups } from '../../authority';
 import { withAssociation } from '../../framework/lookups';
 import type { AssociationRules } from '../../party-states/association/rules';
-import { isJointAction, isOfRecord } from '../chart';
+import { isOfRecord } from '../chart';
 import type { AccountEvent, NewItem } from '../events';
 import { buildItemsOfDebt, redateReplacement } from '../rules/billing-again';
 import { adjustReductions, nextItemId, postDecision, reduceEarlierItems } from '../rules/correcting-postings';
@@ -14,11 +14,11 @@ import { calculateAmountToCancel } from '../rules/corrections';
 import { isStandingDecision } from '../rules/dispute-reductions';
 import { withoutPaidCredit } from '../rules/lowered-advances';
 import { obligationFields, newDebt, type Obligation } from '../rules/obligation';
+import { dateObligation } from '../rules/obligation-dates';
 import { Postings } from '../rules/postings';
-import { openAccount, findItem, type AccountState, type Item, type OpenAccount } from '../state/account';
+import { openAccount, findItem, type AccountState, type OpenAccount } from '../state/account';
 import { billsOfIncrease } from '../state/increases';
 import { ownCharges } from '../state/continued-bills';
-import { postingDateField } from '../state/dates';
 import { chooseDebtId } from '../state/debt-of-bill';
 import { isChangeByDispute, isPostedByDecision } from '../state/item-ids';
 import { partyAndBook } from './account-command';
@@ -46,28 +46,16 @@ export const PostObligation = systemCommand({
     const lowersDebtByDecision = isPostedByDecision(data.itemId) && leaves && namedItem && namedItem.minor > 0;
     const amount = lowersDebtByDecision ? leaves : (obligation.amount ?? findCancelledAmount(state, obligation));
     if (!amount) return accept(...replacedReductionEvents(state, data));
-    const details = { ...dateObligation(command, namedItem), ...ifSet({ document, formerDocuments, purpose }) };
+    const account = openAccount(state, { ...partyAndBook(data), amount });
+    const details = { ...dateObligation(command, account), ...ifSet({ document, formerDocuments, purpose }) };
     // Free credit is matched with open debts only after the last of these postings.
     const matchesOnce = true;
-    const account = openAccount(state, { ...partyAndBook(data), amount });
     const postings = new Postings(account, now, details, matchesOnce);
     if (lowersDebtByDecision) postDecision(postings, obligation, namedItem, amount.minor);
     else if (amount.minor !== 0) postChanges(postings, obligation, amount, now, getRules(association));
     return accept(...postings.events.map((event) => markChangeByDispute(postings.account, event)));
   },
 });
-
-/**
- * The cancellation of a mistake gets the accounting date of that mistake. A member can't know an item before it is
- * entered, so one that is dated back counts for the member's record only from then (`countsFrom`).
- */
-function dateObligation(command: Command<Obligation>, namedItem: Item | undefined) {
-  const { data, cause, now } = command;
-  const date = { ...postingDateField(command), ...ifSet({ datedAt: data.isVoid && namedItem?.datedAt }) };
-  const countsFrom = cause?.occurredAt ?? now;
-  const isDatedBack = isOfRecord(data) || (isJointAction(data.action) && (date.datedAt ?? now) < countsFrom);
-  return isDatedBack && data.party.kind === 'MEMBER' ? { ...date, countsFrom } : date;
-}
 
 /** Finds the amount of a cancellation. Returns undefined if there is nothing to cancel. */
 const findCancelledAmount = (state: AccountState, obligation: Obligation): Money | undefined =>

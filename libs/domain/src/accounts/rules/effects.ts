@@ -2,7 +2,6 @@
 // A match records how much of a debit, such as a bill, a credit has settled. An item's `open` is its unmatched part. A
 // reversal names the item that it reverses in `undoes`. A `Draft` is a working copy of the account.
 import { ifSet, latest, type Instant } from '@jointly/kernel';
-import { isJointAction, isOfRecord } from '../chart';
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
 import type { Effects, NewItem, Posting } from '../events';
 import type { Action, Standing } from '../events/schemas';
@@ -74,10 +73,7 @@ export function computePosting(
   const dueAt = regains ? undefined : item.dueAt;
   const effects = collectEffects(before, draft, changedIds, { now, dueAt, isNamedByPerson, isLate });
   const writtenOffId = kind === 'WRITE_OFF' ? settlesFirst[0] : undefined;
-  const datedAtField = correctionDateField(before, item, now, [
-    undoes ?? writtenOffId,
-    ...listChangedWriteOffs(before, item, effects),
-  ]);
+  const datedAtField = correctionDateField(before, item, now, undoes ?? writtenOffId);
   return { ...item, ...datedAtField, ...before.whose, ...effects, lines: doubleEntryLines(draft, item) };
 }
 
@@ -98,20 +94,12 @@ function matchAsMeant(before: OpenAccount, draft: Draft, item: NewItem, namedIds
   for (const credit of freedCredits) setOffAgain(draft, credit);
 }
 
-/** A trade's corrected bill can change a later write-off. Dated back, it would take a loss out of a year without one. */
-function listChangedWriteOffs(account: OpenAccount, item: NewItem, { matches }: Effects): string[] {
-  const isOfTrade = item.kind === 'OBLIGATION' && item.action && isJointAction(item.action) && !isOfRecord(item);
-  const matchedIds = isOfTrade ? matches.flatMap(({ debit, credit }) => [debit, credit]) : [];
-  return matchedIds.filter((id) => findItem(account, id)?.kind === 'WRITE_OFF');
-}
-
 /**
  * Gives a correction the date of the item that it corrects, if that date is later than its own. So reducing next year's
  * dues leaves this year alone.
  */
-function correctionDateField(account: OpenAccount, data: NewItem, now: Instant, correctedIds: (string | undefined)[]) {
-  const dates = correctedIds.flatMap((id) => findItem(account, id)?.datedAt ?? []);
-  const datedAt = dates.sort().at(-1);
+function correctionDateField(account: OpenAccount, data: NewItem, now: Instant, correctedId?: string) {
+  const datedAt = findItem(account, correctedId)?.datedAt;
   if (!datedAt) return {};
   const ownDate = getAccountingDate({ data, occurredAt: now });
   return datedAt > ownDate ? { datedAt } : {};

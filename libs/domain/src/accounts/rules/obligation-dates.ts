@@ -1,0 +1,34 @@
+// The dates that an account gives to what a joint action posts.
+import { ifSet, latest, type Command, type Instant } from '@jointly/kernel';
+import { isJointAction, isOfRecord } from '../chart';
+import type { NewItem } from '../events';
+import { findItem, type OpenAccount } from '../state/account';
+import { postingDateField } from '../state/dates';
+import { itemsOfAction, requireItemDate } from '../state/items';
+import type { Obligation } from './obligation';
+
+/** A member can't know an item before its entry. So one that is dated back counts for its record only from then. */
+export function dateObligation(
+  command: Command<Obligation>,
+  account: OpenAccount,
+): Pick<NewItem, 'datedAt' | 'countsFrom'> {
+  const { data, cause, now } = command;
+  const date = postingDateField({ ...command, data: ifSet({ datedAt: findAccountingDate(data, account) }) });
+  const countsFrom = cause?.occurredAt ?? now;
+  const isDatedBack = isOfRecord(data) || (isJointAction(data.action) && (date.datedAt ?? now) < countsFrom);
+  return isDatedBack && data.party.kind === 'MEMBER' ? { ...date, countsFrom } : date;
+}
+
+/**
+ * The cancellation of a mistake gets the date of that mistake. The correction of a written-off bill changes the loss,
+ * and so can't count before the write-off.
+ */
+function findAccountingDate(obligation: Obligation, account: OpenAccount): Instant | undefined {
+  const { action, datedAt, undoes, isVoid, corrects } = obligation;
+  if (isVoid) return findItem(account, undoes)?.datedAt ?? datedAt;
+  if (!datedAt || !corrects || isOfRecord(obligation)) return datedAt;
+  const writeOffs = itemsOfAction(account.items, action).filter(
+    (item) => item.kind === 'WRITE_OFF' && item.left > 0 && item.undoes === undefined,
+  );
+  return writeOffs.map(requireItemDate).reduce(latest, datedAt);
+}
