@@ -45,7 +45,7 @@ export function CostInputs({ list, kinds, costs = [], currency, rates = {} }: Co
   const furtherRows = costs.filter((cost) => !standardRows.includes(cost));
   const rows = [...standardRows, ...furtherRows];
   const agreedRate = (kind: CostKind) => (kind === 'GOODS' ? rates.taxRate : (rates.freightTaxRate ?? rates.taxRate));
-  return rows.map(({ kind, amount, description, taxRate = agreedRate(kind) }, row) => (
+  const fields = rows.map(({ kind, amount, description, taxRate = agreedRate(kind) }, row) => (
     <>
       <Hidden values={{ [`${list}.${row}.kind`]: kind, [`${list}.${row}.description`]: description ?? undefined }} />
       <Input
@@ -62,4 +62,5 @@ export function CostInputs({ list, kinds, costs = [], currency, rates = {} }: Co
       )}
     </>
   ));
+  return list === 'charges' ? fields : <div class="pair">{fields}</div>;
 }
