@@ -44,6 +44,7 @@ describe('Two members buy for 100.00 each, or 140.00 alone. By every way,', () =
     ['the maximum allows for a tax of 23 %', { taxRate: '0.23' }, { [bill]: 123_00, '2026 saved': 80_00 }],
     ['a group at 19 % bills flour at 7 %', { rules: registered, taxRate: '0.07' }, { [bill]: 107_00 }],
     ['the fee is on the net amount', { rules: withFee, taxRate: '0.19' }, { [bill]: 124_00 }],
+    ['fee and tax follow a rebate', { rules: withFee, taxRate: '0.19', rebate: 1_00 }, { [bill]: 111_60 }],
     [
       'the tax on a bill that is written off is lost, whatever fee the other member pays',
       { rules: withFee, taxRate: '0.19', isProven: false, bills: 'written off' },

@@ -48,7 +48,7 @@ function describeCharges(papers: Case) {
   };
 }
 
-function enter(play: Play, papers: Case): void {
+export function describeRecord(papers: Case): RecordInput {
   const { kind, isProven } = papers;
   const statement: RecordInput = {
     clusterId: oilCluster,
@@ -62,9 +62,13 @@ function enter(play: Play, papers: Case): void {
     ...describeGoods(papers),
     ...describeCharges(papers),
   };
+  return withWholeDays(statement, papers.timeZone);
+}
+
+function enter(play: Play, papers: Case): void {
   // A sale's gain would be soft if its approver had sold too. The second treasurer has no firm.
   play.firstApprovers = [secondTreasurer];
-  enterRecord(play, withWholeDays(statement, play.world.timeZone));
+  enterRecord(play, describeRecord(papers));
 }
 
 export const asRecord: Way = { PURCHASE: enter, SALE: enter, CAMPAIGN: enter, MACHINE: enter };

@@ -40,6 +40,8 @@ export interface Case extends Goods {
   /** What the association keeps of a sale. */
   readonly commission: number;
   readonly grant: number;
+  /** What is taken off each unit's price some days after the bills. */
+  readonly rebate?: number;
   /** If the bills are written off, that is the first member's bill or half of it. The others are paid. */
   readonly bills: 'paid' | 'unpaid' | 'written off' | 'half written off';
   /** What the buyer holds back, without tax, and what becomes of it. */
@@ -66,6 +68,11 @@ export const sumQuantities = ({ rows }: Pick<Case, 'rows'>): number => sumBy(row
 
 /** What the supplier charges or the buyer pays, without a second article, freight and tax. */
 export const sumValue = ({ rows, grant }: Case): number => sumBy(rows, ({ amount }) => amount) + grant;
+
+export function afterRebate({ rebate = 0, ...papers }: Case): Case {
+  const rows = papers.rows.map((row) => ({ ...row, amount: row.amount - rebate * row.quantity }));
+  return { ...papers, rows, unitPrice: papers.unitPrice - rebate };
+}
 
 function anyRows(dice: Dice, kind: RecordKind, unitPrice: number): Row[] {
   const takers = members.toSpliced(dice.below(members.length), dice.below(4));

@@ -14,7 +14,9 @@ import { withoutRounding } from './rounding';
 /** Purchases and sales have the most variants, and so come more often. */
 function chooseCase({ history, play }: Played): Case {
   const dice = new Dice(history.seed + 12);
-  return anyCase(dice, dice.pick([...recordKinds, 'PURCHASE', 'PURCHASE', 'SALE']), play.world.timeZone);
+  const papers = anyCase(dice, dice.pick([...recordKinds, 'PURCHASE', 'PURCHASE', 'SALE']), play.world.timeZone);
+  const isTrade = papers.kind === 'PURCHASE' || papers.kind === 'SALE';
+  return { ...papers, ...(isTrade && dice.maybe({ rebate: 100 })) };
 }
 
 export const anyWay: Law = {

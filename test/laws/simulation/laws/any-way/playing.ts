@@ -10,12 +10,14 @@ import { saleOf } from '../../moves/sale-state';
 import { Play } from '../../play';
 import { asRecord } from './as-record';
 import { asRound } from './as-round';
-import { findDay, sumValue, toMoney, type Case, type Player, type Way } from './cases';
+import { afterRebate, findDay, sumValue, toMoney, type Case, type Player, type Way } from './cases';
 import { longWay } from './long-way';
+import { giveRebate } from './rebate';
 import { shortMachine } from './short-machine';
 import { shortPurchase } from './short-purchase';
 import { shortSale } from './short-sale';
 
+const daysUntilRebate = 2;
 const daysUntilPayment = 11;
 /** By then a machine has issued its monthly invoices. */
 const daysUntilLatePayment = 30;
@@ -42,8 +44,10 @@ export function beginCase(papers: Case, enter: Player, play = new Play(papers)):
     play.step('the rules are set', () => play.officer(domain.ChangeRules, papers.rules));
   play.world.passTime(findDay(papers));
   play.step('it is entered', () => enter(play, papers));
+  play.world.passTime(findDay(papers, daysUntilRebate));
+  if (papers.rebate) play.step('the price is lowered', () => giveRebate(play, papers));
   play.world.passTime(findDay(papers, daysUntilPayment));
-  return papers.kind === 'SALE' ? play.step('the buyer pays', () => payAsBuyer(play, papers)) : play;
+  return papers.kind === 'SALE' ? play.step('the buyer pays', () => payAsBuyer(play, afterRebate(papers))) : play;
 }
 
 /** All plays end on the same day, when unpaid bills are overdue. Commitments are judged at the last event. */
@@ -98,7 +102,7 @@ function settleShortfall(play: Play, { shortfall }: Case, paidAt: Instant): void
 
 /** A record has no such step. A sale to a known buyer needs it only for a part payment. */
 function shareProceeds(play: Play, paidPart?: number): void {
-  for (const { data } of listEvents(play.world, 'SaleLotJudged')) {
+  for (const { data } of listEvents(play.world, 'SaleLotJudged').slice(0, 1)) {
     const { saleId, lotId } = data;
     if (paidPart)
       play.officer(domain.ShareSaleProceeds, { saleId, partPayments: [{ lotId, amount: toMoney(paidPart) }] });

@@ -5,17 +5,18 @@ import { orThrow } from '@jointly/kernel';
 import { purchaseOf } from '../../moves/purchase-settling';
 import type { knownBuyerAt } from '../../moves/sale-known-buyer';
 import { created, type Play } from '../../play';
-import { carrierId, toMoney, type Case } from './cases';
+import { carrierId, sumQuantities, toMoney, type Case } from './cases';
 
 export const grade = 'ordinary';
 
 const opening = { clusterId: oilCluster, title: 'Seed', item: { name: 'Seed', unit: 'kg', unitDecimals: 3 } };
 
-export function openPurchase(play: Play, { taxRate, freightTaxRate }: Case): string {
+/** The order just reaches the minimum, so the members' maximum prices have no room to spare. */
+export function openPurchase(play: Play, { rows, taxRate, freightTaxRate }: Case): string {
   const terms: domain.Terms = {
     taxRate,
     freightTaxRate,
-    minimumQuantity: kg(20),
+    minimumQuantity: kg(sumQuantities({ rows })),
     minimumMembers: 1,
     demandClosesAt: play.inDays(100),
     commitmentsCloseAt: play.inDays(150),

@@ -15,6 +15,7 @@ function buy(play: Play, papers: Case): void {
     charges: listFreight(papers.freight),
     taxRate: papers.taxRate,
     freightTaxRate: papers.freightTaxRate,
+    minimumQuantity: kg(sumQuantities(papers)),
     maximumQuantity: kg(sumQuantities(papers)),
     priceAlone: toPrice(papers.priceAlone),
     comparisonEvidence: papers.isProven ? receipt : paper,
