@@ -140,7 +140,7 @@ test('Suppliers send sealed bids from their phones, and two officers open and ra
     await coordinator.goto(purchase);
     await coordinator.getByText('No bid came from Metema House.').waitFor();
     const costs = coordinator.getByRole('table', { name: 'Offers' });
-    const prices = await costs.locator('[data-label^="All included"]').allInnerTexts();
+    const prices = await costs.locator('[data-label^="All costs"]').allInnerTexts();
     expect(prices.map((cell) => /[\d,.]+/.exec(cell)![0])).toEqual(['640.00', '700.00', '940.00', '1,000.00']);
     expect(await costs.getByText('Written offer').count()).toBe(2);
     const entries = await Promise.all((await costs.locator('tbody tr').all()).map(menuEntries));

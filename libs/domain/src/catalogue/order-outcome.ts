@@ -1,5 +1,6 @@
 // Says whether an order came as the members were promised: at the confirmed price, and in time.
 import { daysAfter, Decimal, latest, orThrow, sumMinor, type Instant, type RecordedEvent } from '@jointly/kernel';
+import { withSupplierTax } from '../kinds/bulk-purchase/rules/estimate';
 import { onTime } from '../kinds/bulk-purchase/rules/supplier-record';
 import type { Purchase } from '../kinds/bulk-purchase/state/purchase';
 import { minorAt } from '../kinds/order-round/price-list/article';
@@ -24,14 +25,17 @@ const tolerance = '1.02';
  * Compares what each member was charged with the confirmed cost of the quantity that it took. If 100 kg were confirmed
  * for 5,000 and the member took 80 kg, the price held up to 4,000 × 1.02 = 4,080.
  */
-function purchasePricesHeld({ memberCosts, confirmation, accepted, handOut }: Purchase): boolean | null {
+function purchasePricesHeld(purchase: Purchase): boolean | null {
+  const { memberCosts, confirmation, accepted, handOut } = purchase;
   const heldPerMember = [...memberCosts].flatMap(([member, { charged, includesGoods }]) => {
     const share = confirmation?.shares.get(member);
     const takenQuantity = handOut?.taken.get(member) ?? accepted?.get(member);
     const wasChargedForGoods = includesGoods && charged.minor !== 0;
     const tookGoods = takenQuantity !== undefined && takenQuantity.value !== '0';
     if (!wasChargedForGoods || !tookGoods || !share) return [];
-    const confirmedCost = new Decimal(share.cost.minor).div(share.quantity.value).times(takenQuantity.value);
+    const confirmedCost = new Decimal(withSupplierTax(purchase, share).minor)
+      .div(share.quantity.value)
+      .times(takenQuantity.value);
     return confirmedCost.times(tolerance).gte(charged.minor);
   });
   return heldPerMember.length === 0 ? null : heldPerMember.every(Boolean);

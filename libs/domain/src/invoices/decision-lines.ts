@@ -1,7 +1,7 @@
 // When mediators change a bill, they decide on an amount that includes tax. The credit note or invoice for it has to
 // state that tax, at the rates of the bill. So a reduction of 121 on a bill with 21 % tax is 100 net and 21 tax.
 import { Map } from 'immutable';
-import { sumBy } from 'es-toolkit';
+import { sumBy, compact, maxBy } from 'es-toolkit';
 import { allocate, Decimal, ifSet, partId, sumMinor, type Money } from '@jointly/kernel';
 import { isPrepayment } from '../accounts/state/item-ids';
 import type { AssociationRules } from '../party-states/association/rules';
@@ -72,11 +72,12 @@ export function billedAmounts(
   const hasRatesPerBill = allocations === undefined;
   if (hasRatesPerBill) return taxedItems?.find(isChangedItem) ?? [];
   const toChargeId = (id: string) => partId('charge', id, enterpriseId);
-  const billingId =
-    allocations.findKey((_billing, id) => undoes.startsWith(toChargeId(id))) ?? allocations.keySeq().last('');
-  const amountsOfBill = taxedItems?.get(toChargeId(billingId));
+  const billingId = allocations.findKey((_billing, id) => undoes.startsWith(toChargeId(id)));
+  // A prepayment goes by the member's largest bill, which has the goods.
+  const billingIds = billingId === undefined ? [...allocations.keys()].reverse() : [billingId];
+  const amountsOfBill = maxBy(compact(billingIds.map((id) => taxedItems?.get(toChargeId(id)))), sumMinor);
   if (amountsOfBill) return amountsOfBill;
-  const billing = allocations.get(billingId);
+  const billing = allocations.get(billingId ?? '') ?? allocations.last();
   // A prepayment can be changed before anything was billed. The rate then comes from the association's rules.
   const isUnbilledPrepayment = !billing && isPrepayment(undoes);
   const taxRate = isUnbilledPrepayment ? outputTax({ terms }, rules) : billing?.taxRate;

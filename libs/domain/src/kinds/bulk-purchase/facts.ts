@@ -278,7 +278,7 @@ const savingFacts = (
   stage: SavingStage,
   enterprise: EnterpriseId,
   quantity: Quantity,
-  jointCost: Money,
+  cost: Money,
   baselines = getOrThrow(purchase.commitments, enterprise).baselines,
 ): NewFact[] =>
   baselines.map(({ baselineId, unitPrice }) => {
@@ -293,6 +293,6 @@ const savingFacts = (
       class: baselineClass[basis],
       quantity,
       baselineCost,
-      jointCost: stage === 'ESTIMATED' ? withoutSupplierTax(purchase, jointCost) : jointCost,
+      jointCost: stage === 'ESTIMATED' ? withoutSupplierTax(purchase, enterprise, { quantity, cost }) : cost,
     });
   });

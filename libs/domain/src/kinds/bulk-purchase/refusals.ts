@@ -86,7 +86,7 @@ export const purchaseRefusals = {
 
   PRICE_IS_KNOWN: 'This purchase has a known price. Correct the purchase as a whole, and have it approved.',
   GOODS_ARE_FIXED:
-    'Members were invited, so the goods, their packages and the prepayment can’t change. Call the purchase off, and open another.',
+    'Members were invited, so the goods, their packages and the prepayment can’t change. Nor can the tax on top of their orders rise. Call the purchase off, and open another.',
   LARGEST_BELOW_SMALLEST: ['The smallest possible order is {least}. Allow at least that much.', 'maximumQuantity'],
   MAXIMUM_BELOW_PRICE: [
     'The smallest order costs {price} per unit with all charges. Raise the maximum price or the smallest quantity.',

@@ -3,6 +3,7 @@ import { sumBy } from 'es-toolkit';
 import * as purchases from '.';
 import { calculateBill } from '../../billing/member-bill';
 import { findMemberInvoice, sumWithTax } from '../../invoices/content';
+import { ChangeRules, ConfirmRules } from '../../parties';
 import {
   etb,
   idIn,
@@ -12,6 +13,7 @@ import {
   price,
   PurchaseStory,
   secondTreasurer,
+  SugarStory,
   supplierId,
   treasurer,
 } from '../../testing';
@@ -64,6 +66,17 @@ it.each([
   expect(stories.map(billed)).toEqual(totals);
 });
 
+it.each([
+  ['0', '0.23'],
+  ['0.23', '0'],
+])('A purchase keeps its bills if the association’s rate changes from %s to %s', (salesTax, later) => {
+  const story = orderAtQuotedMaximum(begin({ salesTax }, { taxRate: '0.23' }));
+  invoice(story, [goods('0.23')]);
+  const ruleChangeId = idIn(story.does(ChangeRules, { salesTax: later }), 'ruleChangeId');
+  story.does(ConfirmRules, { ruleChangeId }, treasurer);
+  expect(billed(story.deliver('20'))).toBe(246);
+});
+
 describe('A registered association', () => {
   const delivered = (maxima?: string[]) =>
     begin({ salesTax: '0.19' }, { taxRate: '0.07' }).order(undefined, maxima).deliver('20');
@@ -82,6 +95,13 @@ describe('A registered association', () => {
     expect(billed(story)).toBe(0);
     approve(story, invoiceId);
     expect(billed(story)).toBe(238);
+  });
+
+  it('can lower the rate of a known price, but can’t raise it once a member has ordered', () => {
+    const story = new SugarStory({ rules: { salesTax: '0.19' } }).propose({ taxRate: '0.07' }).approve();
+    story.commitmentOf(ama, '100', '8.8');
+    const correct = (taxRate: string) => story.tries(purchases.BuyAtKnownPrice, story.statement({ taxRate }));
+    expect([correct('0.19').refusal?.code, correct('0.05').refusal]).toEqual(['GOODS_ARE_FIXED', undefined]);
   });
 
   it('takes what exceeds a maximum off both rates', () => {

@@ -2,17 +2,22 @@ import { Card, Facts, Meter } from '../../../components';
 import type { Money } from '../../../texts/formatter';
 import type { Parts } from './member.query';
 import { useVisit } from '../../../visit';
+import { getTaxFactors } from './price';
 
 /**
  * Shows how near members' combined quantity, the "pool", is to the purchase's minimum. It also lists up to four
  * prices: buying alone, at the minimum, at present, and from the next quantity with a lower price.
  */
-export function Pool({ purchase, quote }: Parts) {
+export function Pool(pageData: Parts) {
+  const { purchase, quote } = pageData;
   const { t, format } = useVisit();
   const { progress, threshold, item, phase } = purchase;
   if (phase !== 'OPEN' && phase !== 'COMMITTING') return null;
   const minimum = format.quantity(threshold.quantity);
-  const formatPrice = (unitPrice: Money) => format.perUnit(unitPrice, item.unit);
+  const formatPrice = (price: Money) => {
+    const amount = getTaxFactors(pageData, price).withoutTax.times(price.amount).toDecimalPlaces(4).toFixed();
+    return format.perUnit({ ...price, amount }, item.unit);
+  };
   // `progress` is the pool in percent of the minimum. The price is highest at 100, and can be lower for a larger pool.
   const isLowerNow =
     quote && progress > 100 && formatPrice(quote.present.unitPrice) !== formatPrice(quote.highest.unitPrice);
@@ -26,7 +31,7 @@ export function Pool({ purchase, quote }: Parts) {
       {quote && (
         <Facts
           of={[
-            quote.alone && [t('purchase.offers.alone'), formatPrice(quote.alone.unitPrice)],
+            quote.alone && [t('purchase.offers.alone'), format.perUnit(quote.alone.unitPrice, item.unit)],
             [t('purchase.pool.from', { quantity: minimum }), <b>{formatPrice(quote.highest.unitPrice)}</b>],
             isLowerNow && [t('purchase.pool.present'), formatPrice(quote.present.unitPrice)],
             nextTier && [
@@ -36,7 +41,10 @@ export function Pool({ purchase, quote }: Parts) {
           ]}
         />
       )}
-      <small>{t('purchase.pool.help')}</small>
+      <small>
+        {Number(quote?.tax?.amount) > 0 && `${t('purchase.pool.withoutTax')} `}
+        {t('purchase.pool.help')}
+      </small>
     </Card>
   );
 }

@@ -13,12 +13,12 @@ export function getTaxFactors({ purchase: { terms }, rules, quote }: Parts, maxi
   const salesTax = terms.buyerOfRecord === 'ASSOCIATION_AS_PRINCIPAL' ? (rules?.salesTax ?? 0) : 0;
   if (!quote?.tax) return { withTax: Decimal.sum(1, salesTax), withoutTax: new Decimal(1) };
   const maximumTotal = Decimal.max(Decimal.mul(maximum.amount, quote.quantity.value), quote.present.total.amount);
-  if (Number(salesTax) === 0)
-    return { withTax: new Decimal(1), withoutTax: Decimal.div(quote.net.amount, quote.present.total.amount) };
+  const withoutTax = Decimal.div(quote.net.amount, quote.present.total.amount);
+  if (withoutTax.lt(1)) return { withTax: new Decimal(1), withoutTax };
   // Nobody knows yet which rate a further cost would have.
   const highestRate = Decimal.max(salesTax, terms.taxRate ?? 0, terms.freightTaxRate ?? 0);
   const tax = maximumTotal.minus(quote.net.amount).times(highestRate).plus(quote.tax.amount);
-  return { withTax: tax.div(maximumTotal).plus(1), withoutTax: new Decimal(1) };
+  return { withTax: tax.div(maximumTotal).plus(1), withoutTax };
 }
 
 /**

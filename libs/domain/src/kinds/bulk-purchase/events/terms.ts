@@ -15,7 +15,7 @@ import { termsSchema, termsVersionSchema } from './schemas';
 import { unitPriceSchema } from '../../../framework/price';
 import { evidenceSchema } from '../../../parts/evidence';
 
-const salesTax = optional(shareSchema, 'With a `taxRate`: the rate of a registered association, which quotes assume.');
+const salesTax = optional(shareSchema, 'With a `taxRate`: the rate of a registered association at this time.');
 
 export const BulkPurchaseOpened = defineEvent(
   'BulkPurchaseOpened',

@@ -1,8 +1,11 @@
 // Checks a statement by the rules that the long way applies to terms, baselines, offers and awards.
 import { isEqual } from 'es-toolkit';
 import { Decimal, inputRefusal, type Command, type Policy } from '@jointly/kernel';
+import { getRules, type AssociationLookups } from '../../../authority';
+import type { CostKind } from '../events/schemas';
+import { findOutputTax } from '../rules/tax';
+import { findAgreedRate } from '../state/supplier-tax';
 import { priceSmallestOrder, toStatedOffer, type Statement } from './statement';
-import type { AssociationLookups } from '../../../authority';
 import { spendingRefusal } from '../../../book-owner/spending';
 import { findFirstRefusal } from '../../../framework/first-refusal';
 import { exactAmount } from '../../../framework/price';
@@ -40,10 +43,26 @@ const keepsGoods: StatementRule = ({ invitations, item, terms }, { data }) =>
     ? undefined
     : refusal('GOODS_ARE_FIXED');
 
+/** Nor does it protect against the tax that a registered association adds on top. */
+const raisesNoAddedTax: StatementRule = (purchase, { data }, { association }) => {
+  const salesTax = findOutputTax(purchase, getRules(association));
+  if (salesTax === undefined || purchase.commitments.isEmpty()) return undefined;
+  const isRaised = (kind: CostKind) =>
+    Number(findAgreedRate(data, kind) ?? salesTax) > Number(findAgreedRate(purchase.terms, kind) ?? salesTax);
+  return isRaised('GOODS') || isRaised('FREIGHT') ? refusal('GOODS_ARE_FIXED', { field: 'taxRate' }) : undefined;
+};
+
 export const canBeCorrected: StatementPolicy = (command, state, known) => {
   if (command.data.purchaseId === undefined) return undefined;
   if (state.status === 'ABSENT' || !state.knownPrice) return noSuch('purchase', 'purchaseId');
-  const rules: StatementRule[] = [isUnderway, isUndecided, hasNoConflict, keepsGoods, leavesTimeToWithdraw];
+  const rules: StatementRule[] = [
+    isUnderway,
+    isUndecided,
+    hasNoConflict,
+    keepsGoods,
+    raisesNoAddedTax,
+    leavesTimeToWithdraw,
+  ];
   return findFirstRefusal(rules, (rule) => rule(state, command, known));
 };
 

@@ -55,7 +55,7 @@ function correctedTermsEvents(
   if (!isEqual(terms, { ...purchase.terms, commitmentsCloseAt }))
     events.push({
       type: 'TermsChanged',
-      data: { purchaseId, terms, termsVersion, ...salesTaxField(terms, known), keepsAnswers: true },
+      data: { purchaseId, terms, termsVersion, ...salesTaxField(terms, known, purchase), keepsAnswers: true },
     });
   return events;
 }

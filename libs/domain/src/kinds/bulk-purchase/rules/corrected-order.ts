@@ -1,15 +1,8 @@
 // Calculates the order again after a member's quantity is corrected, and describes the effects for the person who
 // confirms the correction.
 import { Map as ImmutableMap } from 'immutable';
-import {
-  Decimal,
-  quantityFromDecimal,
-  sumDecimalsBy,
-  type EnterpriseId,
-  type Money,
-  type Quantity,
-} from '@jointly/kernel';
-import { estimateTaxFactor } from './estimate';
+import { Decimal, quantityFromDecimal, sumDecimalsBy, type EnterpriseId, type Quantity } from '@jointly/kernel';
+import { withSupplierTax } from './estimate';
 import type { Values } from '../../../framework/changes';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { amountRoundedDown } from '../../../framework/price';
@@ -65,13 +58,19 @@ export function withFollowingOrder(purchase: Purchase): Purchase {
 }
 
 /** The cost of the order that no member pays: goods that nobody takes, and what exceeds maximum prices. */
-function uncoveredCost(purchase: Purchase, { landedCost, shares }: NonNullable<Purchase['confirmation']>): Money {
-  const taxFactor = estimateTaxFactor(purchase);
-  const paidByMembers = sumDecimalsBy([...shares], ([member, { quantity, cost }]) => {
-    const { maximumLandedUnitPrice } = getOrThrow(purchase.commitments, member);
-    return Decimal.min(taxFactor.times(cost.minor), amountRoundedDown(maximumLandedUnitPrice, quantity));
+function uncoveredCost(purchase: Purchase, { quantity, landedCost, shares }: NonNullable<Purchase['confirmation']>) {
+  const aboveMaximums = sumDecimalsBy([...shares], ([member, share]) => {
+    const maximum = amountRoundedDown(getOrThrow(purchase.commitments, member).maximumLandedUnitPrice, share.quantity);
+    return Decimal.max(0, Decimal.sub(withSupplierTax(purchase, share).minor, maximum));
   });
-  return toMoney(taxFactor.times(landedCost.minor).minus(paidByMembers).round(), purchase);
+  const untaken = Decimal.sub(
+    landedCost.minor,
+    sumDecimalsBy([...shares.values()], ({ cost }) => cost.minor),
+  );
+  return toMoney(
+    aboveMaximums.plus(withSupplierTax(purchase, { quantity, cost: toMoney(untaken, purchase) }).minor),
+    purchase,
+  );
 }
 
 /**
@@ -83,10 +82,11 @@ export function describeCommitment(purchase: Purchase, member: EnterpriseId): Va
   const offer = awardedOffer(purchase);
   const quantity = commitments.get(member)?.quantity;
   if (!offer || !confirmation) return { quantity: quantity ?? quantityFromDecimal(new Decimal(0), purchase.item.unit) };
+  const share = confirmation.shares.get(member);
   return {
     quantity,
     unitPrice: estimatedUnitPrice(offer.tiers, new Decimal(confirmation.quantity.value)),
-    cost: confirmation.shares.get(member)?.cost,
+    cost: share && withSupplierTax(purchase, share),
     uncoveredCost: uncoveredCost(purchase, confirmation),
   };
 }

@@ -1,5 +1,5 @@
 import { quantityToDecimal, type EnterpriseId, type Money, type Quantity, Decimal } from '@jointly/kernel';
-import { estimateBill } from './pricing';
+import { type Pool, estimateBill } from './pricing';
 import type { Purchase } from '../state/purchase';
 import { toMoney } from './bounds';
 import { isBanded, quotedPool, awardedOffer, requireAwardedOffer } from './pool';
@@ -15,19 +15,30 @@ export function estimatedCost(purchase: Purchase, enterprise: EnterpriseId, quan
   return toMoney(estimateBill(requireAwardedOffer(purchase), purchase, pool, wantedQuantity).landed, purchase);
 }
 
+interface Share {
+  readonly quantity: Quantity;
+  readonly cost: Money;
+}
+
 /** What a cost without tax is multiplied by, to include the tax that the association can't reclaim. */
-export function estimateTaxFactor(purchase: Purchase): Decimal {
+function estimateTaxFactor(purchase: Purchase, pool: Pool, taken: Quantity): Decimal {
   const offer = awardedOffer(purchase);
-  if (!offer || purchase.terms.taxRate === undefined) return new Decimal(1);
-  const quantity = quantityToDecimal(purchase.confirmation?.quantity ?? purchase.terms.minimumQuantity);
-  const { landed, net } = estimateBill(offer, purchase, { quantity, members: 1 }, quantity);
+  if (!offer || pool.members === 0) return new Decimal(1);
+  const { landed, net } = estimateBill(offer, purchase, pool, quantityToDecimal(taken));
   return net.isZero() ? new Decimal(1) : landed.div(net);
 }
 
-/** Makes a member's share of the order comparable with its maximum price. */
-export const withSupplierTax = (purchase: Purchase, cost: Money): Money =>
-  toMoney(estimateTaxFactor(purchase).times(cost.minor).floor(), purchase);
+/** Makes a share of the order comparable with a maximum price. */
+export function withSupplierTax(purchase: Purchase, { quantity, cost }: Share): Money {
+  const { terms, confirmation: order } = purchase;
+  if (terms.taxRate === undefined || !order) return cost;
+  const pool = { quantity: quantityToDecimal(order.quantity), members: order.shares.size };
+  return toMoney(estimateTaxFactor(purchase, pool, quantity).times(cost.minor).round(), purchase);
+}
 
 /** Makes a member's estimated cost comparable with a price alone. */
-export const withoutSupplierTax = (purchase: Purchase, cost: Money): Money =>
-  toMoney(Decimal.div(cost.minor, estimateTaxFactor(purchase)).round(), purchase);
+export function withoutSupplierTax(purchase: Purchase, member: EnterpriseId, { quantity, cost }: Share): Money {
+  if (purchase.terms.taxRate === undefined || cost.minor === 0) return cost;
+  const pool = quotedPool(purchase, member, quantityToDecimal(quantity), isBanded(purchase));
+  return toMoney(Decimal.div(cost.minor, estimateTaxFactor(purchase, pool, quantity)).round(), purchase);
+}

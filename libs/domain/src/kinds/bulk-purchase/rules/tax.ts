@@ -53,20 +53,24 @@ export const withoutTax = (facts: readonly NewFact[], tax = 0): NewFact[] =>
   });
 
 /**
- * Finds the rate of tax that is added to members' charges. Once they are billed, corrections and further invoices keep
- * that rate. The present rule applies again after all invoices were voided.
+ * Finds the rate of a registered association. Terms with a rate of tax fix it. Otherwise the first bill does, and the
+ * present rule applies again after all invoices were voided.
  */
 export function findOutputTax(purchase: Purchase, rules: { readonly salesTax?: string }): string | undefined {
-  const { invoices, allocations } = purchase;
+  const { invoices, allocations, terms, salesTax } = purchase;
+  if (terms.taxRate !== undefined) return salesTax;
   const billed = invoices.find(({ allocationId }) => allocationId !== undefined);
   const correction = invoices.find(({ voided, corrects }) => !voided && corrects !== undefined);
   const allocationId = billed?.allocationId ?? invoices.get(correction?.corrects ?? '')?.firstAllocationId;
   return allocationId === undefined ? outputTax(purchase, rules) : allocations.get(allocationId)?.taxRate;
 }
 
-/** The field by which quotes know whether the association reclaims the tax that the terms state. */
-export const salesTaxField = (terms: Terms, { association }: AssociationLookups) =>
-  terms.taxRate === undefined ? {} : ifSet({ salesTax: outputTax({ terms }, getRules(association)) });
+/** Fixes the association's registration with terms that state a rate. It stays once maximum prices rely on it. */
+export function salesTaxField(terms: Terms, { association }: AssociationLookups, before?: Purchase) {
+  if (terms.taxRate === undefined) return {};
+  const isFixed = before?.terms.taxRate !== undefined && !before.commitments.isEmpty();
+  return ifSet({ salesTax: isFixed ? before.salesTax : outputTax({ terms }, getRules(association)) });
+}
 
 /** Members' maximum prices don't limit the tax that a registered association adds, so the terms have to. */
 export const exceedsAgreedRate = ({ terms }: Purchase, lines: readonly InvoiceLine[]): boolean =>

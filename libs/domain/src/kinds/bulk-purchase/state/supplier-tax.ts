@@ -20,8 +20,10 @@ export const sumSupplierTax = ({ invoices }: Purchase, parts: readonly Allocated
   });
 
 /** The rate that the terms expect on a kind of cost. Undefined if they state no rate for the goods. */
-export const findAgreedRate = ({ taxRate, freightTaxRate }: Terms, kind: CostKind): string | undefined =>
-  kind === 'GOODS' || taxRate === undefined ? taxRate : (freightTaxRate ?? taxRate);
+export const findAgreedRate = (
+  { taxRate, freightTaxRate }: Pick<Terms, 'taxRate' | 'freightTaxRate'>,
+  kind: CostKind,
+): string | undefined => (kind === 'GOODS' || taxRate === undefined ? taxRate : (freightTaxRate ?? taxRate));
 
 /**
  * Lists a member's parts with the rates at which a registered association resells them. Its own rate applies to its fee,

@@ -79,11 +79,16 @@ export const ChangeTerms = purchaseCommand({
   },
   allowed: [requiresRole('COORDINATOR')],
   rules: [hasNoWaitingPrice, changesLatestVersion, areChangeable],
-  decide: ({ data }, { terms }, known) => {
-    const keepsAnswersField = !isToDisadvantage(terms, data.terms) && { keepsAnswers: true as const };
+  decide: ({ data }, purchase, known) => {
+    const keepsAnswersField = !isToDisadvantage(purchase.terms, data.terms) && { keepsAnswers: true as const };
     return accept({
       type: 'TermsChanged',
-      data: { ...data, termsVersion: data.termsVersion + 1, ...salesTaxField(data.terms, known), ...keepsAnswersField },
+      data: {
+        ...data,
+        termsVersion: data.termsVersion + 1,
+        ...salesTaxField(data.terms, known, purchase),
+        ...keepsAnswersField,
+      },
     });
   },
 });

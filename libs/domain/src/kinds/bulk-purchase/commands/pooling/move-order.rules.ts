@@ -74,11 +74,11 @@ const coversPrice: MoveRule = (purchase, { data: { fromEnterpriseId, maximumLand
   if (invalidPriceRefusal) return invalidPriceRefusal;
 
   // The member's cost is known only once the goods are ordered.
-  const cost = purchase.confirmation?.shares.get(fromEnterpriseId)?.cost;
-  if (!cost) return undefined;
+  const share = purchase.confirmation?.shares.get(fromEnterpriseId);
+  if (!share) return undefined;
   const mostWrongMemberPays = amountRoundedDown(order.maximumLandedUnitPrice, order.quantity);
   const mostRightMemberPays = amountRoundedDown(maximum, order.quantity);
-  const costToCover = Decimal.min(withSupplierTax(purchase, cost).minor, mostWrongMemberPays);
+  const costToCover = Decimal.min(withSupplierTax(purchase, share).minor, mostWrongMemberPays);
   return mostRightMemberPays.lt(costToCover) ? refusal('MAXIMUM_BELOW_ORDER_PRICE') : undefined;
 };
 

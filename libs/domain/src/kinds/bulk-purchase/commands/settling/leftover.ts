@@ -55,10 +55,10 @@ const coversCost: LeftoverRule = (purchase, { data }) => {
   const invalidPriceRefusal =
     currencyRefusal(purchase, maximum, field) ?? amountRefusal(exactAmount(maximum, quantity), field);
   if (invalidPriceRefusal) return invalidPriceRefusal;
-  const recalculatedOrder = withFollowingOrder(withLeftoverGiven(purchase, data)).confirmation;
-  const share = recalculatedOrder?.shares.get(enterpriseId);
+  const recalculated = withFollowingOrder(withLeftoverGiven(purchase, data));
+  const share = recalculated.confirmation?.shares.get(enterpriseId);
   if (!share) return undefined;
-  const cost = withSupplierTax(purchase, share.cost);
+  const cost = withSupplierTax(recalculated, share);
   const mostMemberPays = amountRoundedDown(maximum, quantity);
   return mostMemberPays.lt(cost.minor) ? refusal('MAXIMUM_BELOW_COST', { cost }) : undefined;
 };
