@@ -99,6 +99,8 @@ export async function statementOf({ ask, book }: ReadBook, end?: string) {
     money: sumGroups(assets.rows, moneyGroups),
     owed: sumGroups(assets.rows, partyGroups),
     owing: sumGroups(liabilities.rows, partyGroups),
+    taxToPay: sumGroups(liabilities.rows, /TAX/),
+    taxToGetBack: sumGroups(assets.rows, /TAX/),
     loans: sumGroups(liabilities.rows, /LOANS/),
     reserves: sumGroups(funds.rows, /RESERVES/),
     surplus: cents(surplus.amount),
@@ -122,19 +124,25 @@ async function expectAgreedYear(reader: ReadBook, year: { startsAt: string; ends
 /** The total of a list. A list with further pages has none, and `fallback` stands for it. */
 function readListTotal(html: string, fallback: number): number | undefined {
   if (html.includes('after=')) return fallback;
-  return html.includes('Nothing to ') ? 0 : readTableTotal(html);
+  return /Nothing to |No open bills/.test(html) ? 0 : readTableTotal(html);
 }
 
 const csvColumns = { day: 2, amount: 7 };
 
 /**
- * Expects that a list shows the figure at its top and as its total.
+ * Expects that a list shows the bills as its total, and the bills with the tax at its top.
  * @returns two sums of its CSV file: of the rows up to `lastDay`, and of the later ones
  */
-async function expectList(reader: ReadBook, path: string, label: string, figure: number, lastDay: string) {
+async function expectList(
+  reader: ReadBook,
+  path: string,
+  label: string,
+  { bills, tax }: Record<'bills' | 'tax', number>,
+  lastDay: string,
+) {
   const html = await fetchText(reader, path);
-  const shown = readListTotal(html, figure);
-  expect([path, readStat(html, label), shown]).toEqual([path, figure, figure]);
+  const shown = readListTotal(html, bills);
+  expect([path, readStat(html, label), shown]).toEqual([path, bills + tax, bills]);
   const [, ...rows] = rowsIn(await fetchText(reader, `${path}?download=csv`));
   const rowsByPeriod = partition(rows, (row) => row[csvColumns.day]! <= lastDay);
   return rowsByPeriod.map((periodRows) => sumBy(periodRows, (row) => cents(row[csvColumns.amount])));
@@ -168,20 +176,23 @@ export async function expectOneFigure(reader: ReadBook): Promise<Summary> {
     summary;
   const owed = receivables + settledNextYear;
   const owing = payables + paidInAdvance + paidForNextYear;
-  expect(await statementOf(reader)).toMatchObject({ money, owed, owing, loans, reserves });
+  const { taxToPay, taxToGetBack, ...statement } = await statementOf(reader);
+  expect(statement).toMatchObject({ money, owed, owing, loans, reserves });
   expect(Math.min(settledNextYear, paidForNextYear, payables)).toBeGreaterThanOrEqual(0);
   if (!reader.book) {
     const home = await fetchText(reader);
     expect(['Money on hand', 'To receive', 'To pay'].map((label) => readStat(home, label))).toEqual([
       money,
-      receivables,
-      payables,
+      receivables + taxToGetBack,
+      payables + taxToPay,
     ]);
   }
   expect(readStat(await fetchText(reader, ''), 'Total on hand')).toBe(money);
   const lastDay = dayOf(Date.parse(financialYears[0].endsAt) - 1, association.timeZone);
-  expect(await expectList(reader, '/receive', 'To receive', receivables, lastDay)).toEqual([receivables, notYetDue]);
-  expect((await expectList(reader, '/pay', 'To pay', payables, lastDay))[0]).toBe(payables + paidInAdvance);
+  const toReceive = { bills: receivables, tax: taxToGetBack };
+  const toPay = { bills: payables, tax: taxToPay };
+  expect(await expectList(reader, '/receive', 'To receive', toReceive, lastDay)).toEqual([receivables, notYetDue]);
+  expect((await expectList(reader, '/pay', 'To pay', toPay, lastDay))[0]).toBe(payables + paidInAdvance);
   for (const year of financialYears) await expectAgreedYear(reader, year, association.timeZone);
   return summary;
 }

@@ -97,7 +97,7 @@ describeInBrowser('A group that is registered for 10 % tax', () => {
     expect(await read(await open(treasurer, 'money/receive'))).toMatch(/Exporter.*Invoice 000003.*1,320\.00/);
     await tickPayments(await open(treasurer, sale), { only: 'Exporter', paper: fileOf('statement') });
     await approveEntries();
-    expect(await read(await open(treasurer, 'money/pay'))).toMatch(/1,200.*Owed to the tax office \D*120/);
+    expect(await read(await open(treasurer, 'money/pay'))).toMatch(/To pay 1,320.*Owed to the tax office \D*120/);
   }
 
   async function payTaxAndWithdrawRefund(): Promise<void> {

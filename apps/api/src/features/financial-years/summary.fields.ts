@@ -37,10 +37,15 @@ const summaryShape = defineDocument(
   'Where a book stands. The annual statement has `receivables` and `settledNextYear` as owed by parties, and `payables`, `paidInAdvance` and `paidForNextYear` together as owed to them.',
   {
     money: described(moneySchema, 'The money in the bank, in cash and in mobile accounts.'),
+    toReceive: described(moneySchema, '`receivables`, and the tax that the tax office has to refund.'),
+    toPay: described(moneySchema, '`payables`, and the tax that is owed.'),
     receivables: described(moneySchema, 'The open bills of this year and earlier ones. No credit is deducted.'),
     notYetDue: described(moneySchema, 'The open bills that count in a later year, such as next year’s dues.'),
     settledNextYear: described(moneySchema, 'Bills of this year that a credit for a later year has settled.'),
-    payables: described(moneySchema, 'What has to be paid: invoices, refunds and members’ shares. Loans are apart.'),
+    payables: described(
+      moneySchema,
+      'What has to be paid: invoices, refunds and members’ shares. Loans and tax are apart.',
+    ),
     paidInAdvance: described(moneySchema, 'Deposits, and what members paid for bills that are still to come.'),
     paidForNextYear: described(moneySchema, 'What was paid already for bills that count in a later year.'),
     loans: described(moneySchema, 'What the book has borrowed and not paid back.'),
@@ -64,6 +69,11 @@ async function findAdvances({ id }: Book, models: ReadModels): Promise<ItemDocum
   const isKeptForNextBill = (item: ItemDocument) => item.partyId.startsWith('enterprise_') && !refunds.has(item);
   return entries.filter((item) => item.isReserved || isKeptForNextBill(item));
 }
+
+const addTax = ({ receivables, payables, taxOwed }: Record<'receivables' | 'payables' | 'taxOwed', number>) => ({
+  toReceive: receivables + Math.max(0, -taxOwed),
+  toPay: payables + Math.max(0, taxOwed),
+});
 
 /** @throws Fault FORBIDDEN */
 export const bookSummary = defineField('Query', 'bookSummary', {
@@ -109,7 +119,7 @@ export const bookSummary = defineField('Query', 'bookSummary', {
       taxOwed: -sumGroups('TAX'),
       reserves: -sumGroups('RESERVES'),
     };
-    const amounts = mapValues(figures, (minor) => money(minor, book.currency));
+    const amounts = mapValues({ ...figures, ...addTax(figures) }, (minor) => money(minor, book.currency));
     return { ...amounts, advances: idsOf(advances), yearEndsAt };
   },
 });

@@ -5,7 +5,7 @@ import { Notice, Stat } from '../../components';
 import type { Money } from '../../texts/formatter';
 import { joinWithDots } from '../../texts/join';
 import { useVisit, type Visit } from '../../visit';
-import { isZero } from './amounts';
+import { isAboveZero, isZero, withoutSign } from './amounts';
 
 export const balanceFields = graphql(`
   fragment BalanceFields on BookSummary {
@@ -13,7 +13,7 @@ export const balanceFields = graphql(`
       amount
       currency
     }
-    receivables {
+    toReceive {
       amount
       currency
     }
@@ -25,7 +25,11 @@ export const balanceFields = graphql(`
       amount
       currency
     }
-    payables {
+    taxOwed {
+      amount
+      currency
+    }
+    toPay {
       amount
       currency
     }
@@ -54,16 +58,27 @@ const separateAmountsByFigure = {
 } as const;
 type Figure = keyof typeof separateAmountsByFigure;
 
+const fieldsByFigure = { money: 'money', receivables: 'toReceive', payables: 'toPay' } as const;
+
+/** Tax that is owed is a part of "To pay", and a refund that is due is a part of "To receive". */
+export const includesTax = ({ taxOwed }: Summary, name: Figure): boolean =>
+  !isZero(taxOwed) && name === (isAboveZero(taxOwed) ? 'payables' : 'receivables');
+
 const listSeparateAmounts = ({ t, format }: Visit, summary: Summary, name: Figure) =>
   separateAmountsByFigure[name]
     .filter((figure) => !isZero(summary[figure]))
     .map((figure) => [t(`money.apart.${figure}`), format.money(summary[figure])] as const);
 
+function listNotes(visit: Visit, summary: Summary, name: Figure) {
+  const tax = [visit.t('money.tax.included'), visit.format.money(withoutSign(summary.taxOwed))] as const;
+  return [...(includesTax(summary, name) ? [tax] : []), ...listSeparateAmounts(visit, summary, name)];
+}
+
 /** All figures with their labels. */
 export const listFigures = (visit: Visit, summary: Summary) =>
   (Object.keys(separateAmountsByFigure) as Figure[]).flatMap((name) => [
-    [visit.t(`report.books.${name}`), visit.format.money(summary[name])] as const,
-    ...listSeparateAmounts(visit, summary, name),
+    [visit.t(`report.books.${name}`), visit.format.money(summary[fieldsByFigure[name]])] as const,
+    ...listNotes(visit, summary, name),
   ]);
 
 export function BalanceStat({
@@ -77,10 +92,15 @@ export function BalanceStat({
 }) {
   const visit = useVisit();
   const { t } = visit;
-  const notes = listSeparateAmounts(visit, summary, name).map(([label, amount]) =>
-    t('money.apartLine', { label, amount }),
+  const notes = listNotes(visit, summary, name).map(([label, amount]) => t('money.apartLine', { label, amount }));
+  return (
+    <Stat
+      label={t(`home.balance.${name}`)}
+      value={summary[fieldsByFigure[name]]}
+      href={href}
+      note={joinWithDots(...notes)}
+    />
   );
-  return <Stat label={t(`home.balance.${name}`)} value={summary[name]} href={href} note={joinWithDots(...notes)} />;
 }
 
 /** Says what to check if the money on hand is below zero. */

@@ -97,7 +97,7 @@ export async function ageing(visit: MemberVisit, book: Book): Promise<PageConten
         sort="-total"
         hasSearch
         download="ageing"
-        empty={<EmptyState icon="check" title={t(`money.empty.${side}`)} />}
+        empty={<EmptyState icon="check" title={t('money.empty.bills')} />}
       />
     </>,
   );

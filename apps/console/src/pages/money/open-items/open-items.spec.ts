@@ -61,7 +61,7 @@ describe('The list “To pay”', () => {
 
   it('lists refunds that are due apart from advances that are kept for the next bill', async () => {
     const none = Object.fromEntries(['paidForNextYear', 'loans', 'taxOwed'].map((name) => [name, etb('0.00')]));
-    const figures = { ...none, payables: etb('100.00'), paidInAdvance: etb('100.00') };
+    const figures = { ...none, toPay: etb('100.00'), paidInAdvance: etb('100.00') };
     const bookSummary = { ...figures, advances: ['Early'], yearEndsAt: '2027-01-01T00:00:00Z' };
     const { text } = await opened(treasurerWith([credit('Early'), credit('Late')], { bookSummary }), 'pay');
     expect(text).toMatch(/1 payment to make.*Late Refund due.*Total 100\.00 Paid in advance.*Early Kept for the next/);

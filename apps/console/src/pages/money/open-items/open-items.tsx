@@ -25,7 +25,7 @@ import { mayChangeAccount, offerCorrection } from '../correct/offer';
 import { loadItems, type Item, type Selection } from '../items/items.query';
 import { waitingFor, loadWaiting } from '../items/waiting';
 import { TaxStat } from '../payments/tax';
-import { balanceFields, BalanceStat } from '../../../parts/money/balance';
+import { balanceFields, BalanceStat, includesTax } from '../../../parts/money/balance';
 import { linkToAgeing, sides, type Side } from './ageing';
 import { subtract } from '../../../parts/money/amounts';
 
@@ -35,10 +35,6 @@ const summaryDocument = graphql(
       bookSummary(book: $book) {
         ...BalanceFields
         advances
-        taxOwed {
-          amount
-          currency
-        }
         yearEndsAt
       }
     }
@@ -72,13 +68,14 @@ export async function openItems(visit: MemberVisit, book: Book, side: Side): Pro
   const isFilteredOrPaged = ['q', 'show', 'after'].some((name) => address.searchParams.get(name));
   const isListEmpty = mainRows.length === 0 && !isFilteredOrPaged;
   const name = t(`money.tabs.${side}`);
+  const hasTax = summary && includesTax(summary, side);
   const body = (
     <>
       <BookHeader book={book} tab={side} />
       {summary && (
         <Stats>
           <BalanceStat of={summary} name={side} />
-          <TaxStat book={book} owed={summary.taxOwed} side={side} />
+          {hasTax && <TaxStat book={book} owed={summary.taxOwed} />}
         </Stats>
       )}
       {limit && <Notice>{t(limit)}</Notice>}
@@ -105,7 +102,7 @@ export async function openItems(visit: MemberVisit, book: Book, side: Side): Pro
         hasSearch
         download="openItems"
         empty={
-          <EmptyState icon="check" title={t(`money.empty.${side}`)}>
+          <EmptyState icon="check" title={t(hasTax ? 'money.empty.bills' : `money.empty.${side}`)}>
             {t(`money.empty.${side}Help`)}
           </EmptyState>
         }

@@ -29,11 +29,9 @@ function readBalance({ amount, currency }: Money) {
 }
 
 /** Stands beside the total of "To pay", or beside that of "To receive" if a refund is due. */
-export function TaxStat({ book, owed, side }: InBook & { readonly owed: Money; readonly side: string }) {
+export function TaxStat({ book, owed }: InBook & { readonly owed: Money }) {
   const { t } = useVisit();
   const { direction, amount } = readBalance(owed);
-  const ownSide = direction === 'payment' ? 'payables' : 'receivables';
-  if (Number(owed.amount) === 0 || side !== ownSide) return null;
   const link = book.mayRecord && <u>{book.link('tax', `money.tax.record.${direction}`)}</u>;
   return <Stat label={t(`money.tax.due.${direction}`)} value={amount} note={link} />;
 }

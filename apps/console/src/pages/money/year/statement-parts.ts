@@ -123,12 +123,13 @@ export function buildParts({ t }: Visit, statement: Statement, medium: Medium = 
 
   // The year's surplus or deficit stands below the expenses, and again among the funds.
   const result = { label: t('year.result'), amount: surplus, previous: previousSurplus, isOfYear: true };
+  const isTaxToGetBack = listLines('assets', /^TAX$/).length > 0;
   return {
     income: buildPart('income', listLines('income')),
     expenses: { ...buildPart('expenses', listLines('expenses')), result },
     assets: buildPart('assets', [
       ...withSubtotal('money', listLines('assets', moneyGroups)),
-      ...withSubtotal('receivables', listLines('assets', receivableGroups)),
+      ...withSubtotal(isTaxToGetBack ? 'receivablesFromParties' : 'receivables', listLines('assets', receivableGroups)),
       ...listLines('assets', otherAssetGroups),
     ]),
     liabilities: buildPart('liabilities', [
