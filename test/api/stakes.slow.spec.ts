@@ -136,4 +136,12 @@ test('A member’s stake in a consortium is shown as what it paid in, beside wha
     [20_000, 32_000],
     [20_000, 0],
   ]);
+  // Each share lost 4,000. Buying or selling one is no gain or loss by itself.
+  const changes = await mapAsync(village.members, async ({ by, enterpriseId }) => {
+    const { enterprise } = await by.ask(
+      `{ enterprise(id: "${enterpriseId}") { stakes { changeInValue { amount } } } }`,
+    );
+    return Number(enterprise.stakes[0].changeInValue.amount);
+  });
+  expect(changes).toEqual([-4_000, -8_000, 0]);
 });

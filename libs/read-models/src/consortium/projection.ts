@@ -3,6 +3,7 @@
 import {
   consortium as aggregate,
   rulePack,
+  sharePrice,
   type Consortium,
   type ConsortiumEvent,
   type ConsortiumState,
@@ -48,6 +49,8 @@ const tables = {
     columns: ['consortium', 'at', 'enterprise', 'shares'],
     indexes: [['association', 'consortium', 'at']],
   }),
+  /** The shares that an enterprise bought from other members less those that it sold, at their issue price. */
+  transfers: documents<{ readonly minor: number }>(),
   rulePacks: documents<RulePackDocument>({ indexes: [['association']] }),
 };
 type Tables = Writers<typeof tables>;
@@ -55,7 +58,7 @@ type Tables = Writers<typeof tables>;
 /** The read model of consortia: their present state, their meetings, and the history of their shares. */
 export const consortia = defineProjection({
   name: 'consortia',
-  foldVersion: 13,
+  foldVersion: 14,
   categories: [aggregate.category, rulePack.category],
   aggregates: [aggregate],
   tables,
@@ -69,6 +72,7 @@ export const consortia = defineProjection({
     const consortium = after as Consortium;
     storeConsortium(event, tables, consortium);
     appendChangedHoldings(event, tables, before, consortium);
+    addTransfer(event, tables, consortium);
     if (event.type === 'TextEdited') editMeetingText(event, tables.meetings);
     else if ('meetingId' in event.data) storeMeeting(event.data.meetingId, event, tables.meetings, consortium);
   },
@@ -114,4 +118,14 @@ function appendChangedHoldings(
     const shares = after.shares.get(holderId, 0);
     holdings.append({ consortium: after.consortiumId, at: event.occurredAt, enterprise: holderId, shares });
   }
+}
+
+function addTransfer({ type, data }: Recorded<ConsortiumEvent>, { transfers }: Tables, consortium: Consortium): void {
+  if (type !== 'SharesTransferred') return;
+  const add = (enterpriseId: string, shares: number) => {
+    const key = `${data.consortiumId} ${enterpriseId}`;
+    transfers.put(key, { minor: (transfers.get(key)?.minor ?? 0) + shares * sharePrice(consortium).minor });
+  };
+  add(data.enterpriseId, data.shares);
+  add(data.sellerId, -data.shares);
 }

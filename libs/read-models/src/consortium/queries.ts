@@ -58,6 +58,11 @@ export class ConsortiumQueries {
     return [...sharesByHolder].flatMap(([enterpriseId, shares]) => (shares > 0 ? [{ enterpriseId, shares }] : []));
   }
 
+  /** The issue price of the shares that an enterprise bought from other members, less those that it sold. */
+  async boughtFromMembers(consortiumId: string, enterpriseId: string): Promise<number> {
+    return (await this.reader.get('transfers', `${consortiumId} ${enterpriseId}`))?.minor ?? 0;
+  }
+
   /** The times in which each present or former holder had shares, the earliest first. */
   async memberships(consortium: string) {
     const changes = this.reader.from('holdings', { consortium }).select(['enterprise', 'shares', 'at']);

@@ -1,12 +1,19 @@
 // What a member has put into machines and consortia, and what that is worth now.
 import type { Static } from '@sinclair/typebox';
 import { mapAsync, sumBy } from 'es-toolkit';
-import { depreciation, idSchema, redemptionValue, sharesIssued, sharesWithValue } from '@jointly/domain';
+import {
+  depreciation,
+  idSchema,
+  redemptionValue,
+  sharesIssued,
+  sharesWithValue,
+  unpaidFounderCharges,
+} from '@jointly/domain';
 import type { Acquisition } from '@jointly/domain';
 import type { ResultLine } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
-import { Decimal, described, groupBy, money, moneySchema, type EnterpriseId } from '@jointly/kernel';
-import { defineDocument, directory, enterpriseShape, facts, fundings } from '@jointly/read-models';
+import { Decimal, described, groupBy, money, moneySchema, optional, type EnterpriseId } from '@jointly/kernel';
+import { consortia, defineDocument, directory, enterpriseShape, facts, fundings } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { loadAsset, loadConsortium, requireAssociation } from '../../core/queries/states';
 import { permittedMoment, requireScope } from '../indicators/permitted-scope';
@@ -20,6 +27,11 @@ const stakeShape = defineDocument('Stake', 'An enterprise’s part in a shared a
   value: described(
     moneySchema,
     'Its part of an asset’s book value: by issued shares or, without any, by contributions. Before the purchase, the money itself. In a consortium, what its shares would be redeemed for.',
+  ),
+  owed: described(moneySchema, 'What it still owes for contributions and shares.'),
+  changeInValue: optional(
+    moneySchema,
+    'What its shares in a consortium gained or lost against their price, whether or not that is paid. Shares that changed hands between members count at their issue price. Null for an asset, whose wear is in the savings.',
   ),
 });
 
@@ -35,6 +47,9 @@ const sumPaidIn = (lines: readonly ResultLine[]): number =>
   sumBy(lines, ({ amounts: { invested, unpaid = 0, writtenOff = 0 } }) =>
     invested === undefined ? 0 : invested - unpaid - writtenOff,
   );
+
+const sumOwed = (lines: readonly ResultLine[]): number =>
+  sumBy(lines, ({ amounts: { invested, unpaid = 0 } }) => (invested === undefined ? 0 : unpaid));
 
 /**
  * Returns an asset's price less its depreciation, in minor units. An asset that somebody else owns is not in the books.
@@ -69,26 +84,48 @@ async function valueInAsset({ enterprise, actionId, lines }: Holder, models: Rea
   return calculateShare(bookValue, paidMinor, Math.max(calledMinor, acquisition.price.minor));
 }
 
-async function valueInConsortium({ enterprise, actionId }: Holder, models: ReadModels): Promise<number> {
-  const consortium = await loadConsortium(actionId, models);
-  if (consortium.status === 'ABSENT' || consortium.status === 'ABANDONED') return 0;
-  return redemptionValue(consortium, sharesWithValue(consortium, enterprise)).minor;
+/** In minor units. */
+interface Appraisal {
+  readonly value: number;
+  readonly change?: number;
 }
 
-const valueByKind = { sharedAsset: valueInAsset, consortium: valueInConsortium };
+async function appraiseShares({ enterprise, actionId, lines }: Holder, models: ReadModels): Promise<Appraisal> {
+  const consortium = await loadConsortium(actionId, models);
+  const charged = sumBy(lines, ({ amounts }) => amounts.invested ?? 0);
+  if (consortium.status === 'ABSENT' || consortium.status === 'ABANDONED') return { value: 0, change: 0 - charged };
+  const value = redemptionValue(consortium, sharesWithValue(consortium, enterprise)).minor;
+  // The value leaves out the shares for which a founder still owes the association, so their price is left out too.
+  const leftOut = sumBy([...unpaidFounderCharges(consortium, enterprise).values()], ({ open }) => open.minor);
+  const price = charged - leftOut + (await models.consortia.boughtFromMembers(actionId, enterprise));
+  return { value, change: value - price };
+}
+
+const appraiseAsset = async (holder: Holder, models: ReadModels): Promise<Appraisal> => ({
+  value: await valueInAsset(holder, models),
+});
+
+const appraisersByKind = { sharedAsset: appraiseAsset, consortium: appraiseShares };
 
 async function listStakes(enterprise: EnterpriseId, models: ReadModels): Promise<Static<typeof stakeShape>[]> {
   const { currency } = await requireAssociation(models);
   const ownLines = await models.results.lines({ enterprise });
-  const stakesByKind = await mapAsync(Object.entries(valueByKind), ([kind, calculateValue]) => {
+  const stakesByKind = await mapAsync(Object.entries(appraisersByKind), ([kind, appraise]) => {
     const linesOfKind = ownLines.filter(({ action }) => action.kind === kind);
-    return mapAsync([...groupBy(linesOfKind, ({ action }) => action.id)], async ([actionId, lines]) => ({
-      actionId,
-      paidIn: money(sumPaidIn(lines), currency),
-      value: money(await calculateValue({ enterprise, actionId, lines }, models), currency),
-    }));
+    return mapAsync([...groupBy(linesOfKind, ({ action }) => action.id)], async ([actionId, lines]) => {
+      const { value, change } = await appraise({ enterprise, actionId, lines }, models);
+      return {
+        actionId,
+        paidIn: money(sumPaidIn(lines), currency),
+        owed: money(sumOwed(lines), currency),
+        value: money(value, currency),
+        ...(change !== undefined && { changeInValue: money(change, currency) }),
+      };
+    });
   });
-  return stakesByKind.flat().filter(({ paidIn, value }) => paidIn.minor !== 0 || value.minor !== 0);
+  return stakesByKind
+    .flat()
+    .filter(({ paidIn, value, changeInValue }) => [paidIn, value, changeInValue].some((amount) => amount?.minor));
 }
 
 export const stakes = defineField(enterpriseShape, 'stakes', {
@@ -97,7 +134,7 @@ export const stakes = defineField(enterpriseShape, 'stakes', {
   type: [stakeShape],
   nullable: true,
   cost: 100,
-  waitsFor: [facts, fundings, directory],
+  waitsFor: [facts, fundings, consortia, directory],
   async answer(viewer, { id: enterpriseId }, models) {
     if (!(await viewer.sees(enterpriseId))) return null;
     const { start } = await requireScope(viewer, { enterpriseId }, models);

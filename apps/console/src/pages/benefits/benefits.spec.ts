@@ -21,6 +21,7 @@ const enterprise = {
       action: { __typename: 'Consortium', id: 'export', title: 'Export' },
       paidIn: birr('100.00'),
       value: birr('105.00'),
+      changeInValue: birr('5.00'),
     },
   ],
 };

@@ -63,14 +63,14 @@ function Balance({ enterprise, total, stakes, byAction }: Benefits) {
   const { saved, gained, account } = total;
   if (!account) return null;
   const machines = byAction.filter((row) => row.kind === 'SHARED_ASSET' && !isRecorded(row));
-  const shares = stakes.filter((stake) => stake.action?.__typename === 'Consortium');
+  const changesOfShares = stakes.flatMap((stake) => stake.changeInValue ?? []);
   const dividends = add(
     account.dividends,
     ...machines.flatMap((row) => (row.account ? negate(row.account.dividends) : [])),
   );
   // `saved` includes `gained`, which is the extra income from selling together. The card shows the two apart.
   const balanceWithoutStakes = add(saved, dividends, negate(account.dues));
-  const balance = add(balanceWithoutStakes, ...shares.map(({ value, paidIn }) => subtract(value, paidIn)));
+  const balance = add(balanceWithoutStakes, ...changesOfShares);
   const changeInValue = subtract(balance, balanceWithoutStakes);
   const isEstimate = isOnlyEstimated(total) && [gained, dividends, changeInValue].every(isZero);
   const duesLink = <a href={linkTo('benefits', enterprise.id, 'dues')}>{t('benefits.dues')}</a>;
@@ -83,7 +83,7 @@ function Balance({ enterprise, total, stakes, byAction }: Benefits) {
           [t('results.sale.saved'), unlessZero(gained)],
           [t('benefits.consortiumDividends'), unlessZero(dividends)],
           [duesLink, negate(account.dues)],
-          shares.length > 0 && [t('benefits.changeInValue'), changeInValue],
+          changesOfShares.length > 0 && [t('benefits.changeInValue'), changeInValue],
         ]}
       />
       {machines.length > 0 && <small>{t('benefits.equipmentHelp')}</small>}
@@ -216,6 +216,12 @@ function Stakes({ enterprise, stakes, byAction }: Benefits) {
           note: ({ action }) => unusedAssetIds.has(action?.id) && t('benefits.unused'),
         },
         paidIn: { label: t('benefits.paidIn'), value: 'paidIn', total, place: 'brief' },
+        owed: stakes.some(({ owed }) => isNonZero(owed)) && {
+          label: t('results.unpaid'),
+          value: 'owed',
+          total,
+          place: 'brief',
+        },
         value: { label: t('benefits.value'), value: 'value', total, place: 'key' },
       }}
       empty={false}

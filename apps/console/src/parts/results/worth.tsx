@@ -43,6 +43,14 @@ export const worthFields = graphql(`
         amount
         currency
       }
+      owed {
+        amount
+        currency
+      }
+      changeInValue {
+        amount
+        currency
+      }
       value {
         amount
         currency
@@ -64,11 +72,12 @@ export function WorthInBrief({ of: { results, stakes }, title, href }: Props) {
   if (!results) return null;
   const { actions, account } = results;
   const { label, value } = chooseLeadingSaving(visit, results, title);
-  const sumOfStakes = (name: 'paidIn' | 'value') => sum((stakes ?? []).map((stake) => stake[name]));
+  const sumOfStakes = (name: 'paidIn' | 'owed' | 'value') => sum((stakes ?? []).map((stake) => stake[name]));
   const facts = [
     [t('benefits.dividends'), unlessZero(account?.dividends)],
     [t('benefits.dues'), unlessZero(account?.dues)],
     [t('benefits.paidForStakes'), sumOfStakes('paidIn')],
+    [t('benefits.owedForStakes'), unlessZero(sumOfStakes('owed'))],
     [t('benefits.valueOfStakes'), sumOfStakes('value')],
   ] as const;
   return (

@@ -11,12 +11,13 @@ export { afterAccounts, freeSurplus, redemptionValue } from './state/share-value
 export { listBallotsOnItem, isCounted, calculateTurnout } from './rules/votes';
 export { withdrawableClaim, withdrawableDecisions } from './state/withdrawing';
 export { listExcesses } from './state/excesses';
-export { compareWithRule } from './state/statutes';
+export { compareWithRule, sharePrice } from './state/statutes';
 export {
   consortiumPhase,
   sharesWithValue,
   type Consortium,
   type ConsortiumState,
   type Guarantee,
+  unpaidFounderCharges,
 } from './state/consortium';
 export { isReadyToCount } from './rules/early-count';
