@@ -77,11 +77,13 @@ export const entries: Readonly<Record<string, (field?: string) => Entry>> = {
     story: new AssetStory(),
     input: { price: etb(600), salvage: etb(0), lifeYears: 5, donated: etb(200), supplierId },
   }),
-  RecordJointAction(field) {
+  RecordJointAction(field = '') {
     const story = new RecordStory();
     const rows = story.flour.rows.map((row) => ({ ...row, taxRate: '0.1' }));
     const purchase = { purchaseFee: '0.05', salesTax: '0.19', tax: etb(51), rows };
-    const terms = field === 'commission' ? { kind: 'SALE', commission: etb(12) } : purchase;
+    const sale = { kind: 'SALE', commission: etb(12) };
+    const fair = { kind: 'CAMPAIGN', isTurnover: true };
+    const terms = { commission: sale, isTurnover: fair }[field] ?? purchase;
     const prepareSecond = (first: Answer) => {
       story.id = parseStreamId(first.events[0]!.stream).id;
       story.approves();
@@ -146,6 +148,14 @@ export const entries: Readonly<Record<string, (field?: string) => Entry>> = {
     const returned = [{ enterpriseId: memberId(1), article: 'RICE', quantity: '2' }];
     const input = { number: 'C-1', credits, returned, lines: [], total: etb(16), evidence };
     return { story, input, actor: treasurer, prepareSecond: correcting('invoiceId') };
+  },
+  SetSellerDetails: () => ({ story: new Story(), input: { address: 'Market 1', taxNote: 'Not registered' } }),
+  CorrectSaleTerms() {
+    const story = new SaleStory();
+    const { terms } = story.sale;
+    const grades = terms.grades.map((name) => ({ name, formerName: name }));
+    const input = { ...terms, grades, unitDecimals: 3, taxRate: '0', taxNote: 'Export' };
+    return { story, input, prepareSecond: () => ({ target: kg(500) }) };
   },
   RecordSaleLotResult() {
     const story = new SaleStory();

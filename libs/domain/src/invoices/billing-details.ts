@@ -5,6 +5,7 @@ import {
   defineCommand,
   defineEvent,
   described,
+  ifSet,
   optional,
   personal,
   streamId,
@@ -29,6 +30,7 @@ const category = 'billingDetails';
 
 const addressSchema = textSchema(400);
 const taxNumberSchema = textSchema(60);
+export const taxNoteSchema = textSchema(300);
 
 export const BillingDetailsSet = defineEvent(
   'BillingDetailsSet',
@@ -42,12 +44,15 @@ export const BillingDetailsSet = defineEvent(
     legalName: optional(personal(nameSchema, 'partyId')),
     address: optional(personal(addressSchema, 'partyId')),
     taxNumber: optional(personal(taxNumberSchema, 'partyId')),
+    taxNote: optional(taxNoteSchema, 'Why the book’s invoices without tax have none.'),
   },
 );
 export type BillingDetailsEvent = EventOf<typeof BillingDetailsSet>;
 
-/** The state is empty, since no decision depends on the details. */
-type NoState = Record<never, never>;
+/** No decision depends on the details. The note is here so that a command that leaves it out can keep it. */
+interface KeptDetails {
+  readonly taxNote?: string;
+}
 
 const detailFields = {
   legalName: optional(nameSchema, 'The name on invoices. Absent for the name in the register.'),
@@ -55,11 +60,18 @@ const detailFields = {
   taxNumber: optional(taxNumberSchema, 'The tax or VAT number. Absent for none.'),
 };
 
-const sellerInput = objectSchema({ ...bookField, ...detailFields });
+const sellerInput = objectSchema({
+  ...bookField,
+  ...detailFields,
+  taxNote: optional(
+    taxNoteSchema,
+    'Why no tax is added, such as "Not registered for VAT". Each invoice without any tax states it, unless its sale has a note of its own.',
+  ),
+});
 
 export const SetSellerDetails = defineCommand<
   Static<typeof sellerInput>,
-  NoState,
+  KeptDetails,
   AssociationLookups,
   BillingDetailsEvent
 >({
@@ -82,7 +94,12 @@ const isDelegateOrOfficer: PolicyOn<MemberLookups> = (command, state, known) =>
 
 const isRegistered: PolicyOn<MemberLookups> = (_command, _state, known) => enterpriseRefusal(known.enterprise.state);
 
-export const SetBuyerDetails = defineCommand<Static<typeof buyerInput>, NoState, MemberLookups, BillingDetailsEvent>({
+export const SetBuyerDetails = defineCommand<
+  Static<typeof buyerInput>,
+  KeptDetails,
+  MemberLookups,
+  BillingDetailsEvent
+>({
   type: 'SetBuyerDetails',
   description:
     'A delegate, a treasurer or a coordinator sets an enterprise’s legal name, address and tax number for the invoices that it gets from now on. One person is enough: no amount or debtor changes, and issued invoices stay on record.',
@@ -104,7 +121,7 @@ const isKnownBuyer: PolicyOn<SupplierLookups> = (_command, _state, { supplier: {
 
 export const SetSaleBuyerDetails = defineCommand<
   Static<typeof saleBuyerInput>,
-  NoState,
+  KeptDetails,
   AssociationLookups & SupplierLookups,
   BillingDetailsEvent
 >({
@@ -118,9 +135,9 @@ export const SetSaleBuyerDetails = defineCommand<
   decide: ({ data }) => accept({ type: 'BillingDetailsSet', data: { partyId: data.supplierId, ...data } }),
 });
 
-export const billingDetails: Aggregate<NoState, BillingDetailsEvent> = {
+export const billingDetails: Aggregate<KeptDetails, BillingDetailsEvent> = {
   category,
   initial: {},
-  evolve: () => ({}),
+  evolve: (_details, { data: { taxNote } }) => ifSet({ taxNote }),
   commands: [SetSellerDetails, SetBuyerDetails, SetSaleBuyerDetails],
 };

@@ -15,6 +15,7 @@ export const billingDetailsShape = defineDocument('BillingDetails', 'The seller 
   name: nullable(sealedText, 'The legal name, or else the name in the register. Null if it was erased.'),
   address: nullable(sealedText, 'The postal address. Null if none was given, or if it was erased.'),
   taxNumber: nullable(sealedText, 'The tax or VAT number. Null if none was given, or if it was erased.'),
+  taxNote: optional(Type.String(), 'Only in `sellerDetails`: the reason that invoices without tax state.'),
 });
 
 export interface BillingDetails extends Omit<DocumentOf<typeof billingDetailsShape>, 'name'> {
@@ -30,6 +31,7 @@ export interface BilledParty {
   readonly legalName?: SealedAt | undefined;
   readonly address?: SealedAt | undefined;
   readonly taxNumber?: SealedAt | undefined;
+  readonly taxNote?: string | undefined;
   readonly paymentAccount?: AccountDetails | undefined;
   /** The account that waits for a second person. */
   readonly proposedAccount?: AccountDetails;
@@ -94,6 +96,7 @@ export const memberInvoiceShape = defineDocument(
     ),
     lines: described(Type.Array(line), 'The amounts that the invoice is made of.'),
     taxes: described(Type.Array(tax), 'The tax for each rate. Empty if no tax is added.'),
+    taxNote: optional(Type.String(), 'Why no tax is added, in the seller’s words. Null if it gave no reason.'),
     total: described(moneySchema, 'The sum of lines and taxes.'),
     prepaid: optional(moneySchema, 'The part of the total that was asked for before the order.'),
     paymentAccount: optional(

@@ -30,7 +30,12 @@ const changes: Readonly<Record<string, (data: Data, before?: BilledParty) => Bil
   },
   'enterprise SupplierRegistered': ({ name }) => ({ name }),
   'consortium ConsortiumRegistered': ({ enterpriseId }) => ({ registeredAs: enterpriseId }),
-  'billingDetails BillingDetailsSet': ({ legalName, address, taxNumber }) => ({ legalName, address, taxNumber }),
+  'billingDetails BillingDetailsSet': ({ legalName, address, taxNumber, taxNote }) => ({
+    legalName,
+    address,
+    taxNumber,
+    taxNote,
+  }),
 };
 
 function findKey({ stream, data }: Recorded): string {

@@ -12,14 +12,17 @@ import {
   type BatchEvent,
   type InvoiceBookEvent,
   type InvoicesNumberedEvent,
+  type JointSaleEvent,
   type Posting,
 } from '@jointly/domain';
+import { ifSet } from '@jointly/kernel';
 import { defineProjection, type Recorded, type RecordedOfType } from '@jointly/projections';
 import { addToChain } from './cancellations';
 import { saleBuyerKey, toBillingDetails, type MemberInvoiceDocument, type UnissuedInvoice } from './documents';
 import { noteDueDate } from './due-dates';
 import { partyCategories, updateParty } from './parties';
 import { tables, type InvoiceTables } from './tables';
+import { findTaxNote, storeTaxNote } from './tax-notes';
 import { actionCategories, noteRunOfDues, noteTexts, withPresentTexts } from './texts';
 import { toReplacements, toUnissuedInvoice } from './unissued';
 
@@ -53,6 +56,7 @@ function issueInvoices(event: Recorded<InvoicesNumberedEvent>, tables: InvoiceTa
       seller,
       buyer: findBuyer(content, tables),
       ...withPresentTexts(content, tables),
+      ...ifSet({ taxNote: findTaxNote(content, tables) }),
       ...keptDueDates,
       number,
       correctsNumber: correctedInvoice?.replacedByNumber ?? correctedInvoice?.number ?? null,
@@ -80,13 +84,14 @@ function replaceInvoice(event: Replaced, tables: InvoiceTables): void {
 /** The read model of members' invoices and credit notes. */
 export const memberInvoices = defineProjection({
   name: 'member-invoices',
-  foldVersion: 9,
+  foldVersion: 10,
   categories: [...actionCategories, batchCategory, ...partyCategories, invoiceNumbers.category, account.category],
   tables,
   fold(recorded: Recorded, tables) {
     if (recorded.type === 'ItemPosted') return noteDueDate(recorded.data as unknown as Posting, tables);
     noteTexts(recorded, tables);
     noteRunOfDues(recorded as Recorded<BatchEvent>, tables);
+    storeTaxNote(recorded as Recorded<JointSaleEvent>, tables);
     const bill = findMemberInvoice(recorded);
     const event = recorded as Recorded<InvoiceBookEvent>;
     if (bill) addInvoice(bill.billingId, toUnissuedInvoice(bill, event, tables), tables);

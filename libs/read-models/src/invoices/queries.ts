@@ -1,4 +1,5 @@
 import { compact, union } from 'es-toolkit';
+import { ifSet } from '@jointly/kernel';
 import type { Page, PageRequest } from '../paging';
 import type { Reader } from '../reader';
 import {
@@ -65,6 +66,11 @@ export class InvoiceQueries {
     return this.reader.get('parties', id);
   }
 
+  async haveAddresses(ids: readonly string[]): Promise<boolean> {
+    const findAddress = await this.reader.textByIds('parties', 'address', ids);
+    return ids.every((id) => findAddress(id));
+  }
+
   async saleBuyerDetails(supplierId: string, book: string): Promise<BillingDetails> {
     return toBillingDetails(await this.party(saleBuyerKey(supplierId, book)), await this.party(supplierId));
   }
@@ -74,6 +80,6 @@ export class InvoiceQueries {
     const party = await this.party(partyId);
     if (!party) return undefined;
     const registerRecord = party.registeredAs === undefined ? party : await this.party(party.registeredAs);
-    return toBillingDetails(party, registerRecord);
+    return { ...toBillingDetails(party, registerRecord), ...ifSet({ taxNote: party.taxNote }) };
   }
 }

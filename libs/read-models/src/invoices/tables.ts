@@ -9,6 +9,8 @@ export const tables = {
   parties: documents<BilledParty>(),
   /** The present title of each joint action or run of dues, the edited name of its goods, and the end of its period. */
   actions: documents<{ readonly title?: string; readonly goods?: string; readonly periodEndsAt?: Instant }>(),
+  /** The present reason why a sale adds no tax, by the sale's id. */
+  taxNotes: documents<{ readonly taxNote?: string }>(),
   /** The ids of each billing's invoices, in the order in which they get their numbers. */
   billings: documents<{ readonly invoiceIds: readonly string[] }>(),
   /** An invoice with its corrections and replacements, and their sum, by the id of that invoice. */

@@ -86,5 +86,5 @@ export function toReplacements(
   };
   const replacementFields = { id: newId, replaces: invoice.id, replacesNumber: invoice.number };
   // Lists are sorted by `since`, which must be unique. `since + 1` is free, because that event only gives the numbers.
-  return [note, { ...omit(content, ['seller', 'buyer', 'title']), ...replacementFields, since: since + 1 }];
+  return [note, { ...omit(content, ['seller', 'buyer', 'title', 'taxNote']), ...replacementFields, since: since + 1 }];
 }

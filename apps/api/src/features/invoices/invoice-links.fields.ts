@@ -1,29 +1,10 @@
-// What account items and purchases show about members' invoices. A bill that was issued again can consist of several
+// What account items show about members' invoices. A bill that was issued again can consist of several
 // items, which are its parts. `wholeBillId` turns the id of a part into the id of the bill.
 import { Type } from '@sinclair/typebox';
-import {
-  associationBook,
-  associationStream,
-  billPartId,
-  bookOf,
-  getRules,
-  jointSaleStream,
-  wholeBillId,
-  type AssociationState,
-  type Sale,
-} from '@jointly/domain';
-import {
-  accounts,
-  bulkPurchaseShape,
-  itemShape,
-  jointSaleShape,
-  memberInvoices,
-  memberInvoiceShape,
-  orderRoundShape,
-} from '@jointly/read-models';
+import { billPartId, wholeBillId } from '@jointly/domain';
+import { accounts, itemShape, memberInvoices, memberInvoiceShape } from '@jointly/read-models';
 import type { ItemDocument } from '@jointly/read-models';
 import DataLoader from 'dataloader';
-import type { ReadModels } from '@jointly/installation';
 import { getOrAdd } from '@jointly/kernel';
 import { PerRequest } from '../../core/graphql/per-request';
 import { defineQuery, type Ask } from '../../core/queries/query';
@@ -84,34 +65,3 @@ export const invoiceNumber = defineField(itemShape, 'invoiceNumber', {
     return membersNumber || suppliersNumber;
   },
 });
-
-async function isTaxedSale(saleId: string, { association, load }: ReadModels): Promise<boolean> {
-  const { state } = await load<Sale>(jointSaleStream(association, saleId));
-  return Number(state.terms.taxRate) > 0;
-}
-
-export const missingSellerDetails = [orderRoundShape, bulkPurchaseShape, jointSaleShape].map((shape) =>
-  defineField(shape, 'missingSellerDetails', {
-    description:
-      'What its invoices would lack: address, taxNumber (if the association is registered for tax, or a sale adds tax) or paymentAccount. Empty once it has invoices, and for members.',
-    type: [Type.String()],
-    waitsFor: [memberInvoices],
-    async answer(viewer, { id }, models) {
-      const { memberInvoices: invoices, load } = models;
-      if (!viewer.seesMembers) return [];
-      const { entries: issuedInvoices } = await invoices.list({ first: 1 }, { actionId: id });
-      if (issuedInvoices.length > 0) return [];
-
-      const { address, taxNumber, paymentAccount } = (await invoices.party(bookOf(id))) ?? {};
-      const { salesTax } = getRules(await load<AssociationState>(associationStream(viewer.association)));
-      const isOwnBook = bookOf(id) === associationBook;
-      const addsTax = shape === jointSaleShape && (await isTaxedSale(id, models));
-      const needsTaxNumber = addsTax || (isOwnBook && Number(salesTax) > 0);
-      const missingDetails: string[] = [];
-      if (!address) missingDetails.push('address');
-      if (needsTaxNumber && !taxNumber) missingDetails.push('taxNumber');
-      if (isOwnBook && !paymentAccount) missingDetails.push('paymentAccount');
-      return missingDetails;
-    },
-  }),
-);

@@ -7,6 +7,7 @@ export const termsFields = graphql(`
     advance
     priceAlone
     taxRate
+    taxNote
     advancesFrom
     overpaid
     rejectsBorneBy

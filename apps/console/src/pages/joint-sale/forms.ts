@@ -9,6 +9,7 @@ import { askAboutGatePrices, askAboutKnownBuyer, askAboutSaleOffer } from '../..
 import { showCorrectedTotals } from './corrected-totals';
 import { askAboutDelivery, askAboutPromise } from '../../parts/joint-actions/sale-target';
 import { askAboutSecondCost, askAboutSecondDelivery } from './repeats';
+import { askAboutTaxNote } from './tax-note';
 import { dropEmptiedGrades } from './terms';
 import { nameAfterGoods, requireBuyer } from './open/known-buyer';
 import { requireWholeRows } from './sheet-checks';
@@ -20,7 +21,7 @@ export const jointSaleForms = [
   defineForm('correctSalePromise', { questions: [askAboutWaitingCorrection, askAboutPromise, showCorrection] }),
   defineForm('correctSaleTerms', {
     checks: [dropEmptiedGrades],
-    questions: [askAboutWaitingCorrection, showCorrection],
+    questions: [askAboutWaitingCorrection, askAboutTaxNote(), showCorrection],
   }),
   defineForm('excuseSalePromise', { unguarded: 'statesChoice' }),
   defineForm('moveSalePromise', { unguarded: 'takesStep' }),
@@ -28,7 +29,7 @@ export const jointSaleForms = [
   defineForm('openJointSale', {
     unguarded: 'addsEntry',
     checks: [nameAfterGoods, requireBuyer],
-    questions: [askAboutSecondAction('JointSale'), askAboutKnownBuyer],
+    questions: [askAboutSecondAction('JointSale'), askAboutKnownBuyer, askAboutTaxNote('terms.')],
   }),
   defineForm('promiseToSell', { questions: [askAboutWaitingCorrection, askAboutPromise, showCorrection] }),
   defineForm('proposeSaleContract', { unguarded: 'confirmsShown' }),

@@ -224,7 +224,7 @@ const staffDocument = graphql(
             currency
           }
         }
-        missingSellerDetails
+        missingInvoiceDetails
         ...SheetFields
         ...RejectedPapers
         ...DueFields

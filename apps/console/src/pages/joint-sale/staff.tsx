@@ -46,7 +46,7 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
       <Figures sale={sale} />
       <WhyEstimated sale={sale} />
       {isCoordinator(visit) && <Repeat sale={sale} />}
-      {await showInvoicing(visit, sale)}
+      {showInvoicing(visit, sale)}
       {comparesOffers && <Offers {...data} />}
       <PresentStage {...data} />
       {mainTable !== 'shares' && <Shares sale={sale} isFolded />}

@@ -10,6 +10,7 @@ import { RecordedFigure } from '../../parts/corrections/compared-figures';
 import { useVisit } from '../../visit';
 import type { Sale } from './query';
 import type { OfSale } from './staff.query';
+import { TaxNote } from './tax-note';
 
 type Terms = Sale['terms'];
 
@@ -22,7 +23,7 @@ const usualTerms = { advancesFrom: 'BUYER', overpaid: 'OWED', rejectsBorneBy: 'D
 /** The terms are folded into a line, unless the reader still has to decide whether to accept them. */
 export function TermFacts({ terms, isOpen = false }: { readonly terms: Terms; readonly isOpen?: boolean }) {
   const { t, format } = useVisit();
-  const { target, grades, advance, taxRate, priceAlone } = terms;
+  const { target, grades, advance, taxRate, taxNote, priceAlone } = terms;
   const unusualTerms = (Object.keys(usualTerms) as (keyof typeof usualTerms)[])
     .filter((term) => terms[term] !== usualTerms[term])
     .map((term) => [t(`change.field.${term}`), t.optional(`code.${term}.${terms[term]}`)] as const);
@@ -37,6 +38,7 @@ export function TermFacts({ terms, isOpen = false }: { readonly terms: Terms; re
           [t('sale.terms.advance'), advancePercent ?? t('sale.terms.noAdvance')],
           [t('sale.open.priceAlone'), priceAlone],
           [t('sale.tax.rate'), taxRate && Number(taxRate) > 0 && format.percent(taxRate)],
+          [t('change.field.taxNote'), Number(taxRate) === 0 && taxNote],
           ...unusualTerms,
         ]}
       />
@@ -78,6 +80,7 @@ export function CorrectTerms({ sale }: OfSale) {
         value={terms.taxRate}
         required={terms.taxRate !== null}
       />
+      <TaxNote name="taxNote" value={terms.taxNote} />
       <Input name="priceAlone" label={t('sale.open.priceAlone')} value={terms.priceAlone} />
     </MenuForm>
   );

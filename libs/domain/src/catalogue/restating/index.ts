@@ -8,6 +8,7 @@ import { ofAssets, ofPurchases, ofSales } from './joint-actions';
 import { ofClusters, ofRoles } from './parties';
 import { ofRecords } from './records';
 import { ofRounds } from './rounds';
+import { ofTaxNotes } from './tax-notes';
 
 export { listAbsentFields, withValueAt } from './paths';
 
@@ -21,6 +22,7 @@ export const restatingCommands = [
   ofRoles,
   ofRounds,
   ofSales,
+  ofTaxNotes,
 ].flat();
 
 export function withKeptValues(definition: AnyCommandDefinition): AnyCommandDefinition {

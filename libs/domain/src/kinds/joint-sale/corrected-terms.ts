@@ -11,7 +11,7 @@ export type CorrectedTerms = Omit<SaleData<'SaleTermsCorrected'>, 'saleId'>;
 export const sharingTerms = ['advancesFrom', 'overpaid', 'rejectsBorneBy', 'countedWeight'] as const;
 
 export function withCorrectedTerms(sale: Sale, corrected: CorrectedTerms): Sale {
-  const { target, unitDecimals, grades, priceAlone, advance, taxRate, promisesDueAt } = corrected;
+  const { target, unitDecimals, grades, priceAlone, advance, taxRate, taxNote, promisesDueAt } = corrected;
   const movesPromises = promisesDueAt !== undefined && promisesDueAt !== sale.knownBuyer?.promisesDueAt;
   const movedSale = movesPromises ? withKnownBuyer(sale, { promisesDueAt, havePromisesEnded: false }) : sale;
   const sharing = pick(corrected, sharingTerms);
@@ -20,12 +20,12 @@ export function withCorrectedTerms(sale: Sale, corrected: CorrectedTerms): Sale 
     ...withRenamedGrades(movedSale, grades),
     item: { ...sale.item, unit: target.unit, unitDecimals },
     terms: {
-      ...omit(sale.terms, ['advance']),
+      ...omit(sale.terms, ['advance', 'taxNote']),
       ...sharing,
       target,
       grades: names,
       priceAlone,
-      ...ifSet({ advance, taxRate }),
+      ...ifSet({ advance, taxRate, taxNote }),
     },
     progress: withRescaledStep(sale.progress, sale.terms.target, target),
   };

@@ -1,37 +1,10 @@
 // The buyer's invoice for a lot, in a sale whose terms have a rate of tax. An issued invoice never changes, so each
 // correction gets a credit note or a further invoice for the difference.
 import { sumBy } from 'es-toolkit';
-import { addMoney, Decimal, groupBy, ifSet, money, sumMinor, type Instant, type Money } from '@jointly/kernel';
-import { computeTaxes, invoiceTotal, taxOnLines, type BilledLine, type MemberInvoice } from '../../invoices/content';
+import { addMoney, Decimal, ifSet, money, sumMinor, type Instant, type Money } from '@jointly/kernel';
+import { correctingTaxes, reverseBilledLine, sumLines } from '../../billing/correction';
+import { invoiceTotal, taxOnLines, type BilledLine, type MemberInvoice } from '../../invoices/content';
 import type { Lot, Sale } from './state';
-
-const negateLine = (line: BilledLine): BilledLine => ({
-  ...line,
-  minor: -line.minor,
-  ...(line.quantity && { quantity: new Decimal(line.quantity).neg().toFixed() }),
-});
-
-/** Adds up the lines with the same price and rate, and drops those that cancel out. */
-function sumLines(lines: readonly BilledLine[]): BilledLine[] {
-  const groups = groupBy(lines, ({ kind, unitPrice, taxRate }) => `${kind} ${unitPrice} ${taxRate}`);
-  return [...groups.values()].flatMap((group) => {
-    const latest = group.at(-1);
-    const minor = sumMinor(group);
-    const quantity = Decimal.sum(...group.map((line) => line.quantity ?? 0));
-    if (!latest || (minor === 0 && quantity.isZero())) return [];
-    return { ...latest, minor, ...(latest.quantity && { quantity: quantity.toFixed() }) };
-  });
-}
-
-/** The tax is rounded on the lot's whole bill, so that no correction leaves a cent behind. */
-function subtractTaxes(after: readonly BilledLine[], before: readonly BilledLine[]) {
-  const taxes = [...computeTaxes(before.map(negateLine)), ...computeTaxes(after)];
-  return [...groupBy(taxes, ({ rate }) => rate)].map(([rate, parts]) => ({
-    rate,
-    net: sumBy(parts, ({ net }) => net),
-    tax: sumBy(parts, ({ tax }) => tax),
-  }));
-}
 
 export interface Charge {
   readonly chargeId: string;
@@ -57,8 +30,9 @@ export function invoiceLot(
   const after = untaxedLines.map((line) => (rate.isZero() ? line : { ...line, taxRate: rate.toFixed() }));
   const { billingId: corrects, lines: before = [] } = lot.invoiced ?? {};
   if (sumMinor(after) === sumMinor(before) && taxOnLines(after) === taxOnLines(before)) return {};
-  const lines = sumLines([...before.map(negateLine), ...after]);
-  const taxes = subtractTaxes(after, before);
+  const lines = sumLines([...before.map(reverseBilledLine), ...after]);
+  // If the rate was corrected, the wrong one comes first, as it does among the lines.
+  const taxes = correctingTaxes(before, after).toReversed();
   const dates = { deliveredAt: findDeliveryTime(sale, lot) ?? sale.openedAt, dueAt };
   const total = invoiceTotal(lines, taxes, sale.currency);
   return { memberInvoice: { billingId: chargeId, ...ifSet({ corrects }), ...dates, lines, taxes, total, lastOf: 1 } };
@@ -90,5 +64,6 @@ export const changeOfTax = ({ difference, memberInvoice }: ChangedBill): Money =
 /** What an event charges the buyer, with tax. */
 export const chargeWithTax = (bill: ChangedBill): Money => addMoney(bill.difference, changeOfTax(bill));
 
-/** Tells an approver of the tax that comes on top of the prices, if there is any. */
-export const describeTax = ({ terms: { taxRate } }: Sale) => (Number(taxRate) > 0 ? { taxRate } : {});
+/** Tells an approver of the tax that comes on top of the prices, or of the reason why there is none. */
+export const describeTax = ({ terms: { taxRate, taxNote } }: Sale) =>
+  Number(taxRate) > 0 ? { taxRate } : ifSet({ taxNote });

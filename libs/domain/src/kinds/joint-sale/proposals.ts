@@ -200,6 +200,7 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
           'grades',
           'priceAlone',
           'advance',
+          'taxNote',
           ...[...sharingTerms, 'taxRate' as const].filter((term) => term in input),
         ]),
         unitDecimals: sale.item.unitDecimals,

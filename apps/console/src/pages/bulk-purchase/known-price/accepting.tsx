@@ -49,7 +49,7 @@ export function EnclosedInvoice({ purchase }: OfPurchase) {
   const costs = listExpectedCosts(purchase);
   return (
     <>
-      <SellerWarning missing={purchase.missingSellerDetails} />
+      <SellerWarning missing={purchase.missingInvoiceDetails} />
       <AgreedTotal of={sum(costs.map(({ amount }) => amount))} />
       <Input
         name="invoice.number"

@@ -14,7 +14,7 @@ function pageIn(phase: string, invoices: readonly object[]): string {
     currency: 'ETB',
     baselines: [],
     participants: [],
-    missingSellerDetails: [],
+    missingInvoiceDetails: [],
     uninvoiced: [],
     openedAt: '2026-01-05T08:00:00.000Z',
     viewerActions,

@@ -30,7 +30,7 @@ export function NewInvoice({ purchase }: OfPurchase) {
     .map(({ id, number }) => [id, t('purchase.fields.creditsInvoice', { number })] as const);
   return (
     <>
-      <SellerWarning missing={purchase.missingSellerDetails} />
+      <SellerWarning missing={purchase.missingInvoiceDetails} />
       {creditableInvoices.length > 0 && <ReturnHint href={linkTo('purchases', purchase.id, 'return')} />}
       <Hidden values={{ supplierId: award?.supplier?.id }} />
       <AgreedTotal of={sum(agreed.map(({ amount }) => amount))} />

@@ -17,7 +17,7 @@ export const staffDocument = graphql(
         id
         title
         phase
-        missingSellerDetails
+        missingInvoiceDetails
         book {
           id
           title

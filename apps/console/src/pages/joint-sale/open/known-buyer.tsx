@@ -58,7 +58,7 @@ function FurtherChoices(opening: Opening) {
             ))}
         </div>
       </details>
-      <details open={Boolean(refused ?? earlier?.terms.advance ?? earlier?.hasSeveralLots)}>
+      <details open={Boolean(refused ?? earlier?.terms.advance ?? earlier?.terms.taxNote ?? earlier?.hasSeveralLots)}>
         <summary>{t('sale.open.more')}</summary>
         <div class="form">
           <Checkbox name="knownBuyer.hasSeveralLots" checked={earlier?.hasSeveralLots ?? false}>

@@ -32,6 +32,7 @@ const document = graphql(`
 const usualTerms = {
   advance: null,
   taxRate: null,
+  taxNote: null,
   advancesFrom: 'BUYER',
   overpaid: 'OWED',
   rejectsBorneBy: 'DELIVERERS',

@@ -3,6 +3,7 @@ import { range } from 'es-toolkit';
 import { FieldGroup, Hidden, Input } from '../../../components';
 import { quantitySteps } from '../../../parts/joint-actions/item-fields';
 import { useMemberVisit, useVisit } from '../../../visit';
+import { TaxNote } from '../tax-note';
 import type { Opening } from './query';
 
 /** The form has room for three grades, or for all those of a copied sale. */
@@ -47,14 +48,23 @@ export function GradeName({ earlier, index }: Opening & { readonly index: number
  * A group that is not registered for tax sends the rate 0, so that its buyer gets invoices too. A consortium is always
  * asked, since its registration can differ from the association's.
  */
-export function TaxRate({ earlier, salesTax }: Opening) {
+function useAsksForTax({ earlier, salesTax }: Opening): boolean {
+  return Boolean(useMemberVisit().book) || Number(earlier?.terms.taxRate) > 0 || Number(salesTax) > 0;
+}
+
+export function TaxRate(opening: Opening) {
+  const { earlier, salesTax } = opening;
   const { t, format, book } = useMemberVisit();
   const rate = earlier?.terms.taxRate ?? salesTax;
-  const isAsked = Boolean(book) || Number(rate) > 0 || Number(salesTax) > 0;
-  if (!isAsked) return <Hidden values={{ 'terms.taxRate': '0' }} />;
+  if (!useAsksForTax(opening)) return <Hidden values={{ 'terms.taxRate': '0' }} />;
   const isUnusual = !book && Number(rate) !== Number(salesTax);
   const hint = isUnusual ? t('sale.tax.copiedHint', { rate: format.percent(salesTax) }) : t('sale.tax.hint');
-  return <Input name="terms.taxRate" label={t('sale.tax.rate')} hint={hint} value={rate} required />;
+  return (
+    <>
+      <Input name="terms.taxRate" label={t('sale.tax.rate')} hint={hint} value={rate} required />
+      <TaxNote name="terms.taxNote" value={earlier?.terms.taxNote} />
+    </>
+  );
 }
 
 interface Defaults {
@@ -62,9 +72,10 @@ interface Defaults {
   readonly priceAlone: string;
 }
 
-export function FurtherTerms({ earlier, usual }: Opening & { readonly usual: Defaults }) {
+export function FurtherTerms({ usual, ...opening }: Opening & { readonly usual: Defaults }) {
   const { t, format } = useVisit();
-  const { item, terms } = earlier ?? {};
+  const { item, terms } = opening.earlier ?? {};
+  const asksForTax = useAsksForTax(opening);
   const decimals = item?.unitDecimals ?? usual.unitDecimals;
   const steps = {
     ...quantitySteps(format),
@@ -86,6 +97,7 @@ export function FurtherTerms({ earlier, usual }: Opening & { readonly usual: Def
         hint={t('sale.open.priceAloneHint')}
         value={terms?.priceAlone ?? usual.priceAlone}
       />
+      {!asksForTax && <TaxNote name="terms.taxNote" value={terms?.taxNote} />}
       <Hidden
         values={{
           'terms.advancesFrom': terms?.advancesFrom,

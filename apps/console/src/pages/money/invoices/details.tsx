@@ -3,8 +3,8 @@ import { graphql } from '../../../api/graphql';
 import { Card, Field, Form, Input, Row } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { firmShown, useVisit, type MemberVisit } from '../../../visit';
-import { loadSaleBuyerDetails } from '../../../parts/money/sale-buyer-details';
-import { membersByName } from '../../../parts/pickers/members-by-name';
+import { loadSaleBuyerDetails } from './sale-buyer-details';
+import { loadMemberOptions } from './member-options';
 import type { Invoice } from './sheet';
 import { withHeader } from '../../../parts/page-content';
 
@@ -14,6 +14,7 @@ const sellerDocument = graphql(`
       name
       address
       taxNumber
+      taxNote
     }
   }
 `);
@@ -33,7 +34,7 @@ const buyerDocument = graphql(`
 
 interface DetailsProps {
   readonly title: string;
-  readonly details: Invoice['seller'];
+  readonly details: Invoice['seller'] & { readonly taxNote?: string | null };
   readonly form: Pick<Parameters<typeof Form>[0], 'mutation' | 'values'>;
 }
 
@@ -50,6 +51,9 @@ function DetailsForm({ title, details, form }: DetailsProps) {
         <Input name="legalName" value={details.name} />
         <Input name="address" type="textarea" value={details.address} />
         <Input name="taxNumber" label={t('invoices.taxNumber')} value={details.taxNumber} />
+        {form.mutation === 'setSellerDetails' && (
+          <Input name="taxNote" hint={t('invoices.details.taxNoteHint')} value={details.taxNote} maxLength={300} />
+        )}
       </Form>
     </Card>
   );
@@ -90,7 +94,7 @@ async function loadSellerForm(visit: MemberVisit, book: string | null) {
       {!book && (
         <Card title={t('invoices.details.buyers')}>
           <form class="form">
-            <Field name="member" label={t('common.member')} options={await membersByName(visit)} />
+            <Field name="member" label={t('common.member')} options={await loadMemberOptions(visit)} />
             <Row>
               <button>{t('common.editDetails')}</button>
             </Row>

@@ -86,6 +86,7 @@ export const invoiceFields = graphql(`
         currency
       }
     }
+    taxNote
     total {
       amount
       currency
@@ -243,6 +244,7 @@ export function InvoiceSheet({ invoice }: { readonly invoice: Invoice }) {
       />
       <Lines invoice={invoice} />
       <Facts of={taxLines} total={[t('round.sum.total'), total]} />
+      {invoice.taxNote && <p>{invoice.taxNote}</p>}
       {paymentReference && !cancellation && (
         <Facts
           of={[

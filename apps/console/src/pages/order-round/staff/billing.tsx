@@ -59,7 +59,7 @@ export function BillingCard({ round }: StaffProps) {
         </Notice>
       )}
       {mayBill && isBeforeInvoice && <Notice tone="wait">{t('round.bill.beforeInvoice')}</Notice>}
-      {isViewersTurnToBill && <SellerWarning missing={round.missingSellerDetails} />}
+      {isViewersTurnToBill && <SellerWarning missing={round.missingInvoiceDetails} />}
       {!billing.isBilled && !mayBill && <StepBeforeBilling round={round} />}
       <Row>
         {mayBill && (

@@ -34,7 +34,7 @@ export type DraftLine = NonNullable<ResultField<typeof draftDocument, 'orderRoun
 
 export const paperFields = graphql(`
   fragment RoundPaperFields on OrderRound {
-    missingSellerDetails
+    missingInvoiceDetails
     depositArticles {
       code
     }

@@ -86,7 +86,7 @@ export function InvoiceForm({ round }: StaffProps) {
       <MutationForm mutation="recordRoundInvoice" values={{ roundId: id }} class="form">
         <DocumentFields round={round} kind="INVOICE" total={invoiceDraft.total} />
         <RestsOn facts={billing?.total} />
-        {mayBillAtOnce && <SellerWarning missing={round.missingSellerDetails} />}
+        {mayBillAtOnce && <SellerWarning missing={round.missingInvoiceDetails} />}
         <Row>
           <Button look="primary">{t('round.invoice.submit')}</Button>
           {mayBillAtOnce && (

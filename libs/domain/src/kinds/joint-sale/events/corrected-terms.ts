@@ -14,7 +14,7 @@ import {
   saleTermsSchema,
 } from './terms';
 
-const { target, priceAlone, advance } = saleTermsSchema.properties;
+const { target, priceAlone, advance, taxNote } = saleTermsSchema.properties;
 
 const correctedGradeSchema = named(
   'CorrectedGrade',
@@ -39,6 +39,7 @@ export const correctedTermsFields = {
     shareSchema,
     'The tax that is added to the buyer’s prices, also for the lots so far. Absent to keep it.',
   ),
+  taxNote,
   advancesFrom: optional(advanceSource, 'Who pays until the buyer has paid. Absent to keep it.'),
   overpaid: optional(overpaidAdvance, 'What happens to an advance above the final amount. Absent to keep it.'),
   rejectsBorneBy: optional(rejectBearer, 'Who bears what the buyer does not accept. Absent to keep it.'),

@@ -1,6 +1,7 @@
 // The terms of a sale, and schemas that its events share.
 import { Type, type Static } from '@sinclair/typebox';
 import { named, optional, quantitySchema, described, enumSchema } from '@jointly/kernel';
+import { taxNoteSchema } from '../../../invoices/billing-details';
 import { exchangeSchema, type Exchange } from '../../../parts/exchange';
 import { unitPriceSchema } from '../../../framework/price';
 import {
@@ -99,6 +100,10 @@ export const saleTermsSchema = named(
     taxRate: optional(
       shareSchema,
       'The tax that is added to the buyer’s prices, such as "0.1". With a rate, even "0", the buyer gets a numbered invoice for each lot. Members share the amount without tax.',
+    ),
+    taxNote: optional(
+      taxNoteSchema,
+      'Why no tax is added, such as an exempt export or reverse charge. The buyer’s invoices state it while the rate is "0".',
     ),
     advancesFrom: { ...advanceSource, default: 'BUYER' },
     overpaid: { ...overpaidAdvance, default: 'OWED' },

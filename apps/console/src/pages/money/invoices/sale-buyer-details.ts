@@ -1,5 +1,5 @@
-import { graphql } from '../../api/graphql';
-import type { MemberVisit } from '../../visit';
+import { graphql } from '../../../api/graphql';
+import type { MemberVisit } from '../../../visit';
 
 const document = graphql(`
   query SaleBuyerDetails($id: ID!, $book: ID) {

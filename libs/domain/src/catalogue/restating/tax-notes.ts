@@ -1,0 +1,8 @@
+import { SetSellerDetails } from '../../invoices/billing-details';
+import { CorrectSaleTerms } from '../../kinds/joint-sale';
+import { ifExisting, keeps } from './keeping';
+
+export const ofTaxNotes = [
+  keeps(CorrectSaleTerms, { fields: ['taxNote'], findEarlier: (sale) => ifExisting(sale)?.terms }),
+  keeps(SetSellerDetails, { fields: ['taxNote'], findEarlier: (details) => details }),
+];
