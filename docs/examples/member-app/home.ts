@@ -1,7 +1,7 @@
 // The one query that fills the first screen, and its answer.
 export const firmFields = `id name
   results { saved { amount currency } }
-  baskets { id status isPaidAhead limitWithTax { amount currency } round { id title closesAt }
+  baskets { id status isPaidAhead mostToPay { amount currency } round { id title closesAt }
     lines { article { code name unit } quantity amount { amount currency } } }
   bills { id purpose dueAt open { amount currency } paymentReference payTo { provider number holder }
     memberInvoice { number } paymentNotice { status } }`;
@@ -20,7 +20,7 @@ export interface Basket {
   id: string;
   status: 'NO_ANSWER' | 'EMPTY' | 'FILLED' | 'LEFT_OUT';
   isPaidAhead: boolean | null;
-  limitWithTax: Money;
+  mostToPay: Money;
   round: { id: string; title: string; closesAt: string };
   lines: { article: Article; quantity: string; amount: Money }[];
 }

@@ -11,7 +11,7 @@ type Tier = { unitPrice: Money };
 type Articles = { nodes: (Article & { tiers: [Tier, ...Tier[]] })[]; pageInfo: { hasNextPage: boolean } };
 
 export function Round({ basket, enterpriseId }: { basket: Basket; enterpriseId: string }) {
-  const { round, lines, status, isPaidAhead, limitWithTax } = basket;
+  const { round, lines, status, isPaidAhead, mostToPay } = basket;
   const [articles, setArticles] = useState<Articles>();
   const find: Action = async ({ search }) => {
     const found = await send<{ orderRound: { articles: Articles } }>(priceList, {
@@ -37,7 +37,7 @@ export function Round({ basket, enterpriseId }: { basket: Basket; enterpriseId: 
           {quantity} {article.unit} {article.name}: {money(amount)}
         </p>
       ))}
-      {status === 'FILLED' && <p>At most {money(limitWithTax)} with tax and freight.</p>}
+      {status === 'FILLED' && <p>At most {money(mostToPay)} with tax and freight.</p>}
       {status === 'FILLED' && isPaidAhead === false && (
         <p role="alert">This order does not count until you have paid for it.</p>
       )}

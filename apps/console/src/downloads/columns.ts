@@ -22,7 +22,7 @@ export const downloadColumns = {
   annualStatement: ['part', 'account', 'year', 'previous'],
   auditSavings: savings,
   'auditSavings.members': savings,
-  baskets: ['member', 'status', 'goods', 'limit'],
+  baskets: ['member', 'status', 'goods', 'limit', 'mostToPay'],
   'baskets.missing': ['member', 'status'],
   'baskets.ordered': ['member', 'status', 'goods', 'billed'],
   batch: ['name', 'kind', 'amount', 'open'],

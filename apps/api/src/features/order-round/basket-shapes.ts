@@ -79,6 +79,7 @@ const contentFields = {
     'The most that it can cost without tax, with deposits, even if the member bore all the freight.',
   ),
   limitWithTax: described(moneySchema, 'The same with tax.'),
+  mostToPay: described(moneySchema, 'The same with tax, and with 10 % more of weighed goods, which can be that heavy.'),
   savingOnGoods: nullable(
     moneySchema,
     'What the lines cost less than alone, before freight and fee. Null if none has a price alone.',

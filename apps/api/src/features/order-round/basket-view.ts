@@ -4,6 +4,7 @@
 import { mapValues, once, sum } from 'es-toolkit';
 import {
   basketLimit,
+  calculateMostToPay,
   cutToLimit,
   isInOrder,
   limitWithTax,
@@ -131,6 +132,9 @@ function createContent(
     },
     get limitWithTax() {
       return limitWithTax(round, articles, wantedLines);
+    },
+    get mostToPay() {
+      return calculateMostToPay(round, articles, wantedLines);
     },
     get savingOnGoods() {
       return calculateSavingOnLines(listChargedLines(), currency);

@@ -10,7 +10,8 @@ import { basket } from './basket.fields';
 
 const overviewShape = defineDocument('BasketOverview', 'A member’s baskets that are not billed yet.', {
   open: described(Type.Array(basketShape), 'The filled baskets that are not ordered yet, the earliest deadline first.'),
-  openTotal: described(moneySchema, 'The most that they cost together: the sum of their `limitWithTax`.'),
+  openTotal: described(moneySchema, 'The sum of their `limitWithTax`.'),
+  mostToPay: described(moneySchema, 'The most that they cost together: the sum of their `mostToPay`.'),
   ordered: described(Type.Array(basketShape), 'The baskets whose goods were ordered or have arrived.'),
   orderedTotal: described(moneySchema, 'The sum of their `goods`, before freight, fee and tax.'),
 });
@@ -33,7 +34,14 @@ export const basketOverview = defineField(enterpriseShape, 'basketOverview', {
     const [ordered, open] = partition(baskets, ({ lines }) => lines.some(({ taken }) => taken !== null));
     const { currency } = await requireAssociation(models);
     const openTotal = sumBy(open, ({ limitWithTax }) => limitWithTax.minor);
+    const mostToPay = sumBy(open, (openBasket) => openBasket.mostToPay.minor);
     const orderedTotal = sumBy(ordered, ({ goods }) => goods.minor);
-    return { open, openTotal: money(openTotal, currency), ordered, orderedTotal: money(orderedTotal, currency) };
+    return {
+      open,
+      openTotal: money(openTotal, currency),
+      mostToPay: money(mostToPay, currency),
+      ordered,
+      orderedTotal: money(orderedTotal, currency),
+    };
   },
 });

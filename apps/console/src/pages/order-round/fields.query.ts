@@ -66,6 +66,10 @@ export const basketFields = graphql(`
       amount
       currency
     }
+    mostToPay {
+      amount
+      currency
+    }
     limitWithTax {
       amount
       currency

@@ -46,6 +46,7 @@ export type { BasketCorrection } from './rules/corrected-basket';
 export { calculateEmptiesRefund, readEmptiesEntry, type EmptiesInput } from './rules/empties-entry';
 export { cutToLimit } from './rules/article-limits';
 export * from './rules/invoice';
+export { calculateMostToPay } from './rules/most-to-pay';
 export * from './rules/order';
 export { describePlace, findPlace } from './rules/places';
 export * from './rules/quantities';

@@ -1,6 +1,6 @@
 // Tells a member of an order that an officer entered for it, and of what became of that order.
 import { flatMapAsync } from 'es-toolkit';
-import { limitWithTax } from '@jointly/domain';
+import { calculateMostToPay } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { formatMoney, localDay, systemActor, type EnterpriseId, type Money } from '@jointly/kernel';
 import type { ProposalDocument } from '@jointly/read-models';
@@ -28,7 +28,7 @@ async function describeWaitingBasket(
   const { round, articles } = await loadRound(proposal.subjectId, models);
   return {
     // The amount is the most that the order can cost the member, with tax.
-    amount: writeAmount(limitWithTax(round, articles, readSaid(proposal, models).lines ?? [])),
+    amount: writeAmount(calculateMostToPay(round, articles, readSaid(proposal, models).lines ?? [])),
     phoneOrder: { roundId: proposal.subjectId, wordId: proposal.data['wordId'] as string, enterpriseId },
   };
 }

@@ -48,7 +48,7 @@ const quoteDocument = graphql(
     query BasketQuote($id: ID!, $lines: [BasketLineInput!]!) {
       orderRound(id: $id) {
         basketQuote(lines: $lines) {
-          limitWithTax {
+          mostToPay {
             amount
             currency
           }

@@ -259,7 +259,7 @@ export function BasketEditor({ editing, roundId, enterpriseId, isFromPaper }: Ed
         {isFromPaper && <Input name="evidence" label={t('round.paper.signed')} hint={t('round.paper.attachLast')} />}
         <Checkout
           label={t(isFromPaper ? 'round.atMost' : 'round.basket.youPayAtMost')}
-          total={problem ? undefined : quote?.limitWithTax}
+          total={problem ? undefined : quote?.mostToPay}
           saving={showsSaving && t('round.basket.youSave', { amount: format.exact(saving) })}
         >
           {editing.isUnsaved && <Unsaved />}

@@ -58,7 +58,7 @@ export const memberDocument = graphql(
         }
         lastBasket(enterpriseId: $enterpriseId) {
           missingArticleNames
-          limitWithTax {
+          mostToPay {
             amount
             currency
           }

@@ -19,6 +19,7 @@ import { BasketEditor } from './editor';
 import { loadEditing } from './editor.query';
 import { BasketLines } from './lines';
 import { memberDocument, type MemberRound } from './member.query';
+import { explainMostToPay } from './most-to-pay';
 import { PriceChanges } from './price-changes';
 import { loadPriceChanges } from './price-changes.query';
 import { loadToFill, ToFillContext } from './to-fill';
@@ -69,7 +70,7 @@ function SameAsLastTime({ round }: Props) {
     >
       <Facts
         of={lastBasket.lines.map((line) => [line.article.name, describeWanted(line)])}
-        total={[t('round.basket.youPayAtMost'), lastBasket.limitWithTax]}
+        total={[t('round.basket.youPayAtMost'), lastBasket.mostToPay]}
       />
       <Row>
         <Form
@@ -174,7 +175,7 @@ function BasketCost({ round, changes }: Props) {
         {orderedAt ? (
           <Stat label={t('round.basket.yourGoods')} value={goods} note={t('round.basket.beforeCosts')} />
         ) : (
-          <Stat label={t('round.basket.youPayAtMost')} value={limitWithTax} note={t('round.basket.withCosts')} />
+          <Stat label={t('round.basket.youPayAtMost')} value={basket.mostToPay} note={explainMostToPay(t, [basket])} />
         )}
         {saving && isPositive(saving.amount) && (
           <Stat label={t('round.basket.saving')} value={saving} note={t('round.basket.beforeCosts')} isSaved />

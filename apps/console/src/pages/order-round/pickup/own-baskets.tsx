@@ -9,6 +9,7 @@ import { joinWithDots } from '../../../texts/join';
 import { useMemberVisit } from '../../../visit';
 import { basketFields } from '../fields.query';
 import { describePlace } from '../places/words';
+import { explainMostToPay } from '../basket/most-to-pay';
 
 const ownBasketFields = graphql(
   `
@@ -38,7 +39,7 @@ const document = graphql(
           open {
             ...OwnBasketFields
           }
-          openTotal {
+          mostToPay {
             amount
             currency
           }
@@ -82,9 +83,7 @@ function OwnBasket({
           format.quantity({ value: taken ?? quantity, unit }),
         ])}
         total={
-          isOrdered
-            ? [t('round.basket.yourGoods'), basket.goods]
-            : [t('round.basket.youPayAtMost'), basket.limitWithTax]
+          isOrdered ? [t('round.basket.yourGoods'), basket.goods] : [t('round.basket.youPayAtMost'), basket.mostToPay]
         }
       />
     </Card>
@@ -94,7 +93,7 @@ function OwnBasket({
 export const ownBasketsPage: Page = async ({ t, firm, query, linkTo }) => {
   const overview = firm && (await query(document, { id: firm.id })).enterprise?.basketOverview;
   if (!overview) return undefined;
-  const { open, openTotal, ordered, orderedTotal } = overview;
+  const { open, mostToPay, ordered, orderedTotal } = overview;
   const areAllOpen = open.every(({ round }) => round?.phase === 'OPEN');
   return withHeader(
     { title: t('pickup.ownBaskets'), back: [linkTo('rounds'), t('navigation.to.rounds')], isNarrow: true },
@@ -103,8 +102,8 @@ export const ownBasketsPage: Page = async ({ t, firm, query, linkTo }) => {
         <Stats>
           <Stat
             label={t(areAllOpen ? 'pickup.openTotal' : 'pickup.waitingTotal', { count: open.length })}
-            value={openTotal}
-            note={t('round.basket.withCosts')}
+            value={mostToPay}
+            note={explainMostToPay(t, open)}
           />
         </Stats>
       )}

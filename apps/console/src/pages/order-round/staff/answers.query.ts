@@ -37,6 +37,10 @@ const answersDocument = graphql(`
             amount
             currency
           }
+          mostToPay @skip(if: $isOrdered) {
+            amount
+            currency
+          }
           limitWithTax @skip(if: $isOrdered) {
             amount
             currency

@@ -117,6 +117,7 @@ export const basketsPage: RoundPage = async (visit, round) => {
       rows={rows}
       hasSearch={rows.length > 8}
       download={round.orderedAt ? 'baskets.ordered' : 'baskets'}
+      fileCells={{ limit: (answer) => answer.limitWithTax }}
       {...(round.terms.paidAhead && !round.orderedAt && { filters })}
       {...(mayLeaveOut && {
         select: { name: 'without', value: enterpriseIdOf },
@@ -126,7 +127,7 @@ export const basketsPage: RoundPage = async (visit, round) => {
         ...memberColumns(visit, round),
         place: round.places.length > 0 && placeColumn(visit),
         goods: { label: t('round.sum.goods'), value: (answer) => answer.goods, total: true, place: 'key' },
-        limit: !round.orderedAt && { label: t('round.atMost'), value: 'limitWithTax', place: 'brief' },
+        mostToPay: !round.orderedAt && { label: t('round.atMost'), value: 'mostToPay', place: 'brief' },
         billed: seesBills && {
           label: t('round.phase.BILLED'),
           value: (answer) => answer.bill?.total,
