@@ -8,6 +8,7 @@ import { collectFields } from '../../core/fields/define-field';
 import { RegisterEntities } from '../../core/entities/register-entities';
 import { RegisterKind } from '../joint-actions/kinds';
 import * as cacheIdsFields from './cache-ids.fields';
+import * as debtFields from './debt.fields';
 import { purchaseKind } from './kind';
 import { purchaseMutations, returns } from './purchase.mutations';
 import * as purchaseFields from './purchase.fields';
@@ -18,7 +19,9 @@ import * as quoteFields from './quote.fields';
  * Members buy together. Each command in libs/domain/src/kinds/bulk-purchase/commands says who may send it: `allowed`
  * for officers, `mandate` for members. purchase.fields.ts says who sees what.
  */
-@Module({ providers: [...purchaseMutations, ...collectFields(cacheIdsFields, purchaseFields, quoteFields)] })
+@Module({
+  providers: [...purchaseMutations, ...collectFields(cacheIdsFields, debtFields, purchaseFields, quoteFields)],
+})
 @RegisterCommands(bulkPurchase, returns)
 @RegisterKind(purchaseKind)
 @RegisterEntities({

@@ -36,13 +36,10 @@ describe('The members on the officers’ page of a purchase', () => {
     expect(listed('ORDERED', [member('Mill', ordered('1820'))])).toMatch(/Quantity\|+Mill\|+Ordered\|+1,820 kg\|/);
   });
 
-  it('are listed with all that they still have to pay, also after several invoices', () => {
-    const bill = (amount: string, open: string) => ({
-      ...{ settled: false, amount: { amount, currency: 'ETB' } },
-      charge: { furtherParts: [], open: { amount: open, currency: 'ETB' } },
-    });
-    const bills = [bill('8000.00', '8000.00'), bill('9000.00', '7000.00')];
-    expect(listed('SETTLING', [member('Mill', { ...ordered('200'), allocations: bills })])).toContain('|15,000.00|');
+  it('are listed with what their accounts still ask for, also of a prepayment that is partly paid', () => {
+    const prepayment = { settled: false, amount: { amount: '9000.00', currency: 'ETB' } };
+    const debt = { open: { amount: '7000.00', currency: 'ETB' } };
+    expect(listed('COMMITTING', [member('Mill', { ...ordered('200'), prepayment, debt })])).toContain('|7,000.00|');
   });
 
   it('are listed as declined, without the quantity that they had requested before', () => {

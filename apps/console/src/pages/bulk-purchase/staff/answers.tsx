@@ -4,7 +4,7 @@
 import { groupBy } from '@jointly/kernel';
 import { withQuery } from '../../../address/with-query';
 import { Table, type Tone } from '../../../components';
-import { plus, isAboveZero } from '../../../parts/money/amounts';
+import { plus, isAboveZero, unlessZero } from '../../../parts/money/amounts';
 import { InvoiceLinks } from '../invoice-links';
 import { type MemberInvoice, hasBill } from '../outcome.query';
 import { isBound, type OfPurchase, type Participant, type StaffPurchase } from './data';
@@ -34,15 +34,12 @@ export function sumUnorderedRequests({ participants, demanded, committed }: Staf
   return Number(total);
 }
 
-/** Returns what the member has to pay: its unpaid prepayment if it has one, or else the sum of its open bills. */
+/** Returns what the member has to pay: by its account or, if the viewer can't see that, by its unsettled bills. */
 function calculateAmountDue(member: Participant) {
+  if (member.debt) return unlessZero(member.debt.open);
   if (isBound(member) && member.prepayment?.settled === false) return member.prepayment.amount;
   const openBills = member.allocations.filter(({ settled, amount }) => !settled && isAboveZero(amount));
-  return sumValues(
-    openBills.flatMap(({ charge, amount }) =>
-      charge ? [charge, ...charge.furtherParts].map(({ open }) => open) : [amount],
-    ),
-  );
+  return sumValues(openBills.map(({ amount }) => amount));
 }
 
 /** The tone of each status. Rows are sorted in this order, so that members whom an officer has to call come first. */
@@ -54,6 +51,7 @@ const tones = {
   requested: 'good',
   ordered: 'good',
   paid: 'good',
+  writtenOff: undefined,
   declined: undefined,
   takenOut: undefined,
 } as const satisfies Record<string, Tone | undefined>;
@@ -64,7 +62,7 @@ function getStatus(member: Participant, { phase, answersCountFrom }: StaffPurcha
   const owesMoney = Boolean(calculateAmountDue(member));
   if (owesMoney) return 'unpaid';
   if (member.isTakenOut) return 'takenOut';
-  if (hasBill(member.allocations)) return 'paid';
+  if (hasBill(member.allocations)) return isAboveZero(member.debt?.writtenOff) ? 'writtenOff' : 'paid';
   if (isBound(member)) return 'ordered';
   if (member.demand && hasOnlyRequested(member)) {
     // A request is outdated if the terms became worse for members after it was made. `answersCountFrom` is the oldest

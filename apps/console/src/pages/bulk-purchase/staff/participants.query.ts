@@ -66,17 +66,15 @@ const participantsDocument = graphql(`
               amount
               currency
             }
-            charge {
-              furtherParts {
-                open {
-                  amount
-                  currency
-                }
-              }
-              open {
-                amount
-                currency
-              }
+          }
+          debt {
+            open {
+              amount
+              currency
+            }
+            writtenOff {
+              amount
+              currency
             }
           }
         }

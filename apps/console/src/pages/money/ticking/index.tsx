@@ -1,7 +1,7 @@
 // The pages on which a bookkeeper ticks what was paid: in one joint action, or on one side of a book.
 import { Card, EmptyState, Field, Notice } from '../../../components';
 import { findConsortiumId } from '../../../parts/joint-actions/book';
-import { isAboveZero } from '../../../parts/money/amounts';
+import { add, isAboveZero } from '../../../parts/money/amounts';
 import { loadOpenDebts, loadRefunds, nameDebtor, type OpenDebt } from '../../../parts/money/open-debts';
 import { withHeader } from '../../../parts/page-content';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
@@ -91,9 +91,12 @@ function ForeignBill({ debt }: { readonly debt: OpenDebt }) {
 function UnpaidBuyer({ debts }: Pick<Listing, 'debts'>) {
   const visit = useMemberVisit();
   const ofSales = debts.filter(({ action }) => action?.id.startsWith('sale_'));
-  const bill = ofSales.find(({ direction, party }) => direction === 'IN' && party?.__typename === 'Supplier');
+  const [bill, ...furtherBills] = ofSales.filter(
+    ({ direction, party }) => direction === 'IN' && party?.__typename === 'Supplier',
+  );
   const hasPayouts = ofSales.some(({ direction, party }) => direction === 'OUT' && party?.__typename === 'Enterprise');
   if (!bill || !hasPayouts) return null;
-  const values = { name: nameDebtor(visit, bill), amount: visit.format.money(bill.open) };
+  const owed = add(bill.open, ...furtherBills.flatMap(({ party, open }) => (party?.id === bill.party?.id ? open : [])));
+  const values = { name: nameDebtor(visit, bill), amount: visit.format.money(owed) };
   return <Notice tone="wait">{visit.t('money.tick.buyerOwes', values)}</Notice>;
 }
