@@ -54,7 +54,7 @@ export function nameSaving({ t }: Visit, { kind, phase, isHard }: AnyVersion): s
 function findSaving({ phase, isHard, resultsByMember }: AnyVersion, { enterprise, answer, saved }: Part) {
   if (!saved || answer === 'OBJECTED') return null;
   if (phase !== 'RECORDED') return saved;
-  const results = resultsByMember?.find(({ enterpriseId }) => enterpriseId === enterprise?.id);
+  const results = resultsByMember?.find((row) => row.enterprise?.id === enterprise?.id);
   return isHard ? results?.saved : results?.softSaved;
 }
 

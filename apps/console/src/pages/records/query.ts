@@ -24,7 +24,7 @@ export const shownRecordFields = graphql(
     fragment ShownRecordFields on RecordedAction {
       id phase currency withdrawnAt withdrawalReason
       ${versionFields}
-      resultsByMember { enterpriseId saved { ...MoneyFields } softSaved { ...MoneyFields } }
+      resultsByMember { enterprise { id } saved { ...MoneyFields } softSaved { ...MoneyFields } }
       earlierVersions { ${versionFields} }
     }
   ` as const,
