@@ -29,10 +29,7 @@ export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
     const { supplierId, itemId: id, difference, tradedAt: at = event.occurredAt } = event.data;
     const proceeds = interimProceeds(before, event, sale);
     if (supplierId !== undefined) return proceeds;
-    return [
-      { fact: 'charged', action: actionOf(sale), id, minor: difference.minor, at },
-      ...proceeds,
-    ];
+    return [{ fact: 'charged', action: actionOf(sale), id, minor: difference.minor, at }, ...proceeds];
   },
   JointSaleCancelled: sharedCharges,
 

@@ -1,12 +1,17 @@
 // Plays on after a history, with what decides savings but seldom happens by chance.
 import * as domain from '@jointly/domain';
 import { etb, honey, paper, price, supplierId } from '@jointly/domain/testing';
+import { money } from '@jointly/kernel';
+import { listDebts } from '../../books';
 import type { Dice } from '../../dice';
 import { members } from '../../founding';
 import { playHistory } from '../../history';
 import { advance, reason } from '../../moves/course';
 import { callPledges, raise } from '../../moves/funding';
 import { machine } from '../../moves/machine';
+import { pay } from '../../moves/payments';
+import { enterRecord } from '../../moves/record';
+import { anyStatement } from '../../moves/record-statements';
 import { round } from '../../moves/round';
 import { roundOf } from '../../moves/round-billing';
 import type { Play } from '../../play';
@@ -50,6 +55,13 @@ function sellLeftovers(play: Play): void {
   }
 }
 
+function payPartOfRecordedSale(play: Play): void {
+  const recordId = enterRecord(play, anyStatement(play, 'SALE'));
+  const bills = listDebts(play.world).filter(({ action, minor }) => action?.id === recordId && minor > 0);
+  for (const bill of bills)
+    pay(play, bill, { amount: money(Math.ceil(bill.open * play.dice.pick([0.5, 0.99])), 'ETB') });
+}
+
 const playMoves =
   (subject: string, ...moves: string[]) =>
   (play: Play) => {
@@ -71,6 +83,7 @@ const scenes = {
     'runs its course',
   ),
   'crates come back': playMoves('round', 'a member returns crates', 'a member returns empties'),
+  'a buyer pays a part of a recorded sale': payPartOfRecordedSale,
 };
 
 export function playSequel(play: Play, dice: Dice): Play {
