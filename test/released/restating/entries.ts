@@ -142,11 +142,13 @@ export const entries: Readonly<Record<string, (field?: string) => Entry>> = {
     story: orderedRound(),
     input: { lines: [{ article: 'RICE', quantity: '11' }], freeGoods: [{ article: 'RICE', quantity: '1' }] },
   }),
-  RecordRoundInvoice() {
+  RecordRoundInvoice(field) {
     const story = orderedRound().received();
     const credits = idIn(story.invoice(), 'invoiceId');
     const returned = [{ enterpriseId: memberId(1), article: 'RICE', quantity: '2' }];
-    const input = { number: 'C-1', credits, returned, lines: [], total: etb(16), evidence };
+    const freeLines = [{ name: 'Bonus', amount: etb(-16), taxRate: '0', borneBy: 'ASSOCIATION', isRebate: true }];
+    const figures = field?.startsWith('freeLines') ? { freeLines } : { returned };
+    const input = { number: 'C-1', credits, ...figures, lines: [], total: etb(16), evidence };
     return { story, input, actor: treasurer, prepareSecond: correcting('invoiceId') };
   },
   SetSellerDetails: () => ({ story: new Story(), input: { address: 'Market 1', taxNote: 'Not registered' } }),
