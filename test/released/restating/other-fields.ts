@@ -19,12 +19,15 @@ export const namingFields = words('corrects replaces isCorrection dutyId twinId 
 const keptByOwnRule = {
   changeAccessRules: 'rules.canBeKeptOvernight rules.pauseMinutes',
   draftStatutes: 'exchange rulePackId',
+  endCampaign: 'happenedAt',
   proposePriceChange: 'article.aliases article.limit',
   proposeSupplyTerms: 'terms.fee',
   recordAcquisition: 'isAlreadyOwned',
+  recordCampaignCost: 'incurredAt',
   recordJointAction: 'tieBreakDay',
   recordRoundEmpties: 'byDeposit',
   recordRoundReceipt: 'occurredAt',
+  recordSaleCost: 'incurredAt',
   retireAsset: 'buyerId salePrice',
   shareSaleProceeds: 'partPayments',
 };

@@ -17,7 +17,7 @@ import { entriesOf, exported, verified } from '../testing/story-log';
 const faultsIn = async (log: readonly RecordedEvent[]) =>
   (await verified(exported(entriesOf(log)))).faults.map(({ says }) => says);
 
-const billed = { settlement: 'BILLED' } as const;
+const billed = { settlement: 'BILLED', purchaseFee: '0.05', salesTax: '0.19', tax: etb(51) } as const;
 
 /** A purchase with the approvals of an award, from its first entry to its withdrawal, and a sale of both officers. */
 function playRecords(): readonly RecordedEvent[] {
@@ -63,6 +63,7 @@ describe('The audit of recorded actions', () => {
     ['members’ parts', { parts: parts.map((part) => ({ ...part, saved: etb(900) })) }],
     ['members’ parts', { parts: parts.map((part) => ({ ...part, answer: 'CONFIRMED' })) }],
     ['postings', { postings: postings.slice(1) }],
+    ['fees or taxes', { transfers: [] }],
     ['people', { approvedBy: [committee] }],
     ['details', { title: 'Sugar' }],
     ['totals', { total: etb(1) }],

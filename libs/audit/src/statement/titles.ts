@@ -46,7 +46,7 @@ export class StatementTitles {
   private takeEvent({ type, stream, data }: Pick<StoredEvent, 'type' | 'stream' | 'data'>, sequence: number): void {
     const { title, name, account, book = associationBook } = data as Partial<Record<string, string>>;
     const { id } = parseStreamId(stream);
-    if (type === 'TitleCorrected' || !this.titles.has(id)) this.note(id, title);
+    if (type === 'TitleCorrected' || type === 'JointActionRecorded' || !this.titles.has(id)) this.note(id, title);
     if (type === 'CategorySet') this.note(`${book} ${account}`, name);
     if (type === 'YearClosed') this.titlesByClosing.set(sequence, new Map(this.titles));
   }

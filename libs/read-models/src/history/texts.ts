@@ -55,6 +55,9 @@ function findEnteredTexts(
   if (type === 'SupplyTermsProposed') return { subjectId: owner, texts: { CODE: data['code'] } };
   if (type === 'OrderRoundOpened')
     return { subjectId: owner, texts: { TITLE: data['title'], CODE: codeInReference(data['reference'] as string) } };
+  // The annual statement names a record that has turnover.
+  if (type === 'JointActionRecorded' && data['isTurnover'])
+    return { subjectId: owner, texts: { TITLE: data['title'] } };
   const partIdField = partIdFields[type];
   if (partIdField) return { subjectId: data[partIdField] as string, texts: { TITLE: data['title'] } };
   const isFirstEvent = revision === 0;

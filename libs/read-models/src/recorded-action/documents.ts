@@ -49,7 +49,9 @@ const versionFields = {
   commission: optionalTotal('What the association keeps of a sale.'),
   grant: optionalTotal('The part that a grant paid.'),
   total: memberTotal(moneySchema, 'The total of the invoice.'),
-  saved: optionalTotal('What all members saved or gained, without those that object.'),
+  saved: optionalTotal(
+    'What all members saved or gained as it was entered, without those that object. `results` also counts fees, disputes, write-offs and what a buyer owes.',
+  ),
   rows: perEnterprise(recordStatementFields.rows, 'The rows as they were entered.'),
   parts: perEnterprise(Type.Array(part), 'Each member’s cost or proceeds, and its saving.'),
   isHard: nullable(Type.Boolean(), 'Whether papers prove the saving. If not, it is an estimate. Null while it waits.'),

@@ -19,7 +19,8 @@ import { requireSame, requireThat, type Law } from './law';
 
 const moneyAccounts = /^(bank(:.+)?|cash|mobile)$/;
 const partyAccounts = /^party:/;
-const lossAccounts = /^(loss$|reserve|cost:)/;
+/** A cost is no loss as far as the same transfer brings income. */
+const lossAccounts = /^(loss$|reserve|cost:|income:|use:)/;
 
 /** Adds up what a posting credits to the matching accounts. A debit counts below zero. */
 const sumCredited = ({ lines }: Posting, names: RegExp): number =>

@@ -1,8 +1,15 @@
 // What officers state about a purchase, a sale, a fair or a month of a machine that has happened.
 import { sumBy } from 'es-toolkit';
-import { calendarLater, withWholeDays, type RecordInput, type RecordRow } from '@jointly/domain';
-import { etb, oilCluster, paper, price, supplierId } from '@jointly/domain/testing';
-import { daysBefore, earliest, money, type Instant } from '@jointly/kernel';
+import {
+  associationStream,
+  calendarLater,
+  withWholeDays,
+  type ActiveAssociation,
+  type RecordInput,
+  type RecordRow,
+} from '@jointly/domain';
+import { etb, oilCluster, paper, price, supplierId, testAssociation } from '@jointly/domain/testing';
+import { daysBefore, earliest, ifSet, money, type Instant } from '@jointly/kernel';
 import type { Dice } from '../dice';
 import { buyerId, members } from '../founding';
 import type { Play } from '../play';
@@ -38,7 +45,8 @@ function anyMixedGoods(dice: Dice): Amounts {
     amount: etb(dice.typed(210)),
     ...(!dice.oneIn(4) && { alone: etb(260) }),
   }));
-  return { rows, ...dice.maybe({ costs: etb(20) }) };
+  const discounted = money(Math.round(0.9 * sumBy(rows, ({ amount }) => amount.minor)), 'ETB');
+  return { rows, ...dice.maybe({ costs: etb(20) }), ...dice.maybe({ amount: discounted }) };
 }
 
 /** A member may contribute without having a stand. */
@@ -86,6 +94,18 @@ function anySettlement(dice: Dice, kind: RecordKind) {
   return { settlement: 'OUTSIDE', ...dice.pick([registered, { partyName: 'A trader' }, ofMember]) } as const;
 }
 
+/** The terms that the form presets, and those that an officer may add. */
+function anyTerms({ dice, world }: Play, { kind, settlement, tax, rows }: RecordInput): Partial<RecordInput> {
+  const { purchaseFee, salesTax } = world.state<ActiveAssociation>(associationStream(testAssociation)).rules;
+  if (kind === 'CAMPAIGN' || kind === 'MACHINE') return { isTurnover: true };
+  if (kind === 'SALE') {
+    const commission = settlement === 'BILLED' && dice.maybe({ commission: money(10_01, 'ETB') });
+    return { ...commission, ...(salesTax && { tax: money(61_01, 'ETB') }) };
+  }
+  const ratedRows = rows.map((row, index) => (index === 1 ? { ...row, taxRate: '0.05' } : row));
+  return { ...ifSet({ purchaseFee, salesTax }), ...(tax && dice.maybe({ rows: ratedRows })) };
+}
+
 export function anyStatement(play: Play, kind: RecordKind): RecordInput {
   const { dice, world } = play;
   const happenedAt = anyPastDay(play);
@@ -101,5 +121,6 @@ export function anyStatement(play: Play, kind: RecordKind): RecordInput {
     ...anyComparison(dice, happenedAt),
     ...anySettlement(dice, kind),
   };
-  return withWholeDays(statement, world.timeZone);
+  const isFromOldProgram = dice.oneIn(5);
+  return withWholeDays({ ...statement, ...(!isFromOldProgram && anyTerms(play, statement)) }, world.timeZone);
 }

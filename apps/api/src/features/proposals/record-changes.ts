@@ -72,7 +72,7 @@ export async function showRecordChanges(
 /** The fields that say nothing about a member's quantity or amount. */
 const openFields = new Set(
   `command kind title clusterId happenedAt supplierId partyName partyMemberId machineId reference unit priceAlone
-  unitPriceAlone comparedAt hasAgentHelped settlement purchaseFee salesTax reason`.split(/\s+/),
+  unitPriceAlone comparedAt hasAgentHelped settlement purchaseFee salesTax isTurnover reason`.split(/\s+/),
 );
 
 /** Keeps the open fields, and the rows of these firms. */

@@ -4,6 +4,7 @@
 import { sumBy } from 'es-toolkit';
 import { money } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
+import { isOfRecord } from '../chart';
 import type { Action, Taking, TakingKind } from '../events';
 import type { Item, AccountState, OpenAccount } from './account';
 import { itemsOfAction, signedAmountLeft } from './items';
@@ -24,7 +25,8 @@ const countedAccount = ({ to, against }: Item): string | undefined => to ?? agai
 
 /** The totals of a joint action that may change when an item is posted, reversed, matched or set free. */
 function totalsChangedBy(item: Item, before: Item | undefined): readonly TakingKind[] {
-  const totals = totalsByAccount[countedAccount(item) ?? ''] ?? [];
+  // A recorded action has no surplus to share.
+  const totals = isOfRecord(item) && item.to ? [] : (totalsByAccount[countedAccount(item) ?? ''] ?? []);
   // `bound` items are advances. One that was bound before has just been set free.
   return item.bound || before?.bound ? [...totals, 'advance'] : totals;
 }

@@ -11,7 +11,7 @@ function pairRows(rows: readonly RecordRow[], earlierRows: readonly RecordRow[])
 
 export const ofRecords = [
   keeps(RecordJointAction, {
-    fields: ['purchaseFee', 'salesTax', 'commission', 'rows.*.taxRate'],
+    fields: ['purchaseFee', 'salesTax', 'commission', 'isTurnover', 'rows.*.taxRate'],
     findEarlier(state, { data }) {
       const record = ifExisting(state);
       const waiting = Object.values(record?.changes ?? {}).find(({ command }) => command === RecordJointAction.type);

@@ -34,8 +34,8 @@ type Step = typeof anyStep extends fc.Arbitrary<infer Value> ? Value : never;
 const termsByKind = {
   PURCHASE: { purchaseFee: '0.035', salesTax: '0.19' },
   SALE: { tax: etb(21), commission: etb(10) },
-  CAMPAIGN: {},
-  MACHINE: {},
+  CAMPAIGN: { isTurnover: true },
+  MACHINE: { isTurnover: true },
 };
 
 class History extends RecordStory {
@@ -114,6 +114,7 @@ function expectRightTransfers(history: History): void {
   const outdated = items
     .filter(({ itemId }) => itemId.startsWith('transfer_'))
     .filter(({ datedAt }) => datedAt !== history.record.current?.happenedAt);
+  if (!history.record.current) expect(history.balance('tax')).toBe(0);
   expect(sumBy(outdated, ({ minor }) => minor)).toBe(0);
 }
 

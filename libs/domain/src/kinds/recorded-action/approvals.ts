@@ -24,10 +24,10 @@ import { withAnyInput } from '../../framework/replacing';
 import { keepingReason } from '../../authority/keeping-reason';
 import { enterpriseStream } from '../../framework/streams';
 import type { EnterpriseState } from '../../party-states/enterprise/state';
-import type { RecordChange } from './billing';
 import { listConcernedMembers } from './interests';
 import { refusal } from './refusals';
 import { withApproval, type RecordedAction, type RecordedActionState } from './state';
+import type { RecordChange } from './statement';
 import { findFirmsIn, findMissingApprovals, findWaitingRecord, hasStake } from './waiting';
 
 /** Returns the states of these enterprises by their ids. @throws LookupsMissing */

@@ -23,7 +23,7 @@ import type { CreditorLookups } from '../../joint-action/creditor';
 import type { RecordPosting } from './events';
 import { refusal } from './refusals';
 import { calculateRecordShares } from './shares';
-import type { RecordStatement } from './statement';
+import type { RecordChange, RecordStatement } from './statement';
 import { calculateRecordTotal } from './totals';
 
 /** What a party owes, in minor units. It is negative if the party is owed it. */
@@ -44,13 +44,6 @@ function listDebts(statement: RecordStatement | undefined, currency: Currency): 
     ...debtsOfMembers,
     { party: ownAccount(), minor: sign * ((kind === 'SALE' ? costs : grant)?.minor ?? 0) },
   ];
-}
-
-/** A new record has no `before`, and a withdrawal has no `after`. */
-export interface RecordChange {
-  readonly before: RecordStatement | undefined;
-  readonly after: RecordStatement | undefined;
-  readonly currency: Currency;
 }
 
 /** Lists the parties whose debt changes, each with the difference. */

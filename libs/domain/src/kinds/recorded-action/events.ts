@@ -25,6 +25,7 @@ import {
 import { consentSchema, evidenceAbout } from '../../parts/evidence';
 import { recordShareFields } from './shares';
 import { recordStatementFields } from './statement';
+import { transferPurposes } from './transfers';
 
 export const recordAnswerFields = {
   answer: enumSchema('RecordAnswer', 'What a member has said about its part in a recorded action.', {
@@ -60,12 +61,10 @@ export type RecordPosting = Static<typeof postingSchema>;
 
 const transferSchema = objectSchema({
   itemId: idSchema,
-  purpose: oneOfSchema(['FEE', 'TAX', 'RECOVERED_TAX']),
+  purpose: oneOfSchema(transferPurposes),
   amount: moneySchema,
   datedAt: instantSchema,
 });
-/** A change of the association's fee or commission, of the tax that it owes, or of the tax that it gets back. */
-export type RecordTransfer = Static<typeof transferSchema>;
 
 const decisionFields = {
   recordId: idSchema,

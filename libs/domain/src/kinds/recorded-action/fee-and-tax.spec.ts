@@ -1,7 +1,7 @@
 import { range } from 'es-toolkit';
 import { daysBefore } from '@jointly/kernel';
 import { WithdrawRecordedAction } from '.';
-import { etb, memberId, RecordStory, supplierId } from '../../testing';
+import { Disputes, etb, memberId, RecordStory, supplierId } from '../../testing';
 
 const plain = { settlement: 'BILLED', costs: undefined, priceAlone: undefined } as const;
 const row = (member: number, amount: number, taxRate?: string) => ({
@@ -38,6 +38,25 @@ describe('A record', () => {
     story.does(WithdrawRecordedAction, { reason: 'Entered twice.' });
     story.approves();
     expect(readBooks(story)).toEqual([0, 0, 0, 0, 0, 0]);
+  });
+
+  it.each([
+    ['CAMPAIGN', /^income:/],
+    ['MACHINE', /^use:/],
+  ] as const)('of a %s shows its total as income and as cost', (kind, income) => {
+    const story = new RecordStory().records({ ...plain, kind, tax: etb(20), isTurnover: true });
+    expect([story.balance(income), story.balance(/^cost:/)]).toEqual([-500_00, 500_00]);
+  });
+
+  it('owes no tax on what mediators take off a bill', () => {
+    const story = registered().records({ ...purchase, purchaseFee: '0', salesTax: '0.19' });
+    const disputes = new Disputes(story);
+    const { itemId: lineId, action } = story.account(memberId(1)).items.first()!;
+    disputes.decides(disputes.opens({ enterpriseId: memberId(1), lineId, action: action! }), { amount: etb(119) });
+    expect([story.balance('loss'), story.balance('tax')]).toEqual([100_00, 19_00]);
+    story.does(WithdrawRecordedAction, { reason: 'Entered twice.' });
+    story.approves();
+    expect([story.balance('loss'), story.balance('tax')]).toEqual([0, 0]);
   });
 
   it('bears no fee and posts no tax if it was settled outside', () => {

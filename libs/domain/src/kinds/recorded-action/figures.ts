@@ -35,6 +35,8 @@ function fieldsOfKindRefusal(statement: RecordStatement): Refusal | undefined {
       : undefined;
   if (statement.commission && (kind !== 'SALE' || settlement !== 'BILLED'))
     return inputRefusal('commission', 'must be left out, except for a billed sale');
+  if (statement.isTurnover && (kind === 'PURCHASE' || kind === 'SALE'))
+    return inputRefusal('isTurnover', 'must be left out, except for a campaign or a machine');
   return (
     refuseUnless('CAMPAIGN', 'grant', statement.grant) ??
     refuseUnless('MACHINE', 'machineId', statement.machineId) ??

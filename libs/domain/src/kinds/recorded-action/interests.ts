@@ -2,9 +2,9 @@
 // record that posts nothing.
 import { compact, isEqual, sumBy, uniq } from 'es-toolkit';
 import { Decimal, type EnterpriseId } from '@jointly/kernel';
-import { listDebtChanges, type RecordChange } from './billing';
+import { listDebtChanges } from './billing';
 import { calculateRecordShares, type RecordShare } from './shares';
-import type { RecordRow, RecordStatement } from './statement';
+import type { RecordChange, RecordRow, RecordStatement } from './statement';
 
 /** The members that have a row, or are the supplier or buyer, before or after the change. */
 export const listConcernedMembers = ({ before, after }: Omit<RecordChange, 'currency'>): EnterpriseId[] =>

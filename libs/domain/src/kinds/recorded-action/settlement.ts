@@ -1,15 +1,24 @@
-import type { Party } from '../../accounts/events';
+import { isOfRecord } from '../../accounts/chart';
+import type { AccountEvent, Party, Posting } from '../../accounts/events';
 import { memberParty, ownAccount, postDebt, postTransfer } from '../../accounts/settlement/postings';
+import { isChangeByDispute } from '../../accounts/state/item-ids';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import type { RecordedActionEvent, RecordVersion } from './events';
 
 /** Posts what a billed record, its correction or its withdrawal changes on each account. It never posts a payment. */
-export const recordSettlementProcess = defineProcessManager<RecordedActionEvent>('record-settlement', {
+export const recordSettlementProcess = defineProcessManager<RecordedActionEvent | AccountEvent>('record-settlement', {
   JointActionRecorded: ({ data }) => postDecision(data),
   RecordedActionWithdrawn: ({ data }) => postDecision(data),
   RecordedActionConfirmed: ({ data }) => followRecord(data, [memberParty(data.enterpriseId)]),
   RecordedActionObjectedTo: ({ data }) => followRecord(data, [memberParty(data.enterpriseId)]),
+  ItemPosted: ({ data }) => postDisputedTax(data),
 });
+
+function postDisputedTax(posting: Posting): Reaction[] {
+  const { party, action, itemId: changeId } = posting;
+  if (!action || !isOfRecord(posting) || party.kind !== 'MEMBER' || !isChangeByDispute(posting)) return [];
+  return [{ type: 'PostDisputedTax', data: { party: ownAccount(), action, memberId: party.id, changeId } }];
+}
 
 type OfRecord = Pick<RecordVersion, 'recordId'>;
 
@@ -30,6 +39,8 @@ const ledgerAccounts = {
   FEE: { against: 'reserve', to: 'action' },
   TAX: { against: 'tax', to: 'action' },
   RECOVERED_TAX: { against: 'action', to: 'tax' },
+  CAMPAIGN: { against: 'income', to: 'cost' },
+  MACHINE: { against: 'use', to: 'cost' },
 };
 
 const postTransfers = ({ transfers = [], ...record }: Decision) =>

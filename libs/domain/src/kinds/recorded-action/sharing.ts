@@ -8,10 +8,12 @@ export type Member = { readonly id: EnterpriseId; readonly rows: readonly Record
 type PartOf = (member: Member) => number;
 type Share = (line: string, minor: number | undefined, weigh: (member: Member) => Decimal | number) => PartOf;
 
-const getTieBreakDay = ({ tieBreakDay, happenedAt }: RecordStatement): Instant => tieBreakDay ?? happenedAt;
+type Dated = Pick<RecordStatement, 'happenedAt' | 'tieBreakDay'>;
+
+const getTieBreakDay = ({ tieBreakDay, happenedAt }: Dated): Instant => tieBreakDay ?? happenedAt;
 
 /** Gives a correction the odd cents of the version that it replaces. */
-export function keepOddCents<Statement extends RecordStatement>(after: Statement, before?: RecordStatement): Statement {
+export function keepOddCents<Statement extends RecordStatement>(after: Statement, before?: Dated): Statement {
   if (!before || getTieBreakDay(before) === getTieBreakDay(after)) return after;
   return { ...after, tieBreakDay: getTieBreakDay(before) };
 }

@@ -1,6 +1,6 @@
 // What an officer states about a joint action that has happened. All amounts are without tax, except `tax` itself.
 import { Type, type Static } from '@sinclair/typebox';
-import { described, enumSchema, named, optional, partId, quantityValueSchema } from '@jointly/kernel';
+import { described, enumSchema, named, optional, partId, quantityValueSchema, type Currency } from '@jointly/kernel';
 import { unitPriceSchema } from '../../framework/price';
 import {
   actionFields,
@@ -82,6 +82,10 @@ export const recordStatementFields = {
     'For a purchase, if it is billed: the association’s own rate of tax. Above zero, it taxes the fee, gets `tax` back, and owes the tax in the members’ bills. The pages preset the rule of this name.',
   ),
   commission: optional(amountSchema, 'For a billed sale: what the association keeps of the proceeds, for its reserve.'),
+  isTurnover: optional(
+    Type.Boolean(),
+    'For a campaign or a machine, if it is billed: whether the annual statement shows its total as both income and cost, as it does for one that is not recorded afterwards. The pages set it.',
+  ),
   grant: optional(amountSchema, 'For a campaign: the part of `amount` that a grant paid. It is no saving.'),
   priceAlone: optional(unitPriceSchema, 'What a member would have paid or earned alone for one unit, without tax.'),
   comparedAt: optional(instantSchema, 'The date of the paper with the price alone.'),
@@ -97,6 +101,13 @@ export const recordStatementFields = {
   ),
 };
 export type RecordStatement = FieldValues<typeof recordStatementFields>;
+
+/** A new record has no `before`, and a withdrawal has no `after`. */
+export interface RecordChange {
+  readonly before: RecordStatement | undefined;
+  readonly after: RecordStatement | undefined;
+  readonly currency: Currency;
+}
 
 type Identity = Pick<RecordStatement, 'kind' | 'happenedAt' | 'title' | 'supplierId' | 'partyName' | 'reference'>;
 

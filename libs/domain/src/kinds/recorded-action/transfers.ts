@@ -1,16 +1,19 @@
-// The association's own part in a billed record: its fee, the tax that it owes, and the tax that it gets back.
+// The association's own part in a billed record: its fee, the tax that it owes or gets back, and its turnover.
 import { sumBy } from 'es-toolkit';
 import { money, type Currency } from '@jointly/kernel';
-import type { RecordChange } from './billing';
-import type { RecordTransfer } from './events';
 import { calculateRecordShares, getBillingTerms } from './shares';
-import type { RecordStatement } from './statement';
+import type { RecordChange, RecordStatement } from './statement';
+import { calculateRecordTotal } from './totals';
 
-type OwnShare = Partial<Record<RecordTransfer['purpose'], number>>;
+/** The last two are the turnover of a campaign and of a machine. */
+export const transferPurposes = ['FEE', 'TAX', 'RECOVERED_TAX', 'CAMPAIGN', 'MACHINE'] as const;
+
+type OwnShare = Partial<Record<(typeof transferPurposes)[number], number>>;
 
 /** The amounts are in minor units. */
 export function calculateOwnShare(statement: RecordStatement | undefined, currency: Currency): OwnShare {
   if (statement?.settlement !== 'BILLED') return {};
+  if (statement.isTurnover) return { [statement.kind]: calculateRecordTotal(statement, currency).minor };
   const shares = calculateRecordShares(statement, currency);
   const fee = sumBy(shares, (share) => share.fee?.minor ?? 0);
   const statedTax = statement.tax?.minor ?? 0;
@@ -20,14 +23,14 @@ export function calculateOwnShare(statement: RecordStatement | undefined, curren
 }
 
 /** Lists the differences for each day. So a corrected day moves the whole amounts. */
-export function listTransferChanges({ before, after, currency }: RecordChange): Omit<RecordTransfer, 'itemId'>[] {
+export function listTransferChanges({ before, after, currency }: RecordChange) {
   const days = new Set([after, before].flatMap((version) => version?.happenedAt ?? []));
   return [...days].flatMap((datedAt) => {
     const shareOnDay = (version?: RecordStatement) =>
       version?.happenedAt === datedAt ? calculateOwnShare(version, currency) : {};
     const oldShare = shareOnDay(before);
     const newShare = shareOnDay(after);
-    return (['FEE', 'TAX', 'RECOVERED_TAX'] as const).flatMap((purpose) => {
+    return transferPurposes.flatMap((purpose) => {
       const minor = (newShare[purpose] ?? 0) - (oldShare[purpose] ?? 0);
       return minor === 0 ? [] : { purpose, amount: money(minor, currency), datedAt };
     });

@@ -4,10 +4,9 @@
 import type { EnterpriseId, PersonId } from '@jointly/kernel';
 import type { ActiveAssociation } from '../../party-states/association/state';
 import { everMandated, type EnterpriseState } from '../../party-states/enterprise/state';
-import type { RecordChange } from './billing';
 import { isSingledOut, listConcernedMembers } from './interests';
 import type { RecordedActionState } from './state';
-import type { RecordStatement } from './statement';
+import type { RecordChange, RecordStatement } from './statement';
 import { calculateRecordTotal } from './totals';
 
 /** Lists the members in a change for which a person ever acted. */

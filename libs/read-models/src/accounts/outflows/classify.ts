@@ -90,13 +90,15 @@ function classifyTransfer(posting: Posting): Leaving | undefined {
   const { action, undoes, lines } = posting;
   if (!action) return listWithoutAmounts('MOVED');
   if (action.kind === openingKind) return undoes ? listWithoutAmounts('OPENING') : undefined;
+  // A record's turnover has an income that equals its cost.
+  if (action.kind === 'recordedAction' && posting.to === 'cost') return undefined;
   const takenFromReserve = Math.max(0, sumNetDebit(posting, reserveAccounts));
   const givenUp = sumNetDebit(posting, lossAndCostAccounts) + takenFromReserve;
   const isOfAsset = lines.some(({ account }) => account.startsWith('asset:'));
   if (givenUp !== 0) return { group: isOfAsset ? 'WRITE_DOWN' : 'BORNE', moneyOut: 0, givenUp };
   // Wear that grants or the opening value bear is no cost of the book.
   if (posting.against === 'asset') return listWithoutAmounts('WRITE_DOWN');
-  const isRoutine = sumNetDebit(posting, routineAccounts) > 0;
+  const isRoutine = posting.to === 'empties' || sumNetDebit(posting, routineAccounts) > 0;
   return isRoutine || lines.length === 0 ? undefined : listWithoutAmounts('OTHER');
 }
 
