@@ -64,7 +64,7 @@ textarea { inline-size: 100%; padding-block: .5rem }
 .share > :first-child { flex: 99 1 11rem; align-self: center; min-inline-size: 0; word-break: break-word }
 .share > .field { flex: 1 0 5.5rem }
 /* The day, which stands before the three figures. */
-.share > .field:nth-last-child(4) { flex-basis: 9.5rem }
+.share.dated > .field:nth-child(2) { flex-basis: 9.5rem }
 @supports selector(:has(a)) { .share > div:has(.error) { flex-basis: 100% } }
 .share :is(label, output) { display: block; color: var(--soft); font-size: var(--small); font-weight: 400 }
 @supports selector(:has(a)) {

@@ -18,6 +18,7 @@ export const nameQuantity = ({ t }: Visit, version: Version) =>
 export function listRecordFigures(visit: Visit, version: Version): SummaryFigure[] {
   const { t, format } = visit;
   const { kind, priceAlone, comparedAt, approvedAt } = version;
+  const fee = version.settlement === 'BILLED' && version.purchaseFee;
   const approvers = format.list(version.approvers.map(format.name));
   return present<SummaryFigure>([
     [t('recorded.page.happenedAt'), format.dayAndYear(version.happenedAt)],
@@ -28,6 +29,8 @@ export function listRecordFigures(visit: Visit, version: Version): SummaryFigure
     [t('recorded.page.total'), version.total],
     [t('recorded.page.costs', { kind }), version.costs],
     [t('recorded.page.tax'), version.tax],
+    fee && [t('change.field.purchaseFee'), format.percent(fee)],
+    [t('recorded.page.fee', { kind }), version.commission],
     [t('recorded.page.grant'), version.grant],
     priceAlone && [t('recorded.form.amounts.priceAlone', { kind: getKindOfUnit(version) }), format.money(priceAlone)],
     comparedAt && [t('recorded.page.comparedAt'), format.dayAndYear(comparedAt)],
@@ -72,6 +75,7 @@ export function partColumns(visit: Visit, version: AnyVersion): TableColumns<Par
       total: true,
     },
     amount: { label: t('recorded.page.cost', { kind }), value: 'amount', total: true },
+    fee: parts.some(({ fee }) => fee) && { label: t('recorded.page.fee', { kind }), value: 'fee', total: true },
     tax: parts.some(({ tax }) => isAboveZero(tax)) && { label: t('recorded.page.tax'), value: 'tax', total: true },
     grant: parts.some(({ subsidy }) => isAboveZero(subsidy)) && {
       label: t('recorded.page.grant'),

@@ -2,7 +2,7 @@
 import { defineForm } from '../../forms/define-form';
 import { recordChecks } from './form/checks';
 import { askAboutNewerVersion } from './form/correction';
-import { askAboutPriceAlone } from './form/shares';
+import { askAboutDiscount, askAboutPriceAlone } from './form/shares';
 import { requireShown } from '../../parts/lists/load-list';
 
 export const recordForms = [
@@ -12,7 +12,7 @@ export const recordForms = [
   defineForm('recordJointAction', {
     unguarded: 'confirmsShown',
     checks: recordChecks,
-    questions: [askAboutNewerVersion, askAboutPriceAlone],
+    questions: [askAboutNewerVersion, askAboutDiscount, askAboutPriceAlone],
   }),
   defineForm('withdrawRecordedAction', { unguarded: 'takesStep' }),
 ];

@@ -31,6 +31,7 @@ function restate({ format }: Visit, record: Corrected, currency: string): Record
   const { kind, title, happenedAt, partyName, reference, unit, comparedAt, settlement } = record;
   const typed = (money: { readonly amount: string } | null) =>
     money && { amount: format.typed(money.amount), currency };
+  const percent = (rate: string | null) => rate && { percent: format.typedPercent(rate) };
   const cited = (paper: Corrected['evidence']) => paper?.uri && { uri: paper.uri, sha256: paper.sha256 };
   const input = {
     ...{ kind, title, happenedAt, partyName, reference, unit, comparedAt, settlement },
@@ -44,15 +45,20 @@ function restate({ format }: Visit, record: Corrected, currency: string): Record
     costs: typed(record.costs),
     tax: typed(record.tax),
     grant: typed(record.grant),
+    commission: typed(record.commission),
+    purchaseFee: percent(record.purchaseFee),
+    salesTax: percent(record.salesTax),
+    isTurnover: record.isTurnover && 'true',
     priceAlone: typed(record.priceAlone),
     evidence: cited(record.evidence),
     comparisonEvidence: cited(record.comparisonEvidence),
-    rows: record.rows.map(({ enterprise, usedAt, quantity, amount, alone }) => ({
+    rows: record.rows.map(({ enterprise, usedAt, quantity, amount, alone, taxRate }) => ({
       enterpriseId: enterprise?.id,
       usedAt,
       quantity: quantity && format.typed(quantity),
       amount: typed(amount),
       alone: typed(alone),
+      taxRate: percent(taxRate),
     })),
   };
   return pickBy(flattenObject(input), Boolean);

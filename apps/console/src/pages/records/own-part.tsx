@@ -20,6 +20,7 @@ export function OwnPart({ record, part }: PartProps) {
           [nameQuantity(visit, record), writeValue(getQuantity(record, part.quantity), format)],
           [t('common.date'), listUses(visit, record, part)],
           [t('recorded.page.cost', { kind: record.kind }), part.amount],
+          [t('recorded.page.fee', { kind: record.kind }), part.fee],
           isAboveZero(part.tax) && [t('recorded.page.tax'), part.tax],
           isAboveZero(part.subsidy) && [t('recorded.page.grant'), part.subsidy],
           [t('recorded.page.alone'), part.alone],

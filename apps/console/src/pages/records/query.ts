@@ -11,11 +11,12 @@ const versionFields = `
   supplier { name } partyMember { name } machine { title } enteredBy { name } approvers { name }
   costs { ...MoneyFields } tax { ...MoneyFields } grant { ...MoneyFields } total { ...MoneyFields }
   saved { ...MoneyFields } priceAlone { amount currency } evidence { path } comparisonEvidence { path }
+  purchaseFee commission { ...MoneyFields }
   rows { enterprise { id } usedAt quantity }
   parts {
     enterprise { id name } quantity answer objection objectionEndsAt
     amount { ...MoneyFields } tax { ...MoneyFields } subsidy { ...MoneyFields }
-    alone { ...MoneyFields } saved { ...MoneyFields }
+    fee { ...MoneyFields } alone { ...MoneyFields } saved { ...MoneyFields }
   }
 `;
 

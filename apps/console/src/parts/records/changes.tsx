@@ -8,8 +8,9 @@ import { getNewValue, type Proposal } from '../approvals/proposal';
 
 /** The order in which one reads a bill. Other fields come last. */
 const fieldOrder =
-  `reason upholds title kind happenedAt supplierId partyName partyMemberId machineId reference amount costs
-  tax grant total settlement unit priceOfOthers priceAlone unitPriceAlone comparedAt saved proof`.split(/\s+/);
+  `reason upholds title kind happenedAt supplierId partyName partyMemberId machineId reference discount amount costs
+  tax grant total settlement purchaseFee fee commission salesTax taxOwed recovered isTurnover unit priceOfOthers
+  priceAlone unitPriceAlone comparedAt saved proof`.split(/\s+/);
 
 /** Orders the changes, and leaves out those that the heading states or that go without saying. */
 export function withOrderedChanges(visit: MemberVisit, request: Proposal): Proposal {

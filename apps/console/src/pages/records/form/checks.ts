@@ -9,12 +9,12 @@ import { loadSupplierNames } from './choices';
 import type { Names } from '../../../parts/pickers/names';
 import {
   hasFigures,
+  listUnsentFields,
   mostRows,
   readKind,
   readRows,
   readUnit,
   toSentRows,
-  unusedFields,
   withMemberIds,
   withRows,
   type Kind,
@@ -65,7 +65,7 @@ const nameMembers: Check = async (form, visit) => {
   const request = withRows(form, toSentRows(rows, kind));
   const unit = readUnit(form);
   const currency = readText(form, 'amount.currency');
-  for (const field of unusedFields[kind]) request.delete(field);
+  for (const field of listUnsentFields(form)) request.delete(field);
   for (const field of ['title', 'partyName', 'reference']) request.set(field, readText(form, field).trim());
   request.set('unit', unit);
   request.set('partyMemberId', partyMemberId);
@@ -95,7 +95,8 @@ const requireDateOfComparison: Check = (request) => {
 
 /** The API refuses the same, but in the words of its fields. */
 const explainBilling: Check = (request) => {
-  if (request.get('settlement') !== 'BILLED') return request;
+  if (request.get('settlement') !== 'BILLED')
+    return request.get('commission.amount') ? refuse('COMMISSION_NEEDS_BILL', 'commission.amount') : request;
   if (request.get('machineId')) return refuse('BILL_ON_MACHINE_PAGE', 'settlement');
   if (!request.has('supplierId')) return refuse('BILL_NEEDS_PARTY', 'partyName');
   const hasPaper = request.has('evidence.uri') || listAttached(request, 'evidence').length > 0;

@@ -13,10 +13,11 @@ import { withRows } from './typed';
 /** A record and its waiting correction have the same fields, but share no GraphQL type. */
 const statementFields = `
   kind title happenedAt partyName reference unit comparedAt settlement hasAgentHelped
+  purchaseFee salesTax isTurnover tieBreakDay commission { amount }
   cluster { id } supplier { id } partyMember { id } machine { id }
   amount { amount } costs { amount } tax { amount } grant { amount } priceAlone { amount }
   evidence { ...EarlierPaperFields } comparisonEvidence { ...EarlierPaperFields }
-  rows { enterprise { id } usedAt quantity amount { amount } alone { amount } }
+  rows { enterprise { id } usedAt taxRate quantity amount { amount } alone { amount } }
 `;
 
 const source = `
@@ -59,6 +60,7 @@ export function toTypedForm({ format }: MemberVisit, record: Corrected, { member
     reference: record.reference,
     unit: record.unit,
     settlement: record.settlement,
+    tieBreakDay: record.tieBreakDay ?? record.happenedAt,
     clusterId: record.cluster?.id,
     machineId: record.machine?.id,
     partyName: suppliers.findName(record.supplier?.id) ?? record.partyName,
@@ -67,7 +69,7 @@ export function toTypedForm({ format }: MemberVisit, record: Corrected, { member
     'comparedAt.start': day(record.comparedAt),
   };
   const form = toForm(Object.entries(fields).map(([name, text]) => [name, text ?? '']));
-  for (const name of ['amount', 'costs', 'tax', 'grant', 'priceAlone'] as const)
+  for (const name of ['amount', 'costs', 'tax', 'grant', 'commission', 'priceAlone'] as const)
     form.set(`${name}.amount`, figure(record[name]?.amount));
   if (record.hasAgentHelped) form.set('hasAgentHelped', 'true');
   for (const id of record.upheldIds) form.append('upholds', id);
@@ -78,6 +80,7 @@ export function toTypedForm({ format }: MemberVisit, record: Corrected, { member
     quantity: figure(row.quantity),
     amount: figure(row.amount?.amount),
     alone: figure(row.alone?.amount),
+    taxRate: row.taxRate ? format.typedPercent(row.taxRate) : '',
   }));
   return withRows(form, rows);
 }

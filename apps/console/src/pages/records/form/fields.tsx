@@ -6,7 +6,8 @@ import { Cluster } from '../../../parts/pickers/clusters';
 import { useMemberVisit, useVisit } from '../../../visit';
 import type { Choices } from './choices';
 import type { Corrected } from './correction';
-import { unusedFields, type Kind } from './typed';
+import { rateNames } from './terms';
+import { listUnusedFields, readKind, type Kind } from './typed';
 
 export interface PartProps {
   readonly form: FormData;
@@ -20,20 +21,21 @@ const longestUnit = 20;
 
 function Amount({
   name,
-  kind,
+  form,
 }: {
-  readonly name: 'amount' | 'costs' | 'tax' | 'grant' | 'priceAlone';
-  readonly kind: Kind;
+  readonly name: 'amount' | 'costs' | 'tax' | 'grant' | 'commission' | 'priceAlone';
+  readonly form: FormData;
 }) {
   const { t, who } = useMemberVisit();
-  if (unusedFields[kind].includes(`${name}.amount`)) return null;
+  if (listUnusedFields(form).includes(`${name}.amount`)) return null;
+  const kind = readKind(form);
   const currency = who.association?.currency ?? '';
   return (
     <Input name={name} currency={currency} label={`${t(`recorded.form.amounts.${name}`, { kind })} (${currency})`} />
   );
 }
 
-export function WhatHappened({ kind }: PartProps) {
+export function WhatHappened({ form, kind }: PartProps) {
   const { t, linkTo, refused } = useMemberVisit();
   const linkToSuppliers = refused?.reasons.some(({ code }) => code === 'BILL_NEEDS_PARTY') && (
     <a href={linkTo('members', 'suppliers')} target="_blank">
@@ -53,10 +55,10 @@ export function WhatHappened({ kind }: PartProps) {
           maxLength={longestName}
         />
         <Input name="happenedAt" day="start" label={t('recorded.form.happenedAt', { kind })} />
-        <Amount name="amount" kind={kind} />
-        <Amount name="costs" kind={kind} />
-        <Amount name="priceAlone" kind={kind} />
-        {!unusedFields[kind].includes('unit') && (
+        <Amount name="amount" form={form} />
+        <Amount name="costs" form={form} />
+        <Amount name="priceAlone" form={form} />
+        {!listUnusedFields(form).includes('unit') && (
           <Input name="unit" label={t('recorded.form.unit')} maxLength={longestUnit} />
         )}
       </div>
@@ -92,25 +94,38 @@ export function Papers({ kind, corrected }: PartProps) {
   );
 }
 
-const rareFields = ['tax.amount', 'grant.amount', 'partyMember', 'machineId'];
+/** A rate is asked for only if the association or the corrected record has one. */
+function Rates({ choices: { usualRates }, corrected }: PartProps) {
+  const { t } = useVisit();
+  return rateNames
+    .filter((name) => Number(usualRates[name]) > 0 || Number(corrected?.[name]) > 0)
+    .map((name) => <Input name={name} hint={t(`recorded.form.rates.${name}`)} />);
+}
+
+const rareFields = ['tax.amount', 'grant.amount', 'commission.amount', 'salesTax.percent', 'partyMember', 'machineId'];
 
 /** It is unfolded if one of its fields is filled in. */
-export function RareFields({ form, kind, choices: { machines, clusters } }: PartProps) {
+export function RareFields(parts: PartProps) {
   const { t } = useVisit();
+  const { form, kind, choices } = parts;
+  const { machines, clusters } = choices;
+  const hiddenFields = [...listUnusedFields(form), 'isTurnover'];
   const hasOtherCluster = ![clusters[0]?.id, ''].includes(readText(form, 'clusterId'));
   return (
     <details open={hasOtherCluster || rareFields.some((name) => readText(form, name))}>
       <summary>{t('recorded.form.more', { kind })}</summary>
       <Stack>
-        <Amount name="tax" kind={kind} />
-        <Amount name="grant" kind={kind} />
+        <Amount name="tax" form={form} />
+        <Amount name="grant" form={form} />
+        <Amount name="commission" form={form} />
+        {kind === 'PURCHASE' && <Rates {...parts} />}
         <Field name="partyMember" label={t('recorded.form.partyMember', { kind })} list="members" autocomplete="off" />
         {kind === 'MACHINE' && machines.length > 0 && (
           <Input name="machineId" label={t('recorded.form.machine')} options={machines} blank="" />
         )}
         <Cluster label={t('common.cluster')} of={clusters} />
       </Stack>
-      <Hidden values={Object.fromEntries(unusedFields[kind].map((name) => [name, readText(form, name)]))} />
+      <Hidden values={Object.fromEntries(hiddenFields.map((name) => [name, readText(form, name)]))} />
     </details>
   );
 }

@@ -14,6 +14,7 @@ import type { Names } from '../../../parts/pickers/names';
 import { askButton, MemberRows } from './rows';
 import { loadOutputs, type Outputs } from './shares';
 import { prepareForm, withFirstRows } from './shown-form';
+import { presetTerms } from './terms';
 import { kinds, readKind } from './typed';
 
 export const recordForm: Page = async (visit) => {
@@ -47,6 +48,7 @@ function beginForm(visit: MemberVisit, choices: Choices, corrected: Corrected | 
   const kind = readChoice(visit, 'kind', kinds) ?? 'PURCHASE';
   const form = corrected ? toTypedForm(visit, corrected, choices) : toForm([['kind', kind]]);
   form.set('do', 'recordJointAction');
+  presetTerms(visit, form, choices.usualRates, corrected);
   return withFirstRows(form, choices);
 }
 
@@ -67,7 +69,9 @@ function RecordForm({ outputs, ...parts }: PartProps & { readonly outputs: Outpu
     >
       {/* The Enter key presses the first button, which must not change the kind. */}
       <button {...askButton} value="update" id="update" class="hide" tabIndex={-1} aria-hidden />
-      <Hidden values={{ kind, seenVersion: readText(form, 'seenVersion') }} />
+      <Hidden
+        values={{ kind, seenVersion: readText(form, 'seenVersion'), tieBreakDay: readText(form, 'tieBreakDay') }}
+      />
       {!corrected && <KindButtons {...parts} />}
       <WhatHappened {...parts} />
       <MemberRows form={form} members={choices.members} outputs={outputs} />

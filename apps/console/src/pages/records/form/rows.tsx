@@ -81,7 +81,11 @@ function MemberRow({ row, index, kind, quantityLabel, members, outputs }: RowPro
   // The style sheet hides the fields of class `own` while all are empty, which it sees by their placeholder.
   const own = { class: 'own', placeholder: showsNextRow } as const;
   return (
-    <div class="share" role="group" aria-label={name || t('recorded.form.row', { number: index + 1 })}>
+    <div
+      class={kind === 'MACHINE' ? 'share dated' : 'share'}
+      role="group"
+      aria-label={name || t('recorded.form.row', { number: index + 1 })}
+    >
       <div>
         {name ? (
           <KnownMember path={path} id={row.enterpriseId} name={name} />
@@ -105,6 +109,11 @@ function MemberRow({ row, index, kind, quantityLabel, members, outputs }: RowPro
         {...(kind !== 'CAMPAIGN' && own)}
       />
       <Field name={`${path}.alone.amount`} type="decimal" label={t('recorded.form.rowAlone')} {...own} />
+      {kind === 'PURCHASE' ? (
+        <Field name={`${path}.taxRate.percent`} type="decimal" label={t('recorded.form.rowTaxRate')} {...own} />
+      ) : (
+        <Hidden values={{ [`${path}.taxRate.percent`]: row.taxRate || undefined }} />
+      )}
     </div>
   );
 }

@@ -4,17 +4,18 @@ import type { Unclear } from '@jointly/console-contract';
 import { graphql } from '../../../api/graphql';
 import type { Ask } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
+import { question } from '../../../forms/questions';
 import { askAboutGaps } from '../../../parts/prices-alone/gaps';
 import { countDecimals } from '../../../texts/decimals';
 import type { Money } from '../../../texts/formatter';
 import { QueryFailed, type MemberVisit } from '../../../visit';
 import {
   hasFigures,
+  listUnsentFields,
   readKind,
   readRows,
   readUnit,
   toSentRows,
-  unusedFields,
   withMemberIds,
   type TypedRow,
 } from './typed';
@@ -27,6 +28,10 @@ const document = graphql(`
         id
       }
       amount {
+        amount
+        currency
+      }
+      fee {
         amount
         currency
       }
@@ -62,11 +67,12 @@ function readFigures({ format, who }: MemberVisit, form: FormData, rows: readonl
     return null;
   };
   const day = (text: string) => ifClear(text && format.moment(text, 'start'));
+  const rate = (text: string) => ifClear(text && format.read(text, { isPercent: true }));
   const money = (text: string, isPrice = false) => {
     const amount = ifClear(text && format.read(text, { currency, isPrice }));
     return amount ? { amount, currency } : null;
   };
-  const field = (name: string) => (unusedFields[kind].includes(name) ? '' : readText(form, name).trim());
+  const field = (name: string) => (listUnsentFields(form).includes(name) ? '' : readText(form, name).trim());
   const figures = {
     kind,
     happenedAt: day(field('happenedAt.start')) ?? format.now,
@@ -74,6 +80,10 @@ function readFigures({ format, who }: MemberVisit, form: FormData, rows: readonl
     costs: money(field('costs.amount')),
     tax: money(field('tax.amount')),
     grant: money(field('grant.amount')),
+    commission: money(field('commission.amount')),
+    purchaseFee: rate(field('purchaseFee.percent')),
+    salesTax: rate(field('salesTax.percent')),
+    tieBreakDay: field('tieBreakDay') || null,
     priceAlone: money(field('priceAlone.amount'), true),
     rows: rows.filter(hasFigures).map((row) => ({
       enterpriseId: row.enterpriseId,
@@ -81,6 +91,7 @@ function readFigures({ format, who }: MemberVisit, form: FormData, rows: readonl
       quantity: ifClear(row.quantity && format.read(row.quantity, unit ? { unit } : {})),
       amount: money(row.amount),
       alone: money(row.alone),
+      taxRate: rate(row.taxRate),
     })),
   };
   return { figures, doubts };
@@ -114,14 +125,14 @@ export async function loadOutputs(visit: MemberVisit, form: FormData): Promise<O
   if (doubts[0]) return { shares: format.refusal(doubts[0]) };
   if (shares.length === 0) return rows.some(hasFigures) ? { shares: t('recorded.form.notCalculated') } : {};
   const describe = (parts: typeof shares, write: (money: Money) => string) => {
-    const sayTotal = (field: 'amount' | 'tax' | 'saved') => {
+    const sayTotal = (field: 'amount' | 'fee' | 'tax' | 'saved') => {
       const amounts = parts.flatMap((part) => part[field] ?? []);
       const total = sumAmounts(amounts);
       if (!amounts[0] || (field === 'tax' && total.isZero())) return [];
       const money = { amount: total.toFixed(countDecimals(amounts[0].amount)), currency: amounts[0].currency };
       return t(`recorded.form.share.${field}`, { kind, amount: write(money) });
     };
-    return (['amount', 'tax', 'saved'] as const).flatMap(sayTotal).join(' · ');
+    return (['amount', 'fee', 'tax', 'saved'] as const).flatMap(sayTotal).join(' · ');
   };
   const ofMembers = shares.map((share) => {
     const firstRow = rows.findIndex(({ enterpriseId }) => enterpriseId === share.enterprise?.id);
@@ -130,6 +141,17 @@ export async function loadOutputs(visit: MemberVisit, form: FormData): Promise<O
   const figures = describe(shares, (money) => format.money(money));
   return { ...Object.fromEntries(ofMembers), shares: t('recorded.form.allShares', { count: shares.length, figures }) };
 }
+
+/** A total below the rows is shared as a discount, but may be a typing mistake. */
+export const askAboutDiscount: Ask = async (form, visit) => {
+  const { rows, shares } = await loadShares(visit, form);
+  const { amount, grant, rows: filledRows } = readFigures(visit, form, rows).figures;
+  if (!amount || shares.length === 0) return [];
+  const difference = sumAmounts([grant, ...filledRows.map((row) => row.amount)]).minus(amount.amount);
+  if (difference.lte(0)) return [];
+  const discount = visit.format.money({ ...amount, amount: difference.toFixed() });
+  return [question('TOTAL_BELOW_ROWS', `discount:${difference.toFixed()}`, { discount }, 'amount.amount')];
+};
 
 /** Catches the price of a sack that was entered for one kilo, and a cost with a zero too many. */
 export const askAboutPriceAlone: Ask = async (form, visit) => {

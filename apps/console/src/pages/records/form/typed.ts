@@ -14,13 +14,27 @@ export const mostRowsInForm = 1_000;
 
 export const readKind = (form: FormData): Kind => kinds.find((kind) => kind === form.get('kind')) ?? 'PURCHASE';
 
-/** The fields that a kind neither shows nor sends. */
-export const unusedFields: Readonly<Record<Kind, readonly string[]>> = {
-  PURCHASE: ['grant.amount', 'machineId'],
-  SALE: ['grant.amount', 'machineId', 'tax.amount'],
-  CAMPAIGN: ['machineId', 'unit'],
-  MACHINE: ['grant.amount', 'unit'],
+const rateFields = ['purchaseFee.percent', 'salesTax.percent'];
+
+const unusedFields: Readonly<Record<Kind, readonly string[]>> = {
+  PURCHASE: ['grant.amount', 'commission.amount', 'machineId', 'isTurnover'],
+  SALE: [...rateFields, 'grant.amount', 'machineId', 'isTurnover'],
+  CAMPAIGN: [...rateFields, 'commission.amount', 'machineId', 'unit'],
+  MACHINE: [...rateFields, 'commission.amount', 'grant.amount', 'unit'],
 };
+
+/** The fields that the form neither shows nor sends. Only a group that is or was registered taxes a sale. */
+export function listUnusedFields(form: FormData): readonly string[] {
+  const kind = readKind(form);
+  const isTaxed = readText(form, 'salesTax.percent') || (form.has('corrects') && readText(form, 'tax.amount'));
+  return kind === 'SALE' && !isTaxed ? [...unusedFields.SALE, 'tax.amount'] : unusedFields[kind];
+}
+
+/** A record that was settled outside has no terms of billing. */
+export const listUnsentFields = (form: FormData): string[] => [
+  ...listUnusedFields(form),
+  ...(form.get('settlement') === 'OUTSIDE' ? [...rateFields, 'isTurnover'] : []),
+];
 
 /** A fair counts stands and a machine hours, unless the record that is corrected has another unit. */
 export function readUnit(form: FormData): string {
@@ -37,6 +51,7 @@ const rowFields = {
   quantity: 'quantity',
   amount: 'amount.amount',
   alone: 'alone.amount',
+  taxRate: 'taxRate.percent',
 };
 export type TypedRow = Readonly<typeof rowFields>;
 
@@ -74,6 +89,11 @@ export function toSentRows(rows: readonly TypedRow[], kind: Kind): TypedRow[] {
   const countsStands = kind === 'CAMPAIGN' && rows.some((row) => hasFigures(row) && row.quantity);
   return rows.map((row) => {
     if (!hasFigures(row)) return blankRow;
-    return { ...row, day: kind === 'MACHINE' ? row.day : '', quantity: row.quantity || (countsStands ? '0' : '') };
+    return {
+      ...row,
+      day: kind === 'MACHINE' ? row.day : '',
+      taxRate: kind === 'PURCHASE' ? row.taxRate : '',
+      quantity: row.quantity || (countsStands ? '0' : ''),
+    };
   });
 }
