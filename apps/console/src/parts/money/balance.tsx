@@ -13,6 +13,10 @@ export const balanceFields = graphql(`
       amount
       currency
     }
+    receivables {
+      amount
+      currency
+    }
     toReceive {
       amount
       currency

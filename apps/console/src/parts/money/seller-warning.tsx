@@ -31,7 +31,7 @@ export function SellerWarning({ missing, buyerLink }: SellerWarningProps) {
             {t(`invoices.missing.${name}`)} <a href={detailsLink}>{t('invoices.details.title')}</a>
           </p>
         ))}
-      {missing.some((name) => name.startsWith('buyer')) && (
+      {buyerLink && missing.some((name) => name.startsWith('buyer')) && (
         <p>
           {t(missing.includes('buyerAddress') ? 'invoices.missing.buyer' : 'invoices.missing.buyerTaxNumber')}{' '}
           <a href={buyerLink}>{t('sale.buyerDetails')}</a>
