@@ -21,7 +21,8 @@ function budget(play: Play, campaignId: string): void {
 
 function spend(play: Play, campaignId: string, line = 'Stands', birr = 1000): void {
   const amount = etb(play.dice.typed(birr));
-  play.officer(domain.RecordCampaignCost, { campaignId, line, amount, supplierId, evidence: paper });
+  const tax = play.dice.aside().maybe({ taxRate: '0.15' });
+  play.officer(domain.RecordCampaignCost, { campaignId, line, amount, ...tax, supplierId, evidence: paper });
 }
 
 function end(play: Play, campaignId: string): void {

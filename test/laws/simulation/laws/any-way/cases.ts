@@ -15,7 +15,7 @@ export interface Goods {
   readonly taxRate: string;
 }
 
-export interface Row {
+interface Row {
   readonly enterpriseId: EnterpriseId;
   /** Kilograms, hours or stands. */
   readonly quantity: number;

@@ -58,7 +58,7 @@ export async function requireSameByEachWay(papers: Case): Promise<Outcome | unde
 }
 
 /** While a buyer still owes a rest, only the gains are read. A record has credited the members with that rest already. */
-export async function playAndRead(papers: Case, enter: Player) {
+async function playAndRead(papers: Case, enter: Player) {
   const play = beginCase(papers, enter);
   const meanwhile = Object.entries(papers.shortfall ? await readOutcome(play) : {})
     .filter(([name]) => /incomeAlone|incomeTogether|softSaved|borneByAssociation| saved|took part|TAX/.test(name))

@@ -149,26 +149,35 @@ function checkRecord(pocket: MemberPocket, whole: Pocket): void {
     requireNear(`The ${name} of ${pocket.name}`, sumAmount(pocket.lines, name), expected[name] ?? 0);
 }
 
+function sumTaxOn({ costs }: domain.Campaign, line: string): number {
+  const counting = [...costs.values()].filter((cost) => cost.line === line && !cost.voided && !cost.awaitsApproval);
+  return sumBy(counting, ({ amount, taxRate = '0' }) => amount.minor - amount.minor / (1 + Number(taxRate)));
+}
+
 function checkCampaign(pocket: MemberPocket, whole: Pocket): void {
   const { play, name, action, member, lines, debts } = pocket;
   const campaign = play.world.state<domain.Campaign>(domain.campaignStream(testAssociation, action.id));
   if (!campaign.ended) return;
   const { reason, spent, enterpriseIds, parts } = campaign.ended;
-  const comparedShare = parts.length === 0 ? 0 : domain.spentOn(campaign, 'Stands') / spent.minor;
+  const tax = sumBy(campaign.lines, (line) => sumTaxOn(campaign, line.name));
+  const compared = domain.spentOn(campaign, 'Stands') - sumTaxOn(campaign, 'Stands');
+  const net = spent.minor - tax;
+  const comparedShare = parts.length === 0 ? 0 : compared / net;
+  // Members pay the tax, and grants pay for the things themselves.
+  const netGrants = Math.min(sumPayable(whole.grants), net);
+  const netShare = tax === 0 ? 1 : (net - netGrants) / (spent.minor - netGrants);
   const lostShare =
     spent.minor === 0 ? 0 : 1 - sumBy(campaign.lines, (line) => domain.spentOn(campaign, line.name)) / spent.minor;
   const paid = sumPayable(debts);
   const { lost } = readChanges(pocket);
   const goodsShare = lost <= 0 ? 1 : paid / (paid + lost);
   const alone = parts.find(({ enterpriseId }) => enterpriseId === member)?.alone.minor ?? 0;
-  const subsidy = enterpriseIds.includes(member)
-    ? Math.min(sumPayable(whole.grants), spent.minor) / enterpriseIds.length
-    : 0;
+  const subsidy = enterpriseIds.includes(member) ? netGrants / enterpriseIds.length : 0;
   requireNear(`The cost alone of ${name}`, sumAmount(lines, 'costAlone'), alone * goodsShare);
   requireNear(
     `The cost of ${name}`,
     sumAmount(lines, 'costTogether'),
-    reason === undefined ? paid * (comparedShare + lostShare) : paid,
+    reason === undefined ? paid * (netShare * comparedShare + lostShare) : paid,
   );
   requireNear(`The subsidy of ${name}`, sumAmount(lines, 'subsidy'), subsidy * comparedShare * goodsShare);
 }
