@@ -3,7 +3,7 @@ import { sumBy } from 'es-toolkit';
 import * as purchases from '.';
 import { calculateBill } from '../../billing/member-bill';
 import { findMemberInvoice, sumWithTax } from '../../invoices/content';
-import { ChangeRules, ConfirmRules } from '../../parties';
+import { ChangeRules, ConfirmRules } from '../../parties/association/rule-changes';
 import {
   etb,
   idIn,
