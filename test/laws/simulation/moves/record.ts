@@ -137,6 +137,12 @@ const withdrawals: Detours = {
 };
 
 const furtherRecords: Detours = {
+  'a taxed purchase is recorded, and mediators lower a bill': (play) => {
+    const statement = omit(anyStatement(play, 'PURCHASE'), ['partyName', 'partyMemberId']);
+    const terms = { settlement: 'BILLED', purchaseFee: '0.025', salesTax: '0.15', tax: etb(61) } as const;
+    const recordId = advance(play, record, enterRecord(play, { ...statement, ...terms, supplierId, evidence: paper }));
+    lowerBill(play, dispute(play, recordId));
+  },
   'a sale is recorded': (play) => recordNew(play, 'SALE'),
   'a fair is recorded': (play) => recordNew(play, 'CAMPAIGN'),
   'a month of a machine is recorded': (play) => recordNew(play, 'MACHINE'),

@@ -1,5 +1,5 @@
 import { isOfRecord } from '../../accounts/chart';
-import type { AccountEvent, Party, Posting } from '../../accounts/events';
+import type { AccountEvent, Action, Party } from '../../accounts/events';
 import { memberParty, ownAccount, postDebt, postTransfer } from '../../accounts/settlement/postings';
 import { isChangeByDispute } from '../../accounts/state/item-ids';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
@@ -11,14 +11,14 @@ export const recordSettlementProcess = defineProcessManager<RecordedActionEvent 
   RecordedActionWithdrawn: ({ data }) => postDecision(data),
   RecordedActionConfirmed: ({ data }) => followRecord(data, [memberParty(data.enterpriseId)]),
   RecordedActionObjectedTo: ({ data }) => followRecord(data, [memberParty(data.enterpriseId)]),
-  ItemPosted: ({ data }) => postDisputedTax(data),
+  ItemPosted: ({ data }) =>
+    data.action && isOfRecord(data) && isChangeByDispute(data) ? postDisputedTax(data.action, [data.party]) : [],
 });
 
-function postDisputedTax(posting: Posting): Reaction[] {
-  const { party, action, itemId: changeId } = posting;
-  if (!action || !isOfRecord(posting) || party.kind !== 'MEMBER' || !isChangeByDispute(posting)) return [];
-  return [{ type: 'PostDisputedTax', data: { party: ownAccount(), action, memberId: party.id, changeId } }];
-}
+const postDisputedTax = (action: Action, parties: readonly Party[]): Reaction[] =>
+  parties
+    .filter(({ kind }) => kind === 'MEMBER')
+    .map(({ id: memberId }) => ({ type: 'PostDisputedTax', data: { party: ownAccount(), action, memberId } }));
 
 type OfRecord = Pick<RecordVersion, 'recordId'>;
 
@@ -27,12 +27,16 @@ const actionOf = ({ recordId: id }: OfRecord) => ({ kind: 'recordedAction', id }
 const followRecord = (record: OfRecord, parties: readonly Party[]): Reaction[] =>
   parties.map((party) => ({ type: 'FollowRecord', data: { party, action: actionOf(record) } }));
 
-type Decision = Pick<RecordVersion, 'recordId' | 'accountsToUpdate' | 'postings' | 'transfers' | 'dueAt'>;
+type Decision = Pick<RecordVersion, 'recordId' | 'accountsToUpdate' | 'postings' | 'transfers' | 'salesTax' | 'dueAt'>;
+
+const mayChangeTax = ({ salesTax, transfers = [] }: Decision): boolean =>
+  salesTax !== undefined || transfers.some(({ purpose }) => purpose === 'TAX');
 
 const postDecision = (decision: Decision): Reaction[] => [
   ...followRecord(decision, decision.accountsToUpdate),
   ...postDebts(decision),
   ...postTransfers(decision),
+  ...(mayChangeTax(decision) ? postDisputedTax(actionOf(decision), decision.accountsToUpdate) : []),
 ];
 
 const ledgerAccounts = {
