@@ -17,7 +17,7 @@ async function expectFigures(story: RoundStory, figures: object): Promise<void> 
     claim: story.balance('empties') / 100,
     writtenOff: story.balance('loss') / 100,
     fees: 0 - story.balance('reserve') / 100,
-    unshared: story.balance(/^action/),
+    unshared: story.balance(/^action/) / 100,
   }).toEqual({ saved: 0, claim: 0, writtenOff: 0, fees: 0, unshared: 0, ...figures });
 }
 
@@ -104,6 +104,17 @@ describe('The deposit on returned crates', () => {
     const itemId = giveUp(story, 30);
     await expectFigures(credit(story, 30), { saved: 40 });
     expect(reverse(story, itemId).refusal?.code).toBe('ALREADY_REVERSED');
+  });
+
+  it('stays regained if its credit is voided and entered again', async () => {
+    const story = refund(buy(juice, 10));
+    giveUp(story, 30);
+    const { owed, freeLines = [] } = refund(credit(story, 30)).round.invoices[0]!;
+    story.does(domain.VoidRoundInvoice, { invoiceId: owed.invoiceId, reason: 'Wrong paper' }, treasurer);
+    story.does(domain.BillRound, { isBeforeInvoice: true }, treasurer);
+    await expectFigures(story, { saved: 10, claim: 30, writtenOff: 30, unshared: -130 });
+    story.invoice({ freeLines: [...freeLines], total: owed.total });
+    await expectFigures(story.billed(), { saved: 40, claim: 30 });
   });
 
   it('is not lost if the crates that were given up were miscounted', async () => {

@@ -11,12 +11,18 @@ const depositFlows = {
   credits: Type.Integer(),
 };
 
-export const billedDepositsSchema = objectSchema({
+const depositFigures = {
   ...depositFlows,
   /** The part of `credits` that settles deposits. The rest is a gain. */
   settled: Type.Integer(),
   /** The deposits that had been given up, and came back after all. */
   regained: Type.Integer(),
+};
+
+export const billedDepositsSchema = objectSchema({
+  ...depositFigures,
+  /** The figures before a credit was withdrawn. They apply again if it is entered again. */
+  withdrawn: optional(objectSchema(depositFigures)),
   /** What a release up to 0.6 billed as a cost or a gain. The other amounts leave it out. */
   former: optional(objectSchema(depositFlows)),
 });

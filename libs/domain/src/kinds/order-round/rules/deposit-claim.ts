@@ -1,6 +1,6 @@
 // A deposit is neither a cost nor a gain. What a round pays for deposits beyond what it takes in is a claim of its
 // book, until a supplier's credit in this or a later round settles it. Amounts are in minor units.
-import { clamp } from 'es-toolkit';
+import { clamp, omit } from 'es-toolkit';
 import type { AccountState } from '../../../accounts/state/account';
 import { sumDepositClaim, sumLostDeposits } from '../../../accounts/state/store';
 import type { BilledDeposits } from '../events/store';
@@ -49,19 +49,29 @@ function findLastDeposits(round: Round, articles: Articles, bills: Bills, suppli
 /** What the round adds to its book's claim. */
 export const sumClaimed = ({ paid, settled }: BilledDeposits = noDeposits): number => paid - settled;
 
+/** Whether the book still has the deposits that a withdrawn credit had settled or regained. */
+function stillApplies(withdrawn: BilledDeposits, last: BilledDeposits, claim: number, lost: number): boolean {
+  const regained = withdrawn.regained - last.regained;
+  return regained <= lost && withdrawn.settled - last.settled - regained <= Math.max(0, claim);
+}
+
 /** Only a change of the round's own figures settles more or less, so that billing it again moves nothing else. */
 function settle(last: BilledDeposits, paid: number, credits: number, account: AccountState): BilledDeposits {
   if (paid === last.paid && credits === last.credits) return last;
   const morePaid = paid - last.paid;
   const claim = sumDepositClaim(account) + morePaid;
   const lost = sumLostDeposits(account);
+  const { withdrawn } = last;
+  const isEnteredAgain = withdrawn?.paid === paid && withdrawn.credits === credits;
+  if (isEnteredAgain && stillApplies(withdrawn, last, claim, lost)) return withdrawn;
   const mostSettled = Math.max(0, morePaid) + Math.max(0, credits - last.credits);
   const settled = clamp(last.settled + clamp(claim + lost, Math.min(0, morePaid), mostSettled), 0, credits);
   const moreSettled = settled - last.settled;
   // What comes back beyond the claim had been given up. It is lost again if its credit is withdrawn.
   const cameBack = Math.max(0, Math.min(moreSettled - claim, moreSettled - morePaid, lost));
-  const withdrawn = Math.max(0, Math.min(0, morePaid) - moreSettled);
-  return { paid, credits, settled, regained: Math.max(0, last.regained + cameBack - withdrawn) };
+  const lostAgain = Math.max(0, Math.min(0, morePaid) - moreSettled);
+  const next = { paid, credits, settled, regained: Math.max(0, last.regained + cameBack - lostAgain) };
+  return credits < last.credits ? { ...next, withdrawn: omit(last, ['withdrawn', 'former']) } : next;
 }
 
 export function calculateDeposits(

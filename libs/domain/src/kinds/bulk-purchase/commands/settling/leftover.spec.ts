@@ -1,4 +1,5 @@
 import { indexBy } from '@jointly/kernel';
+import { sumOtherLeftovers } from '../../../../accounts/state/store';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import {
   coordinator,
@@ -93,4 +94,10 @@ describe('Goods that are left over', () => {
     expect(refusalOf(ordered())).toBe('DELIVERY_INCOMPLETE');
     expect(refusalOf(handsOut(ordered().charge(), 40), { quantity: kg(60) })).toBe('MORE_THAN_LEFT_OVER');
   });
+});
+
+it('A sale from the shelf can take back the write-off of the leftovers that no member was given', () => {
+  const story = gives(withLeftover());
+  const unsold = sumOtherLeftovers(story.account('association'), { kind: 'orderRound', id: 'round_1' });
+  expect([unsold, story.balance('loss'), story.balance('reserve')]).toEqual([50 * 95_00, 50 * 95_00, 0]);
 });
