@@ -255,7 +255,8 @@ function compareWithOwed(entry: Entry) {
 /** Whether the entry is ticked for approval at first. An entry with a warning, a write-off and a reversal are not. */
 function isRoutine(entry: Entry): boolean {
   const isWriteOffOrReversal = ['WRITE_OFF', 'REVERSAL'].includes(getKind(entry));
-  if (isWriteOffOrReversal || hasField(entry, 'aboveLimit')) return false;
+  const isLoss = getEnteredValue(entry, 'to') === 'LOSS';
+  if (isWriteOffOrReversal || isLoss || hasField(entry, 'aboveLimit')) return false;
   const hasDoubts = Object.values(entry.doubts ?? {}).some(Boolean);
   if (hasDoubts) return false;
   const isOverpaid = isAboveZero(compareWithOwed(entry)?.overpaid);

@@ -42,8 +42,11 @@ function rebillingEvents({ id, now, association, data }: Command<BasketMove>, ro
 }
 
 /** Shows the person who confirms the move which empties follow the basket. */
-export const listMoveChanges = (round: Round, articles: Articles, { fromEnterpriseId }: MovedBetween) =>
-  listChanges({}, { movedEmpties: listMovedEmpties(round, articles, fromEnterpriseId) }, {});
+export function listMoveChanges(round: Round, articles: Articles, { fromEnterpriseId }: MovedBetween) {
+  const lines = listMovedEmpties(round, articles, fromEnterpriseId);
+  const movedEmpties = lines.map(({ article, quantity }) => ({ article, movedEmpties: quantity }));
+  return listChanges({}, { movedEmpties }, {});
+}
 
 export const MoveRoundBasket = roundCommand<RoundLookups & MemberLookups, typeof moveFields>({
   type: 'MoveRoundBasket',
