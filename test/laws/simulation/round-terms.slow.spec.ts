@@ -14,3 +14,14 @@ it.each([11, 5])('Limits, suppliers’ fees and empties keep the laws, with seed
   const steps = moves.map((name, index) => ['round', name, seed * (index + 1), 'plainly'] as const);
   expect((await findBreach({ seed, steps }, quickLaws))?.report).toBeUndefined();
 });
+
+it('Crates that are moved, given up and credited keep the laws', async () => {
+  const steps = [
+    'crates are given up by mistake',
+    'a basket is moved after the bills',
+    'crates are given up',
+    'crates are paid for in cash',
+    'the supplier credits crates',
+  ].map((name, index) => ['round', name, index + 1, 'plainly'] as const);
+  expect((await findBreach({ seed: 3, steps }, quickLaws))?.report).toBeUndefined();
+});

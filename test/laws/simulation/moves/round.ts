@@ -11,6 +11,7 @@ import { correctBasket } from './round-correcting';
 import { otherPapers } from './round-papers';
 import { assignPlace, choosePlaces } from './round-places';
 import { repeatForSomeWeeks } from './round-repeating';
+import { withDeposits } from './round-deposits';
 import { extrasAfterBilling, sellFromShelfAfterFailure, sellFromShelfOnly, withExtras } from './round-extras';
 import { articlesIn, changePrices } from './round-prices';
 import { afterBilling, afterReceipt, handOut, invoiceAndBill, receive, roundOf } from './round-settling';
@@ -187,6 +188,7 @@ export const round: Course = {
         ...afterBilling,
         ...roundReturns,
         ...extrasAfterBilling,
+        ...withDeposits,
         'the next round has the supplier’s own fee': orderWithOwnFee,
         'a basket is taken out after the bills': takeOutDeliveredBasket,
         'a shop price is corrected after the bills': correctShopPrice,
