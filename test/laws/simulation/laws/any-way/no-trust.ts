@@ -1,15 +1,15 @@
 // A record is no promise, so it adds no trust.
-import { mapAsync } from 'es-toolkit';
+import { mapAsync, noop } from 'es-toolkit';
 import { ConfirmRecordedAction } from '@jointly/domain';
 import type { EnterpriseId } from '@jointly/kernel';
 import { listEvents } from '../../deeds/records';
 import { addUpResultLines, withFigures } from '../../figures';
 import { members } from '../../founding';
-import { Play } from '../../play';
+import type { Play } from '../../play';
 import { requireSame } from '../law';
 import { asRecord } from './as-record';
 import type { Case } from './cases';
-import { beginCase, finishCase } from './playing';
+import { beginCase, finishCase, playCase } from './playing';
 
 /**
  * Members are trusted as if nothing had happened, even if they confirm their rows and pay at once. An unpaid bill counts
@@ -20,7 +20,7 @@ export async function requireNoTrust(papers: Case): Promise<void> {
   const recorded = beginCase(papers, asRecord[papers.kind]);
   recorded.step('members confirm', (play) => confirmRows(play, confirming));
   const debtors = papers.bills === 'paid' || papers.kind === 'SALE' ? [] : confirming;
-  const idle = await readTrust(finishCase(papers, new Play(papers)));
+  const idle = await readTrust(playCase(papers, noop));
   const reliability = idle.reliability.map((figure) => ({ ...figure, overdue: debtors.includes(figure.id) ? 1 : 0 }));
   const shown = await readTrust(finishCase(papers, recorded));
   requireSame('The trust after a record', shown, { ...idle, reliability }, recorded);
