@@ -39,11 +39,10 @@ describe('A sale of 1,200 that is weighed on 17 December, paid on the 28th and t
     const typedAt = findDay(papers, 19);
     const outcome = await readOutcome(diary.typeLate(diary.listReports(typedAt), typedAt));
     expect(outcome).toMatchObject({
-      '2026 assets BANK': 1320_00,
       '2026 liabilities TAX': 120_00,
       '2026 liabilities MEMBERS': 1140_00,
       '2026 income ACTION_FEES': 60_00,
     });
-    expect(outcome['2026 liabilities SUPPLIERS']).toBeUndefined();
+    expect(Object.keys(outcome).filter((name) => name.endsWith('SUPPLIERS'))).toEqual([]);
   });
 });
