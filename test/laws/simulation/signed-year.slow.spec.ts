@@ -1,15 +1,17 @@
 import { LateEntries } from '@jointly/audit';
 import { CloseYear, RecordPastUse } from '@jointly/domain';
-import { etb, testAssociation } from '@jointly/domain/testing';
+import { etb, RecordStory, price, testAssociation } from '@jointly/domain/testing';
 import { daysAfter, daysBefore, later } from '@jointly/kernel';
 import { omit, range } from 'es-toolkit';
 import fc from 'fast-check';
-import { withFigures } from './figures';
-import { members } from './founding';
+import { addUpResultLines, withFigures } from './figures';
+import { buyerId, members } from './founding';
 import { anyHistory, playHistory, tours, type History } from './history';
 import { explainedSavings, signedYear } from './laws/signed-year';
 import { toAuditLog } from './laws/period-replay';
 import { listActions } from './moves/course';
+import { settleAction } from './moves/payments';
+import { enterRecord } from './moves/record';
 import { Play } from './play';
 
 /** Begins so many days before the year's end, so that bills, payments and corrections come after it. */
@@ -51,6 +53,21 @@ describe('Closed statements and explained savings', () => {
       await checkLaws(history, play);
     },
   );
+
+  it('follow from the events if the buyer of a recorded sale pays in the next year', async () => {
+    const history = { seed: 0, steps: [] };
+    const play = playLate(history, 10);
+    const sale = { kind: 'SALE', settlement: 'BILLED', supplierId: buyerId, priceAlone: price('0.5') } as const;
+    play.step('a sale of December is paid in January', () => {
+      const days = { happenedAt: play.now, comparedAt: play.now };
+      const recordId = enterRecord(play, { ...new RecordStory().flour, ...sale, ...days });
+      play.wait(20);
+      settleAction(play, recordId);
+    });
+    const lines = await withFigures(play.world, ({ results }) => results.lines());
+    expect(addUpResultLines(lines).saved).toEqual(etb(150));
+    await checkLaws(history, play);
+  });
 
   it.each([['resultsVersion'], ['resultsVersion showsResults isGross']])(
     'follow from the events if an earlier release closed the year without %s',
