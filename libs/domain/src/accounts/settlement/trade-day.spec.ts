@@ -106,6 +106,19 @@ it('A sale’s commission counts with the weighing, unless it states another day
   expect(correct({ incurredAt: daysAfter(story.world.now, 1) }).refusal?.code).toBe('OCCURRED_IN_THE_FUTURE');
 });
 
+it('A lot’s tax moves to a corrected day of weighing when its result is withdrawn and recorded again', () => {
+  const story = new SaleStory({ terms: { taxRate: '0.1' } }).contracts(100, 100);
+  const weighedAt = wait(story, 1);
+  wait(story, 5);
+  const corrects = story.delivers(1, 100);
+  const lotId = story.sends(corrects);
+  story.judges(lotId, 100);
+  story.delivers(1, 100, { corrects, weighedAt });
+  story.judges(lotId, null);
+  story.judges(lotId, 100);
+  expect(sumByDate(story, 'tax')).toEqual({ [weighedAt]: -26 });
+});
+
 it('A campaign’s unspent money, later costs and later grants count on its last day', () => {
   const story = new CampaignStory().budgets(2_100).raises(700, 0);
   const calledAt = story.world.now;

@@ -26,7 +26,7 @@ export const dateTrade = (times: Iterable<Instant | undefined>, corrected?: Trad
   });
 
 /** The fields in which events state their true day. The date on a supplier's paper comes before that of the goods. */
-const dayFields = ['invoicedAt', 'incurredAt', 'acquiredAt', 'weighedAt', 'tradedAt'];
+const dayFields = ['invoicedAt', 'incurredAt', 'acquiredAt', 'tradedAt'];
 
 const postingCommands = ['PostObligation', 'PostTransfer'];
 

@@ -54,7 +54,7 @@ export const correctAdvances = (saleBefore: Sale, saleAfter: Sale, id: CommandId
       deliveryId,
       advance,
       amount: change,
-      tradedAt: delivery.weighedAt,
+      ...ifSet({ tradedAt: delivery.tradedAt }),
       creditId: partId('credit', id, deliveryId),
       ...(change.minor < 0 && ifSet({ undoes: delivery.creditId })),
     },

@@ -232,11 +232,11 @@ function withMovedDate(sale: Sale, moved: SaleData<'SaleDateMoved'>): Sale {
 }
 
 export function withDelivery(sale: Sale, data: SaleData<'SaleDelivered'>): Sale {
-  const { enterpriseId, deliveryId, corrects, grade, quantity, weighedAt, plots, amount, creditId } = data;
+  const { enterpriseId, deliveryId, corrects, grade, quantity, weighedAt, plots, amount, creditId, tradedAt } = data;
   const earlierEntry = sale.deliveries.get(corrects ?? '');
   // For a corrected delivery, `amount` is only the change of its advance.
   const advance = earlierEntry ? addMoney(earlierEntry.advance, amount) : amount;
-  const details = ifSet({ plots, creditId: amount.minor > 0 ? creditId : earlierEntry?.creditId });
+  const details = ifSet({ plots, tradedAt, creditId: amount.minor > 0 ? creditId : earlierEntry?.creditId });
   const delivery = { enterpriseId, grade, quantity, weighedAt, advance, ...details };
   const otherDeliveries = sale.deliveries.delete(corrects ?? '');
   const deliveries = quantity.value === '0' ? otherDeliveries : otherDeliveries.set(deliveryId, delivery);

@@ -68,7 +68,7 @@ export const dateStandings = enumSchema('SaleDateStanding', 'How a moved deadlin
   WITHDRAWN: 'The member withdrew what it still had to deliver.',
 });
 
-export interface Delivery {
+export interface Delivery extends TradeDay {
   readonly enterpriseId: EnterpriseId;
   readonly grade: string;
   readonly quantity: Quantity;

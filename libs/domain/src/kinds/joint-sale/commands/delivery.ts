@@ -15,6 +15,7 @@ import {
   type EnterpriseId,
   type Quantity,
 } from '@jointly/kernel';
+import { dateTrade } from '../../../accounts/settlement/trade-day';
 import {
   enterpriseRefusal,
   requiresMembership,
@@ -153,7 +154,8 @@ export function deliveredEvent(
   const earlierAdvance = wrongDelivery?.advance ?? money(0, sale.currency);
   const amount = subtractMoney(advanceFor(sale, weighing), earlierAdvance);
   const undoneCredit = amount.minor < 0 && ifSet({ undoes: wrongDelivery?.creditId });
-  const advanceCredit = { amount, creditId: newId('credit', id, idSuffix), ...undoneCredit };
+  const date = dateTrade([weighing.weighedAt], wrongDelivery);
+  const advanceCredit = { amount, creditId: newId('credit', id, idSuffix), ...undoneCredit, ...date };
   // A corrected weight keeps the plots, unless the correction names others.
   const origin = wrongDelivery?.plots && { plots: [...wrongDelivery.plots] };
   return {
@@ -164,12 +166,12 @@ export function deliveredEvent(
 
 /** Takes a delivery and its advance away from the member for which it was recorded by mistake. */
 export function removedEvent(corrects: string, wrongDelivery: Delivery, { saleId, consent }: Weighing): JointSaleEvent {
-  const { enterpriseId, grade, weighedAt, advance, creditId: undoes } = wrongDelivery;
+  const { enterpriseId, grade, weighedAt, tradedAt, advance, creditId: undoes } = wrongDelivery;
   const ids = { deliveryId: partId('delivery', corrects, 'removal'), creditId: partId('credit', corrects, 'removal') };
   const reversal = {
     quantity: { ...wrongDelivery.quantity, value: '0' },
     amount: negateMoney(advance),
-    ...ifSet({ undoes }),
+    ...ifSet({ undoes, tradedAt }),
   };
   return {
     type: 'SaleDelivered',

@@ -40,6 +40,7 @@ export const SaleDelivered = defineEvent(
     /** The advance for it. Negative if a correction takes back a part. */
     amount: moneySchema,
     creditId: idSchema,
+    ...tradeDayField,
     /** The earlier credit that a negative amount is taken off, unless it was paid out. */
     undoes: optional(idSchema),
     consent: consentSchema,

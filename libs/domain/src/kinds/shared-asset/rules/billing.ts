@@ -17,6 +17,7 @@ import {
   type Quantity,
   type Refusal,
 } from '@jointly/kernel';
+import { dateTrade } from '../../../accounts/settlement/trade-day';
 import { amountAt, exactAmount } from '../../../framework/price';
 import type { SharedAssetEvent, RecordedSharedAssetEvent } from '../events';
 
@@ -71,7 +72,7 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant, timing: 
   const charge = {
     chargeId,
     dueAt: calculateDueDate(booking, timeToPayStartsAt),
-    tradedAt: dateUse(asset, booking, invoiceAt),
+    ...dateTrade([dateUse(asset, booking, invoiceAt)], earlierBill),
     ...ifSet({ invoiceAt, credits: creditedInvoiceId }),
     ...(isInvoicedAtOnce && { isInvoicedAtOnce: true as const }),
     member: isMember,

@@ -142,7 +142,7 @@ export const runCostData = ({ assetId }: Asset, { runId, completed, bill: earlie
   assetId,
   runId,
   ...bill,
-  ...dateTrade([completed?.at]),
+  ...dateTrade([completed?.at], earlierBill),
   ...(earlierBill && { replaces: { costId: earlierBill.costId, cost: earlierBill.cost } }),
 });
 
@@ -165,7 +165,7 @@ export function costSharedEvents(
     const attendance = { quantity, at, attended: !absent.includes(enterpriseId), reference };
     const chargeId = partId('charge', costId, enterpriseId);
     const amount = orThrow(parts.get(enterpriseId), 'a member’s part of the cost');
-    const charge = { chargeId, amount, dueAt: daysAfter(now, paymentDueDays), tradedAt: at };
+    const charge = { chargeId, amount, dueAt: daysAfter(now, paymentDueDays), ...dateTrade([at], run.bill) };
     const replaces = replacedParts && {
       replaces: orThrow(replacedParts.get(enterpriseId), 'a member’s part of the earlier cost'),
       revises: true as const,

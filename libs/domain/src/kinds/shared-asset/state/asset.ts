@@ -1,6 +1,7 @@
 // The state of a shared asset: its rules, its calendar and its bookings.
 import type { List, Map, Set } from 'immutable';
 import type { EnterpriseId, EventId, Instant, Money, PersonId, Quantity } from '@jointly/kernel';
+import type { TradeDay } from '../../../accounts/settlement/trade-day';
 import type { Delegates } from '../../../authority/delegates';
 import type { UnconfirmedCommands } from '../../../authority/unconfirmed-commands';
 import type { UnitPrice } from '../../../framework/price';
@@ -29,7 +30,7 @@ interface Usage {
   readonly reviewEndsAt?: Instant;
 }
 
-interface Bill {
+interface Bill extends TradeDay {
   readonly chargeId: string;
   readonly amount: Money;
   /** The owner's part, if another enterprise owns the asset. */

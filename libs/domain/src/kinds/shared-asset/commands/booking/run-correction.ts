@@ -1,6 +1,7 @@
 // Corrects a joint run that took place: which members were absent, and which supplier is owed the cost.
 import { isEqual, xor } from 'es-toolkit';
 import { accept, ifSet } from '@jointly/kernel';
+import { dateTrade } from '../../../../accounts/settlement/trade-day';
 import { coordinatorsAndTreasurers, needsSecondPerson } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { FieldValues } from '../../../../framework/schemas';
@@ -52,7 +53,7 @@ export const CorrectCompletedRun = needsSecondPerson(
       const movedDebtField = isOtherSupplier
         ? {
             moved: { ...supplierDebt(command, known), costId, cost: bill.cost, former: formerDebt },
-            tradedAt: completed.at,
+            ...dateTrade([], bill),
           }
         : {};
       // The event with a member's part of the cost also says whether the member was absent. So that event is recorded

@@ -54,10 +54,10 @@ export const runFolds: FoldTable<SharedAssetState, EventOf<typeof runEvents>> = 
     return { ...asset, runs: asset.runs.set(runId, { ...run, ...rejectedCost }) };
   },
   RunCostApproved: (asset, { data }) => withRun(withBill(asset, data), data, { isCostApproved: true }),
-  CompletedRunCorrected: (asset, { data: { runId, absent, moved } }) => {
+  CompletedRunCorrected: (asset, { data: { runId, absent, moved, tradedAt } }) => {
     const { completed } = getOrThrow(asset.runs, runId);
     // `moved` is the new debt, if another supplier is owed the cost.
-    const bill = moved && omit(moved, ['former']);
+    const bill = moved && { ...omit(moved, ['former']), ...ifSet({ tradedAt }) };
     const correctedCompletion = completed && { ...completed, absent };
     return withRun(asset, { runId }, ifSet({ completed: correctedCompletion, bill }));
   },
@@ -72,7 +72,7 @@ function withoutParticipant(asset: Asset, { data }: RecordedSharedAssetEvent<'Ru
 
 type StatedCost = RecordedSharedAssetEvent<'RunCostApproved'>['data'];
 
-const toBill = (cost: StatedCost): RunBill => omit(cost, ['assetId', 'runId', 'replaces', 'tradedAt']);
+const toBill = (cost: StatedCost): RunBill => omit(cost, ['assetId', 'runId', 'replaces']);
 
 /** Sets the cost that the participants share, and removes any cost that waits for approval (`stated`). */
 function withBill(asset: Asset, cost: StatedCost): Asset {

@@ -43,9 +43,9 @@ export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>
   MeterReadingCorrected: (asset, { data }) =>
     withoutFalseAlarm(withCorrectedReading(asset, data.readingId, data.reading)),
   UsageBilled: (asset, { data, eventId, recordedAt }) => {
-    const { chargeId, amount, owner, quantity, replaces } = data;
+    const { chargeId, amount, owner, quantity, replaces, tradedAt } = data;
     const ownersAmount = owner?.amount ?? money(0, amount.currency);
-    const bill = { chargeId, amount, ownersAmount, quantity, billedBy: eventId };
+    const bill = { chargeId, amount, ownersAmount, quantity, billedBy: eventId, ...ifSet({ tradedAt }) };
     // A corrected bill replaces an earlier one, which has already closed the booking.
     const closedAtField = replaces ? {} : { closedAt: recordedAt };
     const time = billedTime(getOrThrow(asset.bookings, data.bookingId));
