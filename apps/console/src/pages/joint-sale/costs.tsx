@@ -3,6 +3,7 @@ import { uniqBy } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { Hidden, Input, MenuForm, Notice, present, Table } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
+import { CostDay } from '../../parts/funding/cost-day';
 import { useMemberVisit, useVisit } from '../../visit';
 import { sumValues, writeValue } from '../../components/table/columns';
 import { WithSupplierSearch } from '../../parts/pickers/find-supplier';
@@ -38,6 +39,7 @@ export function CostFields({ sale, suppliers, cost }: Omit<CostProps, 'cost'> & 
   const { t, book } = useMemberVisit();
   // The cost's own supplier stays in the list, even if it is not among the active ones.
   const creditors = uniqBy(present([cost?.supplier, ...onlyActive(suppliers?.nodes)]), ({ id }) => id);
+  const isWeighed = !['OPEN', 'CONTRACTED'].includes(sale.phase);
   const hasBuyerPaid = ['PAID', 'PAID_OUT', 'CLOSED'].includes(sale.phase);
   return (
     <>
@@ -67,12 +69,7 @@ export function CostFields({ sale, suppliers, cost }: Omit<CostProps, 'cost'> & 
         options={t.labels('sale.bearers', ['ALL', 'SHORT'])}
         value={cost?.borneBy}
       />
-      <Input
-        name="incurredAt"
-        day="start"
-        label={t('common.date')}
-        hint={t(cost ? 'common.keepsDay' : 'sale.fields.costDayHint')}
-      />
+      <CostDay hint={cost ? t('common.keepsDay') : isWeighed && t('sale.fields.costDayHint')} />
       <Input name="evidence" />
     </>
   );

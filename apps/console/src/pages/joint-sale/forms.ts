@@ -36,10 +36,20 @@ export const jointSaleForms = [
   defineForm('recordSaleCost', {
     questions: [askAboutWaitingCorrection, askAboutSecondCost, askAboutYear('incurredAt'), showCorrection],
   }),
-  defineForm('recordSaleDeliveries', { unguarded: 'addsEntry', checks: [citeEarlierPaper, requireWholeRows] }),
+  defineForm('recordSaleDeliveries', {
+    unguarded: 'addsEntry',
+    checks: [citeEarlierPaper, requireWholeRows],
+    questions: [askAboutYear('weighedAt')],
+  }),
   defineForm('recordSaleDelivery', {
     unguarded: 'addsEntry',
-    questions: [askAboutWaitingCorrection, askAboutDelivery, askAboutSecondDelivery, showCorrection],
+    questions: [
+      askAboutWaitingCorrection,
+      askAboutDelivery,
+      askAboutSecondDelivery,
+      askAboutYear('weighedAt'),
+      showCorrection,
+    ],
   }),
   defineForm('recordSaleLotResult', {
     checks: [citeEarlierPaper],
