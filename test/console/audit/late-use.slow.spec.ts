@@ -61,7 +61,7 @@ beforeAll(async () => {
   await moveClock(server, '2028-01-07T12:00:00Z');
   await use(press, '2028-01-05', 4);
   await use(press, '2027-12-29', 2, await use(press, '2028-01-04', 1));
-  // One monthly invoice has both of these uses.
+  // Each of these uses gets an invoice for its own month.
   await use(secondPress, '2028-01-04', 2);
   await use(secondPress, '2027-12-28', 3);
   await moveClock(server, '2028-02-08T12:00:00Z');
@@ -109,9 +109,10 @@ describe('A use of December that was entered in January', () => {
   it('is found by its invoice', async () => {
     const count = async (reader: Client, text: string) =>
       (await reader.ask(`{ search(text: "${text}", first: 1) { totalCount } }`)).search.totalCount;
-    expect(await count(auditor, '250.00')).toBe(1);
+    // The bill on the account is found too, by its date in December.
+    expect(await count(auditor, '150.00')).toBe(2);
     expect(await count(auditor, '200.00')).toBe(0);
-    expect(await count(withoutLateEntries, '250.00')).toBe(0);
+    expect(await count(withoutLateEntries, '150.00')).toBe(1);
   });
 
   it('is in the signed savings, which `verify` prints in the paper’s words', async () => {

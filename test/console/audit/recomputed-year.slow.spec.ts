@@ -189,7 +189,7 @@ describe('An auditor with a permit for only the second of three years', () => {
     const papers = [...titles, 'Early salt invoice', 'Oil invoice', 'Rice invoice', 'Rent 777.77', 'Rent 555.55'];
     for (const secret of [...titles, ...papers.map(hashOfPaper)]) expect(exported).not.toContain(secret);
     // The salt's bills and their payments, the rents, and the tea's bills.
-    expect(value).not.toMatch(/[:-](6685|13370|77777|11111|55555|8595|17190)\b|13\.37|2026-03|2028-/);
+    expect(value).not.toMatch(/[:-](6685|13370|77777|11111|55555|8595|17190)\b(?!-)|13\.37|2026-03|2028-\d\d\b/);
     expect(JSON.parse(value).opening.balances).not.toHaveProperty('EXPENSE_RENT');
     expect(value).toContain('Flour');
   });

@@ -96,6 +96,9 @@ test('A treasurer keeps a year’s books in the console, closes the year, and pr
     await treasurer.goto(`${money}/journal?from=2027-01-01&until=2027-01-01`);
     expect((await rowsOf('Journal')).slice(1)).toEqual([
       expect.stringMatching(/A-2, belongs to 20 December 2026, in a closed year 1 Jan .* 910\.00/),
+      expect.stringMatching(/^Transfer MILL-2, belongs to 15 December 2026.* 16\.60/),
+      expect.stringMatching(/^Bill, Presser 0 .*belongs to 15 December 2026.* 459\.15/),
+      expect.stringMatching(/^Bill, Presser 1 .*belongs to 15 December 2026.* 459\.15/),
       expect.stringContaining('belongs to 28 December 2026'),
     ]);
   });

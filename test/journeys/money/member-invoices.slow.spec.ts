@@ -69,10 +69,11 @@ test('Two members get their own invoices for a bulk purchase of cheese, and then
     }`);
     const datedAt = '2026-02-12T08:00:00.000Z';
     const at = '2026-02-14T08:00:00.000Z';
+    const bill = { kind: 'CHARGE', datedAt: '2026-02-11T08:00:00.000Z', recordedAt: at };
     expect(books).toEqual({
       dated: { payables: { amount: '100.00' } },
       recorded: null,
-      openItems: [{ kind: 'INVOICE', datedAt, recordedAt: at }],
+      openItems: [bill, bill, { kind: 'INVOICE', datedAt, recordedAt: at }],
       memberStatement: { nodes: [{ at, datedAt }] },
     });
   });

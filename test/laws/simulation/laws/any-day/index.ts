@@ -1,8 +1,8 @@
 // Law 14. What is typed weeks later with its true day gives the same bills, annual statements, savings and
 // participation. The cases and ways are those of law 12.
 import { sumBy } from 'es-toolkit';
-import { getAccountingDate, localTime } from '@jointly/domain';
-import { addTo } from '@jointly/kernel';
+import { getAccountingDate, localTime, type AccountEvent } from '@jointly/domain';
+import { addTo, type RecordedEvent } from '@jointly/kernel';
 import { listEvents } from '../../deeds/records';
 import { Dice } from '../../dice';
 import { withFigures } from '../../figures';
@@ -56,10 +56,13 @@ function playInTime(papers: Case, enter: Player, dice: Dice): Diary {
   return diary;
 }
 
+const listPosted = ({ log }: Play['world']) =>
+  (log as RecordedEvent<AccountEvent>[]).flatMap((event) => (event.type === 'ItemPosted' ? [event] : []));
+
 /** Equal sums on each day give equal statements, wherever a financial year ends. */
 function sumPostingsByDay({ world }: Play): object {
   const sums = new Map<string, number>();
-  for (const event of listEvents(world, 'ItemPosted')) {
+  for (const event of listPosted(world)) {
     const day = localTime(getAccountingDate(event), world.timeZone).toPlainDate().toString();
     for (const { account, minor } of event.data.lines) addTo(sums, `${day} ${account}`, minor);
   }
@@ -68,7 +71,7 @@ function sumPostingsByDay({ world }: Play): object {
 
 /** A corrected bill that continues an earlier one keeps its due date. */
 const listBillsDueAtOnce = ({ world }: Play): string[] =>
-  listEvents(world, 'ItemPosted')
+  listPosted(world)
     .filter(({ data }) => data.observed && !data.continues)
     .filter(({ data, recordedAt }) => !data.dueAt || data.dueAt <= recordedAt)
     .map(({ data }) => data.itemId);
