@@ -1,7 +1,14 @@
 import { findMemberInvoice } from '../../invoices/content';
 import { etb, idIn, inspector, memberId, paper, price, PurchaseStory, supplierId, treasurer } from '../../testing';
 import type { PurchaseSetting } from '../../testing/purchase-story';
-import { InspectDelivery, RecordDelivery, RecordHandOut, RecordInvoice, VoidInvoice } from './commands';
+import {
+  DeclareDeliveryComplete,
+  InspectDelivery,
+  RecordDelivery,
+  RecordHandOut,
+  RecordInvoice,
+  VoidInvoice,
+} from './commands';
 import { uninvoicedLines } from './rules/contract';
 
 const ana = memberId(1);
@@ -182,4 +189,16 @@ describe('Free goods in a purchase', () => {
     const corrects = story.purchase.deliveries.findKey(({ quantity }) => quantity.value === '10');
     expect(story.arrives(5, 5, { corrects }).bills).toBe('480 for 63, 320 for 42');
   });
+});
+
+it.each([
+  ['10', 80, 1, '10'],
+  ['10', 80, 3, '10'],
+  ['10', 88, 11, '11'],
+])('If 8 members order %s each, and %d arrive of which %d are free, each gets %s', (order, arrived, free, quantity) => {
+  const story = new Sugar({ members: 8, wants: Array<string>(8).fill(order), item: { unitDecimals: 0 } });
+  story.arrives(arrived, free).tries(DeclareDeliveryComplete, {});
+  const { memberCosts, borne } = story.billed((arrived - free) * 8).purchase;
+  expect(story.members.map((id) => memberCosts.get(id)?.invoicedQuantity)).toEqual(Array(8).fill(quantity));
+  expect(borne).toBe(0);
 });

@@ -1,5 +1,6 @@
 // Free goods come on top of the order. If 110 kg come for the price of 100, members that ordered 60 and 40 kg take 66
 // and 44 kg, and still share the costs by 60 and 40.
+import { Map as ImmutableMap } from 'immutable';
 import { allocateQuantity, Decimal, sumDecimalsBy, type EnterpriseId } from '@jointly/kernel';
 import type { Delivery, Purchase } from '../state/purchase';
 
@@ -15,13 +16,26 @@ export const totalFree = ({ deliveries }: Purchase): Decimal =>
     delivery.inspection ? Decimal.sub(delivery.inspection.accepted.value, countPayable(delivery)) : 0,
   );
 
-/** Shares the free goods in proportion to the goods that members pay for. */
-export function shareFreeGoods(purchase: Purchase, paidParts: ReadonlyMap<EnterpriseId, Decimal>) {
-  const free = totalFree(purchase);
-  const weights = [...paidParts].map(([id, weight]) => ({ id, weight })).filter(({ weight }) => weight.gt(0));
+type Parts = ReadonlyMap<EnterpriseId, Decimal>;
+
+function shareBy(purchase: Purchase, free: Decimal, parts: Parts): Parts {
+  const weights = [...parts].map(([id, weight]) => ({ id, weight })).filter(({ weight }) => weight.gt(0));
   if (free.isZero() || weights.length === 0) return new Map<EnterpriseId, Decimal>();
   const tieBreaker = { action: purchase.purchaseId, line: 'free' };
   return allocateQuantity(free, weights, purchase.item.unitDecimals, tieBreaker) as Map<EnterpriseId, Decimal>;
+}
+
+/** Free goods first fill up what members ordered. The rest is shared in proportion to the orders. */
+export function shareFreeGoods(purchase: Purchase, paidParts: Parts): Parts {
+  const free = totalFree(purchase);
+  if (free.isZero()) return new Map();
+  const paid = ImmutableMap(paidParts);
+  const ordered = paid.map((part, id) => Decimal.max(part, purchase.confirmation?.shares.get(id)?.quantity.value ?? 0));
+  const missing = ordered.map((quantity, id) => quantity.minus(paid.get(id, 0)));
+  const rest = free.minus(Decimal.sum(0, ...missing.values()));
+  if (rest.lte(0)) return shareBy(purchase, free, new Map(missing));
+  const further = shareBy(purchase, rest, new Map(ordered));
+  return new Map([...further].map(([id, part]) => [id, part.plus(missing.get(id, 0))]));
 }
 
 /** Whether members were billed with other free goods than there are now. */
