@@ -32,7 +32,7 @@ function toFigureField({ unit, currency, isPrice, isWhole }: Expected, language:
 const percentSign = /^\s*[%٪％]|[%٪％]\s*$/;
 
 /** Matches what marks a figure as negative: dashes, the minus sign, and the brackets that accountants use. */
-const negativeMarks = /[\p{Pd}−()]/gu;
+export const negativeMarks = /[\p{Pd}−()]/gu;
 
 /** Reads a typed number as decimal text for the API. If it is ambiguous, `format` writes its possible meanings. */
 export function readFigure(

@@ -1,7 +1,17 @@
 import * as domain from '@jointly/domain';
 import { article, billAccepting, coordinator, etb, idIn, memberId, price } from '@jointly/domain/testing';
-import { RoundStory, takeExtra, treasurer } from '@jointly/domain/testing';
+import {
+  kg,
+  paper,
+  PurchaseStory,
+  RoundStory,
+  secondTreasurer,
+  supplierId,
+  takeExtra,
+  treasurer,
+} from '@jointly/domain/testing';
 import { addUpResults } from '@jointly/indicators';
+import { instant, systemActor, type Money } from '@jointly/kernel';
 import { lookAt } from '../testing/look-at';
 
 const enterpriseId = memberId(1);
@@ -64,6 +74,24 @@ function sell(story: RoundStory, quantity: string, amount: string, more = {}): R
   return story;
 }
 
+const yearEndsAt = instant('2026-12-31T21:00:00Z');
+
+function closeYear(story: RoundStory): RoundStory {
+  story.world.now = instant('2027-01-05T08:00:00Z');
+  const closing = story.does(domain.CloseYear, { yearEndsAt, cashCounted: etb(0) }, treasurer);
+  story.does(domain.ConfirmYearChange, { yearChangeId: idIn(closing, 'yearChangeId') }, secondTreasurer);
+  return story;
+}
+
+/** Lists the year and the amount of each write-off. */
+const listLosses = ({ world }: RoundStory) =>
+  world.log
+    .filter(({ type, data }) => type === 'ItemPosted' && data['to'] === 'loss')
+    .map(({ data, occurredAt }) => [
+      ((data['datedAt'] ?? occurredAt) as string).slice(0, 4),
+      (data['amount'] as Money).minor / 100,
+    ]);
+
 describe('The deposit on returned crates', () => {
   it('is a claim that follows their count', async () => {
     const story = refund(buy(juice, 10));
@@ -73,12 +101,31 @@ describe('The deposit on returned crates', () => {
 
   it.each([
     [12, {}, { saved: 40, claim: 18 }],
+    [12, { isRebate: false }, { saved: 40, claim: 18 }],
     [30, {}, { saved: 40 }],
     [35, {}, { saved: 45, fees: 5 }],
     [12, { isRebate: true }, { saved: 52, claim: 30, fees: 12 }],
   ])('meets a later credit of %d with %j', (amount, line, figures) =>
     expectFigures(credit(refund(buy(juice, 10)), amount, line), figures),
   );
+
+  it('is settled by a credit that was billed before the refund', async () => {
+    const story = credit(buy(juice, 10), 30, { isRebate: false });
+    await expectFigures(story, { saved: 40, claim: -30 });
+    story.opened().closedWith({ JUICE: 10 }).ordered().received();
+    await expectFigures(refund(story), { saved: 60 });
+  });
+
+  it('is written off in the year when it is given up, and lowers the savings of the last refund’s round', async () => {
+    const story = refund(buy(juice, 10));
+    refund(story.opened().closedWith({ JUICE: 10 }).ordered().received());
+    giveUp(closeYear(story), 60);
+    expect(listLosses(story)).toEqual([['2027', 60]]);
+    const lines = await lookAt(story, ({ results }) => results.lines());
+    const lastRound = lines.filter(({ action, at }) => action.id === story.round.roundId && at < yearEndsAt);
+    expect(addUpResults(lastRound, 'ETB').saved).toEqual(etb(-40));
+    await expectFigures(story, { saved: -20, writtenOff: 60 });
+  });
 
   it.each([
     [{}, 36],
@@ -112,7 +159,7 @@ describe('The deposit on returned crates', () => {
     const { owed, freeLines = [] } = refund(credit(story, 30)).round.invoices[0]!;
     story.does(domain.VoidRoundInvoice, { invoiceId: owed.invoiceId, reason: 'Wrong paper' }, treasurer);
     story.does(domain.BillRound, { isBeforeInvoice: true }, treasurer);
-    await expectFigures(story, { saved: 10, claim: 30, writtenOff: 30, unshared: -130 });
+    await expectFigures(story, { saved: 40, claim: 60, unshared: -130 });
     story.invoice({ freeLines: [...freeLines], total: owed.total });
     await expectFigures(story.billed(), { saved: 40, claim: 30 });
   });
@@ -144,6 +191,15 @@ describe('Leftovers of 24 that were written off', () => {
     expectFigures(sell(buy(flour, 6), quantity, amount), figures),
   );
 
+  it('stay in a closed year, and are taken back in the year of their sale', async () => {
+    const story = sell(closeYear(buy(flour, 6)).agreed([flour]), '4', '6');
+    expect(listLosses(story)).toEqual([
+      ['2026', 24],
+      ['2027', -24],
+    ]);
+    await expectFigures(story, { saved: 24 });
+  });
+
   it('are taken back only once', () =>
     expectFigures(sell(sell(buy(flour, 6), '3', '6'), '3', '6'), { saved: 24, fees: 12 }));
 
@@ -171,4 +227,48 @@ describe('Leftovers of 24 that were written off', () => {
 it('A sale from the shelf takes back no other cost that was written off', async () => {
   const story = credit(buy(juice, 10), -2);
   await expectFigures(sell(story, '1', '6'), { saved: 38, writtenOff: 2, fees: 6 });
+});
+
+describe('A sale from the shelf after a purchase', () => {
+  const sellAfter = ({ world }: PurchaseStory) => sell(new RoundStory({}, world).agreed([flour]), '1', '100');
+  const readBooks = (story: PurchaseStory) => ({
+    writtenOff: story.balance('loss') / 100,
+    fees: 0 - story.balance('reserve') / 100,
+  });
+  const deliver = () => new PurchaseStory().order(['100', '100', '100'], ['101', '101', '101']).deliver('300');
+
+  it('takes back no cost above maximum prices', () => {
+    const story = deliver();
+    story.invoice([{ kind: 'GOODS', minor: 30_450_00 }]);
+    story.does(domain.AbsorbExcessCost, { asLoss: true }, secondTreasurer);
+    sellAfter(story);
+    expect(readBooks(story)).toEqual({ writtenOff: 150, fees: 100 });
+  });
+
+  it.each([
+    [27_000, { writtenOff: 0, fees: 10 }],
+    [28_500, { writtenOff: 0, fees: 5 }],
+  ])('leaves no write-off below zero if the invoice is corrected to %d', (amount, figures) => {
+    const story = deliver();
+    const corrects = story.invoice([{ kind: 'GOODS', minor: 30_000_00 }], 'A-1');
+    const lowering = story.does(domain.CorrectCommitment, { enterpriseId, quantity: kg(99), evidence: paper });
+    const confirmPaper = domain.bulkPurchase.commands.find(({ type }) => type === 'ConfirmBulkPurchaseWord')!;
+    story.does(confirmPaper, { wordId: idIn(lowering, 'wordId'), enterpriseId }, treasurer);
+    sellAfter(story);
+    expect(readBooks(story)).toEqual({ writtenOff: 0, fees: 0 });
+    const lines = [{ kind: 'GOODS' as const, amount: etb(amount) }];
+    story.does(domain.RecordInvoice, { supplierId, number: 'A-1', lines, evidence: paper, corrects }, treasurer);
+    const invoiceId = story.purchase.invoices.findKey(({ approval }) => approval === 'AWAITED');
+    if (invoiceId) story.does(domain.ApproveInvoice, { invoiceId }, secondTreasurer);
+    expect(readBooks(story)).toEqual(figures);
+  });
+});
+
+it('A sale from the shelf takes back no loss that release 0.6 posted', () => {
+  const story = buy(juice, 10);
+  const action = { kind: 'orderRound', id: story.round.roundId } as const;
+  const loss = { party, action, itemId: 'billing_1_loss', amount: etb(30), against: 'action', to: 'loss' };
+  const postTransfer = domain.allCommands.find(({ type }) => type === 'PostTransfer')!;
+  story.does(postTransfer, loss, systemActor);
+  expect(sell(story, '1', '6').balance('loss')).toBe(30_00);
 });

@@ -11,6 +11,7 @@ import { dropPricesOfCrates } from './extras/form';
 import { requireChangedList } from './prices/changed-list.query';
 import { requireQuantity } from './sheet';
 import { refuseUnnoticedReplacement } from './staff/empties';
+import { requireKindOfCredit } from './staff/invoice-lines';
 import { followCorrectedPrice } from './staff/price-correction';
 import { showCorrectedCount } from './staff/receipt';
 import { showCorrection } from '../../parts/corrections/compared-figures';
@@ -47,7 +48,14 @@ export const orderRoundForms = [
   defineForm('recordRoundHandOut', { checks: [requireQuantity], questions: [showCorrection] }),
   defineForm('recordRoundInvoice', {
     unguarded: 'addsEntry',
-    checks: [citeEarlierPaper, followCorrectedPrice, dropPricesOfCrates, keepRecordedDueDate, requireReturnedRows],
+    checks: [
+      citeEarlierPaper,
+      followCorrectedPrice,
+      dropPricesOfCrates,
+      keepRecordedDueDate,
+      requireReturnedRows,
+      requireKindOfCredit,
+    ],
     questions: [askAboutWaitingCorrection, showCorrection, askAboutDueDate, askAboutRoundCredit],
   }),
   defineForm('recordRoundReceipt', { questions: [showCorrectedCount, askAboutFreeArticles] }),

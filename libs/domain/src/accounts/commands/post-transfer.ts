@@ -2,9 +2,10 @@ import { omit } from 'es-toolkit';
 import { moneySchema, optional, accept } from '@jointly/kernel';
 import { idSchema } from '../../framework/schemas';
 import { ledgerAccountSchema } from '../events/schemas';
-import { computePosting } from '../rules/effects';
+import { Postings } from '../rules/postings';
 import { findItem, openAccount } from '../state/account';
 import { dateField, postingDateField } from '../state/dates';
+import { soldPartId, splitOffSoldPart } from '../state/store';
 import { partyAndBook } from './account-command';
 import { systemCommand } from './system-command';
 
@@ -26,8 +27,11 @@ export const PostTransfer = systemCommand({
   decide: (command, state) => {
     const { now, data } = command;
     const transfer = { ...omit(data, ['party', 'book']), ...postingDateField(command) };
-    if (transfer.amount.minor === 0 || findItem(state, transfer.itemId)) return accept();
+    const isPosted = [transfer.itemId, soldPartId(transfer.itemId)].some((id) => findItem(state, id));
+    if (transfer.amount.minor === 0 || isPosted) return accept();
     const account = openAccount(state, { ...partyAndBook(data), amount: transfer.amount });
-    return accept({ type: 'ItemPosted', data: computePosting(account, { kind: 'TRANSFER', ...transfer }, now) });
+    const postings = new Postings(account, now);
+    for (const part of splitOffSoldPart(account, { kind: 'TRANSFER', ...transfer })) postings.post(part);
+    return accept(...postings.events);
   },
 });

@@ -9,8 +9,8 @@ interface OwnShare {
   readonly borne: Money;
   /** The part of `borne` that the reserve covers. The rest is a loss. */
   readonly fromReserve?: Money | undefined;
-  /** The part of that loss which is not for leftovers, so that no sale takes it back. */
-  readonly otherLoss?: Money | undefined;
+  /** The part of that loss which is for leftovers. A sale from the shelf takes it back. */
+  readonly leftovers?: Money | undefined;
   /** What is added to the deposits that suppliers owe for empties. */
   readonly deposits?: Money | undefined;
   /** The deposits that had been given up, and came back. */
@@ -25,15 +25,15 @@ interface OwnShare {
  * @param id the id of the decision that the transfers follow from. The id of each transfer begins with it.
  */
 export function postOwnShare(action: Action, id: string, share: OwnShare): Reaction[] {
-  const { borne, fromReserve, otherLoss, deposits, regained, tax, fee } = share;
-  const leftovers = money(borne.minor - (fromReserve?.minor ?? 0) - (otherLoss?.minor ?? 0), borne.currency);
+  const { borne, fromReserve, leftovers, deposits, regained, tax, fee } = share;
+  const otherLoss = money(borne.minor - (fromReserve?.minor ?? 0) - (leftovers?.minor ?? 0), borne.currency);
   // A transfer credits the ledger account `against` and debits the ledger account `to`.
   const transfer = (idSuffix: string, amount: Money | undefined, against: string, to: string): Reaction[] =>
     amount ? postTransfer({ itemId: `${id}_${idSuffix}`, action, amount, against, to }) : [];
   return [
     ...transfer('excess', fromReserve, 'action', 'reserve'),
-    ...transfer('loss', leftovers, 'action', 'loss'),
-    ...transfer('cost', otherLoss, 'action', 'loss'),
+    ...transfer('loss', otherLoss, 'action', 'loss'),
+    ...transfer('shelf', leftovers, 'action', 'loss'),
     ...transfer('deposits', deposits, 'action', 'empties'),
     ...transfer('regained', regained && negateMoney(regained), 'empties', 'loss'),
     ...transfer('tax', tax, 'tax', 'action'),

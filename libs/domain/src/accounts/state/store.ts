@@ -1,9 +1,10 @@
 // What a book's own account says about its store: the deposits on empties, and the leftovers that were written off.
 // It knows only amounts, in minor units, and no articles.
 import { sumBy } from 'es-toolkit';
-import type { Action } from '../events';
-import type { AccountState } from './account';
-import { isOfAction, itemsOfStore, signedAmountLeft, type Item } from './items';
+import { money } from '@jointly/kernel';
+import type { Action, NewItem } from '../events';
+import type { AccountState, OpenAccount } from './account';
+import { isOfAction, itemsOfReserve, itemsOfStore, signedAmountLeft, type Item } from './items';
 
 export function listStoreTransfers(state: AccountState, isWanted: (item: Item) => boolean): Item[] {
   if (state.status === 'ABSENT') return [];
@@ -21,14 +22,28 @@ export const sumDepositClaim = (state: AccountState): number =>
 export const sumLostDeposits = (state: AccountState): number =>
   sumTransfers(state, ({ against, to }) => against === 'empties' && to === 'loss');
 
-/** See `postOwnShare` for these ids. Up to 0.6, they had all that a round or a purchase wrote off. */
-const isForLeftovers = ({ itemId }: Item): boolean => /^(billing|allocation)_.*_loss$/.test(itemId);
+/** See `postOwnShare` for these ids. Releases up to 0.6 did not tell leftovers from other losses. */
+const isForLeftovers = ({ itemId }: Pick<Item, 'itemId'>): boolean => itemId.endsWith('_shelf');
+
+/** Sums the leftovers that other joint actions wrote off, less those that they sold. */
+export const sumOtherLeftovers = (state: AccountState, action: Action): number =>
+  sumTransfers(state, (item) => isForLeftovers(item) && !isOfAction(item, action));
+
+export const soldPartId = (itemId: string): string => `${itemId}_sold`;
 
 /**
- * Sums the leftovers that other joint actions wrote off, less those that they sold. The sum is below zero if they sold
- * leftovers of this one.
+ * A correction can't take back a write-off that a sale has taken back already. That part goes to the reserve, and is
+ * used first if the joint action's leftovers rise again. Any other transfer stays whole.
  */
-export function sumOtherLeftovers(state: AccountState, action: Action): number {
-  const own = sumTransfers(state, (item) => isForLeftovers(item) && isOfAction(item, action));
-  return Math.max(sumTransfers(state, isForLeftovers) - own, Math.min(0, -own));
+export function splitOffSoldPart(account: OpenAccount, transfer: NewItem): NewItem[] {
+  const { itemId, action, amount } = transfer;
+  if (!action || !isForLeftovers(transfer)) return [transfer];
+  const earlierParts = itemsOfReserve(account.items).filter(
+    (item) => item.itemId.endsWith('_sold') && isOfAction(item, action),
+  );
+  const sold = Math.min(sumTransfers(account, isForLeftovers) + amount.minor, -sumBy(earlierParts, signedAmountLeft));
+  return [
+    { ...transfer, amount: money(amount.minor - sold, amount.currency) },
+    { ...transfer, itemId: soldPartId(itemId), to: 'reserve', amount: money(sold, amount.currency) },
+  ].filter((part) => part.amount.minor !== 0);
 }

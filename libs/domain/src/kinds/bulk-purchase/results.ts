@@ -1,6 +1,5 @@
 // Translates the events of a purchase into facts for the members' results: when it took place, who got goods, what was
 // prepaid, and how each bill compares with buying alone.
-import { sumBy } from 'es-toolkit';
 import {
   Decimal,
   latest,
@@ -14,14 +13,13 @@ import {
 import type { ResultTable } from '../../framework/fact-table';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { amountAt } from '../../framework/price';
-import { bookOf, associationBook } from '../../framework/streams';
+import { bookOf } from '../../framework/streams';
 import { baselineClass } from '../../joint-action/baseline';
 import type { BulkPurchaseEvent } from './events';
-import { sharedCost } from './rules/tax';
+import { calculateSurplusCost } from './rules/surplus-cost';
 import { memberCostOf } from './state/evolve/settlement';
 import { listArrivals } from './rules/trade-day';
 import type { Purchase } from './state/purchase';
-import { weighHolders } from './state/returns';
 
 export const bulkPurchaseResults: ResultTable<Purchase, BulkPurchaseEvent> = {
   // After a baseline is corrected or added, every bill is compared again.
@@ -104,18 +102,6 @@ function billsGoods({ invoices }: Purchase): boolean {
   const sharedInvoices = [...invoices.values()].filter(({ allocationId }) => allocationId !== undefined);
   const goodsLines = sharedInvoices.flatMap(({ lines }) => lines.filter(({ kind }) => kind === 'GOODS'));
   return sumAmounts(goodsLines) > 0;
-}
-
-/** What the association paid for accepted goods that no member took, in minor units. */
-function calculateSurplusCost(purchase: Purchase): number {
-  return sumBy([...purchase.invoices.values()], (invoice) => {
-    if (invoice.allocationId === undefined || !invoice.sharedBy?.accepted) return 0;
-    const weights = weighHolders(purchase, invoice, invoice.sharedBy);
-    const surplus = weights.get(associationBook, 0);
-    const quantity = Decimal.sum(0, ...weights.values());
-    const cost = sumBy(invoice.lines, (line) => (line.kind === 'GOODS' ? sharedCost(invoice, line).minor : 0));
-    return quantity.isZero() ? 0 : new Decimal(cost).times(surplus).divToInt(quantity).toNumber();
-  });
 }
 
 /** Compares a member's bill with the baselines that were fixed when the member committed. */

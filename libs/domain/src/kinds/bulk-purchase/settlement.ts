@@ -62,11 +62,8 @@ export const settlementProcess = defineSettlement<BulkPurchaseEvent | AccountEve
     HandOutApproved: continueAfter,
     HandOutRejected: continueAfter,
     CostsAllocated: ({ data }) => {
-      const { purchaseId, allocationId, borneByAssociation: borne, fromReserve, tax, fee } = data;
-      return [
-        ...postOwnShare(purchaseAction(purchaseId), allocationId, { borne, fromReserve, tax, fee }),
-        ...continuePurchase(data),
-      ];
+      const { purchaseId, allocationId, borneByAssociation: borne } = data;
+      return [...postOwnShare(purchaseAction(purchaseId), allocationId, { ...data, borne }), ...continuePurchase(data)];
     },
     MemberCostAllocated: ({ data }) => {
       const { purchaseId, enterpriseId, chargeId: itemId, amount: net, tax, prepaid, dueAt, undoes } = data;

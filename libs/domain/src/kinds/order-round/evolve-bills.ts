@@ -1,9 +1,9 @@
 // How a round changes with a member's invoice or credit note.
-import { ifSet, orThrow, partId } from '@jointly/kernel';
+import { orThrow, partId } from '@jointly/kernel';
 import { noteTaxedItem } from '../../invoices/decision-lines';
 import type { RoundData } from './events';
 import { afterCorrection } from '../../billing/correction';
-import { isApartFromBill } from './rules/refunds';
+import { followRefunds, isApartFromBill } from './rules/refunds';
 import type { Round } from './state';
 
 /** Adds an invoice or a credit note to what its member was billed so far. */
@@ -11,13 +11,12 @@ export function withBill(round: Round, data: RoundData<'RoundMemberBilled'>): Ro
   const { enterpriseId, memberInvoice, sums } = data;
   const earlierBill = round.bills.get(enterpriseId);
   const unsigned = (earlierBill?.unsigned ?? 0) + (data.unsigned ?? 0);
-  const isRefund = isApartFromBill(data) && memberInvoice.total.minor < 0;
   const bill = {
     billingId: earlierBill?.billingId ?? memberInvoice.billingId,
     lines: afterCorrection(earlierBill?.lines ?? [], memberInvoice.lines),
     sums,
     ...(unsigned > 0 && { unsigned }),
-    ...ifSet({ refundedIn: isRefund ? memberInvoice.billingId : earlierBill?.refundedIn }),
+    ...followRefunds(round, data),
   };
   const billing = orThrow(round.billing, 'the billing of a member’s invoice');
   const toItemId = (billingId: string) => partId('item', billingId, enterpriseId);

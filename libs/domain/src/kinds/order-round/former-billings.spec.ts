@@ -32,7 +32,7 @@ describe('A round in which release 0.6 wrote off a refund of 12', () => {
     ['1', -9, 0],
     ['10', 0, 18],
   ])('with now %s crates changes its cost by %d, and claims %d', (count, borne, deposits) => {
-    const change = { borne: etb(borne), deposits: etb(deposits), fromReserve: etb(0), otherLoss: etb(0) };
+    const change = { borne: etb(borne), deposits: etb(deposits), fromReserve: etb(0), leftovers: etb(0) };
     expect(billAgain(returns(refundFourCrates(), count))).toMatchObject(change);
   });
 

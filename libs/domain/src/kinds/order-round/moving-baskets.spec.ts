@@ -1,4 +1,6 @@
 import { indexBy } from '@jointly/kernel';
+import { allItems } from '../../accounts/state/items';
+import { requireExisting } from '../../framework/existing';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { approvalsIn, etb, idIn, memberId, paper, price, RoundStory, honey, treasurer, article } from '../../testing';
 import { orderRound } from './aggregate';
@@ -99,6 +101,17 @@ describe('A moved basket of 130, with 30 of deposits', () => {
       expect(debts(moves(story, right, wrong))).toEqual([26, 120, 23]);
     });
   });
+
+  it.each([[[4]], [[2, 4]], [[6, 4]]])(
+    'leaves the wrong member no bill to keep after refunds for %j crates',
+    (counts) => {
+      const story = bills(delivered());
+      for (const count of counts) bills(returns(story, byArticle(count)));
+      const { items } = requireExisting(moves(story).account(wrong));
+      expect(allItems(items).filter(({ observed, left }) => observed && left > 0)).toEqual([]);
+      expect(debts(story)).toEqual([13, 0, 118]);
+    },
+  );
 
   it('does not take the right member’s own crates back to the other', () => {
     const story = bills(returns(returns(delivered(), byDeposit(4)), byDeposit(2), right));

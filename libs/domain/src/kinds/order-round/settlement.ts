@@ -1,4 +1,4 @@
-import { money, partId } from '@jointly/kernel';
+import { money, partId, sumMinor } from '@jointly/kernel';
 import { defineSettlement } from '../../accounts/settlement/trade-day';
 import type { Action } from '../../accounts/events';
 import {
@@ -37,7 +37,11 @@ export const roundSettlementProcess = defineSettlement<RoundEvent | AgreementEve
   RoundInvoiceApproved: ({ data }) => postInvoice(data),
   RoundInvoiceVoided: ({ data }) => [...(data.wasOwed ? postVoiding(data) : []), ...countOrder(data)],
   RoundBilled: ({ data }) => postOwnShare(actionOf(data), data.billingId, data.change),
-  RoundMemberBilled: ({ data }) => [...postMemberDebt(data), ...continueIfUnfinished(data)],
+  RoundMemberBilled: ({ data }) => [
+    ...postCancelledRefunds(data),
+    ...postMemberDebt(data),
+    ...continueIfUnfinished(data),
+  ],
   PriceAloneCorrected: ({ data: { priceListIds, roundIds, article, wrongPrice, priceAlone, correction } }) => {
     const prices = { article, wrongPrice, priceAlone, correction };
     return [
@@ -65,8 +69,9 @@ const continueIfUnfinished = ({ roundId, goesOn }: OfRound & { readonly goesOn?:
  * corrects.
  */
 function postMemberDebt(data: RoundData<'RoundMemberBilled'>) {
-  const { enterpriseId, memberInvoice, lowersRefund, unsigned = 0 } = data;
-  const { billingId, corrects, total: amount, dueAt } = memberInvoice;
+  const { enterpriseId, memberInvoice, lowersRefund, cancelsRefunds = [], unsigned = 0 } = data;
+  const { billingId, corrects, total, dueAt } = memberInvoice;
+  const amount = money(total.minor - sumMinor(cancelsRefunds), total.currency);
   const member = memberParty(enterpriseId);
   // The debt and the invoice are two things, so each has an id of its own.
   const debtItemId = (billing: string): string => partId('item', billing, enterpriseId);
@@ -82,6 +87,23 @@ function postMemberDebt(data: RoundData<'RoundMemberBilled'>) {
   const isRevision = corrects !== undefined;
   const undoes = isRevision && amount.minor < 0 ? debtItemId(corrects) : undefined;
   return postDebt(member, { ...debt, undoes, corrects: true, ...(isRevision && { revises: true }) });
+}
+
+/** A refund that stayed would pay a rest of the bill, which would then count as a kept commitment. */
+function postCancelledRefunds(data: RoundData<'RoundMemberBilled'>): Reaction[] {
+  const { enterpriseId, memberInvoice, cancelsRefunds = [] } = data;
+  return cancelsRefunds.flatMap(({ billingId, minor }) => {
+    const undoes = partId('item', billingId, enterpriseId);
+    const itemId = partId('item', memberInvoice.billingId, undoes);
+    const amount = money(minor, memberInvoice.total.currency);
+    return postDebt(memberParty(enterpriseId), {
+      itemId,
+      action: actionOf(data),
+      amount,
+      dueAt: memberInvoice.dueAt,
+      undoes,
+    });
+  });
 }
 
 /** Cancels a supplier's invoice or credit note and its recovered tax. */

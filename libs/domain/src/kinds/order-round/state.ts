@@ -104,6 +104,8 @@ export interface MemberBill {
   readonly unsigned?: number;
   /** The latest billing that refunded empties apart from the bill. */
   readonly refundedIn?: string;
+  /** What is left of each such refund, in minor units. Those up to 0.6 are not listed. */
+  readonly refunds?: readonly { readonly billingId: string; readonly minor: number }[];
 }
 
 /** The weights by which members share an invoice's free lines, which are its lines that are no articles. */

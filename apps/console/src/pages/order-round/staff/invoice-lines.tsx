@@ -1,6 +1,9 @@
 // The fields for the lines of an invoice or a credit note.
 import { range } from 'es-toolkit';
-import { Card, Checkbox, FieldGroup, Hidden, Input, type Column } from '../../../components';
+import { Card, FieldGroup, Hidden, Input, type Column } from '../../../components';
+import type { Check } from '../../../forms/define-form';
+import { readText } from '../../../forms/form-text';
+import { negativeMarks, unclear } from '../../../texts/typed';
 import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { useVisit } from '../../../visit';
 import { LinesTable } from './lines-table';
@@ -84,6 +87,7 @@ const freeLineRows = 10;
 export function FreeLines({ currency, lines = [] }: FreeLinesProps) {
   const { t, refused } = useVisit();
   const costBearerOptions = t.labels('code.borneBy', ['MEMBERS', 'ASSOCIATION']);
+  const creditOptions = { false: t('round.freeLines.forEmpties'), true: t('round.freeLines.isRebate') };
   const renderRow = (index: number) => (
     <FieldGroup label={`${index + 1}.`}>
       <Input name={`freeLines.${index}.name`} label={t('invoices.description')} size={16} value={lines[index]?.name} />
@@ -104,9 +108,13 @@ export function FreeLines({ currency, lines = [] }: FreeLinesProps) {
         value={lines[index]?.taxRate}
       />
       <Input name={`freeLines.${index}.borneBy`} options={costBearerOptions} value={lines[index]?.borneBy} />
-      <Checkbox name={`freeLines.${index}.isRebate`} checked={lines[index]?.isRebate === true}>
-        {t('round.freeLines.isRebate')}
-      </Checkbox>
+      <Input
+        name={`freeLines.${index}.isRebate`}
+        label={t('round.freeLines.credit')}
+        options={creditOptions}
+        blank="–"
+        value={lines[index]?.isRebate?.toString()}
+      />
     </FieldGroup>
   );
   return (
@@ -121,3 +129,15 @@ export function FreeLines({ currency, lines = [] }: FreeLinesProps) {
     </Card>
   );
 }
+
+/** A credit for the association has to say whether it is for empties, since only a rebate is a gain. */
+export const requireKindOfCredit: Check = (form) => {
+  const rows = [...form.keys()].flatMap((name) => /^(freeLines\.\d+)\.isRebate$/.exec(name)?.[1] ?? []);
+  const unclearRow = rows.find((row) => {
+    const read = (field: string) => readText(form, `${row}.${field}`);
+    return (
+      read('borneBy') === 'ASSOCIATION' && read('amount.amount').search(negativeMarks) >= 0 && read('isRebate') === ''
+    );
+  });
+  return unclearRow ? { ...unclear('KIND_OF_CREDIT', {}), path: `${unclearRow}.isRebate` } : form;
+};

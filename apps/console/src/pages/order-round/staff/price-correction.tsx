@@ -97,7 +97,7 @@ function unchangedFields({ format }: MemberVisit, { number, supplier, freeLines 
   for (const [row, { name, amount, taxRate, borneBy, isRebate }] of freeLines.entries()) {
     fields[`freeLines.${row}.name`] = name;
     fields[`freeLines.${row}.borneBy`] = borneBy;
-    if (isRebate) fields[`freeLines.${row}.isRebate`] = 'true';
+    if (isRebate !== null) fields[`freeLines.${row}.isRebate`] = String(isRebate);
     fields[`freeLines.${row}.taxRate`] = format.typed(taxRate ?? '0');
     fields[`freeLines.${row}.amount.isSigned`] = 'true';
     setMoney(`freeLines.${row}.amount`, amount);

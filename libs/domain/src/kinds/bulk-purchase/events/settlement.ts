@@ -208,6 +208,7 @@ export const CostsAllocated = defineEvent(
     borneByAssociation: moneySchema,
     /** The part that the association's reserve pays. The rest is a loss. */
     fromReserve: optional(moneySchema),
+    leftovers: optional(moneySchema, 'The part of the loss that is for the surplus.'),
     /** The rate of a registered association, and all tax that is added to members' charges. */
     taxRate: optional(Type.String()),
     tax: optional(moneySchema),

@@ -5,12 +5,14 @@ import { getOrThrow } from '../../../framework/get-or-throw';
 import type { AssociationRules } from '../../../party-states/association/rules';
 import { maxMembersPerAppend, appendCount } from '../../../parts/appends';
 import type { BulkPurchaseEvent } from '../events';
+import { withAllocation } from '../state/evolve/settlement';
 import type { Purchase } from '../state/purchase';
 import { allocateInvoices, isSharedAgain, unallocatedInvoices } from './allocation';
 import { isAboveContract } from './contract';
 import { isReplaced } from './corrected-invoices';
 import { issuesInvoices } from './member-invoice';
 import { allocationEvents, countLines } from './sharing';
+import { leftoversField } from './surplus-cost';
 import { findOutputTax } from './tax';
 import { dateAllocation } from './trade-day';
 
@@ -158,5 +160,6 @@ export function costAllocationEvents(
     ...(taxRate !== undefined && { tax }),
     ...(fee.minor !== 0 && { fee }),
   };
-  return [{ type: 'CostsAllocated', data }, ...memberEvents.slice(0, eventsPerAppend)];
+  const leftovers = leftoversField(withAllocation(purchase, data, false));
+  return [{ type: 'CostsAllocated', data: { ...data, ...leftovers } }, ...memberEvents.slice(0, eventsPerAppend)];
 }

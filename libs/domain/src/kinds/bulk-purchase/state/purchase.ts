@@ -292,6 +292,7 @@ export interface Purchase extends Opened, Accepted, Pick<TaxedAction, 'taxedItem
   readonly fromReserve: number;
   /** All that the association bears of the costs, from its reserve or as a loss, in minor units. */
   readonly borne: number;
+  readonly leftovers?: number;
 }
 
 export type BulkPurchaseState = Absent | Purchase;

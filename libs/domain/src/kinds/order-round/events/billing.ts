@@ -117,7 +117,7 @@ export const freeLineSchema = named(
     }),
     isRebate: optional(
       Type.Boolean(),
-      'True if a credit for the association is not for empties. Otherwise it first settles the deposits that suppliers owe.',
+      'Says what a credit for the association is. True for a rebate, which is a gain. False for empties, which lower the deposits that suppliers owe. Without it, the credit is for empties as far as suppliers owe deposits.',
     ),
   }),
 );
@@ -250,7 +250,7 @@ export const RoundBilled = defineEvent('RoundBilled', 'The members of a round we
     fromReserve: moneySchema,
     tax: moneySchema,
     fee: moneySchema,
-    otherLoss: optional(moneySchema),
+    leftovers: optional(moneySchema),
     deposits: optional(moneySchema),
     regained: optional(moneySchema),
   }),
@@ -267,6 +267,8 @@ export const RoundMemberBilled = defineEvent('RoundMemberBilled', 'A member got 
   isForEmpties: optional(Type.Literal(true)),
   recountsEmpties: optional(Type.Literal(true), 'It corrects the empties that were deducted on the member’s bill.'),
   lowersRefund: optional(idSchema, 'The billing that refunded too many empties.'),
+  /** The refunds of empties that are taken back together with the whole bill. */
+  cancelsRefunds: optional(Type.Array(objectSchema({ billingId: idSchema, minor: Type.Integer() }))),
   goesOn,
 });
 

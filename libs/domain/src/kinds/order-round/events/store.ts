@@ -5,24 +5,18 @@ import { optional } from '@jointly/kernel';
 import { objectSchema } from '../../../framework/schemas';
 
 const depositFlows = {
-  /** The deposits that the association paid or refunded, less those that members paid. */
+  /** The deposits that the association paid or refunded, less those that members paid or suppliers credited. */
   paid: Type.Integer(),
-  /** Suppliers' credits that may be for empties. */
+  /** Suppliers' credits that don't say whether they are for empties. */
   credits: Type.Integer(),
 };
 
-const depositFigures = {
+export const billedDepositsSchema = objectSchema({
   ...depositFlows,
   /** The part of `credits` that settles deposits. The rest is a gain. */
   settled: Type.Integer(),
   /** The deposits that had been given up, and came back after all. */
   regained: Type.Integer(),
-};
-
-export const billedDepositsSchema = objectSchema({
-  ...depositFigures,
-  /** The figures before a credit was withdrawn. They apply again if it is entered again. */
-  withdrawn: optional(objectSchema(depositFigures)),
   /** What a release up to 0.6 billed as a cost or a gain. The other amounts leave it out. */
   former: optional(objectSchema(depositFlows)),
 });
@@ -30,8 +24,8 @@ export type BilledDeposits = Static<typeof billedDepositsSchema>;
 
 export const billedShelfSchema = objectSchema({
   sales: Type.Integer(),
-  /** The part of `sales` that takes a write-off back. Below zero, other rounds sold this round's leftovers. */
+  /** The part of `sales` that takes a write-off back. */
   recovered: Type.Integer(),
-  /** The part of the round's own write-off that is not for leftovers. */
-  otherLoss: Type.Integer(),
+  /** The part of the round's own write-off that is for leftovers. */
+  unsold: Type.Integer(),
 });

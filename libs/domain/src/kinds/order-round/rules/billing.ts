@@ -117,7 +117,7 @@ function calculateChange({ billing: last, currency, salesTax }: Round, next: Own
     fromReserve: difference(({ fromReserve }) => fromReserve.minor),
     tax: difference(({ sums }) => (salesTax === undefined ? 0 : sums.tax)),
     fee: difference(({ sums }) => sums.fee),
-    otherLoss: difference(({ shelf }) => shelf?.otherLoss ?? 0),
+    leftovers: difference(({ shelf }) => (shelf ? shelf.unsold - shelf.recovered : 0)),
     deposits: difference(({ deposits }) => sumClaimed(deposits)),
     regained: difference(({ deposits }) => deposits?.regained ?? 0),
   };

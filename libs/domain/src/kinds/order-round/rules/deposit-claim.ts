@@ -1,14 +1,15 @@
 // A deposit is neither a cost nor a gain. What a round pays for deposits beyond what it takes in is a claim of its
-// book, until a supplier's credit in this or a later round settles it. Amounts are in minor units.
-import { clamp, omit } from 'es-toolkit';
+// book, until a supplier's credit in any round settles it. Amounts are in minor units.
+import { clamp } from 'es-toolkit';
 import type { AccountState } from '../../../accounts/state/account';
 import { sumDepositClaim, sumLostDeposits } from '../../../accounts/state/store';
+import type { FreeLine } from '../events/billing';
 import type { BilledDeposits } from '../events/store';
 import type { Articles } from '../price-list/price-list';
 import type { Round } from '../state';
 import { combineRecordedInvoices, standingInvoice } from './invoice';
 import { depositAmounts } from './order';
-import { limitToPartOf, sumInBooks, type Bills } from './stock';
+import { isForEmpties, limitToPartOf, sumInBooks, type Bills } from './stock';
 
 function listBilled(articles: Articles, bills: Bills, ...kinds: string[]) {
   return bills
@@ -23,9 +24,10 @@ function sumPaid(round: Round, articles: Articles, bills: Bills): number {
   return sumInBooks(round, [...invoiced, ...billed.map((line) => ({ ...line, minor: -line.minor }))]);
 }
 
-function sumCredits(round: Round): number {
+function sumCredits(round: Round, isWanted: (line: FreeLine) => boolean = () => true): number {
   const credits = combineRecordedInvoices(round)
-    .freeLines.filter(({ borneBy, amount, isRebate }) => borneBy === 'ASSOCIATION' && amount.minor < 0 && !isRebate)
+    .freeLines.filter(({ borneBy, amount }) => borneBy === 'ASSOCIATION' && amount.minor < 0)
+    .filter(isWanted)
     .map(({ amount, taxRate }) => ({ minor: -amount.minor, taxRate }));
   return sumInBooks(round, credits);
 }
@@ -49,29 +51,18 @@ function findLastDeposits(round: Round, articles: Articles, bills: Bills, suppli
 /** What the round adds to its book's claim. */
 export const sumClaimed = ({ paid, settled }: BilledDeposits = noDeposits): number => paid - settled;
 
-/** Whether the book still has the deposits that a withdrawn credit had settled or regained. */
-function stillApplies(withdrawn: BilledDeposits, last: BilledDeposits, claim: number, lost: number): boolean {
-  const regained = withdrawn.regained - last.regained;
-  return regained <= lost && withdrawn.settled - last.settled - regained <= Math.max(0, claim);
-}
-
 /** Only a change of the round's own figures settles more or less, so that billing it again moves nothing else. */
 function settle(last: BilledDeposits, paid: number, credits: number, account: AccountState): BilledDeposits {
   if (paid === last.paid && credits === last.credits) return last;
   const morePaid = paid - last.paid;
   const claim = sumDepositClaim(account) + morePaid;
   const lost = sumLostDeposits(account);
-  const { withdrawn } = last;
-  const isEnteredAgain = withdrawn?.paid === paid && withdrawn.credits === credits;
-  if (isEnteredAgain && stillApplies(withdrawn, last, claim, lost)) return withdrawn;
   const mostSettled = Math.max(0, morePaid) + Math.max(0, credits - last.credits);
   const settled = clamp(last.settled + clamp(claim + lost, Math.min(0, morePaid), mostSettled), 0, credits);
   const moreSettled = settled - last.settled;
-  // What comes back beyond the claim had been given up. It is lost again if its credit is withdrawn.
+  // What comes back beyond the claim had been given up. Only two people can give it up again.
   const cameBack = Math.max(0, Math.min(moreSettled - claim, moreSettled - morePaid, lost));
-  const lostAgain = Math.max(0, Math.min(0, morePaid) - moreSettled);
-  const next = { paid, credits, settled, regained: Math.max(0, last.regained + cameBack - lostAgain) };
-  return credits < last.credits ? { ...next, withdrawn: omit(last, ['withdrawn', 'former']) } : next;
+  return { paid, credits, settled, regained: last.regained + cameBack };
 }
 
 export function calculateDeposits(
@@ -81,8 +72,8 @@ export function calculateDeposits(
   account: AccountState,
 ): BilledDeposits {
   const last = findLastDeposits(round, articles, bills, supplierTotal);
-  const paid = sumPaid(round, articles, bills);
-  const credits = sumCredits(round);
+  const paid = sumPaid(round, articles, bills) - sumCredits(round, isForEmpties);
+  const credits = sumCredits(round, ({ isRebate }) => isRebate === undefined);
   if (!last.former) return settle(last, paid, credits, account);
   const former = { paid: limitToPartOf(last.former.paid, paid), credits: Math.min(last.former.credits, credits) };
   return { ...settle(last, paid - former.paid, credits - former.credits, account), former };

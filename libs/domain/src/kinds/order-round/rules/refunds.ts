@@ -1,8 +1,8 @@
 // Empties that come back after the billing are refunded apart from the bill. As a correction of the bill, the refund
 // would be offset against what a dispute has taken off it. A wrong count is corrected where it was credited.
-import { sumMinor, type EnterpriseId } from '@jointly/kernel';
+import { ifSet, sumMinor, type EnterpriseId } from '@jointly/kernel';
 import type { RoundData } from '../events';
-import type { Round } from '../state';
+import type { MemberBill, Round } from '../state';
 
 type MemberBilled = RoundData<'RoundMemberBilled'>;
 type Document = MemberBilled['memberInvoice'];
@@ -33,9 +33,12 @@ export function classifyEmpties(
   round: Round,
   member: EnterpriseId,
   document: Document,
-): Pick<MemberBilled, 'isForEmpties' | 'recountsEmpties' | 'lowersRefund'> {
+  rightLines: MemberBill['lines'],
+): Pick<MemberBilled, 'isForEmpties' | 'recountsEmpties' | 'lowersRefund' | 'cancelsRefunds'> {
   const bill = round.bills.get(member);
   if (!bill) return {};
+  if (rightLines.length === 0 && bill.refunds?.length && !hasOnlyEmpties(document))
+    return { cancelsRefunds: [...bill.refunds] };
   if (isCreditByEmpties(round, document)) return { isForEmpties: true };
   if (!hasOnlyEmpties(document) || !isRecount(round, member, document)) return {};
   if (bill.refundedIn === undefined) return { recountsEmpties: true };
@@ -45,3 +48,21 @@ export function classifyEmpties(
 /** Whether a document refunds empties or corrects such a refund, and leaves the member's bill as it is. */
 export const isApartFromBill = ({ isForEmpties, recountsEmpties, memberInvoice }: MemberBilled): boolean =>
   isForEmpties ?? (hasOnlyEmpties(memberInvoice) && !recountsEmpties);
+
+/** Returns the refunds that stand apart from a member's bill after this document. */
+export function followRefunds(
+  { bills, billing }: Round,
+  data: MemberBilled,
+): Pick<MemberBill, 'refundedIn' | 'refunds'> {
+  if (data.cancelsRefunds) return {};
+  const { billingId, total } = data.memberInvoice;
+  const bill = bills.get(data.enterpriseId);
+  const isRefund = isApartFromBill(data) && total.minor < 0;
+  const refunds = (bill?.refunds ?? [])
+    .map((refund) =>
+      refund.billingId === data.lowersRefund ? { ...refund, minor: refund.minor - total.minor } : refund,
+    )
+    .filter(({ minor }) => minor > 0);
+  if (isRefund && billing?.deposits) refunds.push({ billingId, minor: -total.minor });
+  return { ...ifSet({ refundedIn: isRefund ? billingId : bill?.refundedIn }), ...(refunds.length > 0 && { refunds }) };
+}

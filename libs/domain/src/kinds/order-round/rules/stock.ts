@@ -6,7 +6,7 @@ import { Decimal, getOrAdd, sumMinor } from '@jointly/kernel';
 import { sumDecimalTexts } from '../../../framework/decimal-texts';
 import { sumWithTax, type BilledLine } from '../../../invoices/content';
 import { baselineClass } from '../../../joint-action/baseline';
-import type { Sums } from '../events/billing';
+import type { FreeLine, Sums } from '../events/billing';
 import { sharesCharges } from '../extras/articles';
 import { minorAt } from '../price-list/article';
 import type { MemberBill, Round } from '../state';
@@ -80,9 +80,13 @@ export function calculateLeftovers(round: Round, bills: Bills): number {
   return sumInBooks(round, amounts);
 }
 
-/** Suppliers' charges and credits that members don't share, such as a credit for crates. */
+export const isForEmpties = ({ amount, isRebate }: FreeLine): boolean => amount.minor < 0 && isRebate === false;
+
+/** Suppliers' charges and credits that members don't share, apart from those that are marked as for empties. */
 function sumOwnFreeLines(round: Round): number {
-  const ownLines = combineRecordedInvoices(round).freeLines.filter(({ borneBy }) => borneBy === 'ASSOCIATION');
+  const ownLines = combineRecordedInvoices(round).freeLines.filter(
+    (line) => line.borneBy === 'ASSOCIATION' && !isForEmpties(line),
+  );
   return sumInBooks(
     round,
     ownLines.map(({ amount: { minor }, taxRate }) => ({ minor, taxRate })),

@@ -1,6 +1,6 @@
 // Divides what the association bears in a round between its reserve and a write-off. Sales from the shelf first take
 // back the leftovers that the book wrote off. Amounts are in minor units.
-import { sumBy } from 'es-toolkit';
+import { clamp, sumBy } from 'es-toolkit';
 import type { AccountState } from '../../../accounts/state/account';
 import { sumOtherLeftovers } from '../../../accounts/state/store';
 import type { Round } from '../state';
@@ -21,10 +21,11 @@ function sumShelfSales(round: Round, bills: Bills): number {
 
 /** A sale that is billed again takes back no leftovers that were written off after it. */
 function calculateRecovered(round: Round, sales: number, account: AccountState): number {
-  if (sales === 0 && !round.billing) return 0;
+  if (sales === 0) return 0;
   const last = round.billing?.shelf ?? { sales: sumShelfSales(round, [...round.bills.values()]), recovered: 0 };
-  const most = Math.max(0, last.recovered) + Math.max(0, sales - last.sales);
-  return Math.min(sales, most, sumOtherLeftovers(account, { kind: 'orderRound', id: round.roundId }));
+  const most = last.recovered + Math.max(0, sales - last.sales);
+  const writtenOff = sumOtherLeftovers(account, { kind: 'orderRound', id: round.roundId });
+  return Math.min(sales, clamp(writtenOff, last.recovered, most));
 }
 
 /** A gain goes to the reserve. What the reserve can't pay is a loss. */
@@ -35,17 +36,12 @@ function calculateReservePart({ billing }: Round, cost: number, reserve: number)
   return Math.min(cost, Math.max(0, reserve - earlierGain) + alreadyPaid);
 }
 
-/** Up to 0.6, a round's write-off was one amount. It is not divided afterwards. */
-const isFromFormerRelease = ({ billing }: Round): boolean =>
-  billing !== undefined && (!billing.deposits || billing.deposits.former !== undefined);
-
 export function divideBorneCost(round: Round, bills: Bills, borne: number, { account, reserve }: OwnBook) {
   const sales = sumShelfSales(round, bills);
   const recovered = calculateRecovered(round, sales, account);
   const fromReserve = calculateReservePart(round, borne + recovered, reserve);
   const loss = borne + recovered - fromReserve;
   const ownSold = sumBy(bills, (bill) => sumFromShelf(round, bill, 'GOODS')) - recovered;
-  const unsold = loss > 0 ? Math.max(0, calculateLeftovers(round, bills) - ownSold) : 0;
-  const otherLoss = isFromFormerRelease(round) ? 0 : Math.max(0, loss - unsold);
-  return { fromReserve, shelf: { sales, recovered, otherLoss } };
+  const unsold = loss > 0 ? clamp(calculateLeftovers(round, bills) - ownSold, 0, loss) : 0;
+  return { fromReserve, shelf: { sales, recovered, unsold } };
 }

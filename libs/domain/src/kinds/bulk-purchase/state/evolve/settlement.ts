@@ -113,7 +113,12 @@ export function withAllocation(
   const fromReserve = purchase.fromReserve + (paidFromReserve?.minor ?? 0);
   const borne = purchase.borne + data.borneByAssociation.minor;
   const allocations = purchase.allocations.set(allocationId, allocation);
-  return withPendingEvents({ ...purchase, invoices, allocations, fromReserve, borne }, { allocationId }, members);
+  const leftovers = data.leftovers && { leftovers: (purchase.leftovers ?? 0) + data.leftovers.minor };
+  return withPendingEvents(
+    { ...purchase, invoices, allocations, fromReserve, borne, ...leftovers },
+    { allocationId },
+    members,
+  );
 }
 
 export function withCharge(

@@ -1,0 +1,26 @@
+import { sumBy } from 'es-toolkit';
+import { Decimal, money } from '@jointly/kernel';
+import { associationBook } from '../../../framework/streams';
+import type { Purchase } from '../state/purchase';
+import { weighHolders } from '../state/returns';
+import { sharedCost } from './tax';
+
+/** What the association paid for accepted goods that no member took, in minor units. */
+export function calculateSurplusCost(purchase: Purchase): number {
+  return sumBy([...purchase.invoices.values()], (invoice) => {
+    if (invoice.allocationId === undefined || !invoice.sharedBy?.accepted) return 0;
+    const weights = weighHolders(purchase, invoice, invoice.sharedBy);
+    const surplus = weights.get(associationBook, 0);
+    const quantity = Decimal.sum(0, ...weights.values());
+    const cost = sumBy(invoice.lines, (line) => (line.kind === 'GOODS' ? sharedCost(invoice, line).minor : 0));
+    return quantity.isZero() ? 0 : new Decimal(cost).times(surplus).divToInt(quantity).toNumber();
+  });
+}
+
+/** What an allocation adds to the written-off surplus, given the purchase after it. The reserve pays other costs first. */
+export function leftoversField(purchase: Purchase) {
+  const { borne, fromReserve, leftovers = 0, currency } = purchase;
+  const writtenOff = borne > fromReserve ? Math.min(calculateSurplusCost(purchase), borne - fromReserve) : 0;
+  const change = Math.max(0, writtenOff) - leftovers;
+  return change !== 0 && { leftovers: money(change, currency) };
+}
