@@ -98,6 +98,12 @@ export const memberDocument = graphql(
               currency
             }
           }
+          debt {
+            open {
+              amount
+              currency
+            }
+          }
           returnedQuantity {
             value
             unit

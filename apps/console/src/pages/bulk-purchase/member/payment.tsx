@@ -20,13 +20,14 @@ export function Prepayment({ purchase: { part, terms }, isWrittenOff }: Props) {
   const { t, format } = useVisit();
   if (!part?.prepayment || !terms.prepayment) return null;
   const { settled, amount, dueAt } = part.prepayment;
+  const unpaidRest = settled || part.allocations.length > 0 ? undefined : part.debt?.open;
   const dueText = t('purchase.due', { day: format.lastDay(dueAt ?? terms.prepayment.dueAt) });
   // "Paid" would be misleading if the amount may have been written off.
   const showsBadge = !(settled && isWrittenOff);
   const badge = <Badge tone={settled ? 'good' : 'wait'}>{settled ? t('purchase.status.paid') : dueText}</Badge>;
   return (
     <Card title={t('purchase.prepayment.title')} action={showsBadge && badge}>
-      <Figure value={amount} />
+      <Figure value={unpaidRest ?? amount} />
     </Card>
   );
 }
