@@ -2,6 +2,7 @@
 import { maySend } from '../../api/mutations';
 import { Input, MenuForm, Table } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
+import { CostDay } from '../../parts/funding/cost-day';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { costColumns, WithdrawCost, withoutReplaced } from '../../parts/funding/cost-columns';
 import { CreditorField, type Suppliers } from '../../parts/funding/creditor';
@@ -87,12 +88,7 @@ export function CostFields({ campaign, suppliers, wrong }: CostsProps & { readon
         required={Boolean(wrong?.taxRate)}
         size={4}
       />
-      <Input
-        name="incurredAt"
-        day="start"
-        label={t('common.date')}
-        hint={t(wrong ? 'common.keepsDay' : 'campaign.costDayHint')}
-      />
+      <CostDay hint={wrong ? t('common.keepsDay') : isOver(campaign) && t('campaign.costDayHint')} />
       <CreditorField suppliers={suppliers} recorded={wrong?.supplier} />
       <EarlierPaper of={wrong?.evidence} label={t('funding.invoice')} />
     </>
