@@ -16,7 +16,9 @@ function chooseCase({ history, play }: Played): Case {
   const dice = new Dice(history.seed + 12);
   const papers = anyCase(dice, dice.pick([...recordKinds, 'PURCHASE', 'PURCHASE', 'SALE']), play.world.timeZone);
   const isTrade = papers.kind === 'PURCHASE' || papers.kind === 'SALE';
-  return { ...papers, ...(isTrade && dice.maybe({ rebate: 100 })) };
+  // A record has no credit note, and its correction shares freight by the new values. With one article, that is the same.
+  const keepsShares = !papers.secondArticle || papers.freight === 0;
+  return { ...papers, ...(isTrade && keepsShares && dice.maybe({ rebate: 100 })) };
 }
 
 export const anyWay: Law = {

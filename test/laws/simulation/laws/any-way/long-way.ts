@@ -40,8 +40,8 @@ function buy(play: Play, papers: Case): void {
   const quantity = kg(sumQuantities(papers));
   const deliveryId = created(play.officer(domain.RecordDelivery, { purchaseId, quantity }), 'deliveryId');
   play.officer(domain.InspectDelivery, { purchaseId, deliveryId, accepted: quantity, rejected: kg(0) });
-  const lines = listInvoiceLines(papers);
-  play.officer(domain.RecordInvoice, { purchaseId, supplierId, number: '1', lines, evidence: paper });
+  const amounts = { lines: listInvoiceLines(papers), total: toMoney(sumInvoice(papers)) };
+  play.officer(domain.RecordInvoice, { purchaseId, supplierId, number: '1', ...amounts, evidence: paper });
 }
 
 function contract(play: Play, papers: Case): string {

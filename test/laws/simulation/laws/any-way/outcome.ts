@@ -60,7 +60,7 @@ async function readStatements({ world }: Play, queries: AccountQueries, models: 
 /** Lists the results for each kind and local day: of each member, and of all together. */
 function* listResults(lines: readonly ResultLine[], timeZone: string): Generator<Entry> {
   for (const { action, enterprise, at, amounts } of lines) {
-    const kind = kindOfAction(action).replace('ORDER_ROUND', 'BULK_PURCHASE');
+    const kind = kindOfAction(action)?.replace('ORDER_ROUND', 'BULK_PURCHASE');
     const day = new Date(at).toLocaleDateString('sv', { timeZone });
     for (const [name, amount] of Object.entries(omit(amounts, ['deeds', 'due', 'kept']))) {
       // A machine may invoice its uses at the end of their month.

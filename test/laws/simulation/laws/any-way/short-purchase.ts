@@ -1,11 +1,11 @@
 // Enters a purchase at a known price, and its invoice together with the inspection.
 import * as domain from '@jointly/domain';
 import { kg, paper } from '@jointly/domain/testing';
-import { acceptWithInvoice, describeSeed } from '../../moves/purchase-known-price';
+import { describeSeed } from '../../moves/purchase-known-price';
 import { receipt } from '../../moves/record-statements';
 import { created, type Play } from '../../play';
-import { sumQuantities, toPrice, type Case, type Way } from './cases';
-import { listFreight, listInvoiceLines } from './invoice';
+import { sumQuantities, toMoney, toPrice, type Case, type Way } from './cases';
+import { listFreight, listInvoiceLines, sumInvoice } from './invoice';
 import { orderAtQuotedMaximum } from './presets';
 
 function buy(play: Play, papers: Case): void {
@@ -22,7 +22,10 @@ function buy(play: Play, papers: Case): void {
   };
   const purchaseId = created(play.officer(domain.BuyAtKnownPrice, statement), 'purchaseId');
   orderAtQuotedMaximum(play, purchaseId, papers);
-  acceptWithInvoice(play, purchaseId, sumQuantities(papers), listInvoiceLines(papers));
+  const accepted = kg(sumQuantities(papers));
+  const deliveryId = created(play.officer(domain.RecordDelivery, { purchaseId, quantity: accepted }), 'deliveryId');
+  const invoice = { number: '1', lines: listInvoiceLines(papers), total: toMoney(sumInvoice(papers)), evidence: paper };
+  play.officer(domain.InspectDelivery, { purchaseId, deliveryId, accepted, rejected: kg(0), isLast: true, invoice });
 }
 
 export const shortPurchase: Partial<Way> = { PURCHASE: buy };
