@@ -45,9 +45,9 @@ export class MemberSavings {
 
   /** The member's lines of all times, as far as the shown events give them. */
   listLines(): ResultLine[] {
-    const { facts: earlierFacts = [], lines: givenLines = [] } = this.opening ?? {};
+    const { facts: earlierFacts = [], lines: givenLines = [], resultsVersion: version } = this.opening ?? {};
     const facts = [...earlierFacts.filter((fact) => this.concernsMember(fact)), ...this.facts];
-    return [...givenLines, ...linesOfFacts(facts)].filter(({ enterprise }) => this.isAsked(enterprise));
+    return [...givenLines, ...linesOfFacts(facts, { version })].filter(({ enterprise }) => this.isAsked(enterprise));
   }
 
   /** Undefined if the log has no such member. */

@@ -24,6 +24,9 @@ const periodFormula =
   sumBy(allAggregates, ({ snapshot }) => snapshot?.version ?? 0) -
   compatibleSnapshots.length;
 
+/** The lines of release 0.6 differ only in the version of the results. Remove this once their states no longer fit. */
+const ofRelease06 = { formula: 46, resultsVersion: 5 };
+
 export interface ShownPeriod {
   readonly opening: Opening;
   readonly figures: PeriodFigures;
@@ -43,6 +46,10 @@ export function periodLine(association: AssociationId, shownPeriod: ShownPeriod)
 
 export const isUnchanged = ({ value = '', digest }: ShownFigure): boolean => hashText(value) === digest;
 
-/** Parses the line. The result is undefined for another figure's line, or another version. @throws SyntaxError */
-export const readPeriod = ({ figure, formula, value = '' }: ShownFigure): ShownPeriod | undefined =>
-  figure === periodFigure && formula === periodFormula ? (JSON.parse(value) as ShownPeriod) : undefined;
+/** Parses the line. The result is undefined for another figure's line, or an unknown version. @throws SyntaxError */
+export function readPeriod({ figure, formula, value = '' }: ShownFigure): ShownPeriod | undefined {
+  if (figure !== periodFigure || ![periodFormula, ofRelease06.formula].includes(formula)) return undefined;
+  const { opening, figures } = JSON.parse(value) as ShownPeriod;
+  const resultsVersion = formula === periodFormula ? resultsFormulaVersion : ofRelease06.resultsVersion;
+  return { opening: { ...opening, resultsVersion }, figures };
+}

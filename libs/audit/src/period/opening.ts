@@ -28,6 +28,8 @@ export interface Opening {
   readonly lines: readonly ResultLine[];
   /** The later events that the export shows, if the permit covers late entries. Only statements count them. */
   readonly lateEvents?: readonly LateEvent[];
+  /** The server's version of the results. A reader takes it from the version of the line. */
+  readonly resultsVersion?: number;
 }
 
 /** Writes the state of any stream as JSON, and reads it back. */

@@ -48,7 +48,8 @@ export class PeriodReplay {
     // If the export ends early, `asOf` is before the server's moment. The opening's later results then don't count yet.
     const isServersMoment = asOf === this.opening.asOf;
     const openingLines = this.opening.lines.filter(({ at }) => isServersMoment || at <= asOf);
-    const lines = [...openingLines, ...resultLines(this.results, this.obligations.state, asOf)];
+    const formula = { version: this.opening.resultsVersion };
+    const lines = [...openingLines, ...resultLines(this.results, this.obligations.state, asOf, formula)];
     const sources = { balances: Object.fromEntries(this.balances), lines, memberships: this.memberships.state };
     return periodFigures(sources, { ...this.opening, asOf });
   }
