@@ -45,6 +45,7 @@ function changedItemFacts(
     return [
       ...memberItemFacts(account, item, at),
       ...buyerFacts(account, item),
+      ...lostGrantFacts(account, item),
       ...associationCostFacts(findItem(before, itemId), item, at),
     ];
   });
@@ -68,6 +69,16 @@ function buyerFacts({ whose: { party } }: OpenAccount, item: Item): ResultFact[]
   if (party.kind !== 'SUPPLIER' || kind !== 'OBLIGATION' || minor <= 0 || !action) return [];
   const isForGoods = kindOfAction(action) === 'JOINT_SALE' && (isRecorded(action) || action.part !== undefined);
   return isForGoods ? [{ fact: 'owedByBuyer', action, id, open, lost }] : [];
+}
+
+/** A recorded fair's grant is owed on the book's own account. The record states it, and a write-off lowers it. */
+function lostGrantFacts(
+  { whose: { party } }: OpenAccount,
+  { itemId: id, kind, action, minor, lost }: Item,
+): ResultFact[] {
+  if (party.kind !== 'BOOK' || kind !== 'OBLIGATION' || !action || action.part) return [];
+  const isGrant = isRecorded(action) && kindOfAction(action) === 'CAMPAIGN';
+  return isGrant ? [{ fact: 'granted', action, id, minor: 0 - Math.sign(minor) * lost }] : [];
 }
 
 const isOfFunding = ({ part = '' }: Action): boolean => part.startsWith('funding_');

@@ -1,4 +1,4 @@
-import { ConfirmRecordedAction, ObjectToRecordedAction, WithdrawRecordedAction } from '@jointly/domain';
+import { ConfirmRecordedAction, ObjectToRecordedAction, WithdrawRecordedAction, WriteOff } from '@jointly/domain';
 import {
   coordinator,
   delegateOf,
@@ -142,6 +142,17 @@ describe('The bill of a record', () => {
     expect(await amountsOf(withdraw(lowered()))).toEqual({});
     expect(await amountsOf(lowered().corrects({}))).toEqual({ saved: 150, usedUp: 510 });
   });
+});
+
+it('A recorded fair’s grant that is written off is no further cost', async () => {
+  const story = new RecordStory().records({ ...billed, ...fair });
+  const { party, itemId } = story.record.current!.postings.find((posting) => posting.party.kind === 'BOOK')!;
+  story.confirm(story.world.ask(WriteOff, { party, itemId, reason: 'It never came.', beforeDue: true }, treasurer));
+  expect(await amountsOf(story)).toMatchObject({ saved: 150, usedUp: 510 });
+  expect(addUpResults(await lookAt(story, ({ results }) => results.lines({}, { version: 5 })), 'ETB').saved).toEqual(
+    etb(30),
+  );
+  expect(await amountsOf(withdraw(story))).toEqual({});
 });
 
 it('A machine’s rows count on their days, and the saving on the last of them', async () => {

@@ -47,11 +47,15 @@ export function buildAssociationLines(facts: StandingFacts): ResultLine[] {
  * Builds the lines for grants that are in no member's `subsidy`. They are no saving either. The granted wear of a
  * machine is not shared among its users, since each share would reveal how much the others use it.
  */
-export function buildGrantLines(facts: StandingFacts, comparisons: readonly ResultLine[]): ResultLine[] {
+export function buildGrantLines(
+  facts: StandingFacts,
+  comparisons: readonly ResultLine[],
+  version: number,
+): ResultLine[] {
   const grantLine = (at: Instant, minor: number) => ownLine(facts, at, { borneByAssociation: minor, uncounted: minor });
   const [end] = facts.named('happened');
   const subsidy = sumBy(comparisons, ({ amounts }) => amounts.subsidy ?? 0);
-  const grants = isRecorded(facts.action) ? sumGrantsOfRecord(facts, subsidy) : sumGrantsOfPool(facts);
+  const grants = isRecorded(facts.action) ? sumGrantsOfRecord(facts, subsidy, version) : sumGrantsOfPool(facts);
   if (!grants || !end)
     return facts.named('worn').flatMap(({ at, minor, isGranted }) => (isGranted ? grantLine(at, minor) : []));
 
@@ -70,8 +74,10 @@ function sumGrantsOfPool(facts: StandingFacts) {
   return { granted, uncompared: grantedTax + scale(netGrants, sumUncomparedSpending(pool) - tax, spent - tax) };
 }
 
-function sumGrantsOfRecord(facts: StandingFacts, comparedSubsidy: number) {
+function sumGrantsOfRecord(facts: StandingFacts, comparedSubsidy: number, version: number) {
   const subsidies = listSubsidies(facts);
   const uncompared = sumBy(subsidies, ({ received }) => received) - comparedSubsidy;
-  return { granted: sumBy(subsidies, ({ subsidy }) => subsidy), uncompared };
+  // Up to version 5, a grant that was written off counted as a grant and as a loss.
+  const writtenOff = version < 6 ? 0 : -sumMinor(facts.named('granted'));
+  return { granted: sumBy(subsidies, ({ subsidy }) => subsidy) - writtenOff, uncompared };
 }

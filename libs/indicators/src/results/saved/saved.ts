@@ -22,7 +22,7 @@ export function buildSavings(recorded: StandingFacts, stockUse: StockUse | undef
     ...comparisons,
     ...buildRestLines(facts, comparisons),
     ...buildAssociationLines(facts),
-    ...buildGrantLines(facts, comparisons),
+    ...buildGrantLines(facts, comparisons, version),
     ...withholdUnsharedCharges(facts),
   ];
   // A thing without a hard baseline is worth at most its cost, so the association's gain on it is no saving.
