@@ -22,7 +22,7 @@ export const describeSeed = (play: Play) => ({
 
 type Lines = Pick<domain.InvoiceLine, 'kind' | 'amount' | 'taxRate'>[];
 
-export function acceptWithInvoice(play: Play, purchaseId: string, kilograms: number, lines: Lines): void {
+function acceptWithInvoice(play: Play, purchaseId: string, kilograms: number, lines: Lines): void {
   const accepted = kg(kilograms);
   const deliveryId = created(play.officer(domain.RecordDelivery, { purchaseId, quantity: accepted }), 'deliveryId');
   const invoice = { number: `${purchaseId.slice(-4)}-0`, lines, evidence: paper };
