@@ -13,11 +13,13 @@ import { chooseShownSums, listSavers, listSavings } from './saving-groups';
 
 /** Lists the savings that were recorded by the quarter's end and, negated, those recorded by its start. */
 export function readRecordedSavings({ from, until }: Period, models: ReadModels) {
-  const period = { from, until };
+  const versionAt = (end: Instant) => models.results.versionOfQuarter({ from, until: end }, models.clock.now());
   async function readKnownAt(asOf: Instant, sign: number) {
     await nextTurn();
     const { currency } = await requireAssociation(models);
-    const version = await models.results.versionOfQuarter(period, models.clock.now());
+    const version = await versionAt(asOf);
+    // A new formula corrects all earlier actions in its first quarter, so that no saving counts twice.
+    const period = (await versionAt(from)) === (await versionAt(until)) ? { from, until } : undefined;
     const lines = (await models.results.linesByAction(undefined, { asOf, period, version })).flat();
     return [...groupBy(lines, ({ action }) => action.id)].flatMap(([actionId, actionLines]) =>
       listSavings(actionLines, currency).map(({ member, minor }) => ({ actionId, member, minor: sign * minor })),
