@@ -78,7 +78,7 @@ export const entries: Readonly<Record<string, (field?: string) => Entry>> = {
     input: { price: etb(600), salvage: etb(0), lifeYears: 5, donated: etb(200), supplierId },
   }),
   RecordJointAction(field = '') {
-    const story = new RecordStory();
+    const story = new RecordStory({ rules: { salesTax: '0.19' } });
     const rows = story.flour.rows.map((row) => ({ ...row, taxRate: '0.1' }));
     const purchase = { purchaseFee: '0.05', salesTax: '0.19', tax: etb(51), rows };
     const sale = { kind: 'SALE', commission: etb(12) };

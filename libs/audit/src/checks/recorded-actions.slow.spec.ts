@@ -21,7 +21,7 @@ const billed = { settlement: 'BILLED', purchaseFee: '0.05', salesTax: '0.19', ta
 
 /** A purchase with the approvals of an award, from its first entry to its withdrawal, and a sale of both officers. */
 function playRecords(): readonly RecordedEvent[] {
-  const story = new RecordStory({ members: 4, rules: { awardApprovals: 2 } });
+  const story = new RecordStory({ members: 4, rules: { awardApprovals: 2, salesTax: '0.19' } });
   story.owns(coordinator, 1).owns(treasurer, 2).owns(secondTreasurer, 2).enters(billed);
   story.records(billed).approves(committee);
   story.does(ObjectToRecordedAction, { enterpriseId: memberId(3), reason: 'Too much.' }, delegateOf(memberId(3)));

@@ -13,6 +13,7 @@ import { advance, ending, reason, type Course, type Detours } from './course';
 import { dispute, lowerBill } from './disputes';
 import { pay, settleAction } from './payments';
 import { anyComparison, anyPastDay, anyStatement, recordKinds, type RecordKind } from './record-statements';
+import { findSalesTax } from './sale-tax';
 
 type Input = domain.RecordInput;
 
@@ -138,6 +139,7 @@ const withdrawals: Detours = {
 
 const furtherRecords: Detours = {
   'a taxed purchase is recorded, and mediators lower a bill': (play) => {
+    if (!findSalesTax(play)) play.officer(domain.ChangeRules, { salesTax: '0.15' });
     const statement = omit(anyStatement(play, 'PURCHASE'), ['partyName', 'partyMemberId']);
     const terms = { settlement: 'BILLED', purchaseFee: '0.025', salesTax: '0.15', tax: etb(61) } as const;
     const recordId = advance(play, record, enterRecord(play, { ...statement, ...terms, supplierId, evidence: paper }));

@@ -7,6 +7,7 @@ import { MenuLink } from '../../components';
 import { uses } from '../../components/shell/sections';
 import { isStaff, keepsBooks, useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { moneyFields } from '../joint-actions/summary';
+import { add } from '../money/amounts';
 
 const document = graphql(
   `
@@ -55,6 +56,9 @@ const document = graphql(
             enterprise {
               id
             }
+            tax {
+              ...MoneyFields
+            }
             amount {
               ...MoneyFields
             }
@@ -73,7 +77,7 @@ type Kind = ListedRecord['kind'];
 function keepOwnPart(record: ListedRecord, firmId: string): ListedRecord[] {
   const part = record.parts?.find(({ enterprise }) => enterprise?.id === firmId);
   if (!part || record.phase === 'WAITING' || record.phase === 'REJECTED') return [];
-  return [{ ...record, total: part.amount, answers: [part] }];
+  return [{ ...record, total: add(part.amount, part.tax), answers: [part] }];
 }
 
 /** Loads the records by the day on which they happened, the latest first. A member gets those in which it took part. */

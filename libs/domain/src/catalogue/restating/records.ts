@@ -1,12 +1,21 @@
+import { difference, isEqual, pick } from 'es-toolkit';
 import { RecordJointAction, type RecordRow, type RecordStatement } from '../../kinds/recorded-action';
 import { ifExisting, keeps } from './keeping';
 
-/** Finds the earlier row for each row. The rows of one member are paired in their order. */
+/** Finds the earlier row for each row. Unchanged rows are paired first, and then a member's others in their order. */
 function pairRows(rows: readonly RecordRow[], earlierRows: readonly RecordRow[]) {
-  return rows.map((row) => {
-    const isOfMember = ({ enterpriseId }: RecordRow) => enterpriseId === row.enterpriseId;
-    return earlierRows.filter(isOfMember)[rows.filter(isOfMember).indexOf(row)];
-  });
+  const pairs = new Map<RecordRow, RecordRow>();
+  function pairBy(...fields: (keyof RecordRow)[]): void {
+    for (const row of difference(rows, [...pairs.keys()])) {
+      const ofMember = earlierRows.filter(({ enterpriseId }) => enterpriseId === row.enterpriseId);
+      const freeRows = difference(ofMember, [...pairs.values()]);
+      const earlier = freeRows.find((other) => isEqual(pick(other, fields), pick(row, fields)));
+      if (earlier) pairs.set(row, earlier);
+    }
+  }
+  pairBy('amount', 'quantity');
+  pairBy('enterpriseId');
+  return rows.map((row) => pairs.get(row));
 }
 
 export const ofRecords = [

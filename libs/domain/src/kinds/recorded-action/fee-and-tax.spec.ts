@@ -71,6 +71,7 @@ describe('A record', () => {
     ['less tax than its rates give', { ...twoRates, tax: etb(32) }, 'tax'],
     ['more tax than its rates give', { ...twoRates, tax: etb(34) }, 'tax'],
     ['tax on the sale of a group that is not registered', sale, 'tax'],
+    ['a rate of its own in such a group', { ...purchase, salesTax: '0.19' }, 'salesTax'],
     ['a fee on a fair', { ...purchase, kind: 'CAMPAIGN' as const }, 'purchaseFee'],
   ])('is refused with %s', (_title, statement, field) => {
     const { refusal } = new RecordStory().enters(statement);

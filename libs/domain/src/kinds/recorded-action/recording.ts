@@ -106,13 +106,15 @@ const isValidStatement: RecordPolicy = ({ association, data, now }, state, known
   );
 };
 
-/** A sale that was taxed can still be corrected after the registration has ended. */
-const mayChargeTax: RecordPolicy = ({ data: { kind, tax } }, state, { association }) => {
-  if (kind !== 'SALE' || !tax || findCurrentVersion(state)?.tax) return undefined;
+const chargesTax = ({ kind, tax, salesTax }: RecordStatement): boolean =>
+  kind === 'SALE' ? tax !== undefined : Number(salesTax) > 0;
+
+/** A record that charges tax can still be corrected after the registration has ended. */
+const mayChargeTax: RecordPolicy = ({ data }, state, { association }) => {
+  const before = findCurrentVersion(state);
   const isRegistered = Number(getRules(association).salesTax) > 0;
-  return isRegistered
-    ? undefined
-    : inputRefusal('tax', 'must be left out for a sale, unless you are registered for tax');
+  if (isRegistered || !chargesTax(data) || (before && chargesTax(before))) return undefined;
+  return inputRefusal(data.kind === 'SALE' ? 'tax' : 'salesTax', 'must be left out, unless you are registered for tax');
 };
 
 /** The fields that say who decided on a change, and what it posts. The term of a bill starts with the approval. */
