@@ -9,7 +9,7 @@ function pairRows(rows: readonly RecordRow[], earlierRows: readonly RecordRow[])
     for (const row of difference(rows, [...pairs.keys()])) {
       const ofMember = earlierRows.filter(({ enterpriseId }) => enterpriseId === row.enterpriseId);
       const freeRows = difference(ofMember, [...pairs.values()]);
-      const earlier = freeRows.find((other) => isEqual(pick(other, fields), pick(row, fields)));
+      const earlier = freeRows.find((freeRow) => isEqual(pick(freeRow, fields), pick(row, fields)));
       if (earlier) pairs.set(row, earlier);
     }
   }
