@@ -8,7 +8,7 @@ const roles: Readonly<Record<string, RegExp>> = {
   controller: /^@Controller\(/m,
   guard: /implements CanActivate/,
   filter: /^@Catch\(/m,
-  fields: /^export const \w+ = define(Fields?|CacheId)[(<]/m,
+  fields: /^export const \w+ = (\w+\.map\(.*\s+)?define(Fields?|CacheId)[(<]/m,
   mutations: /[ [](mutation|defineMutation)\(/,
   service: /^@Injectable\(/m,
   queries: /^export const \w+(: \w+)? = defineQuery\(/m,

@@ -13,7 +13,7 @@ import {
   morning,
   oilCluster,
 } from '@jointly/domain/testing';
-import { paper as evidence, supplierId, treasurer, type Answer } from '@jointly/domain/testing';
+import { paper as evidence, SugarStory, supplierId, treasurer, type Answer } from '@jointly/domain/testing';
 
 interface Entry {
   readonly story: Story<string>;
@@ -22,6 +22,8 @@ interface Entry {
   /** Lets the first entry take effect, and returns the fields with which the second one restates it. */
   readonly prepareSecond?: (first: Answer) => object;
 }
+
+const taxRates = { taxRate: '0.07', freightTaxRate: '0.19' };
 
 const correcting = (idField: string) => (first: Answer) => ({ corrects: idIn(first, idField) });
 
@@ -119,8 +121,13 @@ export const entries: Readonly<Record<string, (field?: string) => Entry>> = {
   ChangeTerms() {
     const story = new PurchaseStory().open();
     const prepayment = { share: '0.5', dueAt: story.terms.commitmentsCloseAt, waivedForGoodRecord: true };
-    const input = { termsVersion: 1, terms: { ...story.terms, packSize: '25', prepayment } };
+    const input = { termsVersion: 1, terms: { ...story.terms, ...taxRates, packSize: '25', prepayment } };
     return { story, input, prepareSecond: () => ({ termsVersion: 2 }) };
+  },
+  BuyAtKnownPrice() {
+    const story = new SugarStory();
+    const input = story.statement({ ...taxRates, maximumUnitPrice: undefined });
+    return { story, input, prepareSecond: (first) => ({ purchaseId: idIn(first, 'purchaseId') }) };
   },
   RecordDelivery() {
     const story = new PurchaseStory().order();

@@ -5,7 +5,8 @@ const words = (text: string): string[] => text.trim().split(/\s+/);
 /** These mutations only add something new, so that there is no earlier value. */
 export const addingMutations = words(`
   callMeeting commissionAsset createAssociation enterExpense enterIncome foundConsortium importPriceList
-  importPriceListFile makeOfficerDecision openBulkPurchase openCampaign openJointSale openOrderRound placeRoundOrder
+  importPriceListFile makeOfficerDecision openBulkPurchase openBulkPurchaseAgain
+  openCampaign openJointSale openOrderRound placeRoundOrder
   prepareSignInSheet proposeConsortium proposeDues proposeOpeningList recordTraining registerAsset registerEnterprise
   registerPerson registerSupplier reverseBatch reverseItem`);
 
@@ -24,7 +25,7 @@ const keptByOwnRule = {
   proposeSupplyTerms: 'terms.fee',
   recordAcquisition: 'isAlreadyOwned',
   recordCampaignCost: 'incurredAt',
-  recordJointAction: 'tieBreakDay',
+  recordJointAction: 'tieBreakAt',
   recordRoundEmpties: 'byDeposit',
   recordRoundReceipt: 'occurredAt',
   recordSaleCost: 'incurredAt',

@@ -161,12 +161,14 @@ const TermsInput: Fields = [
   { name: 'confirmationDays', type: 'Int', defaultValue: '14' },
   { name: 'deliveryTolerance', type: 'Decimal', isRequired: true, isShare: true },
   { name: 'demandClosesAt', type: 'DateTime', isRequired: true },
+  { name: 'freightTaxRate', type: 'Decimal', isShare: true },
   { name: 'minimumMembers', type: 'Int', isRequired: true },
   { name: 'minimumQuantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
   { name: 'packSize', type: 'Decimal' },
   { name: 'prepayment', type: 'PrepaymentTermsInput', fields: PrepaymentTermsInput },
   { name: 'shortageRule', type: 'ShortageRule', isRequired: true, codes: ShortageRule },
   { name: 'surplusRule', type: 'SurplusRule', defaultValue: 'TO_ASSOCIATION', codes: SurplusRule },
+  { name: 'taxRate', type: 'Decimal', isShare: true },
 ];
 const SetUpAcquisitionInput: Fields = [
   { name: 'acquiredAt', type: 'DateTime', isRequired: true },
@@ -322,7 +324,7 @@ const PartyInput: Fields = [
   { name: 'kind', type: 'PayingParty', isRequired: true, codes: PayingParty },
 ];
 const Till = ['BANK', 'CASH', 'MOBILE', 'TAX'];
-const OwnAccount = ['BANK', 'CASH', 'EQUITY', 'LOAN', 'LOSS', 'MOBILE', 'RESERVE', 'TAX'];
+const OwnAccount = ['BANK', 'CASH', 'EMPTIES', 'EQUITY', 'LOAN', 'LOSS', 'MOBILE', 'RESERVE', 'TAX'];
 const PaymentInput: Fields = [
   { name: 'account', type: 'String' },
   { name: 'advanceFor', type: 'JointActionReferenceInput', fields: JointActionReferenceInput },
@@ -422,6 +424,7 @@ const SaleTermsInput: Fields = [
   { name: 'priceAlone', type: 'String', isRequired: true },
   { name: 'rejectsBorneBy', type: 'RejectBearer', defaultValue: 'DELIVERERS', codes: RejectBearer },
   { name: 'target', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+  { name: 'taxNote', type: 'String' },
   { name: 'taxRate', type: 'Decimal', isShare: true },
 ];
 const LeftOutBasketInput: Fields = [
@@ -523,6 +526,7 @@ const RecordedRowInput: Fields = [
   { name: 'amount', type: 'MoneyInput', fields: MoneyInput },
   { name: 'enterpriseId', type: 'ID', isRequired: true },
   { name: 'quantity', type: 'Decimal' },
+  { name: 'taxRate', type: 'Decimal', isShare: true },
   { name: 'usedAt', type: 'DateTime' },
 ];
 const RecordSettlement = ['BILLED', 'OUTSIDE'];
@@ -564,6 +568,7 @@ const FreeLineBearer = ['ASSOCIATION', 'MEMBERS'];
 const FreeLineInput: Fields = [
   { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
   { name: 'borneBy', type: 'FreeLineBearer', isRequired: true, codes: FreeLineBearer },
+  { name: 'isRebate', type: 'Boolean' },
   { name: 'name', type: 'String', isRequired: true },
   { name: 'taxRate', type: 'Decimal', isShare: true, defaultValue: '0' },
 ];
@@ -620,7 +625,7 @@ const LotDeliveryInput: Fields = [
   { name: 'deliveryId', type: 'ID', isRequired: true },
   { name: 'quantity', type: 'QuantityInput', fields: QuantityInput },
 ];
-const AccountGroup = ['ACTION_COSTS', 'ACTION_FEES', 'ACTION_INCOME', 'BANK', 'CAPITAL', 'CASH', 'EARLIER_RESULTS', 'EQUIPMENT', 'EXPENSE_BANK_FEES', 'EXPENSE_DIFFERENCES', 'EXPENSE_EXCHANGE', 'EXPENSE_FEES', 'EXPENSE_INTEREST', 'EXPENSE_MEETINGS', 'EXPENSE_OFFICE', 'EXPENSE_OTHER', 'EXPENSE_RENT', 'EXPENSE_SHORTFALL', 'EXPENSE_STAFF', 'EXPENSE_TRAVEL', 'GRANTS', 'INCOME_DIFFERENCES', 'INCOME_DONATIONS', 'INCOME_DUES', 'INCOME_EXCHANGE', 'INCOME_GRANTS', 'INCOME_INTEREST', 'INCOME_JOINING_FEES', 'INCOME_OTHER', 'INCOME_OVERAGE', 'INCOME_SERVICES', 'LOANS', 'LOSSES', 'MEMBERS', 'MOBILE', 'OTHER_PARTIES', 'RESERVES', 'SHARED_OUT', 'SUPPLIERS', 'TAX', 'UNSHARED', 'USE'];
+const AccountGroup = ['ACTION_COSTS', 'ACTION_FEES', 'ACTION_INCOME', 'BANK', 'CAPITAL', 'CASH', 'EARLIER_RESULTS', 'EMPTIES', 'EQUIPMENT', 'EXPENSE_BANK_FEES', 'EXPENSE_DIFFERENCES', 'EXPENSE_EXCHANGE', 'EXPENSE_FEES', 'EXPENSE_INTEREST', 'EXPENSE_MEETINGS', 'EXPENSE_OFFICE', 'EXPENSE_OTHER', 'EXPENSE_RENT', 'EXPENSE_SHORTFALL', 'EXPENSE_STAFF', 'EXPENSE_TRAVEL', 'GRANTS', 'INCOME_DIFFERENCES', 'INCOME_DONATIONS', 'INCOME_DUES', 'INCOME_EXCHANGE', 'INCOME_GRANTS', 'INCOME_INTEREST', 'INCOME_JOINING_FEES', 'INCOME_OTHER', 'INCOME_OVERAGE', 'INCOME_SERVICES', 'LOANS', 'LOSSES', 'MEMBERS', 'MOBILE', 'OTHER_PARTIES', 'RESERVES', 'SHARED_OUT', 'SUPPLIERS', 'TAX', 'UNSHARED', 'USE'];
 const NumberedAccountGroupInput: Fields = [
   { name: 'group', type: 'AccountGroup', isRequired: true, codes: AccountGroup },
   { name: 'number', type: 'String', isRequired: true },
@@ -791,6 +796,7 @@ export const forms = {
     { name: 'comparedAt', type: 'DateTime' },
     { name: 'comparisonEvidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'freightTaxRate', type: 'Decimal', isShare: true },
     { name: 'item', type: 'ItemInput', isRequired: true, fields: ItemInput },
     { name: 'maximumQuantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
     { name: 'maximumUnitPrice', type: 'UnitPriceInput', fields: UnitPriceInput },
@@ -803,6 +809,7 @@ export const forms = {
     { name: 'purchaseId', type: 'ID' },
     { name: 'supplierId', type: 'ID', isRequired: true },
     { name: 'supplierMemberId', type: 'ID' },
+    { name: 'taxRate', type: 'Decimal', isShare: true },
     { name: 'tiers', type: 'TierInput', isRequired: true, isList: true, fields: TierInput },
     { name: 'title', type: 'String' },
   ] as Fields,
@@ -1150,6 +1157,7 @@ export const forms = {
     { name: 'rejectsBorneBy', type: 'RejectBearer', codes: RejectBearer },
     { name: 'saleId', type: 'ID', isRequired: true },
     { name: 'target', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+    { name: 'taxNote', type: 'String' },
     { name: 'taxRate', type: 'Decimal', isShare: true },
     { name: 'unitDecimals', type: 'Int', isRequired: true },
   ] as Fields,
@@ -1275,6 +1283,7 @@ export const forms = {
   endCampaign: [
     { name: 'campaignId', type: 'ID', isRequired: true },
     { name: 'enterpriseIds', type: 'ID', isList: true },
+    { name: 'happenedAt', type: 'DateTime' },
     { name: 'reason', type: 'String' },
   ] as Fields,
   endConflictOfInterest: [
@@ -1596,7 +1605,9 @@ export const forms = {
   ] as Fields,
   openBulkPurchaseAgain: [
     { name: 'demandClosesAt', type: 'DateTime' },
+    { name: 'freightTaxRate', type: 'Decimal', isShare: true },
     { name: 'previousPurchaseId', type: 'ID', isRequired: true },
+    { name: 'taxRate', type: 'Decimal', isShare: true },
     { name: 'title', type: 'String' },
   ] as Fields,
   openCampaign: [
@@ -1789,8 +1800,10 @@ export const forms = {
     { name: 'corrects', type: 'ID' },
     { name: 'dueAt', type: 'DateTime' },
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'incurredAt', type: 'DateTime' },
     { name: 'line', type: 'String', isRequired: true },
     { name: 'supplierId', type: 'ID' },
+    { name: 'taxRate', type: 'Decimal', isShare: true },
   ] as Fields,
   recordClusterMinutes: [
     { name: 'body', type: 'ClusterBody', isRequired: true, codes: ClusterBody },
@@ -1864,6 +1877,7 @@ export const forms = {
   recordJointAction: [
     { name: 'amount', type: 'MoneyInput', fields: MoneyInput },
     { name: 'clusterId', type: 'ID' },
+    { name: 'commission', type: 'MoneyInput', fields: MoneyInput },
     { name: 'comparedAt', type: 'DateTime' },
     { name: 'comparisonEvidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'corrects', type: 'ID' },
@@ -1872,16 +1886,20 @@ export const forms = {
     { name: 'grant', type: 'MoneyInput', fields: MoneyInput },
     { name: 'happenedAt', type: 'DateTime', isRequired: true },
     { name: 'hasAgentHelped', type: 'Boolean' },
+    { name: 'isTurnover', type: 'Boolean' },
     { name: 'kind', type: 'RecordedActionKind', isRequired: true, codes: RecordedActionKind },
     { name: 'machineId', type: 'ID' },
     { name: 'partyMemberId', type: 'ID' },
     { name: 'partyName', type: 'String' },
     { name: 'priceAlone', type: 'UnitPriceInput', fields: UnitPriceInput },
+    { name: 'purchaseFee', type: 'Decimal', isShare: true },
     { name: 'reference', type: 'String' },
     { name: 'rows', type: 'RecordedRowInput', isRequired: true, isList: true, fields: RecordedRowInput },
+    { name: 'salesTax', type: 'Decimal', isShare: true },
     { name: 'settlement', type: 'RecordSettlement', isRequired: true, codes: RecordSettlement },
     { name: 'supplierId', type: 'ID' },
     { name: 'tax', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'tieBreakAt', type: 'DateTime' },
     { name: 'title', type: 'String', isRequired: true },
     { name: 'unit', type: 'String' },
     { name: 'upholds', type: 'ID', isList: true },
@@ -2025,6 +2043,7 @@ export const forms = {
     { name: 'costId', type: 'ID' },
     { name: 'dueAt', type: 'DateTime' },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'incurredAt', type: 'DateTime' },
     { name: 'saleId', type: 'ID', isRequired: true },
     { name: 'supplierId', type: 'ID' },
     { name: 'what', type: 'String', isRequired: true },
@@ -2395,6 +2414,7 @@ export const forms = {
     { name: 'address', type: 'String' },
     { name: 'book', type: 'ID' },
     { name: 'legalName', type: 'String' },
+    { name: 'taxNote', type: 'String' },
     { name: 'taxNumber', type: 'String' },
   ] as Fields,
   setTariff: [

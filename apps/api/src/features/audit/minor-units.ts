@@ -23,6 +23,13 @@ export const fieldsInMinorUnits: ReadonlySet<string> = new Set([
   'undisputed',
   'restored',
   'cost',
+  'paid',
+  'credits',
+  'settled',
+  'regained',
+  'sales',
+  'recovered',
+  'unsold',
 ]);
 
 /** Turns the numbers in these fields into money in `currency`. Only the last part of a field's path is compared. */

@@ -20,7 +20,7 @@ const figuresSchema = named(
   'The fields of `recordJointAction` from which the members’ shares follow.',
   Type.Object({
     ...pick(recordStatementFields, ['kind', 'happenedAt', 'amount', 'costs', 'tax', 'grant', 'priceAlone', 'rows']),
-    ...pick(recordStatementFields, ['purchaseFee', 'salesTax', 'commission', 'tieBreakDay']),
+    ...pick(recordStatementFields, ['purchaseFee', 'salesTax', 'commission', 'tieBreakAt']),
   }),
 );
 

@@ -41,7 +41,7 @@ function describeTerms(statement: RecordStatement, currency: Currency) {
     taxOwed: ifAny(ownShare.TAX),
     recovered: ifAny(ownShare.RECOVERED_TAX),
     // The members' shares show who gets an odd cent.
-    tieBreakDay: undefined,
+    tieBreakAt: undefined,
   };
 }
 

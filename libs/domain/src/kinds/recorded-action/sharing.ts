@@ -8,14 +8,14 @@ export type Member = { readonly id: EnterpriseId; readonly rows: readonly Record
 type PartOf = (member: Member) => number;
 type Share = (line: string, minor: number | undefined, weigh: (member: Member) => Decimal | number) => PartOf;
 
-type Dated = Pick<RecordStatement, 'happenedAt' | 'tieBreakDay'>;
+type Dated = Pick<RecordStatement, 'happenedAt' | 'tieBreakAt'>;
 
-const getTieBreakDay = ({ tieBreakDay, happenedAt }: Dated): Instant => tieBreakDay ?? happenedAt;
+const getTieBreakDay = ({ tieBreakAt, happenedAt }: Dated): Instant => tieBreakAt ?? happenedAt;
 
 /** Gives a correction the odd cents of the version that it replaces. */
 export function keepOddCents<Statement extends RecordStatement>(after: Statement, before?: Dated): Statement {
   if (!before || getTieBreakDay(before) === getTieBreakDay(after)) return after;
-  return { ...after, tieBreakDay: getTieBreakDay(before) };
+  return { ...after, tieBreakAt: getTieBreakDay(before) };
 }
 
 function createSharer(statement: RecordStatement, members: readonly Member[], currency: Currency): Share {

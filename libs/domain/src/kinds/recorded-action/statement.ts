@@ -90,7 +90,7 @@ export const recordStatementFields = {
   priceAlone: optional(unitPriceSchema, 'What a member would have paid or earned alone for one unit, without tax.'),
   comparedAt: optional(instantSchema, 'The date of the paper with the price alone.'),
   hasAgentHelped: optional(Type.Boolean(), 'Whether a development agent helped. If not, it counts as run without one.'),
-  tieBreakDay: optional(
+  tieBreakAt: optional(
     instantSchema,
     'The day that decides who gets an odd cent, if it is not `happenedAt`. A correction always keeps that of the version that counts.',
   ),

@@ -13,7 +13,7 @@ import { withRows } from './typed';
 /** A record and its waiting correction have the same fields, but share no GraphQL type. */
 const statementFields = `
   kind title happenedAt partyName reference unit comparedAt settlement hasAgentHelped
-  purchaseFee salesTax isTurnover tieBreakDay commission { amount }
+  purchaseFee salesTax isTurnover tieBreakAt commission { amount }
   cluster { id } supplier { id } partyMember { id } machine { id }
   amount { amount } costs { amount } tax { amount } grant { amount } priceAlone { amount }
   evidence { ...EarlierPaperFields } comparisonEvidence { ...EarlierPaperFields }
@@ -60,7 +60,7 @@ export function toTypedForm({ format }: MemberVisit, record: Corrected, { member
     reference: record.reference,
     unit: record.unit,
     settlement: record.settlement,
-    tieBreakDay: record.tieBreakDay ?? record.happenedAt,
+    tieBreakAt: record.tieBreakAt ?? record.happenedAt,
     clusterId: record.cluster?.id,
     machineId: record.machine?.id,
     partyName: suppliers.findName(record.supplier?.id) ?? record.partyName,

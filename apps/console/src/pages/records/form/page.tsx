@@ -69,9 +69,7 @@ function RecordForm({ outputs, ...parts }: PartProps & { readonly outputs: Outpu
     >
       {/* The Enter key presses the first button, which must not change the kind. */}
       <button {...askButton} value="update" id="update" class="hide" tabIndex={-1} aria-hidden />
-      <Hidden
-        values={{ kind, seenVersion: readText(form, 'seenVersion'), tieBreakDay: readText(form, 'tieBreakDay') }}
-      />
+      <Hidden values={{ kind, seenVersion: readText(form, 'seenVersion'), tieBreakAt: readText(form, 'tieBreakAt') }} />
       {!corrected && <KindButtons {...parts} />}
       <WhatHappened {...parts} />
       <MemberRows form={form} members={choices.members} outputs={outputs} />

@@ -83,7 +83,7 @@ function readFigures({ format, who }: MemberVisit, form: FormData, rows: readonl
     commission: money(field('commission.amount')),
     purchaseFee: rate(field('purchaseFee.percent')),
     salesTax: rate(field('salesTax.percent')),
-    tieBreakDay: field('tieBreakDay') || null,
+    tieBreakAt: field('tieBreakAt') || null,
     priceAlone: money(field('priceAlone.amount'), true),
     rows: rows.filter(hasFigures).map((row) => ({
       enterpriseId: row.enterpriseId,
