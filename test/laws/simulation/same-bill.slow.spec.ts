@@ -74,6 +74,11 @@ it('Two stands for 1,000 plus tax, or 700 each alone, save 400 by every way, and
   });
 });
 
+it('Two stands share a grant of 39.01 to the cent by every way', async () => {
+  const outcome = await requireSameByEachWay({ ...flour, kind: 'CAMPAIGN', rows: twoRows(1, 400_00), grant: 39_01 });
+  expect(outcome).toMatchObject({ 'CAMPAIGN 2026-12-28 subsidy': 39_01 });
+});
+
 itWith(['hledger'], 'hledger finds the tax and fees of a round and a recorded sale in their year', async () => {
   const play = playCase({ ...cocoa, rules: withTwoRates.rules }, (started) => {
     asRound.PURCHASE?.(started, { ...flour, ...withTwoRates });

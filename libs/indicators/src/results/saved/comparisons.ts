@@ -35,8 +35,9 @@ interface BillPlace {
   readonly action: { readonly part?: string | undefined };
 }
 
-export function compareBills(facts: StandingFacts): ResultLine[] {
-  const comparisons = [...listBilledComparisons(facts), ...listPooledComparisons(facts)];
+/** @param sharesOddCents whether the subsidies of a campaign add up to its grants. Up to version 5, all were equal. */
+export function compareBills(facts: StandingFacts, sharesOddCents = false): ResultLine[] {
+  const comparisons = [...listBilledComparisons(facts), ...listPooledComparisons(facts, sharesOddCents)];
   return comparisons.filter(({ baselines }) => baselines.length > 0).map(toResultLine);
 }
 
@@ -136,7 +137,7 @@ const withoutAmount = (baseline: AmountAlone): AmountAlone => ({ ...baseline, mi
  * Lists the comparisons of a campaign, whose members pay into a pool, such as for stands at a fair. A contributor that
  * had no stand pays for the others' stands, and so has a loss. Grants are shared equally among those that had a stand.
  */
-function listPooledComparisons(facts: StandingFacts): Comparison[] {
+function listPooledComparisons(facts: StandingFacts, sharesOddCents: boolean): Comparison[] {
   const [pool] = facts.named('pooled');
   const [campaignEnd] = facts.named('happened');
   if (!pool || !campaignEnd) return [];
@@ -148,7 +149,10 @@ function listPooledComparisons(facts: StandingFacts): Comparison[] {
   const contributions = facts.named('item').filter(({ isContribution }) => isContribution);
   const contributionsByMember = groupBy(contributions, ({ enterprise }) => enterprise);
   const members = uniq([...standHolders, ...contributionsByMember.keys()] as EnterpriseId[]);
+  const subsidise = (stands: number) => scale(netGrants * stands, pool.compared, net * standHolders.length);
+  const sortedHolders = [...standHolders].sort();
   return members.map((enterprise) => {
+    const standsBefore = sharesOddCents ? sortedHolders.indexOf(enterprise) : 0;
     const items = contributionsByMember.get(enterprise) ?? [];
     const contributedMinor = sumMinor(items);
     const hadStand = standHolders.includes(enterprise);
@@ -160,7 +164,7 @@ function listPooledComparisons(facts: StandingFacts): Comparison[] {
       at: campaignEnd.at,
       baselines: hadStand ? pool.baselines : pool.baselines.map(withoutAmount),
       compared: scale(withoutTax(contributedMinor), pool.compared, net),
-      subsidy: hadStand ? scale(netGrants, pool.compared, net * standHolders.length) : 0,
+      subsidy: hadStand ? subsidise(standsBefore + 1) - subsidise(standsBefore) : 0,
       bill: { total: contributedMinor, items },
     };
   });

@@ -25,7 +25,7 @@ const netFigures = /(Alone|Together|softSaved|subsidy)$/;
 
 function countAllowedCents(name: string, papers: Case): number {
   if (exactFigures.test(name)) return 0;
-  const { kind, rows, rules, bills, grant, rebate } = papers;
+  const { kind, rows, rules, bills, rebate } = papers;
   const oddShares = countOddShares(papers);
   // An odd cent of freight can tip the rounding of the fee. A credit note may round its own fee.
   const ofRebate = rebate ? 1 : 0;
@@ -35,9 +35,7 @@ function countAllowedCents(name: string, papers: Case): number {
   // What is left of a bill is a rounded share of it. A write-off also brings one member's cents into the totals.
   const ofWriteOff = bills.endsWith('written off') && ofMember + countTaxRates(papers) > 0 ? ofMember + 1 : 0;
   if (name.includes('enterprise_')) return Math.max(ofMember, ofWriteOff);
-  // Exception: all stands of a campaign get the same subsidy. The association's line has the grant's odd cents.
-  const ofGrant = grant > 0 && /subsidy|borneByAssociation|uncounted/.test(name) ? oddShares : 0;
-  return (ofFee + ofTax + ofGrant) * Math.ceil(rows.length / 2) + ofWriteOff;
+  return (ofFee + ofTax) * Math.ceil(rows.length / 2) + ofWriteOff;
 }
 
 /** Replaces each figure by the expected one, if rounding explains the difference. */
