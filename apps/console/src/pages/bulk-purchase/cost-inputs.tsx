@@ -62,5 +62,12 @@ export function CostInputs({ list, kinds, costs = [], currency, rates = {} }: Co
       )}
     </>
   ));
-  return list === 'charges' ? fields : <div class="pair">{fields}</div>;
+  if (list === 'charges') return fields;
+  const total = { label: visit.t('round.invoice.total', { currency }), hint: visit.t('purchase.tax.totalHint') };
+  return (
+    <div class="pair">
+      {fields}
+      <Input name={list.replace('lines', 'total')} {...total} currency={currency} />
+    </div>
+  );
 }
