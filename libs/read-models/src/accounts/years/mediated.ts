@@ -7,15 +7,15 @@ import { unindexed, type Reader } from '../../reader';
 import type { accounts } from '../projection';
 import type { Cut } from './cuts';
 
-/** Returns the id of the item that caused a transfer to `loss`. The transfer's id is that id plus "_loss" or "_tax". */
-const toCauseId = (transferId: string): string => transferId.replace(/_(loss|tax)$/, '');
+/** Returns the id of the item that caused a transfer to `loss`. The transfer's id is that id plus "_loss", "_tax" or "_tax1". */
+const toCauseId = (transferId: string): string => transferId.replace(/_(loss|tax\d*)$/, '');
 
 /** Returns what mediators took off bills, in minor units. The `Cut` limits the postings by date and by event number. */
 export async function sumMediated(reader: Reader<typeof accounts>, book: string | null, { until, sequence }: Cut) {
   const losses = await reader
     .from('entries', { book, account: 'loss', kind: 'TRANSFER' })
     .where(
-      sql<boolean>`coalesce("belongsAt", "datedAt") < ${until} AND ("itemId" GLOB '*_loss' OR "itemId" GLOB '*_tax')`,
+      sql<boolean>`coalesce("belongsAt", "datedAt") < ${until} AND ("itemId" GLOB '*_loss' OR "itemId" GLOB '*_tax*')`,
     )
     .where(unindexed(sql`sequence < ${sequence ?? Number.MAX_SAFE_INTEGER}`))
     .select(['itemId', 'minor'])
