@@ -59,7 +59,7 @@ export function addAfterthought(diary: Diary, dice: Dice): void {
   });
   const { definition, data, change } = dice.pick(choices);
   const findId = (field: string) => diary.world.log.findLast((event) => field in event.data)?.data[field];
-  diary.officer(definition, { ...data, ...change(data as never, findId) } as never);
+  diary.officer(definition, { ...data, ...change(data as never, findId) });
   const { roundId } = data;
   if (typeof roundId === 'string') diary.officer(domain.BillRound, { roundId });
 }

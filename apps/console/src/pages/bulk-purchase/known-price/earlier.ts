@@ -1,5 +1,6 @@
 // Reads an earlier purchase, to correct it or to do it again.
 import Decimal from 'decimal.js';
+import { ifSet } from '@jointly/kernel';
 import { graphql, type ResultField } from '../../../api/graphql';
 import { earlierPaperFields } from '../../../parts/corrections/earlier-paper';
 import { moneyFields } from '../../../parts/joint-actions/summary';
@@ -121,7 +122,7 @@ function readFigures(purchase: Purchase) {
     supplierMemberId: knownPrice?.supplierMember?.id,
     tiers: prices?.tiers,
     charges: prices?.charges,
-    ...(terms.taxRate !== null && { taxRate: terms.taxRate }),
+    ...ifSet({ taxRate: terms.taxRate ?? undefined }),
     freightTaxRate: terms.freightTaxRate,
     payment: offer?.payment,
     priceAlone: baselines.findLast(({ schedule }) => schedule)?.schedule?.[0]?.unitPrice.amount,

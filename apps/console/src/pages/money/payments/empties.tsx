@@ -27,7 +27,7 @@ function DepositsForm({ book, claim }: InBook & { readonly claim: Money }) {
   const visit = useVisit();
   const { t } = visit;
   const tills = Object.entries(listTills(visit, book));
-  const payments = tills.map(([till, account]) => [till, t('money.empties.paidInto', { account })]);
+  const payments = tills.map(([till, account]) => [till, t('money.empties.paidInto', { account })] as const);
   const outcomes = { LOSS: t('money.empties.lost'), ...Object.fromEntries(payments) };
   return (
     <Card>
