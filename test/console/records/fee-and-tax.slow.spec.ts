@@ -41,13 +41,15 @@ async function readAsApprover(): Promise<string> {
 describe('The form for a past action of a registered group', () => {
   it('presets the rates, asks about a discount, and keeps the terms in a correction', async () => {
     await begin('PURCHASE', { 'Bought on': '2025-12-14', 'Cost of goods': '90', 'Tax on the': '10.62' });
-    await fill(rowOf(page, 'Presser 0'), { Amount: '60', 'Own tax rate': '7' });
-    await fill(rowOf(page, 'Presser 1'), { Amount: '40', 'Own tax rate': '19' });
+    await fill(rowOf(page, 'Presser 0'), { Amount: '60', 'Total alone': '66', 'Own tax rate': '7' });
+    await fill(rowOf(page, 'Presser 1'), { Amount: '40', 'Total alone': '44', 'Own tax rate': '19' });
     await press(page, 'Send for approval');
     expect(await rowOf(page, 'Presser 0').innerText()).toContain('56.70 · including a fee of 2.70 · plus tax 4.29');
     await page.getByLabel('Yes, share the discount').check();
     await press(page, 'Send for approval');
-    expect(await readAsApprover()).toMatch(/Discount\D+10.00.*purchases 5% Fee\D+4.50.*charges\D+11.47/);
+    expect(await readAsApprover()).toMatch(
+      /Discount\D+10.00.*purchases 5% Fee\D+4.50.*charges\D+11.47.*Members saved 15.50/,
+    );
     await approve();
     const parts = 'parts { amount { amount } fee { amount } tax { amount } }';
     const billed = await load(parts);
@@ -56,11 +58,11 @@ describe('The form for a past action of a registered group', () => {
     await open(`corrects=${shownId()}`);
     await fill(page, { 'Bought on': '2025-12-13' });
     await press(page, 'Send for approval');
-    await page.getByLabel('Yes, share the discount').check();
-    await press(page, 'Send for approval');
     await approve();
     expect(await load(parts)).toEqual(billed);
-    expect(await readAsApprover()).toContain('Fee included');
+    const shown = await readAsApprover();
+    expect(shown).toMatch(/Estimated saving 15.50.*Fee included.*Tax on the invoice 10.62/);
+    expect(shown).not.toMatch(/Members saved|Not counted/);
   });
 
   it('takes the tax and the commission of a sale', async () => {
@@ -71,8 +73,11 @@ describe('The form for a past action of a registered group', () => {
       'The association': '60',
     });
     await fill(rowOf(page, 'Presser 0'), { Quantity: '100' });
+    expect(await page.locator('main').innerText()).toMatch(/Tax on the invoice[^]*Who took part[^]*no tax invoices/);
     await press(page, 'Send for approval');
-    expect(await readAsApprover()).toMatch(/1,320.00.*Commission\D+60.00.*charges\D+120.00.*1,140.00/);
+    expect(await readAsApprover()).toMatch(
+      /Buyer Seed Union.*1,320.00.*Commission\D+60.00.*charges\D+120.00.*1,140.00/,
+    );
   });
 
   it('charges no fee on a fair, and shows its turnover', async () => {

@@ -209,6 +209,8 @@ describe('The form for a past action, without scripts', () => {
     await page.locator('[name="rows.7.quantity"]').fill('0');
     expect(await send()).toBe('');
     await open(`?corrects=${shownId()}`);
-    expect(await page.locator('#shares').innerText()).toMatch(/300 members · Cost 510.00\sETB · saved 150.00\sETB/);
+    expect(await page.locator('#shares').innerText()).toMatch(
+      /300 members · Cost 510.00\sETB · members saved 150.00\sETB/,
+    );
   });
 });

@@ -23,7 +23,11 @@ it.each([
   await send(coordinator, 'Send for approval', { ...prices, 'At least': '20', 'At most': '40' });
   const [address] = /.*purchase_\w+/.exec(coordinator.url())!;
   expect(await read(treasurer, address)).toMatch(new RegExp(`Tax rate\\s*${rate}%`));
+  const saysBeforeTax = async (path: string) => (await read(treasurer, address + path)).includes('before tax');
+  expect(await saysBeforeTax('')).toBe(Boolean(salesTax));
   await send(treasurer, 'Approve');
+  for (const path of ['/list', '/answers', '/phone/commitment'])
+    expect(await saysBeforeTax(path)).toBe(Boolean(salesTax));
 
   for (const buyer of buyers) {
     expect(await read(buyer, `${address}?quantity=10`)).toMatch(new RegExp(`at most\\s*${bill}[^]*You save 40`));
@@ -37,5 +41,5 @@ it.each([
   await send(treasurer, 'Accept delivery', { 'Invoice number': 'S-1' });
 
   for (const buyer of buyers) expect(await read(buyer, address)).toContain(`${bill}.00`);
-  expect(await read(coordinator, `${home}/results`)).toMatch(/saved\s*80\b/i);
+  expect(await read(coordinator, `${home}/results`)).toMatch(/Saved by acting together\s*80\.00/);
 });

@@ -48,7 +48,11 @@ test('The pages ask for the reason and both addresses of an export at 0 %, and i
   await coordinator.getByLabel('Paper with the buyer’s').setInputFiles(fileOf('offer'));
   await coordinator.getByRole('button', { name: 'Create sale' }).click();
   expect(await read(coordinator)).toContain('This sale adds no tax.');
-  await send(coordinator, 'Create sale', { 'Reason for no tax': 'Reverse charge' });
+  await coordinator.getByLabel('Reason for no tax').fill('Reverse charge');
+  await coordinator.getByLabel('Tax for the buyer').fill('19');
+  await coordinator.getByRole('button', { name: 'Create sale' }).click();
+  expect(await read(coordinator)).toContain('This sale adds tax, but');
+  await send(coordinator, 'Create sale', { 'Tax for the buyer': '0' });
   const [saleId] = /sale_\w+/.exec(coordinator.url())!;
   const sale = `sales/${saleId}`;
   for (const { by: delegate, enterpriseId } of members)

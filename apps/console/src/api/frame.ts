@@ -10,6 +10,9 @@ export const frame = graphql(`
       name
       currency
       timeZone
+      rules {
+        salesTax
+      }
       paymentAccount {
         provider
         number

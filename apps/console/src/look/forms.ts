@@ -60,7 +60,7 @@ textarea { inline-size: 100%; padding-block: .5rem }
 :is(.pair, .share) .field > input[name] { inline-size: 100% }
 
 /* A row for each member. Its own amounts are hidden until they are asked for or filled in. */
-.share { display: flex; flex-wrap: wrap; align-items: flex-end; gap: .25rem .5rem; padding-block: .5rem; border-block-end: 1px solid var(--line) }
+.share { display: flex; flex-wrap: wrap; align-items: flex-end; gap: .5rem; padding-block: .5rem; border-block-end: 1px solid var(--line) }
 .share > :first-child { flex: 99 1 11rem; align-self: center; min-inline-size: 0; word-break: break-word }
 .share > .field { flex: 1 0 5.5rem }
 /* The day, which stands before the three figures. */

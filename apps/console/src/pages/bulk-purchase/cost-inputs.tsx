@@ -1,4 +1,4 @@
-import { Hidden, Input } from '../../components';
+import { FieldGroup, Hidden, Input } from '../../components';
 import { RecordedFigure } from '../../parts/corrections/compared-figures';
 import { withoutSign } from '../../parts/money/amounts';
 import { useVisit, type Visit } from '../../visit';
@@ -23,6 +23,7 @@ interface CostInputsProps {
   readonly currency: string;
   /** The rates of tax with which the lines of a new invoice begin. */
   readonly rates?: TaxRates;
+  readonly isCredit?: boolean;
 }
 
 function buildLabel({ t }: Visit, kind: CostKind, currency: string): string {
@@ -39,7 +40,7 @@ const buildTaxLabel = ({ t }: Visit, kind: CostKind): string =>
  * The fields for the charges of an offer, or for the lines of an invoice. A recorded line keeps its description and its
  * rate of tax. `RecordedFigure` hides a charge's recorded amount in the form, so that a change has to be confirmed.
  */
-export function CostInputs({ list, kinds, costs = [], currency, rates = {} }: CostInputsProps) {
+export function CostInputs({ list, kinds, costs = [], currency, rates = {}, isCredit }: CostInputsProps) {
   const visit = useVisit();
   const standardRows = kinds.map((kind): Cost => costs.find((cost) => cost.kind === kind) ?? { kind });
   const furtherRows = costs.filter((cost) => !standardRows.includes(cost));
@@ -65,9 +66,11 @@ export function CostInputs({ list, kinds, costs = [], currency, rates = {} }: Co
   if (list === 'charges') return fields;
   const total = { label: visit.t('round.invoice.total', { currency }), hint: visit.t('purchase.tax.totalHint') };
   return (
-    <div class="pair">
-      {fields}
+    <>
+      <FieldGroup label={visit.t(isCredit ? 'purchase.fields.credited' : 'purchase.known.netAmounts')}>
+        <div class="pair">{fields}</div>
+      </FieldGroup>
       <Input name={list.replace('lines', 'total')} {...total} currency={currency} />
-    </div>
+    </>
   );
 }

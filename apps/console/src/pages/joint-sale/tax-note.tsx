@@ -1,9 +1,9 @@
 // Asks why a sale adds no tax. The wording that the law requires differs by country, so the texts are only suggested.
-import { graphql } from '../../api/graphql';
 import { Input } from '../../components';
 import { readText } from '../../forms/form-text';
 import { question, type Ask } from '../../forms/questions';
 import { useVisit } from '../../visit';
+import { isRegistered } from '../../parts/money/registered';
 
 export function TaxNote({ name, value }: { readonly name: string; readonly value: string | null | undefined }) {
   const { t } = useVisit();
@@ -18,23 +18,14 @@ export function TaxNote({ name, value }: { readonly name: string; readonly value
   );
 }
 
-const document = graphql(`
-  query UsualSalesTax {
-    association {
-      rules {
-        salesTax
-      }
-    }
-  }
-`);
-
-/** Asks a group that is registered for tax before it saves the rate 0 without a reason. */
+/** Asks about a reason beside a rate above 0. A registered group is also asked about the rate 0 without a reason. */
 export const askAboutTaxNote =
   (prefix = ''): Ask =>
-  async (form, { query }) => {
-    const isUntaxed = /^0[0.,\s%]*$/.test(readText(form, `${prefix}taxRate.percent`).trim());
-    if (!isUntaxed || readText(form, `${prefix}taxNote`).trim()) return [];
-    const { association } = await query(document, {});
-    const isRegistered = Number(association?.rules?.salesTax) > 0;
-    return isRegistered ? [question('NO_TAX_NOTE', 'noTaxNote', {}, `${prefix}taxNote`)] : [];
+  (form, visit) => {
+    const rate = readText(form, `${prefix}taxRate.percent`).trim();
+    const path = `${prefix}taxNote`;
+    if (readText(form, path).trim())
+      return /[1-9]/.test(rate) ? [question('UNUSED_TAX_NOTE', 'unusedTaxNote', {}, path)] : [];
+    const isUntaxed = /^0[0.,\s%]*$/.test(rate);
+    return isUntaxed && isRegistered(visit) ? [question('NO_TAX_NOTE', 'noTaxNote', {}, path)] : [];
   };

@@ -7,6 +7,7 @@ import { NameField } from './name-field';
 import type { Sheet } from './query';
 import type { GridRow } from './rows';
 import { listPaths } from './typed';
+import { beforeTax } from '../../parts/money/registered';
 
 type Props = GridRow & { readonly sheet: Sheet };
 
@@ -82,7 +83,8 @@ function suggestMaximum(prices: Sheet['prices'], memberId: string | undefined): 
 }
 
 function Commitment({ sheet: { unit, currency, prices }, path, memberId, order }: Props) {
-  const { t } = useVisit();
+  const visit = useVisit();
+  const { t } = visit;
   const { quantity, price } = order?.lines[0] ?? {};
   return (
     <div class="pair">
@@ -95,7 +97,7 @@ function Commitment({ sheet: { unit, currency, prices }, path, memberId, order }
       />
       <Input
         name={`${path}.maximumLandedUnitPrice`}
-        label={t('phone.maximum', { currency, unit })}
+        label={beforeTax(visit, t('phone.maximum', { currency, unit }))}
         currency={currency}
         value={price ?? suggestMaximum(prices, memberId)}
         {...figure}

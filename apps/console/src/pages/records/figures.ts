@@ -28,7 +28,7 @@ export function listRecordFigures(visit: Visit, version: Version): SummaryFigure
     [t('common.invoiceNumber'), version.reference],
     [t('recorded.page.total'), version.total],
     [t('recorded.page.costs', { kind }), version.costs],
-    [t('recorded.page.tax'), version.tax],
+    [t('recorded.form.amounts.tax'), version.tax],
     fee && [t('change.field.purchaseFee'), format.percent(fee)],
     [t('recorded.page.fee', { kind }), version.commission],
     [t('recorded.page.grant'), version.grant],

@@ -1,7 +1,7 @@
 // The rules of this folder's forms. forms/define-form.ts says which forms need a line here.
 import { defineForm } from '../../forms/define-form';
 import { recordChecks } from './form/checks';
-import { askAboutNewerVersion } from './form/correction';
+import { askAboutNewerVersion, unlessUnchanged } from './form/correction';
 import { askAboutDiscount, askAboutPriceAlone } from './form/shares';
 import { requireShown } from '../../parts/lists/load-list';
 
@@ -12,7 +12,7 @@ export const recordForms = [
   defineForm('recordJointAction', {
     unguarded: 'confirmsShown',
     checks: recordChecks,
-    questions: [askAboutNewerVersion, askAboutDiscount, askAboutPriceAlone],
+    questions: [askAboutNewerVersion, unlessUnchanged(askAboutDiscount), unlessUnchanged(askAboutPriceAlone)],
   }),
   defineForm('withdrawRecordedAction', { unguarded: 'takesStep' }),
 ];

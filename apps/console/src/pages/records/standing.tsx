@@ -3,7 +3,7 @@ import { Card, Facts, FinishedStage, Notice, Stat, Stats } from '../../component
 import { Changes } from '../../parts/approvals/changes';
 import { Warnings } from '../../parts/approvals/warnings';
 import { WithdrawOrReject } from '../../parts/approvals/withdraw-or-reject';
-import { isAboveZero } from '../../parts/money/amounts';
+import { isAboveZero, unlessZero } from '../../parts/money/amounts';
 import { withOrderedChanges } from '../../parts/records/changes';
 import { mayRecord } from '../../parts/records/listed';
 import { ApprovalsSoFar, getRequestSort, SimilarActions } from '../../parts/records/request';
@@ -85,6 +85,7 @@ export function Saving({ record, entered }: RecordProps & { readonly entered: Sh
       {parts.length > 0 && (
         <Card>
           <Facts of={parts} />
+          {unlessZero(results?.uncounted) && <small>{t('results.uncountedHelp')}</small>}
         </Card>
       )}
     </>

@@ -86,12 +86,15 @@ export function ByAction({ of: { byAction } }: Props) {
   );
 }
 
-export function ByMember({ of: { byMember } }: Props) {
+export function ByMember({ of: { byMember, byAction } }: Props) {
   const visit = useMemberVisit();
   const { t, linkTo, address } = visit;
   // A member's name leads to the page with all its benefits. A viewer whose role is limited to a cluster may not see
   // all of those. So while a cluster is chosen, the name leads to the member's general page.
   const page = address.searchParams.get('cluster') ? 'members' : 'benefits';
+  const { estimated, saving } = estimatedAndProvenColumns(visit, byMember);
+  // If the association has a part in the saving, this table adds up to the members' part only.
+  const { membersSaved } = associationColumns(t, byAction);
   return (
     <Table
       id="members"
@@ -112,7 +115,8 @@ export function ByMember({ of: { byMember } }: Props) {
         member: { ...memberColumn(visit), href: ({ enterprise }) => enterprise && linkTo(page, enterprise.id) },
         actions: { label: t('common.jointActions'), value: 'actions', place: 'brief' },
         kept: keptColumn(visit, byMember),
-        ...estimatedAndProvenColumns(visit, byMember),
+        estimated,
+        saving: saving && membersSaved ? { ...saving, label: membersSaved.label } : saving,
       }}
       empty={false}
     />

@@ -191,7 +191,8 @@ function buildRule({ t, format, who }: MemberVisit, name: keyof Rules, currentRu
   const value = typeof currentValue === 'object' ? currentValue.amount : String(currentValue);
   const label = t(`change.field.${name}`);
   const whoDecides = t(`people.settings.alone.${allowedAlone}`);
-  const hint = name === 'salesTax' ? `${t('money.tax.untaxed')} ${whoDecides}` : whoDecides;
+  const hint =
+    name === 'salesTax' ? `${t('money.tax.registered')} ${t('money.tax.untaxed')} ${whoDecides}` : whoDecides;
   const props = { name, label, hint, required: true };
   switch (kind) {
     case 'money': {

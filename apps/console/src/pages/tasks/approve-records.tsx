@@ -79,7 +79,7 @@ function ApproveRecords({ all: requests, title, mayHaveMore }: ListProps) {
         },
         day: { label: t('common.date'), value: ({ record }) => format.dayAndYear(record.happenedAt, 'short') },
         total: { label: t('recorded.page.total'), value: ({ record }) => record.total },
-        saved: { label: t('recorded.page.saved', { kind: 'ANY' }), value: ({ record }) => record.saved, total: true },
+        saved: { label: t('saving.membersSaved'), value: ({ record }) => record.saved, total: true },
         details: {
           label: t('common.details'),
           cell: (request) => <Details of={request} />,
@@ -118,7 +118,7 @@ function Details({ of: request }: { readonly of: WaitingRecord }) {
             [t('recorded.kinds.MACHINE'), machine?.title],
             uses(visit, 'clusters') && [t('common.cluster'), cluster?.name],
             [t('recorded.page.costs', { kind }), costs],
-            [t('recorded.page.tax'), tax],
+            [t('recorded.form.amounts.tax'), tax],
             [t('recorded.page.grant'), grant],
             partyMember && [t('recorded.page.partyMember', { kind }), format.name(partyMember)],
           ]}

@@ -1,5 +1,6 @@
 import { joinWithCommas } from '../../texts/join';
 import type { MemberVisit } from '../../visit';
+import { beforeTax } from '../money/registered';
 
 type Terms = readonly { readonly field: string; readonly value: string }[];
 
@@ -27,7 +28,8 @@ function maximumUnitPriceInWords(t: MemberVisit['t'], price: string, terms: Term
  * Puts one term of a proposal into words. Its `value` is a text, a code or a date. A cast such as `as 'BOOK'` names one
  * of the possible codes, only because the types need a known key of the texts.
  */
-function termInWords({ t, format }: MemberVisit, { field, value }: Terms[number], terms: Terms): string {
+function termInWords(visit: MemberVisit, { field, value }: Terms[number], terms: Terms): string {
+  const { t, format } = visit;
   if (hiddenFields.includes(field)) return '';
   if (field === 'scopes') {
     const scopeNames = value.split(', ').map((scope) => t(`code.${scope as 'BOOK'}`));
@@ -39,7 +41,7 @@ function termInWords({ t, format }: MemberVisit, { field, value }: Terms[number]
   // The start and the end of a booking are written together, in the place of the start.
   if (start && end && field === 'end') return '';
   if (start && end && field === 'start') return `${format.day(start)}, ${format.span({ start, end })}`;
-  if (field === 'maximumLandedUnitPrice') return maximumUnitPriceInWords(t, value, terms);
+  if (field === 'maximumLandedUnitPrice') return beforeTax(visit, maximumUnitPriceInWords(t, value, terms));
   if (field === 'corrects') return t('sale.replacesEarlier');
   if (field === 'stage') return t(`code.${value as 'PERFORMING'}`);
   if (field === 'role') return t(`code.role.${value as 'COORDINATOR'}`);

@@ -1,6 +1,7 @@
 import { joinWithCommas } from '../../texts/join';
 import type { Visit } from '../../visit';
 import { padToCurrencyDigits } from '../money/amounts';
+import { beforeTax } from '../money/registered';
 
 type Amount = Readonly<Record<'amount' | 'currency', string>>;
 
@@ -18,14 +19,18 @@ interface Order {
   readonly end?: string | null | undefined;
 }
 
-function describeLine({ t, format }: Visit, { name, quantity, price }: Line): string {
+function describeLine(visit: Visit, { name, quantity, price }: Line): string {
+  const { t, format } = visit;
   const limit =
     price &&
     t(name ? 'phone.atLeast' : 'phone.atMost', {
       price: `${format.exact(padToCurrencyDigits(price))} ${price.currency}`,
       unit: quantity.unit,
     });
-  return joinWithCommas(`${name && `${name}: `}${format.quantity(quantity)}`, limit);
+  return joinWithCommas(
+    `${name && `${name}: `}${format.quantity(quantity)}`,
+    limit && !name ? beforeTax(visit, limit) : limit,
+  );
 }
 
 /** Writes what a member said by phone, for pages and messages. */

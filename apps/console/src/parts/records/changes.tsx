@@ -12,6 +12,23 @@ const fieldOrder =
   tax grant total settlement purchaseFee fee commission salesTax taxOwed recovered isTurnover unit priceOfOthers
   priceAlone unitPriceAlone comparedAt saved proof`.split(/\s+/);
 
+/** Gives the other party and the invoice's tax the labels that they have in the form. A withdrawal states no kind. */
+function withFormLabels({ t }: MemberVisit, changes: readonly Change[]): Change[] {
+  const kind = getNewValue(changes, 'kind')[0]?.text;
+  const labels: Readonly<Record<string, string>> = {
+    supplierId: kind ? t('recorded.form.party', { kind }) : t('recorded.page.party'),
+    tax: t('recorded.form.amounts.tax'),
+  };
+  return changes.map((change) => {
+    const label = labels[change.field];
+    if (!label) return change;
+    // Only a field without a text of its own is shown with its `label`.
+    const field = `record_${change.field}`;
+    const rename = (values: Change['after']) => values.map((value) => ({ ...value, field }));
+    return { field, label, before: rename(change.before), after: rename(change.after) };
+  });
+}
+
 /** Orders the changes, and leaves out those that the heading states or that go without saying. */
 export function withOrderedChanges(visit: MemberVisit, request: Proposal): Proposal {
   const [amount, total] = ['amount', 'total'].map((field) => getNewValue(request.changes ?? [], field)[0]?.money);
@@ -21,7 +38,7 @@ export function withOrderedChanges(visit: MemberVisit, request: Proposal): Propo
   );
   if (!changes) return request;
   const placeOf = (field: string) => (fieldOrder.includes(field) ? fieldOrder.indexOf(field) : fieldOrder.length);
-  return { ...request, changes: sortBy(changes, [({ field }) => placeOf(field)]) };
+  return { ...request, changes: withFormLabels(visit, sortBy(changes, [({ field }) => placeOf(field)])) };
 }
 
 const fold = (title: string, changes: Change[]) =>

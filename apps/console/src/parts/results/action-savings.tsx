@@ -4,6 +4,7 @@ import { Stat } from '../../components';
 import { useVisit, type Visit } from '../../visit';
 import { isZero } from '../money/amounts';
 import { listAssociationLines } from './associations-part';
+import { isOnlyEstimated } from './estimate';
 
 export const actionSavingFields = graphql(`
   fragment ActionSavingFields on ResultRow {
@@ -40,9 +41,13 @@ interface Props {
   readonly href?: string | undefined;
 }
 
-/** Lists what the whole saving consists of, if the association has a part in it. */
+/** Without any proven saving, the association's lines only cancel each other out. */
+const listOwnLines = (t: Visit['t'], saving: NonNullable<ActionSaving>) =>
+  isOnlyEstimated(saving) ? [] : listAssociationLines(t, saving);
+
+/** Lists what the proven saving consists of, if the association has a part in it. */
 export function listSavingParts({ t }: Visit, saving: NonNullable<ActionSaving>) {
-  const associationLines = listAssociationLines(t, saving);
+  const associationLines = listOwnLines(t, saving);
   if (associationLines.length === 0) return [];
   return [[t('saving.membersSaved'), saving.membersSaved] as const, ...associationLines];
 }
@@ -51,7 +56,7 @@ export function listSavingParts({ t }: Visit, saving: NonNullable<ActionSaving>)
 export function savingFigures(visit: Visit, { of: saving, isTotal, ...stat }: Props) {
   if (!saving) return [];
   const { t } = visit;
-  const parts = isTotal ? listSavingParts(visit, saving) : listAssociationLines(t, saving);
+  const parts = isTotal ? listSavingParts(visit, saving) : listOwnLines(t, saving);
   return [
     { ...stat, value: isTotal ? saving.saved : saving.membersSaved, isSaved: true },
     { label: t('results.estimated'), value: saving.softSaved, note: t('results.estimatedHelp') },

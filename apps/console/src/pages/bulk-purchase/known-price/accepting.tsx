@@ -1,7 +1,7 @@
 // At a known price, the form that inspects a delivery also takes the supplier's invoice.
 import Decimal from 'decimal.js';
 import { maySend } from '../../../api/mutations';
-import { FieldGroup, Input } from '../../../components';
+import { Input } from '../../../components';
 import type { Ask, Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { listAttached } from '../../../forms/kept-values';
@@ -58,15 +58,13 @@ export function EnclosedInvoice({ purchase }: OfPurchase) {
         required={false}
       />
       <Input name="invoice.invoicedAt" day="start" />
-      <FieldGroup label={t('purchase.known.netAmounts')}>
-        <CostInputs
-          list="invoice.lines"
-          kinds={['GOODS', 'FREIGHT']}
-          costs={costs}
-          currency={purchase.currency}
-          rates={purchase.terms}
-        />
-      </FieldGroup>
+      <CostInputs
+        list="invoice.lines"
+        kinds={['GOODS', 'FREIGHT']}
+        costs={costs}
+        currency={purchase.currency}
+        rates={purchase.terms}
+      />
       <Input name="invoice.evidence" label={t('purchase.known.invoicePaper')} required={false} />
     </>
   );

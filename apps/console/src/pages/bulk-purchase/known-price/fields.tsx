@@ -9,6 +9,7 @@ import { CostInputs } from '../cost-inputs';
 import { TaxRateFields } from '../terms-fields';
 import type { Earlier } from './earlier';
 import { findAddedSupplier } from '../add-supplier';
+import { beforeTax } from '../../../parts/money/registered';
 
 interface FieldsProps {
   readonly earlier: Earlier;
@@ -120,7 +121,8 @@ const usualDaysToOrder = 7;
 const usualDaysToPrepay = 3;
 
 export function Orders({ earlier, currency }: FieldsProps) {
-  const { t, format } = useVisit();
+  const visit = useVisit();
+  const { t, format } = visit;
   const { commitmentsCloseAt: closesAt = '' } = earlier;
   const deadline = closesAt > format.now ? { value: closesAt } : { text: format.fieldInDays(usualDaysToOrder) };
   return (
@@ -143,7 +145,7 @@ export function Orders({ earlier, currency }: FieldsProps) {
       </FieldGroup>
       <Input
         name="maximumUnitPrice"
-        label={t('purchase.known.maximum', { currency })}
+        label={beforeTax(visit, t('purchase.known.maximum', { currency }))}
         hint={t('purchase.known.maximumHint')}
         currency={currency}
         value={earlier.maximumUnitPrice}

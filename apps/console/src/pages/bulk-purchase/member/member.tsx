@@ -18,6 +18,7 @@ import { getTaxFactors, Price } from './price';
 import { Quantity, readQuantity, Wishes } from './quantity';
 import { PurchaseStages, ExpectedDelivery } from '../stage';
 import { withHeader } from '../../../parts/page-content';
+import { beforeTax } from '../../../parts/money/registered';
 
 /**
  * The page of a purchase as a member sees it. It shows the price, the time left to change the answer, and whether the
@@ -117,12 +118,13 @@ async function queryWithPrice(
 
 /** Warns a member whose order would not count at the present price. */
 function MaximumTooLow({ purchase: { part: participation, phase, currency } }: Parts) {
-  const { t, format } = useVisit();
+  const visit = useVisit();
+  const { t, format } = visit;
   const order = participation?.commitment;
   if (phase !== 'COMMITTING' || order?.status !== 'BINDING') return null;
   const isPriceAboveMaximum = !order.counts;
   if (!isPriceAboveMaximum) return null;
-  const maximum = `${format.price(order.maximumLandedUnitPrice)} ${currency}`;
+  const maximum = beforeTax(visit, `${format.price(order.maximumLandedUnitPrice)} ${currency}`);
   return <Notice tone="bad">{t('purchase.myOrder.maximumTooLow', { maximum })}</Notice>;
 }
 

@@ -1,6 +1,6 @@
 // The page that corrects a supplier's invoice or credit note.
 import { graphql, type ResultField } from '../../../api/graphql';
-import { Facts, FieldGroup, Hidden, Input, Row } from '../../../components';
+import { Facts, Hidden, Input, Row } from '../../../components';
 import { EarlierPaper } from '../../../parts/corrections/earlier-paper';
 import { KeepingTyped } from '../../../parts/lists/list-preview';
 import { UpdateButton } from '../../../parts/lists/fields';
@@ -122,14 +122,13 @@ function InvoiceFields({ invoice, agreed, currency, isReturn }: InvoiceFieldsPro
       {onlyCredit ? (
         <CreditedAmount currency={currency} taxRate={onlyCredit.taxRate} recorded={withoutSign(onlyCredit.amount)} />
       ) : (
-        <FieldGroup label={t(invoice.creditsId ? 'purchase.fields.credited' : 'purchase.known.netAmounts')}>
-          <CostInputs
-            list="lines"
-            kinds={hasGoods ? ['GOODS', 'FREIGHT', 'OTHER'] : ['FREIGHT', 'OTHER']}
-            costs={invoice.lines}
-            currency={currency}
-          />
-        </FieldGroup>
+        <CostInputs
+          list="lines"
+          kinds={hasGoods ? ['GOODS', 'FREIGHT', 'OTHER'] : ['FREIGHT', 'OTHER']}
+          costs={invoice.lines}
+          currency={currency}
+          isCredit={Boolean(invoice.creditsId)}
+        />
       )}
       <EarlierPaper of={invoice.evidence} />
       <Facts

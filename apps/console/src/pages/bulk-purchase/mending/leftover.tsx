@@ -8,6 +8,7 @@ import { isBound, loadStaffData, type OfPurchase, type StaffData, type StaffPurc
 import { mendingPage } from './form-page';
 import { mayPassOnGoods } from './move';
 import { validInvoices } from '../staff/invoices';
+import { beforeTax } from '../../../parts/money/registered';
 
 /**
  * The accepted goods that are no member's share (`total`), and the part of them that nobody ordered (`unordered`).
@@ -103,7 +104,7 @@ export async function giveLeftover(visit: MemberVisit, id: string) {
       <Input name="quantity" label={t('common.quantity')} unit={item.unit} value={unorderedQuantity} expected={null} />
       <Input
         name="maximumLandedUnitPrice"
-        label={t('purchase.fields.maximumPrice', { currency, unit: item.unit })}
+        label={beforeTax(visit, t('purchase.fields.maximumPrice', { currency, unit: item.unit }))}
         hint={t('purchase.leftover.maximumHint')}
         currency={currency}
       />

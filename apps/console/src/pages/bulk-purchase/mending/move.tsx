@@ -13,6 +13,7 @@ import {
   type StaffPurchase,
 } from '../staff/data';
 import { mendingPage } from './form-page';
+import { beforeTax } from '../../../parts/money/registered';
 
 type OfMember = OfPurchase & { readonly member: Participant };
 
@@ -55,7 +56,8 @@ function listReceivers({ purchase, members }: StaffData, wrongMember: Participan
 }
 
 function OrderFields({ purchase: { confirmation, currency, item }, member }: OfMember) {
-  const { t } = useVisit();
+  const visit = useVisit();
+  const { t } = visit;
   if (!member.commitment || !isBound(member)) return null;
   const { quantity, maximumLandedUnitPrice } = member.commitment;
   const areGoodsOrdered = Boolean(confirmation);
@@ -73,7 +75,7 @@ function OrderFields({ purchase: { confirmation, currency, item }, member }: OfM
       )}
       <Input
         name="maximumLandedUnitPrice"
-        label={t('purchase.fields.maximumPrice', { currency, unit: item.unit })}
+        label={beforeTax(visit, t('purchase.fields.maximumPrice', { currency, unit: item.unit }))}
         hint={t('purchase.move.maximumHint')}
         currency={currency}
         value={maximumLandedUnitPrice}

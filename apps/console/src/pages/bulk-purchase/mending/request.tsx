@@ -9,6 +9,7 @@ import { PlannedQuantity } from '../planned-quantity';
 import { comparesOffers } from '../stage';
 import { loadStaffData, type OfPurchase, type Participant, type StaffPurchase } from '../staff/data';
 import { isDemandFixed } from './terms';
+import { beforeTax } from '../../../parts/money/registered';
 
 export const mayOpenRequestsAgain = (purchase: StaffPurchase): boolean =>
   comparesOffers(purchase.phase) && maySend(purchase, 'movePurchaseDates') && !isDemandFixed(purchase);
@@ -50,7 +51,8 @@ interface RequestFormProps extends OfPurchase {
  */
 function RequestForm({ purchase, member, demand, isReopened }: RequestFormProps) {
   const { quantity, flexibleMaximum, maximumUnitPrice } = demand;
-  const { t, linkTo } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t, linkTo } = visit;
   const { id: purchaseId, termsVersion, currency } = purchase;
   const { unit } = quantity;
   const then = linkTo('purchases', purchaseId);
@@ -74,7 +76,7 @@ function RequestForm({ purchase, member, demand, isReopened }: RequestFormProps)
       {maximumUnitPrice && (
         <Input
           name="maximumUnitPrice"
-          label={t('purchase.fields.maximumPrice', { currency, unit })}
+          label={beforeTax(visit, t('purchase.fields.maximumPrice', { currency, unit }))}
           currency={currency}
           value={maximumUnitPrice}
         />

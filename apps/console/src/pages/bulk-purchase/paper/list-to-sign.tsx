@@ -7,6 +7,7 @@ import { membersCanAnswer } from '../stage';
 import { loadStaffData, type Participant, type StaffPurchase } from '../staff/data';
 import { listSpecialTerms } from '../terms-to-note';
 import { printPage } from '../../../parts/page-content';
+import { beforeTax } from '../../../parts/money/registered';
 
 /**
  * The list on which members sign for their answers at a meeting or, after the delivery, for their goods. Each row says
@@ -50,11 +51,12 @@ export async function listToSign(visit: MemberVisit, id: string): Promise<PageCo
 }
 
 /** Says what one member signs for: the purchase, the goods, the day, its quantity so far and its highest price. */
-function describeSlip({ t, format }: MemberVisit, purchase: StaffPurchase, member: Participant): string {
+function describeSlip(visit: MemberVisit, purchase: StaffPurchase, member: Participant): string {
+  const { t, format } = visit;
   const { title, item, phase } = purchase;
   const isHandOut = !membersCanAnswer(purchase);
   const price = phase === 'COMMITTING' && priceToSign(purchase, member.enterprise?.id);
-  const priceText = price && `${t('common.youPayAtMost')} ${format.perUnit(price, item.unit)}`;
+  const priceText = price && `${t('common.youPayAtMost')} ${beforeTax(visit, format.perUnit(price, item.unit))}`;
   const quantity = isHandOut ? member.acceptedQuantity : member.demand?.quantity;
   const quantityLabel = t(isHandOut ? 'purchase.handOut.share' : 'purchase.status.requested');
   const quantityText = quantity && `${quantityLabel} ${format.quantity(quantity)}`;

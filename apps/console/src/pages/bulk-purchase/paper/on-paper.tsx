@@ -23,6 +23,7 @@ import { loadStaffData, waitingAnswers, type OfPurchase, type Participant, type 
 import { listSpecialTerms } from '../terms-to-note';
 import { withHeader } from '../../../parts/page-content';
 import { listHeadings } from '../../../downloads/columns';
+import { beforeTax } from '../../../parts/money/registered';
 
 /**
  * The page on which an officer enters the answers that members without a phone gave at a meeting. It has two steps.
@@ -131,7 +132,7 @@ function AnswerTable(props: TableProps) {
   const { t, format } = visit;
   const { currency, item, phase } = purchase;
   const quantityLabel = t('purchase.fields.quantity', { unit: item.unit });
-  const maximumPriceLabel = t('purchase.fields.maximumPrice', { currency, unit: item.unit });
+  const maximumPriceLabel = beforeTax(visit, t('purchase.fields.maximumPrice', { currency, unit: item.unit }));
   return (
     // After a refusal, inputs would fill themselves from the refused form. That is turned off here, since the rows
     // that were saved have to be empty again.

@@ -4,6 +4,7 @@ import { mutationForYes, type PaperAnswer } from './answers';
 import type { StaffPurchase } from '../staff/data';
 import { mapKeys } from 'es-toolkit';
 import { PlannedQuantity } from '../planned-quantity';
+import { beforeTax } from '../../../parts/money/registered';
 
 interface PreviewProps {
   readonly purchase: StaffPurchase;
@@ -65,10 +66,13 @@ function AnswerFields({ purchase, answer, prefix }: AnswerFieldsProps) {
 
 const getMemberName = ({ format }: Visit, { member }: PaperAnswer): string => format.name(member.enterprise);
 
-function describeAnswer({ t, format }: Visit, { quantity, price }: PaperAnswer, unit: string): string {
+function describeAnswer(visit: Visit, { quantity, price }: PaperAnswer, unit: string): string {
+  const { t, format } = visit;
   if (!quantity) return t('purchase.onPaper.declined');
   const amount = format.quantity(quantity);
-  return price ? t('purchase.onPaper.atMost', { amount, price: format.perUnit(price, unit) }) : amount;
+  return price
+    ? t('purchase.onPaper.atMost', { amount, price: beforeTax(visit, format.perUnit(price, unit)) })
+    : amount;
 }
 
 function buildHiddenFields(visit: Visit, answer: PaperAnswer, unit: string): Record<string, string | undefined> {

@@ -79,7 +79,11 @@ export function AfterOrder({ purchase, saving }: OfPurchase & { readonly saving:
       {acceptedQuantity && <Stat label={t('purchase.figures.accepted')} value={format.quantity(acceptedQuantity)} />}
       <LeftOver purchase={purchase} />
       {landedCost && (
-        <Stat label={t('purchase.figures.cost')} value={landedCost} note={format.perUnit(unitPrice, item.unit)} />
+        <Stat
+          label={t('purchase.figures.cost')}
+          value={landedCost}
+          note={t('purchase.figures.costParts', { price: format.perUnit(unitPrice, item.unit) })}
+        />
       )}
     </Stats>
   );

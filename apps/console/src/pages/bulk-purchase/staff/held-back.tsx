@@ -3,6 +3,7 @@ import { oncePerState } from '@jointly/kernel';
 import { Notice } from '../../../components';
 import { useVisit } from '../../../visit';
 import type { StaffPurchase, OfPurchase } from './data';
+import { beforeTax } from '../../../parts/money/registered';
 
 // Each member orders with a maximum price. An order whose maximum is below the member's price does not count towards
 // the purchase's minimum, and can so "hold back" the whole purchase.
@@ -31,13 +32,14 @@ export const findHoldingBack = (purchase: StaffPurchase) =>
 
 /** Warns that the maximum prices of some members hold the purchase back. It names these members and gives advice. */
 export function HeldBack({ purchase }: OfPurchase) {
-  const { t, format } = useVisit();
+  const visit = useVisit();
+  const { t, format } = visit;
   const { phase, committed, currency, item } = purchase;
   const members = findHoldingBack(purchase);
   const isOrderingOrFailed = phase === 'COMMITTING' || phase === 'FAILED';
   // `committed` has the totals of the members' binding orders.
   if (!committed || members.length === 0 || !isOrderingOrFailed) return null;
-  const formatPrice = (amount: string): string => format.perUnit({ amount, currency }, item.unit);
+  const formatPrice = (amount: string): string => beforeTax(visit, format.perUnit({ amount, currency }, item.unit));
   const maximums = members.map(({ commitment }) => commitment?.maximumLandedUnitPrice.amount);
   const neededPrices = members.map(({ enterprise }) => priceToAgree(purchase, enterprise?.id)?.unitPrice.amount);
   const highestMaximum = formatPrice(findHighest(maximums));

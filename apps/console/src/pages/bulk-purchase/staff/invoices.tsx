@@ -1,5 +1,5 @@
 import { mapValues } from 'es-toolkit';
-import { FieldGroup, Hidden, Input } from '../../../components';
+import { Hidden, Input } from '../../../components';
 import { useMemberVisit, type Visit } from '../../../visit';
 import { Currencies } from '../../../parts/money/exchange';
 import { SellerWarning } from '../../../parts/money/seller-warning';
@@ -37,15 +37,13 @@ export function NewInvoice({ purchase }: OfPurchase) {
       {offerCurrency !== ownCurrency && <Currencies all={[offerCurrency, ownCurrency]} named={currency} />}
       <Input name="number" label={t('common.invoiceNumber')} value={findRejectedNumber(purchase)} />
       <Input name="invoicedAt" day="start" />
-      <FieldGroup label={t('purchase.known.netAmounts')}>
-        <CostInputs
-          list="lines"
-          kinds={['GOODS', 'FREIGHT', 'OTHER']}
-          costs={agreed}
-          currency={currency}
-          rates={purchase.terms}
-        />
-      </FieldGroup>
+      <CostInputs
+        list="lines"
+        kinds={['GOODS', 'FREIGHT', 'OTHER']}
+        costs={agreed}
+        currency={currency}
+        rates={purchase.terms}
+      />
       {creditableInvoices.length > 0 && (
         <Input
           name="credits"

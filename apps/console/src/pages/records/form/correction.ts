@@ -1,5 +1,6 @@
 // Fills the form with the record that is corrected, and notices if that record changes while the form is open.
 import { hash } from 'node:crypto';
+import { differenceBy } from 'es-toolkit';
 import { graphql } from '../../../api/graphql';
 import type { Ask } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
@@ -7,7 +8,8 @@ import { question } from '../../../forms/questions';
 import { toForm } from '../../../forms/requests';
 import { earlierPaperFields } from '../../../parts/corrections/earlier-paper';
 import type { MemberVisit } from '../../../visit';
-import type { Choices } from './choices';
+import { loadChoices, type Choices } from './choices';
+import { presetTerms } from './terms';
 import { withRows } from './typed';
 
 /** A record and its waiting correction have the same fields, but share no GraphQL type. */
@@ -84,6 +86,20 @@ export function toTypedForm({ format }: MemberVisit, record: Corrected, { member
   }));
   return withRows(form, rows);
 }
+
+/** A correction is not asked about figures that it leaves as they are. */
+export const unlessUnchanged =
+  (ask: Ask): Ask =>
+  async (form, visit) => {
+    const questions = await ask(form, visit);
+    const id = readText(form, 'corrects');
+    const record = id && questions.length > 0 && (await loadCorrected(visit, id));
+    if (!record) return questions;
+    const choices = await loadChoices(visit);
+    const earlierForm = toTypedForm(visit, record, choices);
+    presetTerms(visit, earlierForm, choices.usualRates, record);
+    return differenceBy(questions, await ask(earlierForm, visit), ({ answer }) => answer);
+  };
 
 /** A record is one statement whose figures depend on each other. So two people's corrections are not merged. */
 export const askAboutNewerVersion: Ask = async (form, visit) => {

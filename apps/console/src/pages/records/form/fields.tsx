@@ -8,6 +8,7 @@ import type { Choices } from './choices';
 import type { Corrected } from './correction';
 import { rateNames } from './terms';
 import { listUnusedFields, readKind, type Kind } from './typed';
+import { isRegistered } from '../../../parts/money/registered';
 
 export interface PartProps {
   readonly form: FormData;
@@ -63,6 +64,7 @@ export function WhatHappened({ form, kind }: PartProps) {
         )}
       </div>
       <small>{t('common.enterWithoutTax')}</small>
+      {kind === 'SALE' && <Amount name="tax" form={form} />}
     </>
   );
 }
@@ -115,7 +117,7 @@ export function RareFields(parts: PartProps) {
     <details open={hasOtherCluster || rareFields.some((name) => readText(form, name))}>
       <summary>{t('recorded.form.more', { kind })}</summary>
       <Stack>
-        <Amount name="tax" form={form} />
+        {kind !== 'SALE' && <Amount name="tax" form={form} />}
         <Amount name="grant" form={form} />
         <Amount name="commission" form={form} />
         {kind === 'PURCHASE' && <Rates {...parts} />}
@@ -137,9 +139,15 @@ export function AgentsHelp({ form, choices }: PartProps) {
 }
 
 export function MoneyChoice({ kind }: PartProps) {
-  const { t } = useVisit();
+  const visit = useVisit();
+  const { t } = visit;
   const options = { OUTSIDE: t('recorded.form.outside'), BILLED: t('recorded.form.billed', { kind }) };
-  return <Input name="settlement" type="radio" label={t('recorded.form.money')} options={options} required />;
+  return (
+    <>
+      <Input name="settlement" type="radio" label={t('recorded.form.money')} options={options} required />
+      {isRegistered(visit) && <small>{t('recorded.form.noTaxInvoice')}</small>}
+    </>
+  );
 }
 
 export function Objections({ corrected }: PartProps) {

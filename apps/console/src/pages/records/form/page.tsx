@@ -1,6 +1,6 @@
 // "Record what happened": one form for a purchase, a sale, a fair or a month of a machine, and for its correction.
 import { readChoice, readParameter } from '../../../address/parameters';
-import { Form, Hidden, type WithChildren } from '../../../components';
+import { Button, Hidden, MutationForm, Row, type WithChildren } from '../../../components';
 import { readText } from '../../../forms/form-text';
 import { toForm } from '../../../forms/requests';
 import type { PageContent } from '../../../frame';
@@ -61,11 +61,12 @@ function RecordForm({ outputs, ...parts }: PartProps & { readonly outputs: Outpu
   const { t, linkTo } = useMemberVisit();
   const { form, kind, choices, corrected } = parts;
   return (
-    <Form
+    // Without `buttons`, the tick boxes of questions come first, near the figures that they are about.
+    <MutationForm
+      class="form"
       mutation="recordJointAction"
       values={{ corrects: corrected?.id }}
       then={linkTo('recorded', corrected?.id ?? '{id}')}
-      submit={t('common.sendForApproval')}
     >
       {/* The Enter key presses the first button, which must not change the kind. */}
       <button {...askButton} value="update" id="update" class="hide" tabIndex={-1} aria-hidden />
@@ -80,7 +81,10 @@ function RecordForm({ outputs, ...parts }: PartProps & { readonly outputs: Outpu
       <MoneyChoice {...parts} />
       <NameList id="members" names={choices.members} />
       <NameList id="suppliers" names={choices.suppliers} />
-    </Form>
+      <Row>
+        <Button look="primary">{t('common.sendForApproval')}</Button>
+      </Row>
+    </MutationForm>
   );
 }
 

@@ -124,21 +124,22 @@ export async function loadOutputs(visit: MemberVisit, form: FormData): Promise<O
   const { rows, doubts, shares } = await loadShares(visit, form);
   if (doubts[0]) return { shares: format.refusal(doubts[0]) };
   if (shares.length === 0) return rows.some(hasFigures) ? { shares: t('recorded.form.notCalculated') } : {};
-  const describe = (parts: typeof shares, write: (money: Money) => string) => {
+  const describe = (parts: typeof shares, write: (money: Money) => string, of: 'one' | 'all') => {
     const sayTotal = (field: 'amount' | 'fee' | 'tax' | 'saved') => {
       const amounts = parts.flatMap((part) => part[field] ?? []);
       const total = sumAmounts(amounts);
       if (!amounts[0] || (field === 'tax' && total.isZero())) return [];
       const money = { amount: total.toFixed(countDecimals(amounts[0].amount)), currency: amounts[0].currency };
-      return t(`recorded.form.share.${field}`, { kind, amount: write(money) });
+      const name = field === 'saved' && of === 'all' ? 'membersSaved' : field;
+      return t(`recorded.form.share.${name}`, { kind, amount: write(money) });
     };
     return (['amount', 'fee', 'tax', 'saved'] as const).flatMap(sayTotal).join(' · ');
   };
   const ofMembers = shares.map((share) => {
     const firstRow = rows.findIndex(({ enterpriseId }) => enterpriseId === share.enterprise?.id);
-    return [`share-${firstRow}`, describe([share], (money) => format.exact(money))] as const;
+    return [`share-${firstRow}`, describe([share], (money) => format.exact(money), 'one')] as const;
   });
-  const figures = describe(shares, (money) => format.money(money));
+  const figures = describe(shares, (money) => format.money(money), 'all');
   return { ...Object.fromEntries(ofMembers), shares: t('recorded.form.allShares', { count: shares.length, figures }) };
 }
 
