@@ -45,6 +45,8 @@ const longest: Readonly<Record<string, number>> = {
   'PriceAloneCorrected.priceListIds': 2_600,
   'PriceAloneCorrected.roundIds': 2_600,
   'RoundBilled.members': baskets,
+  'RoundBilled.otherDays': 100,
+  'RoundBilled.change.otherDays': 100,
   'RoundBilled.invoiceWeights': 30,
   'RoundBilled.invoiceWeights.weights': baskets,
   'RoundBilled.invoiceWeights.listValues': baskets,

@@ -27,7 +27,7 @@ const keptByOwnRule = {
   recordCampaignCost: 'incurredAt',
   recordJointAction: 'tieBreakAt',
   recordRoundEmpties: 'byDeposit',
-  recordRoundReceipt: 'occurredAt',
+  recordRoundReceipt: 'arrivedAt occurredAt',
   recordSaleCost: 'incurredAt',
   retireAsset: 'buyerId salePrice',
   shareSaleProceeds: 'partPayments',
@@ -69,6 +69,7 @@ const aboutOneRequest = {
   releaseBooking: 'askedAt',
   setBasket: 'version',
   setBaskets: 'version',
+  skipRoundOrder: 'occurredAt',
   withdrawFromPurchase: 'declines',
   writeOff: 'beforeDue',
 };

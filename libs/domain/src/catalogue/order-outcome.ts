@@ -80,7 +80,9 @@ function purchaseOutcome(purchase: Purchase, promise: OrderOutcome['of']): Order
 
 function roundOutcome(round: Round, promise: OrderOutcome['of']): OrderOutcome {
   const { roundId: actionId, supplierId, deliveryAt } = round;
-  const at = orThrow(round.receipt, 'the receipt of the round').receivedAt;
+  const receipt = orThrow(round.receipt, 'the receipt of the round');
+  // One person can correct the time, and must not change the supplier's record by that.
+  const at = receipt.firstReceivedAt ?? receipt.receivedAt;
   const wasOnTime = () => (deliveryAt ? isOnTheDay(at, deliveryAt) : null);
   return {
     actionId,

@@ -216,7 +216,7 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
     RoundReceiptRecorded: (event, { billedAt, receivedAt, deliveryNote }) => ({
       phase: billedAt ? 'BILLED' : 'RECEIVED',
       work: 'WAITS',
-      receivedAt: receivedAt ?? event.occurredAt,
+      receivedAt: event.data.arrivedAt ?? receivedAt ?? event.occurredAt,
       deliveryNote: withSealPlaces(event.data.evidence, event) ?? deliveryNote,
     }),
     RoundOrderSkipped: ({ occurredAt: at }) => ({

@@ -168,7 +168,8 @@ const folds: { readonly [Type in Event['type']]?: (event: EventOf<Type>, writer:
   RoundOrderPlaced: ({ data, occurredAt }, writer) =>
     writer.changeOrder({ status: 'COUNTED', minor: data.total.minor, happenedAt: occurredAt }),
   RoundOrderCorrected: ({ data }, writer) => writer.changeOrder({ minor: data.total.minor }),
-  RoundReceiptRecorded: ({ occurredAt }, writer) => writer.changeOrder({ happenedAt: occurredAt }, ['delivery']),
+  RoundReceiptRecorded: ({ data, occurredAt }, writer) =>
+    writer.changeOrder({ happenedAt: data.arrivedAt ?? occurredAt }, ['delivery']),
   OrderRoundCancelled: (_event, writer) => writer.changeOrder({ status: 'VOID' }),
   RoundInvoiceRecorded: (event, writer) =>
     addInvoice(event, writer, event.data.total.minor - (event.data.freight?.minor ?? 0)),

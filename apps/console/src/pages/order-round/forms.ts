@@ -3,6 +3,7 @@ import { defineForm } from '../../forms/define-form';
 import { askAboutDueDate, keepRecordedDueDate } from '../../forms/due-date';
 import { requireShown } from '../../parts/lists/load-list';
 import { askAboutArticlePrices } from '../../parts/prices-alone/questions';
+import { askAboutYear } from '../money/payments/long-ago';
 import { refuseEmptyBasket, sendAsPhoneOrder } from './basket/editor';
 import { mergeSentBasket } from './basket/merge-sent.query';
 import { forgetUnsaved } from './basket/unsaved';
@@ -64,7 +65,7 @@ export const orderRoundForms = [
   defineForm('setBaskets'),
   defineForm('setRoundPlaces', { checks: [dropRemovedPlaces] }),
   defineForm('skipRoundDate', { unguarded: 'takesStep' }),
-  defineForm('skipRoundOrder', { unguarded: 'takesStep' }),
+  defineForm('skipRoundOrder', { unguarded: 'takesStep', questions: [askAboutYear('occurredAt')] }),
   defineForm('stateSupplierInterest', { unguarded: 'addsEntry' }),
   defineForm('stopRepeatingRounds', { unguarded: 'takesStep' }),
   defineForm('takeNewerPrices', { unguarded: 'confirmsShown' }),

@@ -1,8 +1,21 @@
 // The association's own part in a purchase: what it bears, the tax that it owes, and its fee.
-import { money, negateMoney, type Money } from '@jointly/kernel';
+import { sortBy } from 'es-toolkit';
+import { money, sumMinor, type Instant, type Money } from '@jointly/kernel';
 import type { Action } from '../events';
 import { postTransfer } from './postings';
 import type { Reaction } from '../../framework/process-manager';
+
+const storeTransfers = {
+  leftovers: { idSuffix: 'shelf', sign: 1, against: 'action', to: 'loss' },
+  deposits: { idSuffix: 'deposits', sign: 1, against: 'action', to: 'empties' },
+  regained: { idSuffix: 'regained', sign: -1, against: 'empties', to: 'loss' },
+};
+
+export interface DatedPart {
+  readonly kind: keyof typeof storeTransfers;
+  readonly datedAt: Instant;
+  readonly minor: number;
+}
 
 interface OwnShare {
   /** The cost that the association bears itself, and does not charge to members. */
@@ -15,8 +28,24 @@ interface OwnShare {
   readonly deposits?: Money | undefined;
   /** The deposits that had been given up, and came back. */
   readonly regained?: Money | undefined;
+  /** The parts of the last three amounts that don't count on the day of the trade. */
+  readonly otherDays?: readonly DatedPart[] | undefined;
   readonly tax?: Money | undefined;
   readonly fee?: Money | undefined;
+}
+
+function postByDay(action: Action, id: string, share: OwnShare, kind: DatedPart['kind']): Reaction[] {
+  const { idSuffix, sign, against, to } = storeTransfers[kind];
+  const parts = (share.otherDays ?? [])
+    .filter((part) => part.kind === kind)
+    .map(({ minor, datedAt }, index) => ({ itemId: `${id}_day${index}_${idSuffix}`, minor, datedAt }));
+  const rest = { itemId: `${id}_${idSuffix}`, minor: (share[kind]?.minor ?? 0) - sumMinor(parts) };
+  // Additions come first, since no more can be taken back than was written off.
+  return sortBy([rest, ...parts], [({ minor }) => -minor]).flatMap(({ minor, ...part }) =>
+    minor === 0
+      ? []
+      : postTransfer({ ...part, action, amount: money(sign * minor, share.borne.currency), against, to }),
+  );
 }
 
 /**
@@ -25,7 +54,7 @@ interface OwnShare {
  * @param id the id of the decision that the transfers follow from. The id of each transfer begins with it.
  */
 export function postOwnShare(action: Action, id: string, share: OwnShare): Reaction[] {
-  const { borne, fromReserve, leftovers, deposits, regained, tax, fee } = share;
+  const { borne, fromReserve, leftovers, tax, fee } = share;
   const otherLoss = money(borne.minor - (fromReserve?.minor ?? 0) - (leftovers?.minor ?? 0), borne.currency);
   // A transfer credits the ledger account `against` and debits the ledger account `to`.
   const transfer = (idSuffix: string, amount: Money | undefined, against: string, to: string): Reaction[] =>
@@ -33,9 +62,9 @@ export function postOwnShare(action: Action, id: string, share: OwnShare): React
   return [
     ...transfer('excess', fromReserve, 'action', 'reserve'),
     ...transfer('loss', otherLoss, 'action', 'loss'),
-    ...transfer('shelf', leftovers, 'action', 'loss'),
-    ...transfer('deposits', deposits, 'action', 'empties'),
-    ...transfer('regained', regained && negateMoney(regained), 'empties', 'loss'),
+    ...postByDay(action, id, share, 'leftovers'),
+    ...postByDay(action, id, share, 'deposits'),
+    ...postByDay(action, id, share, 'regained'),
     ...transfer('tax', tax, 'tax', 'action'),
     ...transfer('fee', fee, 'reserve', 'action'),
   ];

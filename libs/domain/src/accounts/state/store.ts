@@ -18,16 +18,21 @@ const sumTransfers = (state: AccountState, isWanted: (item: Item) => boolean): n
 export const sumDepositClaim = (state: AccountState): number =>
   sumTransfers(state, ({ to }) => to === 'empties') - sumTransfers(state, ({ against }) => against === 'empties');
 
+export const listLostDeposits = (state: AccountState): Item[] =>
+  listStoreTransfers(state, ({ against, to }) => against === 'empties' && to === 'loss');
+
 /** The deposits that were given up, and have not come back. */
-export const sumLostDeposits = (state: AccountState): number =>
-  sumTransfers(state, ({ against, to }) => against === 'empties' && to === 'loss');
+export const sumLostDeposits = (state: AccountState): number => sumBy(listLostDeposits(state), signedAmountLeft);
 
 /** See `postOwnShare` for these ids. Releases up to 0.6 did not tell leftovers from other losses. */
 const isForLeftovers = ({ itemId }: Pick<Item, 'itemId'>): boolean => itemId.endsWith('_shelf');
 
+export const listOtherLeftovers = (state: AccountState, action: Action): Item[] =>
+  listStoreTransfers(state, (item) => isForLeftovers(item) && !isOfAction(item, action));
+
 /** Sums the leftovers that other joint actions wrote off, less those that they sold. */
 export const sumOtherLeftovers = (state: AccountState, action: Action): number =>
-  sumTransfers(state, (item) => isForLeftovers(item) && !isOfAction(item, action));
+  sumBy(listOtherLeftovers(state, action), signedAmountLeft);
 
 export const soldPartId = (itemId: string): string => `${itemId}_sold`;
 

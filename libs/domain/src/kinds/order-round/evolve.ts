@@ -43,6 +43,7 @@ import {
 import { withNewerPrices, withoutPendingRepricing } from './newer-prices/state';
 import { requireLastPaper } from './required-parts';
 import { isPlanFixed } from './rules/allotment';
+import { dateReceipt } from './rules/arrival';
 import { withComparisons } from './rules/comparing-again';
 import { withCorrectedLines, withCorrectedOrder } from './rules/corrected-basket';
 import { forgetWeights } from './rules/freight';
@@ -138,7 +139,7 @@ function withReceipt(round: Round, data: RoundData<'RoundReceiptRecorded'>, at: 
     ...withFigureRecorder(round, recountedArticles(round, lines), recordedBy),
     status: round.billing ? 'BILLED' : 'RECEIVED',
     receipt: {
-      receivedAt: round.receipt?.receivedAt ?? at,
+      ...dateReceipt(round, data.arrivedAt, at),
       recordedBy,
       differences: byArticle(lines).map(({ quantity }) => quantity),
       ...(round.invoices.length > 0 && { isRecounted: true as const }),

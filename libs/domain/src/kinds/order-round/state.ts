@@ -50,6 +50,8 @@ interface Order {
 
 interface Receipt {
   readonly receivedAt: Instant;
+  /** The time that was recorded first, if it was corrected since. */
+  readonly firstReceivedAt?: Instant;
   readonly recordedBy: PersonId;
   /** The quantities that differ from the order, by article. */
   readonly differences: Map<string, string>;

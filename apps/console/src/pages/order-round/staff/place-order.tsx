@@ -1,6 +1,6 @@
 // The card with which a coordinator places a round's order with the supplier, or goes on without an order.
 import { withQuery } from '../../../address/with-query';
-import { Card, Facts, Field, Form, Hidden, Notice, RestsOn, Stack } from '../../../components';
+import { Card, Facts, Field, Form, Hidden, Input, Notice, RestsOn, Stack } from '../../../components';
 import { useVisit, useMemberVisit, withParameter } from '../../../visit';
 import { describeSums } from '../words';
 import { readRoundUp, type OrderLine, type StaffProps } from './query';
@@ -51,7 +51,9 @@ export function SkipOrder({ roundId }: { readonly roundId: string }) {
         submit={t('round.skip.submit')}
         look="plain"
         then={linkTo('rounds', roundId, 'extras')}
-      />
+      >
+        <Input name="occurredAt" day="start" label={t('field.occurredAt')} />
+      </Form>
     </>
   );
 }

@@ -21,7 +21,7 @@ export const showCorrectedCount: Ask = (form, visit) => (form.has('isFirstCount'
 
 export function ReceiptForm({ round: { id, order, articles, receivedAt, billedAt } }: StaffProps) {
   const visit = useMemberVisit();
-  const { t, linkTo } = visit;
+  const { t, format, linkTo } = visit;
   if (!order) return null;
   const lines = order.lines.filter(({ quantity, received }) => isPositive(quantity) || isPositive(received));
   const unorderedArticles = articles.nodes.filter(({ code }) => !lines.some(({ article }) => article.code === code));
@@ -53,6 +53,13 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt, billedAt
       <FreeGoods lines={lines} articles={[...lines.map(({ article }) => article), ...unorderedArticles]} />
       {isFirstCount && <input type="hidden" name="isFirstCount" value="true" />}
       {!receivedAt && <Input name="occurredAt" label={t('common.arrivedAt')} hint={t('common.arrivedAtHint')} />}
+      {receivedAt && (
+        <Input
+          name="arrivedAt"
+          label={t('common.arrivedAt')}
+          hint={t('purchase.correct.keepsTime', { time: format.dayAndTime(receivedAt) })}
+        />
+      )}
       {billedAt && <Checkbox name="isCorrection">{t('round.receipt.miscounted')}</Checkbox>}
       <Input name="evidence" label={t('round.receipt.photo')} />
       <Row>

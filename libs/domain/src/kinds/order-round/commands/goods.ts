@@ -3,7 +3,8 @@
 // again.
 import { Type } from '@sinclair/typebox';
 import { Map } from 'immutable';
-import { accept, Decimal, described, optional, refuse } from '@jointly/kernel';
+import { accept, Decimal, described, optional, refuse, type Instant } from '@jointly/kernel';
+import { dateRefusal } from '../../../accounts/state/dates';
 import { requiresRole } from '../../../authority';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { withSameFigures } from '../../../framework/replacing';
@@ -22,7 +23,7 @@ import { isWeighed } from '../rules/weighing';
 import { isOrderSkipped, type Round } from '../state';
 import { decimalsRefusal, isNotBusy, linesRefusal, roundCommand, type RoundRule } from './round-command';
 import { valueAtListPrices } from '../rules/order';
-import { listSchema } from '../../../framework/schemas';
+import { instantSchema, listSchema } from '../../../framework/schemas';
 import { byArticle } from '../evolve-hand-outs';
 import { belowReturnedRefusal } from './returns';
 import { withAllotment } from '../evolve';
@@ -49,6 +50,9 @@ const hasValidReceiptLines: RoundRule<{ readonly lines: readonly ArticleQuantity
 ) =>
   linesRefusal(listDeliverableArticles(round, known), lines, 'lines', decimalsRefusal) ??
   amountRefusal(new Decimal(valueAtListPrices(listDeliverableArticles(round, known), lines)), 'lines');
+
+const hasPossibleArrival: RoundRule<{ readonly arrivedAt?: Instant }> = ({ order }, { data, now }) =>
+  dateRefusal(data.arrivedAt, now, order?.orderedAt, 'arrivedAt');
 
 interface Count {
   readonly lines: readonly ArticleQuantity[];
@@ -107,7 +111,7 @@ export const RecordRoundReceipt = roundCommand({
   type: 'RecordRoundReceipt',
   mayBeRecordedLater: true,
   description:
-    'A coordinator or an inspector records what arrived at `occurredAt`, or corrects the count. A correction keeps the first time. A shortage, or a difference in weight, is shared among the baskets, unless goods were handed out or billed already. Goods that come after that go to those who ordered them. One person is enough: another person bills the goods.',
+    'A coordinator or an inspector records what arrived at `occurredAt`, or corrects the count. A correction keeps the time, unless it has `arrivedAt`. A shortage, or a difference in weight, is shared among the baskets, unless goods were handed out or billed already. Goods that come after that go to those who ordered them. One person is enough: another person bills the goods.',
   fields: {
     lines: described(
       Type.Array(articleQuantitySchema, { maxItems: articleLimits.inList, default: [] }),
@@ -118,6 +122,10 @@ export const RecordRoundReceipt = roundCommand({
       'The parts of what arrived that cost nothing. Members share them by their quantities. They replace those of an earlier receipt.',
     ),
     evidence: optional(evidenceSchema, 'The delivery note.'),
+    arrivedAt: optional(
+      instantSchema,
+      'Corrects the time of arrival for the books, savings and participation. Absent or null to keep it. Whether the supplier was on time still goes by the first record.',
+    ),
     isCorrection: optional(
       Type.Boolean(),
       'True if members were billed by a wrong count. The next billing shares freight and other charges again. The goods are shared again too, unless a hand-out says what members took.',
@@ -127,6 +135,7 @@ export const RecordRoundReceipt = roundCommand({
   rules: [
     isOrdered,
     isNotBefore(({ order }: Round) => order?.orderedAt),
+    hasPossibleArrival,
     isNotBusy,
     didNotRecordInvoice,
     hasValidReceiptLines,

@@ -29,7 +29,7 @@ import { unitPriceSchema } from '../../../framework/price';
 import { articleCodeSchema, articleSchema } from '../price-list/article';
 import { goesOn, ofMember, ofRound } from './ordering';
 import { creditedReturnSchema } from './returns';
-import { billedDepositsSchema, billedShelfSchema } from './store';
+import { billedDepositsSchema, billedShelfSchema, datedPartsSchema } from './store';
 
 export const articleQuantitySchema = named(
   'ArticleQuantity',
@@ -60,6 +60,7 @@ export const RoundReceiptRecorded = defineEvent(
     /** The articles that are allotted again. */
     replanned: Type.Array(articleCodeSchema),
     isCorrection: optional(Type.Literal(true), 'The earlier count was wrong, and no goods came late.'),
+    arrivedAt: optional(instantSchema, 'The corrected time of arrival.'),
     evidence: optional(evidenceAbout('supplierId')),
   },
 );
@@ -244,6 +245,7 @@ export const RoundBilled = defineEvent('RoundBilled', 'The members of a round we
   /** Both are absent up to 0.6. */
   deposits: optional(billedDepositsSchema),
   shelf: optional(billedShelfSchema),
+  otherDays: optional(datedPartsSchema, 'The round’s deposits and leftovers that don’t count at `tradedAt`.'),
   /** What this billing changes in the association's own accounts. */
   change: objectSchema({
     borne: moneySchema,
@@ -253,6 +255,7 @@ export const RoundBilled = defineEvent('RoundBilled', 'The members of a round we
     leftovers: optional(moneySchema),
     deposits: optional(moneySchema),
     regained: optional(moneySchema),
+    otherDays: optional(datedPartsSchema),
   }),
 });
 

@@ -2,7 +2,7 @@
 // unless the association is registered for it.
 import { Type, type Static } from '@sinclair/typebox';
 import { optional } from '@jointly/kernel';
-import { objectSchema } from '../../../framework/schemas';
+import { instantSchema, objectSchema, oneOfSchema } from '../../../framework/schemas';
 
 const depositFlows = {
   /** The deposits that the association paid or refunded, less those that members paid or suppliers credited. */
@@ -21,6 +21,14 @@ export const billedDepositsSchema = objectSchema({
   former: optional(objectSchema(depositFlows)),
 });
 export type BilledDeposits = Static<typeof billedDepositsSchema>;
+
+export const datedPartsSchema = Type.Array(
+  objectSchema({
+    kind: oneOfSchema(['leftovers', 'deposits', 'regained']),
+    datedAt: instantSchema,
+    minor: Type.Integer(),
+  }),
+);
 
 export const billedShelfSchema = objectSchema({
   sales: Type.Integer(),

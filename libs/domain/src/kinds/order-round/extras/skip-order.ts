@@ -17,8 +17,9 @@ const hasFinalBaskets: RoundRule = (round, command, known) =>
 
 export const SkipRoundOrder = roundCommand({
   type: 'SkipRoundOrder',
+  mayBeRecordedLater: true,
   description:
-    'A coordinator lets a round go on without an order, after its deadline, also if it has failed since. Baskets get nothing, and members can be billed for goods from the shelf and return empties. One person is enough: nobody owes more because of it.',
+    'A coordinator lets a round go on without an order, after its deadline, also if it has failed since. Baskets get nothing, and members can be billed for goods from the shelf and return empties. Their bills count at `occurredAt`. One person is enough: nobody owes more because of it.',
   allowed: coordinatorsOnly,
   allowedWhenClosed: true,
   rules: [isNotCancelled, isNotOrdered, isNotBusy, hasFinalBaskets],

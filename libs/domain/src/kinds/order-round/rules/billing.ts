@@ -22,6 +22,7 @@ import {
 } from './invoice';
 import { createBasketPricer, calculateMemberBill, keepDeliveredGoods, noSums } from './member-bill';
 import { billsOfBilling, memberBillEvents } from './member-documents';
+import { listOtherDays } from './other-days';
 import { calculateInvoiceWeights, createLineSharer } from './shared-lines';
 import { listReturns, sumWithheld } from './returns';
 import { divideBorneCost, type OwnBook } from './write-off';
@@ -135,14 +136,17 @@ function calculateBilling(round: Round, articles: Articles, book: OwnBook): Omit
   const { supplierTotal, awaited, borne, deposits } = calculateAssociationCost(round, articles, book.account);
   const { fromReserve, shelf } = divideBorneCost(round, bills, borne, book);
   const figures = { sums, borne: money(borne, currency), fromReserve: money(fromReserve, currency), deposits, shelf };
+  const tradeDay = dateTrade([round.receipt?.receivedAt], lastBilling);
+  const { total, change } = listOtherDays(round, figures, book.account, tradeDay.tradedAt);
   return {
     roundId,
     weights,
     members: membersWithChanges,
     supplierTotal: money(supplierTotal, currency),
     ...figures,
-    change: calculateChange(round, figures),
-    ...dateTrade([round.receipt?.receivedAt], lastBilling),
+    change: { ...calculateChange(round, figures), ...(change.length > 0 && { otherDays: change }) },
+    ...tradeDay,
+    ...(total.length > 0 && { otherDays: total }),
     ...(invoiceWeights.length > 0 && { invoiceWeights }),
     ...(awaited !== 0 && { awaited: money(awaited, currency) }),
   };

@@ -1,6 +1,7 @@
 // A deposit is neither a cost nor a gain. What a round pays for deposits beyond what it takes in is a claim of its
 // book, until a supplier's credit in any round settles it. Amounts are in minor units.
 import { clamp } from 'es-toolkit';
+import type { DatedPart } from '../../../accounts/settlement/own-share';
 import type { AccountState } from '../../../accounts/state/account';
 import { sumDepositClaim, sumLostDeposits } from '../../../accounts/state/store';
 import type { FreeLine } from '../events/billing';
@@ -30,6 +31,22 @@ function sumCredits(round: Round, isWanted: (line: FreeLine) => boolean = () => 
     .filter(isWanted)
     .map(({ amount, taxRate }) => ({ minor: -amount.minor, taxRate }));
   return sumInBooks(round, credits);
+}
+
+const isUnmarked = ({ isRebate }: FreeLine): boolean => isRebate === undefined;
+
+/** Lists what the credits on each of the suppliers' papers change in the claim. */
+export function listDepositCredits(round: Round, { settled }: BilledDeposits): DatedPart[] {
+  const sumFirstPapers = (count: number): number => {
+    const roundThen = { ...round, invoices: round.invoices.slice(0, count) };
+    return sumCredits(roundThen, isForEmpties) + Math.min(settled, sumCredits(roundThen, isUnmarked));
+  };
+  if (!round.invoices.some(({ freeLines }) => freeLines?.length)) return [];
+  return round.invoices.map(({ owed }, index) => ({
+    kind: 'deposits',
+    datedAt: owed.invoicedAt,
+    minor: sumFirstPapers(index) - sumFirstPapers(index + 1),
+  }));
 }
 
 const noDeposits: BilledDeposits = { paid: 0, credits: 0, settled: 0, regained: 0 };
@@ -73,7 +90,7 @@ export function calculateDeposits(
 ): BilledDeposits {
   const last = findLastDeposits(round, articles, bills, supplierTotal);
   const paid = sumPaid(round, articles, bills) - sumCredits(round, isForEmpties);
-  const credits = sumCredits(round, ({ isRebate }) => isRebate === undefined);
+  const credits = sumCredits(round, isUnmarked);
   if (!last.former) return settle(last, paid, credits, account);
   const former = { paid: limitToPartOf(last.former.paid, paid), credits: Math.min(last.former.credits, credits) };
   return { ...settle(last, paid - former.paid, credits - former.credits, account), former };

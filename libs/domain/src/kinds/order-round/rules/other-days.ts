@@ -1,0 +1,61 @@
+// A billing counts on the day of its round, with two exceptions. A supplier's credit for empties counts on the day of
+// its paper, and no write-off is taken back before it was made. Amounts are in minor units.
+import { clamp, sumBy, uniq } from 'es-toolkit';
+import { groupBy, latest, sumMinor, type Instant } from '@jointly/kernel';
+import type { DatedPart } from '../../../accounts/settlement/own-share';
+import type { AccountState } from '../../../accounts/state/account';
+import { requireItemDate, signedAmountLeft, type Item } from '../../../accounts/state/items';
+import { listLostDeposits, listOtherLeftovers } from '../../../accounts/state/store';
+import type { RoundData } from '../events';
+import type { Round } from '../state';
+import { listDepositCredits } from './deposit-claim';
+
+type Figures = Required<Pick<RoundData<'RoundBilled'>, 'deposits' | 'shelf'>>;
+
+/** Takes an amount back as early as it can from a day on, so that the write-offs are below zero on no day. */
+function takeBack(writeOffs: readonly Item[], amount: number, from: Instant) {
+  if (amount <= 0) return [];
+  const days = uniq(writeOffs.map((item) => latest(from, requireItemDate(item)))).sort();
+  const balances = days.map((day) =>
+    sumBy(writeOffs, (item) => (requireItemDate(item) <= day ? signedAmountLeft(item) : 0)),
+  );
+  const takenBy = (index: number) => (index < 0 ? 0 : clamp(Math.min(...balances.slice(index)), 0, amount));
+  return days.map((datedAt, index) => ({ datedAt, minor: takenBy(index) - takenBy(index - 1) }));
+}
+
+/** Leaves one part for each kind and day, and none of zero. */
+function subtractParts(parts: readonly DatedPart[], earlierParts: readonly DatedPart[]): DatedPart[] {
+  const signedParts = [...parts, ...earlierParts.map((part) => ({ ...part, minor: -part.minor }))];
+  return [...groupBy(signedParts, ({ kind, datedAt }) => `${kind} ${datedAt}`).values()]
+    .flatMap((group) => (group[0] ? { ...group[0], minor: sumMinor(group) } : []))
+    .filter(({ minor }) => minor !== 0);
+}
+
+function listRecovered({ roundId: id }: Round, { shelf }: Figures, account: AccountState, tradedAt: Instant) {
+  if (shelf.recovered === 0) return [];
+  const writeOffs = listOtherLeftovers(account, { kind: 'orderRound', id });
+  return takeBack(writeOffs, shelf.recovered - shelf.unsold, tradedAt).map(({ datedAt, minor }): DatedPart => ({
+    kind: 'leftovers',
+    datedAt,
+    minor: -minor,
+  }));
+}
+
+/** Lists the round's parts that count on other days (`total`), and what this billing posts on those days (`change`). */
+export function listOtherDays(round: Round, figures: Figures, account: AccountState, tradedAt: Instant | undefined) {
+  if (!tradedAt) return { total: [], change: [] };
+  const isOnOtherDay = ({ datedAt, minor }: DatedPart) => datedAt !== tradedAt && minor !== 0;
+  const credits = listDepositCredits(round, figures.deposits);
+  const total = [...credits, ...listRecovered(round, figures, account, tradedAt)].filter(isOnOtherDay);
+  const change = subtractParts(total, round.billing?.otherDays ?? []);
+
+  const amount = figures.deposits.regained - (round.billing?.deposits?.regained ?? 0);
+  if (amount === 0) return { total, change };
+  const newCredits = change.filter(({ kind, minor }) => kind === 'deposits' && minor < 0);
+  const creditedAt = newCredits.map(({ datedAt }) => datedAt).reduce(latest, tradedAt);
+  const regained = takeBack(listLostDeposits(account), amount, creditedAt).map((part): DatedPart => ({
+    kind: 'regained',
+    ...part,
+  }));
+  return { total, change: [...change, ...regained.filter(isOnOtherDay)] };
+}
