@@ -83,6 +83,7 @@ describe('A time in a command that must not lie in the future', () => {
       'RecordInvoice.invoicedAt',
       'RecordPastUse.endsAt',
       'RecordRoundInvoice.invoicedAt',
+      'RecordRoundReceipt.arrivedAt',
       'RecordSaleCost.incurredAt',
       'RecordSaleDeliveries.weighedAt',
       'RecordSaleDelivery.weighedAt',
