@@ -2029,6 +2029,7 @@ export const forms = {
     { name: 'total', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
   ] as Fields,
   recordRoundReceipt: [
+    { name: 'arrivedAt', type: 'DateTime' },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'freeGoods', type: 'ArticleQuantityInput', isList: true, fields: ArticleQuantityInput },
     { name: 'isCorrection', type: 'Boolean' },
@@ -2465,6 +2466,7 @@ export const forms = {
     { name: 'closesAt', type: 'DateTime', isRequired: true },
   ] as Fields,
   skipRoundOrder: [
+    { name: 'occurredAt', type: 'DateTime' },
     { name: 'roundId', type: 'ID', isRequired: true },
   ] as Fields,
   stateConflictOfInterest: [
