@@ -1,6 +1,6 @@
 // The name, address and tax number that invoices state for the seller or a buyer.
 import { graphql } from '../../../api/graphql';
-import { Card, Field, Form, Input, Row } from '../../../components';
+import { Card, Field, Form, Input, Row, type WithChildren } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { firmShown, useVisit, type MemberVisit } from '../../../visit';
 import { loadSaleBuyerDetails } from './sale-buyer-details';
@@ -32,13 +32,13 @@ const buyerDocument = graphql(`
   }
 `);
 
-interface DetailsProps {
+interface DetailsProps extends Partial<WithChildren> {
   readonly title: string;
-  readonly details: Invoice['seller'] & { readonly taxNote?: string | null };
+  readonly details: Invoice['seller'];
   readonly form: Pick<Parameters<typeof Form>[0], 'mutation' | 'values'>;
 }
 
-function DetailsForm({ title, details, form }: DetailsProps) {
+function DetailsForm({ title, details, form, children }: DetailsProps) {
   const { t, address } = useVisit();
   return (
     <Card title={title}>
@@ -51,9 +51,7 @@ function DetailsForm({ title, details, form }: DetailsProps) {
         <Input name="legalName" value={details.name} />
         <Input name="address" type="textarea" value={details.address} />
         <Input name="taxNumber" label={t('invoices.taxNumber')} value={details.taxNumber} />
-        {form.mutation === 'setSellerDetails' && (
-          <Input name="taxNote" hint={t('invoices.details.taxNoteHint')} value={details.taxNote} maxLength={300} />
-        )}
+        {children}
       </Form>
     </Card>
   );
@@ -89,7 +87,14 @@ async function loadSellerForm(visit: MemberVisit, book: string | null) {
           title={t('invoices.details.seller')}
           details={sellerDetails}
           form={{ mutation: 'setSellerDetails', values: { book: book ?? undefined } }}
-        />
+        >
+          <Input
+            name="taxNote"
+            hint={t('invoices.details.taxNoteHint')}
+            value={sellerDetails.taxNote}
+            maxLength={300}
+          />
+        </DetailsForm>
       )}
       {!book && (
         <Card title={t('invoices.details.buyers')}>
