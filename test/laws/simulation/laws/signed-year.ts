@@ -1,10 +1,19 @@
 // Law 9, for closed years. An auditor recomputes each signed statement, and is told the savings that members see.
-import { Explained, LateEntries, limitToScope, readExportFigures, Verification } from '@jointly/audit';
-import { allChecks, type AuditInput, type Entry, type VisibleScope } from '@jointly/audit';
+import {
+  Explained,
+  LateEntries,
+  limitToScope,
+  readExportFigures,
+  Verification,
+  allChecks,
+  type AuditInput,
+  type Entry,
+  type VisibleScope,
+} from '@jointly/audit';
 import { entriesOf } from '@jointly/audit/testing';
 import { CloseYear, getAccountingDate } from '@jointly/domain';
 import { etb, testAssociation, type World } from '@jointly/domain/testing';
-import { daysAfter, ifSet, type Instant } from '@jointly/kernel';
+import { daysAfter, ifSet, type Instant, type RecordedEvent } from '@jointly/kernel';
 import {
   AccountQueries,
   accounts,
@@ -89,13 +98,23 @@ function requireRecomputed({ scope, inputs, statementCount }: Export): void {
   if (!scope.start) requireSame(`${subject}, the balances that hidden events change`, givenAccounts, []);
 }
 
-/** A shown posting of the next year can only be a bill, a write-off or a fee of a joint action, before the closing. */
+const isOfBuyer = ({ data }: RecordedEvent): boolean => {
+  const { party, action } = data as { party?: { kind: string }; action?: { id: string } };
+  return party?.kind === 'SUPPLIER' && /^(recorded_)?sale_/.test(action?.id ?? '');
+};
+
+/**
+ * A shown posting of the next year can only be a bill, a write-off or a fee of a joint action, or the payment of a buyer
+ * on which a gain depends. It must have come before the closing.
+ */
 function requireNextYearHidden({ scope: { end }, inputs }: Export): void {
   const events = inputs.flatMap((input) => (input.is === 'event' ? (input.entry.event ?? []) : []));
   for (const [index, event] of events.entries()) {
     if (!end || event.type !== 'ItemPosted' || event.recordedAt < end) continue;
     const { kind, action, itemId } = event.data;
-    const isOfAction = kind === 'WRITE_OFF' || (kind !== 'PAYMENT' && action !== undefined);
+    const isBuyersPayment =
+      kind === 'PAYMENT' && events.some((bill) => bill.stream === event.stream && isOfBuyer(bill));
+    const isOfAction = kind === 'WRITE_OFF' || isBuyersPayment || (kind !== 'PAYMENT' && action !== undefined);
     requireThat(getAccountingDate(event) < end || isOfAction, `${itemId as string} of the next year is shown.`);
     const lastChange = events.findLastIndex(
       ({ type, data }) =>
