@@ -1,21 +1,12 @@
 import { pick } from 'es-toolkit';
-import { addMoney, money, subtractMoney, type Money } from '@jointly/kernel';
+import { addMoney, subtractMoney } from '@jointly/kernel';
+import { postSupplierInvoice, postVoidedInvoice } from '../../billing/supplier-invoice';
 import { defineSettlement } from '../../accounts/settlement/trade-day';
 import type { AccountEvent, Action } from '../../accounts/events';
-import {
-  postCredit,
-  memberParty,
-  noteWaiver,
-  itemsWithNewStatus,
-  postDebt,
-  supplierParty,
-  postCancellation,
-  postTransfer,
-} from '../../accounts/settlement/postings';
+import { memberParty, noteWaiver, itemsWithNewStatus, postDebt } from '../../accounts/settlement/postings';
 import { wholeBillId } from '../../accounts/state/item-ids';
 import type { ByEnterprise } from '../../framework/lookups';
 import type { Reaction } from '../../framework/process-manager';
-import { associationBook } from '../../framework/streams';
 import { postOwnShare } from '../../accounts/settlement/own-share';
 import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
 
@@ -27,22 +18,13 @@ import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
 export const settlementProcess = defineSettlement<BulkPurchaseEvent | AccountEvent>(
   'settlement',
   {
-    InvoiceRecorded: ({ data }) => {
-      const { credits: undoes, awaitsApproval } = data;
-      return awaitsApproval ? [] : [...postInvoice(data, undoes), ...continuePurchase(data)];
-    },
-    InvoiceApproved: ({ data }) => [...postInvoice(data, data.credits), ...continuePurchase(data)],
-    InvoiceVoided: ({ data }) => {
-      const { purchaseId, supplierId, invoiceId: undoes, awaitsApproval } = data;
-      const cancellation = { itemId: `${undoes}_void`, action: purchaseAction(purchaseId), undoes };
-      // An invoice that still awaited approval was never posted, so there is nothing to reverse.
-      if (awaitsApproval) return continuePurchase(data);
-      return [
-        ...postCancellation(supplierParty(supplierId), cancellation),
-        ...postInternalTransfers(data, -1),
-        ...continuePurchase(data),
-      ];
-    },
+    InvoiceRecorded: ({ data }) => (data.awaitsApproval ? [] : postInvoice(data)),
+    InvoiceApproved: ({ data }) => postInvoice(data),
+    // An invoice that still awaited approval was never posted, so there is nothing to reverse.
+    InvoiceVoided: ({ data }) => [
+      ...(data.awaitsApproval ? [] : postVoidedInvoice(purchaseAction(data.purchaseId), data)),
+      ...continuePurchase(data),
+    ],
     // `goesOn` is set if more members get money back than fit in one append.
     PrepaymentChanged: ({ data }) => {
       const { purchaseId, enterpriseId, itemId, amount, dueAt, goesOn } = data;
@@ -107,52 +89,10 @@ function updateWaiver({ data }: { readonly data: OfPurchase & ByEnterprise }): R
   return noteWaiver(data.enterpriseId, purchaseAction(data.purchaseId));
 }
 
-/** Posts what is owed to the supplier. A credit note has a negative total, and `undoes` names its invoice. */
-const postInvoice = (invoice: OwedInvoice, undoes?: string): Reaction[] => {
-  const { purchaseId, supplierId, invoiceId: itemId, number: document, total: amount, dueAt } = invoice;
-  const foreignAmountField = invoice.foreignAmount && amount.minor > 0 && { foreignAmount: invoice.foreignAmount };
-  const debt = {
-    itemId,
-    action: purchaseAction(purchaseId),
-    amount,
-    dueAt,
-    undoes,
-    document,
-    ...pick(invoice, ['formerDocuments']),
-  };
-  const isFromAssociation = supplierId === associationBook;
-  if (isFromAssociation) return postInternalTransfers(invoice);
-  const supplierPostings = postCredit(supplierParty(supplierId), { ...debt, ...foreignAmountField });
-  return [...supplierPostings, ...postInternalTransfers(invoice)];
-};
-
-/**
- * Posts an invoice's transfers between the buyer's own accounts, from the account `against` to the account `to`. If
- * the association itself is the supplier, the invoice is its fee, which is posted against its reserve. Tax that the
- * association gets back (`recovered`) is taken out of the purchase's costs. A `sign` of -1 reverses these transfers.
- */
-function postInternalTransfers(invoice: OwedInvoice | VoidedInvoice, sign: 1 | -1 = 1): Reaction[] {
-  const { purchaseId, supplierId, invoiceId: id, total, recovered } = invoice;
-  const suffix = sign > 0 ? '' : '_void';
-  const transferFields = ({ minor, currency }: Money) => ({
-    action: purchaseAction(purchaseId),
-    amount: money(sign * minor, currency),
-  });
-  const postings: Reaction[] = [];
-  const isFromAssociation = supplierId === associationBook;
-  if (isFromAssociation) {
-    const fee = { itemId: `${id}_fee${suffix}`, ...transferFields(total), against: 'reserve', to: 'action' };
-    postings.push(...postTransfer(fee));
-  }
-  if (recovered) {
-    const taxRefund = { itemId: `${id}_tax${suffix}`, ...transferFields(recovered), against: 'action', to: 'tax' };
-    postings.push(...postTransfer(taxRefund));
-  }
-  return postings;
-}
-
-type VoidedInvoice = RecordedBulkPurchaseEvent<'InvoiceVoided'>['data'];
-type OwedInvoice = RecordedBulkPurchaseEvent<'InvoiceApproved' | 'InvoiceRecorded'>['data'];
+const postInvoice = (invoice: RecordedBulkPurchaseEvent<'InvoiceApproved' | 'InvoiceRecorded'>['data']) => [
+  ...postSupplierInvoice(purchaseAction(invoice.purchaseId), invoice),
+  ...continuePurchase(invoice),
+];
 
 /**
  * Sends `ContinuePurchase` once for each of the `parts`, the appends that the members' events of a decision need. The

@@ -1,20 +1,12 @@
 import { money, partId, sumMinor } from '@jointly/kernel';
+import { postSupplierInvoice, postVoidedInvoice } from '../../billing/supplier-invoice';
 import { defineSettlement } from '../../accounts/settlement/trade-day';
 import type { Action } from '../../accounts/events';
-import {
-  memberParty,
-  noteWaiver,
-  postCancellation,
-  postCredit,
-  postDebt,
-  postTransfer,
-  supplierParty,
-} from '../../accounts/settlement/postings';
+import { memberParty, noteWaiver, postDebt } from '../../accounts/settlement/postings';
 import type { Reaction } from '../../framework/process-manager';
 import { postOwnShare } from '../../accounts/settlement/own-share';
 import type { AgreementEvent } from './agreement/events';
 import type { RoundData, RoundEvent } from './events';
-import type { Owed } from './events/billing';
 import { isApartFromBill } from './rules/refunds';
 
 /**
@@ -33,9 +25,15 @@ export const roundSettlementProcess = defineSettlement<RoundEvent | AgreementEve
   OrderRoundCancelled: ({ data }) => countOrder(data),
   ArticleAllotted: ({ data }) => continueIfUnfinished(data),
   // An invoice with `grounds` for approval is owed only once it is approved.
-  RoundInvoiceRecorded: ({ data }) => [...(data.grounds.length > 0 ? [] : postInvoice(data)), ...countOrder(data)],
-  RoundInvoiceApproved: ({ data }) => postInvoice(data),
-  RoundInvoiceVoided: ({ data }) => [...(data.wasOwed ? postVoiding(data) : []), ...countOrder(data)],
+  RoundInvoiceRecorded: ({ data }) => [
+    ...(data.grounds.length > 0 ? [] : postSupplierInvoice(actionOf(data), data)),
+    ...countOrder(data),
+  ],
+  RoundInvoiceApproved: ({ data }) => postSupplierInvoice(actionOf(data), data),
+  RoundInvoiceVoided: ({ data }) => [
+    ...(data.wasOwed ? postVoidedInvoice(actionOf(data), data) : []),
+    ...countOrder(data),
+  ],
   RoundBilled: ({ data }) => postOwnShare(actionOf(data), data.billingId, data.change),
   RoundMemberBilled: ({ data }) => [
     ...postCancelledRefunds(data),
@@ -105,33 +103,3 @@ function postCancelledRefunds(data: RoundData<'RoundMemberBilled'>): Reaction[] 
     });
   });
 }
-
-/** Cancels a supplier's invoice or credit note and its recovered tax. */
-function postVoiding(owed: Owed): Reaction[] {
-  const { supplierId, invoiceId, recovered } = owed;
-  const cancellation = { itemId: `${invoiceId}_void`, action: actionOf(owed), undoes: invoiceId };
-  return [
-    ...postCancellation(supplierParty(supplierId), cancellation),
-    ...postRecoveredTax(owed, `${invoiceId}_tax_void`, -recovered.minor),
-  ];
-}
-
-/** A credit note is posted as the opposite of an invoice. */
-function postInvoice(owed: Owed): Reaction[] {
-  const { invoiceId: itemId, number: document, total: amount, credits: undoes, dueAt } = owed;
-  const item = { itemId, action: actionOf(owed), amount, dueAt, undoes, document };
-  return [
-    ...postCredit(supplierParty(owed.supplierId), item),
-    ...postRecoveredTax(owed, `${itemId}_tax`, owed.recovered.minor),
-  ];
-}
-
-/** Tax that the association gets back is no cost of the round. */
-const postRecoveredTax = (owed: Owed, itemId: string, minor: number): Reaction[] =>
-  postTransfer({
-    itemId,
-    action: actionOf(owed),
-    amount: money(minor, owed.total.currency),
-    against: 'action',
-    to: 'tax',
-  });
