@@ -4,7 +4,7 @@ import type { ReadModels } from '@jointly/installation';
 import { daysAfter, sumMinor } from '@jointly/kernel';
 import { mapAsync } from 'es-toolkit';
 import { readRecordedSavings } from '../../apps/api/src/features/programme/recorded-savings';
-import { lookAt } from '../../libs/read-models/src/testing/look-at';
+import { withFigures } from '../laws/simulation/figures';
 
 it('A recorded sale that 0.6 counted while it was unpaid counts only once over all quarters', async () => {
   const rows = [1, 2].map((number) => ({ enterpriseId: memberId(number), quantity: '500' }));
@@ -22,7 +22,8 @@ it('A recorded sale that 0.6 counted while it was unpaid counts only once over a
   const quarters = [-1, 89, 179].map((day) => ({ from: daysAfter(start, day), until: daysAfter(start, day + 90) }));
   const clock = { now: () => daysAfter(start, 300) };
   const cache = { answer: (_model: string, _question: string, read: () => unknown) => read() };
-  const saved = await lookAt(story, ({ results, directory }) =>
+  const directory = { association: () => Promise.resolve({ currency: 'ETB' }) };
+  const saved = await withFigures(world, ({ results }) =>
     mapAsync(quarters, (quarter) =>
       readRecordedSavings(quarter, { results, directory, clock, cache } as unknown as ReadModels),
     ),

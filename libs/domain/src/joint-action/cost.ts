@@ -5,7 +5,6 @@ import { refusal, noSuch } from '../framework/refusals';
 import { idSchema, instantSchema } from '../framework/schemas';
 import type { ActionRule } from '../joint-action/commands-on';
 import type { Map } from 'immutable';
-import { dateRefusal } from '../accounts/state/dates';
 
 /** A cost that one person recorded. It may wait for another person, and it can be voided. */
 export interface JudgedCost {
@@ -32,7 +31,7 @@ export const incurredAtField = {
 };
 
 export const isIncurredByNow: ActionRule<unknown, { readonly incurredAt?: Instant }> = (_action, { data, now }) =>
-  dateRefusal(data.incurredAt, now, undefined, 'incurredAt');
+  data.incurredAt && data.incurredAt > now ? refusal('OCCURRED_IN_THE_FUTURE', { field: 'incurredAt' }) : undefined;
 
 const notFound = noSuch('cost', 'costId');
 

@@ -19,7 +19,7 @@ const grade = 'ordinary';
 const sellers = members.slice(0, 3);
 const pricedAt = (amount: string) => ({ prices: [{ grade, unitPrice: price(amount) }], evidence: paper });
 
-export function openSale(play: Play, knownBuyer?: ReturnType<typeof knownBuyerAt>): string {
+function openSale(play: Play, knownBuyer?: ReturnType<typeof knownBuyerAt>): string {
   const terms: domain.SaleTerms = {
     target: kg(200),
     grades: [grade],

@@ -5,7 +5,7 @@ import { askAboutBudgetLines, askAboutCostPerMember } from '../../parts/prices-a
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { askAboutWaitingCorrection } from '../../parts/corrections/waiting-correction';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
-import { askAboutYear } from '../money/payments/long-ago';
+import { askAboutYear } from '../../parts/money/long-ago';
 import { noteRenamedLines } from './budget';
 import { askAboutSecondCost } from './questions';
 

@@ -1,6 +1,6 @@
 // The rules of this folder's forms. forms/define-form.ts says which forms need a line here.
 import { defineForm } from '../../forms/define-form';
-import { askAboutYear } from '../money/payments/long-ago';
+import { askAboutYear } from '../../parts/money/long-ago';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { askAboutWaitingCorrection } from '../../parts/corrections/waiting-correction';

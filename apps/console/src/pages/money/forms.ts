@@ -9,7 +9,7 @@ import { fitPaymentToParty, keepRecordedMoment, keepRecordedPaper } from './corr
 import { dateMistakeLikeItsEntry } from './items/item-forms';
 import { askAboutIncomeOrExpense, askAboutPayment, askAboutTransfer } from './payments/doubts';
 import { askAboutDate } from './payments/late-entry';
-import { askAboutYear } from './payments/long-ago';
+import { askAboutYear } from '../../parts/money/long-ago';
 import { askAboutAmount } from './payments/owed';
 import { askAboutCountInBank, requireTickForUnpaid } from './payments/own-entries';
 import { askAboutTickedPayments, askAboutTickedYears, requireTickedDays, requireTickedPayment } from './ticking/checks';

@@ -3,7 +3,7 @@ import { defineForm } from '../../forms/define-form';
 import { askAboutDueDate, keepRecordedDueDate } from '../../forms/due-date';
 import { requireShown } from '../../parts/lists/load-list';
 import { askAboutArticlePrices } from '../../parts/prices-alone/questions';
-import { askAboutYear } from '../money/payments/long-ago';
+import { askAboutYear } from '../../parts/money/long-ago';
 import { refuseEmptyBasket, sendAsPhoneOrder } from './basket/editor';
 import { mergeSentBasket } from './basket/merge-sent.query';
 import { forgetUnsaved } from './basket/unsaved';

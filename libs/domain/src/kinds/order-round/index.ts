@@ -41,7 +41,7 @@ export * from './price-list/price-list';
 export { refusal as roundRefusal } from './refusals';
 export * from './repeating/commands';
 export * from './repeating/rhythm';
-export { calculateBillDifferences, calculateRoundBills, calculateAssociationCost } from './rules/billing';
+export { calculateBillDifferences, calculateAssociationCost } from './rules/billing';
 export type { BasketCorrection } from './rules/corrected-basket';
 export { calculateEmptiesRefund, readEmptiesEntry, type EmptiesInput } from './rules/empties-entry';
 export { cutToLimit } from './rules/article-limits';

@@ -5,7 +5,7 @@ import { readText } from '../../../forms/form-text';
 import { fieldsAfter, toForm } from '../../../forms/requests';
 import { unclear } from '../../../texts/typed';
 import { askAboutDate } from '../payments/late-entry';
-import { askAboutYear } from '../payments/long-ago';
+import { askAboutYear } from '../../../parts/money/long-ago';
 import { askAboutAmount } from '../payments/owed';
 
 const singlePrefix = 'payments.0.';

@@ -1,9 +1,9 @@
 // Asks about an entry whose date looks like a mistyped year.
 import { days } from '@jointly/kernel';
-import type { Ask } from '../../../forms/define-form';
-import { readText } from '../../../forms/form-text';
-import { question } from '../../../forms/questions';
-import { shift } from '../../../texts/moments';
+import type { Ask } from '../../forms/define-form';
+import { readText } from '../../forms/form-text';
+import { question } from '../../forms/questions';
+import { shift } from '../../texts/moments';
 
 const longAgo = days(300);
 
