@@ -129,7 +129,8 @@ describe('A use of December that was entered in January', () => {
 test('A late entry that builds on a hidden one is left out only of its own machine’s page, which says so', async () => {
   await enter('reopenYear', { yearEndsAt: middleYear.end, reason: 'A cost has the wrong date.' });
   const cost = { assetId: secondPress, category: 'ENERGY', variable: true, amount: birr(25), evidence };
-  const { costId } = await enter('recordAssetCost', cost, 'costId');
+  const { costId: hiddenId } = await enter('recordAssetCost', { ...cost, amount: birr(52) }, 'costId');
+  const { costId } = await enter('recordAssetCost', { ...cost, corrects: hiddenId }, 'costId');
   await enter('recordAssetCost', { ...cost, corrects: costId, occurredAt: '2027-12-20T08:00:00Z' });
   expect(await read(auditor, `equipment/${press}`)).toMatch(/are included.*2 uses/);
   expect(await read(auditor, `equipment/${secondPress}`)).toMatch(/left out here.*See the savings with late entries/);

@@ -1,5 +1,7 @@
 // Cases in which the ways once disagreed, with figures that were calculated from their papers.
-import { memberId } from '@jointly/domain/testing';
+import { RecordSaleDelivery } from '@jointly/domain';
+import { memberId, paper } from '@jointly/domain/testing';
+import { instant } from '@jointly/kernel';
 import { itWith } from '../../storage/faults/real-faults';
 import { requireSameByEachWay } from './laws/any-way';
 import { asRecord } from './laws/any-way/as-record';
@@ -7,6 +9,9 @@ import { asRound } from './laws/any-way/as-round';
 import { noExtras, type Case } from './laws/any-way/cases';
 import { requireHledgerAgrees } from './laws/any-way/journal';
 import { playCase } from './laws/any-way/playing';
+import { longWay } from './laws/any-way/long-way';
+import { listEvents } from './deeds/records';
+import { saleOf } from './moves/sale-state';
 
 const twoRows = (quantity: number, amount: number) =>
   [1, 2].map((number) => ({ enterpriseId: memberId(number), quantity, amount }));
@@ -88,5 +93,18 @@ itWith(['hledger'], 'hledger finds the tax and fees of a round and a recorded sa
   // Each member pays a fee of 5.50 with 1.05 of tax. The buyer pays in January.
   expect(first).toMatchObject({ tax: '-122.10 ETB', fees: '-71.00 ETB', 'party:supplier_buyer': '1320.00 ETB' });
   expect(second).toMatchObject({ tax: '-122.10 ETB', results: '-71.00 ETB', bank: '50193.10 ETB' });
+  expect(second).not.toHaveProperty('fees');
+});
+
+itWith(['hledger'], 'hledger finds a sale in the year to which its weighing is corrected', async () => {
+  const play = playCase({ ...cocoa, day: '2027-01-05' }, longWay.SALE);
+  const { saleId } = listEvents(play.world, 'SaleLotJudged')[0]!.data;
+  const slip = { saleId, weighedAt: instant('2026-12-17T08:00:00Z'), evidence: paper };
+  play.step('the day is corrected', () => {
+    for (const [corrects, { enterpriseId, grade, quantity }] of saleOf(play, saleId).deliveries)
+      play.officer(RecordSaleDelivery, { ...slip, corrects, enterpriseId, grade, quantity });
+  });
+  const [first, second] = await requireHledgerAgrees(play);
+  expect(first).toMatchObject({ tax: '-120.00 ETB', fees: '-60.00 ETB', 'party:supplier_buyer': '1320.00 ETB' });
   expect(second).not.toHaveProperty('fees');
 });

@@ -20,10 +20,10 @@ export class ClosedYears {
 
   take(recorded: RecordedEvent): void {
     const event = recorded as RecordedEvent<AccountEvent | YearEvent>;
-    if (event.type !== 'ItemPosted' && event.type !== 'YearClosed') return;
+    if (event.type !== 'ItemPosted' && event.type !== 'ItemRedated' && event.type !== 'YearClosed') return;
     const { book = associationBook } = event.data;
     const postings = getOrAdd(this.postings, book, () => []);
-    if (event.type === 'ItemPosted') {
+    if (event.type !== 'YearClosed') {
       postings.push({ date: getAccountingDate(event), lines: event.data.lines });
       return;
     }

@@ -1,6 +1,6 @@
 import { balancesOfYear, feeLines, getAccountingDate, isChangeByDispute, localTime } from '@jointly/domain';
 import type { AccountEvent, Balances, EntryLine } from '@jointly/domain';
-import { addTo, ifSet, instant, parseStreamId, sumMinor, type Instant, type RecordedEvent } from '@jointly/kernel';
+import { addTo, instant, parseStreamId, sumMinor, type Instant, type RecordedEvent } from '@jointly/kernel';
 import { Debts } from './debts';
 import { isBeforeCut, type Column, type Cut, type SignedStatement } from './signed';
 import type { ColumnSums } from './sums';
@@ -33,12 +33,11 @@ export class ReplayedBook {
 
   take(event: RecordedEvent<AccountEvent>, sequence: number): void {
     this.debts.take(event, sequence);
-    if (event.type !== 'ItemPosted') return;
-    const { itemId, lines, action, undoes } = event.data;
+    if (event.type !== 'ItemPosted' && event.type !== 'ItemRedated') return;
+    const { itemId, lines, action } = event.data;
     this.postings.push({ sequence, date: getAccountingDate(event), itemId, lines });
     if (action) this.actionIds.add(action.id);
-    if (isChangeByDispute({ itemId, ...ifSet({ undoes }) }))
-      this.mediatedIds.add(`${itemId}_loss`).add(`${itemId}_tax`);
+    if (isChangeByDispute(event.data)) this.mediatedIds.add(`${itemId}_loss`).add(`${itemId}_tax`);
   }
 
   sumColumn({ opening, closing, isGross }: Column): ColumnSums {

@@ -1,5 +1,5 @@
-import { dateOpenAmounts, getAccountingDate, paymentOfDifference } from '@jointly/domain';
-import type { AccountEvent, DatedItem, MatchingEvent, RecordedAccountEvent } from '@jointly/domain';
+import { dateOpenAmounts, getAccountingDate, paymentOfDifference, redateOpenAmounts } from '@jointly/domain';
+import type { AccountEvent, DatedItem, MatchingEvent, OpenLedger, RecordedAccountEvent } from '@jointly/domain';
 import { addTo, orThrow, type Instant, type RecordedEvent } from '@jointly/kernel';
 import { isBeforeCut, type Cut } from './signed';
 
@@ -19,6 +19,7 @@ export class Debts {
     if (event.revision !== (this.nextRevisions.get(event.stream) ?? 0)) return;
     this.nextRevisions.set(event.stream, event.revision + 1);
     if (event.type === 'ItemEntered' || event.type === 'ItemPosted') this.noteItem(event);
+    if (event.type === 'ItemRedated') this.noteNewDate(event, sequence);
     if ('standing' in event.data) this.noteOpenAmounts(event as MatchingEvent, sequence);
   }
 
@@ -55,12 +56,24 @@ export class Debts {
   }
 
   private noteOpenAmounts(event: MatchingEvent, sequence: number): void {
-    const updateItem = (id: string, change: Partial<Item>) => this.items.set(id, { ...this.getItem(id), ...change });
-    dateOpenAmounts(event, {
+    dateOpenAmounts(event, this.openLedger(sequence));
+    for (const { itemId, open } of event.data.standing) this.updateItem(itemId, { openMinor: open });
+  }
+
+  private noteNewDate(event: RecordedAccountEvent<'ItemRedated'>, sequence: number): void {
+    redateOpenAmounts(event, this.openLedger(sequence));
+    this.updateItem(event.data.itemId, { ownDate: event.data.datedAt });
+  }
+
+  private updateItem(id: string, change: Partial<Item>): void {
+    this.items.set(id, { ...this.getItem(id), ...change });
+  }
+
+  private openLedger(sequence: number): OpenLedger {
+    return {
       getItem: (id) => this.getItem(id),
-      updateItem,
+      updateItem: (id, dates) => this.updateItem(id, dates),
       addChange: (id, minor, date) => this.changes.push({ id, minor, date, sequence }),
-    });
-    for (const { itemId, open } of event.data.standing) updateItem(itemId, { openMinor: open });
+    };
   }
 }

@@ -120,7 +120,7 @@ export class LateEntries {
     const paidAt = event.type.startsWith('PaymentEvidence') && this.paymentDates.get(event.data['itemId']);
     if (paidAt) return isWithin(period, paidAt);
     if (openFrom && openFrom >= period.end) return false;
-    if (event.type === 'ItemPosted' || event.type === 'ItemEntered') {
+    if (event.type === 'ItemPosted' || event.type === 'ItemEntered' || event.type === 'ItemRedated') {
       const date = getAccountingDate(event);
       if (isWithin(period, latest(date, openFrom ?? date))) return true;
       // Only a buyer's payment changes savings.

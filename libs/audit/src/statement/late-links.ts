@@ -19,8 +19,9 @@ const inStream = ({ stream }: RecordedEvent, ids: readonly unknown[]): string[] 
 function listLinks({ event, proposalIds }: Candidate): string[] {
   const { type, data, metadata } = event;
   const correction = type === 'ItemPosted' && data['undoes'] && `replaces ${data['undoes'] as string}`;
+  const movedItem = type === 'ItemRedated' && `dates ${data['itemId'] as string}`;
   const ids = isOfAccount(event)
-    ? [data['itemId'], correction]
+    ? [data['itemId'], correction, movedItem]
     : [metadata.commandId, data['bookingId'], ...proposalIds];
   return [metadata.causationId, ...inStream(event, ids)];
 }
@@ -28,6 +29,7 @@ function listLinks({ event, proposalIds }: Candidate): string[] {
 /** Lists the keys by which an event is reached. One command can enter things of both years, so dates come first. */
 function listKeys({ event, belongs, proposalIds }: Candidate): string[] {
   const { eventId, type, data, metadata } = event;
+  if (type === 'ItemPosted' || type === 'ItemRedated') return inStream(event, [`dates ${data['itemId'] as string}`]);
   if (isOfAccount(event)) {
     const isEntryOrPaper = type === 'ItemEntered' || type === 'ItemRejected' || type.startsWith('PaymentEvidence');
     const correction = data['replaces'] && `replaces ${data['replaces'] as string}`;

@@ -43,7 +43,8 @@ export function checkEvent(
   // `lines` is the double entry, `matches` are changes of matches, and `standing` is the new status of affected items.
   const { lines = [], matches = [], standing = [] } = event.data as Partial<Posting>;
   const linesOfParty = lines.filter(({ account }) => account === `party:${state.whose.party.id}`);
-  const balance = before.balance + sumMinor(linesOfParty);
+  // The two steps that move an item to another day cancel each other out.
+  const balance = before.balance + (event.type === 'ItemRedated' ? 0 : sumMinor(linesOfParty));
   // `matched` is a map of Immutable.js, so `set` returns a changed copy.
   let { matched } = before;
   for (const { debit, credit, minor } of matches)

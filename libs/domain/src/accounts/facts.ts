@@ -23,6 +23,7 @@ export const accountFacts: FactTable<AccountState, AccountEvent> = {
   ItemRejected: factsAboutChangedItems,
   AdvancesFreed: factsAboutChangedItems,
   ItemDisputed: factsAboutChangedItems,
+  ItemRedated: noFacts,
   ReductionReplaced: noFacts,
   PaymentEvidenceAdded: noFacts,
   PaymentEvidenceConfirmed: (_before, { data: { itemId }, association }, account, timeZone) =>

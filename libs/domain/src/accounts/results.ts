@@ -14,7 +14,7 @@ import {
 import type { ResultTable } from '../framework/fact-table';
 import { getOrThrow } from '../framework/get-or-throw';
 import { duesKind, incomeAccount, isJointAction } from './chart';
-import type { AccountEvent, Action, RecordedAccountEvent } from './events';
+import type { AccountEvent, Action, RecordedAccountEvent, EntryLine } from './events';
 import { findItem, type AccountState, type Item, type OpenAccount } from './state/account';
 import { getAccountingDate } from './state/dates';
 import { findDecisionId, isChangeByDispute, ownersPartId } from './state/item-ids';
@@ -27,7 +27,16 @@ export const accountResults: ResultTable<AccountState, AccountEvent> = {
   ItemRejected: changedItemFacts,
   AdvancesFreed: changedItemFacts,
   ItemDisputed: changedItemFacts,
+  ItemRedated: (_before, { data }, account) => (data.step === 'ON' ? redatedItemFacts(account, data) : []),
 };
+
+function redatedItemFacts(account: OpenAccount, data: RecordedAccountEvent<'ItemRedated'>['data']): ResultFact[] {
+  const { itemId, action, lines, datedAt } = data;
+  const item = getOrThrow(account.items, itemId);
+  if (item.kind === 'TRANSFER') return transferFacts(action, itemId, lines, datedAt);
+  if (item.undoes !== undefined) return [];
+  return [...memberItemFacts(account, item, datedAt), ...associationCostFacts(undefined, item, datedAt)];
+}
 
 /**
  * States the facts of each item that an event changed (`standing`). A reversal has no facts of its own. It changes the
@@ -172,6 +181,10 @@ function postingFacts(event: RecordedAccountEvent<'ItemPosted'>): ResultFact[] {
   const at = getAccountingDate(event);
   if (against === 'asset' && (to === 'cost' || to === 'grant'))
     return [{ fact: 'worn', action, id, minor: amount.minor, at, isGranted: to === 'grant' }];
+  return transferFacts(action, id, lines, at);
+}
+
+function transferFacts(action: Action, id: string, lines: readonly EntryLine[], at: Instant): ResultFact[] {
   const minor = sumMinor(lines.filter(({ account }) => account === 'reserve' || account === 'loss'));
   return minor === 0 ? [] : [{ fact: 'borne', action, id, minor, at, ...financingField(action) }];
 }

@@ -6,7 +6,15 @@ import { lookUp } from '../framework/proposals';
 import { allCommands, allEvents, allProposals } from './catalogue';
 
 /** Fields that only say that the proposal waits and how it was recorded. They are not listed as changes. */
-const recordingFields = ['awaitsApproval', 'awaitsConfirmation', 'consent', 'evidence', 'proposedBy', 'tradedAt'];
+const recordingFields = [
+  'awaitsApproval',
+  'awaitsConfirmation',
+  'consent',
+  'evidence',
+  'movedDays',
+  'proposedBy',
+  'tradedAt',
+];
 
 /** Ids of parties are listed as changes, with their names, even if the proposal is about that party. */
 const isShownByName = (id: string): boolean => /^(person|enterprise|supplier|cluster|network|consortium)_/.test(id);

@@ -11,9 +11,11 @@ import {
   optional,
   orThrow,
   sumMoney,
+  groupBy,
   type Command,
   type Money,
   type StreamState,
+  type Instant,
 } from '@jointly/kernel';
 import { tradeDayField } from '../accounts/settlement/trade-day';
 import { coordinatorsAndTreasurers, needsSecondPerson, type AssociationLookups } from '../authority';
@@ -32,6 +34,7 @@ import { fundingCommand, type FundRule } from './funding-command';
 import { refusal } from './refusals';
 import { shareLoss, lossesAlreadyCovered, currentFunding, fundingIds } from './rules';
 import type { FundingHistory, Funding } from './state';
+import { moveDays } from '../accounts/settlement/moved-days';
 
 interface NamesFunding {
   readonly fundingId?: string;
@@ -140,6 +143,15 @@ export const CancelFunding = needsSecondPerson(
   (fund, { data }) => fund.status !== 'ABSENT' && namedFunding(fund, data)?.isRaised,
 );
 
+/** Moves what was returned or corrected on a campaign's last day, if that day changes. */
+function followLastDay({ action }: FundingHistory, { datedItems = [], tradedAt: from }: Funding, to?: Instant) {
+  const moves = [...groupBy(datedItems, ({ party }) => party.id).values()].map((items) => {
+    const parties = items.slice(0, 1).map(({ party }) => party);
+    return { action, parties, sources: items.map(({ itemId }) => itemId), from, to };
+  });
+  return moveDays(moves);
+}
+
 /** This is for money that was raised to be spent, as in a campaign. The sender says how much of it was spent. */
 export const ReturnUnspent = fundingCommand({
   type: 'ReturnUnspent',
@@ -155,7 +167,12 @@ export const ReturnUnspent = fundingCommand({
     const pledgeIds = [...funding.contributions.values()].map(({ pledgeId }) => pledgeId);
     const parts = [...funding.grants.keys(), ...pledgeIds].flatMap((id) => lossByGiver.get(id) ?? []);
     const lostAmount = sumMoney(parts, fund.currency);
-    const ending: Ending = { lost: lostAmount, isSpent: true, ...pick(command.data, ['tradedAt']) };
+    const ending: Ending = {
+      lost: lostAmount,
+      isSpent: true,
+      ...pick(command.data, ['tradedAt']),
+      ...followLastDay(fund, funding, command.data.tradedAt),
+    };
     return accept(...endingEvents(command, fund, funding, ending, lossByGiver));
   },
 });

@@ -26,6 +26,7 @@ import {
   reasonSchema,
   objectSchema,
 } from '../framework/schemas';
+import { movedDaysField } from '../accounts/settlement/moved-days';
 
 /** A joint action can be funded several times. Each attempt has an id of its own. */
 const ofFunding = {
@@ -193,6 +194,7 @@ export const FundingCancelled = defineEvent(
     /** Set if the money was spent for its purpose, and not lost. */
     isSpent: optionalFlag(),
     ...tradeDayField,
+    ...movedDaysField,
     reason: optional(personal(reasonSchema, 'fundingId')),
   },
 );

@@ -1,5 +1,5 @@
 import type { RecordedEvent } from '@jointly/kernel';
-import { defineSettlement } from '../accounts/settlement/trade-day';
+import { defineSettlement, onlyMovesDays } from '../accounts/settlement/trade-day';
 import type { AccountEvent } from '../accounts/events';
 import { creditor, memberParty, itemsWithNewStatus, postDebt, postCancellation } from '../accounts/settlement/postings';
 import { cancellationId } from '../accounts/state/item-ids';
@@ -29,6 +29,7 @@ export const fundingSettlementProcess = defineSettlement<FundingEvent | AccountE
       }),
       ...recountCampaign(ids),
     ],
+    FundingCancelled: onlyMovesDays,
     GrantReturned: postGrantDifference,
     FundingTargetCorrected: ({ data }) => recountCampaign(data),
     GrantCorrected: (event) => [...postGrantDifference(event), ...recountCampaign(event.data)],

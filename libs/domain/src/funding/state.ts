@@ -12,6 +12,7 @@ import {
   type Instant,
   type StreamState,
   type Money,
+  type RecordedEvent,
 } from '@jointly/kernel';
 import type { Party } from '../accounts/events';
 import { withUnconfirmedCommands, type UnconfirmedCommands } from '../authority/unconfirmed-commands';
@@ -19,6 +20,7 @@ import { updateOrThrow, getOrThrow } from '../framework/get-or-throw';
 import { evolveByType } from '../framework/fold-table';
 import type { FundingEvent, RecordedFundingEvent } from './events';
 import type { Absent } from '../framework/existing';
+import { creditor, memberParty } from '../accounts/settlement/postings';
 
 interface Contribution {
   readonly pledgeId: string;
@@ -76,6 +78,8 @@ export interface Funding {
   readonly wornGrants?: Money;
   /** When the funded campaign ended. Later corrections count on that day. */
   readonly tradedAt?: Instant;
+  /** The items that count on that day. */
+  readonly datedItems?: readonly { readonly party: Party; readonly itemId: string }[];
 }
 
 /** All attempts to fund one joint action, in their order. */
@@ -170,8 +174,26 @@ const evolveByEvents = evolveByType<FundingState, FundingEvent>({
     withContribution(fund, ids, { owed: borne, boundBy: eventId }),
 });
 
+function withDatedItem(fund: FundingHistory, { type, data }: RecordedEvent<FundingEvent>): FundingHistory {
+  if (
+    type !== 'GrantRecorded' &&
+    type !== 'GrantCorrected' &&
+    type !== 'GrantReturned' &&
+    type !== 'ContributionReturned'
+  )
+    return fund;
+  if (!data.tradedAt) return fund;
+  const itemId = 'itemId' in data ? data.itemId : data.grantId;
+  const party = 'enterpriseId' in data ? memberParty(data.enterpriseId) : (data.party ?? creditor(data.action));
+  return withFunding(fund, data.fundingId, ({ datedItems = [] }) => ({
+    datedItems: [...datedItems, { party, itemId }],
+  }));
+}
+
 /** Also keeps, as `words`, the pledges from signed papers that another person still has to confirm. */
-export const evolveFund = withUnconfirmedCommands(evolveByEvents);
+export const evolveFund = withUnconfirmedCommands((state: FundingState, event: RecordedEvent<FundingEvent>) =>
+  withDatedItem(evolveByEvents(state, event), event),
+);
 
 /** Until when members can withdraw if the target changes at this time. Undefined if nobody has pledged. */
 export const timeToWithdraw = ({ contributions }: Funding, at: Instant): Instant | undefined =>

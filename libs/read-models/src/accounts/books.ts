@@ -7,17 +7,17 @@ import type { AccountTables, EventOfType } from './tables';
 import { moveToOpenYear } from './years/closings';
 
 /** Enters each side of a posting. All balances and statements are sums of these entries. */
-export function enterIntoBooks(event: EventOfType<'ItemPosted'>, tables: AccountTables): void {
+export function enterIntoBooks(event: EventOfType<'ItemPosted' | 'ItemRedated'>, tables: AccountTables): void {
   const { occurredAt: at, data } = event;
   // `book` is null for the association's own book.
-  const { book = null, itemId, action, undoes, lines, amount } = data;
+  const { book = null, itemId, action, lines } = data;
+  const { kind, undoesId, amount } = describeItem(event, tables);
   // A date in a closed year moves to the first open day. `belongsAt` then keeps the original date.
   const { datedAt, belongsAt } = moveToOpenYear(getAccountingDate(event), event, tables);
   const day = accountingDay(datedAt, tables);
-  const kind = classifyItem(data);
   const actionId = action?.id ?? null;
   const { currency } = amount;
-  const originalId = undoes === undefined ? null : findOriginalId(undoes, tables);
+  const originalId = undoesId === null ? null : findOriginalId(undoesId, tables);
   const isOfAction = lines.some(({ account }) => account.startsWith('action:'));
   for (const { account, minor } of lines) {
     // Money that a joint action puts into the reserve is the fee for that joint action.
@@ -40,6 +40,12 @@ export function enterIntoBooks(event: EventOfType<'ItemPosted'>, tables: Account
     tables.entries.append(row);
     addToTotals(row, tables);
   }
+}
+
+function describeItem({ type, data }: EventOfType<'ItemPosted' | 'ItemRedated'>, tables: AccountTables) {
+  if (type === 'ItemPosted') return { kind: classifyItem(data), undoesId: data.undoes ?? null, amount: data.amount };
+  const item = tables.items.getOrThrow(data.itemId);
+  return data.step === 'ON' ? item : { ...item, kind: 'CORRECTION' as const };
 }
 
 /** Follows a chain of reversals back to the item that was posted first. */

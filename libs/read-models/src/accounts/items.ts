@@ -120,6 +120,16 @@ export function postItem(event: EventOfType<'ItemPosted'>, tables: AccountTables
   else if (paymentId) tables.items.update(paymentId, { differenceId: itemId });
 }
 
+export function redateItem(event: EventOfType<'ItemRedated'>, tables: AccountTables): void {
+  const { itemId } = event.data;
+  const dates = moveToOpenYear(event.data.datedAt, event, tables);
+  noteOpenChanges(event, tables);
+  // The auditor's review of a closed year stays as it was.
+  const isInClosedYear = moveToOpenYear(tables.items.getOrThrow(itemId).datedAt, event, tables).belongsAt !== null;
+  tables.items.update(itemId, dates);
+  if (!isInClosedYear && tables.outflows.get(itemId)) tables.outflows.update(itemId, { datedAt: dates.datedAt });
+}
+
 /** Takes back a part of an item. If the item is itself a reversal, what it had taken back is restored. */
 function reduceAmount(id: string, minor: number, tables: AccountTables): void {
   const { amount, undoesId } = tables.items.getOrThrow(id);

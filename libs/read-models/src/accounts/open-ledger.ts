@@ -1,7 +1,13 @@
-import { dateOpenAmounts, type DatedItem, type MatchingEvent } from '@jointly/domain';
+import {
+  dateOpenAmounts,
+  redateOpenAmounts,
+  type DatedItem,
+  type MatchingEvent,
+  type OpenLedger,
+} from '@jointly/domain';
 import { addTo, getOrAdd, type Instant } from '@jointly/kernel';
 import { isWriteOff, type ItemDocument } from './documents';
-import type { AccountTables } from './tables';
+import type { AccountTables, EventOfType } from './tables';
 import { moveToOpenYear } from './years/closings';
 
 function toDatedItem(item: ItemDocument): DatedItem {
@@ -15,17 +21,23 @@ function toDatedItem(item: ItemDocument): DatedItem {
  * Stores in `openChanges` how the event changes open amounts, so that they can be read for any past date. The changes
  * of one item on one date share a row.
  */
-export function noteOpenChanges(event: MatchingEvent, tables: AccountTables): void {
+export function noteOpenChanges(event: MatchingEvent | EventOfType<'ItemRedated'>, tables: AccountTables): void {
   const changes = new Map<string, Map<Instant, number>>();
-  dateOpenAmounts(event, {
+  const ledger: OpenLedger = {
     getItem: (id) => toDatedItem(tables.items.getOrThrow(id)),
     updateItem: (id, dates) => tables.items.update(id, dates),
     addChange(item, minor, date) {
       const minorByDate = getOrAdd(changes, item, () => new Map<Instant, number>());
       addTo(minorByDate, date, minor);
     },
-  });
-  const { book = null, standing } = event.data;
+  };
+  if (event.type === 'ItemRedated') redateOpenAmounts(event, ledger);
+  else dateOpenAmounts(event, ledger);
+  const { book = null } = event.data;
+  const standing =
+    event.type === 'ItemRedated'
+      ? [...changes.keys()].map((itemId) => ({ itemId, dueAt: tables.items.getOrThrow(itemId).dueAt }))
+      : event.data.standing;
   const dueDates = new Map(standing.map(({ itemId, dueAt }) => [itemId, dueAt]));
   for (const [item, minorByDate] of changes) {
     const dueAt = dueDates.get(item) ?? null;

@@ -3,7 +3,7 @@ import { account } from '@jointly/domain';
 import type { AccountEvent, AssociationEvent, BatchEvent, OpenAccount, YearEvent } from '@jointly/domain';
 import { defineProjection, type Recorded, type StreamStates } from '@jointly/projections';
 import { applyFold, documentsUnchanged, type FoldsInto } from '../documents';
-import { enterItem, freeAdvances, postItem, rejectItem, updateOpenAmounts } from './items';
+import { enterItem, freeAdvances, postItem, rejectItem, updateOpenAmounts, redateItem } from './items';
 import { updateDebt } from './debts';
 import { enterIntoBooks } from './books';
 import { noteTimeZone } from './days';
@@ -25,6 +25,10 @@ const folds: FoldsInto<AccountTables, AccountEvent> = {
     enterIntoBooks(event, tables);
     noteOutflow(event, tables);
     if (event.data.kind === 'PAYMENT') updateAnsweredNotices(event, tables);
+  },
+  ItemRedated: (event, tables) => {
+    if (event.data.step === 'ON') redateItem(event, tables);
+    enterIntoBooks(event, tables);
   },
   ItemRejected: (event, tables) => {
     rejectItem(event, tables);

@@ -43,8 +43,7 @@ function closeBooks(play: Play, endsAt: Instant): void {
 }
 
 /** Returns the exports under three permits: for all times, for the first year, and for the second. */
-function exportYears(world: SimulatedWorld) {
-  const [yearEndsAt, secondYearEndsAt] = listYearEnds(world);
+export function exportYears(world: World, [yearEndsAt, secondYearEndsAt]: readonly [Instant, Instant]) {
   return withReadModels(world, [facts, accounts, directory], async (open) => {
     const entries = listEntries(world);
     const books = { accounts: new AccountQueries(open(accounts)), directory: new DirectoryQueries(open(directory)) };
@@ -75,7 +74,7 @@ function exportYears(world: SimulatedWorld) {
 
 type Export = Awaited<ReturnType<typeof exportYears>>[number];
 
-function requireRecomputed({ scope, inputs, statementCount }: Export): void {
+export function requireRecomputed({ scope, inputs, statementCount }: Export): void {
   // Only the check of the rules has `shown`. The log has no permit, which the check of hidden events would need.
   const verification = new Verification(scope.end ? allChecks(false).filter((check) => 'shown' in check) : []);
   for (const input of inputs) verification.take(input);
@@ -134,7 +133,7 @@ export const signedYear: Law = {
     const closed = play.fork();
     for (const endsAt of listYearEnds(play.world))
       closed.step('the year is closed', () => closeBooks(closed, endsAt), Date.parse(endsAt) / 1000);
-    for (const exported of await exportYears(closed.world)) {
+    for (const exported of await exportYears(closed.world, listYearEnds(closed.world))) {
       requireRecomputed(exported);
       requireNextYearHidden(exported);
     }

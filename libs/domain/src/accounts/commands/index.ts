@@ -14,3 +14,4 @@ export * from './post-transfer';
 export { ReverseMovedPayment } from './replacing';
 export * from './waiver';
 export * from '../notices/commands';
+export * from './redate-items';

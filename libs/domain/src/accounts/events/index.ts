@@ -38,6 +38,7 @@ import { bankAccountSchema } from '../chart';
 
 export * from '../notices/events';
 export * from './record';
+export * from './redating';
 export * from './schemas';
 
 /** The fields that every item has from the moment when somebody enters it. */

@@ -28,9 +28,11 @@ const listPostings = ({ log }: World) =>
 /** What was posted to the ledger accounts with this name, in birr by accounting date. */
 function sumByDate({ world }: { world: World }, name: string): Record<string, number> {
   const sums = new Map<string, number>();
-  for (const event of listPostings(world))
+  for (const event of world.log as RecordedEvent<AccountEvent>[]) {
+    if (event.type !== 'ItemPosted' && event.type !== 'ItemRedated') continue;
     for (const { account, minor } of event.data.lines)
       if (account.includes(name)) addTo(sums, getAccountingDate(event), minor / 100);
+  }
   return Object.fromEntries([...sums].filter(([, birr]) => birr !== 0));
 }
 

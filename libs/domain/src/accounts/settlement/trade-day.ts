@@ -3,6 +3,7 @@
 import { compact } from 'es-toolkit';
 import { ifSet, instantSchema, optional, type DomainEvent, type Instant, type RecordedEvent } from '@jointly/kernel';
 import { defineProcessManager, type Consequence } from '../../framework/process-manager';
+import { listRedatingCommands } from './moved-days';
 
 export const tradeDayField = {
   tradedAt: optional(instantSchema, 'When the trade counts in the books. Absent for the time of the event.'),
@@ -39,5 +40,16 @@ function withTrueDay(command: Consequence, { data }: RecordedEvent): Consequence
 /** Defines a process whose postings get the true day of the event that causes them, unless they name another. */
 export function defineSettlement<E extends DomainEvent>(...definition: Parameters<typeof defineProcessManager<E>>) {
   const { name, react } = defineProcessManager<E>(...definition);
-  return { name, react: (event: RecordedEvent) => react(event).map((command) => withTrueDay(command, event)) };
+  const [, reactions] = definition;
+  return {
+    name,
+    react: (event: RecordedEvent) => [
+      // Every process sees every event, but only the one that posted the items keeps them and their moves in order.
+      ...(event.type in reactions ? listRedatingCommands(event) : []),
+      ...react(event).map((command) => withTrueDay(command, event)),
+    ],
+  };
 }
+
+/** The reaction to an event that posts nothing, but may have `movedDays`. */
+export const onlyMovesDays = () => [];

@@ -21,6 +21,7 @@ import {
 import { getAccountingDate } from './dates';
 import { billsOfDispute } from './disputed-bills';
 import { namesIncrease, reachesBeyondIncrease } from './increases';
+import { withItemDate } from './items';
 
 /** These fields of an entry are for people to read. No decision needs them, so the state leaves them out. */
 const textsOfEntry = ['reference', 'reason', 'correctedFrom', 'leftOutRows', 'categoryName', 'bankNames'] as const;
@@ -102,6 +103,8 @@ export const evolveAccount = evolveByType<AccountState, AccountEvent>({
     withEffects({ ...account, entered: entered.delete(itemId), rejected: rejected.set(itemId, true) }, effects),
   AdvancesFreed: (account, { data: { action, ...effects } }) => withEffects(withoutBinding(account, action), effects),
   ItemDisputed: withDispute,
+  ItemRedated: (account, { data: { itemId, step, datedAt } }) =>
+    step === 'ON' ? { ...account, items: withItemDate(account.items, itemId, datedAt) } : account,
   ReductionReplaced: (account, { data: { itemId } }) => withChangedItem(account, itemId, { replaced: true }),
   ObligationLapsed: (account, { data: { itemId } }) =>
     withChangedItem(account, itemId, { lapsed: currentDueDate(account.items, getOrThrow(account.items, itemId)) }),

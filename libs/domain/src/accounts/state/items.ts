@@ -4,6 +4,7 @@ import { isOfRecord } from '../chart';
 import { allValues, valuesBy, type Index, type PackableMap } from '../../framework/packed-map';
 import type { Action, MatchChange, NewItem } from '../events';
 import { isPostedByDecision } from './item-ids';
+import { getOrThrow } from '../../framework/get-or-throw';
 
 /**
  * An obligation, a payment, a write-off, a transfer, or the reversal of one, in either direction. It keeps most fields
@@ -123,3 +124,9 @@ export const findIssueDate = (item: Item): Instant | undefined =>
 
 /** Whether an item reached the account after this time. An earlier date on a payment or a write-off changes nothing. */
 export const isPostedAfter = (item: Item, at: Instant): boolean => (item.postedAt ?? findKnownDate(item) ?? at) > at;
+
+/** Changes an item's accounting date. The party has known the item for as long as before. */
+export function withItemDate(items: Items, itemId: string, datedAt: Instant): Items {
+  const item = getOrThrow(items, itemId);
+  return items.set(itemId, { ...item, datedAt, countsFrom: findKnownDate(item) });
+}

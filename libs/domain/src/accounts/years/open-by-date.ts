@@ -17,7 +17,7 @@ export interface DatedItem {
 }
 
 /** Where the items and the changes of their open amounts are kept: in a read model, or in an auditor's replay. */
-interface OpenLedger {
+export interface OpenLedger {
   getItem(id: string): DatedItem;
   updateItem(id: string, dates: Partial<Pick<DatedItem, 'openedAt' | 'matchDates'>>): void;
   addChange(id: string, minor: number, datedAt: Instant): void;
@@ -75,6 +75,18 @@ export function dateOpenAmounts(event: MatchingEvent, ledger: OpenLedger): void 
     if (minor > 0) noteMatchDate(pair, match, date, ledger);
     addToOpen(debit, -minor, date);
     addToOpen(credit, -minor, date);
+  }
+}
+
+/** Tells the ledger which changes of open amounts move to another date with an item. */
+export function redateOpenAmounts({ data }: RecordedAccountEvent<'ItemRedated'>, ledger: OpenLedger): void {
+  for (const { itemId, minor, from, to } of data.openChanges ?? []) {
+    ledger.addChange(itemId, -minor, from);
+    ledger.addChange(itemId, minor, to);
+    const { openedAt } = ledger.getItem(itemId);
+    const opensEarlier = openedAt === from && to < from;
+    const opensLater = minor > 0 && to > openedAt;
+    if (opensEarlier || opensLater) ledger.updateItem(itemId, { openedAt: to });
   }
 }
 

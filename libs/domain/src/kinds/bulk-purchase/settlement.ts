@@ -1,7 +1,7 @@
 import { pick } from 'es-toolkit';
 import { addMoney, subtractMoney } from '@jointly/kernel';
 import { postSupplierInvoice, postVoidedInvoice } from '../../billing/supplier-invoice';
-import { defineSettlement } from '../../accounts/settlement/trade-day';
+import { defineSettlement, onlyMovesDays } from '../../accounts/settlement/trade-day';
 import type { AccountEvent, Action } from '../../accounts/events';
 import { memberParty, noteWaiver, itemsWithNewStatus, postDebt } from '../../accounts/settlement/postings';
 import { wholeBillId } from '../../accounts/state/item-ids';
@@ -40,6 +40,7 @@ export const settlementProcess = defineSettlement<BulkPurchaseEvent | AccountEve
     PurchaseFailed: continueAfter,
     BulkPurchaseCancelled: continueAfter,
     BulkPurchaseClosed: continueAfter,
+    DeliveryRecorded: onlyMovesDays,
     DeliveryCompleted: continueAfter,
     HandOutApproved: continueAfter,
     HandOutRejected: continueAfter,

@@ -29,8 +29,10 @@ import { campaignCommand, type CampaignRule } from './budget';
 import type { CampaignData } from './events';
 import { refusal } from './refusals';
 import { computeSavings, endedAgainEvent, totalSpent, withCampaignFunding } from './savings';
-import type { CampaignState } from './state';
+import { type CampaignState, type Campaign } from './state';
 import { findOpenFunding } from '../../funding/holds';
+import { moveDays } from '../../accounts/settlement/moved-days';
+import { creditor } from '../../accounts/settlement/postings';
 
 type MoneyLookups = AssociationLookups & FundingLookups & { readonly pool: StreamState<PoolTotalsState> };
 
@@ -90,6 +92,18 @@ function givesUpRaisedMoney(
   return hasSpentLessThanHalf;
 }
 
+/** Costs that were recorded after the end, and state no day, follow a corrected last day. */
+function moveLaterCosts({ campaignId: id, costs, ended }: Campaign, to: Instant) {
+  const action = { kind: 'campaign', id };
+  const laterCosts = costs.filter(({ incurredAt, tradedAt }) => !incurredAt && tradedAt === ended?.tradedAt);
+  return moveDays(
+    [...laterCosts].map(([costId, { supplierId, awaitsApproval, tradedAt: from }]) => {
+      const parties = awaitsApproval ? [] : [creditor(action, supplierId)];
+      return { action, parties, sources: [costId], from, to };
+    }),
+  );
+}
+
 export const EndCampaign = needsSecondPerson(
   campaignCommand<MoneyLookups, typeof fields>({
     type: 'EndCampaign',
@@ -122,7 +136,9 @@ export const EndCampaign = needsSecondPerson(
           openFundingId: findOpenFunding(funding.state)?.fundingId,
           lapsedBudgetId: campaign.proposed?.budgetId,
         });
-      const date = happenedAt ? { tradedAt: happenedAt } : dateTrade([now], campaign.ended);
+      const date = happenedAt
+        ? { tradedAt: happenedAt, ...moveLaterCosts(campaign, happenedAt) }
+        : dateTrade([now], campaign.ended);
       return accept({
         type: 'CampaignEnded',
         data: { ...data, ...date, spent, fundingIds, enterpriseIds, parts, ...cancellationFields },

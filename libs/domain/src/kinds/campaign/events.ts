@@ -32,6 +32,7 @@ import {
   shareSchema,
 } from '../../framework/schemas';
 import { correctsField } from '../../joint-action/cost';
+import { movedDaysField } from '../../accounts/settlement/moved-days';
 
 const campaignIdField = { campaignId: idSchema };
 
@@ -166,6 +167,7 @@ export const CampaignCostApproved = defineEvent(
 export const CampaignCostVoided = defineEvent('CampaignCostVoided', 'A wrong cost was voided.', {
   ...cost,
   replacedBy: optional(idSchema, 'The cost that corrects it.'),
+  ...movedDaysField,
   reason: personal(reasonSchema, 'campaignId'),
 });
 
@@ -208,6 +210,7 @@ export const CampaignEnded = defineEvent(
     reason: optional(personal(reasonSchema, 'campaignId')),
     spent: amountSchema,
     ...tradeDayField,
+    ...movedDaysField,
     isRecount: optionalFlag('Set if a later change of the costs, the budget, a pledge or a grant led to it.'),
     openFundingId: optional(idSchema, 'The funding that was still open when the campaign was cancelled.'),
     lapsedBudgetId: optional(idSchema, 'The budget that still waited for approval when the campaign was cancelled.'),

@@ -20,6 +20,7 @@ import type { BudgetLine, CampaignEvent, CampaignData } from './events';
 import { withCorrectedCluster, withCorrectedTitle } from '../../parts/title';
 import { withRenamedLines } from './renamed-lines';
 import type { Absent } from '../../framework/existing';
+import { withMovedDay } from '../../accounts/settlement/moved-days';
 
 type Proposal = CampaignData<'CampaignBudgetProposed'>;
 type Ending = CampaignData<'CampaignEnded'>;
@@ -112,8 +113,9 @@ const evolveCampaignEvents = evolveByType<CampaignState, CampaignEvent>({
     ...campaign,
     sales: updateOrThrow(campaign.sales, enterpriseId, { verifiedIn, corrects: undefined }),
   }),
-  CampaignEnded: (campaign, { data: ended }) => ({
+  CampaignEnded: (campaign, { data: { movedDays, ...ended } }) => ({
     ...(ended.lapsedBudgetId ? omit(campaign, ['proposed']) : campaign),
+    ...(movedDays && { costs: campaign.costs.map((cost, costId) => withMovedDay(cost, costId, movedDays)) }),
     status: 'ENDED',
     ended,
   }),

@@ -2,7 +2,7 @@
 // with its purpose: a lot's id for the buyer's bill, or `ofBuyer`, `ofMembers` or `ofSuppliers`. The sale's phase
 // follows from which of these items are still open.
 import { Map, Set } from 'immutable';
-import { addMoney, ifSet, type Instant, type PersonId, type RecordedEvent } from '@jointly/kernel';
+import { ifSet, type Instant, type PersonId, type RecordedEvent } from '@jointly/kernel';
 import { withDelegate } from '../../authority/delegates';
 import { withUnconfirmedCommands } from '../../authority/unconfirmed-commands';
 import { evolveByType } from '../../framework/fold-table';
@@ -11,14 +11,25 @@ import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
 import type { JointSaleEvent, SaleData } from './events';
 import { withCorrectedCluster, withCorrectedTitle, withEditedText } from '../../parts/title';
 import { lotsAfterCorrectedContract } from './bills';
-import { lotsAfterCorrection } from './corrected-lots';
 import { asksForNoMoreGoods, findComparedPrices } from './corrected-contract';
 import { withCorrectedTerms } from './corrected-terms';
-import { creditedTo, ofBuyer, ofMembers, ofSuppliers, withKnownBuyer, type JointSaleState, type Sale } from './state';
+import {
+  creditedTo,
+  ofBuyer,
+  ofMembers,
+  ofSuppliers,
+  withKnownBuyer,
+  withoutSharedProceeds,
+  type JointSaleState,
+  type Sale,
+} from './state';
 import { describeGateCorrection, withGatePrices } from './gate-prices';
 import { chargeWithTax, withInvoice } from './invoice';
 import { withPartPayments } from './sharing';
 import { withItemStatus, withOpenItem } from './open-items';
+import { noteAdvanceItem, withMovedDays } from './moved-days';
+import type { TradeDay } from '../../accounts/settlement/trade-day';
+import { withAdvance, withDelivery } from './evolve-deliveries';
 
 const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
   JointSaleOpened: {
@@ -94,7 +105,7 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
   }),
   SaleContracted: (sale, { data, recordedAt }) => withContract(sale, data, recordedAt),
   SaleContractRejected: ({ proposed: _, ...sale }) => sale,
-  SaleDelivered: (sale, { data }) => withDelivery(sale, data),
+  SaleDelivered: (sale, { data }) => withDelivery(withMovedDays(sale, data.movedDays), data),
   SaleDateMoved: (sale, { data }) => withMovedDate(sale, data),
   SaleDateAnswered: ({ dateStandings = Map(), ...sale }, { data: { enterpriseId, keepsPromise } }) => ({
     ...sale,
@@ -122,18 +133,24 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
   SaleLotBilledAgain: (sale, { data }) => withNewBill(sale, data),
   SaleAdvanceCorrected: (sale, { data }) => {
     const { deliveryId, advance, amount, creditId } = data;
-    const changes = { advance, ...(amount.minor > 0 && { creditId }) };
+    const changes = {
+      advance,
+      ...(amount.minor > 0 && { creditId }),
+      ...noteAdvanceItem(sale.deliveries.get(deliveryId), data),
+    };
     return withAdvance({ ...sale, deliveries: updateOrThrow(sale.deliveries, deliveryId, changes) }, data);
   },
   SaleCostRecorded: (sale, { data, metadata: { actor: by } }) => {
     const { costId, supplierId, difference, itemId } = data;
-    const cost = data.isApproved ? data : { ...data, by };
+    const itemIds = data.tradedAt && [...(sale.costs.get(costId)?.itemIds ?? []), itemId];
+    const cost = { ...data, ...(!data.isApproved && { by }), ...ifSet({ itemIds }) };
     const costs = data.amount.minor > 0 ? sale.costs.set(costId, cost) : sale.costs.delete(costId);
     const withNewCosts = { ...withoutSharedProceeds(withReplacedCost(sale, costId, by)), costs };
     return supplierId === undefined ? withNewCosts : withOpenItem(withNewCosts, itemId, ofSuppliers, difference);
   },
   SaleProceedsShared: (sale, { data, metadata: { actor: by } }) => {
-    const { shareId, fromBuyer, fromReserve, lost, isFinal = false } = data;
+    const { shareId, fromBuyer, fromReserve, lost, tradedAt, isFinal = false } = data;
+    const sharingDays = tradedAt && (sale.sharingDays ?? Map<string, TradeDay>()).set(shareId, { tradedAt });
     const totals = {
       borne: sale.borne + fromBuyer.minor + fromReserve.minor + lost.minor,
       lost: sale.lost + lost.minor,
@@ -142,7 +159,7 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     const seenCorrections = { replacedCosts: undefined, ...(isFinal && { gateCorrection: undefined }) };
     const sharedSale = { ...withPartPayments(sale, data.partPayments), shared, ...totals, ...seenCorrections };
     return withOpenItem(
-      { ...sharedSale, ...ifSet({ interestedIds: data.interestedIds }) },
+      { ...sharedSale, ...ifSet({ interestedIds: data.interestedIds, sharingDays }) },
       shareId,
       ofBuyer,
       fromBuyer,
@@ -231,28 +248,6 @@ function withMovedDate(sale: Sale, moved: SaleData<'SaleDateMoved'>): Sale {
   };
 }
 
-export function withDelivery(sale: Sale, data: SaleData<'SaleDelivered'>): Sale {
-  const { enterpriseId, deliveryId, corrects, grade, quantity, weighedAt, plots, amount, creditId, tradedAt } = data;
-  const earlierEntry = sale.deliveries.get(corrects ?? '');
-  // For a corrected delivery, `amount` is only the change of its advance.
-  const advance = earlierEntry ? addMoney(earlierEntry.advance, amount) : amount;
-  const details = ifSet({ plots, tradedAt, creditId: amount.minor > 0 ? creditId : earlierEntry?.creditId });
-  const delivery = { enterpriseId, grade, quantity, weighedAt, advance, ...details };
-  const otherDeliveries = sale.deliveries.delete(corrects ?? '');
-  const deliveries = quantity.value === '0' ? otherDeliveries : otherDeliveries.set(deliveryId, delivery);
-  return withAdvance({ ...sale, deliveries, lots: lotsAfterCorrection(sale, data) }, data);
-}
-
-function withAdvance(
-  sale: Sale,
-  { enterpriseId, amount, creditId }: SaleData<'SaleDelivered' | 'SaleAdvanceCorrected'>,
-) {
-  const { advances, inAll, ...credit } = creditedTo(sale, enterpriseId);
-  const newCredit = { ...credit, advances: addMoney(advances, amount), inAll: addMoney(inAll, amount) };
-  const credits = sale.credits.set(enterpriseId, newCredit);
-  return withOpenItem({ ...withoutSharedProceeds(sale), credits }, creditId, ofMembers, amount);
-}
-
 /** Stores how much of a lot the buyer accepted, and the contract by which the lot is billed. */
 function withLotResult(sale: Sale, data: SaleData<'SaleLotJudged'>): Sale {
   // `exchange` is the rate if the buyer pays in another currency.
@@ -284,9 +279,6 @@ function withNewBill(sale: Sale, data: SaleData<'SaleLotBilledAgain'>) {
   const lots = sale.lots.set(lotId, { ...billed, ...(lot.result && { result: { ...lot.result, amount } }) });
   return withOpenItem({ ...withoutSharedProceeds(sale), lots }, chargeId, lotId, chargeWithTax(data));
 }
-
-/** Forgets the last sharing, after a change that requires the members' parts to be calculated again. */
-const withoutSharedProceeds = ({ shared: _, ...sale }: Sale): Sale => sale;
 
 /** Notes who replaces an approved or shared cost. If the cost was large, that person can't share the proceeds. */
 function withReplacedCost(sale: Sale, costId: string, by: PersonId): Sale {

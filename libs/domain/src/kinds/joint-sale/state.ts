@@ -78,6 +78,8 @@ export interface Delivery extends TradeDay {
   readonly advance: Money;
   /** The latest item that credited a part of it. */
   readonly creditId?: string;
+  /** All items that changed its advance and count on `tradedAt`. */
+  readonly itemIds?: readonly string[];
 }
 
 export interface Lot {
@@ -100,6 +102,8 @@ export interface Lot {
 export type Cost = Omit<SaleData<'SaleCostRecorded'>, 'saleId' | 'evidence' | 'difference' | 'itemId'> & {
   /** The person who recorded it alone. Absent if a second person approved it. */
   readonly by?: PersonId;
+  /** All items that changed its amount and count on `tradedAt`. */
+  readonly itemIds?: readonly string[];
 };
 
 /** What a member was credited so far, and how its part was calculated the last time. */
@@ -180,6 +184,8 @@ export interface Sale extends Readonly<Omit<SaleData<'JointSaleOpened'>, 'promis
   readonly lost: number;
   /** The latest sharing of the proceeds. It is absent if something has changed since. */
   readonly shared?: Sharing | VerificationOnly;
+  /** The days of all sharings, by their ids. */
+  readonly sharingDays?: Map<string, TradeDay>;
   /** The items on accounts, each with its purpose: the id of a lot, `ofBuyer`, `ofMembers` or `ofSuppliers`. */
   readonly items: Map<string, { readonly of: string; readonly settled: boolean }>;
   /** The number of open items for each purpose. */
@@ -208,3 +214,6 @@ export const creditedTo = ({ credits, currency }: Sale, enterprise: EnterpriseId
 /** The latest part of the proceeds of each member that has got one. */
 export const latestShares = ({ credits }: Sale): SaleData<'MemberProceedsShared'>[] =>
   [...credits.values()].flatMap(({ share }) => share ?? []);
+
+/** Forgets the last sharing, after a change that requires the members' parts to be calculated again. */
+export const withoutSharedProceeds = ({ shared: _, ...sale }: Sale): Sale => sale;

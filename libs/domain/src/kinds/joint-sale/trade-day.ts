@@ -15,9 +15,12 @@ export function dateCost({ deliveries }: Sale, now: Instant, corrected: Cost | u
   return dateTrade(weighings.length > 0 ? weighings : [now], corrected);
 }
 
+export const findSharedLots = (sale: Sale): Sale['lots'] =>
+  isComplete(sale) ? sale.lots : sale.lots.filter((lot, lotId) => findSharedIncome(sale, lotId, lot) > 0);
+
 /** Proceeds count with the last lot that is shared, and never before earlier proceeds, which they may take back. */
 export function dateProceeds(sale: Sale): TradeDay {
-  const lots = isComplete(sale) ? sale.lots : sale.lots.filter((lot, lotId) => findSharedIncome(sale, lotId, lot) > 0);
+  const lots = findSharedLots(sale);
   const entries: TradeDay[] = [...[...lots.values()].flatMap(({ result }) => result ?? []), ...latestShares(sale)];
   const times = entries.map(({ tradedAt }) => tradedAt);
   const isOfEarlierRelease = times.includes(undefined);

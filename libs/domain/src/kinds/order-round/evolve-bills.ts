@@ -20,8 +20,12 @@ export function withBill(round: Round, data: RoundData<'RoundMemberBilled'>): Ro
   };
   const billing = orThrow(round.billing, 'the billing of a member’s invoice');
   const toItemId = (billingId: string) => partId('item', billingId, enterpriseId);
+  const cancellationIds = data.cancelsRefunds?.map(({ billingId }) =>
+    partId('item', memberInvoice.billingId, toItemId(billingId)),
+  );
   return {
     ...round,
+    ...(round.postingIds && cancellationIds && { postingIds: [...round.postingIds, ...cancellationIds] }),
     ...noteTaxedItem(round, memberInvoice, toItemId, isApartFromBill(data)),
     billing: { ...billing, done: billing.done + 1 },
     bills: round.bills.set(enterpriseId, bill),

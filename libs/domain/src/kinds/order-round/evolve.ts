@@ -43,7 +43,7 @@ import {
 import { withNewerPrices, withoutPendingRepricing } from './newer-prices/state';
 import { requireLastPaper } from './required-parts';
 import { isPlanFixed } from './rules/allotment';
-import { dateReceipt } from './rules/arrival';
+import { dateReceipt, redateBilling } from './rules/arrival';
 import { withComparisons } from './rules/comparing-again';
 import { withCorrectedLines, withCorrectedOrder } from './rules/corrected-basket';
 import { forgetWeights } from './rules/freight';
@@ -135,6 +135,7 @@ function withReceipt(round: Round, data: RoundData<'RoundReceiptRecorded'>, at: 
   const { lines, replanned, isCorrection } = data;
   const isBilledOrInvoiced = round.billing !== undefined || round.invoices.length > 0;
   const hasLateGoods = isPlanFixed(round) && replanned.length > 0 && isBilledOrInvoiced;
+  const redated = redateBilling(round, data.arrivedAt);
   return {
     ...withFigureRecorder(round, recountedArticles(round, lines), recordedBy),
     status: round.billing ? 'BILLED' : 'RECEIVED',
@@ -146,7 +147,8 @@ function withReceipt(round: Round, data: RoundData<'RoundReceiptRecorded'>, at: 
       ...ifSet({ isCorrection }),
       ...(data.freeGoods && { free: byArticle(data.freeGoods) }),
     },
-    ...(isCorrection && forgetWeights(round)),
+    ...redated,
+    ...(isCorrection && forgetWeights({ ...round, ...redated })),
     allotting: pendingAllotment('RECEIPT', replanned),
     ...(hasLateGoods && { hasLateGoods }),
     isUnbilled: true,
@@ -283,6 +285,7 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
     ...withoutBilledRecorders(withCheckedReceipt(round)),
     status: 'BILLED',
     billing: { ...data, done: 0 },
+    ...(data.tradedAt && { postingIds: [...(round.postingIds ?? []), data.billingId] }),
     handOuts: asBilled(round.handOuts),
     ...(round.empties && { empties: asBilled(round.empties) }),
     isUnbilled: false,

@@ -1,6 +1,6 @@
 import { money, partId, sumMinor } from '@jointly/kernel';
 import { postSupplierInvoice, postVoidedInvoice } from '../../billing/supplier-invoice';
-import { defineSettlement } from '../../accounts/settlement/trade-day';
+import { defineSettlement, onlyMovesDays } from '../../accounts/settlement/trade-day';
 import type { Action } from '../../accounts/events';
 import { memberParty, noteWaiver, postDebt } from '../../accounts/settlement/postings';
 import type { Reaction } from '../../framework/process-manager';
@@ -23,6 +23,7 @@ export const roundSettlementProcess = defineSettlement<RoundEvent | AgreementEve
   RoundOrderPlaced: ({ data }) => countOrder(data),
   RoundOrderCorrected: ({ data }) => countOrder(data),
   OrderRoundCancelled: ({ data }) => countOrder(data),
+  RoundReceiptRecorded: onlyMovesDays,
   ArticleAllotted: ({ data }) => continueIfUnfinished(data),
   // An invoice with `grounds` for approval is owed only once it is approved.
   RoundInvoiceRecorded: ({ data }) => [

@@ -170,6 +170,8 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   readonly voidedSharings?: readonly (LineSharing & { readonly paper: SupplierInvoice })[];
   /** The last billing, and how many of its members have their document. */
   readonly billing?: Readonly<RoundData<'RoundBilled'>> & { readonly done: number };
+  /** The ids of its dated billings, and of the items by which they cancelled refunds. */
+  readonly postingIds?: readonly string[];
   readonly bills: Map<EnterpriseId, MemberBill>;
   /** The members' documents that state tax, by the ids of their items. */
   readonly taxedItems?: Map<string, GrossAmounts>;

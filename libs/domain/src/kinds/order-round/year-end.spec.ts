@@ -92,6 +92,14 @@ describe('The corrected day of an arrival', () => {
     expect(domain.findOrderOutcome({ type: 'RoundReceiptRecorded' }, story.round)?.at).toBe(january(10));
   });
 
+  it('moves what was billed, and dates later corrections', () => {
+    const story = receive();
+    story.invoice({ invoicedAt: december(22) });
+    correct(story.billed().handedOut(enterpriseId, { FLOUR: 5 }).billed());
+    expect(sumYears(story, 'action')).toEqual([0, 0]);
+    expect(sumYears(story.handedOut(enterpriseId, { FLOUR: 4 }).billed(), 'loss')).toEqual([36, 0]);
+  });
+
   it('lies between the order and now', () => {
     expect(correct(receive(), instant('2025-12-22T08:00:00Z'))).toBe('TOLD_OUT_OF_ORDER');
     expect(correct(receive(), january(11))).toBe('OCCURRED_IN_THE_FUTURE');

@@ -29,6 +29,7 @@ import {
   freeQuantityField,
   returnedField,
 } from './schemas';
+import { movedDaysField } from '../../../accounts/settlement/moved-days';
 
 /** The tax in an invoice's total that the association gets back. Members are not charged for it. */
 const recovered = optional(moneySchema);
@@ -40,7 +41,6 @@ const foreignAmount = optional(
 
 /** The invoice's own date, which is its accounting date. Absent if nobody gave one. */
 const invoiceDates = { invoicedAt: optional(instantSchema), ...tradeDayField };
-
 const formerDocuments = optional(listSchema(nameSchema, 10), 'The numbers of the invoices that it may replace.');
 
 /** The fields of an inspection, in the command, the event and the purchase. */
@@ -62,6 +62,7 @@ export const DeliveryRecorded = defineEvent(
     collection: optional(nameSchema, 'Where and when members collect it.'),
     corrects: optional(idSchema, 'The delivery that it replaces. With a quantity of zero, that one is withdrawn.'),
     arrivedAt: optional(instantSchema, 'For a correction that keeps the time of the corrected delivery: that time.'),
+    ...movedDaysField,
     keepsInspection: optionalFlag('The inspection of the corrected delivery still holds, so members’ parts stay.'),
     supplierId: idSchema,
     evidence: optional(evidenceAbout('supplierId')),

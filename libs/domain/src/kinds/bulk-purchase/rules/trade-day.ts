@@ -1,6 +1,10 @@
 import type { Instant } from '@jointly/kernel';
 import { dateTrade, type TradeDay } from '../../../accounts/settlement/trade-day';
 import type { Invoice, Purchase } from '../state/purchase';
+import { followByDay, moveDays } from '../../../accounts/settlement/moved-days';
+import { memberParty, ownAccount } from '../../../accounts/settlement/postings';
+import { bookOf } from '../../../framework/streams';
+import { hasAcceptedGoods } from '../state/evolve/settlement';
 
 /** Lists the times of arrival of the deliveries in which some goods were accepted. */
 export const listArrivals = ({ deliveries }: Purchase): Instant[] =>
@@ -14,4 +18,16 @@ export function dateAllocation(purchase: Purchase, invoice: Invoice): TradeDay {
   const arrivals = listArrivals(purchase);
   const times = arrivals.length > 0 ? arrivals : [invoice.invoicedAt ?? invoice.tradedAt];
   return dateTrade(times, purchase.allocations.get(correctedId ?? ''));
+}
+
+/** Moves the bills that were dated by a delivery whose time of arrival is corrected. */
+export function followArrival(purchase: Purchase, correctedId: string, correctedTime: Instant) {
+  const { purchaseId: id, deliveries, allocations, memberCosts } = purchase;
+  const arrivals = [...deliveries.filter(hasAcceptedGoods)].map(([deliveryId, { arrivedAt }]) => ({
+    from: arrivedAt,
+    to: deliveryId === correctedId ? correctedTime : arrivedAt,
+  }));
+  const parties = [ownAccount(bookOf(id)), ...[...memberCosts.keys()].sort().map(memberParty)];
+  const action = { kind: 'bulkPurchase', id };
+  return moveDays(followByDay(allocations, arrivals).map((move) => ({ action, parties, ...move })));
 }

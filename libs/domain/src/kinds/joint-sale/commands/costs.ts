@@ -10,6 +10,7 @@ import {
   partId,
   subtractMoney,
   ifSet,
+  type Instant,
 } from '@jointly/kernel';
 import { mayKeepBooks, type AssociationLookups } from '../../../authority';
 import { noSuch } from '../../../framework/refusals';
@@ -24,6 +25,7 @@ import { saleSpendingRefusal } from '../spending';
 import type { Cost } from '../state';
 import { dateCost } from '../trade-day';
 import { saleCommand } from './sale-command';
+import { moveReplacedCost } from '../../../accounts/settlement/moved-days';
 
 /** The id of the cost that this command records. */
 export const newSaleCostId = defineIdKind('cost');
@@ -57,7 +59,11 @@ const ownerMaySpend: SaleRule<NewCost, AssociationLookups> = (sale, { data }, kn
 };
 
 /** Removes a cost by recording it again with an amount of zero. */
-function removedEvent(saleId: string, { costId, supplierId, what, borneBy, amount, tradedAt }: Cost): JointSaleEvent {
+function removedEvent(saleId: string, cost: Cost, rightDay: Instant | undefined): JointSaleEvent {
+  const { costId, supplierId, what, borneBy, amount, itemIds = [] } = cost;
+  const days = { from: cost.tradedAt, to: rightDay };
+  const move = supplierId ? moveReplacedCost({ kind: 'jointSale', id: saleId }, itemIds, supplierId, days) : {};
+  const tradedAt = move.movedDays ? days.to : days.from;
   const removal = {
     amount: money(0, amount.currency),
     difference: negateMoney(amount),
@@ -65,7 +71,7 @@ function removedEvent(saleId: string, { costId, supplierId, what, borneBy, amoun
   };
   return {
     type: 'SaleCostRecorded',
-    data: { saleId, costId, what, borneBy, ...ifSet({ supplierId, tradedAt }), ...removal },
+    data: { saleId, costId, what, borneBy, ...ifSet({ supplierId, tradedAt }), ...removal, ...move },
   };
 }
 
@@ -101,7 +107,7 @@ export const RecordSaleCost = saleCommand({
     const difference = subtractMoney(cost.amount, earlierAmount);
     // The first amount is posted as the item `costId`. Each later difference is posted as an item with its own id.
     const itemId = costs.has(costId) ? newSaleCostId(id) : costId;
-    const removal = wrongCost && !keepsId ? [removedEvent(data.saleId, wrongCost)] : [];
+    const removal = wrongCost && !keepsId ? [removedEvent(data.saleId, wrongCost, date.tradedAt)] : [];
     return accept<JointSaleEvent>(...removal, {
       type: 'SaleCostRecorded',
       data: { ...cost, ...date, ...supplierDebt(command, known), costId, difference, itemId },

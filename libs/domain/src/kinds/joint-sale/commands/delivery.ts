@@ -47,6 +47,7 @@ import {
 import { ownerRisksAdvances, saleSpendingRefusal } from '../spending';
 import { awaitsWeights, requireContract, type Delivery, type Sale } from '../state';
 import { memberSaleCommand, saleCommand } from './sale-command';
+import { followWeighing } from '../moved-days';
 
 interface Weighed {
   readonly enterpriseId: EnterpriseId;
@@ -154,7 +155,7 @@ export function deliveredEvent(
   const earlierAdvance = wrongDelivery?.advance ?? money(0, sale.currency);
   const amount = subtractMoney(advanceFor(sale, weighing), earlierAdvance);
   const undoneCredit = amount.minor < 0 && ifSet({ undoes: wrongDelivery?.creditId });
-  const date = dateTrade([weighing.weighedAt], wrongDelivery);
+  const date = { ...dateTrade([weighing.weighedAt], wrongDelivery), ...followWeighing(sale, weighing) };
   const advanceCredit = { amount, creditId: newId('credit', id, idSuffix), ...undoneCredit, ...date };
   // A corrected weight keeps the plots, unless the correction names others.
   const origin = wrongDelivery?.plots && { plots: [...wrongDelivery.plots] };

@@ -8,7 +8,7 @@ import { bookOf, ownAccountStream } from '../../../framework/streams';
 import { findConsent, mayMove, moveFields, recordMove, type MovedBetween } from '../../../joint-action/moving';
 import type { Consent } from '../../../parts/evidence';
 import type { JointSaleEvent } from '../events';
-import { withDelivery } from '../evolve';
+import { withDelivery } from '../evolve-deliveries';
 import { listMemberDeliveries, isSharedAgain } from '../moved-promise';
 import { refusal } from '../refusals';
 import { hasRoomForMember, type SaleRule } from '../rules';

@@ -17,6 +17,7 @@ import {
 } from '../../../framework/schemas';
 import { memberInvoiceSchema } from '../../../invoices/content';
 import { gradeSchema, saleMemberFields, saleIdField } from './terms';
+import { movedDaysField } from '../../../accounts/settlement/moved-days';
 
 /** The fields of a weighing, in the command, the event and the member's part. */
 export const saleDeliveryFields = {
@@ -41,6 +42,7 @@ export const SaleDelivered = defineEvent(
     amount: moneySchema,
     creditId: idSchema,
     ...tradeDayField,
+    ...movedDaysField,
     /** The earlier credit that a negative amount is taken off, unless it was paid out. */
     undoes: optional(idSchema),
     consent: consentSchema,

@@ -23,6 +23,7 @@ import {
   reasonSchema,
 } from '../../../framework/schemas';
 import { interestedIds, saleMemberFields, saleIdField } from './terms';
+import { movedDaysField } from '../../../accounts/settlement/moved-days';
 
 export const saleCostFields = {
   what: described(nameSchema, 'The purpose, such as transport, sacks, interest or a fee.'),
@@ -48,6 +49,7 @@ export const SaleCostRecorded = defineEvent('SaleCostRecorded', 'A cost of selli
   itemId: idSchema,
   dueAt: optional(instantSchema),
   ...tradeDayField,
+  ...movedDaysField,
   evidence: optional(evidenceAbout('saleId')),
   isApproved: optionalFlag('Set if a second person approved it with a weighing sheet.'),
 });

@@ -18,6 +18,7 @@ import { articleLimits, articlesOf, type Articles } from '../price-list/price-li
 import { refusal } from '../refusals';
 import { requireOrder } from '../required-parts';
 import { allotmentEvents, onlyAddsLateGoods } from '../rules/allotment';
+import { followArrival } from '../rules/arrival';
 import { getOrderedQuantity, getPayableQuantity } from '../rules/quantities';
 import { isWeighed } from '../rules/weighing';
 import { isOrderSkipped, type Round } from '../state';
@@ -167,6 +168,7 @@ export const RecordRoundReceipt = roundCommand({
         data: {
           ...data,
           ...correction,
+          ...(data.arrivedAt && followArrival(round, data.arrivedAt)),
           supplierId: round.supplierId,
           lines,
           replanned,

@@ -12,6 +12,7 @@ import {
   personal,
   quantityValueSchema,
 } from '@jointly/kernel';
+import { movedDaysField } from '../../../accounts/settlement/moved-days';
 import { tradeDayField } from '../../../accounts/settlement/trade-day';
 import {
   amountSchema,
@@ -61,6 +62,7 @@ export const RoundReceiptRecorded = defineEvent(
     replanned: Type.Array(articleCodeSchema),
     isCorrection: optional(Type.Literal(true), 'The earlier count was wrong, and no goods came late.'),
     arrivedAt: optional(instantSchema, 'The corrected time of arrival.'),
+    ...movedDaysField,
     evidence: optional(evidenceAbout('supplierId')),
   },
 );

@@ -21,6 +21,7 @@ import {
 import { chargeFields, bookingIdFields, readingSchema } from './schemas';
 import { conditionSchema, feeCauseSchema, hireBasisSchema, tariffBasisSchema } from './enums';
 import { memberInvoiceSchema } from '../../../invoices/content';
+import { movedDaysField } from '../../../accounts/settlement/moved-days';
 
 /** The meter reading and the remarks at a hand-over or return. */
 export const exchangeFields = {
@@ -147,6 +148,7 @@ export const UsageBilled = defineEvent(
     ...bookingIdFields,
     ...chargeFields,
     ...tradeDayField,
+    ...movedDaysField,
     /** Whether the user is a member. Members can get a part of the surplus for their use. */
     member: Type.Boolean(),
     /** If another enterprise owns the asset: its part of the amount. */

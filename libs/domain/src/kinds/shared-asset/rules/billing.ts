@@ -33,6 +33,7 @@ import { feesByCause, tariffAt } from '../state/tariffs';
 import { sumCharged } from '../state/uninvoiced';
 import { periodEnd } from './local-time';
 import { findOtherUse } from './excuses';
+import { followUse } from './moved-use';
 
 type Billed = RecordedSharedAssetEvent<'UsageBilled'>['data'];
 type Bill = Pick<
@@ -73,6 +74,7 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant, timing: 
     chargeId,
     dueAt: calculateDueDate(booking, timeToPayStartsAt),
     ...dateTrade([dateUse(asset, booking, invoiceAt)], earlierBill),
+    ...followUse(asset, booking),
     ...ifSet({ invoiceAt, credits: creditedInvoiceId }),
     ...(isInvoicedAtOnce && { isInvoicedAtOnce: true as const }),
     member: isMember,

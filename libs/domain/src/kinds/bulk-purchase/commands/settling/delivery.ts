@@ -43,6 +43,7 @@ import { purchaseCommand } from '../purchase-command';
 import { freeQuantityField } from '../../events/schemas';
 import { changesFreeGoods, countPayable } from '../../rules/free-goods';
 import { belowReturnedRefusal } from '../../rules/returns';
+import { followArrival } from '../../rules/trade-day';
 
 export const newDeliveryId = defineIdKind('delivery');
 
@@ -149,6 +150,7 @@ export const RecordDelivery = purchaseCommand({
     const delivery = {
       ...data,
       ...(correctedDelivery && keptFields(correctedDelivery, command)),
+      ...(data.corrects && occurredAt !== command.now && followArrival(purchase, data.corrects, occurredAt)),
       deliveryId: newDeliveryId(id),
       supplierId: requireConfirmation(purchase).supplierId,
     };

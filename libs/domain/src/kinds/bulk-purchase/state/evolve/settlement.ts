@@ -26,6 +26,7 @@ import type * as settlementEvents from '../../events/settlement';
 import { withCostsToShareAgain, withoutOutdatedHandOut } from './hand-out';
 import { withoutOnePending, withPendingEvents } from './sharing';
 import { findEarlierReturns } from '../returns';
+import { withMovedDay } from '../../../../accounts/settlement/moved-days';
 
 export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settlementEvents>> = {
   DeliveryRecorded: (purchase, { data, metadata, occurredAt }) =>
@@ -170,7 +171,8 @@ export function withDelivery(
   const otherDeliveries = purchase.deliveries.delete(corrects);
   const withdrawsDelivery = quantity.value === '0';
   const deliveries = withdrawsDelivery ? otherDeliveries : otherDeliveries.set(deliveryId, delivery);
-  const changes = { ...(collection && { collection }), deliveries };
+  const allocations = purchase.allocations.map((allocation, id) => withMovedDay(allocation, id, data.movedDays ?? []));
+  const changes = { ...(collection && { collection }), deliveries, allocations };
 
   if (keepsInspection) return { ...purchase, ...changes };
   if (correctsAcceptedGoods) return { ...withRecount(purchase), ...changes };

@@ -1,0 +1,25 @@
+import { Type } from '@sinclair/typebox';
+import { defineEvent, described, optional } from '@jointly/kernel';
+import { idSchema, instantSchema, listSchema, objectSchema, oneOfSchema } from '../../framework/schemas';
+import { actionSchema, entryLineSchema, ofAccount } from './schemas';
+
+const openChangeSchema = objectSchema({
+  itemId: idSchema,
+  minor: Type.Integer(),
+  from: instantSchema,
+  to: instantSchema,
+});
+
+export const ItemRedated = defineEvent(
+  'ItemRedated',
+  'An item moved to the corrected day of its trade. One such event takes it off the wrong day, and the next puts it on the right one. Its amount, due date and payments stay.',
+  {
+    ...ofAccount,
+    itemId: idSchema,
+    action: actionSchema,
+    step: oneOfSchema(['OFF', 'ON']),
+    datedAt: described(instantSchema, 'The accounting date of the lines.'),
+    lines: described(listSchema(entryLineSchema, 2), 'A double entry. Those of the two steps cancel each other out.'),
+    openChanges: optional(listSchema(openChangeSchema, 5000), 'The changes of open amounts that move with the item.'),
+  },
+);

@@ -1,0 +1,95 @@
+// A corrected time of weighing moves all that was dated by it: the advance, the lot's bill and tax, costs and proceeds.
+import { compact } from 'es-toolkit';
+import { groupBy } from '@jointly/kernel';
+import type { Action } from '../../accounts/events';
+import { followByDay, followLast, moveDays, withMovedDay } from '../../accounts/settlement/moved-days';
+import type { DayChange, DayMove, PossibleMove } from '../../accounts/settlement/moved-days';
+import { creditor, memberParty, supplierParty } from '../../accounts/settlement/postings';
+import type { SaleData } from './events';
+import type { Delivery, Lot, Sale } from './state';
+import { findSharedLots } from './trade-day';
+import { getOrThrow } from '../../framework/get-or-throw';
+
+type Weighing = Pick<SaleData<'SaleDelivered'>, 'corrects' | 'movedFrom' | 'weighedAt' | 'quantity'>;
+
+/** The time of each delivery before and after the correction. */
+type Weighings = ReadonlyMap<string, DayChange>;
+
+const actionOf = ({ saleId }: Sale): Action => ({ kind: 'jointSale', id: saleId });
+
+export function followWeighing(sale: Sale, { corrects, movedFrom, weighedAt, quantity }: Weighing) {
+  const wrongId = corrects ?? movedFrom;
+  const wrongDelivery = sale.deliveries.get(wrongId ?? '');
+  if (!wrongDelivery || wrongDelivery.weighedAt === weighedAt || quantity.value === '0') return undefined;
+  const weighings = new Map(
+    sale.deliveries.map(({ weighedAt: from }, id) => ({ from, to: id === wrongId ? weighedAt : from })),
+  );
+  const { enterpriseId, itemIds = [], tradedAt: from } = wrongDelivery;
+  const advance = { action: actionOf(sale), parties: [memberParty(enterpriseId)], sources: [...itemIds] };
+  return {
+    ...(from && { tradedAt: weighedAt }),
+    ...moveDays([
+      // The advance of a wrong member is taken back on its own day.
+      ...(corrects && itemIds.length > 0 ? [{ ...advance, from, to: weighedAt }] : []),
+      ...moveLots(sale, weighings),
+      ...moveCosts(sale, weighings),
+      ...moveProceeds(sale, weighings),
+    ]),
+  };
+}
+
+const followLot = ({ result, deliveries }: Lot, weighings: Weighings): DayChange =>
+  followLast(result?.tradedAt, compact(deliveries.map(({ deliveryId }) => weighings.get(deliveryId))));
+
+function moveLots(sale: Sale, weighings: Weighings): PossibleMove[] {
+  const action = actionOf(sale);
+  const itemIds = groupBy([...sale.items.keys()].sort(), (itemId) => getOrThrow(sale.items, itemId).of);
+  return [...sale.lots].map(([lotId, lot]) => ({
+    action,
+    parties: [creditor(action), ...compact([lot.contract?.buyerId]).map(supplierParty)],
+    sources: [lotId, ...(itemIds.get(lotId) ?? [])],
+    ...followLot(lot, weighings),
+  }));
+}
+
+function moveCosts(sale: Sale, weighings: Weighings): PossibleMove[] {
+  const action = actionOf(sale);
+  return [...sale.costs.values()].map(({ supplierId, itemIds = [], tradedAt }) => ({
+    action,
+    parties: [creditor(action, supplierId)],
+    sources: [...itemIds],
+    ...followLast(tradedAt, [...weighings.values()]),
+  }));
+}
+
+function moveProceeds(sale: Sale, weighings: Weighings): PossibleMove[] {
+  const { sharingDays, contract, credits } = sale;
+  if (!sharingDays || !contract) return [];
+  const action = actionOf(sale);
+  const parties = [creditor(action), supplierParty(contract.buyerId), ...[...credits.keys()].sort().map(memberParty)];
+  const lotDays = [...findSharedLots(sale).values()].map((lot) => followLot(lot, weighings));
+  return followByDay(sharingDays, lotDays).map((move) => ({ action, parties, ...move }));
+}
+
+export function withMovedDays(sale: Sale, moves: readonly DayMove[] | undefined): Sale {
+  if (!moves) return sale;
+  const { lots, costs, credits, sharingDays } = sale;
+  return {
+    ...sale,
+    lots: lots.map((lot, id) => (lot.result ? { ...lot, result: withMovedDay(lot.result, id, moves) } : lot)),
+    costs: costs.map((cost, id) => withMovedDay(cost, id, moves)),
+    credits: credits.map(({ share, ...credit }) =>
+      share ? { ...credit, share: withMovedDay(share, share.shareId, moves) } : credit,
+    ),
+    ...(sharingDays && { sharingDays: sharingDays.map((day, id) => withMovedDay(day, id, moves)) }),
+  };
+}
+
+/** Adds the item that an event posts to the `itemIds` of its delivery. */
+export function noteAdvanceItem(
+  delivery: Delivery | undefined,
+  { creditId, amount, tradedAt }: SaleData<'SaleDelivered' | 'SaleAdvanceCorrected'>,
+) {
+  const itemIds = [...(delivery?.itemIds ?? []), ...(tradedAt && amount.minor !== 0 ? [creditId] : [])];
+  return itemIds.length > 0 && { itemIds };
+}

@@ -1,0 +1,66 @@
+import { CloseYear, ConfirmYearChange } from '@jointly/domain';
+import { coordinator, etb, idIn, treasurer } from '@jointly/domain/testing';
+import { daysAfter, instant, type Instant } from '@jointly/kernel';
+import { AccountQueries, accounts } from '@jointly/read-models';
+import { withReadModels } from '../simulation/figures';
+import { exportYears, requireRecomputed } from '../simulation/laws/signed-year';
+import { december, january, trades, type Trade } from './trades';
+
+const yearEnds = [instant('2026-12-31T21:00:00Z'), instant('2027-12-31T21:00:00Z')] as const;
+
+/** The balances and the debts of both annual statements. */
+const readYears = ({ story: { world } }: Trade) =>
+  withReadModels(world, [accounts], (open) => {
+    const book = new AccountQueries(open(accounts)).yearsOfBook();
+    const years = yearEnds.map(async (until) => ({
+      balances: await book.balancesCounting(until),
+      debts: await book.totalDebts({ datedUntil: until }),
+    }));
+    return Promise.all(years);
+  });
+
+function closeYear({ story: { world } }: Trade, yearEndsAt: Instant): void {
+  world.now = daysAfter(yearEndsAt, 10);
+  const closing = world.ask(CloseYear, { yearEndsAt, cashCounted: etb(0), isBankCompared: true }, treasurer);
+  expect(
+    world.ask(ConfirmYearChange, { yearChangeId: idIn(closing, 'yearChangeId') }, coordinator).refusal,
+  ).toBeUndefined();
+}
+
+const ways = [
+  ['into the old year', january, [december]],
+  ['into the new year, back, and there again', december, [january, december, january]],
+] as const;
+
+describe.each(Object.entries(trades))('A %s whose day is corrected after the billing', (_kind, enter) => {
+  describe.each([
+    ['paid', true],
+    ['unpaid', false],
+  ])('and that is %s', (_title, isPaid) => {
+    it.each(ways)('has the statements of a right one, if it moves %s', async (_way, wrongDay, days) => {
+      const corrected = enter(wrongDay, isPaid);
+      const right = enter(days.at(-1)!, isPaid);
+      for (const trade of [corrected, right]) trade.amend();
+      for (const day of days) corrected.correctDay(day);
+      expect(await readYears(corrected)).toEqual(await readYears(right));
+      for (const trade of [corrected, right]) trade.amend();
+      expect(await readYears(corrected)).toEqual(await readYears(right));
+      expect(corrected.story.world.startOver()).toEqual([]);
+      expect(right.story.world.log.filter(({ data }) => 'movedDays' in data)).toEqual([]);
+    });
+  });
+
+  it.each([
+    ['December', january, december],
+    ['January', december, january],
+  ])('stays in a closed year’s statement as of %s, which an auditor recomputes', async (_month, wrongDay, day) => {
+    const trade = enter(wrongDay, true);
+    trade.correctDay(day);
+    closeYear(trade, yearEnds[0]);
+    const closed = await readYears(trade);
+    trade.correctDay(wrongDay);
+    expect((await readYears(trade))[0]).toEqual(closed[0]);
+    closeYear(trade, yearEnds[1]);
+    for (const exported of await exportYears(trade.story.world, yearEnds)) requireRecomputed(exported);
+  });
+});
