@@ -82,6 +82,10 @@ const longest: Readonly<Record<string, number>> = {
   'UseEntered.otherDelegateIds': 1_000,
   'DowntimeReported.actsFor': 1_000,
   'AdvancesReleased.parties': members,
+  'ItemRedated.openChanges': 1_000,
+  'RoundReceiptRecorded.movedDays.parties': baskets,
+  '*.movedDays.parties': members,
+  '*.movedDays.moves': 1_000,
   'PaymentRecordIssued.figures.bills.payments': 10,
 };
 
@@ -115,7 +119,8 @@ function stringOf({ maxLength, pattern = '', format }: Schema): string {
 
 /** A value in which every field is present, and every list and text is as long as it can be. */
 function largest(schema: Schema, path: string): unknown {
-  const { type, properties = {}, items, maxItems = longest[path], anyOf, opens } = schema;
+  const { type, properties = {}, items, anyOf, opens } = schema;
+  const maxItems = schema.maxItems ?? longest[path] ?? longest[path.replace(/^\w+/, '*')];
   if (opens) return noise(150 + Math.min(opens.maxLength ?? 0, 2_000)).toString('base64url');
   if (anyOf) return longestOf(anyOf.map((choice) => largest(choice, path)));
   if ('const' in schema || schema.enum) return schema.const ?? schema.enum?.[0] ?? null;

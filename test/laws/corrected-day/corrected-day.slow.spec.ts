@@ -27,6 +27,11 @@ function closeYear({ story: { world } }: Trade, yearEndsAt: Instant): void {
   ).toBeUndefined();
 }
 
+function undoLastPayment({ story }: Trade): void {
+  const { data } = story.world.log.findLast(({ type, data }) => type === 'ItemPosted' && data['kind'] === 'PAYMENT')!;
+  expect(story.reverse((data['party'] as { id: string }).id, data['itemId'] as string).refusal).toBeUndefined();
+}
+
 const ways = [
   ['into the old year', january, [december]],
   ['into the new year, back, and there again', december, [january, december, january]],
@@ -63,4 +68,19 @@ describe.each(Object.entries(trades))('A %s whose day is corrected after the bil
     closeYear(trade, yearEnds[1]);
     for (const exported of await exportYears(trade.story.world, yearEnds)) requireRecomputed(exported);
   });
+});
+
+describe.each(['sale', 'purchase', 'campaign', 'use'])('A %s with a corrected day', (kind) => {
+  const enter = trades[kind]!;
+
+  it.each(ways)(
+    'has the debts of a right one after a payment bounced, if it moves %s',
+    async (_way, wrongDay, days) => {
+      const corrected = enter(wrongDay, true);
+      const right = enter(days.at(-1)!, true);
+      for (const trade of [corrected, right]) undoLastPayment(trade);
+      for (const day of days) corrected.correctDay(day);
+      expect(await readYears(corrected)).toEqual(await readYears(right));
+    },
+  );
 });

@@ -38,7 +38,6 @@ function sale(day: Instant, isPaid: boolean): Trade {
     correctDay(rightDay) {
       weighedAt = rightDay;
       weighAgain();
-      share();
     },
     amend() {
       weight -= 10;

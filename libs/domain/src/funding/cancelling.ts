@@ -11,7 +11,6 @@ import {
   optional,
   orThrow,
   sumMoney,
-  groupBy,
   type Command,
   type Money,
   type StreamState,
@@ -145,11 +144,8 @@ export const CancelFunding = needsSecondPerson(
 
 /** Moves what was returned or corrected on a campaign's last day, if that day changes. */
 function followLastDay({ action }: FundingHistory, { datedItems = [], tradedAt: from }: Funding, to?: Instant) {
-  const moves = [...groupBy(datedItems, ({ party }) => party.id).values()].map((items) => {
-    const parties = items.slice(0, 1).map(({ party }) => party);
-    return { action, parties, sources: items.map(({ itemId }) => itemId), from, to };
-  });
-  return moveDays(moves);
+  const moves = datedItems.map(({ party, itemId }) => ({ parties: [party], sourceIds: [itemId], from, to }));
+  return moveDays(action, moves);
 }
 
 /** This is for money that was raised to be spent, as in a campaign. The sender says how much of it was spent. */

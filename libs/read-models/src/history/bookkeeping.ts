@@ -19,6 +19,7 @@ const consequences = new Set([
   'CostsAllocated',
   'InvoiceQuestioned',
   'ItemPosted',
+  'ItemRedated',
   'LegalIdentityReserved',
   'ListChoicesRemembered',
   'MemberCostAllocated',

@@ -5,6 +5,7 @@ import { created, type Play } from '../play';
 import { anyBook, ending, reason, type Course, type Detours } from './course';
 import { afterRaising, callPledges, correctPledge, raise, whileRaising } from './funding';
 import { settleAction } from './payments';
+import { correctCampaignDay } from './corrected-days';
 
 function open(play: Play): string {
   const opening = { clusterId: oilCluster, title: 'Fair', purpose: 'To find buyers.', salesRule: 'Ordered there.' };
@@ -74,6 +75,7 @@ const afterEnd: Detours = {
   'a cost is voided after the end': voidCost,
   'a cost is corrected after the end': correctCost,
   'a pledge is corrected after the end': correctPledge,
+  'the last day is corrected': correctCampaignDay,
   'it is ended again': end,
   'it is called off after the end': (play, campaignId) => play.officer(domain.EndCampaign, { campaignId, reason }),
 };

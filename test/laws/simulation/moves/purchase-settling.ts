@@ -8,6 +8,7 @@ import { created, type Play } from '../play';
 import { ending, reason, type Detours } from './course';
 import { enterAgain } from './entering-again';
 import { settleAction } from './payments';
+import { correctDeliveryDay } from './corrected-days';
 
 export const purchaseOf = ({ world }: Play, purchaseId: string): domain.Purchase =>
   world.state(domain.bulkPurchaseStream(testAssociation, purchaseId));
@@ -136,6 +137,7 @@ export const afterInvoice: Detours = {
     });
   },
   'a member’s order is corrected after the bills': correctCommitment,
+  'the day of a delivery is corrected': correctDeliveryDay,
   'members took other quantities': handOut,
   'an order is moved after the bills': moveOrder,
   'goods that are left over go to another member after the bills': giveLeftover,

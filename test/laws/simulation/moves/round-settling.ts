@@ -8,6 +8,7 @@ import { reason, type Detours } from './course';
 import { enterAgain } from './entering-again';
 import { settleAction } from './payments';
 import { articlesOf, billRound, roundOf } from './round-billing';
+import { correctReceiptDay } from './corrected-days';
 
 export { roundOf };
 
@@ -122,6 +123,7 @@ export const afterBilling: Detours = {
   'a hand-out is corrected': billing(handOut),
   'a basket is moved after the bills': billing(moveBasket),
   'the receipt is corrected': billing(receive),
+  'the day of the receipt is corrected': correctReceiptDay,
   'a member returns empties': billing(returnEmpties),
   'the supplier sends a credit note': billing((play, roundId) =>
     invoice(play, roundId, '6', play.dice.pick(roundOf(play, roundId).invoices)),

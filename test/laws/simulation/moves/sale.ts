@@ -14,6 +14,7 @@ import { correctTaxRate, findSalesTax } from './sale-tax';
 import { saleOf } from './sale-state';
 import { approveAtDeadline, knownBuyerAt, weighOnSheet } from './sale-known-buyer';
 import { receipt } from './record-statements';
+import { correctWeighingDay } from './corrected-days';
 
 const grade = 'ordinary';
 const sellers = members.slice(0, 3);
@@ -203,6 +204,7 @@ const afterSharing: Detours = {
     share(play, saleId);
   },
   'the gate price is corrected after the sharing': correctGatePrice,
+  'the day of the weighing is corrected': correctWeighingDay,
   'the proceeds are shared again': share,
   'the gain is rejected after a late cost': (play, saleId) => {
     recordCost(play, saleId);

@@ -20,6 +20,6 @@ export const ItemRedated = defineEvent(
     step: oneOfSchema(['OFF', 'ON']),
     datedAt: described(instantSchema, 'The accounting date of the lines.'),
     lines: described(listSchema(entryLineSchema, 2), 'A double entry. Those of the two steps cancel each other out.'),
-    openChanges: optional(listSchema(openChangeSchema, 5000), 'The changes of open amounts that move with the item.'),
+    openChanges: optional(Type.Array(openChangeSchema), 'The changes of open amounts that move with the item.'),
   },
 );

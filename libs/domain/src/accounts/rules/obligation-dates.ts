@@ -27,8 +27,8 @@ function findAccountingDate(obligation: Obligation, account: OpenAccount): Insta
   const { action, datedAt, undoes, isVoid, corrects } = obligation;
   if (isVoid) return findItem(account, undoes)?.datedAt ?? datedAt;
   if (!datedAt || !corrects || isOfRecord(obligation)) return datedAt;
-  const writeOffs = itemsOfAction(account.items, action).filter(
-    (item) => item.kind === 'WRITE_OFF' && item.left > 0 && item.undoes === undefined,
-  );
-  return writeOffs.map(requireItemDate).reduce(latest, datedAt);
+  return listWriteOffs(account, action).map(requireItemDate).reduce(latest, datedAt);
 }
+
+export const listWriteOffs = ({ items }: OpenAccount, action: Obligation['action']) =>
+  itemsOfAction(items, action).filter(({ kind, left, undoes }) => kind === 'WRITE_OFF' && left > 0 && !undoes);

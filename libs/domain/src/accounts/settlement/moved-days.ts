@@ -1,28 +1,27 @@
-// The day of a trade can be corrected after its billing. The correcting event then lists the postings that follow it.
-import type { Static } from '@sinclair/typebox';
-import { described, latest, optional, groupBy, type Instant, type RecordedEvent } from '@jointly/kernel';
+// The day of a trade can be corrected after its billing. The correcting event then says which postings follow it.
+// For example, goods arrived on 17 December, and were entered and billed with 5 January. The corrected delivery names
+// that billing as a "source", and each account moves the items of that source back to December.
+import { Type, type Static } from '@sinclair/typebox';
+import { uniqBy } from 'es-toolkit';
+import { described, latest, optional, type Instant, type RecordedEvent } from '@jointly/kernel';
 import type { Consequence } from '../../framework/process-manager';
-import { idSchema, instantSchema, listSchema, objectSchema } from '../../framework/schemas';
-import { actionSchema, partySchema, type Action } from '../events/schemas';
+import { idSchema, instantSchema, objectSchema } from '../../framework/schemas';
+import { actionSchema, partySchema, type Action, type Party } from '../events/schemas';
 import { creditor } from './postings';
 
-const longestList = 10_000;
+export const dayMovesSchema = Type.Array(
+  objectSchema({
+    sourceId: described(idSchema, 'What posted the items. Their ids begin with this one, or are derived from it.'),
+    from: instantSchema,
+    to: instantSchema,
+  }),
+);
 
-export const dayMoveFields = {
-  sources: described(listSchema(idSchema, longestList), 'The ids of the items begin with these, or are made of them.'),
-  from: instantSchema,
-  to: instantSchema,
-};
-
-const dayMoveSchema = objectSchema({
-  action: actionSchema,
-  parties: listSchema(partySchema, longestList),
-  ...dayMoveFields,
-});
-export type DayMove = Static<typeof dayMoveSchema>;
+const movedDaysSchema = objectSchema({ action: actionSchema, parties: Type.Array(partySchema), moves: dayMovesSchema });
+export type MovedDays = Static<typeof movedDaysSchema>;
 
 export const movedDaysField = {
-  movedDays: optional(listSchema(dayMoveSchema, longestList), 'The earlier postings that move to a corrected day.'),
+  movedDays: optional(movedDaysSchema, 'The earlier postings that move to a corrected day.'),
 };
 
 /** What an earlier release posted has no day, and stays where it is. */
@@ -31,27 +30,30 @@ export interface DayChange {
   readonly to: Instant | undefined;
 }
 
-export type PossibleMove = Omit<DayMove, keyof DayChange> & DayChange;
+export interface PossibleMove extends DayChange {
+  readonly sourceIds: readonly string[];
+  readonly parties: readonly Party[];
+}
 
 /** Builds the field `movedDays`, which is absent if no day changes. */
-export function moveDays(candidates: readonly PossibleMove[]): { movedDays?: DayMove[] } {
-  const movedDays = candidates.flatMap(({ from, to, ...items }) =>
+export function moveDays(action: Action, candidates: readonly PossibleMove[]): { movedDays?: MovedDays } {
+  const changes = candidates.flatMap(({ from, to, ...items }) =>
     from && to && from !== to ? { ...items, from, to } : [],
   );
-  return movedDays.length > 0 ? { movedDays } : {};
+  const moves = changes.flatMap(({ sourceIds, from, to }) => sourceIds.map((sourceId) => ({ sourceId, from, to })));
+  const parties = changes.flatMap((change) => change.parties);
+  return moves.length > 0 ? { movedDays: { action, parties: uniqBy(parties, ({ id }) => id), moves } } : {};
 }
 
 /** Moves a cost before one of an earlier day replaces it. Otherwise its payment would be free only from the wrong day. */
 export function moveReplacedCost(
   action: Action,
-  itemIds: readonly string[],
+  sourceIds: readonly string[],
   supplierId: string | undefined,
   { from, to }: DayChange,
 ) {
   const isEarlier = from && to && to < from;
-  return moveDays(
-    isEarlier ? [{ action, parties: [creditor(action, supplierId)], sources: [...itemIds], from, to }] : [],
-  );
+  return isEarlier ? moveDays(action, [{ parties: [creditor(action, supplierId)], sourceIds, from, to }]) : {};
 }
 
 /** What was dated by the last of some times, such as those of deliveries, gets the last of their corrected times. */
@@ -61,33 +63,19 @@ export function followLast(day: Instant | undefined, times: readonly DayChange[]
   return { from: day, to: correctedTimes.reduce(latest) };
 }
 
-/** Groups the ids of a joint action's parts by their days, and lets each day follow the corrected times. */
-export function followByDay(
-  parts: Iterable<readonly [string, { readonly tradedAt?: Instant }]>,
-  times: readonly DayChange[],
-) {
-  const datedParts = [...parts].flatMap(([id, { tradedAt }]) => (tradedAt ? [{ id, tradedAt }] : []));
-  return [...groupBy(datedParts, ({ tradedAt }) => tradedAt)].map(([day, partsOfDay]) => ({
-    sources: partsOfDay.map(({ id }) => id).sort(),
-    ...followLast(day, times),
-  }));
-}
-
 /** Gives a part of a joint action's state its moved day, so that later corrections count on that day too. */
 export function withMovedDay<Part extends { readonly tradedAt?: Instant }>(
   part: Part,
   id: string,
-  moves: readonly DayMove[],
+  movedDays: MovedDays | undefined,
 ): Part {
-  const move = moves.find(
-    ({ from, sources }) => from === part.tradedAt && sources.some((source) => id.startsWith(source)),
-  );
+  const move = movedDays?.moves.find(({ from, sourceId }) => from === part.tradedAt && id.startsWith(sourceId));
   return move ? { ...part, tradedAt: move.to } : part;
 }
 
 export function listRedatingCommands({ association, data }: RecordedEvent): Consequence[] {
-  const { movedDays = [] } = data as { readonly movedDays?: readonly DayMove[] };
-  return movedDays.flatMap(({ parties, ...move }) =>
-    parties.map((party) => ({ type: 'RedateItems', association, data: { party, ...move } })),
-  );
+  const { movedDays } = data as { readonly movedDays?: MovedDays };
+  if (!movedDays) return [];
+  const { action, parties, moves } = movedDays;
+  return parties.map((party) => ({ type: 'RedateItems', association, data: { party, action, moves } }));
 }

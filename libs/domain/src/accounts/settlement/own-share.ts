@@ -4,6 +4,7 @@ import { money, sumMinor, type Instant, type Money } from '@jointly/kernel';
 import type { Action } from '../events';
 import { postTransfer } from './postings';
 import type { Reaction } from '../../framework/process-manager';
+import { ownDayId } from '../state/item-ids';
 
 const storeTransfers = {
   leftovers: { idSuffix: 'shelf', sign: 1, against: 'action', to: 'loss' },
@@ -38,7 +39,7 @@ function postByDay(action: Action, id: string, share: OwnShare, kind: DatedPart[
   const { idSuffix, sign, against, to } = storeTransfers[kind];
   const parts = (share.otherDays ?? [])
     .filter((part) => part.kind === kind)
-    .map(({ minor, datedAt }, index) => ({ itemId: `${id}_day${index}_${idSuffix}`, minor, datedAt }));
+    .map(({ minor, datedAt }, index) => ({ itemId: `${ownDayId(id, index)}_${idSuffix}`, minor, datedAt }));
   const rest = { itemId: `${id}_${idSuffix}`, minor: (share[kind]?.minor ?? 0) - sumMinor(parts) };
   // Additions come first, since no more can be taken back than was written off.
   return sortBy([rest, ...parts], [({ minor }) => -minor]).flatMap(({ minor, ...part }) =>

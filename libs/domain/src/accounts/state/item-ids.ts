@@ -58,6 +58,11 @@ export const wholeBillId = (itemId: string): string => itemId.replace(/-part\d+$
 /** The id of the item that reverses a bill only so that it can be restored with another due date. */
 export const redatingId = (billId: string): string => `${billId}-redated`;
 
+/** The id of a part of a billing that does not count on the day of its trade. */
+export const ownDayId = (billingId: string, number: number): string => `${billingId}_day${number}`;
+
+export const hasOwnDay = (itemId: string): boolean => /_day\d+_/.test(itemId);
+
 const deferralSuffix = '-deferred';
 
 /** The id of the item that lowers a bill only so that this new part of it can be due later. */

@@ -2,7 +2,6 @@
 // prepaid, and how each bill compares with buying alone.
 import {
   Decimal,
-  latest,
   quantityFromDecimal,
   sumAmounts,
   type EnterpriseId,
@@ -28,19 +27,20 @@ export const bulkPurchaseResults: ResultTable<Purchase, BulkPurchaseEvent> = {
     return billedMembers.map((member) => compareBill(purchase, member, billedQuantity(purchase, member), occurredAt));
   },
 
-  DeliveryCompleted: (_before, { occurredAt }, purchase) => {
-    const arrivals = listArrivals(purchase);
-    const at = arrivals.length > 0 ? arrivals.reduce(latest) : occurredAt;
-    return [{ fact: 'happened', action: actionOf(purchase), at }];
+  DeliveryRecorded: (before, { data, occurredAt }, purchase) => {
+    if (!data.correctsTime || !purchase.accepted) return [];
+    const takings = [...purchase.accepted].map(([member, quantity]) => tookPart(purchase, member, quantity));
+    return [happened(purchase, occurredAt), ...takings, ...stockFacts(before, purchase, occurredAt)];
   },
 
+  DeliveryCompleted: (_before, { occurredAt }, purchase) => [happened(purchase, occurredAt)],
+
   MemberDeliveryShared: (_before, { data: { enterpriseId: enterprise, quantity }, occurredAt }, purchase) => {
-    const times = quantity.value === '0' ? [] : listArrivals(purchase);
-    const tookPart: ResultFact = { fact: 'tookPart', action: actionOf(purchase), enterprise, times };
-    if (memberCostOf(purchase, enterprise).billings.length === 0) return [tookPart];
+    const taking = tookPart(purchase, enterprise, quantity);
+    if (memberCostOf(purchase, enterprise).billings.length === 0) return [taking];
     // The member has a bill already. Until it is billed again, that bill is compared for the smaller of two quantities:
     // the one that it received, and the one that it was billed for.
-    return [tookPart, compareBill(purchase, enterprise, billedQuantity(purchase, enterprise), occurredAt)];
+    return [taking, compareBill(purchase, enterprise, billedQuantity(purchase, enterprise), occurredAt)];
   },
 
   CommitmentCorrected: (_before, { data: { enterpriseId: enterprise, quantity } }, purchase) =>
@@ -50,17 +50,7 @@ export const bulkPurchaseResults: ResultTable<Purchase, BulkPurchaseEvent> = {
   BulkPurchaseCancelled: (_before, _event, purchase) =>
     purchase.confirmation ? [...purchase.commitments.keys()].map((member) => tookNoPart(purchase, member)) : [],
 
-  CostsAllocated: (before, { occurredAt }, purchase) => {
-    const leftovers = calculateSurplusCost(purchase);
-    const hadSurplus = before.invoices.some(({ sharedBy, sharedBefore }) =>
-      Boolean(sharedBy?.surplus ?? sharedBefore?.surplus),
-    );
-    if (leftovers === 0 && !hadSurplus) return [];
-    const stock = { book: bookOf(purchase.purchaseId), leftovers };
-    return [
-      { fact: 'stock', action: actionOf(purchase), ...stock, at: listArrivals(purchase).sort().at(-1) ?? occurredAt },
-    ];
-  },
+  CostsAllocated: (before, { occurredAt }, purchase) => stockFacts(before, purchase, occurredAt),
 
   MemberCostAllocated: (_before, { data, occurredAt }, purchase) => [
     compareBill(purchase, data.enterpriseId, data.acceptedQuantity, occurredAt),
@@ -72,12 +62,31 @@ export const bulkPurchaseResults: ResultTable<Purchase, BulkPurchaseEvent> = {
 
 const actionOf = ({ purchaseId: id }: Purchase) => ({ kind: 'bulkPurchase', id });
 
-const tookNoPart = (purchase: Purchase, enterprise: EnterpriseId): ResultFact => ({
-  fact: 'tookPart',
+const findLastArrival = (purchase: Purchase): Instant | undefined => listArrivals(purchase).sort().at(-1);
+
+const happened = (purchase: Purchase, eventTime: Instant): ResultFact => ({
+  fact: 'happened',
   action: actionOf(purchase),
-  enterprise,
-  times: [],
+  at: findLastArrival(purchase) ?? eventTime,
 });
+
+const tookNoPart = (purchase: Purchase, enterprise: EnterpriseId) =>
+  ({ fact: 'tookPart', action: actionOf(purchase), enterprise, times: [] }) satisfies ResultFact;
+
+const tookPart = (purchase: Purchase, enterprise: EnterpriseId, quantity: Quantity): ResultFact => ({
+  ...tookNoPart(purchase, enterprise),
+  times: quantity.value === '0' ? [] : listArrivals(purchase),
+});
+
+function stockFacts(before: Purchase, purchase: Purchase, eventTime: Instant): ResultFact[] {
+  const leftovers = calculateSurplusCost(purchase);
+  const hadSurplus = before.invoices.some(({ sharedBy, sharedBefore }) =>
+    Boolean(sharedBy?.surplus ?? sharedBefore?.surplus),
+  );
+  if (leftovers === 0 && !hadSurplus) return [];
+  const at = findLastArrival(purchase) ?? eventTime;
+  return [{ fact: 'stock', action: actionOf(purchase), book: bookOf(purchase.purchaseId), leftovers, at }];
+}
 
 const prepaidFact = (purchase: Purchase, enterprise: EnterpriseId): ResultFact => ({
   fact: 'prepaid',

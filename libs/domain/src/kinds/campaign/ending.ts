@@ -29,7 +29,7 @@ import { campaignCommand, type CampaignRule } from './budget';
 import type { CampaignData } from './events';
 import { refusal } from './refusals';
 import { computeSavings, endedAgainEvent, totalSpent, withCampaignFunding } from './savings';
-import { type CampaignState, type Campaign } from './state';
+import type { Campaign, CampaignState } from './state';
 import { findOpenFunding } from '../../funding/holds';
 import { moveDays } from '../../accounts/settlement/moved-days';
 import { creditor } from '../../accounts/settlement/postings';
@@ -97,9 +97,10 @@ function moveLaterCosts({ campaignId: id, costs, ended }: Campaign, to: Instant)
   const action = { kind: 'campaign', id };
   const laterCosts = costs.filter(({ incurredAt, tradedAt }) => !incurredAt && tradedAt === ended?.tradedAt);
   return moveDays(
+    action,
     [...laterCosts].map(([costId, { supplierId, awaitsApproval, tradedAt: from }]) => {
       const parties = awaitsApproval ? [] : [creditor(action, supplierId)];
-      return { action, parties, sources: [costId], from, to };
+      return { parties, sourceIds: [costId], from, to };
     }),
   );
 }

@@ -28,7 +28,7 @@ import { chargeWithTax, withInvoice } from './invoice';
 import { withPartPayments } from './sharing';
 import { withItemStatus, withOpenItem } from './open-items';
 import { noteAdvanceItem, withMovedDays } from './moved-days';
-import type { TradeDay } from '../../accounts/settlement/trade-day';
+import { addDatedSharing } from './trade-day';
 import { withAdvance, withDelivery } from './evolve-deliveries';
 
 const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
@@ -150,7 +150,7 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
   },
   SaleProceedsShared: (sale, { data, metadata: { actor: by } }) => {
     const { shareId, fromBuyer, fromReserve, lost, tradedAt, isFinal = false } = data;
-    const sharingDays = tradedAt && (sale.sharingDays ?? Map<string, TradeDay>()).set(shareId, { tradedAt });
+    const datedSharings = tradedAt && addDatedSharing(sale, shareId, tradedAt);
     const totals = {
       borne: sale.borne + fromBuyer.minor + fromReserve.minor + lost.minor,
       lost: sale.lost + lost.minor,
@@ -159,7 +159,7 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     const seenCorrections = { replacedCosts: undefined, ...(isFinal && { gateCorrection: undefined }) };
     const sharedSale = { ...withPartPayments(sale, data.partPayments), shared, ...totals, ...seenCorrections };
     return withOpenItem(
-      { ...sharedSale, ...ifSet({ interestedIds: data.interestedIds, sharingDays }) },
+      { ...sharedSale, ...ifSet({ interestedIds: data.interestedIds, datedSharings }) },
       shareId,
       ofBuyer,
       fromBuyer,

@@ -7,7 +7,6 @@ import type { DayChange, DayMove, PossibleMove } from '../../accounts/settlement
 import { creditor, memberParty, supplierParty } from '../../accounts/settlement/postings';
 import type { SaleData } from './events';
 import type { Delivery, Lot, Sale } from './state';
-import { findSharedLots } from './trade-day';
 import { getOrThrow } from '../../framework/get-or-throw';
 
 type Weighing = Pick<SaleData<'SaleDelivered'>, 'corrects' | 'movedFrom' | 'weighedAt' | 'quantity'>;
@@ -25,10 +24,10 @@ export function followWeighing(sale: Sale, { corrects, movedFrom, weighedAt, qua
     sale.deliveries.map(({ weighedAt: from }, id) => ({ from, to: id === wrongId ? weighedAt : from })),
   );
   const { enterpriseId, itemIds = [], tradedAt: from } = wrongDelivery;
-  const advance = { action: actionOf(sale), parties: [memberParty(enterpriseId)], sources: [...itemIds] };
+  const advance = { parties: [memberParty(enterpriseId)], sourceIds: itemIds };
   return {
     ...(from && { tradedAt: weighedAt }),
-    ...moveDays([
+    ...moveDays(actionOf(sale), [
       // The advance of a wrong member is taken back on its own day.
       ...(corrects && itemIds.length > 0 ? [{ ...advance, from, to: weighedAt }] : []),
       ...moveLots(sale, weighings),
@@ -45,9 +44,8 @@ function moveLots(sale: Sale, weighings: Weighings): PossibleMove[] {
   const action = actionOf(sale);
   const itemIds = groupBy([...sale.items.keys()].sort(), (itemId) => getOrThrow(sale.items, itemId).of);
   return [...sale.lots].map(([lotId, lot]) => ({
-    action,
     parties: [creditor(action), ...compact([lot.contract?.buyerId]).map(supplierParty)],
-    sources: [lotId, ...(itemIds.get(lotId) ?? [])],
+    sourceIds: [lotId, ...(itemIds.get(lotId) ?? [])],
     ...followLot(lot, weighings),
   }));
 }
@@ -55,25 +53,26 @@ function moveLots(sale: Sale, weighings: Weighings): PossibleMove[] {
 function moveCosts(sale: Sale, weighings: Weighings): PossibleMove[] {
   const action = actionOf(sale);
   return [...sale.costs.values()].map(({ supplierId, itemIds = [], tradedAt }) => ({
-    action,
     parties: [creditor(action, supplierId)],
-    sources: [...itemIds],
+    sourceIds: itemIds,
     ...followLast(tradedAt, [...weighings.values()]),
   }));
 }
 
 function moveProceeds(sale: Sale, weighings: Weighings): PossibleMove[] {
-  const { sharingDays, contract, credits } = sale;
-  if (!sharingDays || !contract) return [];
+  const { datedSharings, contract, credits } = sale;
+  if (!datedSharings || !contract) return [];
   const action = actionOf(sale);
   const parties = [creditor(action), supplierParty(contract.buyerId), ...[...credits.keys()].sort().map(memberParty)];
-  const lotDays = [...findSharedLots(sale).values()].map((lot) => followLot(lot, weighings));
-  return followByDay(sharingDays, lotDays).map((move) => ({ action, parties, ...move }));
+  return datedSharings.map(({ shareId, tradedAt, lotIds }) => {
+    const lotDays = compact(lotIds.map((lotId) => sale.lots.get(lotId))).map((lot) => followLot(lot, weighings));
+    return { parties, sourceIds: [shareId], ...followLast(tradedAt, lotDays) };
+  });
 }
 
-export function withMovedDays(sale: Sale, moves: readonly DayMove[] | undefined): Sale {
+export function withMovedDays(sale: Sale, moves: MovedDays | undefined): Sale {
   if (!moves) return sale;
-  const { lots, costs, credits, sharingDays } = sale;
+  const { lots, costs, credits, datedSharings } = sale;
   return {
     ...sale,
     lots: lots.map((lot, id) => (lot.result ? { ...lot, result: withMovedDay(lot.result, id, moves) } : lot)),
@@ -81,7 +80,9 @@ export function withMovedDays(sale: Sale, moves: readonly DayMove[] | undefined)
     credits: credits.map(({ share, ...credit }) =>
       share ? { ...credit, share: withMovedDay(share, share.shareId, moves) } : credit,
     ),
-    ...(sharingDays && { sharingDays: sharingDays.map((day, id) => withMovedDay(day, id, moves)) }),
+    ...(datedSharings && {
+      datedSharings: datedSharings.map((sharing) => withMovedDay(sharing, sharing.shareId, moves)),
+    }),
   };
 }
 

@@ -14,16 +14,15 @@ export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
     const { enterpriseId: enterprise } = event.data;
     const memberDeliveries = [...sale.deliveries.values()].filter(({ enterpriseId }) => enterpriseId === enterprise);
     const times = memberDeliveries.map(({ weighedAt }) => weighedAt);
-    return [{ fact: 'tookPart', action: actionOf(sale), enterprise, times }, ...changedGains(before, event, sale)];
+    const amounts = [...changedGains(before, event, sale), ...(event.data.movedDays ? redatedFacts(sale) : [])];
+    return [{ fact: 'tookPart', action: actionOf(sale), enterprise, times }, ...amounts];
   },
 
-  SaleProceedsShared: (before, event, sale) => {
-    const times = [...sale.deliveries.values()].map(({ weighedAt }) => weighedAt);
-    const amounts = [...sharedCharges(before, event, sale), ...interimProceeds(before, event, sale)];
-    return times.length > 0
-      ? [{ fact: 'happened', action: actionOf(sale), at: times.reduce(latest) }, ...amounts]
-      : amounts;
-  },
+  SaleProceedsShared: (before, event, sale) => [
+    ...happened(sale),
+    ...sharedCharges(before, event, sale),
+    ...interimProceeds(before, event, sale),
+  ],
 
   SaleCostRecorded: (before, event, sale) => {
     const { supplierId, itemId: id, difference, tradedAt: at = event.occurredAt } = event.data;
@@ -53,6 +52,29 @@ export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
 };
 
 const actionOf = ({ saleId: id }: Sale) => ({ kind: 'jointSale', id });
+
+function happened(sale: Sale): ResultFact[] {
+  const times = [...sale.deliveries.values()].map(({ weighedAt }) => weighedAt);
+  return times.length > 0 ? [{ fact: 'happened', action: actionOf(sale), at: times.reduce(latest) }] : [];
+}
+
+/** States the day of the sale and of its commission again. A corrected cost counts whole with its first item. */
+function redatedFacts(sale: Sale): ResultFact[] {
+  const charged = (id: string, minor: number, at: Instant): ResultFact => ({
+    fact: 'charged',
+    action: actionOf(sale),
+    id,
+    minor,
+    at,
+  });
+  const charges = [...sale.costs.values()].flatMap(({ supplierId, itemIds = [], amount, tradedAt }) =>
+    supplierId || !tradedAt ? [] : itemIds.map((id, index) => charged(id, index === 0 ? amount.minor : 0, tradedAt)),
+  );
+  const sharing = sale.datedSharings?.at(-1);
+  return sharing
+    ? [...happened(sale), ...charges, charged('shared', 0 - sharing.commission, sharing.tradedAt)]
+    : charges;
+}
 
 /** A sharing puts the association's own charges on the members, and a cancellation makes them a loss. */
 function sharedCharges(_before: JointSaleState, { data, occurredAt }: RecordedEvent, sale: Sale): ResultFact[] {

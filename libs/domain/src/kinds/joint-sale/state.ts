@@ -184,8 +184,7 @@ export interface Sale extends Readonly<Omit<SaleData<'JointSaleOpened'>, 'promis
   readonly lost: number;
   /** The latest sharing of the proceeds. It is absent if something has changed since. */
   readonly shared?: Sharing | VerificationOnly;
-  /** The days of all sharings, by their ids. */
-  readonly sharingDays?: Map<string, TradeDay>;
+  readonly datedSharings?: readonly DatedSharing[];
   /** The items on accounts, each with its purpose: the id of a lot, `ofBuyer`, `ofMembers` or `ofSuppliers`. */
   readonly items: Map<string, { readonly of: string; readonly settled: boolean }>;
   /** The number of open items for each purpose. */
@@ -217,3 +216,10 @@ export const latestShares = ({ credits }: Sale): SaleData<'MemberProceedsShared'
 
 /** Forgets the last sharing, after a change that requires the members' parts to be calculated again. */
 export const withoutSharedProceeds = ({ shared: _, ...sale }: Sale): Sale => sale;
+
+/** A sharing of proceeds, with the lots that dated it and the commission that it charged, in minor units. */
+export interface DatedSharing extends Required<TradeDay> {
+  readonly shareId: string;
+  readonly lotIds: readonly string[];
+  readonly commission: number;
+}

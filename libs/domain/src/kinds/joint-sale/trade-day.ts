@@ -1,9 +1,10 @@
 // A sale counts in the books when its goods were weighed.
 import type { Instant } from '@jointly/kernel';
 import { dateTrade, type TradeDay } from '../../accounts/settlement/trade-day';
+import { sumCommission } from './interim-proceeds';
 import { isComplete } from './phase';
 import { findSharedIncome } from './sharing';
-import { latestShares, type Cost, type Lot, type Sale } from './state';
+import { latestShares, type Cost, type DatedSharing, type Lot, type Sale } from './state';
 
 export function dateLot({ deliveries }: Sale, lot: Lot): TradeDay {
   const weighings = lot.deliveries.map(({ deliveryId }) => deliveries.get(deliveryId)?.weighedAt);
@@ -15,7 +16,7 @@ export function dateCost({ deliveries }: Sale, now: Instant, corrected: Cost | u
   return dateTrade(weighings.length > 0 ? weighings : [now], corrected);
 }
 
-export const findSharedLots = (sale: Sale): Sale['lots'] =>
+const findSharedLots = (sale: Sale): Sale['lots'] =>
   isComplete(sale) ? sale.lots : sale.lots.filter((lot, lotId) => findSharedIncome(sale, lotId, lot) > 0);
 
 /** Proceeds count with the last lot that is shared, and never before earlier proceeds, which they may take back. */
@@ -25,4 +26,9 @@ export function dateProceeds(sale: Sale): TradeDay {
   const times = entries.map(({ tradedAt }) => tradedAt);
   const isOfEarlierRelease = times.includes(undefined);
   return isOfEarlierRelease ? {} : dateTrade(times);
+}
+
+export function addDatedSharing(sale: Sale, shareId: string, tradedAt: Instant): DatedSharing[] {
+  const lotIds = [...findSharedLots(sale).keys()].sort();
+  return [...(sale.datedSharings ?? []), { shareId, tradedAt, lotIds, commission: sumCommission(sale) }];
 }

@@ -15,7 +15,10 @@ import { listTakerBaskets, type Basket, type MemberBill, type Round, type RoundS
  * of the goods that have a price to compare with, and `alone` is what those goods would have cost the member alone.
  */
 export const roundResults: ResultTable<RoundState, RoundEvent> = {
-  RoundReceiptRecorded: (_before, _event, round) => receiptFacts(round),
+  RoundReceiptRecorded: (_before, { data, occurredAt }, round) => [
+    ...receiptFacts(round),
+    ...(data.movedDays ? [stockFact(round, occurredAt)] : []),
+  ],
   ArticleAllotted: (_before, _event, round) => receiptFacts(round),
   RoundGoodsHandedOut: (_before, { data }, round) => [takingFact(round, getOrThrow(round.baskets, data.enterpriseId))],
   RoundTakingAnswered: (_before, { data }, round) => [takingFact(round, getOrThrow(round.baskets, data.enterpriseId))],
@@ -30,11 +33,13 @@ export const roundResults: ResultTable<RoundState, RoundEvent> = {
   RoundComparedAgain: (_before, { data, occurredAt }, round) =>
     data.members.map(({ enterpriseId }) => compareBill(round, enterpriseId, occurredAt)),
 
-  RoundBillingFinished: (_before, { occurredAt }, round) => {
-    const at = round.receipt?.receivedAt ?? occurredAt;
-    return [{ fact: 'stock', action: actionOf(round), book: bookOf(round.roundId), ...calculateStock(round), at }];
-  },
+  RoundBillingFinished: (_before, { occurredAt }, round) => [stockFact(round, occurredAt)],
 };
+
+function stockFact(round: Round, eventTime: Instant): ResultFact {
+  const at = round.receipt?.receivedAt ?? eventTime;
+  return { fact: 'stock', action: actionOf(round), book: bookOf(round.roundId), ...calculateStock(round), at };
+}
 
 function compareBill(round: Round, enterprise: EnterpriseId, at: Instant): ResultFact {
   const { basis } = round;

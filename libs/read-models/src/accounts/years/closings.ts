@@ -43,7 +43,8 @@ function returnLatePostings(event: RecordedOfType<YearEvent, 'YearReopened'>, ta
   tables.entries.amend(onFirstDay, (row) => {
     const entry = moveBack(row);
     tables.items.update(row.itemId, (item) => (item.datedAt === data.yearEndsAt ? moveBack(item) : item));
-    if (tables.outflows.get(row.itemId)) tables.outflows.update(row.itemId, { datedAt: entry.datedAt });
+    const { datedAt } = tables.items.getOrThrow(row.itemId);
+    if (tables.outflows.get(row.itemId)) tables.outflows.update(row.itemId, { datedAt });
     const movedEntry = { ...entry, day: accountingDay(entry.datedAt, tables) };
     addToTotals(row, tables, -1);
     addToTotals(movedEntry, tables);

@@ -3,6 +3,7 @@ import type { Answer } from '@jointly/domain/testing';
 import { latest, type AnyCommandDefinition, type Instant, type JsonObject, type PersonId } from '@jointly/kernel';
 import { sortBy } from 'es-toolkit';
 import { Play } from '../../play';
+import { correctDay, withWrongDay } from './wrong-day';
 
 interface Entry {
   readonly definition: AnyCommandDefinition;
@@ -54,15 +55,24 @@ export class Diary extends Play {
     return this.entries.slice(first).filter(({ definition, at }) => at < until && definition.type !== 'RequestBooking');
   }
 
-  /** Plays all entries in a new association. The late ones are typed together, at `typedAt`. */
-  typeLate(lateEntries: readonly Entry[], typedAt: Instant): Play {
+  /**
+   * Plays all entries in a new association. The late ones are typed together, at `typedAt`.
+   * @param wrongEntries the late entries that are typed before somebody notices that the trade has the day of typing
+   */
+  typeLate(lateEntries: readonly Entry[], typedAt: Instant, wrongEntries: readonly Entry[] = []): Play {
     const play = new Play({ timeZone: this.world.timeZone });
     const findTime = (entry: Entry) => (lateEntries.includes(entry) ? latest(entry.at, typedAt) : entry.at);
     for (const entry of sortBy(this.entries, [findTime])) {
-      const { definition, data, people, at, origin } = entry;
+      const { definition, people, origin } = entry;
+      const { data, at } = wrongEntries.includes(entry)
+        ? withWrongDay(definition.type, entry.data, entry.at, typedAt)
+        : entry;
       play.world.passTime(findTime(entry));
       play.world.origin = origin;
       play.send(definition, data, people, definition.mayBeRecordedLater && !data['corrects'] ? at : undefined);
+      if (entry !== wrongEntries.at(-1)) continue;
+      play.world.origin = 'the day is corrected';
+      correctDay(play, wrongEntries[0]!.at);
     }
     return play;
   }

@@ -1,6 +1,6 @@
 // Law 14. What is typed weeks later with its true day gives the same bills, annual statements, savings and
 // participation. The cases and ways are those of law 12.
-import { sumBy } from 'es-toolkit';
+import { sumBy, takeWhile } from 'es-toolkit';
 import { getAccountingDate, localTime, type AccountEvent } from '@jointly/domain';
 import { addTo, type RecordedEvent } from '@jointly/kernel';
 import { listEvents } from '../../deeds/records';
@@ -37,7 +37,15 @@ export async function requireSameIfTypedLate(papers: Case, enter: Player, dice: 
   const typedAt = findDay(papers, dice.pick([19, 8, longestDelay]));
   const reports = timely.listReports(typedAt);
   const late = timely.typeLate(reports.slice(dice.oneIn(2) ? 0 : dice.below(reports.length)), typedAt);
-  const subject = `The case ${JSON.stringify(papers)}\nTyped late`;
+  await requireSameOutcome(`The case ${JSON.stringify(papers)}\nTyped late`, late, timely);
+  // Nobody can date a write-off before its bill, so the wrong day is noticed then at the latest.
+  const wrongReports = takeWhile(reports, ({ definition }) => definition.type !== 'WriteOff');
+  if (papers.kind === 'MACHINE' || reports[0]?.definition.type === 'RecordJointAction') return;
+  const corrected = timely.typeLate(reports, typedAt, wrongReports);
+  await requireSameOutcome(`The case ${JSON.stringify(papers)}\nWith a corrected day`, corrected, timely);
+}
+
+async function requireSameOutcome(subject: string, late: Play, timely: Play): Promise<void> {
   requireSame(`${subject}, the refusals`, [...late.refusals], [...timely.refusals], late);
   requireSame(`${subject}, the figures`, await readOutcome(late), await readOutcome(timely), late);
   requireSame(`${subject}, the postings`, sumPostingsByDay(late), sumPostingsByDay(timely), late);
@@ -62,7 +70,8 @@ const listPosted = ({ log }: Play['world']) =>
 /** Equal sums on each day give equal statements, wherever a financial year ends. */
 function sumPostingsByDay({ world }: Play): object {
   const sums = new Map<string, number>();
-  for (const event of listPosted(world)) {
+  for (const event of world.log as RecordedEvent<AccountEvent>[]) {
+    if (event.type !== 'ItemPosted' && event.type !== 'ItemRedated') continue;
     const day = localTime(getAccountingDate(event), world.timeZone).toPlainDate().toString();
     for (const { account, minor } of event.data.lines) addTo(sums, `${day} ${account}`, minor);
   }

@@ -62,6 +62,7 @@ export const DeliveryRecorded = defineEvent(
     collection: optional(nameSchema, 'Where and when members collect it.'),
     corrects: optional(idSchema, 'The delivery that it replaces. With a quantity of zero, that one is withdrawn.'),
     arrivedAt: optional(instantSchema, 'For a correction that keeps the time of the corrected delivery: that time.'),
+    correctsTime: optionalFlag('Savings and participation move to the time of this correction.'),
     ...movedDaysField,
     keepsInspection: optionalFlag('The inspection of the corrected delivery still holds, so members’ parts stay.'),
     supplierId: idSchema,

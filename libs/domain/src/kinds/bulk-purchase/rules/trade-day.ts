@@ -1,9 +1,8 @@
 import type { Instant } from '@jointly/kernel';
 import { dateTrade, type TradeDay } from '../../../accounts/settlement/trade-day';
 import type { Invoice, Purchase } from '../state/purchase';
-import { followByDay, moveDays } from '../../../accounts/settlement/moved-days';
-import { memberParty, ownAccount } from '../../../accounts/settlement/postings';
-import { bookOf } from '../../../framework/streams';
+import { followLast, moveDays } from '../../../accounts/settlement/moved-days';
+import { creditor, memberParty } from '../../../accounts/settlement/postings';
 import { hasAcceptedGoods } from '../state/evolve/settlement';
 
 /** Lists the times of arrival of the deliveries in which some goods were accepted. */
@@ -27,7 +26,12 @@ export function followArrival(purchase: Purchase, correctedId: string, corrected
     from: arrivedAt,
     to: deliveryId === correctedId ? correctedTime : arrivedAt,
   }));
-  const parties = [ownAccount(bookOf(id)), ...[...memberCosts.keys()].sort().map(memberParty)];
   const action = { kind: 'bulkPurchase', id };
-  return moveDays(followByDay(allocations, arrivals).map((move) => ({ action, parties, ...move })));
+  const parties = [creditor(action), ...[...memberCosts.keys()].sort().map(memberParty)];
+  const moves = [...allocations].map(([allocationId, { tradedAt }]) => ({
+    parties,
+    sourceIds: [allocationId],
+    ...followLast(tradedAt, arrivals),
+  }));
+  return { correctsTime: true as const, ...moveDays(action, moves) };
 }

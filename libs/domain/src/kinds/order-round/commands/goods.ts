@@ -125,7 +125,7 @@ export const RecordRoundReceipt = roundCommand({
     evidence: optional(evidenceSchema, 'The delivery note.'),
     arrivedAt: optional(
       instantSchema,
-      'Corrects the time of arrival for savings and participation and, before the first billing, for the books. Absent or null to keep it. Whether the supplier was on time still goes by the first record.',
+      'Corrects the time of arrival for the books, savings and participation. Absent or null to keep it. Whether the supplier was on time still goes by the first record.',
     ),
     isCorrection: optional(
       Type.Boolean(),

@@ -1,15 +1,14 @@
 // The time when a round's goods arrived can be corrected.
 import type { Instant } from '@jointly/kernel';
 import { moveDays } from '../../../accounts/settlement/moved-days';
-import { memberParty, ownAccount } from '../../../accounts/settlement/postings';
-import { bookOf } from '../../../framework/streams';
+import { creditor, memberParty } from '../../../accounts/settlement/postings';
 import type { Round } from '../state';
 
 /** Moves what was billed so far to the corrected time. */
 export function followArrival({ roundId: id, billing, bills, postingIds = [] }: Round, to: Instant) {
-  const parties = [ownAccount(bookOf(id)), ...[...bills.keys()].sort().map(memberParty)];
   const action = { kind: 'orderRound', id };
-  return moveDays([{ action, parties, sources: [...postingIds], from: billing?.tradedAt, to }]);
+  const parties = [creditor(action), ...[...bills.keys()].sort().map(memberParty)];
+  return moveDays(action, [{ parties, sourceIds: postingIds, from: billing?.tradedAt, to }]);
 }
 
 /** Later billings count on the corrected day too. */

@@ -6,7 +6,6 @@ import {
   Decimal,
   earliest,
   ifSet,
-  later,
   latest,
   money,
   orThrow,
@@ -17,7 +16,6 @@ import {
   type Quantity,
   type Refusal,
 } from '@jointly/kernel';
-import { dateTrade } from '../../../accounts/settlement/trade-day';
 import { amountAt, exactAmount } from '../../../framework/price';
 import type { SharedAssetEvent, RecordedSharedAssetEvent } from '../events';
 
@@ -31,9 +29,8 @@ import { bookingIds } from '../state/bookings';
 import { countDowntimeMinutes } from '../state/downtimes';
 import { feesByCause, tariffAt } from '../state/tariffs';
 import { sumCharged } from '../state/uninvoiced';
-import { periodEnd } from './local-time';
 import { findOtherUse } from './excuses';
-import { followUse } from './moved-use';
+import { dateUse, findInvoiceTime } from './use-day';
 
 type Billed = RecordedSharedAssetEvent<'UsageBilled'>['data'];
 type Bill = Pick<
@@ -73,8 +70,7 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant, timing: 
   const charge = {
     chargeId,
     dueAt: calculateDueDate(booking, timeToPayStartsAt),
-    ...dateTrade([dateUse(asset, booking, invoiceAt)], earlierBill),
-    ...followUse(asset, booking),
+    ...dateUse(asset, booking, invoiceAt),
     ...ifSet({ invoiceAt, credits: creditedInvoiceId }),
     ...(isInvoicedAtOnce && { isInvoicedAtOnce: true as const }),
     member: isMember,
@@ -86,20 +82,6 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant, timing: 
       data: { ...bookingIds(asset, booking), ...charge, ...newBill, ...ownersPart(asset, newBill.amount) },
     },
   ];
-}
-
-/**
- * Returns the time of the monthly invoice, if the booking is invoiced monthly. That is the last millisecond of the
- * month, so that December's uses count for the old year.
- */
-const findInvoiceTime = ({ timeZone }: Asset, { isInvoicedMonthly }: Booking, billedAt: Instant): Instant | undefined =>
-  isInvoicedMonthly ? later(periodEnd('MONTH', billedAt, timeZone), -1) : undefined;
-
-/** A use counts in the books at its end. With monthly invoices, it counts at the latest at the end of that month. */
-function dateUse(asset: Asset, booking: Booking, invoiceAt: Instant | undefined): Instant {
-  const returnedAt = requireReturnTime(booking);
-  const endOfMonth = findInvoiceTime(asset, booking, returnedAt);
-  return invoiceAt && endOfMonth ? earliest(invoiceAt, endOfMonth) : returnedAt;
 }
 
 /** Returns the id of the monthly invoice that needs a credit note, because the new amount is less than it charged. */

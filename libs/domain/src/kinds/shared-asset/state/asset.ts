@@ -38,6 +38,8 @@ interface Bill extends TradeDay {
   readonly quantity: Quantity;
   /** The event with the latest bill or comparison. */
   readonly billedBy: EventId;
+  /** The dated bills that this one corrects. */
+  readonly earlierChargeIds?: readonly string[];
 }
 
 /** A bill that waits for a monthly invoice, with the time of its use. */

@@ -52,6 +52,18 @@ export function addUninvoiced({ uninvoiced = [] }: Asset, bill: UninvoicedUse): 
   return [...immediateBills, ...billsBroughtForward, bill, ...monthlyBills];
 }
 
+/** The waiting bills of a use count on the day of its corrected bill. */
+export function withRedatedQueue(
+  asset: Asset,
+  { bookingId, replaces, tradedAt }: Omit<UninvoicedUse, 'start' | 'end'>,
+): Asset {
+  if (!replaces || !tradedAt || !asset.uninvoiced) return asset;
+  return {
+    ...asset,
+    uninvoiced: asset.uninvoiced.map((use) => (use.bookingId === bookingId ? { ...use, tradedAt } : use)),
+  };
+}
+
 /** Removes the bills of the next invoice from the queue, and notes the invoice's id on their bookings. */
 export function withNextInvoiceIssued(asset: Asset, billingId: string): Asset {
   const uses = usesOfNextInvoice(asset);

@@ -171,7 +171,7 @@ export function withDelivery(
   const otherDeliveries = purchase.deliveries.delete(corrects);
   const withdrawsDelivery = quantity.value === '0';
   const deliveries = withdrawsDelivery ? otherDeliveries : otherDeliveries.set(deliveryId, delivery);
-  const allocations = purchase.allocations.map((allocation, id) => withMovedDay(allocation, id, data.movedDays ?? []));
+  const allocations = purchase.allocations.map((allocation, id) => withMovedDay(allocation, id, data.movedDays));
   const changes = { ...(collection && { collection }), deliveries, allocations };
 
   if (keepsInspection) return { ...purchase, ...changes };

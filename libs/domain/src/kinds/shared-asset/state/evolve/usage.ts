@@ -11,7 +11,7 @@ import { withoutFalseAlarm } from '../wear';
 import { withCorrectedReading } from '../readings';
 import type { RecordedSharedAssetEvent } from '../../events';
 import type * as usageEvents from '../../events/usage';
-import { addUninvoiced, withNextInvoiceIssued } from '../uninvoiced';
+import { addUninvoiced, withNextInvoiceIssued, withRedatedQueue } from '../uninvoiced';
 
 export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>> = {
   AssetHandedOver: (asset, { data }) => {
@@ -45,15 +45,24 @@ export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>
   UsageBilled: (asset, { data, eventId, recordedAt }) => {
     const { chargeId, amount, owner, quantity, replaces, tradedAt } = data;
     const ownersAmount = owner?.amount ?? money(0, amount.currency);
-    const bill = { chargeId, amount, ownersAmount, quantity, billedBy: eventId, ...ifSet({ tradedAt }) };
+    const use = getOrThrow(asset.bookings, data.bookingId);
+    const earlierChargeIds = use.bill?.tradedAt && [...(use.bill.earlierChargeIds ?? []), use.bill.chargeId];
+    const bill = {
+      chargeId,
+      amount,
+      ownersAmount,
+      quantity,
+      billedBy: eventId,
+      ...ifSet({ tradedAt, earlierChargeIds }),
+    };
     // A corrected bill replaces an earlier one, which has already closed the booking.
     const closedAtField = replaces ? {} : { closedAt: recordedAt };
-    const time = billedTime(getOrThrow(asset.bookings, data.bookingId));
+    const time = billedTime(use);
     // `uninvoiced` is the queue of the bills that wait for an invoice. A bill that changes no amount needs none.
     const earlierAmount = replaces?.amount.minor ?? 0;
     const waitsForInvoice = data.invoiceAt !== undefined && amount.minor !== earlierAmount;
-    const uninvoicedField = waitsForInvoice ? { uninvoiced: addUninvoiced(asset, { ...data, ...time }) } : {};
-    const assetAfter = withComparedRates(asset, data.baselines);
+    const assetAfter = withComparedRates(withRedatedQueue(asset, data), data.baselines);
+    const uninvoicedField = waitsForInvoice ? { uninvoiced: addUninvoiced(assetAfter, { ...data, ...time }) } : {};
     return amendedBooking({ ...assetAfter, ...uninvoicedField }, data, { status: 'BILLED', bill, ...closedAtField });
   },
   UseComparedAgain: (asset, { data, eventId: billedBy }) => {

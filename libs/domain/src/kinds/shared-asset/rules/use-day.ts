@@ -1,0 +1,34 @@
+// The day on which a use counts in the books.
+import { compact } from 'es-toolkit';
+import { earliest, later, type Instant } from '@jointly/kernel';
+import { moveDays } from '../../../accounts/settlement/moved-days';
+import { creditor, memberParty } from '../../../accounts/settlement/postings';
+import { dateTrade } from '../../../accounts/settlement/trade-day';
+import type { Asset, Booking } from '../state/asset';
+import { requireReturnTime } from '../state/usage';
+import { periodEnd } from './local-time';
+
+/**
+ * Returns the time of the monthly invoice, if the booking is invoiced monthly. That is the last millisecond of the
+ * month, so that December's uses count for the old year.
+ */
+export const findInvoiceTime = ({ timeZone }: Asset, use: Booking, billedAt: Instant): Instant | undefined =>
+  use.isInvoicedMonthly ? later(periodEnd('MONTH', billedAt, timeZone), -1) : undefined;
+
+/**
+ * A use counts at its end, and its earlier bills follow a corrected end. With monthly invoices, it counts at the latest
+ * at the end of that month. An issued invoice is one item for many uses, so it keeps its day.
+ */
+export function dateUse(asset: Asset, use: Booking, invoiceAt: Instant | undefined) {
+  const { bill, billingId, enterpriseId } = use;
+  if (bill && (!bill.tradedAt || billingId)) return dateTrade([], bill);
+  const returnedAt = requireReturnTime(use);
+  const endOfMonth = findInvoiceTime(asset, use, returnedAt);
+  if (invoiceAt && endOfMonth) return { tradedAt: earliest(invoiceAt, endOfMonth) };
+  if (!bill) return { tradedAt: returnedAt };
+
+  const action = { kind: 'sharedAsset', id: asset.assetId };
+  const parties = [...compact([enterpriseId, asset.owner.enterpriseId]).map(memberParty), creditor(action)];
+  const sourceIds = [...(bill.earlierChargeIds ?? []), bill.chargeId];
+  return { tradedAt: returnedAt, ...moveDays(action, [{ parties, sourceIds, from: bill.tradedAt, to: returnedAt }]) };
+}
