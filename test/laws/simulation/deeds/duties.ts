@@ -69,7 +69,7 @@ function findMonthlyInvoices(world: SimulatedWorld): Map<string, string> {
   for (const { data: use } of listEvents(world, 'UsageBilled')) {
     const invoice = issued.find(
       ({ assetId, enterpriseId, deliveredAt }) =>
-        assetId === use.assetId && enterpriseId === use.enterpriseId && deliveredAt === use.invoiceAt,
+        assetId === use.assetId && enterpriseId === use.enterpriseId && use.invoiceAt && deliveredAt === use.tradedAt,
     );
     if (invoice) invoices.set(use.bookingId, use.credits ?? invoice.billingId);
   }

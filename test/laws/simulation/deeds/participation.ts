@@ -109,14 +109,15 @@ function listContributions(world: SimulatedWorld): Participation[] {
     .map(([call]) => ({ actionId: call!.action!.id, member: call!.whose.party.id, at: call!.datedAt! }));
 }
 
-/** The last ending of a campaign says who had a stand, and the first one says when. */
+/** The last ending of a campaign says who had a stand, and when. */
 function listStands(world: SimulatedWorld): Participation[] {
   const endings = listEvents(world, 'CampaignEnded');
-  return uniqBy(endings, ({ stream }) => stream).flatMap(({ stream, occurredAt: at }) => {
+  return uniqBy(endings, ({ stream }) => stream).flatMap(({ stream, occurredAt }) => {
     const {
       campaignId: actionId,
       enterpriseIds,
       reason,
+      tradedAt: at = occurredAt,
     } = endings.findLast((ending) => ending.stream === stream)!.data;
     const isCancelled = reason !== undefined;
     return isCancelled ? [] : enterpriseIds.map((member) => ({ actionId, member, at }));

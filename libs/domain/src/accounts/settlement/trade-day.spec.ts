@@ -1,4 +1,4 @@
-import { addTo, daysAfter, later, type Instant, type RecordedEvent } from '@jointly/kernel';
+import { addTo, daysAfter, instant, later, type Instant, type RecordedEvent } from '@jointly/kernel';
 import { AddLateGrant } from '../../funding';
 import { RecordDelivery, RecordInvoice } from '../../kinds/bulk-purchase';
 import { EndCampaign, RecordCampaignCost } from '../../kinds/campaign';
@@ -145,6 +145,24 @@ it('Uses of two months that are entered together count in their own months', () 
   story.at(wait(story, 40));
   const toMonth = (at: string) => at.slice(0, 7);
   expect(Object.keys(sumByDate(story, member)).map(toMonth)).toEqual(starts.map(toMonth));
+});
+
+it('A use that waits for its monthly invoice moves to the month of its corrected end', () => {
+  const startsAt = instant('2026-12-31T08:00:00Z');
+  const endsAt = later(startsAt, 3_600_000);
+  const story = new AssetStory({ rules: { ...easyRules, isInvoicedMonthly: true } }).at(daysAfter(startsAt, -1));
+  const corrects = story.book(1, startsAt, endsAt);
+  story.handsOver(corrects, startsAt).takesBack(corrects, daysAfter(endsAt, 1)).at(daysAfter(endsAt, 5));
+  story.world.approved(story.does(RecordPastUse, { enterpriseId: member, startsAt, endsAt, corrects }));
+  story.at(wait(story, 40));
+  expect(Object.keys(sumByDate(story, member))).toEqual(['2026-12-31T20:59:59.999Z']);
+});
+
+it('A corrected time of the same day moves no posting', () => {
+  const story = new SaleStory({ terms: { advance: '0.5' } }).contracts(100, 100);
+  const weighedAt = wait(story, 1);
+  story.delivers(1, 100, { corrects: story.delivers(1, 100), weighedAt: later(weighedAt, -60_000) });
+  expect(Object.keys(sumByDate(story, member))).toEqual([weighedAt]);
 });
 
 it('A run’s corrected cost counts on the day of the run', () => {
