@@ -1,5 +1,15 @@
+import { daysBefore } from '@jointly/kernel';
 import * as rounds from '..';
-import { article, basketLines, billAccepting, honey, memberId, RoundStory, takeExtra } from '../../../testing';
+import {
+  article,
+  basketLines,
+  billAccepting,
+  coordinator,
+  honey,
+  memberId,
+  RoundStory,
+  takeExtra,
+} from '../../../testing';
 
 const ama = memberId(1);
 const bekele = memberId(2);
@@ -54,5 +64,26 @@ describe('A basket in a round without an order', () => {
     const story = skipped();
     const correction = { enterpriseId: ama, lines: basketLines({ MILK: 6 }), evidence: story.paper };
     expect(story.tries(rounds.CorrectBasket, correction).refusal?.code).toBe('NO_BASKET');
+  });
+});
+
+describe('The day of a round without an order', () => {
+  const skipDaysAgo = (story: RoundStory, days: number) =>
+    story.tries(rounds.SkipRoundOrder, {}, coordinator, daysBefore(story.world.now, days)).refusal?.code;
+
+  it('can be weeks before its deadline, but not a year', () => {
+    const story = opened().closedWith();
+    expect([skipDaysAgo(story, 365), skipDaysAgo(story, 45)]).toEqual(['TOLD_OUT_OF_ORDER', undefined]);
+  });
+
+  it('keeps no amount once the goods are corrected to zero', () => {
+    const story = opened().closedWith();
+    skipDaysAgo(story, 45);
+    takeExtra(story, bekele, honey);
+    billAccepting(story);
+    billAccepting(story.handedOut(bekele, { [story.round.extras!.last()!.code]: 0 }));
+    const days = story.world.log.filter(({ type }) => type === 'ItemPosted').map(({ data }) => data['datedAt']);
+    expect(new Set(days)).toEqual(new Set([story.round.receipt?.receivedAt]));
+    expect([story.owes(bekele), story.balance('reserve')]).toEqual([0, 0]);
   });
 });
