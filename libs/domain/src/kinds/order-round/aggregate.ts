@@ -83,5 +83,5 @@ export const orderRound: Aggregate<RoundState, RoundEvent> = {
   passDeadline,
   deadlinesEndWith: ['RoundOrderPlaced'],
   // The state can be stored as plain JSON. The number is the version of that form, which must rise when the state changes.
-  snapshot: plainSnapshot(9),
+  snapshot: plainSnapshot(10),
 };

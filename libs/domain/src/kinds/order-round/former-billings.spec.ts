@@ -1,8 +1,12 @@
 import { omit, pick } from 'es-toolkit';
+import type { RecordedEvent } from '@jointly/kernel';
+import { requireExisting } from '../../framework/existing';
 import { article, etb, memberId, price, RoundStory } from '../../testing';
 import { RecordRoundEmpties } from './commands';
-import type { RoundData } from './events';
+import type { RoundData, RoundEvent } from './events';
+import { evolveRound } from './evolve';
 import { billingEvents } from './rules/billing';
+import type { RoundState } from './state';
 
 function returns(story: RoundStory, quantity: string): RoundStory {
   story.does(RecordRoundEmpties, { enterpriseId: memberId(1), lines: [{ article: 'JUICE', quantity }] });
@@ -42,4 +46,13 @@ describe('A round in which release 0.6 wrote off a refund of 12', () => {
     story.invoice({ number: 'C-1', credits: story.round.invoices[0]!.owed.invoiceId, freeLines, total: etb(12) });
     expect(billAgain(story)).toMatchObject({ borne: etb(-12), deposits: etb(0), fromReserve: etb(0) });
   });
+});
+
+it('A round knows the refunds of release 0.6, so that they can follow a moved basket', () => {
+  const story = returns(refundFourCrates(), '6').billed();
+  const round = story.world.log
+    .filter(({ stream }) => stream === story.stream)
+    .map((event) => ({ ...event, data: omit(event.data, ['deposits', 'shelf']) }) as RecordedEvent<RoundEvent>)
+    .reduce<RoundState>(evolveRound, { status: 'ABSENT' });
+  expect(requireExisting(round).bills.get(memberId(1))?.refunds).toMatchObject([{ minor: 6_00 }]);
 });

@@ -29,6 +29,9 @@ function bills(story: RoundStory): RoundStory {
 
 const debts = (story: RoundStory) => [first, wrong, right].map((id) => story.balance(`party:${id}`) / 100);
 
+const listCommitments = (story: RoundStory) =>
+  allItems(requireExisting(story.account(wrong)).items).filter(({ observed, left }) => observed && left > 0);
+
 /** Milk costs 10, and the freight 30. */
 const closed = () =>
   new RoundStory()
@@ -107,9 +110,27 @@ describe('A moved basket of 130, with 30 of deposits', () => {
     (counts) => {
       const story = bills(delivered());
       for (const count of counts) bills(returns(story, byArticle(count)));
-      const { items } = requireExisting(moves(story).account(wrong));
-      expect(allItems(items).filter(({ observed, left }) => observed && left > 0)).toEqual([]);
+      expect(listCommitments(moves(story))).toEqual([]);
       expect(debts(story)).toEqual([13, 0, 118]);
+    },
+  );
+
+  it.each([
+    [0, [12]],
+    [0, [1, 12]],
+    [0, [11, 12]],
+    [4, [12]],
+    [11, [12]],
+  ])(
+    'leaves the wrong member only its older crates, if the bill had %d and refunds followed for %j',
+    (onBill, counts) => {
+      const story = delivered(bills(invoiced(agreed().opened().closedWith({ JUICE: 1 }, { JUICE: 2 }))));
+      bills(onBill > 0 ? returns(story, byArticle(onBill)) : story);
+      for (const count of counts) bills(returns(story, byArticle(count)));
+      expect(listCommitments(moves(story))).toMatchObject([{ left: 26_00 }]);
+      expect(debts(story)).toEqual([26, 20, 100]);
+      expect(debts(moves(story, right, wrong))).toEqual([26, 120, 0]);
+      expect(listCommitments(moves(story))).toMatchObject([{ left: 26_00 }]);
     },
   );
 

@@ -68,7 +68,7 @@ function buildDocument(round: BilledRound, articles: Articles, recipient: Recipi
     ...ifSet({ tradedAt }),
     sums: bill.sums,
     ...(unsignedChange !== 0 && { unsigned: unsignedChange }),
-    ...classifyEmpties(round, enterpriseId, memberInvoice, bill.lines),
+    ...classifyEmpties(round, enterpriseId, memberInvoice, bill),
   };
 }
 

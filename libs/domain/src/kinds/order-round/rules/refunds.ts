@@ -1,21 +1,25 @@
 // Empties that come back after the billing are refunded apart from the bill. As a correction of the bill, the refund
 // would be offset against what a dispute has taken off it. A wrong count is corrected where it was credited.
 import { ifSet, sumMinor, type EnterpriseId } from '@jointly/kernel';
+import type { BilledLine } from '../../../invoices/content';
 import type { RoundData } from '../events';
 import type { MemberBill, Round } from '../state';
 
 type MemberBilled = RoundData<'RoundMemberBilled'>;
 type Document = MemberBilled['memberInvoice'];
+type RightBill = Pick<MemberBill, 'lines' | 'sums'>;
+
+const isCharge = ({ kind }: BilledLine): boolean => kind !== 'EMPTIES' && kind !== 'SUPPLIER_TAX';
 
 function hasOnlyEmpties({ lines }: Document): boolean {
   const hasEmpties = lines.some(({ kind }) => kind === 'EMPTIES');
-  return hasEmpties && lines.every(({ kind }) => kind === 'EMPTIES' || kind === 'SUPPLIER_TAX');
+  return hasEmpties && !lines.some(isCharge);
 }
 
 /** Whether a document with unlisted goods is a credit note only because of the empties that the member returned. */
 function isCreditByEmpties({ extras }: Round, { lines, total }: Document): boolean {
   const hasEmpties = lines.some(({ kind }) => kind === 'EMPTIES');
-  const charges = lines.filter(({ kind }) => kind !== 'EMPTIES' && kind !== 'SUPPLIER_TAX');
+  const charges = lines.filter(isCharge);
   const hasUnlistedGoods = charges.some(({ code = '' }) => extras?.has(code));
   return total.minor < 0 && hasEmpties && sumMinor(charges) >= 0 && hasUnlistedGoods;
 }
@@ -28,17 +32,29 @@ function isRecount({ empties, bills }: Round, member: EnterpriseId, { lines, tot
   return total.minor > 0 || lines.every(({ kind, code }) => kind !== 'EMPTIES' || isCorrected(code));
 }
 
+/** A bill that loses all its charges takes its refunds along, the oldest first. Those for empties that stay are kept. */
+function listCancelledRefunds({ refunds = [] }: MemberBill, rightBill: RightBill) {
+  const keptCredit = -rightBill.sums.total;
+  return refunds
+    .map(({ billingId, minor }, index) => ({
+      billingId,
+      minor: Math.min(minor, sumMinor(refunds.slice(index)) - keptCredit),
+    }))
+    .filter(({ minor }) => minor > 0);
+}
+
 /** Returns the fields that say how the empties of a member's next document are posted. */
 export function classifyEmpties(
   round: Round,
   member: EnterpriseId,
   document: Document,
-  rightLines: MemberBill['lines'],
+  rightBill: RightBill,
 ): Pick<MemberBilled, 'isForEmpties' | 'recountsEmpties' | 'lowersRefund' | 'cancelsRefunds'> {
   const bill = round.bills.get(member);
   if (!bill) return {};
-  if (rightLines.length === 0 && bill.refunds?.length && !hasOnlyEmpties(document))
-    return { cancelsRefunds: [...bill.refunds] };
+  const losesAllCharges = bill.lines.some(isCharge) && !rightBill.lines.some(isCharge);
+  const cancelsRefunds = losesAllCharges ? listCancelledRefunds(bill, rightBill) : [];
+  if (cancelsRefunds.length > 0) return { cancelsRefunds };
   if (isCreditByEmpties(round, document)) return { isForEmpties: true };
   if (!hasOnlyEmpties(document) || !isRecount(round, member, document)) return {};
   if (bill.refundedIn === undefined) return { recountsEmpties: true };
@@ -49,20 +65,21 @@ export function classifyEmpties(
 export const isApartFromBill = ({ isForEmpties, recountsEmpties, memberInvoice }: MemberBilled): boolean =>
   isForEmpties ?? (hasOnlyEmpties(memberInvoice) && !recountsEmpties);
 
+/** What a document takes back of the refund of an earlier billing. */
+function sumTakenBack({ lowersRefund, cancelsRefunds = [], memberInvoice }: MemberBilled, refundedIn: string): number {
+  if (lowersRefund === refundedIn) return memberInvoice.total.minor;
+  return sumMinor(cancelsRefunds.filter(({ billingId }) => billingId === refundedIn));
+}
+
 /** Returns the refunds that stand apart from a member's bill after this document. */
-export function followRefunds(
-  { bills, billing }: Round,
-  data: MemberBilled,
-): Pick<MemberBill, 'refundedIn' | 'refunds'> {
-  if (data.cancelsRefunds) return {};
+export function followRefunds({ bills }: Round, data: MemberBilled): Pick<MemberBill, 'refundedIn' | 'refunds'> {
   const { billingId, total } = data.memberInvoice;
   const bill = bills.get(data.enterpriseId);
-  const isRefund = isApartFromBill(data) && total.minor < 0;
   const refunds = (bill?.refunds ?? [])
-    .map((refund) =>
-      refund.billingId === data.lowersRefund ? { ...refund, minor: refund.minor - total.minor } : refund,
-    )
+    .map((refund) => ({ ...refund, minor: refund.minor - sumTakenBack(data, refund.billingId) }))
     .filter(({ minor }) => minor > 0);
-  if (isRefund && billing?.deposits) refunds.push({ billingId, minor: -total.minor });
-  return { ...ifSet({ refundedIn: isRefund ? billingId : bill?.refundedIn }), ...(refunds.length > 0 && { refunds }) };
+  if (isApartFromBill(data) && total.minor < 0)
+    return { refundedIn: billingId, refunds: [...refunds, { billingId, minor: -total.minor }] };
+  const refundedIn = data.cancelsRefunds ? refunds.at(-1)?.billingId : bill?.refundedIn;
+  return { ...ifSet({ refundedIn }), ...(refunds.length > 0 && { refunds }) };
 }
