@@ -68,8 +68,19 @@ function findLastDeposits(round: Round, articles: Articles, bills: Bills, suppli
 /** What the round adds to its book's claim. */
 export const sumClaimed = ({ paid, settled }: BilledDeposits = noDeposits): number => paid - settled;
 
+/**
+ * The part of the round's credits for empties that may have come before their refunds. Members still hold such empties
+ * of this round, or the credits exceed what the round paid.
+ */
+function sumEarlyCredits(round: Round, articles: Articles, bills: Bills, paid: number): number {
+  const heldByMembers = sumInBooks(round, listBilled(articles, bills, 'DEPOSIT', 'EMPTIES'));
+  return clamp(Math.max(heldByMembers, -paid), 0, sumCredits(round, isForEmpties));
+}
+
+type Flows = Pick<BilledDeposits, 'paid' | 'credits'> & { readonly early: number };
+
 /** Only a change of the round's own figures settles more or less, so that billing it again moves nothing else. */
-function settle(last: BilledDeposits, paid: number, credits: number, account: AccountState): BilledDeposits {
+function settle(last: BilledDeposits, { paid, credits, early }: Flows, account: AccountState): BilledDeposits {
   if (paid === last.paid && credits === last.credits) return last;
   const morePaid = paid - last.paid;
   const claim = sumDepositClaim(account) + morePaid;
@@ -77,8 +88,8 @@ function settle(last: BilledDeposits, paid: number, credits: number, account: Ac
   const mostSettled = Math.max(0, morePaid) + Math.max(0, credits - last.credits);
   const settled = clamp(last.settled + clamp(claim + lost, Math.min(0, morePaid), mostSettled), 0, credits);
   const moreSettled = settled - last.settled;
-  // What comes back beyond the claim had been given up. Only two people can give it up again.
-  const cameBack = Math.max(0, Math.min(moreSettled - claim, moreSettled - morePaid, lost));
+  // What comes back beyond the claim had been given up, unless it is early. Only two people can give it up again.
+  const cameBack = Math.max(0, Math.min(moreSettled - claim - early, moreSettled - morePaid, lost));
   return { paid, credits, settled, regained: last.regained + cameBack };
 }
 
@@ -91,7 +102,8 @@ export function calculateDeposits(
   const last = findLastDeposits(round, articles, bills, supplierTotal);
   const paid = sumPaid(round, articles, bills) - sumCredits(round, isForEmpties);
   const credits = sumCredits(round, isUnmarked);
-  if (!last.former) return settle(last, paid, credits, account);
+  const early = sumEarlyCredits(round, articles, bills, paid);
+  if (!last.former) return settle(last, { paid, credits, early }, account);
   const former = { paid: limitToPartOf(last.former.paid, paid), credits: Math.min(last.former.credits, credits) };
-  return { ...settle(last, paid - former.paid, credits - former.credits, account), former };
+  return { ...settle(last, { paid: paid - former.paid, credits: credits - former.credits, early }, account), former };
 }
