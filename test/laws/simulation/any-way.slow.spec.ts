@@ -15,3 +15,22 @@ describe.each(recordKinds)('A generated joint action of the kind %s', (kind) => 
     await expect(requireNoTrust({ ...anyCase(new Dice(1), kind, chooseTimeZone(0)), bills })).resolves.toBeUndefined();
   });
 });
+
+describe('A rebate gives the same figures by each way', () => {
+  const mixedPurchases = range(200)
+    .map((seed) => anyCase(new Dice(seed), 'PURCHASE', chooseTimeZone(seed)))
+    .filter(({ secondArticle, freight }) => secondArticle && freight > 0);
+
+  it.each(mixedPurchases.slice(0, 3))('on one of two articles with a freight of $freight', async (papers) => {
+    await expect(requireSameByEachWay({ ...papers, day: '2026-10-06', rebate: 100 })).resolves.toBeDefined();
+  });
+
+  it.each([
+    ['entered in the year after a purchase', 'PURCHASE', false],
+    ['dated in the year after a purchase', 'PURCHASE', true],
+    ['entered in the year after a sale', 'SALE', false],
+  ] as const)('if it is %s', async (_title, kind, isCreditedNextYear) => {
+    const papers = { ...anyCase(new Dice(3), kind, chooseTimeZone(3)), day: '2026-12-28', isCreditedNextYear };
+    await expect(requireSameByEachWay({ ...papers, rebate: 100 })).resolves.toBeDefined();
+  });
+});

@@ -1,21 +1,24 @@
 // Enters a case as a billed record.
-import { groupBy, sumBy } from 'es-toolkit';
+import { groupBy, omit, sumBy } from 'es-toolkit';
 import { withWholeDays, type RecordInput } from '@jointly/domain';
 import { oilCluster, paper, secondTreasurer, supplierId } from '@jointly/domain/testing';
+import { allocate, Decimal, type Money } from '@jointly/kernel';
 import { buyerId } from '../../founding';
 import { enterRecord } from '../../moves/record';
 import { receipt } from '../../moves/record-statements';
 import type { Play } from '../../play';
-import { findDay, sumValue, toMoney, toPrice, type Case, type Goods, type Way } from './cases';
+import { afterRebate, findDay, sumValue, toMoney, toPrice, type Case, type Goods, type Way } from './cases';
 import { sumTax } from './invoice';
 
 /** Mixed goods have no quantities. A member has one row for each rate of tax. */
-function listMixedRows(papers: Case, second: Goods): RecordInput['rows'] {
+function listMixedRows(papers: Case, second: Goods, freight?: ReadonlyMap<string, Money>): RecordInput['rows'] {
   return papers.rows.flatMap(({ enterpriseId, quantity, secondQuantity = 0 }) => {
+    const ownFreight = freight?.get(enterpriseId)?.minor ?? 0;
     const lines = [
       { ...papers, quantity },
       { ...second, quantity: secondQuantity },
-    ].filter((line) => line.quantity > 0);
+      { quantity: 1, unitPrice: ownFreight, priceAlone: 0, taxRate: papers.freightTaxRate },
+    ].filter((line) => line.quantity * line.unitPrice > 0);
     return Object.entries(groupBy(lines, ({ taxRate }) => taxRate)).map(([taxRate, linesAtRate]) => ({
       enterpriseId,
       taxRate,
@@ -48,7 +51,7 @@ function describeCharges(papers: Case) {
   };
 }
 
-export function describeRecord(papers: Case): RecordInput {
+function describeRecord(papers: Case): RecordInput {
   const { kind, isProven } = papers;
   const statement: RecordInput = {
     clusterId: oilCluster,
@@ -63,6 +66,19 @@ export function describeRecord(papers: Case): RecordInput {
     ...describeCharges(papers),
   };
   return withWholeDays(statement, papers.timeZone);
+}
+
+/** A rebate leaves each member its freight. For mixed goods, a record states that by having the freight in its rows. */
+export function describeRecordAfterRebate(before: Case): RecordInput {
+  const after = afterRebate(before);
+  const { secondArticle, freight, rows } = before;
+  if (!secondArticle) return describeRecord(after);
+  const values = rows.map(({ enterpriseId, amount, secondQuantity = 0 }) => ({
+    id: enterpriseId,
+    weight: new Decimal(amount + secondQuantity * secondArticle.unitPrice),
+  }));
+  const freightByMember = allocate(toMoney(freight), values, { action: before.day, line: 'freight' });
+  return { ...omit(describeRecord(after), ['costs']), rows: listMixedRows(after, secondArticle, freightByMember) };
 }
 
 function enter(play: Play, papers: Case): void {

@@ -42,6 +42,8 @@ export interface Case extends Goods {
   readonly grant: number;
   /** What is taken off each unit's price some days after the bills. */
   readonly rebate?: number;
+  /** Whether the supplier dates its credit note in the next year. A record has only one day, and can't state that. */
+  readonly isCreditedNextYear?: boolean;
   /** If the bills are written off, that is the first member's bill or half of it. The others are paid. */
   readonly bills: 'paid' | 'unpaid' | 'written off' | 'half written off';
   /** What the buyer holds back, without tax, and what becomes of it. */

@@ -16,9 +16,9 @@ function chooseCase({ history, play }: Played): Case {
   const dice = new Dice(history.seed + 12);
   const papers = anyCase(dice, dice.pick([...recordKinds, 'PURCHASE', 'PURCHASE', 'SALE']), play.world.timeZone);
   const isTrade = papers.kind === 'PURCHASE' || papers.kind === 'SALE';
-  // A record has no credit note, and its correction shares freight by the new values. With one article, that is the same.
-  const keepsShares = !papers.secondArticle || papers.freight === 0;
-  return { ...papers, ...(isTrade && keepsShares && dice.maybe({ rebate: 100 })) };
+  if (!isTrade || dice.oneIn(2)) return papers;
+  const isLastPurchase = papers.kind === 'PURCHASE' && papers.day === '2026-12-28';
+  return { ...papers, rebate: 100, isCreditedNextYear: isLastPurchase && !papers.secondArticle && dice.oneIn(2) };
 }
 
 export const anyWay: Law = {

@@ -17,20 +17,26 @@ import { shortMachine } from './short-machine';
 import { shortPurchase } from './short-purchase';
 import { shortSale } from './short-sale';
 
-const daysUntilRebate = 2;
+/** The rebate on a trade of 28 December is entered in the next year. */
+const daysUntilRebate = 6;
 const daysUntilPayment = 11;
 /** By then a machine has issued its monthly invoices. */
 const daysUntilLatePayment = 30;
 
 /** Lists the ways in which this case can be entered. A single purchase has only one article. */
-export function listWays({ kind, bills, secondArticle }: Case): (readonly [name: string, enter: Player])[] {
+export function listWays({
+  kind,
+  bills,
+  secondArticle,
+  isCreditedNextYear,
+}: Case): (readonly [name: string, enter: Player])[] {
   const ways: Record<string, Partial<Way>> = {
     'as a round': asRound,
     ...(!secondArticle && { 'step by step': longWay, 'at a known price': shortPurchase }),
     // On the long way somebody witnesses each use. Here its payment or the logbook does.
     'with a machine that is set up at once': shortMachine({ hasLogbook: bills !== 'paid' }),
     'as a sale to a known buyer': shortSale,
-    'as a billed record': asRecord,
+    ...(!isCreditedNextYear && { 'as a billed record': asRecord }),
   };
   return Object.entries(ways).flatMap(([name, way]) => (way[kind] ? [[name, way[kind]] as const] : []));
 }

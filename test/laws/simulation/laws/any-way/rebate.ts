@@ -3,17 +3,22 @@ import * as domain from '@jointly/domain';
 import { kg, paper, supplierId } from '@jointly/domain/testing';
 import { listEvents } from '../../deeds/records';
 import type { Play } from '../../play';
-import { describeRecord } from './as-record';
-import { afterRebate, sumQuantities, sumValue, toMoney, toPrice, type Case } from './cases';
+import { describeRecordAfterRebate } from './as-record';
+import { afterRebate, findDay, sumQuantities, sumValue, toMoney, toPrice, type Case } from './cases';
 import { sumInvoice } from './invoice';
 
 export function giveRebate(play: Play, before: Case): void {
   const after = afterRebate(before);
   const amount = toMoney(sumValue(before) - sumValue(after));
-  const describeNote = (id: string) => ({ number: 'Credit', credits: play.anyId(id, 'invoiceId'), evidence: paper });
+  const describeNote = (id: string) => ({
+    number: 'Credit',
+    credits: play.anyId(id, 'invoiceId'),
+    evidence: paper,
+    ...(!before.isCreditedNextYear && { invoicedAt: findDay(before, 2) }),
+  });
 
   for (const { data } of listEvents(play.world, 'JointActionRecorded'))
-    play.officer(domain.RecordJointAction, { ...describeRecord(after), corrects: data.recordId });
+    play.officer(domain.RecordJointAction, { ...describeRecordAfterRebate(before), corrects: data.recordId });
   for (const { data } of listEvents(play.world, 'BulkPurchaseOpened')) {
     const { purchaseId } = data;
     const lines = [{ kind: 'GOODS' as const, amount, taxRate: before.taxRate }];
