@@ -202,3 +202,16 @@ it.each([
   expect(story.members.map((id) => memberCosts.get(id)?.invoicedQuantity)).toEqual(Array(8).fill(quantity));
   expect(borne).toBe(0);
 });
+
+it('Free goods that release 0.6 recorded are still shared by the paid goods, also after a correction', () => {
+  const story = new Sugar({ wants: ['9', '1'], item: { unitDecimals: 0 } });
+  const { purchaseId } = story.purchase;
+  const deliveryId = 'delivery_former';
+  const data = { purchaseId, deliveryId, supplierId, quantity: story.kg(10), freeQuantity: story.kg(6) };
+  story.world.tell(story.stream, { type: 'DeliveryRecorded', data });
+  story.does(InspectDelivery, { deliveryId, accepted: story.kg(10), rejected: story.kg(0) }, inspector);
+  story.does(DeclareDeliveryComplete, {});
+  expect(story.purchase.accepted?.get(ana)).toEqual(story.kg(10));
+  story.arrives(11, 7, { corrects: deliveryId }).tries(DeclareDeliveryComplete, {});
+  expect(story.purchase.accepted?.get(ana)).toEqual(story.kg(11));
+});

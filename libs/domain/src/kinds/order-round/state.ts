@@ -106,7 +106,7 @@ export interface MemberBill {
   readonly unsigned?: number;
   /** The latest billing that refunded empties apart from the bill. */
   readonly refundedIn?: string;
-  /** What is left of each such refund, in minor units. Those up to 0.6 are not listed. */
+  /** What is left of each such refund, in minor units. */
   readonly refunds?: readonly { readonly billingId: string; readonly minor: number }[];
 }
 
@@ -175,7 +175,7 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   readonly bills: Map<EnterpriseId, MemberBill>;
   /** The members' documents that state tax, by the ids of their items. */
   readonly taxedItems?: Map<string, GrossAmounts>;
-  /** The own amounts of increases of bills with several rates. Snapshots of 0.6 lack them, and then `taxedItems` applies. */
+  /** The own amounts of increases of bills with several rates. Audit exports of 0.6 lack them, and then `taxedItems` applies. */
   readonly taxedIncreases?: Map<string, GrossAmounts>;
   /** Whether the receipt, a hand-out or an invoice has changed since the last billing. */
   readonly isUnbilled: boolean;

@@ -23,6 +23,7 @@ import {
   positiveIntegerSchema,
   reasonSchema,
   nonEmptyListSchema,
+  optionalFlag,
 } from '../../../framework/schemas';
 import { consentSchema } from '../../../parts/evidence';
 
@@ -258,3 +259,9 @@ export const returnedField = optional(
 );
 
 export const freeQuantityField = optional(quantitySchema, 'The part of the quantity that the supplier gives for free.');
+
+export const deliveredGoodsFields = {
+  quantity: quantitySchema,
+  freeQuantity: freeQuantityField,
+  fillsOrders: optionalFlag('The free goods first fill up the orders. Otherwise they follow the paid goods.'),
+};

@@ -26,6 +26,7 @@ import {
   invoiceLineSchema,
   rejectionReasonSchema,
   memberInPurchase,
+  deliveredGoodsFields,
   freeQuantityField,
   returnedField,
 } from './schemas';
@@ -56,8 +57,7 @@ export const DeliveryRecorded = defineEvent(
   {
     purchaseId: idSchema,
     deliveryId: idSchema,
-    quantity: quantitySchema,
-    freeQuantity: freeQuantityField,
+    ...deliveredGoodsFields,
     reference: optional(nameSchema),
     collection: optional(nameSchema, 'Where and when members collect it.'),
     corrects: optional(idSchema, 'The delivery that it replaces. With a quantity of zero, that one is withdrawn.'),

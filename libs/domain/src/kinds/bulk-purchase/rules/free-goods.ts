@@ -25,10 +25,20 @@ function shareBy(purchase: Purchase, free: Decimal, parts: Parts): Parts {
   return allocateQuantity(free, weights, purchase.item.unitDecimals, tieBreaker) as Map<EnterpriseId, Decimal>;
 }
 
+const hasFreeGoods = ({ freeQuantity }: Pick<Delivery, 'freeQuantity'>): boolean => Number(freeQuantity?.value) > 0;
+
+/** If a release up to 0.6 recorded free goods, all of them go on being shared in proportion to the paid goods. */
+const fillsOrdersFirst = ({ deliveries }: Purchase): boolean =>
+  deliveries.filter(hasFreeGoods).every(({ fillsOrders }) => fillsOrders === true);
+
+export const fillsOrdersField = (purchase: Purchase, delivery: Pick<Delivery, 'freeQuantity'>) =>
+  hasFreeGoods(delivery) && fillsOrdersFirst(purchase) && { fillsOrders: true as const };
+
 /** Free goods first fill up what members ordered. The rest is shared in proportion to the orders. */
 export function shareFreeGoods(purchase: Purchase, paidParts: Parts): Parts {
   const free = totalFree(purchase);
   if (free.isZero()) return new Map();
+  if (!fillsOrdersFirst(purchase)) return shareBy(purchase, free, paidParts);
   const paid = ImmutableMap(paidParts);
   const ordered = paid.map((part, id) => Decimal.max(part, purchase.confirmation?.shares.get(id)?.quantity.value ?? 0));
   const missing = ordered.map((quantity, id) => quantity.minus(paid.get(id, 0)));

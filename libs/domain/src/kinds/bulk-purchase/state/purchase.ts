@@ -104,7 +104,7 @@ export interface Sharing {
   readonly told: number;
 }
 
-export interface Delivery {
+export interface Delivery extends Pick<RecordedBulkPurchaseEvent<'DeliveryRecorded'>['data'], 'fillsOrders'> {
   readonly arrivedAt: Instant;
   readonly quantity: Quantity;
   readonly freeQuantity?: Quantity | undefined;

@@ -41,7 +41,7 @@ import type { Delivery, Purchase } from '../../state/purchase';
 import { requireConfirmation } from '../../state/required-parts';
 import { purchaseCommand } from '../purchase-command';
 import { freeQuantityField } from '../../events/schemas';
-import { changesFreeGoods, countPayable } from '../../rules/free-goods';
+import { changesFreeGoods, countPayable, fillsOrdersField } from '../../rules/free-goods';
 import { belowReturnedRefusal } from '../../rules/returns';
 import { followArrival } from '../../rules/trade-day';
 
@@ -151,6 +151,7 @@ export const RecordDelivery = purchaseCommand({
       ...data,
       ...(correctedDelivery && keptFields(correctedDelivery, command)),
       ...(data.corrects && occurredAt !== command.now && followArrival(purchase, data.corrects, occurredAt)),
+      ...fillsOrdersField(purchase, data),
       deliveryId: newDeliveryId(id),
       supplierId: requireConfirmation(purchase).supplierId,
     };

@@ -165,7 +165,7 @@ export function withDelivery(
     arrivedAt,
     quantity,
     recordedBy,
-    ...ifSet({ freeQuantity: data.freeQuantity }),
+    ...ifSet({ freeQuantity: data.freeQuantity, fillsOrders: data.fillsOrders }),
   };
 
   const otherDeliveries = purchase.deliveries.delete(corrects);
