@@ -1,6 +1,6 @@
 // Cases in which the ways once disagreed, with figures that were calculated from their papers.
-import { RecordSaleDelivery } from '@jointly/domain';
-import { memberId, paper } from '@jointly/domain/testing';
+import { ProposeDisputeOutcome, RecordSaleDelivery } from '@jointly/domain';
+import { etb, memberId, paper } from '@jointly/domain/testing';
 import { instant } from '@jointly/kernel';
 import { itWith } from '../../storage/faults/real-faults';
 import { requireSameByEachWay } from './laws/any-way';
@@ -8,7 +8,9 @@ import { asRecord } from './laws/any-way/as-record';
 import { asRound } from './laws/any-way/as-round';
 import { noExtras, type Case } from './laws/any-way/cases';
 import { requireHledgerAgrees } from './laws/any-way/journal';
-import { playCase } from './laws/any-way/playing';
+import { readOutcome } from './laws/any-way/outcome';
+import { beginCase, finishCase, listWays, playCase } from './laws/any-way/playing';
+import { dispute } from './moves/disputes';
 import { longWay } from './laws/any-way/long-way';
 import { listEvents } from './deeds/records';
 import { saleOf } from './moves/sale-state';
@@ -51,6 +53,15 @@ describe('Two members buy for 100.00 each, or 140.00 alone. By every way,', () =
     ['the fee is on the net amount', { rules: withFee, taxRate: '0.19' }, { [bill]: 124_00 }],
     ['fee and tax follow a rebate', { rules: withFee, taxRate: '0.19', rebate: 1_00 }, { [bill]: 111_60 }],
     [
+      'the association’s loss in the results is the statement’s write-off less its fees',
+      { rules: { ...registered, ...withFee }, taxRate: '0.19', bills: 'written off' },
+      {
+        '2026 income ACTION_FEES': 10_00,
+        '2027 expenses LOSSES': 124_95,
+        'BULK_PURCHASE 2026-12-28 borneByAssociation': 114_95,
+      },
+    ],
+    [
       'the tax on a bill that is written off is lost, whatever fee the other member pays',
       { rules: withFee, taxRate: '0.19', isProven: false, bills: 'written off' },
       { '2026 saved': -119_00 },
@@ -82,6 +93,18 @@ it('Two stands for 1,000 plus tax, or 700 each alone, save 400 by every way, and
 it('Two stands share a grant of 39.01 to the cent by every way', async () => {
   const outcome = await requireSameByEachWay({ ...flour, kind: 'CAMPAIGN', rows: twoRows(1, 400_00), grant: 39_01 });
   expect(outcome).toMatchObject({ 'CAMPAIGN 2026-12-28 subsidy': 39_01 });
+});
+
+const press: Case = { ...flour, kind: 'MACHINE', rules: registered, rows: twoRows(2, 20_00) };
+
+it.each(listWays(press))('Hire has no tax, and what mediators take off lowers its income, %s', async (_way, enter) => {
+  const play = beginCase(press, enter);
+  const { left, ...disputed } = dispute(play);
+  play.officer(ProposeDisputeOutcome, { ...disputed, amount: etb(15), grounds: 'It stood still.' });
+  const outcome = await readOutcome(finishCase(press, play));
+  expect(left).toBe(20_00);
+  expect(outcome).toMatchObject({ '2026 income USE': 40_00, '2027 income USE': -5_00, '2026 saved': 16_00 });
+  expect(Object.keys(outcome).join()).not.toMatch(/LOSSES|TAX/);
 });
 
 itWith(['hledger'], 'hledger finds the tax and fees of a round and a recorded sale in their year', async () => {

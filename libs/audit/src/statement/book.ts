@@ -1,4 +1,11 @@
-import { balancesOfYear, feeLines, getAccountingDate, isChangeByDispute, localTime } from '@jointly/domain';
+import {
+  balancesOfYear,
+  feeLines,
+  findCauseOfLoss,
+  getAccountingDate,
+  isChangeByDispute,
+  localTime,
+} from '@jointly/domain';
 import type { AccountEvent, Balances, EntryLine } from '@jointly/domain';
 import { addTo, instant, parseStreamId, sumMinor, type Instant, type RecordedEvent } from '@jointly/kernel';
 import { Debts } from './debts';
@@ -28,7 +35,7 @@ export class ReplayedBook {
   readonly actionIds = new Set<string>();
   private readonly postings: Posting[] = [];
   private readonly debts = new Debts();
-  /** The ids of the transfers by which the book bears what mediators took off a bill. */
+  /** The ids of the items by which mediators changed a bill. */
   private readonly mediatedIds = new Set<string>();
 
   take(event: RecordedEvent<AccountEvent>, sequence: number): void {
@@ -37,7 +44,7 @@ export class ReplayedBook {
     const { itemId, lines, action } = event.data;
     this.postings.push({ sequence, date: getAccountingDate(event), itemId, lines });
     if (action) this.actionIds.add(action.id);
-    if (isChangeByDispute(event.data)) this.mediatedIds.add(`${itemId}_loss`).add(`${itemId}_tax`);
+    if (isChangeByDispute(event.data)) this.mediatedIds.add(itemId);
   }
 
   sumColumn({ opening, closing, isGross }: Column): ColumnSums {
@@ -66,7 +73,7 @@ export class ReplayedBook {
 
   private sumMediated(cut: Cut): number {
     const transfers = this.postings.filter(
-      (posting) => this.mediatedIds.has(posting.itemId) && isBeforeCut(posting, cut),
+      (posting) => this.mediatedIds.has(findCauseOfLoss(posting.itemId) ?? '') && isBeforeCut(posting, cut),
     );
     const lines = transfers.flatMap((transfer) => transfer.lines);
     return sumAccount('loss', lines);

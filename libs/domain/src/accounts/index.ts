@@ -10,6 +10,7 @@ export { ReverseItem, WriteOff } from './commands/correcting';
 export {
   billPartId,
   differenceId,
+  findCauseOfLoss,
   isChangeByDispute,
   isSmallDifference,
   loanSettlementId,

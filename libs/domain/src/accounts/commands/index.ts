@@ -2,7 +2,7 @@ export * from './correcting';
 export * from './counterpart';
 export * from './deciding';
 export * from './dispute-item';
-export * from './disputed-tax';
+export * from './disputed-loss';
 export * from './enter-payment';
 export * from './enter-transfer';
 export * from './evidence';

@@ -80,6 +80,10 @@ export const findDecisionId = (itemId: string): string | undefined => /^outcome_
 export const isChangeByDispute = ({ itemId, undoes }: { readonly itemId: string; readonly undoes?: string }): boolean =>
   isPostedByDecision(itemId) || (undoes !== undefined && isPostedByDecision(undoes));
 
+/** Given the id of a transfer to or from `loss`, this returns the id of the item that caused it, if it names one. */
+export const findCauseOfLoss = (transferId: string): string | undefined =>
+  /^(.+)_(loss|tax|income|use)\d*$/.exec(transferId)?.[1];
+
 export const prepaymentPrefix = 'prepayment';
 
 /** Whether an account item asks for money before the order, or reduces what was asked. */

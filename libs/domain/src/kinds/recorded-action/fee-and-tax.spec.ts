@@ -23,6 +23,12 @@ function readBooks(story: RecordStory): number[] {
   return [...debts, story.balance('tax'), story.balance('reserve')].map((minor) => minor / 100);
 }
 
+function lowerFirstBill(story: RecordStory, amount: number): void {
+  const disputes = new Disputes(story);
+  const { itemId: lineId, action } = story.account(memberId(1)).items.first()!;
+  disputes.decides(disputes.opens({ enterpriseId: memberId(1), lineId, action: action! }), { amount: etb(amount) });
+}
+
 describe('A record', () => {
   it.each([
     ['charges the fee on the amount without tax', purchase, [248, 0, 0, -238, 0, -10]],
@@ -48,11 +54,27 @@ describe('A record', () => {
     expect([story.balance(income), story.balance(/^cost:/)]).toEqual([-500_00, 500_00]);
   });
 
+  it.each([
+    ['CAMPAIGN', /^income:/],
+    ['MACHINE', /^use:/],
+  ] as const)('of a %s has less income if mediators lower a bill, while it counts as turnover', (kind, income) => {
+    const statement = { ...mixedGoods, kind, amount: etb(100), isTurnover: true };
+    const story = new RecordStory().records(statement);
+    const readIncomeAndLoss = () => [story.balance(income), story.balance('loss')];
+    lowerFirstBill(story, 45);
+    expect(readIncomeAndLoss()).toEqual([-85_00, 0]);
+    story.corrects({ ...statement, isTurnover: false });
+    expect(readIncomeAndLoss()).toEqual([0, 15_00]);
+    story.corrects(statement);
+    expect(readIncomeAndLoss()).toEqual([-85_00, 0]);
+    story.does(WithdrawRecordedAction, { reason: 'Entered twice.' });
+    story.approves();
+    expect(readIncomeAndLoss()).toEqual([0, 0]);
+  });
+
   it('owes no tax on what mediators take off a bill', () => {
     const story = registered().records({ ...purchase, purchaseFee: '0', salesTax: '0.19' });
-    const disputes = new Disputes(story);
-    const { itemId: lineId, action } = story.account(memberId(1)).items.first()!;
-    disputes.decides(disputes.opens({ enterpriseId: memberId(1), lineId, action: action! }), { amount: etb(119) });
+    lowerFirstBill(story, 119);
     expect([story.balance('loss'), story.balance('tax')]).toEqual([100_00, 19_00]);
     story.does(WithdrawRecordedAction, { reason: 'Entered twice.' });
     story.approves();

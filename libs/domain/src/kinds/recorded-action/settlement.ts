@@ -12,13 +12,13 @@ export const recordSettlementProcess = defineProcessManager<RecordedActionEvent 
   RecordedActionConfirmed: ({ data }) => followRecord(data, [memberParty(data.enterpriseId)]),
   RecordedActionObjectedTo: ({ data }) => followRecord(data, [memberParty(data.enterpriseId)]),
   ItemPosted: ({ data }) =>
-    data.action && isOfRecord(data) && isChangeByDispute(data) ? postDisputedTax(data.action, [data.party]) : [],
+    data.action && isOfRecord(data) && isChangeByDispute(data) ? moveDisputedLoss(data.action, [data.party]) : [],
 });
 
-const postDisputedTax = (action: Action, parties: readonly Party[]): Reaction[] =>
+const moveDisputedLoss = (action: Action, parties: readonly Party[]): Reaction[] =>
   parties
     .filter(({ kind }) => kind === 'MEMBER')
-    .map(({ id: memberId }) => ({ type: 'PostDisputedTax', data: { party: ownAccount(), action, memberId } }));
+    .map(({ id: memberId }) => ({ type: 'MoveDisputedLoss', data: { party: ownAccount(), action, memberId } }));
 
 type OfRecord = Pick<RecordVersion, 'recordId'>;
 
@@ -29,14 +29,14 @@ const followRecord = (record: OfRecord, parties: readonly Party[]): Reaction[] =
 
 type Decision = Pick<RecordVersion, 'recordId' | 'accountsToUpdate' | 'postings' | 'transfers' | 'salesTax' | 'dueAt'>;
 
-const mayChangeTax = ({ salesTax, transfers = [] }: Decision): boolean =>
-  salesTax !== undefined || transfers.some(({ purpose }) => purpose === 'TAX');
+const mayChangeTaxOrIncome = ({ salesTax, transfers = [] }: Decision): boolean =>
+  salesTax !== undefined || transfers.some(({ purpose }) => purpose !== 'FEE');
 
 const postDecision = (decision: Decision): Reaction[] => [
   ...followRecord(decision, decision.accountsToUpdate),
   ...postDebts(decision),
   ...postTransfers(decision),
-  ...(mayChangeTax(decision) ? postDisputedTax(actionOf(decision), decision.accountsToUpdate) : []),
+  ...(mayChangeTaxOrIncome(decision) ? moveDisputedLoss(actionOf(decision), decision.accountsToUpdate) : []),
 ];
 
 const ledgerAccounts = {

@@ -1,0 +1,77 @@
+// What mediators take off a record's bill is first booked as a loss. But its tax is no longer owed, and a bill that
+// counted as income lowers that income. A record has no credit note, so both follow from its present state.
+import { accept, Decimal, money, sumMinor, type Money, type StreamState } from '@jointly/kernel';
+import { idSchema } from '../../framework/schemas';
+import { accountStream, recordedActionStream } from '../../framework/streams';
+import type { Action } from '../events';
+import { Postings } from '../rules/postings';
+import { findItem, openAccount, type AccountState, type Item, type OpenAccount } from '../state/account';
+import { postingDateField } from '../state/dates';
+import { followsFrom, isChangeByDispute } from '../state/item-ids';
+import { itemsOfAction } from '../state/items';
+import { itemsForSameThing } from '../state/same-thing';
+import { systemCommand } from './system-command';
+
+interface Version {
+  readonly kind: string;
+  readonly settlement: string;
+  readonly isTurnover?: boolean;
+  readonly salesTax?: string;
+  readonly parts: readonly { readonly enterpriseId: string; readonly amount: Money; readonly tax: Money }[];
+}
+type Lookups = {
+  readonly record: StreamState<{ readonly current?: Version }>;
+  readonly member: StreamState<AccountState>;
+};
+
+/** The tax that the association owes on this much of a member's bill, in minor units. */
+function calculateTaxIn(minor: number, version: Version | undefined, memberId: string): number {
+  const owesTax = version?.settlement === 'BILLED' && Number(version.salesTax) > 0;
+  const part = version?.parts.find(({ enterpriseId }) => enterpriseId === memberId);
+  if (!owesTax || !part?.tax.minor) return 0;
+  const bill = part.amount.minor + part.tax.minor;
+  return Decimal.mul(minor, part.tax.minor).div(bill).round().toNumber();
+}
+
+/** Says how much of a reduction belongs to each of these ledger accounts. The rest stays a loss. */
+function splitReduction(minor: number, version: Version | undefined, memberId: string) {
+  const kindOfTurnover = version?.settlement === 'BILLED' && version.isTurnover ? version.kind : undefined;
+  return {
+    tax: calculateTaxIn(minor, version, memberId),
+    income: kindOfTurnover === 'CAMPAIGN' ? minor : 0,
+    use: kindOfTurnover === 'MACHINE' ? minor : 0,
+  };
+}
+
+/** A transfer's id begins with that of the change on the member's account that it follows. */
+const listTransfers = ({ items }: OpenAccount, action: Action, changes: readonly Item[]): Item[] =>
+  itemsOfAction(items, action).filter(({ itemId }) => changes.some((change) => followsFrom(itemId, change.itemId)));
+
+export const MoveDisputedLoss = systemCommand({
+  type: 'MoveDisputedLoss',
+  description: 'The system corrects the tax or the income after a dispute has changed the bill of a recorded action.',
+  fields: { memberId: idSchema },
+  lookups: ({ association, data }) => ({
+    record: recordedActionStream(association, data.action.id),
+    member: accountStream(association, data.memberId),
+  }),
+  decide: (command, state, { record, member }: Lookups) => {
+    const { party, action, memberId } = command.data;
+    if (member.state.status === 'ABSENT') return accept();
+    const changes = itemsForSameThing(member.state.items, { action }).filter(isChangeByDispute);
+    const lastChange = changes.at(-1);
+    if (!lastChange) return accept();
+    const { currency } = member.state;
+    const account = openAccount(state, { party, amount: money(0, currency) });
+    const date = postingDateField({ ...command, data: {} });
+    const postings = new Postings(account, command.now);
+    for (const [to, minor] of Object.entries(splitReduction(-sumMinor(changes), record.state.current, memberId))) {
+      const earlier = listTransfers(account, action, changes).filter((transfer) => transfer.to === to);
+      const usualId = `${lastChange.itemId}_${to}`;
+      const itemId = findItem(account, usualId) ? `${usualId}${earlier.length}` : usualId;
+      const amount = money(minor - sumMinor(earlier), currency);
+      if (amount.minor !== 0) postings.post({ kind: 'TRANSFER', itemId, action, amount, against: 'loss', to, ...date });
+    }
+    return accept(...postings.events);
+  },
+});
