@@ -2,8 +2,8 @@
 // items, which are its parts. `wholeBillId` turns the id of a part into the id of the bill.
 import { Type } from '@sinclair/typebox';
 import { billPartId, wholeBillId } from '@jointly/domain';
-import { accounts, itemShape, memberInvoices, memberInvoiceShape } from '@jointly/read-models';
-import type { ItemDocument } from '@jointly/read-models';
+import { accounts, itemShape, memberInvoices, memberInvoiceShape, wholeList } from '@jointly/read-models';
+import type { ItemDocument, MemberInvoiceDocument } from '@jointly/read-models';
 import DataLoader from 'dataloader';
 import { getOrAdd } from '@jointly/kernel';
 import { PerRequest } from '../../core/graphql/per-request';
@@ -36,6 +36,29 @@ export const furtherParts = defineField(itemShape, 'furtherParts', {
       parts.push(part);
     }
   },
+});
+
+type Invoiced = Pick<MemberInvoiceDocument, 'itemId' | 'prepaid' | 'enterpriseId' | 'actionId'>;
+
+const isInvoiceSettled = defineQuery({
+  waitsFor: [accounts],
+  async answer(_viewer, { itemId = '', prepaid, enterpriseId: party, actionId }: Invoiced, models) {
+    // A prepayment is a debt of its own, and may be unpaid too.
+    const filter = { party, actionId, inFavourOf: 'ASSOCIATION', status: 'POSTED' } as const;
+    const bills = prepaid
+      ? (await models.accounts.items(wholeList, filter)).entries
+      : await models.accounts.billsOfDebts([itemId]);
+    return bills.length > 0 && bills.every(({ open, writtenOff }) => open.minor === 0 && writtenOff.minor === 0);
+  },
+});
+
+export const isSettled = defineField(memberInvoiceShape, 'isSettled', {
+  description:
+    'Whether payments or credit have covered the invoice and its corrections by now. False after a write-off, and for a credit note.',
+  type: Boolean,
+  cost: 2,
+  resolve: async (invoice: MemberInvoiceDocument, { ask }): Promise<boolean> =>
+    invoice.kind === 'INVOICE' && ask(isInvoiceSettled, invoice),
 });
 
 const numbersOfItems = defineQuery({

@@ -16,7 +16,7 @@ import {
   type MemberVisit,
 } from '../../../visit';
 import { detailsPage } from './details';
-import { describeCancellation, invoiceFields, InvoiceSheet, isInForce, type Invoice } from './sheet';
+import { asksForPayment, describeCancellation, invoiceFields, InvoiceSheet, isInForce, type Invoice } from './sheet';
 import { linkToNextPage } from '../../../api/all';
 import { withBook } from '../../../parts/joint-actions/book';
 import { withHeader, printPage } from '../../../parts/page-content';
@@ -165,7 +165,7 @@ function buildColumns(
 ): TableColumns<Invoice> {
   const { t, format, linkTo } = visit;
   // A download lists each invoice as it was issued.
-  const hasDueDay = (invoice: Invoice) => (isDownload(visit) ? invoice.kind === 'INVOICE' : isInForce(invoice));
+  const hasDueDay = (invoice: Invoice) => (isDownload(visit) ? invoice.kind === 'INVOICE' : asksForPayment(invoice));
   return {
     number: {
       label: t('invoices.number'),

@@ -19,6 +19,7 @@ export const invoiceFields = graphql(`
     replacesNumber
     replacedByNumber
     cancelledByNumber
+    isSettled
     paymentReference
     paymentAccount {
       provider
@@ -102,6 +103,8 @@ export type Invoice = ResultOf<typeof invoiceFields>;
 /** Whether it is an invoice that was neither cancelled nor replaced. */
 export const isInForce = ({ kind, cancelledByNumber, replacedByNumber }: Invoice): boolean =>
   kind === 'INVOICE' && !cancelledByNumber && !replacedByNumber;
+
+export const asksForPayment = (invoice: Invoice): boolean => isInForce(invoice) && !invoice.isSettled;
 
 /** Names the document that cancelled or replaced an invoice, if there is one. */
 export function describeCancellation({ t }: Pick<Visit, 't'>, { cancelledByNumber, replacedByNumber }: Invoice) {
@@ -234,8 +237,8 @@ export function InvoiceSheet({ invoice }: { readonly invoice: Invoice }) {
           [t('invoices.replaces'), replacesNumber],
           [t('invoices.issued'), format.dayAndYear(issuedAt)],
           describeDelivery(visit, invoice),
-          isInForce(invoice) && [t('invoices.due'), format.dayAndYear(lastMomentBefore(dueAt))],
-          isInForce(invoice) &&
+          asksForPayment(invoice) && [t('invoices.due'), format.dayAndYear(lastMomentBefore(dueAt))],
+          asksForPayment(invoice) &&
             increase && [
               t('invoices.increaseDue', { amount: format.money(increase.amount) }),
               format.dayAndYear(lastMomentBefore(increase.dueAt)),
@@ -245,7 +248,8 @@ export function InvoiceSheet({ invoice }: { readonly invoice: Invoice }) {
       <Lines invoice={invoice} />
       <Facts of={taxLines} total={[t('round.sum.total'), total]} />
       {invoice.taxNote && <p>{invoice.taxNote}</p>}
-      {paymentReference && !cancellation && (
+      {invoice.isSettled && !cancellation && <p>{t('invoices.settled')}</p>}
+      {paymentReference && asksForPayment(invoice) && (
         <Facts
           of={[
             account && [t('invoices.payTo'), `${account.provider}, ${account.number}`],
