@@ -107,6 +107,7 @@ export interface News {
     readonly name: string;
     readonly quantity: Quantity;
     readonly price?: Readonly<Record<'amount' | 'currency', string>> | null;
+    readonly isBeforeTax?: boolean;
   }[];
   readonly amount?: Readonly<Record<'amount' | 'currency', string>>;
   /** What an edited text says now, or why a notice of payment was dismissed. */

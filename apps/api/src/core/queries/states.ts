@@ -1,12 +1,16 @@
 // Loads present states from the log. No read model has to catch up for them, and no rights are checked.
 import {
+  associationStream,
   bulkPurchaseStream,
   consortiumStream,
   enterpriseStream,
+  findOutputTax,
+  getRules,
   personStream,
   recordedActionStream,
   sharedAssetStream,
   signInStream,
+  type AssociationState,
   type BulkPurchaseState,
   type ConsortiumState,
   type EnterpriseState,
@@ -32,6 +36,14 @@ export const loadPurchase = stateLoader<BulkPurchaseState>(bulkPurchaseStream);
 export const loadConsortium = stateLoader<ConsortiumState>(consortiumStream);
 export const loadRecordedAction = stateLoader<RecordedActionState>(recordedActionStream);
 export const loadAsset = stateLoader<SharedAssetState>(sharedAssetStream);
+
+/** The association's rate of tax in a purchase. Null if it adds no tax there. */
+export async function loadPurchaseTax(id: string, models: ReadModels): Promise<string | null> {
+  const purchase = await loadPurchase(id, models);
+  if (purchase.status === 'ABSENT') return null;
+  const rules = getRules(await models.load<AssociationState>(associationStream(models.association)));
+  return findOutputTax(purchase, rules) ?? null;
+}
 
 export const loadSignIn = async ({ association, load }: ReadModels): Promise<SignInState> =>
   (await load<SignInState>(signInStream(association))).state;

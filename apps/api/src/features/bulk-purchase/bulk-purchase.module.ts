@@ -14,13 +14,17 @@ import { purchaseMutations, returns } from './purchase.mutations';
 import * as purchaseFields from './purchase.fields';
 import { purchasesShownTo } from './purchase.fields';
 import * as quoteFields from './quote.fields';
+import * as taxFields from './sales-tax.fields';
 
 /**
  * Members buy together. Each command in libs/domain/src/kinds/bulk-purchase/commands says who may send it: `allowed`
  * for officers, `mandate` for members. purchase.fields.ts says who sees what.
  */
 @Module({
-  providers: [...purchaseMutations, ...collectFields(cacheIdsFields, debtFields, purchaseFields, quoteFields)],
+  providers: [
+    ...purchaseMutations,
+    ...collectFields(cacheIdsFields, debtFields, purchaseFields, quoteFields, taxFields),
+  ],
 })
 @RegisterCommands(bulkPurchase, returns)
 @RegisterKind(purchaseKind)

@@ -13,6 +13,7 @@ import {
   described,
   moneySchema,
   nullable,
+  optional,
   quantitySchema,
   type Instant,
   type Money,
@@ -20,6 +21,7 @@ import {
 } from '@jointly/kernel';
 import { defineDocument, type ProposalDocument } from '@jointly/read-models';
 import { eventAt } from '../../core/queries/event-at';
+import { loadPurchaseTax } from '../../core/queries/states';
 import { loadRound } from '../order-round/reading';
 
 const lineShape = defineDocument('PhoneOrderLine', 'One quantity in an order by phone.', {
@@ -27,6 +29,7 @@ const lineShape = defineDocument('PhoneOrderLine', 'One quantity in an order by 
   name: described(Type.String(), 'The article’s name, or the grade. Empty in a bulk purchase.'),
   quantity: described(quantitySchema, 'What the member buys or sells of it.'),
   price: nullable(unitPriceSchema, 'The most that the member pays, or the least that it sells for.'),
+  isBeforeTax: optional(Type.Boolean(), 'In a bulk purchase: whether the association adds tax on top of the price.'),
 });
 
 export const phoneOrderShape = defineDocument(
@@ -59,7 +62,10 @@ export function readSaid({ since }: ProposalDocument, models: ReadModels): Said 
 
 async function listLines(said: Said, actionId: string, models: ReadModels): Promise<Static<typeof lineShape>[]> {
   const { lines, promised = [], maximumLandedUnitPrice = null } = said;
-  if (said.quantity) return [{ code: '', name: '', quantity: said.quantity, price: maximumLandedUnitPrice }];
+  if (said.quantity) {
+    const isBeforeTax = (await loadPurchaseTax(actionId, models)) !== null;
+    return [{ code: '', name: '', quantity: said.quantity, price: maximumLandedUnitPrice, isBeforeTax }];
+  }
   if (!lines)
     return promised.map(({ grade, quantity, leastPrice = null }) => ({
       code: grade,

@@ -25,6 +25,7 @@ export const valueShape = defineDocument(
     at: optional(instantSchema, 'A point in time.'),
     money: optional(moneySchema, 'An amount.'),
     unitPrice: optional(unitPriceSchema, 'The value if `type` is UNIT_PRICE. Otherwise null.'),
+    isBeforeTax: optional(Type.Boolean(), 'True for a proposed maximum price to which the association adds tax.'),
     quantity: optional(quantitySchema, 'The value if `type` is QUANTITY. Otherwise null.'),
     subjectId: optional(idSchema, 'A person, a party or another thing. Null if the viewer may not see it.'),
   },
@@ -84,6 +85,15 @@ export function showValues(values: readonly TypedValue[], toContent: ToContent, 
     if (content) shownValues.push({ field, label: toLabel(field), type, ...content });
   }
   return shownValues as ChangeValue[];
+}
+
+const maximumPriceFields = ['maximumLandedUnitPrice', 'maximumUnitPrice', 'defaultMaximum'];
+
+/** Marks members' maximum prices, for a purchase in which the association adds tax on top of them. */
+export function markPricesBeforeTax(change: ProposalChange): ProposalChange {
+  const mark = (value: ChangeValue) =>
+    maximumPriceFields.includes(value.field) ? { ...value, isBeforeTax: true } : value;
+  return { ...change, before: change.before.map(mark), after: change.after.map(mark) };
 }
 
 /** Converts changes into the API's type `ProposalChange`. A change that has no value to show is left out. */

@@ -26,6 +26,7 @@ import { eventAt } from '../../core/queries/event-at';
 import { defineField } from '../../core/fields/define-field';
 import { nodesShownTo } from '../../core/entities/node.fields';
 import { defineQuery } from '../../core/queries/query';
+import { loadPurchaseTax } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
 import { withArticleNames } from '../order-round/proposed-articles';
 import { closingFigures } from '../financial-years/closing-figures';
@@ -36,7 +37,7 @@ import { proposedPrices } from '../order-round/proposed-prices';
 import { effectOfRetirement } from './retirement';
 import { auditorInterests } from './auditor-interests';
 import { recordsBilledBefore } from './billed-records';
-import { changeShape, showChanges, type ValueContent } from './change-shapes';
+import { changeShape, markPricesBeforeTax, showChanges, type ValueContent } from './change-shapes';
 import { findFormerValues } from './former-values';
 import { waitsFor } from './proposal.fields';
 import { mayDecide, withRightsFor } from './rights';
@@ -60,7 +61,9 @@ const changesShown = defineQuery({
     const visibleChanges = proposal.recordedActionId
       ? await showRecordChanges(changes, proposal, viewer, models)
       : await hideOthersDetails(changes, viewer, () => findInterestedFirms(proposal, viewer, models));
-    return showChanges(visibleChanges, await createFormatter(visibleChanges, event, viewer, models));
+    const shown = showChanges(visibleChanges, await createFormatter(visibleChanges, event, viewer, models));
+    const salesTax = proposal.purchaseId && (await loadPurchaseTax(proposal.purchaseId, models));
+    return salesTax ? shown.map(markPricesBeforeTax) : shown;
   },
 });
 

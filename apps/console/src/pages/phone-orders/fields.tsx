@@ -82,7 +82,7 @@ function suggestMaximum(prices: Sheet['prices'], memberId: string | undefined): 
   return price && new Decimal(price.unitPrice.amount).toFixed(2, Decimal.ROUND_UP);
 }
 
-function Commitment({ sheet: { unit, currency, prices }, path, memberId, order }: Props) {
+function Commitment({ sheet: { unit, currency, prices, salesTax }, path, memberId, order }: Props) {
   const visit = useVisit();
   const { t } = visit;
   const { quantity, price } = order?.lines[0] ?? {};
@@ -97,7 +97,7 @@ function Commitment({ sheet: { unit, currency, prices }, path, memberId, order }
       />
       <Input
         name={`${path}.maximumLandedUnitPrice`}
-        label={beforeTax(visit, t('phone.maximum', { currency, unit }))}
+        label={beforeTax(visit, { salesTax }, t('phone.maximum', { currency, unit }))}
         currency={currency}
         value={price ?? suggestMaximum(prices, memberId)}
         {...figure}

@@ -33,6 +33,7 @@ const document = graphql(`
                 value
                 unit
               }
+              isBeforeTax
               price {
                 amount
                 currency
@@ -52,6 +53,7 @@ const document = graphql(`
       }
       ... on BulkPurchase {
         version: termsVersion
+        salesTax
         currency
         item {
           unit
@@ -126,6 +128,7 @@ export async function loadSheet(visit: MemberVisit, id: string, kindInAddress: s
     version: 'version' in node ? node.version : undefined,
     unit: 'item' in node ? node.item.unit : '',
     currency: 'currency' in node ? node.currency : (visit.who.association?.currency ?? ''),
+    salesTax: 'salesTax' in node ? node.salesTax : null,
     grades: node.__typename === 'JointSale' ? node.terms.grades : [],
     prices: ('orderPrices' in node && node.orderPrices) || [],
   };

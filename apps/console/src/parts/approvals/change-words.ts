@@ -16,6 +16,7 @@ export const valueFields = graphql(`
     type
     text
     at
+    isBeforeTax
     money {
       amount
       currency
@@ -84,8 +85,6 @@ const nameFieldPattern = /(number|reference|article|code|title|name|grades?|plot
 const shareFieldPattern =
   /([tT]axRate|capitalRate|prepayment\.share|deliveryTolerance|lateReleaseOutcome|associationFee)$/;
 
-const maximumPriceFields = ['maximumLandedUnitPrice', 'maximumUnitPrice', 'defaultMaximum'];
-
 /** Formats a moment. Midnight is written as the day that begins then or, for a deadline, as the day that ends then. */
 function momentInWords({ format }: Visit, field: string, at: string): string {
   if (!format.isMidnight(at)) return format.dayAndTime(at);
@@ -98,8 +97,7 @@ export function valueInWords(visit: Visit, value: Value): string | undefined {
   const { field, type, text, at, money, unitPrice, quantity } = value;
   if (at) return momentInWords(visit, field, at);
   const amount = money ?? unitPrice;
-  if (amount && maximumPriceFields.includes(field)) return beforeTax(visit, format.money(amount));
-  if (amount) return format.money(amount);
+  if (amount) return beforeTax(visit, value, format.money(amount));
   if (quantity) return format.quantity(quantity);
   if (text === null) {
     const wasErased = type === 'TEXT' || partyFieldPattern.test(field);

@@ -2,6 +2,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Task, TaskCard } from '../../components';
 import { joinWithCommas } from '../../texts/join';
+import type { Taxed } from '../money/registered';
 import { termsInWords } from './decisions';
 import { useMemberVisit } from '../../visit';
 
@@ -25,11 +26,11 @@ export const rejectedPaperFields = graphql(`
 `);
 
 interface RejectedPapersProps {
-  readonly of: ResultOf<typeof rejectedPaperFields>;
+  readonly of: ResultOf<typeof rejectedPaperFields> & Taxed;
 }
 
 /** Lists the entries from signed papers that a second person rejected, with the reasons, so that they can be redone. */
-export function RejectedPapers({ of: { rejectedPapers } }: RejectedPapersProps) {
+export function RejectedPapers({ of: { rejectedPapers, salesTax } }: RejectedPapersProps) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   if (rejectedPapers.length === 0) return null;
@@ -39,7 +40,7 @@ export function RejectedPapers({ of: { rejectedPapers } }: RejectedPapersProps) 
         <Task
           icon="cross"
           tone="bad"
-          title={joinWithCommas(format.name(enterprise ?? supplier), termsInWords(visit, terms))}
+          title={joinWithCommas(format.name(enterprise ?? supplier), termsInWords(visit, terms, { salesTax }))}
           note={joinWithCommas(format.day(proposedAt), reason)}
         />
       ))}

@@ -1,6 +1,6 @@
 import { joinWithCommas } from '../../texts/join';
 import type { MemberVisit } from '../../visit';
-import { beforeTax } from '../money/registered';
+import { beforeTax, type Taxed } from '../money/registered';
 
 type Terms = readonly { readonly field: string; readonly value: string }[];
 
@@ -28,7 +28,7 @@ function maximumUnitPriceInWords(t: MemberVisit['t'], price: string, terms: Term
  * Puts one term of a proposal into words. Its `value` is a text, a code or a date. A cast such as `as 'BOOK'` names one
  * of the possible codes, only because the types need a known key of the texts.
  */
-function termInWords(visit: MemberVisit, { field, value }: Terms[number], terms: Terms): string {
+function termInWords(visit: MemberVisit, { field, value }: Terms[number], terms: Terms, action: Taxed): string {
   const { t, format } = visit;
   if (hiddenFields.includes(field)) return '';
   if (field === 'scopes') {
@@ -41,7 +41,7 @@ function termInWords(visit: MemberVisit, { field, value }: Terms[number], terms:
   // The start and the end of a booking are written together, in the place of the start.
   if (start && end && field === 'end') return '';
   if (start && end && field === 'start') return `${format.day(start)}, ${format.span({ start, end })}`;
-  if (field === 'maximumLandedUnitPrice') return beforeTax(visit, maximumUnitPriceInWords(t, value, terms));
+  if (field === 'maximumLandedUnitPrice') return beforeTax(visit, action, maximumUnitPriceInWords(t, value, terms));
   if (field === 'corrects') return t('sale.replacesEarlier');
   if (field === 'stage') return t(`code.${value as 'PERFORMING'}`);
   if (field === 'role') return t(`code.role.${value as 'COORDINATOR'}`);
@@ -55,5 +55,5 @@ function termInWords(visit: MemberVisit, { field, value }: Terms[number], terms:
  * Describes a proposal in a few words, for lists of waiting or rejected proposals. It reads the proposal's `terms`,
  * because the readers of these lists may lack the right to see its full `changes`.
  */
-export const termsInWords = (visit: MemberVisit, terms: Terms): string =>
-  joinWithCommas(...terms.map((term) => termInWords(visit, term, terms)));
+export const termsInWords = (visit: MemberVisit, terms: Terms, action: Taxed = {}): string =>
+  joinWithCommas(...terms.map((term) => termInWords(visit, term, terms, action)));

@@ -10,6 +10,7 @@ interface Line {
   readonly name: string;
   readonly quantity: Readonly<Record<'value' | 'unit', string>>;
   readonly price?: Amount | null;
+  readonly isBeforeTax?: boolean | null;
 }
 
 interface Order {
@@ -19,7 +20,8 @@ interface Order {
   readonly end?: string | null | undefined;
 }
 
-function describeLine(visit: Visit, { name, quantity, price }: Line): string {
+function describeLine(visit: Visit, line: Line): string {
+  const { name, quantity, price } = line;
   const { t, format } = visit;
   const limit =
     price &&
@@ -27,10 +29,7 @@ function describeLine(visit: Visit, { name, quantity, price }: Line): string {
       price: `${format.exact(padToCurrencyDigits(price))} ${price.currency}`,
       unit: quantity.unit,
     });
-  return joinWithCommas(
-    `${name && `${name}: `}${format.quantity(quantity)}`,
-    limit && !name ? beforeTax(visit, limit) : limit,
-  );
+  return joinWithCommas(`${name && `${name}: `}${format.quantity(quantity)}`, limit && beforeTax(visit, line, limit));
 }
 
 /** Writes what a member said by phone, for pages and messages. */

@@ -19,6 +19,7 @@ export * from './tender/bid';
 export * from './tender/events';
 export { isOpeningAgreed, areBidsSealed, type Tender } from './tender/tender';
 export { hasUndecidedExcess } from './rules/excess';
+export { findOutputTax } from './rules/tax';
 export { uninvoicedLines } from './rules/contract';
 export { termsWithDates } from './state/evolve/terms';
 export { isOpenToAllMembers, isPriceBeingCorrected, judgeBasis } from './known-price/rules';

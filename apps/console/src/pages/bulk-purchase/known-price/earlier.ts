@@ -12,6 +12,7 @@ const purchaseDocument = graphql(
       bulkPurchase(id: $id) {
         title
         currency
+        salesTax
         cluster {
           id
         }
@@ -144,6 +145,7 @@ export function readWholePurchase(purchase: Purchase) {
   return {
     ...readFigures(purchase),
     taxRate: purchase.terms.taxRate,
+    salesTax: purchase.salesTax,
     isRejected: !purchase.award,
     evidence,
     comparisonEvidence: provenBaseline?.evidence,

@@ -9,7 +9,7 @@ import { CostInputs } from '../cost-inputs';
 import { TaxRateFields } from '../terms-fields';
 import type { Earlier } from './earlier';
 import { findAddedSupplier } from '../add-supplier';
-import { beforeTax } from '../../../parts/money/registered';
+import { beforeTax, isRegistered } from '../../../parts/money/registered';
 
 interface FieldsProps {
   readonly earlier: Earlier;
@@ -145,7 +145,11 @@ export function Orders({ earlier, currency }: FieldsProps) {
       </FieldGroup>
       <Input
         name="maximumUnitPrice"
-        label={beforeTax(visit, t('purchase.known.maximum', { currency }))}
+        label={beforeTax(
+          visit,
+          'salesTax' in earlier ? earlier : { isBeforeTax: isRegistered(visit) },
+          t('purchase.known.maximum', { currency }),
+        )}
         hint={t('purchase.known.maximumHint')}
         currency={currency}
         value={earlier.maximumUnitPrice}

@@ -11,7 +11,6 @@ export const memberDocument = graphql(
       association {
         rules {
           paymentDueDays
-          salesTax
         }
       }
       bulkPurchase(id: $id) {
@@ -22,6 +21,7 @@ export const memberDocument = graphql(
         termsVersion
         answersCountFrom
         currency
+        salesTax
         knownPrice {
           maximumQuantity {
             value
@@ -43,7 +43,6 @@ export const memberDocument = graphql(
         }
         packSize
         terms {
-          buyerOfRecord
           taxRate
           freightTaxRate
           prepayment {

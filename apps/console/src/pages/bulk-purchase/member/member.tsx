@@ -117,14 +117,14 @@ async function queryWithPrice(
 }
 
 /** Warns a member whose order would not count at the present price. */
-function MaximumTooLow({ purchase: { part: participation, phase, currency } }: Parts) {
+function MaximumTooLow({ purchase: { part: participation, phase, currency, salesTax } }: Parts) {
   const visit = useVisit();
   const { t, format } = visit;
   const order = participation?.commitment;
   if (phase !== 'COMMITTING' || order?.status !== 'BINDING') return null;
   const isPriceAboveMaximum = !order.counts;
   if (!isPriceAboveMaximum) return null;
-  const maximum = beforeTax(visit, `${format.price(order.maximumLandedUnitPrice)} ${currency}`);
+  const maximum = beforeTax(visit, { salesTax }, `${format.price(order.maximumLandedUnitPrice)} ${currency}`);
   return <Notice tone="bad">{t('purchase.myOrder.maximumTooLow', { maximum })}</Notice>;
 }
 

@@ -9,8 +9,9 @@ import { useMemberVisit } from '../../../visit';
  * What a member's maximum price is multiplied by, to give its bill (`withTax`) and that bill without tax. The maximum
  * includes the tax that the association can't reclaim. A registered association adds its tax on top.
  */
-export function getTaxFactors({ purchase: { terms }, rules, quote }: Parts, maximum: { readonly amount: string }) {
-  const salesTax = terms.buyerOfRecord === 'ASSOCIATION_AS_PRINCIPAL' ? (rules?.salesTax ?? 0) : 0;
+export function getTaxFactors({ purchase, quote }: Parts, maximum: { readonly amount: string }) {
+  const { terms } = purchase;
+  const salesTax = purchase.salesTax ?? 0;
   if (!quote?.tax) return { withTax: Decimal.sum(1, salesTax), withoutTax: new Decimal(1) };
   const maximumTotal = Decimal.max(Decimal.mul(maximum.amount, quote.quantity.value), quote.present.total.amount);
   const withoutTax = Decimal.div(quote.net.amount, quote.present.total.amount);

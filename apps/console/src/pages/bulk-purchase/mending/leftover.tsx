@@ -104,7 +104,7 @@ export async function giveLeftover(visit: MemberVisit, id: string) {
       <Input name="quantity" label={t('common.quantity')} unit={item.unit} value={unorderedQuantity} expected={null} />
       <Input
         name="maximumLandedUnitPrice"
-        label={beforeTax(visit, t('purchase.fields.maximumPrice', { currency, unit: item.unit }))}
+        label={beforeTax(visit, purchase, t('purchase.fields.maximumPrice', { currency, unit: item.unit }))}
         hint={t('purchase.leftover.maximumHint')}
         currency={currency}
       />

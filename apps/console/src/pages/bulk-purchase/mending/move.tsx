@@ -55,7 +55,7 @@ function listReceivers({ purchase, members }: StaffData, wrongMember: Participan
   return members.filter(({ id }) => !excludedIds.has(id));
 }
 
-function OrderFields({ purchase: { confirmation, currency, item }, member }: OfMember) {
+function OrderFields({ purchase: { confirmation, currency, item, salesTax }, member }: OfMember) {
   const visit = useVisit();
   const { t } = visit;
   if (!member.commitment || !isBound(member)) return null;
@@ -75,7 +75,7 @@ function OrderFields({ purchase: { confirmation, currency, item }, member }: OfM
       )}
       <Input
         name="maximumLandedUnitPrice"
-        label={beforeTax(visit, t('purchase.fields.maximumPrice', { currency, unit: item.unit }))}
+        label={beforeTax(visit, { salesTax }, t('purchase.fields.maximumPrice', { currency, unit: item.unit }))}
         hint={t('purchase.move.maximumHint')}
         currency={currency}
         value={maximumLandedUnitPrice}

@@ -76,7 +76,7 @@ function RequestForm({ purchase, member, demand, isReopened }: RequestFormProps)
       {maximumUnitPrice && (
         <Input
           name="maximumUnitPrice"
-          label={beforeTax(visit, t('purchase.fields.maximumPrice', { currency, unit }))}
+          label={beforeTax(visit, purchase, t('purchase.fields.maximumPrice', { currency, unit }))}
           currency={currency}
           value={maximumUnitPrice}
         />

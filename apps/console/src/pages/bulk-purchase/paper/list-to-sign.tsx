@@ -56,7 +56,8 @@ function describeSlip(visit: MemberVisit, purchase: StaffPurchase, member: Parti
   const { title, item, phase } = purchase;
   const isHandOut = !membersCanAnswer(purchase);
   const price = phase === 'COMMITTING' && priceToSign(purchase, member.enterprise?.id);
-  const priceText = price && `${t('common.youPayAtMost')} ${beforeTax(visit, format.perUnit(price, item.unit))}`;
+  const priceText =
+    price && `${t('common.youPayAtMost')} ${beforeTax(visit, purchase, format.perUnit(price, item.unit))}`;
   const quantity = isHandOut ? member.acceptedQuantity : member.demand?.quantity;
   const quantityLabel = t(isHandOut ? 'purchase.handOut.share' : 'purchase.status.requested');
   const quantityText = quantity && `${quantityLabel} ${format.quantity(quantity)}`;

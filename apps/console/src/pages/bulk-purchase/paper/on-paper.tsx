@@ -132,7 +132,11 @@ function AnswerTable(props: TableProps) {
   const { t, format } = visit;
   const { currency, item, phase } = purchase;
   const quantityLabel = t('purchase.fields.quantity', { unit: item.unit });
-  const maximumPriceLabel = beforeTax(visit, t('purchase.fields.maximumPrice', { currency, unit: item.unit }));
+  const maximumPriceLabel = beforeTax(
+    visit,
+    purchase,
+    t('purchase.fields.maximumPrice', { currency, unit: item.unit }),
+  );
   return (
     // After a refusal, inputs would fill themselves from the refused form. That is turned off here, since the rows
     // that were saved have to be empty again.
@@ -209,7 +213,7 @@ function describeSavedAnswer(
   const { t, format } = visit;
   const unconfirmedAnswer = waitingAnswers(purchase).find((answer) => answer.enterprise?.id === enterprise?.id);
   if (unconfirmedAnswer)
-    return t('purchase.onPaper.unconfirmed', { answer: termsInWords(visit, unconfirmedAnswer.terms) });
+    return t('purchase.onPaper.unconfirmed', { answer: termsInWords(visit, unconfirmedAnswer.terms, purchase) });
   // An order `holdsBack` the purchase if its maximum price is too low for the purchase to go ahead.
   const hasCountingOrder = commitment?.status === 'BINDING' && !priceToAgree(purchase, enterprise?.id)?.holdsBack;
   const collectsRequests = purchase.phase === 'OPEN';

@@ -17,7 +17,7 @@ interface PreviewProps {
 export function PaperPreview({ purchase, answers, then }: PreviewProps) {
   const visit = useVisit();
   const { t } = visit;
-  const { id, termsVersion, phase, item } = purchase;
+  const { id, termsVersion, phase } = purchase;
   const count = answers.length;
   return (
     <Card
@@ -34,7 +34,7 @@ export function PaperPreview({ purchase, answers, then }: PreviewProps) {
         then={then}
       >
         <Hidden values={{ 'notice.waiting': t('purchase.onPaper.done', { count }) }} />
-        <Facts of={answers.map((answer) => [getMemberName(visit, answer), describeAnswer(visit, answer, item.unit)])} />
+        <Facts of={answers.map((answer) => [getMemberName(visit, answer), describeAnswer(visit, answer, purchase)])} />
         {answers.map((answer, index) => (
           // Fields that begin with `each..<number>.` are sent as a request of their own; see `splitIntoRequests`.
           <AnswerFields purchase={purchase} answer={answer} prefix={`each..${index}.`} />
@@ -66,12 +66,15 @@ function AnswerFields({ purchase, answer, prefix }: AnswerFieldsProps) {
 
 const getMemberName = ({ format }: Visit, { member }: PaperAnswer): string => format.name(member.enterprise);
 
-function describeAnswer(visit: Visit, { quantity, price }: PaperAnswer, unit: string): string {
+function describeAnswer(visit: Visit, { quantity, price }: PaperAnswer, purchase: PreviewProps['purchase']): string {
   const { t, format } = visit;
   if (!quantity) return t('purchase.onPaper.declined');
   const amount = format.quantity(quantity);
   return price
-    ? t('purchase.onPaper.atMost', { amount, price: beforeTax(visit, format.perUnit(price, unit)) })
+    ? t('purchase.onPaper.atMost', {
+        amount,
+        price: beforeTax(visit, purchase, format.perUnit(price, purchase.item.unit)),
+      })
     : amount;
 }
 

@@ -39,7 +39,8 @@ export function HeldBack({ purchase }: OfPurchase) {
   const isOrderingOrFailed = phase === 'COMMITTING' || phase === 'FAILED';
   // `committed` has the totals of the members' binding orders.
   if (!committed || members.length === 0 || !isOrderingOrFailed) return null;
-  const formatPrice = (amount: string): string => beforeTax(visit, format.perUnit({ amount, currency }, item.unit));
+  const formatPrice = (amount: string): string =>
+    beforeTax(visit, purchase, format.perUnit({ amount, currency }, item.unit));
   const maximums = members.map(({ commitment }) => commitment?.maximumLandedUnitPrice.amount);
   const neededPrices = members.map(({ enterprise }) => priceToAgree(purchase, enterprise?.id)?.unitPrice.amount);
   const highestMaximum = formatPrice(findHighest(maximums));

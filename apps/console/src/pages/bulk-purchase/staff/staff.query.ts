@@ -17,6 +17,7 @@ export const staffDocument = graphql(
         id
         title
         phase
+        salesTax
         missingInvoiceDetails
         book {
           id
