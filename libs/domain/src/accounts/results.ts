@@ -178,6 +178,8 @@ function postingFacts(event: RecordedAccountEvent<'ItemPosted'>): ResultFact[] {
     return [{ fact: 'disputed', action, enterprise: party.id as EnterpriseId, ...change }];
   }
   if (kind !== 'TRANSFER' || [against, to].includes('surplus')) return [];
+  // A reduction costs the association the same, whether it is a loss or lowers the income.
+  if (against === 'loss' && (to === 'income' || to === 'use')) return [];
   const at = getAccountingDate(event);
   if (against === 'asset' && (to === 'cost' || to === 'grant'))
     return [{ fact: 'worn', action, id, minor: amount.minor, at, isGranted: to === 'grant' }];
