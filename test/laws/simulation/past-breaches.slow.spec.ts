@@ -187,6 +187,15 @@ const histories: Record<string, SavedHistory> = {
     ],
     seed: 999985,
   },
+  'a shared sale takes deliveries again, until its new deadline': {
+    law: pocket,
+    seed: 16,
+    timeZone: 'Africa/Dakar',
+    steps: [
+      ['sale', 'the day of the weighing is corrected', 13, 'plainly'],
+      ['sale', 'the last day for deliveries moves', 653781, 'plainly'],
+    ],
+  },
   'a prepayment is returned before a payment is entered late': {
     law: enteredLater,
     seed: 0,

@@ -73,7 +73,10 @@ function judgePart(account: PlainAccount, bills: readonly AccountItem[], now: In
   const lastMoment = findLastMoment(dueAt, timeZone);
   const settlements = bills.flatMap((bill) => listSettlements(account, bill, dueAt, lastMoment));
   const sumOf = (...ways: Way[]) => sumMinor(settlements.filter(({ way }) => ways.includes(way)));
-  const unsigned = sumBy(bills, ({ observed }) => observed?.unsigned ?? 0);
+  // An excused increase counts like them.
+  const unsigned = sumBy(bills, (bill) =>
+    bill.excused && bill.isIncreaseOnly ? bill.left : (bill.observed?.unsigned ?? 0),
+  );
   const open = sumBy(bills, (bill) => bill.open);
   const isSettled = open + sumOf('written off') <= unsigned;
   const isOverdue = !isSettled && now > lastMoment;

@@ -65,13 +65,12 @@ function judgeBookings(world: SimulatedWorld, debts: readonly Debt[]): Commitmen
 /** Returns the id of the monthly invoice of each booking that is on one. */
 function findMonthlyInvoices(world: SimulatedWorld): Map<string, string> {
   const invoices = new Map<string, string>();
-  const issued = listEvents(world, 'UsesInvoiced').map(({ data }) => ({ ...data, ...data.memberInvoice }));
-  for (const { data: use } of listEvents(world, 'UsageBilled')) {
-    const invoice = issued.find(
-      ({ assetId, enterpriseId, deliveredAt }) =>
-        assetId === use.assetId && enterpriseId === use.enterpriseId && use.invoiceAt && deliveredAt === use.tradedAt,
-    );
-    if (invoice) invoices.set(use.bookingId, use.credits ?? invoice.billingId);
+  const issued = listEvents(world, 'UsesInvoiced');
+  for (const { data: use, revision } of listEvents(world, 'UsageBilled')) {
+    const invoice = issued
+      .filter((event) => event.data.assetId === use.assetId && event.revision > revision)
+      .find(({ data }) => data.enterpriseId === use.enterpriseId && data.tradedAt === use.tradedAt);
+    if (invoice && use.invoiceAt) invoices.set(use.bookingId, use.credits ?? invoice.data.memberInvoice.billingId);
   }
   return invoices;
 }

@@ -44,11 +44,11 @@ export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
   SaleAdvanceCorrected: changedGains,
   SaleSettlementRecorded: changedGains,
   SaleContracted: interimProceeds,
-  SaleHandOverEnded: interimProceeds,
+  SaleHandOverEnded: endedDeliveries,
   SalePricesRejected: interimProceeds,
   SalePromised: interimProceeds,
   SalePromiseExcused: interimProceeds,
-  SaleWeighingClosed: interimProceeds,
+  SaleWeighingClosed: endedDeliveries,
 };
 
 const actionOf = ({ saleId: id }: Sale) => ({ kind: 'jointSale', id });
@@ -89,6 +89,11 @@ function interimProceeds(state: JointSaleState, { type, occurredAt: at }: Record
   if (type === 'SaleSettlementRecorded' && settlesNoLot) return [];
   const proceeds = describeInterimProceeds(sale, type === 'SaleProceedsShared');
   return [{ fact: 'proceeds', action: actionOf(sale), at, ...proceeds }];
+}
+
+/** A shared gain counts again when reopened deliveries end. One that 0.6 shared waits for the next sharing, as it did. */
+function endedDeliveries(before: JointSaleState, event: RecordedEvent, sale: Sale): ResultFact[] {
+  return sale.datedSharings ? changedGains(before, event, sale) : interimProceeds(before, event, sale);
 }
 
 /**
