@@ -59,7 +59,7 @@ test('Returned crates follow their basket, and stay in the books until two peopl
     expect(await coordinator.getByLabel('Select Village').isChecked()).toBe(false);
     const { proposals: waiting } = await village.by.coordinator.ask(`{ ${proposals} }`);
     await village.by.coordinator.does('decide', verdict({ proposals: waiting }));
-    expect(await read(treasurer, 'money/statement')).toMatch(/Write-offs and other losses\s+12\.00/);
+    expect(await read(treasurer, 'money/statement')).toMatch(/Written off\s+12\.00/);
     expect(await read(treasurer, 'results')).toMatch(/Association’s gain or loss\s+.12\.00[^]*once it is given up/);
     await read(treasurer, 'money/payments?show=corrections');
     const entry = treasurer.getByRole('row').filter({ hasText: 'The crates broke.' });

@@ -1,7 +1,7 @@
-import { CloseYear, ConfirmYearChange } from '@jointly/domain';
-import { coordinator, etb, idIn, treasurer } from '@jointly/domain/testing';
+import { CloseYear, ConfirmYearChange, ReopenYear } from '@jointly/domain';
+import { coordinator, etb, idIn, memberId, treasurer } from '@jointly/domain/testing';
 import { daysAfter, instant, type Instant } from '@jointly/kernel';
-import { AccountQueries, accounts } from '@jointly/read-models';
+import { AccountQueries, accounts, wholeList } from '@jointly/read-models';
 import { withReadModels } from '../simulation/figures';
 import { exportYears, requireRecomputed } from '../simulation/laws/signed-year';
 import { december, january, trades, type Trade } from './trades';
@@ -83,4 +83,21 @@ describe.each(['sale', 'purchase', 'campaign', 'use'])('A %s with a corrected da
       expect(await readYears(corrected)).toEqual(await readYears(right));
     },
   );
+});
+
+it('A bill keeps its date in a closed year, and gets the corrected one when that year is reopened', async () => {
+  const trade = trades['purchase']!(december, false);
+  const { world } = trade.story;
+  const readDates = () =>
+    withReadModels(world, [accounts], async (open) => {
+      const { entries } = await new AccountQueries(open(accounts)).items(wholeList, { party: memberId(1) });
+      return entries.map(({ datedAt }) => datedAt);
+    });
+  closeYear(trade, yearEnds[0]);
+  trade.correctDay(january);
+  expect(await readDates()).toEqual([december]);
+  const reopening = world.ask(ReopenYear, { yearEndsAt: yearEnds[0], reason: 'A day was wrong.' }, treasurer);
+  world.ask(ConfirmYearChange, { yearChangeId: idIn(reopening, 'yearChangeId') }, coordinator);
+  expect(await readDates()).toEqual([january]);
+  expect(await readYears(trade)).toEqual(await readYears(trades['purchase']!(january, false)));
 });

@@ -896,6 +896,7 @@ export type introspection_types = {
       'proposals': { name: 'proposals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
       'rejectedPapers': { name: 'rejectedPapers'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
       'results': { name: 'results'; type: { kind: 'OBJECT'; name: 'ResultRow'; ofType: null; } };
+      'salesTax': { name: 'salesTax'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
       'savings': { name: 'savings'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Savings'; ofType: null; }; }; } };
       'stage': { name: 'stage'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ActionStage'; ofType: null; }; } };
       'tender': { name: 'tender'; type: { kind: 'OBJECT'; name: 'Tender'; ofType: null; } };
@@ -1186,6 +1187,7 @@ export type introspection_types = {
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
     'ChangeValue': { kind: 'OBJECT'; name: 'ChangeValue'; fields: { 'at': { name: 'at'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'field': { name: 'field'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
+      'isBeforeTax': { name: 'isBeforeTax'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
       'label': { name: 'label'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'money': { name: 'money'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'quantity': { name: 'quantity'; type: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; } };
@@ -2672,6 +2674,7 @@ export type introspection_types = {
       'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'JointSale'; ofType: null; }; } }; }; };
     'JointSalePhase': { name: 'JointSalePhase'; enumValues: 'CANCELLED' | 'CLOSED' | 'COLLECTING' | 'CONTRACTED' | 'DELIVERED' | 'OPEN' | 'PAID' | 'PAID_OUT'; };
     'JournalEntry': { kind: 'OBJECT'; name: 'JournalEntry'; fields: { 'belongsAt': { name: 'belongsAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
+      'correctsDay': { name: 'correctsDay'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'datedAt': { name: 'datedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'item': { name: 'item'; type: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; } };
       'lines': { name: 'lines'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AccountAmount'; ofType: null; }; }; }; } };
@@ -3000,6 +3003,7 @@ export type introspection_types = {
       'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'increase': { name: 'increase'; type: { kind: 'OBJECT'; name: 'InvoiceIncrease'; ofType: null; } };
+      'isSettled': { name: 'isSettled'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'issuedAt': { name: 'issuedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'kind': { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'MemberInvoiceKind'; ofType: null; }; } };
       'lines': { name: 'lines'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'MemberInvoiceLine'; ofType: null; }; }; }; } };
@@ -3991,6 +3995,7 @@ export type introspection_types = {
       'start': { name: 'start'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } }; }; };
     'PhoneOrderKind': { name: 'PhoneOrderKind'; enumValues: 'BASKET' | 'BOOKING' | 'COMMITMENT' | 'PLEDGE' | 'PROMISE'; };
     'PhoneOrderLine': { kind: 'OBJECT'; name: 'PhoneOrderLine'; fields: { 'code': { name: 'code'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
+      'isBeforeTax': { name: 'isBeforeTax'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
       'name': { name: 'name'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'price': { name: 'price'; type: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; } };
       'quantity': { name: 'quantity'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; }; } }; }; };

@@ -15,28 +15,21 @@ export function enterIntoBooks(event: EventOfType<'ItemPosted' | 'ItemRedated'>,
   // A date in a closed year moves to the first open day. `belongsAt` then keeps the original date.
   const { datedAt, belongsAt } = moveToOpenYear(getAccountingDate(event), event, tables);
   const day = accountingDay(datedAt, tables);
-  const actionId = action?.id ?? null;
-  const { currency } = amount;
   const originalId = undoesId === null ? null : findOriginalId(undoesId, tables);
+  const correctsDay = event.type === 'ItemRedated' ? 1 : 0;
+  const ofItem = {
+    kind,
+    itemId,
+    originalId,
+    actionId: action?.id ?? null,
+    currency: amount.currency,
+    correctsDay,
+  } as const;
   const isOfAction = lines.some(({ account }) => account.startsWith('action:'));
   for (const { account, minor } of lines) {
     // Money that a joint action puts into the reserve is the fee for that joint action.
     const fee = isOfAction && account === 'reserve' ? minor : 0;
-    const row = {
-      book,
-      account,
-      at,
-      datedAt,
-      belongsAt,
-      day,
-      kind,
-      itemId,
-      originalId,
-      actionId,
-      minor,
-      currency,
-      fee,
-    };
+    const row = { book, account, at, datedAt, belongsAt, day, minor, fee, ...ofItem };
     tables.entries.append(row);
     addToTotals(row, tables);
   }

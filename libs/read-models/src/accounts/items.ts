@@ -15,7 +15,7 @@ import { isWriteOff, type ItemDocument } from './documents';
 import { describeMovement } from './movements';
 import { noteOpenChanges } from './open-ledger';
 import type { AccountTables, EventOfType } from './tables';
-import { moveToOpenYear } from './years/closings';
+import { moveItemToOwnDate, moveToOpenYear } from './years/closings';
 import { classifyItem, describeOwnBusiness } from './item-kind';
 
 /** Marks an item as changed by the event's command, so that the answer to the command lists it. */
@@ -120,14 +120,11 @@ export function postItem(event: EventOfType<'ItemPosted'>, tables: AccountTables
   else if (paymentId) tables.items.update(paymentId, { differenceId: itemId });
 }
 
+/** An item of a closed year keeps its date until that year is reopened, so that its auditor sees what was signed. */
 export function redateItem(event: EventOfType<'ItemRedated'>, tables: AccountTables): void {
-  const { itemId } = event.data;
-  const dates = moveToOpenYear(event.data.datedAt, event, tables);
   noteOpenChanges(event, tables);
-  // The auditor's review of a closed year stays as it was.
-  const isInClosedYear = moveToOpenYear(tables.items.getOrThrow(itemId).datedAt, event, tables).belongsAt !== null;
-  tables.items.update(itemId, dates);
-  if (!isInClosedYear && tables.outflows.get(itemId)) tables.outflows.update(itemId, { datedAt: dates.datedAt });
+  tables.items.update(event.data.itemId, { correctedDate: event.data.datedAt });
+  moveItemToOwnDate(event.data.itemId, event, tables);
 }
 
 /** Takes back a part of an item. If the item is itself a reversal, what it had taken back is restored. */

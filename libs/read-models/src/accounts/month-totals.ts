@@ -1,5 +1,5 @@
 // Keeps the sum of each account's entries: for each month, and for all time. Balances are read from these.
-import type { EntryRow } from './documents';
+import type { EntryRow } from './rows';
 import type { AccountTables } from './tables';
 
 /** Stands for the month in the total of all time. It sorts before every month. */

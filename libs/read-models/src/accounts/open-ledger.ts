@@ -8,11 +8,11 @@ import {
 import { addTo, getOrAdd, type Instant } from '@jointly/kernel';
 import { isWriteOff, type ItemDocument } from './documents';
 import type { AccountTables, EventOfType } from './tables';
-import { moveToOpenYear } from './years/closings';
+import { getOwnDate, moveToOpenYear } from './years/closings';
 
 function toDatedItem(item: ItemDocument): DatedItem {
   const { id, actionId, open, openedAt, matchDates } = item;
-  const ownDate = item.belongsAt ?? item.datedAt;
+  const ownDate = getOwnDate(item);
   const datedItem = { id, actionId, isWriteOff: isWriteOff(item), openMinor: open.minor, ownDate, openedAt };
   return matchDates ? { matchDates, ...datedItem } : datedItem;
 }

@@ -2,7 +2,8 @@
 import { documents, rows, type RecordedOfType, type Writers } from '@jointly/projections';
 import type { AccountEvent } from '@jointly/domain';
 import { latest } from '@jointly/kernel';
-import type { EntryRow, ItemDocument, MonthTotal, OpenChangeRow } from './documents';
+import type { ItemDocument } from './documents';
+import type { EntryRow, MonthTotal, OpenChangeRow } from './rows';
 import type { Outflow } from './outflows/documents';
 import type { BookYears } from './years/documents';
 
@@ -29,6 +30,7 @@ export const tables = {
       'minor',
       'currency',
       'fee',
+      'correctsDay',
     ],
     indexes: [
       ['association', 'book', 'account', 'day', 'sequence', 'minor'],

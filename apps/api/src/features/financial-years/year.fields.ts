@@ -76,17 +76,12 @@ export const journal = defineField('Query', 'journal', {
     const page = await book.queries.journal(periodStartsAt, periodEndsAt, pageRequest(args), Boolean(args.byDay));
     // Counting reads the whole period, so only the first page does it.
     const total = args.after ? null : await book.queries.journalLength(periodStartsAt, periodEndsAt);
-    return pageToConnection(
-      { ...page, total },
-      ({ since: sequence, at: recordedAt, itemId, datedAt, belongsAt, lines }) => ({
-        itemId,
-        datedAt,
-        belongsAt,
-        sequence,
-        recordedAt,
-        lines: lines.map(({ account, amount }) => describeAccount(book, account, amount)),
-      }),
-    );
+    return pageToConnection({ ...page, total }, ({ since: sequence, at: recordedAt, lines, ...entry }) => ({
+      ...entry,
+      sequence,
+      recordedAt,
+      lines: lines.map(({ account, amount }) => describeAccount(book, account, amount)),
+    }));
   },
 });
 

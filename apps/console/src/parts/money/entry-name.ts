@@ -6,6 +6,7 @@ import { plus } from './amounts';
 
 interface Entry {
   readonly at: string;
+  readonly datedAt?: string;
   readonly kind: NameIn<'money.entryKinds'>;
   readonly item: { readonly id: string; readonly isPrepayment: boolean } | null;
   readonly amount: { readonly amount: string; readonly currency: string };
@@ -61,6 +62,7 @@ const isOneCorrection = (earlier: Entry, later: Entry): boolean =>
   earlier.kind === 'CORRECTION' &&
   later.kind === 'CORRECTION' &&
   earlier.at === later.at &&
+  earlier.datedAt === later.datedAt &&
   getCorrectionId(earlier) === getCorrectionId(later);
 
 /**

@@ -50,8 +50,8 @@ const followsTrade = (item: Item): boolean => !isChangeByDispute(item) && !hasOw
 /** A correction never counts before the item that it corrects, or before a write-off that came between them. */
 function limitDate(account: OpenAccount, { kind, undoes, debtId, itemId, action, nth }: Item, day: Instant): Instant {
   const correctsBill = kind === 'OBLIGATION' && (undoes ?? debtId ?? itemId) !== itemId;
-  const writeOffs = correctsBill && action ? listWriteOffs(account, action).filter((other) => other.nth < nth) : [];
-  return [findItem(account, undoes), ...writeOffs].map((other) => other?.datedAt ?? day).reduce(latest, day);
+  const writeOffs = correctsBill && action ? listWriteOffs(account, action).filter((loss) => loss.nth < nth) : [];
+  return [findItem(account, undoes), ...writeOffs].map((earlier) => earlier?.datedAt ?? day).reduce(latest, day);
 }
 
 function redatingEvents(account: OpenAccount, item: Item, action: Action, datedAt: Instant): AccountEvent[] {

@@ -28,6 +28,7 @@ export function listOpenChanges(account: OpenAccount, item: Item, to: Instant) {
 /**
  * Lists the matches around an item as they were first made, and each later change of them. The account keeps only the
  * present amount of a match, so each change is taken off it, and listed again under the item that made it.
+ * If a payment of 100 bounced, its match is now 0. The list has +100 by the payment, and -100 by the reversal.
  */
 function listSettlements(account: OpenAccount, { itemId, changed }: Item): Match[] {
   const { items } = account;

@@ -12,6 +12,7 @@ import { creditor } from './postings';
 export const dayMovesSchema = Type.Array(
   objectSchema({
     sourceId: described(idSchema, 'What posted the items. Their ids begin with this one, or are derived from it.'),
+    partyId: optional(idSchema, 'The party that has the items, if there is only one.'),
     from: instantSchema,
     to: instantSchema,
   }),
@@ -40,7 +41,10 @@ export function moveDays(action: Action, candidates: readonly PossibleMove[]): {
   const changes = candidates.flatMap(({ from, to, ...items }) =>
     from && to && from !== to ? { ...items, from, to } : [],
   );
-  const moves = changes.flatMap(({ sourceIds, from, to }) => sourceIds.map((sourceId) => ({ sourceId, from, to })));
+  const moves = changes.flatMap(({ sourceIds, parties: [first, ...others], from, to }) => {
+    const partyField = first && others.length === 0 && { partyId: first.id };
+    return sourceIds.map((sourceId) => ({ sourceId, ...partyField, from, to }));
+  });
   const parties = changes.flatMap((change) => change.parties);
   return moves.length > 0 ? { movedDays: { action, parties: uniqBy(parties, ({ id }) => id), moves } } : {};
 }
@@ -77,5 +81,8 @@ export function listRedatingCommands({ association, data }: RecordedEvent): Cons
   const { movedDays } = data as { readonly movedDays?: MovedDays };
   if (!movedDays) return [];
   const { action, parties, moves } = movedDays;
-  return parties.map((party) => ({ type: 'RedateItems', association, data: { party, action, moves } }));
+  return parties.map((party) => {
+    const ownMoves = moves.filter(({ partyId = party.id }) => partyId === party.id);
+    return { type: 'RedateItems', association, data: { party, action, moves: ownMoves } };
+  });
 }

@@ -158,6 +158,17 @@ it('A use that waits for its monthly invoice moves to the month of its corrected
   expect(Object.keys(sumByDate(story, member))).toEqual(['2026-12-31T20:59:59.999Z']);
 });
 
+it('A sale’s cost that states its day does not follow a corrected weighing', () => {
+  const story = new SaleStory().contracts(100, 100);
+  const weighedAt = wait(story, 1);
+  const incurredAt = wait(story, 5);
+  const corrects = story.delivers(1, 100);
+  story.does(RecordSaleCost, { what: 'Storage', amount: etb(30), borneBy: 'ALL', incurredAt });
+  story.does(RecordSaleCost, { what: 'Commission', amount: etb(20), borneBy: 'ALL' });
+  story.delivers(1, 100, { corrects, weighedAt });
+  expect(sumByDate(story, 'reserve')).toEqual({ [incurredAt]: -30, [weighedAt]: -20 });
+});
+
 it('A corrected time of the same day moves no posting', () => {
   const story = new SaleStory({ terms: { advance: '0.5' } }).contracts(100, 100);
   const weighedAt = wait(story, 1);

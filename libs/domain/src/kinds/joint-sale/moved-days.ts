@@ -2,8 +2,8 @@
 import { compact } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import type { Action } from '../../accounts/events';
-import { followByDay, followLast, moveDays, withMovedDay } from '../../accounts/settlement/moved-days';
-import type { DayChange, DayMove, PossibleMove } from '../../accounts/settlement/moved-days';
+import { followLast, moveDays, withMovedDay } from '../../accounts/settlement/moved-days';
+import type { DayChange, MovedDays, PossibleMove } from '../../accounts/settlement/moved-days';
 import { creditor, memberParty, supplierParty } from '../../accounts/settlement/postings';
 import type { SaleData } from './events';
 import type { Delivery, Lot, Sale } from './state';
@@ -52,7 +52,8 @@ function moveLots(sale: Sale, weighings: Weighings): PossibleMove[] {
 
 function moveCosts(sale: Sale, weighings: Weighings): PossibleMove[] {
   const action = actionOf(sale);
-  return [...sale.costs.values()].map(({ supplierId, itemIds = [], tradedAt }) => ({
+  const costsWithoutDay = [...sale.costs.values()].filter(({ hasOwnDay }) => !hasOwnDay);
+  return costsWithoutDay.map(({ supplierId, itemIds = [], tradedAt }) => ({
     parties: [creditor(action, supplierId)],
     sourceIds: itemIds,
     ...followLast(tradedAt, [...weighings.values()]),

@@ -9,6 +9,7 @@ import { accountingDay } from '../days';
 import { addToTotals } from '../month-totals';
 import type { AccountTables } from '../tables';
 import type { BookYears, Closing } from './documents';
+import type { ItemDocument } from '../documents';
 
 export const noYears: BookYears = { book: null, closings: [], proposed: null, waiting: null, numbers: {} };
 
@@ -32,6 +33,19 @@ export function moveToOpenYear(date: Instant, { data }: BookEvent, { years }: Ac
   return { datedAt: latest(date, openFrom), belongsAt: date < openFrom ? date : null };
 }
 
+export const getOwnDate = ({ correctedDate, belongsAt, datedAt }: ItemDocument): Instant =>
+  correctedDate ?? belongsAt ?? datedAt;
+
+/** Gives an item of an open year its own date, or else the first open day. */
+export function moveItemToOwnDate(itemId: string, event: BookEvent, tables: AccountTables): void {
+  const item = tables.items.getOrThrow(itemId);
+  const isInClosedYear = moveToOpenYear(item.datedAt, event, tables).belongsAt !== null;
+  if (isInClosedYear) return;
+  const dates = moveToOpenYear(getOwnDate(item), event, tables);
+  tables.items.update(itemId, dates);
+  if (tables.outflows.get(itemId)) tables.outflows.update(itemId, { datedAt: dates.datedAt });
+}
+
 /** Moves late postings back when a year is reopened: to their own dates, or else to the first day that is open. */
 function returnLatePostings(event: RecordedOfType<YearEvent, 'YearReopened'>, tables: AccountTables): void {
   const { data } = event;
@@ -42,9 +56,7 @@ function returnLatePostings(event: RecordedOfType<YearEvent, 'YearReopened'>, ta
   tables.openChanges.amend(onFirstDay, moveBack);
   tables.entries.amend(onFirstDay, (row) => {
     const entry = moveBack(row);
-    tables.items.update(row.itemId, (item) => (item.datedAt === data.yearEndsAt ? moveBack(item) : item));
-    const { datedAt } = tables.items.getOrThrow(row.itemId);
-    if (tables.outflows.get(row.itemId)) tables.outflows.update(row.itemId, { datedAt });
+    moveItemToOwnDate(row.itemId, event, tables);
     const movedEntry = { ...entry, day: accountingDay(entry.datedAt, tables) };
     addToTotals(row, tables, -1);
     addToTotals(movedEntry, tables);

@@ -3,7 +3,8 @@ import { groupBy, ifSet, instant, money, type Instant, type Money } from '@joint
 import { sql } from 'kysely';
 import { orderBy, sortBy, sum, sumBy } from 'es-toolkit';
 import { mapPage, readPage, type Page, type PageRequest } from '../../paging';
-import type { AccountItemKind, ItemDocument, EntryRow } from '../documents';
+import type { AccountItemKind, ItemDocument } from '../documents';
+import type { EntryRow } from '../rows';
 import type { accounts } from '../projection';
 import type { Reader, Select } from '../../reader';
 import { isEntryWithin, isWithin, itemField, ownDate, type InBook } from '../conditions';
@@ -18,6 +19,7 @@ import type { UnfinishedWork } from './shapes';
 /** One double entry. `since` is the number of the event that posted it. */
 export interface Posting extends Pick<EntryRow, 'itemId' | 'at' | 'datedAt' | 'belongsAt'> {
   readonly since: number;
+  readonly correctsDay: boolean;
   readonly lines: readonly { readonly account: string; readonly amount: Money }[];
 }
 
@@ -171,17 +173,18 @@ export class YearQueries {
     const entries = byDay ? this.fromDayOfPage(from, until, page) : this.fromFirstOfPage(from, until, page);
     const postings = entries
       .where(isWithin(ifSet({ datedFrom: from, datedUntil: until })))
-      .select(['sequence as since', 'itemId', 'at', 'datedAt', 'belongsAt', 'currency'])
+      .select(['sequence as since', 'itemId', 'at', 'datedAt', 'belongsAt', 'currency', 'correctsDay'])
       .select(sql<string>`json_group_array(json_array(account, minor))`.as('lines'))
       .groupBy(byDay ? ['day', 'sequence'] : ['sequence']);
     const sorted = { by: ['day'], rows: this.entries().selectAll() };
     const rows = await readPage(postings, page, { by: 'sequence', ...(byDay && { sorted }) });
-    return mapPage(rows, ({ since, itemId, at, datedAt, belongsAt, lines, currency }) => ({
+    return mapPage(rows, ({ since, itemId, at, datedAt, belongsAt, lines, currency, correctsDay }) => ({
       since,
       itemId,
       at,
       datedAt,
       belongsAt,
+      correctsDay: correctsDay === 1,
       lines: withFeeLines(JSON.parse(lines) as Line[]).map(([account, minor]) => ({
         account,
         amount: money(minor, currency),

@@ -225,5 +225,6 @@ export const journalEntryShape = defineDocument('JournalEntry', 'One double entr
   datedAt: described(instantSchema, 'The accounting date: when it counts in the books.'),
   belongsAt: nullable(instantSchema, 'Its own date, if that year was closed when it was posted. Otherwise null.'),
   recordedAt: described(instantSchema, 'When it was posted.'),
+  correctsDay: described(Type.Boolean(), 'Whether it takes the item off a wrong day, or puts it on the right one.'),
   lines: described(Type.Array(accountAmountShape), 'Its sides, debits first. They add up to zero.'),
 });

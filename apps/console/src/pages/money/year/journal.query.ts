@@ -44,6 +44,7 @@ const document = graphql(
           datedAt
           belongsAt
           recordedAt
+          correctsDay
           item {
             id
             kind
@@ -133,7 +134,7 @@ export function getAccountNames(
 }
 
 /** Returns an entry's title, such as "Payment received, Ama's Farm", and its details, such as "Transfer 17". */
-export function getEntryWords(visit: MemberVisit, { item, lines }: Entry) {
+export function getEntryWords(visit: MemberVisit, { item, lines, correctsDay }: Entry) {
   const movesOpeningToReserve = ['opening', 'reserve'].every((name) => lines.some(({ account }) => account === name));
   if (movesOpeningToReserve) return { title: visit.t('year.journal.openingToReserve'), details: '' };
   if (!item) return { title: '', details: '' };
@@ -142,7 +143,11 @@ export function getEntryWords(visit: MemberVisit, { item, lines }: Entry) {
   const name = nameTaxTransfer(visit, item) ?? entryName(visit.t, { kind: item.kind, item });
   return {
     title: joinWithCommas(name, party && visit.format.name(party)),
-    details: joinWithCommas(billFor(visit, { action, ...item }), ...getTexts(item)),
+    details: joinWithCommas(
+      correctsDay && visit.t('year.journal.correctedDay'),
+      billFor(visit, { action, ...item }),
+      ...getTexts(item),
+    ),
   };
 }
 

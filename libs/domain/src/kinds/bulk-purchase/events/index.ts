@@ -7,12 +7,14 @@ import { collectEvents } from '../../../framework/collect';
 import * as awardEvents from './award';
 import * as commitmentEvents from './commitment';
 import * as demandEvents from './demand';
+import * as deliveryEvents from './delivery';
 import * as settlementEvents from './settlement';
 import * as termsEvents from './terms';
 
 export * from './award';
 export * from './commitment';
 export * from './demand';
+export * from './delivery';
 export * from './settlement';
 export * from './terms';
 
@@ -22,6 +24,7 @@ export const bulkPurchaseEvents = collectEvents(
   tenderEvents,
   awardEvents,
   commitmentEvents,
+  deliveryEvents,
   settlementEvents,
   handOutEvents,
 );

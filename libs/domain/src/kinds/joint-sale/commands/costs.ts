@@ -100,6 +100,7 @@ export const RecordSaleCost = saleCommand({
     const { costId: replacedId, dueAt: _dueAt, corrects, incurredAt, ...cost } = data;
     const wrongCost = costs.get(corrects ?? replacedId ?? '');
     const date = incurredAt ? { tradedAt: incurredAt } : dateCost(sale, now, wrongCost);
+    const ownDayField = (incurredAt ?? wrongCost?.hasOwnDay) && { hasOwnDay: true as const };
     // A correction keeps the cost's id. With another creditor or day, the wrong cost is removed and a new one recorded.
     const keepsId = wrongCost && wrongCost.supplierId === data.supplierId && wrongCost.tradedAt === date.tradedAt;
     const costId = keepsId ? wrongCost.costId : newSaleCostId(id);
@@ -110,7 +111,7 @@ export const RecordSaleCost = saleCommand({
     const removal = wrongCost && !keepsId ? [removedEvent(data.saleId, wrongCost, date.tradedAt)] : [];
     return accept<JointSaleEvent>(...removal, {
       type: 'SaleCostRecorded',
-      data: { ...cost, ...date, ...supplierDebt(command, known), costId, difference, itemId },
+      data: { ...cost, ...date, ...ownDayField, ...supplierDebt(command, known), costId, difference, itemId },
     });
   },
 });

@@ -49,6 +49,7 @@ export const SaleCostRecorded = defineEvent('SaleCostRecorded', 'A cost of selli
   itemId: idSchema,
   dueAt: optional(instantSchema),
   ...tradeDayField,
+  hasOwnDay: optionalFlag('Its day was stated, and does not follow a corrected weighing.'),
   ...movedDaysField,
   evidence: optional(evidenceAbout('saleId')),
   isApproved: optionalFlag('Set if a second person approved it with a weighing sheet.'),

@@ -22,13 +22,14 @@ import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
 import type { RecordedBulkPurchaseEvent } from '../../events';
 import type { BulkPurchaseState, Invoice, MemberCost, Purchase, Delivery } from '../purchase';
+import type * as deliveryEvents from '../../events/delivery';
 import type * as settlementEvents from '../../events/settlement';
 import { withCostsToShareAgain, withoutOutdatedHandOut } from './hand-out';
 import { withoutOnePending, withPendingEvents } from './sharing';
 import { findEarlierReturns } from '../returns';
 import { withMovedDay } from '../../../../accounts/settlement/moved-days';
 
-export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settlementEvents>> = {
+export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof deliveryEvents & typeof settlementEvents>> = {
   DeliveryRecorded: (purchase, { data, metadata, occurredAt }) =>
     withDelivery(purchase, data, metadata.actor, occurredAt),
   DeliveryInspected: (purchase, { data }) => withInspection(purchase, data),
