@@ -68,6 +68,10 @@ const belongsAt = nullable(
   instantSchema,
   'Its own date, if that year was closed when it was posted. It then counts on the first open day. Otherwise null.',
 );
+export const correctsDay = described(
+  Type.Boolean(),
+  'Whether it takes the item off a wrong day, or puts it on the right one.',
+);
 const kind = described(itemKindSchema, 'Its kind. Each value of the enum says what it means.');
 const actionId = nullable(idSchema, 'The joint action it is for.');
 
@@ -76,6 +80,7 @@ export const statementLineShape = defineDocument('StatementLine', 'A line of an 
   datedAt,
   belongsAt,
   kind,
+  correctsDay,
   itemId: described(idSchema, 'The debt, payment or correction that was posted here.'),
   actionId,
   amount: described(moneySchema, 'The amount. A charge raises what a member owes, a payment lowers it.'),

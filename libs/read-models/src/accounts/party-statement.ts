@@ -32,6 +32,7 @@ export async function readStatement(
   const entries = reader.from('entries', { book, account: `party:${party}` });
   const withBalances = entries
     .select(['sequence', 'at', 'datedAt', 'belongsAt', 'day', 'kind', 'itemId', 'actionId', 'minor', 'currency'])
+    .select('correctsDay')
     .select(sql<number>`sum(minor) over (order by ${lineOrder})`.as('balance'));
   const inPeriod = reader.fromResult(withBalances.as('lines')).selectAll().where(isWithin(request));
   // The cursor is an event's number. `readPage` looks up that event's day in `rows`, to know where the page begins.
@@ -39,6 +40,7 @@ export async function readStatement(
   const rows = await readPage(inPeriod, latestFirst ? reversed(page) : page, { by: 'sequence', sorted });
   return mapPage(rows, ({ minor, balance, currency, sequence: since, day: _, ...line }) => ({
     ...line,
+    correctsDay: line.correctsDay === 1,
     amount: money(minor, currency),
     balance: money(balance, currency),
     since,

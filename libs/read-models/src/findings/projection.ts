@@ -17,7 +17,7 @@ import { observeChanges, observePayment, observeRelief } from './observe/money';
 import { observePapers } from './observe/papers';
 import { observePurchase, observeRound } from './observe/purchases';
 import { observeClosing, observeRecord } from './observe/records';
-import { followReversals } from './review/fold';
+import { followCorrectedDays, followReversals } from './review/fold';
 import { followBills } from './review/mark-fold';
 import { allRules, applyRules } from './rules';
 import { listObservedIds, tables, type Tables } from './tables';
@@ -49,6 +49,7 @@ export const findings = defineProjection({
     observePapers(event, tables);
     observeApprovals(event, tables);
     followReversals(event as never, tables);
+    followCorrectedDays(event as never, tables);
     followBills(event as never, tables);
   },
 });

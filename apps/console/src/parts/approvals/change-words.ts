@@ -69,7 +69,9 @@ export const getLabel = ({ t }: Visit, { field, label }: Pick<Value, 'field' | '
 
 /** Translates a code, such as an enum's value. A text for the code in this field is preferred to its general text. */
 const codeInWords = ({ t }: Visit, field: string, code: string): string =>
-  t.optional(`code.${field}.${code}`) ?? t.optional(`code.${code}`) ?? code.toLowerCase().replaceAll('_', ' ');
+  t.optional(`code.${field}.${code}`) ??
+  t.optional(`code.${code}`) ??
+  (field === 'command' ? t('change.otherCommand') : code.toLowerCase().replaceAll('_', ' '));
 
 /** Matches the fields that refer to a person or a firm, such as "supplierId" or "payer". */
 const partyFieldPattern = /(person|enterprise|supplier|buyer|predecessor|holder|seller)Ids?$|^(party|payer)$/;

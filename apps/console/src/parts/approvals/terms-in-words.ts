@@ -47,7 +47,8 @@ function termInWords(visit: MemberVisit, { field, value }: Terms[number], terms:
   if (field === 'role') return t(`code.role.${value as 'COORDINATOR'}`);
   const nameOfCountedThings = t.optional(`meeting.counts.${field}`);
   if (nameOfCountedThings) return `${value} ${nameOfCountedThings}`;
-  if (field === 'command' || field === 'outcome' || field === 'decision') return t.optional(`code.${value}`) ?? value;
+  if (field === 'command') return t.optional(`code.${value}`) ?? t('change.otherCommand');
+  if (field === 'outcome' || field === 'decision') return t.optional(`code.${value}`) ?? value;
   return timestampPattern.test(value) ? format.day(value) : value;
 }
 

@@ -7,6 +7,7 @@ import { plus } from './amounts';
 interface Entry {
   readonly at: string;
   readonly datedAt?: string;
+  readonly correctsDay?: boolean;
   readonly kind: NameIn<'money.entryKinds'>;
   readonly item: { readonly id: string; readonly isPrepayment: boolean } | null;
   readonly amount: { readonly amount: string; readonly currency: string };
@@ -16,7 +17,11 @@ interface Entry {
  * Returns the name of an account's entry, which is usually the name of its kind. Prepayments have names of their own.
  * So do corrections after a dispute, which are recognised by an id that begins with "outcome_".
  */
-export function entryName(t: Translate, { kind, item }: Pick<Entry, 'kind' | 'item'>): string {
+export function entryName(
+  t: Translate,
+  { kind, item, correctsDay }: Pick<Entry, 'kind' | 'item' | 'correctsDay'>,
+): string {
+  if (correctsDay) return t('money.dateCorrected');
   if (item?.isPrepayment && (kind === 'CHARGE' || kind === 'CREDIT')) return t(`money.beforeOrder.${kind}`);
   return kind === 'CORRECTION' && item?.id.startsWith('outcome_')
     ? t('money.afterDispute')

@@ -3,6 +3,7 @@ import { Type } from '@sinclair/typebox';
 import { accountGroupSchema, idSchema, instantSchema } from '@jointly/domain';
 import { described, enumSchema, moneySchema, nullable, optional } from '@jointly/kernel';
 import { defineDocument, evidence, sealedText, type DocumentOf } from '../../document';
+import { correctsDay } from '../documents';
 
 const startsAt = described(instantSchema, 'The first moment of the year, in the association’s time zone.');
 const endsAt = described(instantSchema, 'The first moment after the year.');
@@ -225,6 +226,6 @@ export const journalEntryShape = defineDocument('JournalEntry', 'One double entr
   datedAt: described(instantSchema, 'The accounting date: when it counts in the books.'),
   belongsAt: nullable(instantSchema, 'Its own date, if that year was closed when it was posted. Otherwise null.'),
   recordedAt: described(instantSchema, 'When it was posted.'),
-  correctsDay: described(Type.Boolean(), 'Whether it takes the item off a wrong day, or puts it on the right one.'),
+  correctsDay,
   lines: described(Type.Array(accountAmountShape), 'Its sides, debits first. They add up to zero.'),
 });

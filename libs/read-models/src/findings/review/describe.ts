@@ -138,7 +138,9 @@ export function describeEntry(event: Recorded, proposal: Proposal | undefined, t
   };
   // A voiding is an entry of its own, which undoes the invoice or the cost that the event names.
   if (isVoiding) return { ...entry, id: event.eventId, undoes: ownId };
-  return { ...entry, marks: listFirstMarks(entry, event, proposal) };
+  // The day of the trade is not the sender's choice, so it gives no mark.
+  const tradedAt = namedDate ? undefined : readFirst<Instant>('tradedAt');
+  return { ...entry, datedAt: tradedAt ?? datedAt, marks: listFirstMarks(entry, event, proposal) };
 }
 
 /** Lists the marks that follow from the entry alone, without comparing it with others. */

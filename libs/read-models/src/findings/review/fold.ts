@@ -42,6 +42,11 @@ function undo(id: string | undefined, at: Instant, tables: Tables): void {
   undo(entry.undoes, at, tables);
 }
 
+/** A cost's entry has the id of its item, and moves to a corrected day with it. */
+export function followCorrectedDays({ type, data }: Recorded<AccountEvent>, { entries }: Tables): void {
+  if (type === 'ItemRedated' && entries.get(data.itemId)) entries.update(data.itemId, { datedAt: data.datedAt });
+}
+
 /** Marks an entry as undone when its reversal is posted to an account. */
 export function followReversals({ type, data, recordedAt }: Recorded<AccountEvent>, tables: Tables): void {
   if (type !== 'ItemPosted') return;

@@ -81,6 +81,7 @@ export const accountDocument = graphql(
           at
           datedAt
           belongsAt
+          correctsDay
           kind
           item {
             id

@@ -19,6 +19,7 @@ const pageFields = graphql(`
       at
       datedAt
       belongsAt
+      correctsDay
       kind
       item {
         id

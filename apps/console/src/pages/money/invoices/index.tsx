@@ -164,6 +164,7 @@ function buildColumns(
   { hasMember, hasBuyers }: Readonly<Record<'hasMember' | 'hasBuyers', boolean>>,
 ): TableColumns<Invoice> {
   const { t, format, linkTo } = visit;
+  const describeSettled = (invoice: Invoice) => (isInForce(invoice) ? t('money.columns.settled') : null);
   // A download lists each invoice as it was issued.
   const hasDueDay = (invoice: Invoice) => (isDownload(visit) ? invoice.kind === 'INVOICE' : asksForPayment(invoice));
   return {
@@ -182,7 +183,7 @@ function buildColumns(
     issued: { label: t('invoices.issued'), day: 'issuedAt', place: 'brief' },
     due: {
       label: t('invoices.due'),
-      value: (invoice) => (hasDueDay(invoice) ? { at: lastMomentBefore(invoice.dueAt) } : null),
+      value: (invoice) => (hasDueDay(invoice) ? { at: lastMomentBefore(invoice.dueAt) } : describeSettled(invoice)),
       place: 'brief',
     },
     total: { label: t('round.sum.total'), value: 'total', place: 'key' },

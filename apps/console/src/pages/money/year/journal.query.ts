@@ -142,12 +142,8 @@ export function getEntryWords(visit: MemberVisit, { item, lines, correctsDay }: 
   const action = lines.find((line) => line.action)?.action ?? null;
   const name = nameTaxTransfer(visit, item) ?? entryName(visit.t, { kind: item.kind, item });
   return {
-    title: joinWithCommas(name, party && visit.format.name(party)),
-    details: joinWithCommas(
-      correctsDay && visit.t('year.journal.correctedDay'),
-      billFor(visit, { action, ...item }),
-      ...getTexts(item),
-    ),
+    title: joinWithCommas(correctsDay ? visit.t('money.dateCorrected') : name, party && visit.format.name(party)),
+    details: joinWithCommas(billFor(visit, { action, ...item }), ...getTexts(item)),
   };
 }
 
