@@ -82,7 +82,6 @@ const longest: Readonly<Record<string, number>> = {
   'UseEntered.otherDelegateIds': 1_000,
   'DowntimeReported.actsFor': 1_000,
   'AdvancesReleased.parties': members,
-  'ItemRedated.openChanges': 1_000,
   'RoundReceiptRecorded.movedDays.parties': baskets,
   '*.movedDays.parties': members,
   '*.movedDays.moves': 1_000,

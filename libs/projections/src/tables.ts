@@ -104,6 +104,8 @@ export type Totals<Tables> = {
 /** The functions of a table of rows that a fold can use. */
 export interface Rows<Row> {
   append(row: Row): void;
+  /** Reads the rows of the event's association that have these values. The table's first index must begin with them. */
+  find(having: Partial<Row>): Row[];
   /** Changes the rows of the event's association that have these values. It is slow, and meant for rare events. */
   amend(having: Partial<Row>, change: (row: Row) => Row): void;
 }

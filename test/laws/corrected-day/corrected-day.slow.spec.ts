@@ -1,10 +1,11 @@
-import { CloseYear, ConfirmYearChange, ReopenYear } from '@jointly/domain';
+import { CloseYear, ConfirmYearChange, ReopenYear, type RecordedAccountEvent } from '@jointly/domain';
 import { coordinator, etb, idIn, memberId, treasurer } from '@jointly/domain/testing';
 import { daysAfter, instant, type Instant } from '@jointly/kernel';
 import { AccountQueries, accounts, wholeList } from '@jointly/read-models';
 import { withReadModels } from '../simulation/figures';
 import { exportYears, requireRecomputed } from '../simulation/laws/signed-year';
 import { december, january, trades, type Trade } from './trades';
+import { Dice } from '../simulation/dice';
 
 const yearEnds = [instant('2026-12-31T21:00:00Z'), instant('2027-12-31T21:00:00Z')] as const;
 
@@ -27,9 +28,21 @@ function closeYear({ story: { world } }: Trade, yearEndsAt: Instant): void {
   ).toBeUndefined();
 }
 
-function undoLastPayment({ story }: Trade): void {
-  const { data } = story.world.log.findLast(({ type, data }) => type === 'ItemPosted' && data['kind'] === 'PAYMENT')!;
-  expect(story.reverse((data['party'] as { id: string }).id, data['itemId'] as string).refusal).toBeUndefined();
+const findLastPayment = ({ story: { world } }: Trade) =>
+  world.log.findLast(({ type, data }) => type === 'ItemPosted' && data['kind'] === 'PAYMENT')!
+    .data as unknown as Payment;
+
+type Payment = RecordedAccountEvent<'ItemPosted'>['data'];
+
+function undoLastPayment(trade: Trade): void {
+  const { party, itemId } = findLastPayment(trade);
+  expect(trade.story.reverse(party.id, itemId).refusal).toBeUndefined();
+}
+
+function correctPaymentDay(trade: Trade, paidAt: Instant): void {
+  const { party, itemId: replaces, amount } = findLastPayment(trade);
+  const direction = amount.minor < 0 ? 'IN' : 'OUT';
+  expect(trade.story.pay(party.id, Math.abs(amount.minor), { direction, paidAt, replaces }).refusal).toBeUndefined();
 }
 
 const ways = [
@@ -53,6 +66,35 @@ describe.each(Object.entries(trades))('A %s whose day is corrected after the bil
       expect(corrected.story.world.startOver()).toEqual([]);
       expect(right.story.world.log.filter(({ data }) => 'movedDays' in data)).toEqual([]);
     });
+  });
+
+  it('has the statements of a right one, if its payment’s day is corrected too', async () => {
+    const trade = enter(january, true);
+    const { paidAt } = findLastPayment(trade);
+    correctPaymentDay(trade, january);
+    trade.correctDay(december);
+    correctPaymentDay(trade, paidAt!);
+    expect(await readYears(trade)).toEqual(await readYears(enter(december, true)));
+    trade.correctDay(january);
+    expect(await readYears(trade)).toEqual(await readYears(enter(january, true)));
+  });
+
+  it.each([1, 2])('has the statements of a right one after any corrections, with seed %i', async (seed) => {
+    const dice = new Dice(seed);
+    const steps = Array.from({ length: 7 }, () => dice.pick(['day', 'payment', 'amount']));
+    const days = dice.oneIn(2) ? [december, january] : [january, december];
+    const trade = enter(days[0]!, true);
+    const paymentDays = [findLastPayment(trade).paidAt!, daysAfter(january, 2)];
+    const amendments = steps.flatMap((step, index) => (step === 'amount' ? index : [])).slice(0, 3);
+    for (const [index, step] of steps.entries()) {
+      if (step === 'day') trade.correctDay(days.reverse()[0]!);
+      if (step === 'payment') correctPaymentDay(trade, paymentDays.reverse()[0]!);
+      if (amendments.includes(index)) trade.amend();
+    }
+    if (paymentDays[0]! > january) correctPaymentDay(trade, paymentDays[1]!);
+    const right = enter(days[0]!, true);
+    for (const _ of amendments) right.amend();
+    expect(await readYears(trade)).toEqual(await readYears(right));
   });
 
   it.each([

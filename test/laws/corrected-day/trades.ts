@@ -33,6 +33,7 @@ function sale(day: Instant, isPaid: boolean): Trade {
   if (isPaid) story.pay(supplierId, story.owes(supplierId), { direction: 'IN', paidAt });
   const share = () => isPaid && story.does(domain.ShareSaleProceeds, {}, treasurer);
   share();
+  if (isPaid) story.pay(member, 200_00, { direction: 'OUT', paidAt });
   return {
     story,
     correctDay(rightDay) {
@@ -121,7 +122,7 @@ function cost(
     entry.corrects = idIn(record({ ...entry }, incurredAt), 'costId');
   };
   enter(day);
-  if (isPaid) story.pay(supplierId, 90_00, { direction: 'OUT', paidAt });
+  if (isPaid) story.pay(supplierId, 75_00, { direction: 'OUT', paidAt });
   const amend = () => {
     entry.amount = subtractMoney(entry.amount, etb(5));
     enter(incurredAt);

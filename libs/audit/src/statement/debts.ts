@@ -1,6 +1,6 @@
 import { dateOpenAmounts, getAccountingDate, paymentOfDifference, redateOpenAmounts } from '@jointly/domain';
 import type { AccountEvent, DatedItem, MatchingEvent, OpenLedger, RecordedAccountEvent } from '@jointly/domain';
-import { addTo, orThrow, type Instant, type RecordedEvent } from '@jointly/kernel';
+import { addTo, getOrAdd, orThrow, sumMinor, type Instant, type RecordedEvent } from '@jointly/kernel';
 import { isBeforeCut, type Cut } from './signed';
 
 interface Item extends DatedItem {
@@ -12,7 +12,7 @@ interface Item extends DatedItem {
 /** Follows what is open of each item in one book. An account counts until the first of its events is hidden. */
 export class Debts {
   private readonly items = new Map<string, Item>();
-  private readonly changes: { id: string; minor: number; date: Instant; sequence: number }[] = [];
+  private readonly changes = new Map<string, { minor: number; date: Instant; sequence: number }[]>();
   private readonly nextRevisions = new Map<string, number>();
 
   take(event: RecordedEvent<AccountEvent>, sequence: number): void {
@@ -25,10 +25,9 @@ export class Debts {
 
   /** Adds up what each party owes at a cut, by the party's account. */
   sumAt(cut: Cut): Map<string, number> {
-    const openAmounts = new Map<string, number>();
-    for (const change of this.changes) if (isBeforeCut(change, cut)) addTo(openAmounts, change.id, change.minor);
     const debts = new Map<string, number>();
-    for (const [id, open] of openAmounts) {
+    for (const [id, changes] of this.changes) {
+      const open = sumMinor(changes.filter((change) => isBeforeCut(change, cut)));
       const { account, sign } = this.getItem(id);
       if (sign * open > 0) addTo(debts, account, sign * open);
     }
@@ -61,8 +60,8 @@ export class Debts {
   }
 
   private noteNewDate(event: RecordedAccountEvent<'ItemRedated'>, sequence: number): void {
-    redateOpenAmounts(event, this.openLedger(sequence));
     this.updateItem(event.data.itemId, { ownDate: event.data.datedAt });
+    redateOpenAmounts(event, this.openLedger(sequence));
   }
 
   private updateItem(id: string, change: Partial<Item>): void {
@@ -73,7 +72,8 @@ export class Debts {
     return {
       getItem: (id) => this.getItem(id),
       updateItem: (id, dates) => this.updateItem(id, dates),
-      addChange: (id, minor, date) => this.changes.push({ id, minor, date, sequence }),
+      addChange: (id, minor, date) => getOrAdd(this.changes, id, () => []).push({ minor, date, sequence }),
+      listChanges: (id) => this.changes.get(id) ?? [],
     };
   }
 }

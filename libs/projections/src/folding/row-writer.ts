@@ -31,16 +31,21 @@ export class RowWriter<Row extends { [Column in keyof Row]: SqlValue }> implemen
     this.rowCount++;
   }
 
-  amend(having: Partial<Row>, change: (row: Row) => Row): void {
-    const { database, name, table, place } = this;
+  find(having: Partial<Row>, indexes = listIndexes(this.name, this.table).slice(0, 1)): (Row & { rowid: number })[] {
+    const { database, name, place } = this;
     this.flush();
     // A file that is being folded from the start has no indexes yet, and each call would read the whole table.
-    for (const { ddl } of listIndexes(name, table)) database.exec(ddl);
+    for (const { ddl } of indexes) database.exec(ddl);
     const conditions = ['association', ...Object.keys(having)].map((column) => `${quote(column)} IS ?`).join(' AND ');
-    const assignments = table.columns.map((column) => `${quote(column)} = ?`).join(', ');
-    const matchingRows = database
+    return database
       .prepare<unknown[], Row & { rowid: number }>(`SELECT rowid, * FROM ${quote(name)} WHERE ${conditions}`)
       .all(place.association, ...Object.values(having));
+  }
+
+  amend(having: Partial<Row>, change: (row: Row) => Row): void {
+    const { database, name, table } = this;
+    const matchingRows = this.find(having, listIndexes(name, table));
+    const assignments = table.columns.map((column) => `${quote(column)} = ?`).join(', ');
     const update = database.prepare<SqlValue[]>(`UPDATE ${quote(name)} SET ${assignments} WHERE rowid = ?`);
     for (const row of matchingRows) {
       const changed = change(row);

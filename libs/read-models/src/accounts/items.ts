@@ -122,8 +122,8 @@ export function postItem(event: EventOfType<'ItemPosted'>, tables: AccountTables
 
 /** An item of a closed year keeps its date until that year is reopened, so that its auditor sees what was signed. */
 export function redateItem(event: EventOfType<'ItemRedated'>, tables: AccountTables): void {
-  noteOpenChanges(event, tables);
   tables.items.update(event.data.itemId, { correctedDate: event.data.datedAt });
+  noteOpenChanges(event, tables);
   moveItemToOwnDate(event.data.itemId, event, tables);
 }
 

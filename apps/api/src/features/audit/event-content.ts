@@ -5,7 +5,7 @@ import { eventSchemas, topicOf } from '@jointly/read-models';
 
 /** Fields that are not listed: how the event was recorded, its papers, and what follows from its other fields. */
 const recordingFields =
-  /^(consent|evidence|comparisonEvidence|paper|standing|matches|takings|movedDays|openChanges|observed|recipientIds|awaits\w+)$/;
+  /^(consent|evidence|comparisonEvidence|paper|standing|matches|takings|movedDays|openChange|revisedItems|observed|recipientIds|awaits\w+)$/;
 
 /** Matches the fields that show how a member voted, also on paper, or who somebody is. Nobody is shown these. */
 const privateFields = /\.(comparison)?evidence\.|identity|legalId|\bchoice$/i;

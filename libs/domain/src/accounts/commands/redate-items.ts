@@ -1,15 +1,16 @@
 // Moves the items of a trade to its corrected day. They keep their ids, due dates and matches.
-import { accept, ifSet, latest, localDay, money, partId, type Instant } from '@jointly/kernel';
+import { accept, earliest, ifSet, latest, localDay, money, partId, type Instant } from '@jointly/kernel';
 import type { AssociationLookups } from '../../authority';
 import { withAssociation } from '../../framework/lookups';
 import { requireExisting } from '../../framework/existing';
+import { getOrThrow } from '../../framework/get-or-throw';
 import type { AccountEvent, Action } from '../events';
 import { Draft } from '../rules/draft';
 import { doubleEntryLines } from '../rules/lines';
-import { listOpenChanges } from '../rules/moved-open-amounts';
+import { listLinkedItems, describeRevision } from '../rules/linked-items';
 import { listWriteOffs } from '../rules/obligation-dates';
 import { dayMovesSchema } from '../settlement/moved-days';
-import { findItem, type OpenAccount } from '../state/account';
+import { findItem, findOriginalItemId, type OpenAccount } from '../state/account';
 import { hasOwnDay, isChangeByDispute } from '../state/item-ids';
 import { itemsOfAction, requireItemDate, withItemDate, type Item } from '../state/items';
 import { systemCommand } from './system-command';
@@ -60,9 +61,18 @@ function redatingEvents(account: OpenAccount, item: Item, action: Action, datedA
     const posting = { itemId, kind, action, amount: money(sign * minor, account.currency), ...ifSet({ against, to }) };
     return { ...account.whose, itemId, action, lines: doubleEntryLines(new Draft(account, itemId), posting) };
   };
-  const openChanges = kind === 'TRANSFER' ? [] : listOpenChanges(account, item, datedAt);
+  const openField = kind !== 'TRANSFER' && describeOpenChange(account, item, datedAt);
   return [
     { type: 'ItemRedated', data: { ...buildEntry(-1), step: 'OFF', datedAt: requireItemDate(item) } },
-    { type: 'ItemRedated', data: { ...buildEntry(1), step: 'ON', datedAt, openChanges } },
+    { type: 'ItemRedated', data: { ...buildEntry(1), step: 'ON', datedAt, ...openField } },
   ];
+}
+
+function describeOpenChange(account: OpenAccount, item: Item, to: Instant) {
+  const { itemId, minor } = getOrThrow(account.items, findOriginalItemId(account.items, item.itemId));
+  const from = requireItemDate(item);
+  return {
+    openChange: { itemId, minor: Math.sign(minor) * item.minor, from },
+    ...describeRevision(listLinkedItems(account, [itemId], earliest(from, to))),
+  };
 }

@@ -35,6 +35,7 @@ import {
   takingSchema,
 } from './schemas';
 import { bankAccountSchema } from '../chart';
+import { revisedItemsField } from './redating';
 
 export * from '../notices/events';
 export * from './record';
@@ -184,6 +185,7 @@ export const ItemPosted = defineEvent(
       'The numbers of earlier documents that `document` credits or replaces. Earlier versions left it out.',
     ),
     byDispute: optionalFlag('Set if a decision on a dispute changes a debt. Earlier versions left it out.'),
+    ...revisedItemsField,
     lowersIncrease: optionalFlag('That dispute is only about an increase, so the increase’s rates of tax apply.'),
     ...effects,
     /** For example, a write-off has no lines if the debt was paid before the write-off was confirmed. */

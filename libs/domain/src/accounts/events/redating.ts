@@ -3,12 +3,16 @@ import { defineEvent, described, optional } from '@jointly/kernel';
 import { idSchema, instantSchema, listSchema, objectSchema, oneOfSchema } from '../../framework/schemas';
 import { actionSchema, entryLineSchema, ofAccount } from './schemas';
 
-const openChangeSchema = objectSchema({
-  itemId: idSchema,
-  minor: Type.Integer(),
-  from: instantSchema,
-  to: instantSchema,
-});
+export const mostRevisedItems = 100;
+
+export const revisedItemsField = {
+  revisedItems: optional(
+    listSchema(objectSchema({ itemId: idSchema, minor: Type.Integer() }), mostRevisedItems),
+    'Items that are or were matched with each other. From the changed date on, only their balance counts as open.',
+  ),
+};
+
+const openChangeSchema = objectSchema({ itemId: idSchema, minor: Type.Integer(), from: instantSchema });
 
 export const ItemRedated = defineEvent(
   'ItemRedated',
@@ -20,6 +24,7 @@ export const ItemRedated = defineEvent(
     step: oneOfSchema(['OFF', 'ON']),
     datedAt: described(instantSchema, 'The accounting date of the lines.'),
     lines: described(listSchema(entryLineSchema, 2), 'A double entry. Those of the two steps cancel each other out.'),
-    openChanges: optional(Type.Array(openChangeSchema), 'The changes of open amounts that move with the item.'),
+    openChange: optional(openChangeSchema, 'What it opened or took back of an item. That moves with it.'),
+    ...revisedItemsField,
   },
 );

@@ -5,6 +5,7 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import type { AccountEvent, NewItem } from '../events';
 import { withPosting, reversibleAmount, type OpenAccount } from '../state/account';
 import { computePosting, type PostingOptions } from './effects';
+import { withRevisedItems } from './linked-items';
 
 /** Posts items one after the other. Each finds the account as the earlier ones left it. */
 export class Postings {
@@ -34,7 +35,7 @@ export class Postings {
       const allOptions = { isFollowed, ...options };
       const posting = computePosting(before, { ...item, ...details }, this.now, settlesFirst, allOptions);
       this.account = withPosting(before, posting);
-      this.events[index] = { type: 'ItemPosted', data: posting };
+      this.events[index] = { type: 'ItemPosted', data: withRevisedItems(this.account, posting, this.now) };
     };
     this.postLatest({ isFollowed: false });
   }

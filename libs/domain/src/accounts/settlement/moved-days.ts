@@ -7,7 +7,6 @@ import { described, latest, optional, type Instant, type RecordedEvent } from '@
 import type { Consequence } from '../../framework/process-manager';
 import { idSchema, instantSchema, objectSchema } from '../../framework/schemas';
 import { actionSchema, partySchema, type Action, type Party } from '../events/schemas';
-import { creditor } from './postings';
 
 export const dayMovesSchema = Type.Array(
   objectSchema({
@@ -47,17 +46,6 @@ export function moveDays(action: Action, candidates: readonly PossibleMove[]): {
   });
   const parties = changes.flatMap((change) => change.parties);
   return moves.length > 0 ? { movedDays: { action, parties: uniqBy(parties, ({ id }) => id), moves } } : {};
-}
-
-/** Moves a cost before one of an earlier day replaces it. Otherwise its payment would be free only from the wrong day. */
-export function moveReplacedCost(
-  action: Action,
-  sourceIds: readonly string[],
-  supplierId: string | undefined,
-  { from, to }: DayChange,
-) {
-  const isEarlier = from && to && to < from;
-  return isEarlier ? moveDays(action, [{ parties: [creditor(action, supplierId)], sourceIds, from, to }]) : {};
 }
 
 /** What was dated by the last of some times, such as those of deliveries, gets the last of their corrected times. */

@@ -120,6 +120,7 @@ const keepFieldsOfItem = createOmitter([
   'takings',
   'byDispute',
   'lowersIncrease',
+  'revisedItems',
 ]);
 
 /** Adds an item with all changes of its posting. */

@@ -2,8 +2,9 @@
 // order of these dates can differ from the order of the log. For example, a payment dated 31 December is entered after
 // a bill dated 2 January, and settles it at once. At the end of the year, the payment is still the member's credit.
 import { earliest, latest, addTo, type Instant } from '@jointly/kernel';
-import type { RecordedAccountEvent } from '../events';
+import type { Posting, RecordedAccountEvent } from '../events';
 import { getAccountingDate } from '../state/dates';
+import { listMissingChanges, type OpenChange } from './past-settlements';
 
 export interface DatedItem {
   readonly id: string;
@@ -21,6 +22,7 @@ export interface OpenLedger {
   getItem(id: string): DatedItem;
   updateItem(id: string, dates: Partial<Pick<DatedItem, 'openedAt' | 'matchDates'>>): void;
   addChange(id: string, minor: number, datedAt: Instant): void;
+  listChanges(id: string): OpenChange[];
 }
 
 export type MatchingEvent = RecordedAccountEvent<'ItemPosted' | 'ItemRejected' | 'AdvancesFreed' | 'ItemDisputed'>;
@@ -76,18 +78,27 @@ export function dateOpenAmounts(event: MatchingEvent, ledger: OpenLedger): void 
     addToOpen(debit, -minor, date);
     addToOpen(credit, -minor, date);
   }
+  if (event.type === 'ItemPosted') reviseSettlements(event.data, eventDate, ledger);
 }
 
-/** Tells the ledger which changes of open amounts move to another date with an item. */
+/** Moves what an item opened or took back to its corrected date. Call this once the stored item has that date. */
 export function redateOpenAmounts({ data }: RecordedAccountEvent<'ItemRedated'>, ledger: OpenLedger): void {
-  for (const { itemId, minor, from, to } of data.openChanges ?? []) {
-    ledger.addChange(itemId, -minor, from);
-    ledger.addChange(itemId, minor, to);
-    const { openedAt } = ledger.getItem(itemId);
-    const opensEarlier = openedAt === from && to < from;
-    const opensLater = minor > 0 && to > openedAt;
-    if (opensEarlier || opensLater) ledger.updateItem(itemId, { openedAt: to });
-  }
+  if (!data.openChange) return;
+  const { itemId, minor, from } = data.openChange;
+  ledger.addChange(itemId, -minor, from);
+  ledger.addChange(itemId, minor, data.datedAt);
+  if (itemId === data.itemId) ledger.updateItem(itemId, { openedAt: data.datedAt });
+  reviseSettlements(data, earliest(from, data.datedAt), ledger);
+}
+
+function reviseSettlements({ revisedItems }: Pick<Posting, 'revisedItems'>, from: Instant, ledger: OpenLedger): void {
+  if (!revisedItems) return;
+  const items = revisedItems.map((item) => ({
+    ...item,
+    ownDate: ledger.getItem(item.itemId).ownDate,
+    changes: ledger.listChanges(item.itemId),
+  }));
+  for (const { itemId, minor, date } of listMissingChanges(items, from)) ledger.addChange(itemId, minor, date);
 }
 
 const toKey = ({ debit, credit, by }: Match): string => `${debit} ${credit} ${by}`;

@@ -167,7 +167,6 @@ export const CampaignCostApproved = defineEvent(
 export const CampaignCostVoided = defineEvent('CampaignCostVoided', 'A wrong cost was voided.', {
   ...cost,
   replacedBy: optional(idSchema, 'The cost that corrects it.'),
-  ...movedDaysField,
   reason: personal(reasonSchema, 'campaignId'),
 });
 

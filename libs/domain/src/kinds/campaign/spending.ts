@@ -2,7 +2,7 @@
 // waits for a second person's approval. If the campaign has ended, `recountEvents` calculates each member's part again
 // after every change.
 import { compact, omit } from 'es-toolkit';
-import { accept, ifSet, defineIdKind, described, refuse, type Money, type Instant } from '@jointly/kernel';
+import { accept, ifSet, defineIdKind, described, refuse, type Money } from '@jointly/kernel';
 import { dateTrade } from '../../accounts/settlement/trade-day';
 import { mayKeepBooks, undoneByTwo, type AssociationLookups } from '../../authority';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -36,7 +36,6 @@ import { campaignCostFields, type CampaignData, type CampaignEvent } from './eve
 import { refusal } from './refusals';
 import { recountEvents, totalSpent, withCampaignFunding } from './savings';
 import { spentOn, type Campaign, type CampaignCost } from './state';
-import { moveReplacedCost } from '../../accounts/settlement/moved-days';
 
 /** The id of the cost that this command records. */
 export const newCampaignCostId = defineIdKind('cost');
@@ -52,17 +51,11 @@ const costData = ({ campaignId, costs }: Campaign, costId: string) => ({
   ...omit(getOrThrow(costs, costId), ['by', 'awaitsApproval', 'isApproved', 'voided', 'corrects']),
 });
 
-function voidedEvent(
+const voidedEvent = (
   campaign: Campaign,
   costId: string,
   explanation: Pick<CampaignData<'CampaignCostVoided'>, 'reason' | 'replacedBy'>,
-  rightDay?: Instant,
-): CampaignEvent {
-  const cost = costData(campaign, costId);
-  const action = { kind: 'campaign', id: campaign.campaignId };
-  const move = moveReplacedCost(action, [costId], cost.supplierId, { from: cost.tradedAt, to: rightDay });
-  return { type: 'CampaignCostVoided', data: { ...cost, ...explanation, ...move } };
-}
+): CampaignEvent => ({ type: 'CampaignCostVoided', data: { ...costData(campaign, costId), ...explanation } });
 
 const withoutCost = (campaign: Campaign, costId: string | undefined): Campaign =>
   costId === undefined ? campaign : { ...campaign, costs: campaign.costs.delete(costId) };
@@ -118,7 +111,7 @@ export const RecordCampaignCost = campaignCommand<CreditorLookups & FundingLooku
     const needsApproval = isOverBudget(after, cost.line) || correctsApproved;
     const voidedIds = compact(needsApproval ? waitingIds : [...waitingIds, countingId]);
     return accept<CampaignEvent>(
-      ...voidedIds.map((wrongId) => voidedEvent(campaign, wrongId, voidedFor(costId), date.tradedAt)),
+      ...voidedIds.map((wrongId) => voidedEvent(campaign, wrongId, voidedFor(costId))),
       {
         type: 'CampaignCostRecorded',
         data: { ...cost, costId, ...(needsApproval && { awaitsApproval: true as const }) },
@@ -139,9 +132,7 @@ export const ApproveCampaignCost = campaignCommand<AssociationLookups & FundingL
   decide: ({ data: { costId } }, campaign, known) => {
     const { counted: countingId } = findReplacedCosts(campaign, costId);
     return accept<CampaignEvent>(
-      ...(countingId
-        ? [voidedEvent(campaign, countingId, voidedFor(costId), campaign.costs.get(costId)?.tradedAt)]
-        : []),
+      ...(countingId ? [voidedEvent(campaign, countingId, voidedFor(costId))] : []),
       { type: 'CampaignCostApproved', data: costData(campaign, costId) },
       ...recountEvents(campaign, withCounted(campaign, costId, getOrThrow(campaign.costs, costId)), known),
     );

@@ -10,7 +10,6 @@ import {
   partId,
   subtractMoney,
   ifSet,
-  type Instant,
 } from '@jointly/kernel';
 import { mayKeepBooks, type AssociationLookups } from '../../../authority';
 import { noSuch } from '../../../framework/refusals';
@@ -25,7 +24,6 @@ import { saleSpendingRefusal } from '../spending';
 import type { Cost } from '../state';
 import { dateCost } from '../trade-day';
 import { saleCommand } from './sale-command';
-import { moveReplacedCost } from '../../../accounts/settlement/moved-days';
 
 /** The id of the cost that this command records. */
 export const newSaleCostId = defineIdKind('cost');
@@ -59,11 +57,7 @@ const ownerMaySpend: SaleRule<NewCost, AssociationLookups> = (sale, { data }, kn
 };
 
 /** Removes a cost by recording it again with an amount of zero. */
-function removedEvent(saleId: string, cost: Cost, rightDay: Instant | undefined): JointSaleEvent {
-  const { costId, supplierId, what, borneBy, amount, itemIds = [] } = cost;
-  const days = { from: cost.tradedAt, to: rightDay };
-  const move = supplierId ? moveReplacedCost({ kind: 'jointSale', id: saleId }, itemIds, supplierId, days) : {};
-  const tradedAt = move.movedDays ? days.to : days.from;
+function removedEvent(saleId: string, { costId, supplierId, what, borneBy, amount, tradedAt }: Cost): JointSaleEvent {
   const removal = {
     amount: money(0, amount.currency),
     difference: negateMoney(amount),
@@ -71,7 +65,7 @@ function removedEvent(saleId: string, cost: Cost, rightDay: Instant | undefined)
   };
   return {
     type: 'SaleCostRecorded',
-    data: { saleId, costId, what, borneBy, ...ifSet({ supplierId, tradedAt }), ...removal, ...move },
+    data: { saleId, costId, what, borneBy, ...ifSet({ supplierId, tradedAt }), ...removal },
   };
 }
 
@@ -108,7 +102,7 @@ export const RecordSaleCost = saleCommand({
     const difference = subtractMoney(cost.amount, earlierAmount);
     // The first amount is posted as the item `costId`. Each later difference is posted as an item with its own id.
     const itemId = costs.has(costId) ? newSaleCostId(id) : costId;
-    const removal = wrongCost && !keepsId ? [removedEvent(data.saleId, wrongCost, date.tradedAt)] : [];
+    const removal = wrongCost && !keepsId ? [removedEvent(data.saleId, wrongCost)] : [];
     return accept<JointSaleEvent>(...removal, {
       type: 'SaleCostRecorded',
       data: { ...cost, ...date, ...ownDayField, ...supplierDebt(command, known), costId, difference, itemId },

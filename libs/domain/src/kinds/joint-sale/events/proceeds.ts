@@ -23,7 +23,6 @@ import {
   reasonSchema,
 } from '../../../framework/schemas';
 import { interestedIds, saleMemberFields, saleIdField } from './terms';
-import { movedDaysField } from '../../../accounts/settlement/moved-days';
 
 export const saleCostFields = {
   what: described(nameSchema, 'The purpose, such as transport, sacks, interest or a fee.'),
@@ -50,7 +49,6 @@ export const SaleCostRecorded = defineEvent('SaleCostRecorded', 'A cost of selli
   dueAt: optional(instantSchema),
   ...tradeDayField,
   hasOwnDay: optionalFlag('Its day was stated, and does not follow a corrected weighing.'),
-  ...movedDaysField,
   evidence: optional(evidenceAbout('saleId')),
   isApproved: optionalFlag('Set if a second person approved it with a weighing sheet.'),
 });

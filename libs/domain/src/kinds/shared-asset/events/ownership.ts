@@ -14,7 +14,6 @@ import {
 import { shareCountSchema } from './schemas';
 import { costCategorySchema } from './enums';
 import { correctsField } from '../../../joint-action/cost';
-import { movedDaysField } from '../../../accounts/settlement/moved-days';
 
 const shares = described(shareCountSchema, 'The number of shares.');
 
@@ -79,6 +78,5 @@ export const AssetCostVoided = defineEvent('AssetCostVoided', 'A wrong cost was 
   awaitsApproval,
   voidedBy: personIdSchema,
   replacedBy: optional(idSchema, 'The cost that corrects it.'),
-  ...movedDaysField,
   reason: personal(reasonSchema, 'voidedBy'),
 });

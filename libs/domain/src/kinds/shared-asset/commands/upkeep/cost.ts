@@ -1,6 +1,6 @@
 // Costs of keeping and running an asset. A large one needs a second person.
 import { omit, compact } from 'es-toolkit';
-import { accept, defineIdKind, optional, ifSet, type Money, type Instant } from '@jointly/kernel';
+import { accept, defineIdKind, optional, type Money, ifSet } from '@jointly/kernel';
 import { mayKeepBooks, getRules, undoneByTwo, type AssociationLookups } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { objectionSchema } from '../../../../framework/schemas';
@@ -23,7 +23,6 @@ import type { AssetRule } from '../../rules/asset';
 import { costRefusal } from '../../rules/costs';
 import { assetCommand } from '../asset-command';
 import type { Asset } from '../../state/asset';
-import { moveReplacedCost } from '../../../../accounts/settlement/moved-days';
 
 const { category, variable, amount } = AssetCostRecorded.schema.properties;
 
@@ -39,12 +38,9 @@ function voidedEvent(
   { assetId, costs }: Asset,
   costId: string,
   voiding: Pick<RecordedSharedAssetEvent<'AssetCostVoided'>['data'], 'voidedBy' | 'reason' | 'replacedBy'>,
-  rightDay?: Instant,
 ): SharedAssetEvent {
   const cost = omit(getOrThrow(costs, costId), ['by', 'isApproved', 'voided', 'corrects']);
-  const action = { kind: 'sharedAsset', id: assetId };
-  const move = moveReplacedCost(action, [costId], cost.supplierId, { from: cost.incurredAt, to: rightDay });
-  return { type: 'AssetCostVoided', data: { assetId, costId, ...cost, ...voiding, ...move } };
+  return { type: 'AssetCostVoided', data: { assetId, costId, ...cost, ...voiding } };
 }
 
 /**
@@ -101,9 +97,7 @@ export const RecordAssetCost = assetCommand({
     const approvalField = awaitsApproval ? { awaitsApproval: true as const } : {};
     // The cost in the books is voided only once its correction needs no more approval.
     const costIdsToVoid = compact(awaitsApproval ? waitingCostIds : [...waitingCostIds, countedCostId]);
-    const voidings = costIdsToVoid.map((wrongId) =>
-      voidedEvent(asset, wrongId, { voidedBy, ...voidedFor(costId) }, incurredAt),
-    );
+    const voidings = costIdsToVoid.map((wrongId) => voidedEvent(asset, wrongId, { voidedBy, ...voidedFor(costId) }));
     const data = { ...cost, ...debt, ...approvalField, ...ifSet({ corrects: countedCostId }), costId, incurredAt };
     return accept<SharedAssetEvent>(...voidings, { type: 'AssetCostRecorded', data });
   },
@@ -134,9 +128,7 @@ export const ApproveAssetCost = assetCommand({
     ]);
     const { counted: countedCostId } = findReplacedCosts(asset, data.costId);
     return accept<SharedAssetEvent>(
-      ...(countedCostId
-        ? [voidedEvent(asset, countedCostId, { voidedBy, ...voidedFor(data.costId) }, cost.incurredAt)]
-        : []),
+      ...(countedCostId ? [voidedEvent(asset, countedCostId, { voidedBy, ...voidedFor(data.costId) })] : []),
       { type: 'AssetCostApproved', data: { ...data, ...cost } },
     );
   },

@@ -1,0 +1,41 @@
+// Finds the items whose past open amounts a correction can change. `years/past-settlements.ts` calculates them.
+import { sortBy } from 'es-toolkit';
+import type { Instant } from '@jointly/kernel';
+import { getOrThrow } from '../../framework/get-or-throw';
+import { mostRevisedItems } from '../events';
+import type { Item, OpenAccount, Posting } from '../state/account';
+import { getMatches } from '../state/balances';
+import { getAccountingDate } from '../state/dates';
+import { signedAmountLeft } from '../state/items';
+
+const isCorrected = ({ left, minor }: Item): boolean => left !== Math.abs(minor);
+
+/** Follows present and former matches from these items. A match of two older items ends the search, unless one was corrected. */
+export function listLinkedItems(account: OpenAccount, firstIds: readonly string[], from: Instant): Item[] {
+  const getItem = (id: string) => getOrThrow(account.items, id);
+  const mayChange = (item: Item) => (item.datedAt ?? from) >= from || isCorrected(item);
+  const ids = new Set(firstIds.slice(0, mostRevisedItems));
+  // The loop also visits the ids that it adds.
+  for (const id of ids)
+    for (const { debit, credit } of getMatches(account, id))
+      if (ids.size < mostRevisedItems && [debit, credit].map(getItem).some(mayChange)) ids.add(debit).add(credit);
+  return [...ids].map(getItem).filter(({ kind, undoes }) => kind !== 'WRITE_OFF' && undoes === undefined);
+}
+
+/** Lists first the items that are most likely to have been open: the newest ones that still stand. */
+export function describeRevision(items: readonly Item[]): Pick<Posting, 'revisedItems'> {
+  const revisedItems = sortBy(items, [({ left }) => -Math.sign(left), ({ nth }) => -nth]).map((item) => ({
+    itemId: item.itemId,
+    minor: signedAmountLeft(item) || item.minor,
+  }));
+  return revisedItems.length > 1 ? { revisedItems } : {};
+}
+
+/** Adds `revisedItems` to a posting that is dated back, if it is a correction or meets one. */
+export function withRevisedItems(accountAfter: OpenAccount, posting: Posting, now: Instant): Posting {
+  const date = getAccountingDate({ data: posting, occurredAt: now });
+  if (date >= now || (posting.matches.length === 0 && !posting.undoes)) return posting;
+  const changedIds = posting.standing.map(({ itemId }) => itemId);
+  const items = listLinkedItems(accountAfter, changedIds, date);
+  return posting.undoes || items.some(isCorrected) ? { ...posting, ...describeRevision(items) } : posting;
+}
