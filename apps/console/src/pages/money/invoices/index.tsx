@@ -21,6 +21,7 @@ import { linkToNextPage } from '../../../api/all';
 import { withBook } from '../../../parts/joint-actions/book';
 import { withHeader, printPage } from '../../../parts/page-content';
 import { isAnyUnknown } from '../../../address/unknown-ids';
+import { joinWithDots } from '../../../texts/join';
 
 const listDocument = graphql(
   `
@@ -164,7 +165,8 @@ function buildColumns(
   { hasMember, hasBuyers }: Readonly<Record<'hasMember' | 'hasBuyers', boolean>>,
 ): TableColumns<Invoice> {
   const { t, format, linkTo } = visit;
-  const describeSettled = (invoice: Invoice) => (isInForce(invoice) ? t('money.columns.settled') : null);
+  const describeSettled = (invoice: Invoice) =>
+    isInForce(invoice) ? joinWithDots(format.day(lastMomentBefore(invoice.dueAt)), t('money.columns.settled')) : null;
   // A download lists each invoice as it was issued.
   const hasDueDay = (invoice: Invoice) => (isDownload(visit) ? invoice.kind === 'INVOICE' : asksForPayment(invoice));
   return {
