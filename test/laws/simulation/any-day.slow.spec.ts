@@ -6,6 +6,7 @@ import { anyCase, findDay, noExtras, type Case } from './laws/any-way/cases';
 import { readOutcome } from './laws/any-way/outcome';
 import { listWays, playCase } from './laws/any-way/playing';
 import { recordKinds } from './moves/record-statements';
+import { longWay } from './laws/any-way/long-way';
 
 describe.each(recordKinds.flatMap((kind) => [1, 2].map((seed) => [kind, seed] as const)))(
   'A generated joint action of the kind %s, with seed %i,',
@@ -32,6 +33,11 @@ describe('A sale of 1,200 that is weighed on 17 December, paid on the 28th and t
     commission: 60_00,
     bills: 'unpaid',
   };
+
+  it('moves a shared part payment to a corrected day', async () => {
+    const paidShort: Case = { ...papers, shortfall: { amount: 10_00, rest: 'paid' } };
+    await expect(requireSameIfTypedLate(paidShort, longWay.SALE, new Dice(0))).resolves.toBeUndefined();
+  });
 
   it.each(listWays(papers))('has its tax and commission in the old year, %s', async (_way, enter) => {
     const diary = new Diary(papers);

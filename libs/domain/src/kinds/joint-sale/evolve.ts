@@ -150,7 +150,6 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
   },
   SaleProceedsShared: (sale, { data, metadata: { actor: by } }) => {
     const { shareId, fromBuyer, fromReserve, lost, tradedAt, isFinal = false } = data;
-    const datedSharings = tradedAt && addDatedSharing(sale, shareId, tradedAt);
     const totals = {
       borne: sale.borne + fromBuyer.minor + fromReserve.minor + lost.minor,
       lost: sale.lost + lost.minor,
@@ -158,6 +157,7 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     const shared = { shareId, by, isFinal, isVerified: false };
     const seenCorrections = { replacedCosts: undefined, ...(isFinal && { gateCorrection: undefined }) };
     const sharedSale = { ...withPartPayments(sale, data.partPayments), shared, ...totals, ...seenCorrections };
+    const datedSharings = tradedAt && addDatedSharing(sharedSale, shareId, tradedAt);
     return withOpenItem(
       { ...sharedSale, ...ifSet({ interestedIds: data.interestedIds, datedSharings }) },
       shareId,

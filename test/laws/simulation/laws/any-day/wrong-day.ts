@@ -37,5 +37,5 @@ function correctWeighings(play: Play, saleId: string, weighedAt: Instant): void 
   const slip = { saleId, weighedAt, evidence: paper };
   for (const [corrects, { enterpriseId, grade, quantity }] of deliveries)
     play.officer(domain.RecordSaleDelivery, { ...slip, corrects, enterpriseId, grade, quantity });
-  if (shared && !saleOf(play, saleId).shared) play.officer(domain.ShareSaleProceeds, { saleId });
+  if (shared?.isFinal && !saleOf(play, saleId).shared) play.officer(domain.ShareSaleProceeds, { saleId });
 }
