@@ -3,6 +3,15 @@ import { defineEvent, described, optional } from '@jointly/kernel';
 import { idSchema, instantSchema, listSchema, objectSchema, oneOfSchema } from '../../framework/schemas';
 import { actionSchema, entryLineSchema, ofAccount } from './schemas';
 
+export const dayMovesSchema = Type.Array(
+  objectSchema({
+    sourceId: described(idSchema, 'What posted the items. Their ids begin with this one, or are derived from it.'),
+    partyId: optional(idSchema, 'The party that has the items, if there is only one.'),
+    from: instantSchema,
+    to: instantSchema,
+  }),
+);
+
 export const mostRevisedItems = 100;
 
 export const revisedItemsField = {

@@ -3,19 +3,11 @@
 // that billing as a "source", and each account moves the items of that source back to December.
 import { Type, type Static } from '@sinclair/typebox';
 import { uniqBy } from 'es-toolkit';
-import { described, latest, optional, type Instant, type RecordedEvent } from '@jointly/kernel';
+import { latest, optional, type Instant, type RecordedEvent } from '@jointly/kernel';
 import type { Consequence } from '../../framework/process-manager';
-import { idSchema, instantSchema, objectSchema } from '../../framework/schemas';
+import { objectSchema } from '../../framework/schemas';
+import { dayMovesSchema } from '../events/redating';
 import { actionSchema, partySchema, type Action, type Party } from '../events/schemas';
-
-export const dayMovesSchema = Type.Array(
-  objectSchema({
-    sourceId: described(idSchema, 'What posted the items. Their ids begin with this one, or are derived from it.'),
-    partyId: optional(idSchema, 'The party that has the items, if there is only one.'),
-    from: instantSchema,
-    to: instantSchema,
-  }),
-);
 
 const movedDaysSchema = objectSchema({ action: actionSchema, parties: Type.Array(partySchema), moves: dayMovesSchema });
 export type MovedDays = Static<typeof movedDaysSchema>;
