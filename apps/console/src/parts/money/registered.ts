@@ -11,4 +11,4 @@ export interface Taxed {
 
 /** Completes a member's maximum price in a purchase, or its label, if the association adds tax on top of it. */
 export const beforeTax = ({ t }: Visit, { salesTax, isBeforeTax }: Taxed, maximum: string): string =>
-  salesTax || isBeforeTax ? t('purchase.tax.onTop', { maximum }) : maximum;
+  salesTax || isBeforeTax ? t('purchase.beforeTax', { maximum }) : maximum;

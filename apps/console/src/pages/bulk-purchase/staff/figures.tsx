@@ -82,7 +82,7 @@ export function AfterOrder({ purchase, saving }: OfPurchase & { readonly saving:
         <Stat
           label={t('purchase.figures.cost')}
           value={landedCost}
-          note={t('purchase.figures.costParts', { price: format.perUnit(unitPrice, item.unit) })}
+          note={t('purchase.costParts', { price: format.perUnit(unitPrice, item.unit) })}
         />
       )}
     </Stats>
