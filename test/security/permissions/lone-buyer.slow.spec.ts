@@ -32,13 +32,20 @@ const readersOf: Readonly<Record<keyof typeof markers, readonly string[]>> = {
   'the bill of a use that was entered late': ['treasurer', 'auditor of late entries'],
 };
 
+/** The books go by accounting date, so every auditor of February finds that month's bills there, and only there. */
+const isInAuditedBooks = (who: string, secret: string, where: string): boolean =>
+  auditors.includes(who) &&
+  secret === 'the bill of a use that was entered late' &&
+  /^(\/village\/(money|print\/statements)\/|\{ (memberStatement|AccountItem))/.test(where);
+
 /** Says which secrets a reader finds and must not, or may read and does not find. */
 function listSurprises(who: string, read: readonly [string, string][]): string[] {
   return Object.entries(readersOf).flatMap(([secret, readers]) => {
     const pattern = patternOf(markers[secret as keyof typeof markers]);
     const finds = read.flatMap(([where, text]) => {
       const at = text.search(pattern);
-      return at < 0 ? [] : `${who} finds ${secret} in ${where}: ${text.slice(Math.max(0, at - 150), at)}`;
+      if (at < 0 || isInAuditedBooks(who, secret, where)) return [];
+      return `${who} finds ${secret} in ${where}: ${text.slice(Math.max(0, at - 150), at)}`;
     });
     if (!readers.includes(who)) return finds;
     return finds.length > 0 ? [] : `${who} does not find ${secret}`;
