@@ -112,9 +112,7 @@ describe.each(Object.entries(trades))('A %s whose day is corrected after the bil
   });
 });
 
-describe.each(['sale', 'purchase', 'campaign', 'use'])('A %s with a corrected day', (kind) => {
-  const enter = trades[kind]!;
-
+describe.each(Object.entries(trades))('A %s with a corrected day', (_kind, enter) => {
   it.each(ways)(
     'has the debts of a right one after a payment bounced, if it moves %s',
     async (_way, wrongDay, days) => {

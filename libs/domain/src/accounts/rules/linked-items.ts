@@ -1,12 +1,12 @@
 // Finds the items whose past open amounts a correction can change. `years/past-settlements.ts` calculates them.
 import { sortBy } from 'es-toolkit';
-import type { Instant } from '@jointly/kernel';
+import { latest, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { mostRevisedItems } from '../events';
 import type { Item, OpenAccount, Posting } from '../state/account';
 import { getMatches } from '../state/balances';
 import { getAccountingDate } from '../state/dates';
-import { signedAmountLeft } from '../state/items';
+import { reversalsOfPayments, signedAmountLeft } from '../state/items';
 
 const isCorrected = ({ left, minor }: Item): boolean => left !== Math.abs(minor);
 
@@ -31,11 +31,23 @@ export function describeRevision(items: readonly Item[]): Pick<Posting, 'revised
   return revisedItems.length > 1 ? { revisedItems } : {};
 }
 
+/** Lists the payments that bounced after a bill's date. They would have settled it until then, but have no match with it. */
+function listBouncedPaymentIds({ items }: OpenAccount, { kind, amount, undoes }: Posting, date: Instant): string[] {
+  if (kind !== 'OBLIGATION' || undoes) return [];
+  return reversalsOfPayments(items).flatMap(({ undoes: paymentId = '', datedAt: bouncedAt = date }) => {
+    const { minor, bound, payer, datedAt: paidAt = date } = getOrThrow(items, paymentId);
+    const couldSettle = minor * amount.minor < 0 && !bound && !payer;
+    return couldSettle && bouncedAt > latest(date, paidAt) ? paymentId : [];
+  });
+}
+
 /** Adds `revisedItems` to a posting that is dated back, if it is a correction or meets one. */
 export function withRevisedItems(accountAfter: OpenAccount, posting: Posting, now: Instant): Posting {
   const date = getAccountingDate({ data: posting, occurredAt: now });
-  if (date >= now || (posting.matches.length === 0 && !posting.undoes)) return posting;
+  if (date >= now) return posting;
+  const bouncedIds = listBouncedPaymentIds(accountAfter, posting, date);
+  if (posting.matches.length === 0 && !posting.undoes && bouncedIds.length === 0) return posting;
   const changedIds = posting.standing.map(({ itemId }) => itemId);
-  const items = listLinkedItems(accountAfter, changedIds, date);
+  const items = listLinkedItems(accountAfter, [...changedIds, ...bouncedIds], date);
   return posting.undoes || items.some(isCorrected) ? { ...posting, ...describeRevision(items) } : posting;
 }

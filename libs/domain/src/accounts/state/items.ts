@@ -77,10 +77,11 @@ export const isOfAction = ({ action }: Pick<Item, 'action'>, { kind, id }: Actio
 /** The part of its amount that was not reversed, with the sign of the amount. */
 export const signedAmountLeft = ({ minor, left }: Item): number => Math.sign(minor) * left;
 
-/** The indexes `decisions`, `reserve` and `store` only mark items, so each files all its items under one fixed key. */
+/** Some indexes only mark items, so each files all its items under one fixed key. */
 const decisionsKey = 'outcome_';
 const reserveKey = 'reserve';
 const storeKey = 'store';
+const reversalsKey = 'reversals';
 
 /** Commands search items by these keys. The indexes let them unpack few old items, or none. */
 export const itemIndexes = {
@@ -89,6 +90,7 @@ export const itemIndexes = {
   decisions: ({ itemId }) => (isPostedByDecision(itemId) ? decisionsKey : undefined),
   reserve: ({ against, to }) => (against === 'reserve' || to === 'reserve' ? reserveKey : undefined),
   store: ({ against, to }) => (against === 'empties' || to === 'empties' || to === 'loss' ? storeKey : undefined),
+  reversals: ({ kind, undoes }) => (kind === 'PAYMENT' && undoes ? reversalsKey : undefined),
 } satisfies Record<string, Index<Item>>;
 
 // oxlint-disable-next-line jointly/no-hand-written-idiom -- each posting sorts several times, and sortBy is much slower
@@ -113,6 +115,9 @@ export const itemsOfReserve = (items: Items): Item[] =>
 
 /** The transfers that changed the book's deposits on empties, or wrote something off. */
 export const itemsOfStore = (items: Items): Item[] => inPostingOrder(valuesBy(items, itemIndexes.store, storeKey));
+
+export const reversalsOfPayments = (items: Items): Item[] =>
+  inPostingOrder(valuesBy(items, itemIndexes.reversals, reversalsKey));
 
 /** The date of an item, as the member saw it. A bill or credit that is dated back was unknown until its entry. */
 export const findKnownDate = ({ kind, countsFrom, datedAt }: Item): Instant | undefined =>
