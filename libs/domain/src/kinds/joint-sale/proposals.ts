@@ -177,8 +177,8 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
         ...describeCorrectedWeight(sale, delivery as never),
       }),
       before: ({ corrects }, { deliveries }) => {
-        const { enterpriseId, grade, quantity, advance } = deliveries.get(corrects as string) ?? {};
-        return { enterpriseId, grade, quantity, advance };
+        const { enterpriseId, grade, quantity, weighedAt, advance } = deliveries.get(corrects as string) ?? {};
+        return { enterpriseId, grade, quantity, weighedAt, advance };
       },
     },
     RecordSaleDeliveries: { effects: (sheet, sale) => describeSheet(sheet as Sheet, sale) },
