@@ -1,12 +1,12 @@
 // Cases in which the ways once disagreed, with figures that were calculated from their papers.
-import { ProposeDisputeOutcome, RecordSaleDelivery } from '@jointly/domain';
-import { etb, memberId, paper } from '@jointly/domain/testing';
+import { ProposeDisputeOutcome, RecordAssetCost, RecordSaleDelivery } from '@jointly/domain';
+import { etb, memberId, paper, supplierId } from '@jointly/domain/testing';
 import { instant } from '@jointly/kernel';
 import { itWith } from '../../storage/faults/real-faults';
 import { requireSameByEachWay } from './laws/any-way';
 import { asRecord } from './laws/any-way/as-record';
 import { asRound } from './laws/any-way/as-round';
-import { noExtras, type Case } from './laws/any-way/cases';
+import { noExtras, toMoney, type Case } from './laws/any-way/cases';
 import { requireHledgerAgrees } from './laws/any-way/journal';
 import { readOutcome } from './laws/any-way/outcome';
 import { beginCase, finishCase, listWays, playCase } from './laws/any-way/playing';
@@ -105,6 +105,27 @@ it.each(listWays(press))('Hire has no tax, and what mediators take off lowers it
   expect(left).toBe(20_00);
   expect(outcome).toMatchObject({ '2026 income USE': 40_00, '2027 income USE': -5_00, '2026 saved': 16_00 });
   expect(Object.keys(outcome).join()).not.toMatch(/LOSSES|TAX/);
+});
+
+describe('A machine costs 40 plus tax, which its users pay, and 56 elsewhere.', () => {
+  const taxedPress = { ...press, taxRate: '0.19' };
+
+  it.each([
+    ['paid', 16_00],
+    ['half written off', 10],
+  ] as const)('Each way saves the same if a bill is %s', async (bills, saved) => {
+    expect(await requireSameByEachWay({ ...taxedPress, bills })).toMatchObject({ [bill]: 23_80, '2026 saved': saved });
+  });
+
+  it.each([
+    ['Tax that no supplier charged is no saving', 23_80, 36_00],
+    ['Tax that the tariff does not pass on is a cost', 59_50, 4_10],
+  ])('%s', async (_title, cost, saved) => {
+    const play = beginCase(taxedPress, longWay.MACHINE);
+    const { assetId, costId: corrects, category, variable } = listEvents(play.world, 'AssetCostRecorded')[0]!.data;
+    play.officer(RecordAssetCost, { assetId, corrects, category, variable, supplierId, amount: toMoney(cost) });
+    expect(await readOutcome(finishCase(taxedPress, play))).toMatchObject({ '2026 saved': saved });
+  });
 });
 
 itWith(['hledger'], 'hledger finds the tax and fees of a round and a recorded sale in their year', async () => {

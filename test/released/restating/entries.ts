@@ -1,5 +1,11 @@
 // For each restating command: a story that is ready for it, and an input with all the fields that it keeps.
-import { ApproveSaleContract, RecordTraining, RegisterGuest, SetBankAccount } from '@jointly/domain';
+import {
+  ApproveSaleContract,
+  RecordTraining,
+  RegisterGuest,
+  SetBankAccount,
+  VerifyHireBaseline,
+} from '@jointly/domain';
 import { daysAfter, parseStreamId, type PersonId } from '@jointly/kernel';
 import { article, AssetStory, PurchaseStory, RecordStory, RoundStory, SaleStory, Story } from '@jointly/domain/testing';
 import {
@@ -12,6 +18,8 @@ import {
   memberId,
   morning,
   oilCluster,
+  price,
+  verifier,
 } from '@jointly/domain/testing';
 import { paper as evidence, SugarStory, supplierId, treasurer, type Answer } from '@jointly/domain/testing';
 
@@ -75,6 +83,16 @@ export const entries: Readonly<Record<string, (field?: string) => Entry>> = {
     input: { line: 'Stands', amount: etb(600), taxRate: '0.2', supplierId, evidence },
     prepareSecond: correcting('costId'),
   }),
+  DeclareHireBaseline() {
+    const story = new AssetStory();
+    const quote = { basis: 'HIRE_RATE', per: 'HOUR', rate: price('200'), source: 'A list', quotedAt: morning };
+    const prepareSecond = (first: Answer) => {
+      const baselineId = idIn(first, 'baselineId');
+      story.does(VerifyHireBaseline, { baselineId }, verifier);
+      return { corrects: baselineId };
+    };
+    return { story, input: { ...quote, includedTaxRate: '0.19', evidence }, prepareSecond };
+  },
   RecordAcquisition: () => ({
     story: new AssetStory(),
     input: { price: etb(600), salvage: etb(0), lifeYears: 5, donated: etb(200), supplierId },

@@ -183,6 +183,7 @@ const SetUpAcquisitionInput: Fields = [
 ];
 const HireUnit = ['HOUR', 'METER'];
 const SetUpHireRateInput: Fields = [
+  { name: 'includedTaxRate', type: 'Decimal', isShare: true },
   { name: 'per', type: 'HireUnit', isRequired: true, codes: HireUnit },
   { name: 'quotedAt', type: 'DateTime', isRequired: true },
   { name: 'rate', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
@@ -1225,6 +1226,7 @@ export const forms = {
     { name: 'basis', type: 'HireBasis', isRequired: true, codes: HireBasis },
     { name: 'corrects', type: 'ID' },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'includedTaxRate', type: 'Decimal', isShare: true },
     { name: 'ownership', type: 'OwnershipCostInput', fields: OwnershipCostInput },
     { name: 'per', type: 'HireUnit', isRequired: true, codes: HireUnit },
     { name: 'quotedAt', type: 'DateTime', isRequired: true },

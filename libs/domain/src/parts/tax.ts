@@ -8,6 +8,10 @@ export const roundedPart = (minor: Decimal | number, rate = '0'): Decimal =>
 export const taxOn = ({ minor, currency }: Money, rate?: string): Money =>
   money(roundedPart(minor, rate).toNumber(), currency);
 
+/** The tax that an amount includes, in minor units. */
+export const calculateIncludedTax = ({ minor }: Money, rate = '0'): number =>
+  Decimal.mul(minor, rate).div(Decimal.add(1, rate)).round().toNumber();
+
 /**
  * The rate of tax that is added to members' charges. There is one only if the association buys in its own name and
  * resells ('ASSOCIATION_AS_PRINCIPAL'), and is registered for tax, which means that its `salesTax` is above zero.

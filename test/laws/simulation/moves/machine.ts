@@ -45,7 +45,7 @@ function setUp(play: Play, assetId: string): void {
     assetId,
     acquisition: { ...owned, isAlreadyOwned: !play.dice.oneIn(3), acquiredAt: play.inDays(-700) },
     tariff: hourlyTariff,
-    hireRate: { per: 'HOUR', rate: price('300'), quotedAt: play.inDays(-1) },
+    hireRate: { per: 'HOUR', rate: price('300'), includedTaxRate: '0.15', quotedAt: play.inDays(-1) },
     reading: readMeter(play),
     ...play.dice.maybe({ comparisonEvidence: paper }),
   });

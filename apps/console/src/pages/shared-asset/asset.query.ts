@@ -142,6 +142,7 @@ export const assetDocument = graphql(
           isReplaced
           isCorrectedAfterUse
           isEstimate
+          includedTaxRate
           evidence {
             ...EarlierPaperFields
           }

@@ -157,6 +157,7 @@ export function Prices({ asset, children }: AssetProps & WithChildren) {
 export function HirePriceFields({ asset, wrong }: AssetProps & { readonly wrong?: HirePrice }) {
   const { t, format } = useVisit();
   const { currency, tariffs } = asset;
+  const taxRate = (wrong ?? asset.hireBaselines.at(-1))?.includedTaxRate;
   const rateInput = { name: 'rate', label: t('equipment.hire.rate', { currency }), currency };
   return (
     <>
@@ -167,6 +168,14 @@ export function HirePriceFields({ asset, wrong }: AssetProps & { readonly wrong?
         <Input {...rateInput} expected={tariffs.at(-1)?.member} required />
       )}
       <BasisInput name="per" asset={asset} value={wrong?.per} />
+      <Input
+        name="includedTaxRate"
+        label={t('equipment.hire.tax')}
+        hint={t('equipment.hire.taxHint')}
+        value={taxRate}
+        required={Boolean(taxRate)}
+        size={4}
+      />
       <Input name="source" label={t('equipment.hire.source')} value={wrong?.source} />
       <Input name="quotedAt" day="start" label={t('equipment.hire.quotedAt')} value={wrong?.quotedAt ?? format.now} />
       {wrong?.evidence?.path ? (

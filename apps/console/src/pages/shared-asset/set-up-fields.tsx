@@ -65,6 +65,12 @@ function PriceFields({ currency, papers }: SetUpProps) {
         label={t('equipment.hire.rate', { currency })}
         hint={`${t('equipment.setUp.hireHelp')} ${t('equipment.estimatedUntilPaid')}`}
       />
+      <Input
+        name="hireRate.includedTaxRate"
+        label={t('equipment.hire.tax')}
+        hint={t('equipment.hire.taxHint')}
+        size={4}
+      />
       <EarlierPaper
         name="comparisonEvidence"
         of={papers?.comparisonEvidence}

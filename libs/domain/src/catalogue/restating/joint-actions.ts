@@ -3,7 +3,7 @@ import { BuyAtKnownPrice } from '../../kinds/bulk-purchase/known-price/buy';
 import { ChangeTerms, RecordDelivery, RecordInvoice, type Terms } from '../../kinds/bulk-purchase';
 import { prepaymentRefusal } from '../../kinds/bulk-purchase/commands/pooling/open';
 import { RecordSaleLotResult } from '../../kinds/joint-sale';
-import { ChangeAccessRules, RecordAcquisition } from '../../kinds/shared-asset';
+import { ChangeAccessRules, DeclareHireBaseline, RecordAcquisition } from '../../kinds/shared-asset';
 import { ifExisting, keeps } from './keeping';
 
 /** If the prepayment's date no longer fits the deadline for commitments, it moves by as much as that deadline. */
@@ -52,6 +52,10 @@ export const ofAssets = [
   keeps(ChangeAccessRules, {
     fields: ['rules.isBilledAsBooked', 'rules.isInvoicedMonthly'],
     findEarlier: (asset) => ({ rules: ifExisting(asset)?.rules }),
+  }),
+  keeps(DeclareHireBaseline, {
+    fields: ['includedTaxRate'],
+    findEarlier: (asset, { data: { corrects = '' } }) => ifExisting(asset)?.baselines.get(corrects),
   }),
   keeps(RecordAcquisition, {
     fields: ['donated'],

@@ -3,7 +3,6 @@
 import { Map } from 'immutable';
 import { omit, sumBy } from 'es-toolkit';
 import {
-  Decimal,
   ifSet,
   type Currency,
   type EnterpriseId,
@@ -21,6 +20,7 @@ import { withCorrectedCluster, withCorrectedTitle } from '../../parts/title';
 import { withRenamedLines } from './renamed-lines';
 import type { Absent } from '../../framework/existing';
 import { withMovedDay } from '../../accounts/settlement/moved-days';
+import { calculateIncludedTax } from '../../parts/tax';
 
 type Proposal = CampaignData<'CampaignBudgetProposed'>;
 type Ending = CampaignData<'CampaignEnded'>;
@@ -131,16 +131,14 @@ const listCountingCosts = ({ costs }: Campaign, name: string): CampaignCost[] =>
 export const spentOn = (campaign: Campaign, name: string): number =>
   sumBy(listCountingCosts(campaign, name), ({ amount }) => amount.minor);
 
-const calculateIncludedTax = ({ amount, taxRate = '0' }: CampaignCost): number =>
-  Decimal.mul(amount.minor, taxRate).div(Decimal.add(1, taxRate)).round().toNumber();
-
 /**
  * Adds up the budget lines that have a price alone and on which money was spent. `alone` is what one member would pay
  * for them by itself, and `compared` is what the campaign spent on them without tax. `tax` is that of all lines.
  */
 export function comparedSpending(campaign: Campaign): { alone: number; compared: number; tax: number } {
   const lines = campaign.lines.filter(({ name, alone }) => alone && spentOn(campaign, name) > 0);
-  const sumTax = ({ name }: BudgetLine) => sumBy(listCountingCosts(campaign, name), calculateIncludedTax);
+  const sumTax = ({ name }: BudgetLine) =>
+    sumBy(listCountingCosts(campaign, name), ({ amount, taxRate }) => calculateIncludedTax(amount, taxRate));
   return {
     alone: sumBy(lines, ({ alone }) => alone?.minor ?? 0),
     compared: sumBy(lines, (line) => spentOn(campaign, line.name) - sumTax(line)),

@@ -6,7 +6,7 @@ import { ifSet, type EnterpriseId, type Instant, type ResultFact } from '@jointl
 import { tookPart, type ResultTable } from '../../framework/fact-table';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { RecordedSharedAssetEvent, SharedAssetEvent } from './events';
-import { classifyBaseline } from './facts/usage';
+import { calculateNetBill, classifyBaseline } from './facts/usage';
 import { isBillForNoUse } from './rules/billing';
 import type { Asset } from './state/asset';
 import { calculateBillDifference, usesOfNextInvoice } from './state/uninvoiced';
@@ -92,7 +92,7 @@ function comparedUse(
     class: classifyBaseline(asset, baselineId, basis),
     minor: cost.minor,
   }));
-  const amounts = { bill: amount.minor, compared: amount.minor };
+  const amounts = { bill: amount.minor, compared: calculateNetBill(asset, data).minor };
   return [{ fact: 'compared', action: toActionPart(asset, bookingId), enterprise, ...amounts, baselines, at }];
 }
 

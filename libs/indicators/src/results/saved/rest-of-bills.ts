@@ -62,8 +62,10 @@ function listRests(facts: StandingFacts, comparisons: readonly ResultLine[]): Re
 
 /** Whether the member got nothing for the rest of its bill, as with a fee for staying away. */
 function isLoss(facts: StandingFacts, rest: Rest, hardPlaces: ReadonlySet<string>): boolean {
-  // Only odd cents are left of a monthly invoice whose uses are all compared.
-  if (rest.monthlyUses.length > 0) return rest.monthlyUses.every((use) => hardPlaces.has(placeKey(use)));
+  const isWhollyCompared = (use: Place) =>
+    hardPlaces.has(placeKey(use)) && facts.about(use, 'compared').every(({ bill, compared }) => bill === compared);
+  // Only odd cents are left of a monthly invoice whose uses are all compared, and include no tax.
+  if (rest.monthlyUses.length > 0) return rest.monthlyUses.every(isWhollyCompared);
   const { kind } = facts.action;
   const gotNothing = facts.about(rest, 'tookPart').every(({ times }) => times.length === 0);
   const isBilledPurchase = kind === 'bulkPurchase' && facts.about(rest, 'compared').length > 0;

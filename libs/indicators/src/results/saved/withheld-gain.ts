@@ -54,11 +54,21 @@ function listBills(facts: StandingFacts, lines: readonly ResultLine[]): Change[]
   }));
 }
 
+/** The tax in a machine's tariff is a thing without a baseline. What suppliers never charged of it is no saving. */
+const listTaxInTariff = (facts: StandingFacts): Change[] =>
+  listPaidUses(facts).flatMap((use) => {
+    const tax = sumBy(facts.about(use, 'compared'), ({ bill, compared }) => bill - compared);
+    if (tax === 0) return [];
+    const paid = scale(tax, use.paid, use.billed);
+    return { at: use.at, cost: paid, billed: tax, received: scale(tax, use.received, use.billed), paid };
+  });
+
 function listChanges(facts: StandingFacts, lines: readonly ResultLine[], version: number): Change[] {
   const lostTax = version >= 6 && kindOfAction(facts.action) === 'BULK_PURCHASE' ? listLostTax(facts) : [];
   const isFee = ({ action, comparison }: ResultLine) => action.kind === 'sharedAsset' && !comparison;
   return [
     ...listBills(facts, lines),
+    ...(facts.action.kind === 'sharedAsset' ? listTaxInTariff(facts) : []),
     ...lines.map(({ at, amounts }) => ({ at, cost: amounts.borneByAssociation ?? 0 })),
     // A fee for staying away lowers what the association bears, but makes nothing cheaper.
     ...lines.filter(isFee).map(({ at, amounts }) => ({ at, cost: amounts.costTogether ?? 0 })),

@@ -127,7 +127,8 @@ function anyExtras(dice: Dice, { kind, rows, rules }: Case, hasOddCents: boolean
     case 'CAMPAIGN':
       return { grant: anyAmount(), taxRate: anyTaxRate(dice) };
     case 'MACHINE':
-      return {};
+      // A tariff passes a bill on to the cent only if an hour's tax is whole cents.
+      return { taxRate: hasOddCents ? '0' : anyTaxRate(dice) };
   }
 }
 

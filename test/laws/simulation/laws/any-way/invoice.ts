@@ -27,3 +27,5 @@ export function sumTax(papers: Case): number {
 }
 
 export const sumInvoice = (papers: Case): number => sumNet(listInvoiceLines(papers)) + sumTax(papers);
+
+export const priceWithTax = ({ unitPrice, taxRate }: Case): number => unitPrice + calculateTax(unitPrice, taxRate);

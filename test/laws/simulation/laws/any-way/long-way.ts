@@ -10,8 +10,8 @@ import { purchase } from '../../moves/purchase';
 import { purchaseOf } from '../../moves/purchase-settling';
 import { receipt } from '../../moves/record-statements';
 import { created, type Play } from '../../play';
-import { sumQuantities, sumValue, toMoney, toPrice, type Case, type Way } from './cases';
-import { listFreight, listInvoiceLines, sumInvoice, sumTax } from './invoice';
+import { sumQuantities, toMoney, toPrice, type Case, type Way } from './cases';
+import { listFreight, listInvoiceLines, sumInvoice, sumTax, priceWithTax } from './invoice';
 import { grade, listSaleCosts, openPurchase, openSale, orderAtQuotedMaximum } from './presets';
 
 const quoted = (play: Play) => ({ source: 'The shop', quotedAt: play.now, evidence: receipt });
@@ -108,10 +108,10 @@ function setUpMachine(play: Play, papers: Case): string {
   play.officer(domain.AgreeOnSharing, { actionId: assetId, reserves: [], rest: 'USE' });
   play.officer(domain.RecordAcquisition, { ...onPaper, price: toMoney(0), salvage: toMoney(0), lifeYears: 10 });
   play.officer(domain.CommissionAsset, { assetId, reading: readMeter(play) });
-  play.officer(domain.SetTariff, { assetId, ...hourlyTariff, member: toPrice(papers.unitPrice) });
-  const rate = toPrice(papers.priceAlone);
-  play.officer(domain.DeclareHireBaseline, { assetId, basis: 'HIRE_RATE', per: 'HOUR', rate, ...quoted(play) });
-  const amount = toMoney(sumValue(papers));
+  play.officer(domain.SetTariff, { assetId, ...hourlyTariff, member: toPrice(priceWithTax(papers)) });
+  const hire = { rate: toPrice(papers.priceAlone), includedTaxRate: papers.taxRate };
+  play.officer(domain.DeclareHireBaseline, { assetId, basis: 'HIRE_RATE', per: 'HOUR', ...hire, ...quoted(play) });
+  const amount = toMoney(sumInvoice(papers));
   play.officer(domain.RecordAssetCost, { ...onPaper, category: 'MAINTENANCE', variable: false, amount });
   return assetId;
 }

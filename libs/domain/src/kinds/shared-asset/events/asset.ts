@@ -14,6 +14,7 @@ import {
   personIdSchema,
   reasonSchema,
   objectSchema,
+  shareSchema,
   textSchema,
 } from '../../../framework/schemas';
 import {
@@ -240,6 +241,10 @@ export const hireBaselineFields = {
   basis: hireBasisSchema,
   per: hireUnitSchema,
   rate: described(unitPriceSchema, 'What hiring elsewhere costs for one unit of use, without tax.'),
+  includedTaxRate: optional(
+    shareSchema,
+    'The rate of suppliers’ tax that the tariff passes on to members. Uses are compared without it.',
+  ),
   /** The source may name a person, so it is encrypted. It is kept as long as the asset, since it proves the saving. */
   source: described(
     personal(reasonSchema, 'assetId'),

@@ -1,6 +1,6 @@
 // Facts about uses: whether the asset was returned in time, and what the use saved. An outcome is from "0" (missed) to
 // "1" (kept), or `neutral` if it does not count.
-import { lateOutcome, neutral, type Instant, type NewFact } from '@jointly/kernel';
+import { lateOutcome, money, neutral, type Instant, type Money, type NewFact } from '@jointly/kernel';
 import type { Slot } from '../events/schemas';
 import { graceEnd } from '../state/bookings';
 import { countDowntimeMinutes } from '../state/downtimes';
@@ -20,6 +20,7 @@ import {
 } from './bookings';
 import type { HireBasis } from '../events/enums';
 import { factIds } from '../../../parts/fact-ids';
+import { calculateIncludedTax } from '../../../parts/tax';
 
 /** A saving is `HARD` against a hire rate that a paper proves. The cost of owning an asset is always an estimate. */
 export const classifyBaseline = ({ baselines }: Asset, baselineId: string, basis: HireBasis): 'HARD' | 'SOFT' =>
@@ -104,14 +105,20 @@ export function withdrawn(asset: Asset, event: RecordedSharedAssetEvent<'UseWith
   ];
 }
 
+type ComparedUse = RecordedSharedAssetEvent<'UsageBilled' | 'UseComparedAgain'>;
+
+/** Prices elsewhere are without tax. So they are compared with the bill less the tax that it passes on. */
+export function calculateNetBill(asset: Asset, { amount, baselines }: ComparedUse['data']): Money {
+  const [taxRate] = baselines.flatMap(({ baselineId }) => asset.baselines.get(baselineId)?.includedTaxRate ?? []);
+  return money(amount.minor - calculateIncludedTax(amount, taxRate), amount.currency);
+}
+
 /**
  * States the saving of the use against each baseline, and the amount of its bill. A corrected bill states both again.
  */
-export function saved(
-  asset: Asset,
-  { data, eventId }: RecordedSharedAssetEvent<'UsageBilled' | 'UseComparedAgain'>,
-): NewFact[] {
-  const { enterpriseId: enterprise, bookingId, amount: jointCost } = data;
+export function saved(asset: Asset, { data, eventId }: ComparedUse): NewFact[] {
+  const { enterpriseId: enterprise, bookingId, amount } = data;
+  const jointCost = calculateNetBill(asset, data);
   const earlierEventId = asset.bookings.get(bookingId)?.bill?.billedBy;
   const savings = data.baselines.map(({ baselineId: baseline, basis, quantity, cost: baselineCost }) => {
     const comparison = { baseline, basis, class: classifyBaseline(asset, baseline, basis), quantity, baselineCost };
@@ -122,7 +129,7 @@ export function saved(
       bookingId,
     );
   });
-  const bill = { fact: 'obligationInvoiced', obligation: bookingId, enterprise, billed: jointCost.minor } as const;
+  const bill = { fact: 'obligationInvoiced', obligation: bookingId, enterprise, billed: amount.minor } as const;
   return [...savings, assetFact(data, bill, bookingId)];
 }
 

@@ -12,8 +12,8 @@ function findReplacedRate(asset: Asset, baselineId: string) {
 }
 
 export function describeWrongRate({ baselineId }: Declared, asset: Asset) {
-  const { rate, per } = findReplacedRate(asset, baselineId) ?? {};
-  return { rate, per };
+  const { rate, per, includedTaxRate } = findReplacedRate(asset, baselineId) ?? {};
+  return { rate, per, includedTaxRate };
 }
 
 /** Says how many bills are compared again. A new rate reaches none. */

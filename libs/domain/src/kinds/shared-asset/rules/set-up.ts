@@ -28,6 +28,7 @@ const hireRateSchema = named(
   objectSchema({
     per: hireBaselineFields.per,
     rate: hireBaselineFields.rate,
+    includedTaxRate: hireBaselineFields.includedTaxRate,
     quotedAt: hireBaselineFields.quotedAt,
     source: optional(reasonSchema, 'Who quoted it, or where it is published.'),
   }),

@@ -113,6 +113,7 @@ export interface HireBaseline {
   readonly basis: HireBasis;
   readonly per: 'HOUR' | 'METER';
   readonly rate: UnitPrice;
+  readonly includedTaxRate?: string;
   readonly declaredBy: PersonId;
   readonly isEstimate?: boolean;
   /** From when it applies. A correction gets the time of the rate that it replaces. */

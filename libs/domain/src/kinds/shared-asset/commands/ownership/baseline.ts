@@ -24,7 +24,7 @@ import { comparedAgainEvents } from '../../rules/comparing-again';
 import { stateAfter } from '../../rules/freeing';
 import { systemOnly } from '../../../../framework/system-only';
 
-const { basis, per, ownership, quotedAt, corrects } = HireBaselineDeclared.schema.properties;
+const { basis, per, includedTaxRate, ownership, quotedAt, corrects } = HireBaselineDeclared.schema.properties;
 interface BaselineInput {
   readonly basis: HireBasis;
   readonly per: 'HOUR' | 'METER';
@@ -102,6 +102,7 @@ export const DeclareHireBaseline = assetCommand({
     basis,
     per,
     rate: optional(unitPriceSchema, 'The rate without tax, if it is a hire rate.'),
+    includedTaxRate,
     ownership,
     source: described(reasonSchema, 'Who quoted it, or where it is published.'),
     quotedAt,

@@ -65,9 +65,16 @@ export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>
     bookings: repriceBookings(asset, tariff),
   }),
   HireBaselineDeclared: (asset, { data }) => {
-    const { baselineId, basis, per, rate, declaredBy, corrects, isEstimate } = data;
+    const { baselineId, basis, per, rate, declaredBy, corrects, isEstimate, includedTaxRate } = data;
     const correctsFrom = corrects === undefined ? undefined : getOrThrow(asset.baselines, corrects).verifiedAt;
-    const baseline = { baselineId, basis, per, rate, declaredBy, ...ifSet({ correctsFrom, isEstimate }) };
+    const baseline = {
+      baselineId,
+      basis,
+      per,
+      rate,
+      declaredBy,
+      ...ifSet({ correctsFrom, isEstimate, includedTaxRate }),
+    };
     return { ...asset, baselines: asset.baselines.set(baselineId, baseline) };
   },
   HireBaselineVerified: (asset, { data: { baselineId, replaces, isAfterUse: isCompared }, recordedAt }) => {
