@@ -121,6 +121,10 @@ describe.each(Object.entries(trades))('A %s with a corrected day', (_kind, enter
       for (const trade of [corrected, right]) undoLastPayment(trade);
       for (const day of days) corrected.correctDay(day);
       expect(await readYears(corrected)).toEqual(await readYears(right));
+      corrected.correctDay(wrongDay);
+      const unchanged = enter(wrongDay, true);
+      undoLastPayment(unchanged);
+      expect(await readYears(corrected)).toEqual(await readYears(unchanged));
     },
   );
 });

@@ -6,15 +6,31 @@ import { mostRevisedItems } from '../events';
 import type { Item, OpenAccount, Posting } from '../state/account';
 import { getMatches } from '../state/balances';
 import { getAccountingDate } from '../state/dates';
-import { reversalsOfPayments, signedAmountLeft } from '../state/items';
+import { allItems, reversalsOfPayments, signedAmountLeft } from '../state/items';
 
 const isCorrected = ({ left, minor }: Item): boolean => left !== Math.abs(minor);
+
+/**
+ * A payment settled the bills of its time until it bounced, but has no match with those that were entered later.
+ * Lists the payments that bounced after a date and could have settled a changed item, with such bills.
+ */
+function listBouncedItems({ items }: OpenAccount, changedItems: readonly Item[], from: Instant): Item[] {
+  return reversalsOfPayments(items).flatMap(({ undoes = '', datedAt: bouncedAt = from, nth }) => {
+    const payment = getOrThrow(items, undoes);
+    if (payment.bound || payment.payer || bouncedAt <= latest(from, payment.datedAt ?? from)) return [];
+    const isBill = (item: Item) => item.kind === 'OBLIGATION' && item.minor * payment.minor < 0;
+    if (!changedItems.some(isBill)) return [];
+    const laterBills = allItems(items).filter((item) => isBill(item) && item.nth > nth);
+    return [payment, ...laterBills.filter(({ datedAt = from }) => datedAt < bouncedAt)];
+  });
+}
 
 /** Follows present and former matches from these items. A match of two older items ends the search, unless one was corrected. */
 export function listLinkedItems(account: OpenAccount, firstIds: readonly string[], from: Instant): Item[] {
   const getItem = (id: string) => getOrThrow(account.items, id);
   const mayChange = (item: Item) => (item.datedAt ?? from) >= from || isCorrected(item);
-  const ids = new Set(firstIds.slice(0, mostRevisedItems));
+  const bouncedIds = listBouncedItems(account, firstIds.map(getItem), from).map(({ itemId }) => itemId);
+  const ids = new Set([...firstIds, ...bouncedIds].slice(0, mostRevisedItems));
   // The loop also visits the ids that it adds.
   for (const id of ids)
     for (const { debit, credit } of getMatches(account, id))
@@ -31,23 +47,11 @@ export function describeRevision(items: readonly Item[]): Pick<Posting, 'revised
   return revisedItems.length > 1 ? { revisedItems } : {};
 }
 
-/** Lists the payments that bounced after a bill's date. They would have settled it until then, but have no match with it. */
-function listBouncedPaymentIds({ items }: OpenAccount, { kind, amount, undoes }: Posting, date: Instant): string[] {
-  if (kind !== 'OBLIGATION' || undoes) return [];
-  return reversalsOfPayments(items).flatMap(({ undoes: paymentId = '', datedAt: bouncedAt = date }) => {
-    const { minor, bound, payer, datedAt: paidAt = date } = getOrThrow(items, paymentId);
-    const couldSettle = minor * amount.minor < 0 && !bound && !payer;
-    return couldSettle && bouncedAt > latest(date, paidAt) ? paymentId : [];
-  });
-}
-
 /** Adds `revisedItems` to a posting that is dated back, if it is a correction or meets one. */
 export function withRevisedItems(accountAfter: OpenAccount, posting: Posting, now: Instant): Posting {
   const date = getAccountingDate({ data: posting, occurredAt: now });
   if (date >= now) return posting;
-  const bouncedIds = listBouncedPaymentIds(accountAfter, posting, date);
-  if (posting.matches.length === 0 && !posting.undoes && bouncedIds.length === 0) return posting;
   const changedIds = posting.standing.map(({ itemId }) => itemId);
-  const items = listLinkedItems(accountAfter, [...changedIds, ...bouncedIds], date);
+  const items = listLinkedItems(accountAfter, changedIds, date);
   return posting.undoes || items.some(isCorrected) ? { ...posting, ...describeRevision(items) } : posting;
 }
