@@ -1,5 +1,5 @@
 // Cases in which the ways once disagreed, with figures that were calculated from their papers.
-import { ProposeDisputeOutcome, RecordAssetCost, RecordSaleDelivery } from '@jointly/domain';
+import { ProposeDisputeOutcome, ProposeDistribution, RecordAssetCost, RecordSaleDelivery } from '@jointly/domain';
 import { etb, memberId, paper, supplierId } from '@jointly/domain/testing';
 import { instant } from '@jointly/kernel';
 import { itWith } from '../../storage/faults/real-faults';
@@ -117,14 +117,28 @@ describe('A machine costs 40 plus tax, which its users pay, and 56 elsewhere.', 
     expect(await requireSameByEachWay({ ...taxedPress, bills })).toMatchObject({ [bill]: 23_80, '2026 saved': saved });
   });
 
+  function playWithCost(cost: number) {
+    const play = beginCase(taxedPress, longWay.MACHINE);
+    const { assetId, costId: corrects, category, variable } = listEvents(play.world, 'AssetCostRecorded')[0]!.data;
+    play.officer(RecordAssetCost, { assetId, corrects, category, variable, supplierId, amount: toMoney(cost) });
+    return { play: finishCase(taxedPress, play), assetId };
+  }
+
   it.each([
     ['Tax that no supplier charged is no saving', 23_80, 36_00],
     ['Tax that the tariff does not pass on is a cost', 59_50, 4_10],
   ])('%s', async (_title, cost, saved) => {
-    const play = beginCase(taxedPress, longWay.MACHINE);
-    const { assetId, costId: corrects, category, variable } = listEvents(play.world, 'AssetCostRecorded')[0]!.data;
-    play.officer(RecordAssetCost, { assetId, corrects, category, variable, supplierId, amount: toMoney(cost) });
-    expect(await readOutcome(finishCase(taxedPress, play))).toMatchObject({ '2026 saved': saved });
+    expect(await readOutcome(playWithCost(cost).play)).toMatchObject({ '2026 saved': saved });
+  });
+
+  it('Tax that comes back with a surplus is no member’s saving', async () => {
+    const { play, assetId } = playWithCost(23_80);
+    play.officer(ProposeDistribution, { actionId: assetId });
+    expect(await readOutcome(play)).toMatchObject({
+      'SHARED_ASSET 2027-04-01 enterprise_1 dividends': 11_90,
+      'SHARED_ASSET 2027-04-01 enterprise_1 costTogether': -10_00,
+      'SHARED_ASSET 2027-04-01 borneByAssociation': 20_00,
+    });
   });
 });
 

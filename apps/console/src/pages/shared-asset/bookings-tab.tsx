@@ -64,7 +64,14 @@ export async function bookingsTab(visit: MemberVisit, asset: Asset, { data, from
         <Days asset={asset} from={from} later={later} firm={chosenMember ?? firm} isOnPaper={booksForOtherMember} />
       )}
       {firm && isOpen(asset) && <Contribution firm={firm} action={asset} />}
-      {firm && <Gain of={realisedGain(asset.results)} title={t('common.youSaved')} comparison="equipment.comparison" />}
+      {firm && (
+        <Gain
+          of={realisedGain(asset.results)}
+          title={t('common.youSaved')}
+          comparison="equipment.comparison"
+          note={asset.hireBaselines.some((hire) => hire.includedTaxRate) ? t('equipment.bothWithoutTax') : undefined}
+        />
+      )}
       <ChangedBills of={billChanges} />
       <Prices asset={asset} />
       <RecurringBooking asset={asset} />

@@ -114,6 +114,9 @@ export function Prices({ asset, children }: AssetProps & WithChildren) {
       <RateWithMenu rate={describeRate(hire.rate, hire.per)}>
         <CorrectHirePrice asset={asset} wrong={hire} />
       </RateWithMenu>
+      {hire.includedTaxRate && (
+        <small>{t('equipment.hire.withoutTax', { rate: format.percent(hire.includedTaxRate) })}</small>
+      )}
       {hire.isEstimate && <small>{t('equipment.hire.estimate')}</small>}
       {hire.isCorrectedAfterUse && <small>{t('equipment.hire.correctedAfterUse')}</small>}
     </>
@@ -157,7 +160,8 @@ export function Prices({ asset, children }: AssetProps & WithChildren) {
 export function HirePriceFields({ asset, wrong }: AssetProps & { readonly wrong?: HirePrice }) {
   const { t, format } = useVisit();
   const { currency, tariffs } = asset;
-  const taxRate = (wrong ?? asset.hireBaselines.at(-1))?.includedTaxRate;
+  const current = listHirePrices(asset).findLast((hire) => hire.basis === 'HIRE_RATE' && !findEnd(asset, hire));
+  const taxRate = (wrong ?? current)?.includedTaxRate;
   const rateInput = { name: 'rate', label: t('equipment.hire.rate', { currency }), currency };
   return (
     <>

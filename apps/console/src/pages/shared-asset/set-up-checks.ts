@@ -33,6 +33,7 @@ function withUsualValues(typedForm: FormData): FormData {
   if (!isFilled(form, 'tariff.nonMember.amount'))
     form.set('tariff.nonMember.amount', readText(form, 'tariff.member.amount'));
   if (form.get(choiceField) === 'true') form.delete('acquisition.supplierId');
+  if (!isFilled(form, 'hireRate.rate.amount')) form.delete('hireRate.includedTaxRate.percent');
   form.set('hireRate.per', form.get('tariff.basis') === 'METER' ? 'METER' : 'HOUR');
   return form;
 }

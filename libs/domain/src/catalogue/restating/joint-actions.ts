@@ -55,7 +55,10 @@ export const ofAssets = [
   }),
   keeps(DeclareHireBaseline, {
     fields: ['includedTaxRate'],
-    findEarlier: (asset, { data: { corrects = '' } }) => ifExisting(asset)?.baselines.get(corrects),
+    findEarlier(asset, { now, data: { basis, corrects } }) {
+      const rates = ifExisting(asset)?.baselines.filter((rate) => rate.basis === basis);
+      return corrects ? rates?.get(corrects) : rates?.maxBy((rate) => rate.verifiedAt ?? rate.correctsFrom ?? now);
+    },
   }),
   keeps(RecordAcquisition, {
     fields: ['donated'],

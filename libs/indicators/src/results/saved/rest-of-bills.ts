@@ -1,6 +1,7 @@
 // Accounts for what members pay beyond the things that are compared with a hard baseline. Mostly they get something
 // for it, such as other goods or a deposit, or it is tax. Then it is `uncompared`. Otherwise it is their loss.
-import { getOrAdd, ifSet, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { sumBy } from 'es-toolkit';
+import { getOrAdd, groupBy, ifSet, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { ResultLine } from '../line';
 import { kindOfAction } from '../rows';
 import { placeKey, type FactNamed, type StandingFacts } from '../standing-facts';
@@ -98,20 +99,22 @@ export function buildRestLines(facts: StandingFacts, comparisons: readonly Resul
 
 /**
  * Builds the lines by which a machine's surplus returns savings from the association to members. If none of a member's
- * uses is compared, the association's gain on them was no saving. Then its return is none either.
+ * uses is compared, the association's gain on them was no saving. Then its return is none either. Nor is returned tax.
  */
 export function buildSurplusLines(facts: StandingFacts, comparisons: readonly ResultLine[]): ResultLine[] {
   const shares = facts.named('item').filter(({ heading }) => heading === 'dividends');
-  const users = new Set(facts.named('compared').map(({ enterprise }) => enterprise));
+  const usesByMember = groupBy(facts.named('compared'), ({ enterprise }) => enterprise);
   const savers = new Set(comparisons.filter(({ amounts }) => amounts.costAlone).map(({ enterprise }) => enterprise));
   return shares.flatMap(({ action, enterprise, at, minor, lost }) => {
     const returned = lost - minor;
-    const isSaving = savers.has(enterprise) || !users.has(enterprise);
-    const ofMember = isSaving ? { costTogether: -returned } : { uncompared: -returned };
-    const ofAssociation = isSaving ? { borneByAssociation: returned } : { uncompared: returned, uncounted: -returned };
+    const uses = usesByMember.get(enterprise) ?? [];
+    const sumUses = (name: 'compared' | 'bill') => sumBy(uses, (use) => use[name]);
+    const isSaving = savers.has(enterprise) || uses.length === 0;
+    const saved = isSaving ? scale(returned, sumUses('compared'), sumUses('bill')) : 0;
+    const rest = returned - saved;
     return [
-      { action, enterprise, at, amounts: ofMember },
-      { action, enterprise: null, at, amounts: ofAssociation },
+      { action, enterprise, at, amounts: { costTogether: 0 - saved, uncompared: 0 - rest } },
+      { action, enterprise: null, at, amounts: { borneByAssociation: saved, uncompared: rest, uncounted: 0 - rest } },
     ];
   });
 }

@@ -109,7 +109,8 @@ type ComparedUse = RecordedSharedAssetEvent<'UsageBilled' | 'UseComparedAgain'>;
 
 /** Prices elsewhere are without tax. So they are compared with the bill less the tax that it passes on. */
 export function calculateNetBill(asset: Asset, { amount, baselines }: ComparedUse['data']): Money {
-  const [taxRate] = baselines.flatMap(({ baselineId }) => asset.baselines.get(baselineId)?.includedTaxRate ?? []);
+  // The hire rate comes first, if there is one.
+  const taxRate = baselines[0] && asset.baselines.get(baselines[0].baselineId)?.includedTaxRate;
   return money(amount.minor - calculateIncludedTax(amount, taxRate), amount.currency);
 }
 
