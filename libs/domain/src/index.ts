@@ -92,7 +92,7 @@ export * from './parties/sign-in/state';
 export { baselineBasisSchema, newBaselineId } from './joint-action/baseline';
 export * from './parts/stakeholder';
 export * from './parts/tiers';
-export { calendarLater, localTime } from './parts/time-zone';
+export { calendarLater, localTime, startOfDate } from './parts/time-zone';
 export { itemSchema } from './parts/item';
 export { progressSchema } from './parts/progress';
 export * from './framework/price';

@@ -1,6 +1,7 @@
 // Tries every query and mutation as one person, to find out which of them that person may use.
+import { getNamedType, isInputObjectType } from 'graphql';
 import type { Client } from '../../support/harness/client';
-import { questionsAbout, requestsAbout, type Request } from './requests';
+import { questionsAbout, requestsAbout, schema, type Request } from './requests';
 import type { Named } from './samples';
 
 interface Refusal {
@@ -52,5 +53,15 @@ async function tryMutation(client: Client, { name, query, variables }: Request):
     body.data?.[name].userErrors ?? body.errors.map((error: { extensions: object }) => error.extensions);
   if (refusals.some(({ code }) => code === 'INVALID_INPUT' || (body.errors && code !== 'ASSOCIATION_UNKNOWN')))
     throw new Error(`samples.ts may have nothing that fits ${name}: ${JSON.stringify(body)}`);
+  for (const { path } of refusals) if (path) requireInputField(name, path);
   return refusals.some(isLackOfRights) ? [] : [name];
+}
+
+function requireInputField(mutation: string, path: string): void {
+  let type = getNamedType(schema.getMutationType()!.getFields()[mutation]!.args[0]!.type);
+  for (const name of path.replaceAll(/\.\d+/g, '').split('.')) {
+    const field = isInputObjectType(type) && type.getFields()[name];
+    if (!field) throw new Error(`A refusal of ${mutation} names ${path}, which its input does not have.`);
+    type = getNamedType(field.type);
+  }
 }

@@ -5,6 +5,7 @@ import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { Health } from '@jointly/installation';
 // The options expect the type UserError, which loading this file declares.
 import '../core/graphql/types/mutation-payload';
+import { wallClock } from '@jointly/kernel';
 import { graphqlOptions } from '../core/graphql/execution/options';
 import type { WorkBudget } from '../core/graphql/limits/work-budget';
 import { HttpModule } from '../core/http/http.module';
@@ -28,7 +29,10 @@ export function bareServer({
   controllers = [],
   ...parts
 }: BareParts): Promise<NestFastifyApplication> {
-  const graphql = GraphQLModule.forRoot(graphqlOptions({ open: () => null, linked: async () => null }, budget));
+  const calendar = { now: () => wallClock.now(), timeZone: async () => 'UTC' };
+  const graphql = GraphQLModule.forRoot(
+    graphqlOptions({ open: () => null, linked: async () => null }, budget, calendar),
+  );
   const all = [{ provide: Health, useValue: health }, ...providers];
   const app = { module: BareModule, global: true, imports: [graphql], providers: all, controllers, exports: [Health] };
   return createServer(app, parts);

@@ -8,7 +8,7 @@ describe.each([
   it.each(['America/Guayaquil', 'Africa/Dakar', 'Pacific/Fiji'])(
     'for that day, its start and its end in %s',
     (zone) => {
-      const format = formatterFor(language, zone, '2026-08-20T08:00:00.000Z');
+      const format = formatterFor(language, zone, '2026-08-20T08:15:00.000Z');
       const findEdge = (edge: string) => new Date(format.moment('2026-12-31', edge) as string).toISOString();
       const cases = [
         ['STILL_TIME_TO_PREPAY', 'day', '2026-12-31'],
@@ -23,4 +23,13 @@ describe.each([
       }
     },
   );
+});
+
+it.each([
+  ['en-GB', 'It is now 21 August 2026, 11:15 on the server.'],
+  ['fr', 'Nous sommes le 21 août 2026, 11:15 sur le serveur.'],
+])('In %s, only a refusal that depends on the clock names the server’s time', (language, sentence) => {
+  const format = formatterFor(language, 'Pacific/Fiji', '2026-08-20T23:15:00.000Z');
+  expect(format.refusal({ code: 'OCCURRED_IN_THE_FUTURE', message: 'No.' })).toContain(`. ${sentence}`);
+  expect(format.refusal({ code: 'AMOUNT_NOT_POSITIVE', message: 'No.' })).not.toContain('2026');
 });

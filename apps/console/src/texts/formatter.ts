@@ -1,7 +1,7 @@
 import { Decimal } from 'decimal.js';
 import { escapeRegExp, memoize } from 'es-toolkit';
 import { currencyDigits, getOrAdd, isCurrency, isInstant, orThrow, withUnit } from '@jointly/kernel';
-import type { Refusal, Translate } from '@jointly/languages';
+import { dependsOnClock, type Refusal, type Translate } from '@jointly/languages';
 import { intendedValue, writtenFigure } from '@jointly/tables';
 import type { Expected, Unclear } from '@jointly/console-contract';
 import { cachedFormat } from './cached-format';
@@ -114,6 +114,10 @@ export class Formatter extends DateFormatter {
     for (const { name, text } of refusal.values ?? []) {
       const day = this.dayOfRefusal(name, text);
       if (day) sentence = sentence.replace(text, day);
+    }
+    if (dependsOnClock(refusal.code)) {
+      const now = `${this.dayAndYear(this.now)}, ${this.time(this.now)}`;
+      sentence += ` ${this.t('common.serverTime', { now })}`;
     }
     if (figures.length === 0) return this.withMoments(sentence);
     // The lookbehind keeps "5 kg" from matching the end of "15 kg" or of "2.5 kg".

@@ -23,3 +23,7 @@ export const calendarLater = (
   time: { readonly days: number } | { readonly months: number },
   timeZone: string,
 ): Instant => instant(localTime(at, timeZone).add(time).epochMilliseconds);
+
+/** The first moment of a date such as "2026-05-01", or of a later day. It is after midnight if the clocks skip that. */
+export const startOfDate = (date: string, timeZone: string, daysLater = 0): Instant =>
+  instant(Temporal.PlainDate.from(date).add({ days: daysLater }).toZonedDateTime(timeZone).epochMilliseconds);

@@ -205,7 +205,7 @@ const toCommandRequest = (
 });
 
 /** The answer to a mutation for which no command was decided. */
-const toUndecidedAnswer = (refusals: readonly Refusal[], within?: string): Answer => ({
+export const toUndecidedAnswer = (refusals: readonly Refusal[], within?: string): Answer => ({
   consistencyToken: null,
   createdId: null,
   userErrors: refusals.map((refusal) => userError(refusal, within)),

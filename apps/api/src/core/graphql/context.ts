@@ -1,4 +1,4 @@
-import { orThrow } from '@jointly/kernel';
+import { orThrow, type Instant } from '@jointly/kernel';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { PastMoment } from '@jointly/console-contract';
 import type { Permit } from '@jointly/domain';
@@ -40,6 +40,12 @@ export interface RequestContext {
   readonly live?: { readonly cursor: string | undefined };
   /** Set by the resolver of a list that a subscription sends page by page. */
   progress?: Progress;
+}
+
+/** The server's clock, and the time zone of a request's association. */
+export interface ServerCalendar {
+  now(): Instant;
+  timeZone(context: RequestContext): Promise<string>;
 }
 
 /** How far a subscription has come in a list. */

@@ -1,14 +1,33 @@
 import { Global, Module, type DynamicModule } from '@nestjs/common';
 import { GraphQLModule } from '@nestjs/graphql';
+import { associationStream, type AssociationState } from '@jointly/domain';
 import type { AllReadModels } from '@jointly/installation';
+import { getOrAdd } from '@jointly/kernel';
+import { Viewers } from '../auth/viewers.service';
 import { GraphiqlController } from '../http/graphiql.controller';
 import { READ_MODELS } from '../installation/tokens';
 import { EntityLoader } from '../entities/entity-loader.service';
 import type { Settings } from '../settings/settings';
+import type { RequestContext, ServerCalendar } from './context';
 import { listDerivedFields } from './derived-fields';
 import { SchemaDriver } from './execution/driver';
 import { graphqlOptions } from './execution/options';
 import { WorkBudget } from './limits/work-budget';
+import { PerRequest } from './per-request';
+
+function createCalendar(models: AllReadModels, viewers: Viewers): ServerCalendar {
+  async function loadTimeZone(context: RequestContext): Promise<string> {
+    const { association } = context.reader ?? (await viewers.identify(context));
+    const { state } = await models.of(association).load<AssociationState>(associationStream(association));
+    // Operators belong to no association.
+    return state.status === 'ABSENT' ? 'UTC' : state.timeZone;
+  }
+  const timeZones = new PerRequest<Promise<string>>();
+  return {
+    now: () => models.clock.now(),
+    timeZone: (context) => getOrAdd(timeZones, context, () => loadTimeZone(context)),
+  };
+}
 
 /** Serves the fields of all features at /graphql, within each person's work budget. */
 @Global()
@@ -16,10 +35,14 @@ import { WorkBudget } from './limits/work-budget';
   imports: [
     GraphQLModule.forRootAsync({
       driver: SchemaDriver,
-      inject: [READ_MODELS, EntityLoader, WorkBudget],
-      useFactory: (models: AllReadModels, loader: EntityLoader, budget: WorkBudget) =>
+      inject: [READ_MODELS, EntityLoader, WorkBudget, Viewers],
+      useFactory: (models: AllReadModels, loader: EntityLoader, budget: WorkBudget, viewers: Viewers) =>
         // `name` returns the plain text of any sealed value, not only of names.
-        graphqlOptions({ open: models.name, linked: (context, type, id) => loader.load(context, type, id) }, budget),
+        graphqlOptions(
+          { open: models.name, linked: (context, type, id) => loader.load(context, type, id) },
+          budget,
+          createCalendar(models, viewers),
+        ),
     }),
   ],
 })

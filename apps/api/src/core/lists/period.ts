@@ -1,7 +1,7 @@
 // Checks the periods that queries ask for.
 import type { Period } from '@jointly/indicators';
 import { localTime } from '@jointly/domain';
-import { days, instant, millisecondsBetween, type Instant } from '@jointly/kernel';
+import { days, instant, localDay, millisecondsBetween, type Instant } from '@jointly/kernel';
 import { badInput } from '../http/fault';
 
 interface RequestedPeriod {
@@ -37,7 +37,7 @@ export function wholeMonths(period: Period, timeZone: string, now: Instant): Per
   const { from, until } = period;
   if (until <= now && [from, until].every((at) => isStartOfMonth(at, timeZone))) return period;
   throw badInput(
-    `You may ask for whole months that are over, by the clock of ${timeZone}: start and end are the first moments of months.`,
+    `You may ask for whole months that are over, by the clock of ${timeZone}: start and end are the first moments of months. It is now ${localDay(now, timeZone)} on the server.`,
     { field: 'start' },
   );
 }

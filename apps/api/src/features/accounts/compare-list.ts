@@ -1,10 +1,9 @@
 // Reads a bank statement and compares it with the book. The queries `bankRows` and `bankComparison` both answer from
 // this comparison. The statement is called the "list" and has "rows". The book's entries become "lines".
-import { Temporal } from 'temporal-polyfill';
 import { compare, partyFinderAmong, referenceOf, rowPartyFinder } from '@jointly/bank-statements';
-import { associationBook } from '@jointly/domain';
+import { associationBook, startOfDate } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { instant, localDay, orThrow, parseMoney, type Instant } from '@jointly/kernel';
+import { localDay, orThrow, parseMoney, type Instant } from '@jointly/kernel';
 import type { Viewer } from '../../core/rights/viewer';
 import type { BankRowsArgs } from './bank-list.args';
 import { inBook } from './book.args';
@@ -39,10 +38,6 @@ function withoutMistakes(items: readonly MovingItem[]): MovingItem[] {
   }
   return items.filter(({ id }) => !mistakeIds.has(id));
 }
-
-/** The first moment of the day that is `days` after `day`. */
-const startOfDayAfter = (day: string, days: number, timeZone: string): Instant =>
-  instant(Temporal.PlainDate.from(day).add({ days }).toZonedDateTime(timeZone).epochMilliseconds);
 
 type Payment = ReturnType<typeof requirePayments>[number];
 
@@ -112,8 +107,8 @@ export async function compareList(viewer: Viewer, args: BankRowsArgs, models: Re
   const { book } = bookFilter;
   const { period, statedBalance } = findCoverage(list, payments, args, models);
   const account = args.bankAccount ?? period.account.toLowerCase();
-  const datedUntil = startOfDayAfter(period.lastDay, 1, list.timeZone);
-  const rememberedSince = startOfDayAfter(period.firstDay, -rememberedDays, list.timeZone);
+  const datedUntil = startOfDate(period.lastDay, list.timeZone, 1);
+  const rememberedSince = startOfDate(period.firstDay, list.timeZone, -rememberedDays);
 
   const entries = withoutMistakes(await models.accounts.movements(rememberedSince, book));
   const { known, items } = await readKnownForRows(models, payments, entries, book);

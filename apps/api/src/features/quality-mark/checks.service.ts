@@ -1,8 +1,8 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { Temporal } from 'temporal-polyfill';
-import { licenceAt } from '@jointly/domain';
-import { clockTolerance, earliest, instant, later, orThrow, type Instant } from '@jointly/kernel';
+import { licenceAt, startOfDate } from '@jointly/domain';
+import { clockTolerance, earliest, instant, later, localDay, orThrow, type Instant } from '@jointly/kernel';
 import type { AllReadModels } from '@jointly/installation';
+import { isBareDate } from '../../core/graphql/types/scalars';
 import { Fault } from '../../core/http/fault';
 import { READ_MODELS } from '../../core/installation/tokens';
 
@@ -56,11 +56,11 @@ export class MarkChecks {
 function parsePastTime(at: unknown, now: Instant, timeZone: string): Instant {
   try {
     const text = String(at);
-    const isDay = /^\d{4}-\d\d-\d\d$/.test(text);
-    const time = instant(isDay ? Temporal.PlainDate.from(text).toZonedDateTime(timeZone).epochMilliseconds : text);
+    const time = isBareDate(text) ? startOfDate(text, timeZone) : instant(text);
     if (time <= later(now, clockTolerance)) return earliest(time, now);
   } catch {
     // An unreadable time gets the same answer as a future one.
   }
-  throw new Fault('BAD_REQUEST', '`at` has to be a date or time in the past, such as 2026-03-01.', 400);
+  const message = `\`at\` has to be a date or time in the past. It is now ${localDay(now, timeZone)} on the server.`;
+  throw new Fault('BAD_REQUEST', message, 400);
 }

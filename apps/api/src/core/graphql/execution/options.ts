@@ -4,12 +4,14 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import { merge, sumBy } from 'es-toolkit';
 import { Fault } from '../../http/fault';
 import { errorBody, graphqlResponse, negotiate, sendFault } from '../../http/respond';
-import { requestContext, type RequestContext } from '../context';
+import { requestContext, type RequestContext, type ServerCalendar } from '../context';
 import { costOfDocument, costOfList, costOfParsing, costRule } from '../limits/cost';
 import { limitKeptDocuments } from '../limits/kept-documents';
+import { bareDates } from './bare-dates';
 import { isCompilable } from './compilable';
 import { documentFields, type DocumentReader } from './document-fields';
 import { SchemaDriver } from './driver';
+import { errorPaths } from './error-paths';
 import { leanFields } from './lean-fields';
 import { completeSchema } from './complete-schema';
 import { noSubscription } from '../limits/no-subscription';
@@ -34,9 +36,13 @@ export const limits = {
  * The options of the GraphQL driver. Each document is parsed, checked and compiled once, and the result is kept.
  * @param documentReader opens sealed values and looks up linked things
  */
-export const graphqlOptions = (documentReader: DocumentReader, budget: WorkBudget): MercuriusDriverConfig => ({
+export const graphqlOptions = (
+  documentReader: DocumentReader,
+  budget: WorkBudget,
+  calendar: ServerCalendar,
+): MercuriusDriverConfig => ({
   driver: SchemaDriver,
-  transformSchema: (schema) => transformSchema(schema, documentReader),
+  transformSchema: (schema) => transformSchema(schema, documentReader, calendar),
   path: graphqlPath,
   graphiql: false,
   jit: limits.usesBeforeCompiling,
@@ -68,11 +74,17 @@ export const graphqlOptions = (documentReader: DocumentReader, budget: WorkBudge
 });
 
 /** Each step wraps the resolvers that the steps before it have left, so the order matters. */
-function transformSchema(builtSchema: GraphQLSchema, documentReader: DocumentReader): GraphQLSchema {
+function transformSchema(
+  builtSchema: GraphQLSchema,
+  documentReader: DocumentReader,
+  calendar: ServerCalendar,
+): GraphQLSchema {
   let schema = leanFields(builtSchema);
+  schema = bareDates(schema, calendar);
+  schema = errorPaths(schema);
   schema = recordedMutations(schema);
   schema = documentFields(schema, documentReader);
-  schema = translatedRefusals(schema);
+  schema = translatedRefusals(schema, calendar);
   return completeSchema(schema);
 }
 

@@ -26,14 +26,22 @@ function textScalar(name: string, description: string, options: ScalarOptions = 
   return new GraphQLScalarType({ name, description, specifiedByURL, parseValue });
 }
 
-/** Input and output are in UTC with milliseconds. Other offsets are accepted in input and converted. */
+export const isBareDate = (text: string): boolean => /^\d{4}-\d{2}-\d{2}$/.test(text);
+
+/** A date is only checked here. `bareDates` turns it into a moment. */
+function readDateTime(text: string): string {
+  const moment = instant(text);
+  return isBareDate(text) ? text : moment;
+}
+
+/** Resolvers get and return it in UTC with milliseconds. */
 export const DateTime = textScalar(
   'DateTime',
-  'A point in time, ISO 8601 with its offset: "2026-05-01T09:30:00Z". Answers are in UTC.',
+  'A point in time, ISO 8601 with its offset: "2026-05-01T09:30:00Z". Answers are in UTC. Inputs also take a date, "2026-05-01". It means the start of that day in the association’s time zone, unless the input says otherwise.',
   {
-    expected: 'a point in time with its offset, such as "2026-05-01T09:30:00Z".',
-    pattern: /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}(:\d{2}(\.\d{1,3})?)?(Z|[+-]\d{2}:\d{2})$/,
-    convert: instant,
+    expected: 'a date such as "2026-05-01", or a point in time with its offset, such as "2026-05-01T09:30:00Z".',
+    pattern: /^\d{4}-\d{2}-\d{2}(T\d{2}:\d{2}(:\d{2}(\.\d{1,3})?)?(Z|[+-]\d{2}:\d{2}))?$/,
+    convert: readDateTime,
     specifiedByURL: 'https://scalars.graphql.org/andimarek/date-time',
   },
 );
