@@ -26,15 +26,19 @@ const moments = {
 /** Builds one value for each DateTime within a type, with the date in that place. */
 function listCases(owner: string, name: string, inputType: GraphQLInputType): { sent: unknown; expected: string }[] {
   const type = getNullableType(inputType);
-  if (isListType(type)) return listCases(owner, name, type.ofType).map((one) => ({ ...one, sent: [one.sent] }));
+  if (isListType(type))
+    return listCases(owner, name, type.ofType).map((example) => ({ ...example, sent: [example.sent] }));
   if (type.name === 'DateTime') return [{ sent: date, expected: moments[findDateMeaning(owner, name)!] }];
   return Object.values(isInputObjectType(type) ? type.getFields() : {}).flatMap((field) =>
-    listCases(type.name, field.name, field.type).map((one) => ({ ...one, sent: { [field.name]: one.sent } })),
+    listCases(type.name, field.name, field.type).map((example) => ({
+      ...example,
+      sent: { [field.name]: example.sent },
+    })),
   );
 }
 
 async function send(owner: string, args: object): Promise<string> {
-  const { field } = fields.find((one) => one.owner === owner)!;
+  const { field } = fields.find((candidate) => candidate.owner === owner)!;
   try {
     return JSON.stringify(await field.resolve!({}, args, {}, undefined as never));
   } catch (error) {
@@ -51,7 +55,9 @@ describe('A date without a time', () => {
 
   it('becomes a moment or is refused, at any depth of every query and mutation', async () => {
     const cases = fields.flatMap(({ owner, field }) =>
-      field.args.flatMap(({ name, type }) => listCases(owner, name, type).map((one) => ({ ...one, owner, name }))),
+      field.args.flatMap(({ name, type }) =>
+        listCases(owner, name, type).map((example) => ({ ...example, owner, name })),
+      ),
     );
     expect(cases.length).toBeGreaterThanOrEqual(inputs.length);
     for (const { owner, name, sent, expected } of cases) {
@@ -60,7 +66,7 @@ describe('A date without a time', () => {
     }
   });
 
-  it('is a start or an end wherever a page takes that field as one', () => {
+  it('is a start or an end wherever a page takes that field as example', () => {
     const pages = readdirSync('apps/console/src', { recursive: true, encoding: 'utf8' })
       .filter((file) => file.endsWith('.tsx'))
       .map((file) => readFileSync(`apps/console/src/${file}`, 'utf8'));
