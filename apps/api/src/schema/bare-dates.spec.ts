@@ -66,7 +66,7 @@ describe('A date without a time', () => {
     }
   });
 
-  it('is a start or an end wherever a page takes that field as example', () => {
+  it('is a start or an end wherever a page takes that field as a day', () => {
     const pages = readdirSync('apps/console/src', { recursive: true, encoding: 'utf8' })
       .filter((file) => file.endsWith('.tsx'))
       .map((file) => readFileSync(`apps/console/src/${file}`, 'utf8'));

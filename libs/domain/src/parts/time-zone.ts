@@ -17,6 +17,10 @@ export function timeZoneRefusal(timeZone: string): Refusal | undefined {
 export const localTime = (at: Instant, timeZone: string): Temporal.ZonedDateTime =>
   Temporal.Instant.from(at).toZonedDateTimeISO(timeZone);
 
+/** The first moment of the local day. Pages and the API send it for a date without a time. */
+export const startOfDay = (at: Instant, timeZone: string): Instant =>
+  instant(localTime(at, timeZone).startOfDay().epochMilliseconds);
+
 /** The same time of day so many calendar days or months later, also if the clocks change in between. */
 export const calendarLater = (
   at: Instant,

@@ -1,6 +1,6 @@
-import { EnterTransfer, RecordInvoice, ReverseItem, VoidInvoice, WriteOff } from '@jointly/domain';
+import { EnterTransfer, RecordInvoice, ReverseItem, startOfDate, VoidInvoice, WriteOff } from '@jointly/domain';
 import { etb, idIn, memberId, paper, PurchaseStory, supplierId, treasurer } from '@jointly/domain/testing';
-import { days, later, type Instant } from '@jointly/kernel';
+import { days, later, localDay, type Instant } from '@jointly/kernel';
 import fc from 'fast-check';
 import { lookAt } from '../testing/look-at';
 import type { AccountQueries } from './queries';
@@ -116,6 +116,19 @@ describe('Accounting dates', () => {
       'OCCURRED_IN_THE_FUTURE datedAt',
       undefined,
     ]);
+  });
+
+  it('of a reversal or write-off are the time of the original item if they name its day', () => {
+    const { story, day } = billed();
+    const [bill] = Object.keys(story.openOn(member));
+    const payment = idIn(story.pay(member, 1_00, { paidAt: day(10) }), 'itemId');
+    const zone = 'Africa/Addis_Ababa';
+    const entry = { party, reason: 'A mistake.', datedAt: startOfDate(localDay(day(10), zone), zone) };
+    const answers = [
+      story.tries(WriteOff, { ...entry, itemId: bill!, beforeDue: true }, treasurer),
+      story.tries(ReverseItem, { ...entry, itemId: payment }, treasurer),
+    ];
+    for (const answer of answers) expect(answer).toMatchObject({ events: [{ data: { datedAt: day(10) } }] });
   });
 
   it('give open items that add up to the member’s balance on every day, whatever is paid and bounces', async () => {

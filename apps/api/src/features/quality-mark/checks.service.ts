@@ -61,6 +61,6 @@ function parsePastTime(at: unknown, now: Instant, timeZone: string): Instant {
   } catch {
     // An unreadable time gets the same answer as a future one.
   }
-  const message = `\`at\` has to be a date or time in the past. It is now ${localDay(now, timeZone)} on the server.`;
+  const message = `\`at\` has to be a date or time in the past, such as 2026-03-01. It is now ${localDay(now, timeZone)} on the server.`;
   throw new Fault('BAD_REQUEST', message, 400);
 }

@@ -18,6 +18,7 @@ import { requireExisting } from '../../framework/existing';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { noSuch, refusal } from '../../framework/refusals';
 import { idSchema, instantSchema, reasonSchema } from '../../framework/schemas';
+import { startOfDay } from '../../parts/time-zone';
 import { buildReversal } from '../rules/postings';
 import { currentDueDate, findItem, type AccountState, type Item } from '../state/account';
 import { isOnHold } from '../state/disputed-bills';
@@ -29,16 +30,22 @@ import { entryAmountRefusal, newItemId, type OnItem } from './entries';
 import { canReplace, onceReplaced, refusalToReverse, replacesField, withoutReplaced } from './replacing';
 import { bankNamesField } from '../years/bank-accounts';
 
-const isDatedAfterItem: AccountRule<OnItem & { readonly datedAt?: Instant }> = ({ data, now }, state) =>
-  dateRefusal(data.datedAt, now, findItem(state, data.itemId)?.datedAt);
+/** The item's own day is allowed too, although it starts before the item's time. */
+const isDatedAfterItem: AccountRule<OnItem & { readonly datedAt?: Instant }> = ({ data, now }, state, known) => {
+  if (data.datedAt === undefined) return undefined;
+  const itemDate = findItem(state, data.itemId)?.datedAt;
+  const { timeZone } = requireExisting(known.association.state);
+  const namesDayOfItem = itemDate !== undefined && data.datedAt === startOfDay(itemDate, timeZone);
+  return dateRefusal(data.datedAt, now, namesDayOfItem ? undefined : itemDate);
+};
 
 /**
- * Builds the field `datedAt` of a correction. An item such as next year's dues can be dated in the future. If the
- * person gave no date, the correction gets the date of such an item, so that it does not count before the item.
+ * Builds the field `datedAt` of a correction, which never counts before its item. It gets the item's date if the person
+ * named the item's day, or gave no date for an item of the future, such as next year's dues.
  */
 function correctionDateField(state: AccountState, itemId: string, now: Instant, requestedDate: Instant | undefined) {
-  const { datedAt: itemDate = now } = getOrThrow(requireExisting(state).items, itemId);
-  const datedAt = requestedDate ?? (itemDate > now ? itemDate : undefined);
+  const { datedAt: itemDate } = getOrThrow(requireExisting(state).items, itemId);
+  const datedAt = itemDate && itemDate > (requestedDate ?? now) ? itemDate : requestedDate;
   return datedAt && { datedAt };
 }
 

@@ -1,16 +1,13 @@
 // The days of a record, and which ones are allowed.
-import { daysBefore, instant, type Instant, type Refusal } from '@jointly/kernel';
+import { daysBefore, type Instant, type Refusal } from '@jointly/kernel';
 import { findFirstRefusal } from '../../framework/first-refusal';
-import { calendarLater, localTime } from '../../parts/time-zone';
+import { calendarLater, localTime, startOfDay } from '../../parts/time-zone';
 import { refusal } from './refusals';
 import type { RecordStatement } from './statement';
 
 type Dated = Pick<RecordStatement, 'happenedAt' | 'comparedAt' | 'rows'>;
 
 const oldestMonths = 5 * 12;
-
-const startOfDay = (at: Instant, timeZone: string): Instant =>
-  instant(localTime(at, timeZone).startOfDay().epochMilliseconds);
 
 /** Moves each time to the start of its local day, since a record knows only days. */
 export const withWholeDays = <Statement extends Dated>(statement: Statement, timeZone: string): Statement => ({

@@ -8,6 +8,7 @@ import { billedAgainEvents, findTariff, listUsesUnder, withTariffReplaced } from
 import { findFirstRefusal } from '../../../../framework/first-refusal';
 import { idSchema, instantSchema, type FieldValues } from '../../../../framework/schemas';
 import { withSameRecord } from '../../../../framework/replacing';
+import { startOfDay } from '../../../../parts/time-zone';
 import { refusal } from '../../refusals';
 import { isInService, type AssetRule } from '../../rules/asset';
 import { tariffTermsSchema, type TariffTerms } from '../../events/schemas';
@@ -35,10 +36,13 @@ export const newTariffId = defineIdKind('tariff');
 
 /**
  * A new tariff can't start in the past, since a use is billed by the tariff that was known at its time. A start just
- * before now is accepted, because clocks differ.
+ * before now is accepted, because clocks differ. So is today's date. Such a tariff starts now.
  */
-const isNotInThePast: AssetRule<{ readonly startsAt?: Instant }> = (_asset, { data, now }) =>
-  (data.startsAt ?? now) >= later(now, -clockTolerance) ? undefined : refusal('TARIFF_IN_THE_PAST');
+const isNotInThePast: AssetRule<{ readonly startsAt?: Instant }> = ({ timeZone }, { data, now }) => {
+  const { startsAt = now } = data;
+  const isInTime = startsAt >= later(now, -clockTolerance) || startsAt === startOfDay(now, timeZone);
+  return isInTime ? undefined : refusal('TARIFF_IN_THE_PAST');
+};
 
 /** Whether somebody has booked or waits for a time, or has the asset now. */
 const isReliedOn = (asset: Asset): boolean =>

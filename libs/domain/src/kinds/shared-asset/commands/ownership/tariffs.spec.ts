@@ -1,4 +1,5 @@
 import { days, later, type Instant } from '@jointly/kernel';
+import { startOfDay } from '../../../../parts/time-zone';
 import { AssetStory, delegateOf, hourlyTariff, memberId, monday, type AssetSetting } from '../../../../testing';
 import { ChangeAccessRules, ReleaseBooking, SetTariff } from '..';
 import { expectedCharge, priceQuantity } from '../../rules/tariffs';
@@ -35,6 +36,13 @@ describe('the tariff of an asset', () => {
     expect(sets(story, { startsAt: monday('08:54') }).refusal?.code).toBe('TARIFF_IN_THE_PAST');
     expect(sets(story, { startsAt: monday('08:55') }).events).toMatchObject([{ data: { startsAt: monday('09:00') } }]);
     expect(sets(story, { startsAt: monday('09:00') }).refusal).toBeUndefined();
+  });
+
+  it('begins now if it is dated today', () => {
+    const story = new AssetStory().at(monday('09:00'));
+    const today = startOfDay(monday('09:00'), story.asset.timeZone);
+    expect(sets(story, { startsAt: later(today, -days(1)) }).refusal?.code).toBe('TARIFF_IN_THE_PAST');
+    expect(sets(story, { startsAt: today }).events).toMatchObject([{ data: { startsAt: monday('09:00') } }]);
   });
 
   const dear = { ...hourlyTariff, startsAt: monday('09:00') };
