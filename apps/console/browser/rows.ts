@@ -21,7 +21,7 @@
     const ownTimer = setTimeout(async () => {
       const texts = await loadOutputs(form);
       if (ownTimer !== timer) return;
-      for (const output of rows.querySelectorAll('output')) output.value = texts[output.id] ?? '';
+      for (const output of form.querySelectorAll('output')) output.value = texts[output.id] ?? '';
       rows.removeAttribute('aria-busy');
     }, 400);
     timer = ownTimer;

@@ -119,7 +119,7 @@ test('A record is approved, objected to, upheld, corrected and withdrawn on its 
   });
 });
 
-test('Imported records are one task, are approved 50 at a time, and hide no other request', async () => {
+test('Imported records are one task, are approved in one form, and hide no other request', async () => {
   const { village, coordinator, treasurer, home, read, enter } = await beginWithOfficers();
   for (const number of range(52)) await enter(importedFlour(village, number));
   const { recordId } = await enter({ ...importedFlour(village, 51), title: 'Wheat flour' });
@@ -131,10 +131,7 @@ test('Imported records are one task, are approved 50 at a time, and hide no othe
   expect(homePage).not.toContain('Flour');
   for (const page of [coordinator, treasurer])
     expect(await read(page, `/recorded/${recordId}`)).toMatch(/counted twice.*Flour 51/);
-  expect(await read(treasurer, '/tasks')).toMatch(/Delegate of Presser 2.*Did these 50 actions/);
-  await send(treasurer, 'Approve selected');
-
-  expect(await read(treasurer, '/tasks')).toMatch(/Did these 3 actions.*counted twice/);
+  expect(await read(treasurer, '/tasks')).toMatch(/Delegate of Presser 2.*Did these 53 actions.*counted twice/);
   await send(treasurer, 'Approve selected');
   const stillWaiting = await read(coordinator, '/recorded?show=WAITING');
   expect(stillWaiting.match(/Flour \d+|Wheat flour/g)).toEqual(['Wheat flour', 'Flour 51']);

@@ -76,7 +76,7 @@ describe('The form for a past action of a registered group', () => {
     expect(await page.locator('main').innerText()).toMatch(/Tax on the invoice[^]*Who took part[^]*no tax invoices/);
     await press(page, 'Send for approval');
     expect(await readAsApprover()).toMatch(
-      /Buyer Seed Union.*1,320.00.*Commission\D+60.00.*charges\D+120.00.*1,140.00/,
+      /Buyer Seed Union.*Tax on the invoice\D+120.00(?!.*120.00).*1,320.00.*Commission\D+60.00.*1,140.00/,
     );
   });
 

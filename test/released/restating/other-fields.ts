@@ -58,10 +58,13 @@ const aboutOneRequest = {
   enterPayments: 'bankFile bankList choices evidence leftOutRows payments.correctedFrom payments.leftOutRows',
   enterTransfer: 'correctedFrom leftOutRows',
   grantRole: 'person predecessorId',
+  importPastActions: 'isEstimate',
   inspectDelivery: 'invoice isLast',
   proposeCampaignBudget: 'renamed',
   proposePriceChange: 'replacesLimit',
   proposeSupplyTerms: 'replacesFee',
+  // Without the mark, a correction needs the approvals that it always needed.
+  recordJointAction: 'isEstimate',
   recordPhoneOrder: 'skipIfSame version',
   recordRoundHandOut: 'asksMember isAdded',
   // Foreign prices are refused without their rate, and others need none.

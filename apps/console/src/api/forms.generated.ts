@@ -1409,6 +1409,7 @@ export const forms = {
   importPastActions: [
     { name: 'choices', type: 'ListChoicesInput', fields: ListChoicesInput },
     { name: 'file', type: 'String' },
+    { name: 'isEstimate', type: 'Boolean' },
     { name: 'text', type: 'String' },
   ] as Fields,
   importPriceListFile: [
@@ -1886,6 +1887,7 @@ export const forms = {
     { name: 'grant', type: 'MoneyInput', fields: MoneyInput },
     { name: 'happenedAt', type: 'DateTime', isRequired: true },
     { name: 'hasAgentHelped', type: 'Boolean' },
+    { name: 'isEstimate', type: 'Boolean' },
     { name: 'isTurnover', type: 'Boolean' },
     { name: 'kind', type: 'RecordedActionKind', isRequired: true, codes: RecordedActionKind },
     { name: 'machineId', type: 'ID' },

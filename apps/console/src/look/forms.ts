@@ -73,7 +73,7 @@ textarea { inline-size: 100%; padding-block: .5rem }
   .shares:has(.own:not(:placeholder-shown)) .choice:has([name=hasOwnAmounts]) { display: none }
   .shares:not(:has([name=hasDays]:checked)) .field:has([type=date]) { display: none }
 }
-.shares output:empty { display: none }
+.form output:empty { display: none }
 .shares[aria-busy] output { opacity: .5 }
 
 /* What one member said by phone. */

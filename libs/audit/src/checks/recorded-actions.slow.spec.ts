@@ -77,6 +77,18 @@ describe('The audit of recorded actions', () => {
     expect(await faultsIn(world.log)).toEqual([expect.stringContaining('other proofs')]);
   });
 
+  it.each([
+    ['accepts an estimate of two sellers', {}, false],
+    ['reports it without its mark', { isEstimate: false }, true],
+    ['reports it with bills', { settlement: 'BILLED' }, true],
+  ])('%s', async (_title, forged, isReported) => {
+    const story = new RecordStory().owns(coordinator, 1).owns(treasurer, 2);
+    story.records({ kind: 'SALE', evidence: undefined, comparisonEvidence: undefined, isEstimate: true });
+    expect(story.record.current).toBeDefined();
+    for (const { data } of story.events) Object.assign(data['said'] ?? {}, forged);
+    expect(await faultsIn(story.world.log)).toEqual(isReported ? [expect.stringContaining('lacks an approval')] : []);
+  });
+
   it('reports a record that took effect without the impartial approval', async () => {
     const story = new RecordStory().owns(coordinator, 1).owns(treasurer, 2);
     story.enters({ kind: 'SALE' });

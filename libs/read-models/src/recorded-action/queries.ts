@@ -1,11 +1,12 @@
 import { groupBy, sortBy } from 'es-toolkit';
 import { sql } from 'kysely';
-import { idsOf, type EnterpriseId } from '@jointly/kernel';
+import { idsOf, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { Page, PageRequest } from '../paging';
 import type { Reader } from '../reader';
 import type { RecordedActionDocument } from './documents';
 import { listPartChanges, type PartChange } from './part-changes';
 import type { recordedActions } from './projection';
+import { addUpWaiting, type Locale } from './waiting-results';
 
 export class RecordedActionQueries {
   constructor(private readonly reader: Reader<typeof recordedActions>) {}
@@ -26,6 +27,24 @@ export class RecordedActionQueries {
   /** The records whose waiting version has an approval, and needs another. Those with objections are left out. */
   async partlyApprovedIds(): Promise<string[]> {
     return idsOf(await this.reader.find('records', { awaits: 'FURTHER_APPROVAL' }));
+  }
+
+  /** The new records that wait for approval, the oldest entry first, and what they will add to the results. */
+  waiting({ currency, timeZone }: Locale) {
+    return this.reader.cached(['waiting', currency, timeZone], async () => {
+      const isWaiting = sql`AND "decidedAt" IS NULL AND document ->> 'phase' = 'WAITING'`;
+      const records = sortBy(await this.reader.find('records', {}, isWaiting), ['since']);
+      return { records, figures: await addUpWaiting(records, { currency, timeZone }) };
+    });
+  }
+
+  /** When the oldest action happened whose record was approved from this day on, such as "2026-11-01". */
+  oldestApprovedFrom(day: string): Promise<Instant | null> {
+    return this.reader.cached(['oldestApprovedFrom', day], async () => {
+      const isApproved = sql`"decidedAt" >= ${day} AND document ->> 'phase' = 'RECORDED'`;
+      const oldest = sql`AND ${isApproved} ORDER BY document ->> 'happenedAt' LIMIT 1`;
+      return (await this.reader.find('records', {}, oldest))[0]?.happenedAt ?? null;
+    });
   }
 
   /** What was decided about a member's parts from this day on, such as "2026-11-01", the oldest first. */

@@ -39,6 +39,9 @@ class ProposalsArgs implements ListPage {
 
   @OptionalArg(Boolean, 'True for only those about recorded actions, and false for all others.')
   aboutRecords?: boolean | null;
+
+  @OptionalArg(Boolean, 'True to list as many about recorded actions as a page holds, and not only 50.')
+  allRecords?: boolean | null;
 }
 
 class AllProposalsArgs extends PageArgs {
@@ -116,9 +119,13 @@ async function searchProposals(
 }
 
 /** Returns a function that reads a page of open proposals. `visible` has those on which the viewer can decide. */
-function createWaitingReader({ kinds, about, aboutRecords }: ProposalsArgs, viewer: Viewer, models: ReadModels) {
+function createWaitingReader(
+  { kinds, about, aboutRecords, allRecords }: ProposalsArgs,
+  viewer: Viewer,
+  models: ReadModels,
+) {
   const keepOwn = (proposals: readonly ProposalDocument[]) => keepDecidable(proposals, viewer, models);
-  const keepOwnRecords = createRecordFilter(keepOwn, models);
+  const keepOwnRecords = createRecordFilter(keepOwn, models, !allRecords);
   return async (request: ProposalPageRequest) => {
     const page =
       aboutRecords && about

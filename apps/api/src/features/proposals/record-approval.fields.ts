@@ -1,5 +1,5 @@
 import { Type } from '@sinclair/typebox';
-import { findMissingApprovals, personIdSchema, recordProofSchema } from '@jointly/domain';
+import { findMissingApprovals, foreseesThirdPerson, personIdSchema, recordProofSchema } from '@jointly/domain';
 import { described, optional } from '@jointly/kernel';
 import { defineDocument, proposalShape, type ProposalDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
@@ -13,6 +13,10 @@ const approvalShape = defineDocument('RecordApproval', 'How far the approval of 
     Type.Boolean(),
     'Whether the officers who decided so far have a stake. A further officer must then approve or, without one, another member’s delegate.',
   ),
+  willNeedImpartialApproval: described(
+    Type.Boolean(),
+    'Whether that will be so after the first approval, whichever coordinator or treasurer gives it. False once it is given.',
+  ),
   proof: optional(
     recordProofSchema,
     'How the saving counts if the viewer approves. Who entered or approved it is told how it counts after an impartial approval. Null for a withdrawal.',
@@ -24,7 +28,10 @@ const approvalOfRecord = defineQuery({
   async answer(viewer, { proposal }: { readonly proposal: ProposalDocument }, models) {
     const waiting = await loadWaitingRecord(proposal, viewer, models);
     if (!waiting) return null;
-    return { ...findMissingApprovals(waiting, waiting.firmsOf), approverIds: waiting.approvedBy, proof: waiting.proof };
+    const { change, approvedBy: approverIds, firmsOf, proof } = waiting;
+    const willNeedImpartialApproval =
+      approverIds.length === 0 && foreseesThirdPerson(change, waiting.proposal.by, viewer.bookkeepers, firmsOf);
+    return { ...findMissingApprovals(waiting, firmsOf), willNeedImpartialApproval, approverIds, proof };
   },
 });
 

@@ -13,6 +13,7 @@ import {
   readRecordCurrency,
   type ActiveAssociation,
   type FieldChange,
+  type RecordChange,
   type RecordStatement,
   type TypedValue,
 } from '@jointly/domain';
@@ -30,15 +31,21 @@ async function loadWaiting({ recordedActionId, status }: ProposalDocument, model
   return waiting && { ...waiting, association };
 }
 
+/** Returns the function that gives the state of each member in the change. */
+export async function loadConcernedMembers(change: RecordChange, models: ReadModels) {
+  const loadMember = async (id: string) => [id, await loadEnterprise(id, models)] as const;
+  const members = new Map(await mapAsync(listConcernedMembers(change), loadMember));
+  return (id: string) => members.get(id);
+}
+
 /** Describes the waiting change, with the proof that its saving has if the viewer approves it. */
 export async function loadWaitingRecord(proposal: ProposalDocument, { person }: Viewer, models: ReadModels) {
   const waiting = await loadWaiting(proposal, models);
   if (!waiting) return undefined;
   const { change, approvedBy, association } = waiting;
-  const loadMember = async (id: string) => [id, await loadEnterprise(id, models)] as const;
-  const members = new Map(await mapAsync(listConcernedMembers(change), loadMember));
-  const firmsOf = findFirmsIn(change, (id) => members.get(id));
-  const firmsWithPart = findFirmsIn({ ...change, before: undefined }, (id) => members.get(id));
+  const stateOf = await loadConcernedMembers(change, models);
+  const firmsOf = findFirmsIn(change, stateOf);
+  const firmsWithPart = findFirmsIn({ ...change, before: undefined }, stateOf);
   // Somebody who has had their say is told what an impartial approver would make of it.
   const firmsOfNext = [proposal.proposedById, ...approvedBy].includes(person) ? [] : firmsWithPart(person);
   const firmsOfApprovers = [...approvedBy.map(firmsWithPart), firmsOfNext];
@@ -72,7 +79,7 @@ export async function showRecordChanges(
 /** The fields that say nothing about a member's quantity or amount. */
 const openFields = new Set(
   `command kind title clusterId happenedAt supplierId partyName partyMemberId machineId reference unit priceAlone
-  unitPriceAlone comparedAt hasAgentHelped settlement purchaseFee salesTax isTurnover reason`.split(/\s+/),
+  unitPriceAlone comparedAt hasAgentHelped settlement purchaseFee salesTax isTurnover isEstimate reason`.split(/\s+/),
 );
 
 /** Keeps the open fields, and the rows of these firms. */

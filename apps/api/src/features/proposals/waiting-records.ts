@@ -21,9 +21,13 @@ function findGroup({ id, subjectId, proposedById, data }: ProposalDocument, part
  * Returns a filter for the pages of one list, which keeps the first records that the viewer can decide on. It skips a
  * whole group if the viewer can't decide on the group's first record.
  */
-export function createRecordFilter(keepDecidable: KeepDecidable, models: ReadModels): KeepDecidable {
+export function createRecordFilter(
+  keepDecidable: KeepDecidable,
+  models: ReadModels,
+  isLimited: boolean,
+): KeepDecidable {
   const isGroupOpen = new Map<string, boolean>();
-  let room = mostRecords;
+  let room = isLimited ? mostRecords : Infinity;
   return async (proposals) => {
     if (proposals.length === 0) return [];
     const partlyApproved = await models.recordedActions.partlyApprovedIds();

@@ -16,6 +16,8 @@ import { recordMutation, returns } from './record.mutations';
 import * as openingFields from './repeats/opening.fields';
 import * as similarFields from './repeats/similar.fields';
 import * as shareFields from './shares.fields';
+import { recordThirdPerson } from './third-person.fields';
+import { waitingResults } from './waiting-results.fields';
 
 /** Two officers record a joint action that has happened. */
 @Module({
@@ -23,6 +25,8 @@ import * as shareFields from './shares.fields';
     recordMutation,
     importPastActions,
     pastActionList,
+    recordThirdPerson,
+    waitingResults,
     ...collectFields(proofFields, recordFields, shareFields, openingFields, similarFields),
   ],
 })

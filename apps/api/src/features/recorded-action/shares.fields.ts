@@ -15,7 +15,7 @@ import { Arg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { domainData, nestedInputType } from '../../core/graphql/types/input';
 
-const figuresSchema = named(
+export const figuresSchema = named(
   'RecordFigures',
   'The fields of `recordJointAction` from which the members’ shares follow.',
   Type.Object({

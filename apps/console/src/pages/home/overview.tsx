@@ -11,6 +11,7 @@ import { BackupWarning, loadBackup } from '../../parts/backup';
 import { balanceFields, BalanceStat, NegativeBalance } from '../../parts/money/balance';
 import { folders } from '../../parts/joint-actions/folders';
 import { loadOwnTasks } from '../../parts/tasks/own';
+import { loadProvisionalResults } from '../../parts/results/provisional';
 import { loadNextRounds, NextRounds } from '../../parts/rounds/next-rounds';
 import { loadAchievements } from './achievements';
 import { loadClusters } from './clusters';
@@ -73,6 +74,7 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
     <>
       <BackupWarning of={backup} />
       {unreached}
+      {await loadProvisionalResults(visit)}
       <FirstSteps steps={firstSteps} />
       <Stack>
         {achievements}

@@ -5,6 +5,7 @@ import { withHeader } from '../../parts/page-content';
 import { PeriodForm, readPeriod } from '../../parts/pickers/period';
 import { getStatus, recordColumns } from '../../parts/records/columns';
 import { loadRecords, mayRecord, type ListedRecord } from '../../parts/records/listed';
+import { loadProvisionalResults } from '../../parts/results/provisional';
 import type { Visit } from '../../visit';
 
 /** A longer list gets a search, filters and a choice of period. */
@@ -40,6 +41,7 @@ export const recordList: Page = async (visit) => {
   return withHeader(
     { title, actions },
     <>
+      {await loadProvisionalResults(visit)}
       {isLong && <PeriodForm />}
       <Table
         name={title}

@@ -49,6 +49,7 @@ function restate({ format }: Visit, record: Corrected, currency: string): Record
     purchaseFee: percent(record.purchaseFee),
     salesTax: percent(record.salesTax),
     isTurnover: record.isTurnover && 'true',
+    isEstimate: settlement === 'OUTSIDE' && !record.evidence && !record.comparisonEvidence && 'true',
     priceAlone: typed(record.priceAlone),
     evidence: cited(record.evidence),
     comparisonEvidence: cited(record.comparisonEvidence),

@@ -15,6 +15,7 @@ import { AnswerObjections, linkToCorrection, ObjectionFromPaper } from './object
 import { OwnPart } from './own-part';
 import { recordDocument, type Part, type RecordProps, type ShownRecord } from './query';
 import { Ending, Saving, WaitingRequest } from './standing';
+import { warnOfThirdPerson } from './third-person';
 import { EarlierVersions, Statement } from './versions';
 import { withQuery } from '../../address/with-query';
 
@@ -41,7 +42,7 @@ export async function recordPage(visit: MemberVisit, id: string): Promise<PageCo
     <>
       <Ending record={record} />
       {approvalCard}
-      {!firm && <Waiting of={{ id, dueSteps }} />}
+      {!firm && !request?.noApprover && <Waiting of={{ id, dueSteps }} />}
       {request && !approvalCard && <WaitingRequest of={request} />}
       {approvalCard ? (
         <FinishedStage title={t('recorded.page.present')} outcome={t(`recorded.status.${record.phase}`)}>
@@ -91,6 +92,7 @@ async function forOfficers(visit: MemberVisit, record: ShownRecord) {
   const takesObjections = mayRecord(visit) && phase === 'RECORDED';
   const needsAnswer = takesObjections && proposals.length === 0 && hasObjection(record);
   const statement = needsAnswer && (await loadCorrected(visit, record.id));
+  const warning = takesObjections ? await warnOfThirdPerson(visit, { withdraws: record.id }) : '';
   return (
     <>
       {statement && <AnswerObjections record={record} statement={statement} />}
@@ -109,12 +111,12 @@ async function forOfficers(visit: MemberVisit, record: ShownRecord) {
           label={visit.t('purchase.known.again')}
         />
       )}
-      {mayRecord(visit) && <CorrectOrWithdraw record={record} />}
+      {mayRecord(visit) && <CorrectOrWithdraw record={record} warning={warning} />}
     </>
   );
 }
 
-function CorrectOrWithdraw({ record }: RecordProps) {
+function CorrectOrWithdraw({ record, warning }: RecordProps & { readonly warning: string }) {
   const visit = useMemberVisit();
   const { t } = visit;
   const { id, phase, settlement, proposals } = record;
@@ -129,7 +131,7 @@ function CorrectOrWithdraw({ record }: RecordProps) {
       {proposals.length === 0 && maySend(record, 'withdrawRecordedAction') && (
         <MenuFormWithReason
           title={t('mend.withdraw')}
-          note={t('recorded.page.withdrawHelp', { settlement })}
+          note={`${t('recorded.page.withdrawHelp', { settlement })} ${warning}`.trim()}
           mutation="withdrawRecordedAction"
           values={{ recordId: id }}
           isDangerous

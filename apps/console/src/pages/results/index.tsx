@@ -8,6 +8,7 @@ import { withHeader } from '../../parts/page-content';
 import { describeSaving, hasEstimate, isOnlyEstimated } from '../../parts/results/estimate';
 import { Headline } from '../../parts/results/headline';
 import { findStartOfResults, lastTwelveMonths, periodBefore, type Period } from '../../parts/results/months';
+import { loadProvisionalResults } from '../../parts/results/provisional';
 import { joinWithDots } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
 import { followsClusters, keepsBooks, useMemberVisit, type MemberVisit, type Visit } from '../../visit';
@@ -57,6 +58,7 @@ export const results: Page = async (visit, part) => {
       note: joinWithDots(subject, kind && t(`results.kinds.${kind}`), period && describeDays(visit, period)),
     },
     <>
+      {await loadProvisionalResults(visit)}
       <Choice startOfResults={startOfResults} clusters={clusters} clusterId={cluster?.id} kind={kind} />
       {content ?? <Notice>{t(whyNoContent)}</Notice>}
     </>,

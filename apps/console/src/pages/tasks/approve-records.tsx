@@ -9,12 +9,15 @@ import { Warnings } from '../../parts/approvals/warnings';
 import { nameParty } from '../../parts/records/listed';
 import { askAboutRecord, listSimilarActions, RecordApprovalCard, SimilarActions } from '../../parts/records/request';
 import { listUses } from '../../parts/records/uses';
+import { linkToResultsOf } from '../../parts/results/provisional';
 import { joinWithDots } from '../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import { requestDocument, waitingRecordsDocument, type WaitingRecord } from './waiting-records.query';
 
 /** The API lists no more waiting records than this at once. */
-const mostListed = 50;
+const mostListed = 200;
+/** Each card takes a query. */
+const mostCards = 50;
 
 const isPlain = ({ recordedAction: record, evidence, comparisonEvidence, obstacle }: WaitingRecord): boolean =>
   record?.phase === 'WAITING' && record.settlement === 'OUTSIDE' && !evidence && !comparisonEvidence && !obstacle;
@@ -33,7 +36,9 @@ export async function loadRecordRequests(visit: MemberVisit): Promise<ApprovalRe
   const byProposer = groupBy(requests.filter(isPlain), ({ proposedBy }) => `by ${proposedBy?.id}`);
   const lists = Object.values(byProposer).filter((list) => list.length > 1);
   return [
-    ...(await flatMapAsync(difference(requests, lists.flat()), (request) => loadCard(visit, request))),
+    ...(await flatMapAsync(difference(requests, lists.flat()).slice(0, mostCards), (request) =>
+      loadCard(visit, request),
+    )),
     ...lists.map((list) => {
       const title = visit.t('recorded.askAboutList', { count: list.length });
       const card = <ApproveRecords all={list} title={title} mayHaveMore={requests.length === mostListed} />;
@@ -56,6 +61,8 @@ function ApproveRecords({ all: requests, title, mayHaveMore }: ListProps) {
     t('decision.from', { name: format.name(proposedBy), day: format.shortDay(proposedAt) }),
     t('recorded.page.listHelp', { hasWarning: String(requests.some(hasWarning)), mayHaveMore: String(mayHaveMore) }),
   );
+  const days = requests.flatMap(({ recordedAction }) => recordedAction?.happenedAt ?? []);
+  const nextPage = !mayHaveMore && { then: linkToResultsOf(visit, days) };
   return (
     <Table
       title={title}
@@ -67,7 +74,7 @@ function ApproveRecords({ all: requests, title, mayHaveMore }: ListProps) {
         value: ({ id }) => `proposalId=${id}&verdict=FOR`,
         isTicked: (request) => !hasWarning(request),
       }}
-      form={{ mutation: 'decide', done: t('approval.approvedSelected') }}
+      form={{ mutation: 'decide', done: t('approval.approvedSelected'), ...nextPage }}
       buttons={<Button look="primary">{t('approval.approveSelected')}</Button>}
       columns={{
         title: {

@@ -3,11 +3,11 @@ import { warningFields } from '../../parts/approvals/warnings';
 import { moneyFields } from '../../parts/joint-actions/summary';
 import { recordRequestFields } from '../../parts/records/request';
 
-/** What the table of records shows. It does without `changes`, which are slow for 50 records. */
+/** What the table of records shows. It does without `changes`, which are slow for so many records. */
 export const waitingRecordsDocument = graphql(
   `
     query WaitingRecords {
-      proposals(aboutRecords: true) {
+      proposals(aboutRecords: true, allRecords: true) {
         id
         mutation
         proposedAt

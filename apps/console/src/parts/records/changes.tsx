@@ -29,13 +29,24 @@ function withFormLabels({ t }: MemberVisit, changes: readonly Change[]): Change[
   });
 }
 
+/** The line about the proof says that a saving is estimated. A sale owes just the tax on its invoice. */
+function withoutRepeats(changes: readonly Change[]): Change[] {
+  const listAmounts = (name: string) =>
+    changes.filter(({ field }) => field === name).flatMap(({ before, after }) => [before[0]?.money, after[0]?.money]);
+  const isSale = getNewValue(changes, 'kind')[0]?.text === 'SALE';
+  const repeatsTax = isSale && isEqual(listAmounts('tax'), listAmounts('taxOwed'));
+  return changes.filter(({ field }) => field !== 'isEstimate' && !(repeatsTax && field === 'taxOwed'));
+}
+
 /** Orders the changes, and leaves out those that the heading states or that go without saying. */
 export function withOrderedChanges(visit: MemberVisit, request: Proposal): Proposal {
   const [amount, total] = ['amount', 'total'].map((field) => getNewValue(request.changes ?? [], field)[0]?.money);
   const obvious = ['command', 'title', isEqual(amount, total) && 'amount', !uses(visit, 'clusters') && 'clusterId'];
-  const changes = request.changes?.filter(
-    ({ field, before, after }) => !obvious.includes(field) || (before.length > 0 && !isEqual(before, after)),
-  );
+  const changes =
+    request.changes &&
+    withoutRepeats(request.changes).filter(
+      ({ field, before, after }) => !obvious.includes(field) || (before.length > 0 && !isEqual(before, after)),
+    );
   if (!changes) return request;
   const placeOf = (field: string) => (fieldOrder.includes(field) ? fieldOrder.indexOf(field) : fieldOrder.length);
   return { ...request, changes: withFormLabels(visit, sortBy(changes, [({ field }) => placeOf(field)])) };

@@ -23,6 +23,7 @@ export const recordRequestFields = graphql(
         }
         officersNeeded
         needsImpartialApproval
+        willNeedImpartialApproval
       }
       recordedAction {
         id
@@ -84,15 +85,16 @@ export function SimilarActions({ of: request }: { readonly of: WithRecord }) {
 /** Says who has approved, and why that is not enough. It shows nothing where one approval will do. */
 export function ApprovalsSoFar({ of: { recordApproval } }: RequestProps) {
   const { t, format } = useMemberVisit();
-  const { approvers = [], officersNeeded: count = 0, needsImpartialApproval } = recordApproval ?? {};
-  if (approvers.length === 0 && count <= 1) return null;
+  const { approvers = [], officersNeeded: count = 0 } = recordApproval ?? {};
+  const needsThird = recordApproval?.needsImpartialApproval || recordApproval?.willNeedImpartialApproval;
+  if (approvers.length === 0 && count <= 1 && !needsThird) return null;
   const names = format.list(approvers.map(format.name));
   return (
     <Checks
       of={[
         names && { tone: 'good', text: t('recorded.page.approvedBy', { names }) },
         count > 0 && { tone: 'wait', text: t('recorded.page.officersNeeded', { count }) },
-        needsImpartialApproval && { tone: 'wait', text: t('recorded.page.needsImpartial') },
+        needsThird && { tone: 'wait', text: t('recorded.page.needsImpartial') },
       ]}
     />
   );

@@ -1,7 +1,7 @@
 // Says what each member's part in a record counts for. Both `facts.ts` and `results.ts` start from this.
 import { uniq } from 'es-toolkit';
 import { gatePrice, type AmountAlone, type EnterpriseId, type Instant } from '@jointly/kernel';
-import type { RecordedActionEvent, RecordPart, RecordVersion } from './events';
+import type { RecordedActionEvent, RecordPart, CountedVersion } from './events';
 import { findCurrentVersion, findPart, type RecordedAction, type RecordedActionState } from './state';
 
 const bases = { PURCHASE: 'STANDALONE', SALE: gatePrice, CAMPAIGN: 'STANDALONE', MACHINE: 'HIRE_RATE' };
@@ -18,12 +18,12 @@ export function listChangedMembers(before: RecordedActionState, { data }: Record
 }
 
 /** Lists the days on which a member took part. There are none while it objects. */
-export function listDays(version: RecordVersion | undefined, member: EnterpriseId): Instant[] {
+export function listDays(version: CountedVersion | undefined, member: EnterpriseId): Instant[] {
   if (!version || !isCounted(findPart(version, member))) return [];
   return version.rows.filter((row) => row.enterpriseId === member).map(({ usedAt }) => usedAt ?? version.happenedAt);
 }
 
-export function findBaseline({ kind, isHard }: RecordVersion, part: RecordPart): AmountAlone | undefined {
+export function findBaseline({ kind, isHard }: CountedVersion, part: RecordPart): AmountAlone | undefined {
   if (!part.alone || !isCounted(part)) return undefined;
   return { basis: bases[kind], class: isHard ? 'HARD' : 'SOFT', minor: part.alone.minor };
 }

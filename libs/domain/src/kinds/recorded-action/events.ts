@@ -120,5 +120,11 @@ export const RecordedActionConfirmed = defineEvent(
 
 export type RecordedActionEvent = EventOf<typeof import('./events')>;
 
+/** The fields of a version from which its results follow. A version that waits has them too. */
+export type CountedVersion = Pick<
+  RecordVersion,
+  'recordId' | 'kind' | 'happenedAt' | 'settlement' | 'rows' | 'total' | 'tax' | 'commission' | 'isHard' | 'parts'
+>;
+
 /** An approved version of a record. */
 export type RecordVersion = DataOfType<RecordedActionEvent, 'JointActionRecorded'>;

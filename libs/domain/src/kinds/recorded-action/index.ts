@@ -15,13 +15,20 @@ export { readRecordCurrency } from './proposals';
 export * from './proof';
 export * from './recording';
 export { refusal as recordRefusal } from './refusals';
+export { foreseeRecordResults } from './results';
 export { calculateRecordShares, recordShareFields, type RecordShare } from './shares';
 export { keepOddCents } from './sharing';
 export { withApproval as withRecordApproval, type RecordedAction, type RecordedActionState } from './state';
 export * from './statement';
 export { calculateRecordTotal } from './totals';
 export { listTransferChanges } from './transfers';
-export { findFirmsIn, findMissingApprovals, findWaitingRecord } from './waiting';
+export {
+  countApprovalsNeeded,
+  findFirmsIn,
+  findMissingApprovals,
+  findWaitingRecord,
+  foreseesThirdPerson,
+} from './waiting';
 
 /** A joint action that two officers recorded after it had happened. It contains no promise. */
 export const recordedAction: Aggregate<RecordedActionState, RecordedActionEvent> = {

@@ -34,6 +34,7 @@ import { lookUpFirms, lookUpMembers, needsApprovals } from './approvals';
 import { billingRefusal, buildPostings, markErased } from './billing';
 import { ageRefusal, datesRefusal } from './dates';
 import type { RecordedActionEvent } from './events';
+import { estimateRefusal } from './estimates';
 import { recordFiguresRefusal } from './figures';
 import { listConcernedMembers } from './interests';
 import { judgeRecordProof } from './proof';
@@ -71,7 +72,9 @@ const isNewOrCorrection: RecordPolicy = ({ data, actor }, state) => {
     if (!keepsKind) return inputRefusal('kind', 'must stay the same. Withdraw the record, and enter the right one');
     return noOtherChangeWaits(state, 'RecordJointAction', actor);
   }
-  const statementIn = (input: object) => pick(input as Record<string, unknown>, Object.keys(recordStatementFields));
+  // An entry that is sent again with a paper is no longer marked as an estimate.
+  const comparedFields = Object.keys(omit(recordStatementFields, ['isEstimate']));
+  const statementIn = (input: object) => pick(input as Record<string, unknown>, comparedFields);
   const isOnlyEntry = Object.values(state.changes ?? {}).every(
     ({ by, said }) => by === actor && isEqual(statementIn(said), statementIn(data)),
   );
@@ -101,6 +104,7 @@ const isValidStatement: RecordPolicy = ({ association, data, now }, state, known
   return (
     (keepsItsDay ? undefined : ageRefusal(data.happenedAt, now, timeZone)) ??
     recordFiguresRefusal(data, currency) ??
+    estimateRefusal(data) ??
     datesRefusal(data, now, timeZone) ??
     billingRefusal(association, { before: findCurrentVersion(state), after: data, currency }, known)
   );

@@ -1,10 +1,18 @@
 // Translates a record into the facts behind results. Each change states the members' parts anew, so an earlier version
 // leaves nothing behind. Write-offs and disputes of its bills follow from the accounts.
-import { compact, isEqual } from 'es-toolkit';
-import { noProceeds, orThrow, type EnterpriseId, type ResultFact, type SaleProceeds } from '@jointly/kernel';
+import { compact, isEqual, sumBy } from 'es-toolkit';
+import {
+  noProceeds,
+  orThrow,
+  type ActionRef,
+  type EnterpriseId,
+  type Instant,
+  type ResultFact,
+  type SaleProceeds,
+} from '@jointly/kernel';
 import type { ResultTable } from '../../framework/fact-table';
 import { actionOf, findBaseline, isCounted, listChangedMembers, listDays, onEachChange } from './counted-parts';
-import type { RecordedActionEvent, RecordVersion } from './events';
+import type { RecordedActionEvent, CountedVersion } from './events';
 import { findCurrentVersion, findPart, type RecordedAction, type RecordedActionState } from './state';
 
 export const recordResults: ResultTable<RecordedActionState, RecordedActionEvent> = onEachChange(stateResults);
@@ -12,18 +20,42 @@ export const recordResults: ResultTable<RecordedActionState, RecordedActionEvent
 function stateResults(before: RecordedActionState, event: RecordedActionEvent, record: RecordedAction): ResultFact[] {
   const action = actionOf(record);
   const { happenedAt: at } = orThrow(record.current ?? findCurrentVersion(before), 'a version of the record');
-  const facts = listChangedMembers(before, event).flatMap((enterprise): ResultFact[] => [
-    { fact: 'tookPart', action, enterprise, times: listDays(record.current, enterprise) },
-    { fact: 'compared', action, enterprise, at, ...compareBill(record.current, enterprise) },
-  ]);
+  const facts = listChangedMembers(before, event).flatMap((enterprise) =>
+    statePart(record.current, { action, enterprise }, at),
+  );
   const proceeds = describeProceeds(record.current);
   if (!isEqual(proceeds, describeProceeds(findCurrentVersion(before))))
     facts.push({ fact: 'proceeds', action, at, ...proceeds });
   return event.type === 'JointActionRecorded' ? [{ fact: 'happened', action, at }, ...facts] : facts;
 }
 
+const statePart = (
+  version: CountedVersion | undefined,
+  place: { readonly action: ActionRef; readonly enterprise: EnterpriseId },
+  at: Instant,
+): ResultFact[] => [
+  { fact: 'tookPart', ...place, times: listDays(version, place.enterprise) },
+  { fact: 'compared', ...place, at, ...compareBill(version, place.enterprise) },
+];
+
+/** Lists the facts behind the savings and participation that a new record will have just after its approval. */
+export function foreseeRecordResults(version: CountedVersion): ResultFact[] {
+  const { happenedAt: at, parts, total } = version;
+  const action = actionOf(version);
+  const proceeds = describeProceeds(version);
+  const owedByBuyer = proceeds === noProceeds ? 0 : total.minor;
+  return [
+    { fact: 'happened', action, at },
+    ...parts.flatMap(({ enterpriseId: enterprise }) => statePart(version, { action, enterprise }, at)),
+    { fact: 'proceeds', action, at, ...proceeds },
+    // The accounts will state these two for a billed record.
+    { fact: 'borne', action, at, id: 'fee', minor: -sumBy(parts, ({ fee }) => fee?.minor ?? 0) },
+    { fact: 'owedByBuyer', action, id: 'invoice', open: owedByBuyer, lost: 0 },
+  ];
+}
+
 /** A billed sale credits the whole price to its sellers at once, before the buyer has paid. */
-function describeProceeds(version: RecordVersion | undefined): SaleProceeds {
+function describeProceeds(version: CountedVersion | undefined): SaleProceeds {
   if (version?.kind !== 'SALE' || version.settlement !== 'BILLED') return noProceeds;
   const tax = version.tax?.minor ?? 0;
   const price = version.total.minor - tax;
@@ -38,7 +70,7 @@ function describeProceeds(version: RecordVersion | undefined): SaleProceeds {
 const noBill = { bill: 0, compared: 0, baselines: [] };
 
 /** The posted bill of a member that objects stays, and counts like one for things without a baseline. */
-function compareBill(version: RecordVersion | undefined, member: EnterpriseId) {
+function compareBill(version: CountedVersion | undefined, member: EnterpriseId) {
   const part = findPart(version, member);
   if (!version || !part) return noBill;
   const isSettledOutside = version.settlement === 'OUTSIDE';

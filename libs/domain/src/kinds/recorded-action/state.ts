@@ -29,8 +29,10 @@ export type RecordedActionState = Absent | RecordedAction;
 export const findCurrentVersion = (state: RecordedActionState): RecordVersion | undefined =>
   state.status === 'ABSENT' ? undefined : state.current;
 
-export const findPart = (version: RecordVersion | undefined, member: EnterpriseId): RecordPart | undefined =>
-  version?.parts.find(({ enterpriseId }) => enterpriseId === member);
+export const findPart = (
+  version: Pick<RecordVersion, 'parts'> | undefined,
+  member: EnterpriseId,
+): RecordPart | undefined => version?.parts.find(({ enterpriseId }) => enterpriseId === member);
 
 export const withApproval = (record: RecordedAction, approver: PersonId): RecordedAction => ({
   ...record,

@@ -95,6 +95,10 @@ export const recordStatementFields = {
     'The day that decides who gets an odd cent, if it is not `happenedAt`. A correction always keeps that of the version that counts.',
   ),
   settlement: settlementSchema,
+  isEstimate: optional(
+    Type.Boolean(),
+    'Marks a record without bills and papers. Two officers are then enough, whatever stake their firms have, unless it replaces a version with bills or papers. A correction has to say it again.',
+  ),
   rows: described(
     nonEmptyListSchema(rowSchema, maxRecordRows),
     'One row for each member that took part. A member can have one for each rate of tax or, for a machine, for each day.',

@@ -1,9 +1,10 @@
 // Says which approvals a record, its correction or its withdrawal still needs. Usually one other officer is enough.
 // - A billed record above the limit for direct awards needs as many approvals as an award.
-// - If the officers have a stake of their own, somebody without a stake must approve too.
+// - If the officers have a stake of their own, somebody without a stake must approve too, except for an estimate.
 import type { EnterpriseId, PersonId } from '@jointly/kernel';
 import type { ActiveAssociation } from '../../party-states/association/state';
 import { everMandated, type EnterpriseState } from '../../party-states/enterprise/state';
+import { changesOnlyEstimate } from './estimates';
 import { isSingledOut, listConcernedMembers } from './interests';
 import type { RecordedActionState } from './state';
 import type { RecordChange, RecordStatement } from './statement';
@@ -17,28 +18,35 @@ export function findFirmsIn(change: RecordChange, stateOf: (id: EnterpriseId) =>
   return (person) => ids.filter((id) => everMandated(stateOf(id) ?? { status: 'ABSENT' }, person));
 }
 
+export function countApprovalsNeeded({ after, currency }: RecordChange, { rules }: Pick<ActiveAssociation, 'rules'>) {
+  const isLikeAward =
+    after?.settlement === 'BILLED' && calculateRecordTotal(after, currency).minor > rules.directAwardLimit.minor;
+  return isLikeAward ? rules.awardApprovals : 1;
+}
+
 /** Describes the change that waits in a record. Undefined if none waits. */
-export function findWaitingRecord(state: RecordedActionState, { currency, rules }: ActiveAssociation) {
+export function findWaitingRecord(state: RecordedActionState, association: ActiveAssociation) {
   if (state.status === 'ABSENT') return undefined;
   const [proposal] = Object.values(state.changes ?? {});
   if (!proposal) return undefined;
   const after = 'rows' in proposal.said ? (proposal.said as RecordStatement) : undefined;
-  const isLikeAward =
-    after?.settlement === 'BILLED' && calculateRecordTotal(after, currency).minor > rules.directAwardLimit.minor;
-  const change: RecordChange = { before: state.current, after, currency };
-  return { change, proposal, approvedBy: state.approvedBy, approvalsNeeded: isLikeAward ? rules.awardApprovals : 1 };
+  const change: RecordChange = { before: state.current, after, currency: association.currency };
+  return { change, proposal, approvedBy: state.approvedBy, approvalsNeeded: countApprovalsNeeded(change, association) };
 }
 export type WaitingRecord = NonNullable<ReturnType<typeof findWaitingRecord>>;
 
+type Decision = Pick<WaitingRecord, 'change' | 'approvedBy'> & { readonly proposal: { readonly by: PersonId } };
+
 /** Whether the person's firm is singled out, or is also the firm of the proposer or of another approver. */
-export function hasStake(person: PersonId, { change, proposal, approvedBy }: WaitingRecord, firmsOf: FirmsOf): boolean {
+export function hasStake(person: PersonId, { change, proposal, approvedBy }: Decision, firmsOf: FirmsOf): boolean {
   const firmsOfOthers = [proposal.by, ...approvedBy].filter((decider) => decider !== person).flatMap(firmsOf);
   return firmsOf(person).some((firm) => firmsOfOthers.includes(firm) || isSingledOut(firm, change));
 }
 
 /** An ordinary row is no obstacle for a third person, since all members may have taken part. */
-function lacksImpartialApproval(waiting: WaitingRecord, firmsOf: FirmsOf): boolean {
+function lacksImpartialApproval(waiting: Decision, firmsOf: FirmsOf): boolean {
   const { change, proposal, approvedBy } = waiting;
+  if (changesOnlyEstimate(change)) return false;
   if (approvedBy.length === 0 || approvedBy.some((approver) => firmsOf(approver).length === 0)) return false;
   if (approvedBy.length > 1) return approvedBy.every((approver) => hasStake(approver, waiting, firmsOf));
   const doBothSell = change.after?.kind === 'SALE' && firmsOf(proposal.by).length > 0;
@@ -49,4 +57,17 @@ export function findMissingApprovals(waiting: WaitingRecord, firmsOf: FirmsOf) {
   const officersNeeded = Math.max(0, waiting.approvalsNeeded - waiting.approvedBy.length);
   const needsImpartialApproval = lacksImpartialApproval(waiting, firmsOf);
   return { officersNeeded, needsImpartialApproval, isComplete: officersNeeded === 0 && !needsImpartialApproval };
+}
+
+/** Whether somebody impartial will have to follow, whichever of the other officers approves this person's change. */
+export function foreseesThirdPerson(
+  change: RecordChange,
+  by: PersonId,
+  officers: readonly PersonId[],
+  firmsOf: FirmsOf,
+): boolean {
+  const others = officers.filter((officer) => officer !== by);
+  const isNotEnough = (officer: PersonId) =>
+    lacksImpartialApproval({ change, proposal: { by }, approvedBy: [officer] }, firmsOf);
+  return others.length > 0 && others.every(isNotEnough);
 }

@@ -1,5 +1,6 @@
 // Imports a spreadsheet of past actions. Each action is one command, so it is entered wholly or not at all.
 import { setImmediate as letOthersGo } from 'node:timers/promises';
+import { Type } from '@sinclair/typebox';
 import { chunk } from 'es-toolkit';
 import { objectSchema, RecordJointAction, refusal, roundRefusal as listRefusal } from '@jointly/domain';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
@@ -25,6 +26,7 @@ const limits = `${pastActionLimits.rows} rows, and ${pastActionLimits.figures} f
 const input = objectSchema({
   ...listContentFields('In place of `text`: an .xlsx, .xls, .ods or .csv file of 7 MB at most, as Base64.'),
   choices: optional(listChoicesSchema, 'What the person says about columns, cells and names. See `pastActionList`.'),
+  isEstimate: optional(Type.Boolean(), 'Marks each record with `isEstimate`, so that none needs a third person.'),
 });
 
 const tooLong = (field: string) => inputRefusal(field, `must have at most ${limits}. Import the list in parts`);

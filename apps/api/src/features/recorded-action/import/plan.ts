@@ -77,7 +77,8 @@ export async function planImport(viewer: Viewer, list: SentList, models: ReadMod
 
   const actions: PlannedAction[] = [];
   for (const listed of reading.summary ?? []) {
-    const asNew = planAsNew(listed, await completeRecord(toRecord(listed), models));
+    const sent = { ...toRecord(listed), ...(list.isEstimate && { isEstimate: true }) };
+    const asNew = planAsNew(listed, await completeRecord(sent, models));
     const record = findRecord(asNew.recordId, asNew.input);
     const action = record ? planBesideRecord(asNew, record, list) : asNew;
     actions.push(action.isSent ? { ...action, refusal: await findRefusal(action) } : action);

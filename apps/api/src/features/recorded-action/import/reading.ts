@@ -12,6 +12,7 @@ export interface SentList {
   readonly text?: string | null;
   readonly file?: string | null;
   readonly choices?: ListChoices;
+  readonly isEstimate?: boolean;
 }
 
 /** Former members are known too, since they may have taken part before they left. @throws UnreadableTable */

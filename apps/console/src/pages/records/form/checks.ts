@@ -93,14 +93,22 @@ const requireDateOfComparison: Check = (request) => {
   return isUndated ? refuse('COMPARISON_NEEDS_DATE', 'comparedAt') : request;
 };
 
+const hasPaper = (request: FormData, name: string): boolean =>
+  request.has(`${name}.uri`) || listAttached(request, name).length > 0;
+
+const markEstimate: Check = (request) => {
+  const hasPapers = hasPaper(request, 'evidence') || hasPaper(request, 'comparisonEvidence');
+  if (request.get('settlement') === 'OUTSIDE' && !hasPapers) request.set('isEstimate', 'true');
+  return request;
+};
+
 /** The API refuses the same, but in the words of its fields. */
 const explainBilling: Check = (request) => {
   if (request.get('settlement') !== 'BILLED')
     return request.get('commission.amount') ? refuse('COMMISSION_NEEDS_BILL', 'commission.amount') : request;
   if (request.get('machineId')) return refuse('BILL_ON_MACHINE_PAGE', 'settlement');
   if (!request.has('supplierId')) return refuse('BILL_NEEDS_PARTY', 'partyName');
-  const hasPaper = request.has('evidence.uri') || listAttached(request, 'evidence').length > 0;
-  return hasPaper ? request : refuse('BILL_NEEDS_PAPER', 'evidence');
+  return hasPaper(request, 'evidence') ? request : refuse('BILL_NEEDS_PAPER', 'evidence');
 };
 
 /** Other forms send the mutation's own fields, and pass unchanged. */
@@ -111,6 +119,7 @@ export const recordChecks = [
   citingEarlierPaper('comparisonEvidence'),
   requireDateOfComparison,
   explainBilling,
+  markEstimate,
 ].map(
   (check): Check =>
     (form, visit) =>

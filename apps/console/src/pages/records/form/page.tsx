@@ -81,6 +81,9 @@ function RecordForm({ outputs, ...parts }: PartProps & { readonly outputs: Outpu
       <MoneyChoice {...parts} />
       <NameList id="members" names={choices.members} />
       <NameList id="suppliers" names={choices.suppliers} />
+      <output id="third-person" class="notice wait">
+        {outputs['third-person']}
+      </output>
       <Row>
         <Button look="primary">{t('common.sendForApproval')}</Button>
       </Row>

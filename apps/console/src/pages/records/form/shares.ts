@@ -9,6 +9,7 @@ import { askAboutGaps } from '../../../parts/prices-alone/gaps';
 import { countDecimals } from '../../../texts/decimals';
 import type { Money } from '../../../texts/formatter';
 import { QueryFailed, type MemberVisit } from '../../../visit';
+import { warnOfThirdPerson } from '../third-person';
 import {
   hasFigures,
   listUnsentFields,
@@ -119,9 +120,22 @@ const sumAmounts = (amounts: readonly (Money | null)[]) =>
 export type Outputs = Readonly<Record<string, string>>;
 
 export async function loadOutputs(visit: MemberVisit, form: FormData): Promise<Outputs> {
-  const { t, format } = visit;
+  const calculated = await loadShares(visit, form);
+  const partyMember = readText(form, 'partyMember').trim();
+  const warning = await warnOfThirdPerson(visit, {
+    figures: calculated.shares.length > 0 ? readFigures(visit, form, calculated.rows).figures : null,
+    settlement: form.get('settlement') === 'BILLED' ? 'BILLED' : 'OUTSIDE',
+    partyName: readText(form, 'partyName'),
+    partyMemberId: (partyMember && (await loadMemberNames(visit)).members.findId(partyMember)) || null,
+    corrects: readText(form, 'corrects') || null,
+  }).catch(ignoreRefusedQuery);
+  return { ...describeShares(visit, form, calculated), ...(warning && { 'third-person': warning }) };
+}
+
+type Calculated = Awaited<ReturnType<typeof loadShares>>;
+
+function describeShares({ t, format }: MemberVisit, form: FormData, { rows, doubts, shares }: Calculated): Outputs {
   const kind = readKind(form);
-  const { rows, doubts, shares } = await loadShares(visit, form);
   if (doubts[0]) return { shares: format.refusal(doubts[0]) };
   if (shares.length === 0) return rows.some(hasFigures) ? { shares: t('recorded.form.notCalculated') } : {};
   const describe = (parts: typeof shares, write: (money: Money) => string, of: 'one' | 'all') => {

@@ -60,8 +60,9 @@ function ImportPreview(preview: Preview) {
       then={linkTo('recorded')}
       done={t('recorded.import.done', { count })}
     >
-      <Hidden values={{ 'notice.waiting': t('recorded.import.done', { count }) }} />
+      <Hidden values={{ isEstimate: 'true', 'notice.waiting': t('recorded.import.done', { count }) }} />
       <p>{t(isEmpty ? 'recorded.import.empty' : 'recorded.import.effect')}</p>
+      {count > 0 && <p>{t('recorded.import.oneApproval')}</p>}
       {keptCount > 0 && <p>{t('recorded.import.kept', { count: keptCount })}</p>}
       {similarCount > 0 && <Notice tone="wait">{t('recorded.import.similarCount', { count: similarCount })}</Notice>}
       {showsNoSaving && <Notice tone="wait">{t('recorded.import.noComparison')}</Notice>}

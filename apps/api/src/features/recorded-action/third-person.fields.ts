@@ -1,0 +1,104 @@
+// Tells a form beforehand whether two officers will be enough for a record, its correction or its withdrawal.
+import { ID } from '@nestjs/graphql';
+import { Value } from '@sinclair/typebox/value';
+import { mapAsync, without } from 'es-toolkit';
+import {
+  countApprovalsNeeded,
+  findFirmsIn,
+  foreseesThirdPerson,
+  recordFiguresRefusal,
+  recordStatementFields,
+  type RecordChange,
+  type RecordStatement,
+} from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { enumSchema, ifSet, type EnterpriseId } from '@jointly/kernel';
+import { directory, recordedActions } from '@jointly/read-models';
+import { OptionalArg } from '../../core/fields/arg-decorators';
+import { defineField } from '../../core/fields/define-field';
+import { domainData, nestedInputType } from '../../core/graphql/types/input';
+import { forbidden } from '../../core/http/fault';
+import { loadRecordedAction, requireAssociation } from '../../core/queries/states';
+import type { Viewer } from '../../core/rights/viewer';
+import { loadConcernedMembers } from '../proposals/record-changes';
+import { completeRecord } from './record.mutations';
+import { figuresSchema } from './shares.fields';
+
+const needSchema = enumSchema('RecordThirdPerson', 'Whether a record needs more people than two officers.', {
+  NOT_NEEDED: 'One other officer is enough.',
+  POSSIBLE: 'The figures are incomplete, and all other coordinators and treasurers act for members.',
+  UNLESS_ESTIMATE: 'The officers’ firms have a stake. A record with `isEstimate` would need no third person.',
+  NEEDED: 'The officers’ firms have a stake, and the version that counts is no estimate.',
+  ABOVE_LIMIT: 'It bills more than `directAwardLimit`, and needs as many approvals as an award.',
+});
+
+class PlannedRecordArgs {
+  @OptionalArg(nestedInputType(figuresSchema, 'figures'), 'The figures of the action, once they are known.')
+  figures?: object | null;
+
+  @OptionalArg(recordStatementFields.settlement, 'Absent for OUTSIDE.')
+  settlement?: RecordStatement['settlement'] | null;
+
+  @OptionalArg(String, 'The name of the supplier or buyer, whether it is registered or not.')
+  partyName?: string | null;
+
+  @OptionalArg(ID, 'The member that was itself the supplier or the buyer.')
+  partyMemberId?: EnterpriseId | null;
+
+  @OptionalArg(ID, 'The record that would be corrected.')
+  corrects?: string | null;
+
+  @OptionalArg(ID, 'In place of all other arguments: the record that would be withdrawn.')
+  withdraws?: string | null;
+}
+
+async function loadVersion(id: string | null | undefined, models: ReadModels) {
+  const [record] = id ? await models.recordedActions.recordsById([id]) : [];
+  const state = record && (await loadRecordedAction(record.id, models));
+  return state?.status === 'ENTERED' ? state.current : undefined;
+}
+
+/** Undefined while the figures would be refused. */
+async function readChange(args: PlannedRecordArgs, models: ReadModels): Promise<RecordChange | undefined> {
+  const { currency } = await requireAssociation(models);
+  const before = await loadVersion(args.withdraws ?? args.corrects, models);
+  if (args.withdraws) return { before, after: undefined, currency };
+  const figures: unknown = args.figures && domainData(figuresSchema, args.figures);
+  if (!Value.Check(figuresSchema, figures)) return undefined;
+  const [partyMember] = args.partyMemberId ? await models.directory.enterprisesById([args.partyMemberId]) : [];
+  const party = ifSet({
+    partyName: args.partyName ?? undefined,
+    partyMemberId: partyMember?.id as EnterpriseId | undefined,
+  });
+  // No stake depends on the title, the cluster or the supplier's id.
+  const stated = { ...figures, ...party, title: '', clusterId: '', settlement: args.settlement ?? 'OUTSIDE' };
+  const after = { ...(await completeRecord(stated, models)), supplierId: 'supplier_any' };
+  return recordFiguresRefusal(after, currency) ? undefined : { before, after, currency };
+}
+
+async function haveOthersFirms({ bookkeepers, person }: Viewer, models: ReadModels): Promise<boolean> {
+  const mandates = await mapAsync(without(bookkeepers, person), (other) => models.directory.mandatesOfPerson(other));
+  return mandates.length > 0 && mandates.every(({ length }) => length > 0);
+}
+
+export const recordThirdPerson = defineField('Query', 'recordThirdPerson', {
+  description:
+    'Whether the viewer’s `recordJointAction` or `withdrawRecordedAction` would need a third person. It saves nothing. For coordinators and treasurers.',
+  type: needSchema,
+  args: PlannedRecordArgs,
+  cost: 100,
+  waitsFor: [directory, recordedActions],
+  async answer(viewer, args, models) {
+    if (!viewer.isCoordinatorOrTreasurer) throw forbidden('Only coordinators and treasurers can record past actions.');
+    const change = await readChange(args, models);
+    if (!change) return (await haveOthersFirms(viewer, models)) ? 'POSSIBLE' : 'NOT_NEEDED';
+    if (countApprovalsNeeded(change, viewer) > 1) return 'ABOVE_LIMIT';
+    const firmsOf = findFirmsIn(change, await loadConcernedMembers(change, models));
+    const needsThird = (after: RecordChange['after']) =>
+      foreseesThirdPerson({ ...change, after }, viewer.person, viewer.bookkeepers, firmsOf);
+    if (!needsThird(change.after)) return 'NOT_NEEDED';
+    return needsThird(change.after && { ...change.after, settlement: 'OUTSIDE', isEstimate: true })
+      ? 'NEEDED'
+      : 'UNLESS_ESTIMATE';
+  },
+});

@@ -1,0 +1,77 @@
+// Provisional results: what the records that wait for approval will add to `results`, and whom they wait for.
+import { Type } from '@sinclair/typebox';
+import { flatMapAsync, uniqBy } from 'es-toolkit';
+import { findMissingApprovals, personIdSchema } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { daysBefore, described, idsOf, instantSchema, moneySchema, nullable, type PersonId } from '@jointly/kernel';
+import { defineDocument, recordedActions, type RecordedActionDocument } from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+import { forbidden } from '../../core/http/fault';
+import { requireAssociation } from '../../core/queries/states';
+import type { Viewer } from '../../core/rights/viewer';
+import { loadWaitingRecord } from '../proposals/record-changes';
+import { whoMayDecide } from '../proposals/who-may-decide.fields';
+
+/** Finding a record's approvers runs the rules for each officer. */
+const mostChecked = 10;
+const recentDays = 30;
+
+const approvalShape = defineDocument('AwaitedApproval', 'An approval for which one or more records wait.', {
+  personIds: described(Type.Array(personIdSchema), 'Any one of these people can give it.'),
+  isLast: described(Type.Boolean(), 'False if a further approval has to follow, whichever of them gives it.'),
+});
+
+const shape = defineDocument('WaitingResults', 'What the records that wait for approval will add to `results`.', {
+  saved: described(
+    moneySchema,
+    'The saving that papers prove. That of a sale also needs an approver who sold nothing.',
+  ),
+  softSaved: described(moneySchema, 'The estimated saving.'),
+  memberCount: described(Type.Integer(), 'How many members took part.'),
+  actions: described(Type.Integer(), 'How many records wait.'),
+  firstHappenedAt: nullable(instantSchema, 'The day of the oldest of these actions. Null if none waits.'),
+  lastHappenedAt: nullable(instantSchema, 'The day of the latest. Null if none waits.'),
+  approvals: described(Type.Array(approvalShape), `The next approvals, ${mostChecked} at most.`),
+  newlyCountedStartsAt: nullable(
+    instantSchema,
+    `The day of the oldest action that was approved in the last ${recentDays} days. A period of \`results\` has to begin by then to show all that waited. Null without one.`,
+  ),
+});
+
+async function findNextApproval({ id }: RecordedActionDocument, viewer: Viewer, models: ReadModels) {
+  const [proposal] = (await models.proposals.open({ first: 1 }, id)).entries;
+  const waiting = proposal && (await loadWaitingRecord(proposal, viewer, models));
+  if (!waiting) return [];
+  const personIds = idsOf(await whoMayDecide.answer(viewer, proposal, models)) as PersonId[];
+  const completes = (person: PersonId) =>
+    findMissingApprovals({ ...waiting, approvedBy: [...waiting.approvedBy, person] }, waiting.firmsOf).isComplete;
+  const isLast = personIds.some(completes);
+  return [{ personIds: isLast ? personIds.filter(completes) : personIds, isLast }];
+}
+
+/** One person's estimates in a cluster have the same approvers. */
+const findGroup = ({ id, isEstimate, enteredById, clusterId }: RecordedActionDocument): string =>
+  isEstimate ? `${enteredById} ${clusterId}` : id;
+
+export const waitingResults = defineField('Query', 'waitingResults', {
+  description:
+    'Provisional results, for coordinators and treasurers: the new records that wait for approval, without corrections. `results`, reports and statements never include them. A billed sale gains nothing until its buyer pays.',
+  type: shape,
+  cost: 500,
+  waitsFor: [recordedActions, ...whoMayDecide.waitsFor],
+  async answer(viewer, _args, models) {
+    if (!viewer.isCoordinatorOrTreasurer)
+      throw forbidden('Only coordinators and treasurers can see provisional results.');
+    const { records, figures } = await models.recordedActions.waiting(await requireAssociation(models));
+    const days = records.map(({ happenedAt }) => happenedAt).sort();
+    const checked = uniqBy(records, findGroup).slice(0, mostChecked);
+    const firstRecentDay = daysBefore(models.clock.now(), recentDays).slice(0, 10);
+    return {
+      ...figures,
+      firstHappenedAt: days[0] ?? null,
+      lastHappenedAt: days.at(-1) ?? null,
+      approvals: await flatMapAsync(checked, (record) => findNextApproval(record, viewer, models)),
+      newlyCountedStartsAt: await models.recordedActions.oldestApprovedFrom(firstRecentDay),
+    };
+  },
+});

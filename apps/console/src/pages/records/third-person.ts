@@ -1,0 +1,31 @@
+import type { VariablesOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { unlessWithheld } from '../../api/withheld';
+import type { MemberVisit } from '../../visit';
+
+const document = graphql(`
+  query RecordThirdPerson(
+    $figures: RecordFiguresInput
+    $settlement: RecordSettlement
+    $partyName: String
+    $partyMemberId: ID
+    $corrects: ID
+    $withdraws: ID
+  ) {
+    recordThirdPerson(
+      figures: $figures
+      settlement: $settlement
+      partyName: $partyName
+      partyMemberId: $partyMemberId
+      corrects: $corrects
+      withdraws: $withdraws
+    )
+  }
+`);
+
+/** Says that a change of a record will need a third person, and what avoids that. Empty if two officers are enough. */
+export async function warnOfThirdPerson(visit: MemberVisit, change: VariablesOf<typeof document>): Promise<string> {
+  const data = await visit.query(document, change);
+  const need = unlessWithheld(() => data.recordThirdPerson);
+  return !need || need === 'NOT_NEEDED' ? '' : visit.t(`recorded.thirdPerson.${need}`);
+}

@@ -1,0 +1,116 @@
+// What past actions will add to the results once they are approved, and where to find them afterwards.
+import { uniq } from 'es-toolkit';
+import { withQuery } from '../../address/with-query';
+import { graphql, type ResultField } from '../../api/graphql';
+import { unlessWithheld } from '../../api/withheld';
+import { Notice } from '../../components';
+import { uses } from '../../components/shell/sections';
+import { isViewer, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
+import { moneyFields } from '../joint-actions/summary';
+import { isZero } from '../money/amounts';
+import { nameSome } from '../tasks/approvers';
+import { describeSaving, hasEstimate, isOnlyEstimated } from './estimate';
+import { lastTwelveMonths } from './months';
+
+const document = graphql(
+  `
+    query WaitingResults {
+      waitingResults {
+        saved {
+          ...MoneyFields
+        }
+        softSaved {
+          ...MoneyFields
+        }
+        memberCount
+        actions
+        firstHappenedAt
+        lastHappenedAt
+        newlyCountedStartsAt
+        approvals {
+          isLast
+          persons {
+            id
+            name
+          }
+        }
+      }
+    }
+  `,
+  [moneyFields],
+);
+type Waiting = ResultField<typeof document, 'waitingResults'>;
+
+/** A link without a firm shows the page to the viewer as an officer. */
+const noFirm = undefined;
+
+const getYear = ({ format }: MemberVisit, at: string): string => format.field(at).slice(0, 4);
+
+/** Leads to the results of the calendar years that these days span. */
+export function linkToResultsOf(visit: MemberVisit, days: readonly string[]): string {
+  const years = days.map((day) => getYear(visit, day)).sort();
+  return withQuery(visit.linkAs(noFirm, 'results'), { from: `${years[0]}-01-01`, until: `${years.at(-1)}-12-31` });
+}
+
+export async function loadProvisionalResults(visit: MemberVisit) {
+  if (!keepsBooks(visit) || !uses(visit, 'recorded')) return null;
+  const data = await visit.query(document);
+  const waiting = unlessWithheld(() => data.waitingResults);
+  if (!waiting) return null;
+  return (
+    <>
+      <ProvisionalResults of={waiting} />
+      <OlderActions startAt={waiting.newlyCountedStartsAt} />
+    </>
+  );
+}
+
+/** Returns words such as "once Bea approves". */
+function describeCondition(visit: MemberVisit, { approvals }: Waiting): string {
+  const { t, format, who } = visit;
+  const isViewersTurn = approvals.every(({ persons, isLast }) => isLast && persons.some((one) => isViewer(who, one)));
+  if (isViewersTurn) return t('results.provisional.onceYouApprove');
+  const names = uniq(approvals.map(({ persons }) => nameSome(visit, persons) || t('results.provisional.newOfficer')));
+  if (approvals.some(({ persons, isLast }) => persons.length > 0 && !isLast))
+    names.push(t('results.provisional.thirdPerson'));
+  return t('results.provisional.onceApproved', { names: format.list(names), count: names.length });
+}
+
+function describeFigures(visit: MemberVisit, waiting: Waiting): string {
+  const { t, format } = visit;
+  const values = { count: waiting.memberCount, condition: describeCondition(visit, waiting) };
+  if (isZero(waiting.saved) && !hasEstimate(waiting)) return t('results.provisional.tookPart', values);
+  const amount = isOnlyEstimated(waiting) ? format.money(waiting.softSaved) : describeSaving(visit, waiting);
+  return t('results.provisional.saved', { ...values, amount });
+}
+
+function ProvisionalResults({ of: waiting }: { readonly of: Waiting }) {
+  const visit = useMemberVisit();
+  const { t, linkAs, who, address } = visit;
+  const { actions: count, firstHappenedAt, lastHappenedAt, approvals } = waiting;
+  if (!firstHappenedAt || !lastHappenedAt || approvals.length === 0) return null;
+  const years = uniq([firstHappenedAt, lastHappenedAt].map((day) => getYear(visit, day))).join('–');
+  const mayApprove = approvals.some(({ persons }) => persons.some((person) => isViewer(who, person)));
+  const href = linkAs(noFirm, mayApprove ? 'tasks' : 'recorded');
+  return (
+    <Notice tone="wait" title={describeFigures(visit, waiting)}>
+      {t('results.provisional.source', { count, years, isEstimate: String(isOnlyEstimated(waiting)) })}{' '}
+      {href !== address.pathname && <a href={href}>{t('results.provisional.open')}</a>}
+    </Notice>
+  );
+}
+
+/** Explains why the usual period shows less than the provisional figure did. */
+function OlderActions({ startAt }: { readonly startAt: string | null }) {
+  const visit = useMemberVisit();
+  const { t, format, address } = visit;
+  if (!startAt || startAt >= lastTwelveMonths(visit).start || address.searchParams.has('from')) return null;
+  return (
+    <Notice>
+      {t('results.provisional.older')}{' '}
+      <a href={linkToResultsOf(visit, [startAt, format.now])}>
+        {t('results.provisional.since', { year: getYear(visit, startAt) })}
+      </a>
+    </Notice>
+  );
+}

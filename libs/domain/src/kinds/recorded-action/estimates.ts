@@ -1,0 +1,18 @@
+// An estimate moves no money and proves no saving, so it needs no third person. The mark `isEstimate` is stored,
+// since the audit judges records without it by the stricter rule under which they were approved.
+import { compact } from 'es-toolkit';
+import { inputRefusal, type Refusal } from '@jointly/kernel';
+import type { SavingPapers } from '../../joint-action/proof-of-saving';
+import type { RecordChange, RecordStatement } from './statement';
+
+const hasBillsOrPapers = ({ settlement, evidence, comparisonEvidence }: RecordStatement & SavingPapers): boolean =>
+  settlement === 'BILLED' || Boolean(evidence ?? comparisonEvidence);
+
+export const estimateRefusal = (statement: RecordStatement): Refusal | undefined =>
+  statement.isEstimate && hasBillsOrPapers(statement)
+    ? inputRefusal('isEstimate', 'must be left out for a record with bills or papers')
+    : undefined;
+
+/** Whether the change enters or withdraws an estimate, and replaces no bills or papers. */
+export const changesOnlyEstimate = ({ before, after }: RecordChange): boolean =>
+  (after ?? before)?.isEstimate === true && !compact([before, after]).some(hasBillsOrPapers);
