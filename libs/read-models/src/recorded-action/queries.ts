@@ -39,12 +39,13 @@ export class RecordedActionQueries {
   }
 
   /** When the oldest action happened whose record was approved from this day on, such as "2026-11-01". */
-  oldestApprovedFrom(day: string): Promise<Instant | null> {
-    return this.reader.cached(['oldestApprovedFrom', day], async () => {
+  async oldestApprovedFrom(day: string): Promise<Instant | null> {
+    const [record] = await this.reader.cached(['oldestApprovedFrom', day], () => {
       const isApproved = sql`"decidedAt" >= ${day} AND document ->> 'phase' = 'RECORDED'`;
       const oldest = sql`AND ${isApproved} ORDER BY document ->> 'happenedAt' LIMIT 1`;
-      return (await this.reader.find('records', {}, oldest))[0]?.happenedAt ?? null;
+      return this.reader.find('records', {}, oldest);
     });
+    return record?.happenedAt ?? null;
   }
 
   /** What was decided about a member's parts from this day on, such as "2026-11-01", the oldest first. */

@@ -12,8 +12,8 @@ import {
   type RecordStatement,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { enumSchema, ifSet, type EnterpriseId } from '@jointly/kernel';
-import { directory, recordedActions } from '@jointly/read-models';
+import { described, enumSchema, ifSet, type EnterpriseId } from '@jointly/kernel';
+import { defineDocument, directory, recordedActions } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { domainData, nestedInputType } from '../../core/graphql/types/input';
@@ -24,7 +24,7 @@ import { loadConcernedMembers } from '../proposals/record-changes';
 import { completeRecord } from './record.mutations';
 import { figuresSchema } from './shares.fields';
 
-const needSchema = enumSchema('RecordThirdPerson', 'Whether a record needs more people than two officers.', {
+const needSchema = enumSchema('RecordThirdPersonNeed', 'Whether a record needs more people than two officers.', {
   NOT_NEEDED: 'One other officer is enough.',
   POSSIBLE: 'The figures are incomplete, and all other coordinators and treasurers act for members.',
   UNLESS_ESTIMATE: 'The officers’ firms have a stake. A record with `isEstimate` would need no third person.',
@@ -68,7 +68,7 @@ async function readChange(args: PlannedRecordArgs, models: ReadModels): Promise<
   const [partyMember] = args.partyMemberId ? await models.directory.enterprisesById([args.partyMemberId]) : [];
   const party = ifSet({
     partyName: args.partyName ?? undefined,
-    partyMemberId: partyMember?.id as EnterpriseId | undefined,
+    partyMemberId: partyMember?.id,
   });
   // No stake depends on the title, the cluster or the supplier's id.
   const stated = { ...figures, ...party, title: '', clusterId: '', settlement: args.settlement ?? 'OUTSIDE' };
@@ -77,28 +77,36 @@ async function readChange(args: PlannedRecordArgs, models: ReadModels): Promise<
 }
 
 async function haveOthersFirms({ bookkeepers, person }: Viewer, models: ReadModels): Promise<boolean> {
-  const mandates = await mapAsync(without(bookkeepers, person), (other) => models.directory.mandatesOfPerson(other));
+  const mandates = await mapAsync(without(bookkeepers, person), (officer) =>
+    models.directory.mandatesOfPerson(officer),
+  );
   return mandates.length > 0 && mandates.every(({ length }) => length > 0);
+}
+
+async function findNeed(args: PlannedRecordArgs, viewer: Viewer, models: ReadModels) {
+  const change = await readChange(args, models);
+  if (!change) return (await haveOthersFirms(viewer, models)) ? 'POSSIBLE' : 'NOT_NEEDED';
+  if (countApprovalsNeeded(change, viewer) > 1) return 'ABOVE_LIMIT';
+  const firmsOf = findFirmsIn(change, await loadConcernedMembers(change, models));
+  const needsThird = (after: RecordChange['after']) =>
+    foreseesThirdPerson({ ...change, after }, viewer.person, viewer.bookkeepers, firmsOf);
+  if (!needsThird(change.after)) return 'NOT_NEEDED';
+  return needsThird(change.after && { ...change.after, settlement: 'OUTSIDE', isEstimate: true })
+    ? 'NEEDED'
+    : 'UNLESS_ESTIMATE';
 }
 
 export const recordThirdPerson = defineField('Query', 'recordThirdPerson', {
   description:
     'Whether the viewer’s `recordJointAction` or `withdrawRecordedAction` would need a third person. It saves nothing. For coordinators and treasurers.',
-  type: needSchema,
+  type: defineDocument('RecordThirdPerson', 'Who would have to approve a planned record.', {
+    need: described(needSchema, 'Whether two officers are enough, or why not.'),
+  }),
   args: PlannedRecordArgs,
   cost: 100,
   waitsFor: [directory, recordedActions],
   async answer(viewer, args, models) {
     if (!viewer.isCoordinatorOrTreasurer) throw forbidden('Only coordinators and treasurers can record past actions.');
-    const change = await readChange(args, models);
-    if (!change) return (await haveOthersFirms(viewer, models)) ? 'POSSIBLE' : 'NOT_NEEDED';
-    if (countApprovalsNeeded(change, viewer) > 1) return 'ABOVE_LIMIT';
-    const firmsOf = findFirmsIn(change, await loadConcernedMembers(change, models));
-    const needsThird = (after: RecordChange['after']) =>
-      foreseesThirdPerson({ ...change, after }, viewer.person, viewer.bookkeepers, firmsOf);
-    if (!needsThird(change.after)) return 'NOT_NEEDED';
-    return needsThird(change.after && { ...change.after, settlement: 'OUTSIDE', isEstimate: true })
-      ? 'NEEDED'
-      : 'UNLESS_ESTIMATE';
+    return { need: await findNeed(args, viewer, models) };
   },
 });

@@ -3,7 +3,16 @@ import { Type } from '@sinclair/typebox';
 import { flatMapAsync, uniqBy } from 'es-toolkit';
 import { findMissingApprovals, personIdSchema } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { daysBefore, described, idsOf, instantSchema, moneySchema, nullable, type PersonId } from '@jointly/kernel';
+import {
+  daysBefore,
+  described,
+  idsOf,
+  instantSchema,
+  localDay,
+  moneySchema,
+  nullable,
+  type PersonId,
+} from '@jointly/kernel';
 import { defineDocument, recordedActions, type RecordedActionDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { forbidden } from '../../core/http/fault';
@@ -42,7 +51,7 @@ async function findNextApproval({ id }: RecordedActionDocument, viewer: Viewer, 
   const [proposal] = (await models.proposals.open({ first: 1 }, id)).entries;
   const waiting = proposal && (await loadWaitingRecord(proposal, viewer, models));
   if (!waiting) return [];
-  const personIds = idsOf(await whoMayDecide.answer(viewer, proposal, models)) as PersonId[];
+  const personIds = idsOf(await whoMayDecide.answer(viewer, proposal, models));
   const completes = (person: PersonId) =>
     findMissingApprovals({ ...waiting, approvedBy: [...waiting.approvedBy, person] }, waiting.firmsOf).isComplete;
   const isLast = personIds.some(completes);
@@ -62,10 +71,11 @@ export const waitingResults = defineField('Query', 'waitingResults', {
   async answer(viewer, _args, models) {
     if (!viewer.isCoordinatorOrTreasurer)
       throw forbidden('Only coordinators and treasurers can see provisional results.');
-    const { records, figures } = await models.recordedActions.waiting(await requireAssociation(models));
+    const association = await requireAssociation(models);
+    const { records, figures } = await models.recordedActions.waiting(association);
     const days = records.map(({ happenedAt }) => happenedAt).sort();
     const checked = uniqBy(records, findGroup).slice(0, mostChecked);
-    const firstRecentDay = daysBefore(models.clock.now(), recentDays).slice(0, 10);
+    const firstRecentDay = localDay(daysBefore(models.clock.now(), recentDays), association.timeZone);
     return {
       ...figures,
       firstHappenedAt: days[0] ?? null,

@@ -19,13 +19,15 @@ const document = graphql(`
       partyMemberId: $partyMemberId
       corrects: $corrects
       withdraws: $withdraws
-    )
+    ) {
+      need
+    }
   }
 `);
 
 /** Says that a change of a record will need a third person, and what avoids that. Empty if two officers are enough. */
 export async function warnOfThirdPerson(visit: MemberVisit, change: VariablesOf<typeof document>): Promise<string> {
   const data = await visit.query(document, change);
-  const need = unlessWithheld(() => data.recordThirdPerson);
+  const need = unlessWithheld(() => data.recordThirdPerson?.need);
   return !need || need === 'NOT_NEEDED' ? '' : visit.t(`recorded.thirdPerson.${need}`);
 }

@@ -68,7 +68,9 @@ export async function loadProvisionalResults(visit: MemberVisit) {
 /** Returns words such as "once Bea approves". */
 function describeCondition(visit: MemberVisit, { approvals }: Waiting): string {
   const { t, format, who } = visit;
-  const isViewersTurn = approvals.every(({ persons, isLast }) => isLast && persons.some((one) => isViewer(who, one)));
+  const isViewersTurn = approvals.every(
+    ({ persons, isLast }) => isLast && persons.some((person) => isViewer(who, person)),
+  );
   if (isViewersTurn) return t('results.provisional.onceYouApprove');
   const names = uniq(approvals.map(({ persons }) => nameSome(visit, persons) || t('results.provisional.newOfficer')));
   if (approvals.some(({ persons, isLast }) => persons.length > 0 && !isLast))
@@ -93,10 +95,12 @@ function ProvisionalResults({ of: waiting }: { readonly of: Waiting }) {
   const mayApprove = approvals.some(({ persons }) => persons.some((person) => isViewer(who, person)));
   const href = linkAs(noFirm, mayApprove ? 'tasks' : 'recorded');
   return (
-    <Notice tone="wait" title={describeFigures(visit, waiting)}>
-      {t('results.provisional.source', { count, years, isEstimate: String(isOnlyEstimated(waiting)) })}{' '}
-      {href !== address.pathname && <a href={href}>{t('results.provisional.open')}</a>}
-    </Notice>
+    <div class="no-print">
+      <Notice tone="wait" title={describeFigures(visit, waiting)}>
+        {t('results.provisional.source', { count, years, isEstimate: String(isOnlyEstimated(waiting)) })}{' '}
+        {href !== address.pathname && <a href={href}>{t('results.provisional.open')}</a>}
+      </Notice>
+    </div>
   );
 }
 
