@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Tabs } from '../../components';
+import { uses } from '../../components/shell/sections';
 import type { MemberVisit } from '../../visit';
 import { withHeader, type Header } from '../../parts/page-content';
 import type { PageContent } from '../../frame';
@@ -9,6 +10,11 @@ import type { PageContent } from '../../frame';
 const document = graphql(`
   query MemberTabs($seesSuppliers: Boolean!) {
     buyers: suppliers(first: 1, isBuyer: true) @include(if: $seesSuppliers) {
+      nodes {
+        id
+      }
+    }
+    suppliers(first: 1, isBuyer: false) @include(if: $seesSuppliers) {
       nodes {
         id
       }
@@ -25,7 +31,7 @@ const rolesWithoutSuppliers = ['MEDIATOR', 'PROGRAMME', 'AUDITOR'];
 
 /**
  * Builds a page with tabs above its content. Members always have a tab, and suppliers have one if the viewer may see
- * them. Buyers and networks have a tab once there are some.
+ * them. Networks have a tab once there are some. Buyers have one unless the association only buys.
  */
 export async function membersPage(
   visit: MemberVisit,
@@ -39,11 +45,15 @@ export async function membersPage(
     href: linkTo('members', list),
     label: t(`people.${list}.title`),
   });
-  const hasEntries = (list: 'buyers' | 'networks') => Boolean(unlessWithheld(() => data[list]?.nodes.length));
+  const hasEntries = (list: 'suppliers' | 'buyers' | 'networks') =>
+    Boolean(unlessWithheld(() => data[list]?.nodes.length));
+  const isOnBuyers = visit.address.pathname.endsWith('/buyers');
+  const maySell = isOnBuyers || hasEntries('buyers') || uses(visit, 'sales') || !hasEntries('suppliers');
   const tabs = [
     { href: linkTo('members'), label: t('common.members') },
     seesSuppliers && tab('suppliers'),
-    ...(['buyers', 'networks'] as const).filter(hasEntries).map(tab),
+    seesSuppliers && maySell && tab('buyers'),
+    hasEntries('networks') && tab('networks'),
   ];
   return withHeader(header, [<Tabs label={t('navigation.to.members')} tabs={tabs} />, content]);
 }

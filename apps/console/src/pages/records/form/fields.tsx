@@ -39,7 +39,7 @@ function Amount({
 export function WhatHappened({ form, kind }: PartProps) {
   const { t, linkTo, refused } = useMemberVisit();
   const linkToSuppliers = refused?.reasons.some(({ code }) => code === 'BILL_NEEDS_PARTY') && (
-    <a href={linkTo('members', 'suppliers')} target="_blank">
+    <a href={linkTo('members', kind === 'SALE' ? 'buyers' : 'suppliers')} target="_blank">
       {t('recorded.form.registerParty')}
     </a>
   );
