@@ -12,6 +12,8 @@ RUN npm run --silent build && npm prune --omit=dev
 
 FROM node:24-bookworm-slim
 ENV NODE_ENV=production JOINTLY_HOST=0.0.0.0 JOINTLY_DATA_DIR=/data
+# Docker logs what a terminal shows, and the setup link gives away an empty server.
+ENV JOINTLY_SETUP_LINK=off
 WORKDIR /jointly
 COPY --from=build /jointly/package.json ./
 COPY --from=build /jointly/node_modules node_modules

@@ -50,6 +50,7 @@ async function bootstrap(): Promise<void> {
   const server = await serve(settings);
   printAddress(server);
   onStop(() => void stop(server));
+  await server.announceSetup();
   if (startedReadOnly) await restartOnceWritable(server, settings);
 }
 

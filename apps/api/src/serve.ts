@@ -18,6 +18,7 @@ import {
 } from '@jointly/installation';
 import { AppModule } from './app.module';
 import { Backups } from './features/backups/backups.service';
+import { Setup } from './features/setup/setup.service';
 import { Messenger } from './features/messages/messenger.service';
 import { verifyKey } from './core/auth/program-keys';
 import { createLogger } from './core/http/log';
@@ -36,6 +37,8 @@ export class CannotListen extends NamedError {
 
 export interface RunningServer {
   readonly url: string;
+  /** Tells whoever started an empty server how to create the first association. */
+  announceSetup(): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -84,6 +87,7 @@ export async function serve(settings: Settings, seed?: Seed): Promise<RunningSer
   const removeAddressNote = writeAddressNote(settings, url, log);
   return {
     url,
+    announceSetup: () => app.get(Setup).announce(url),
     async close() {
       removeAddressNote?.();
       await healthPort?.close();

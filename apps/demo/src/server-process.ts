@@ -22,7 +22,7 @@ export interface ServerProcess {
 /** Starts the API in a child process, with `settings` as environment variables. */
 export function startServer(settings: Readonly<Record<string, string>>): ServerProcess {
   const child = spawn(process.execPath, [...memoryOptions, serverScript], {
-    env: { ...withoutJointlySettings(process.env), ...settings },
+    env: { ...withoutJointlySettings(process.env), JOINTLY_SETUP_LINK: 'off', ...settings },
     // The server stops when the channel `ipc` closes, even if this process is killed.
     stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
   });

@@ -18,9 +18,14 @@ export interface Founding {
 }
 
 export interface Founded {
+  readonly id: string;
   readonly name: string;
   /** Each `code` signs its officer in. */
-  readonly officers: readonly (FirstOfficer & { readonly roles: readonly string[]; readonly code: string })[];
+  readonly officers: readonly (FirstOfficer & {
+    readonly id: string;
+    readonly roles: readonly string[];
+    readonly code: string;
+  })[];
 }
 
 export interface SetupVisitor {

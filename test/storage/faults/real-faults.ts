@@ -15,6 +15,7 @@ export const fakeTimeLibrary = `/usr/lib/${process.arch === 'arm64' ? 'aarch64' 
 export const asNobody = ['--reuid=nobody', '--regid=nogroup', '--init-groups'];
 
 const availabilityChecks = {
+  script: () => works('script', '-qec', 'true', '/dev/null'),
   strace: () => works('strace', '-f', '--seccomp-bpf', '-e', 'trace=none', 'true'),
   'a mounted tmpfs': () => works('unshare', '-m', 'mount', '-t', 'tmpfs', 'tmpfs', '/mnt'),
   'a namespace of processes': () => works('unshare', '--pid', '--fork', 'true'),

@@ -41,6 +41,14 @@ export class Settings extends MessageSettings implements InstallationSettings {
   graphiql: 'on' | 'off' = 'on';
 
   @Setting(
+    'JOINTLY_SETUP_LINK',
+    'Where an empty server prints its setup link: `terminal`, or `off` as in the container image.',
+    'terminal',
+  )
+  @IsIn(['terminal', 'off'], { message: 'it must be terminal or off' })
+  setupLink: 'terminal' | 'off' = 'terminal';
+
+  @Setting(
     'JOINTLY_CORS_ORIGINS',
     'Origins of web pages that may send requests to this server, separated by commas; none by default.',
     'https://members.example.org',

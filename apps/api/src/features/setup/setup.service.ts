@@ -1,4 +1,4 @@
-import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 import { mapAsync } from 'es-toolkit';
 import type { FastifyInstance } from 'fastify';
@@ -27,9 +27,9 @@ import { SignInLinks } from './sign-in-links.service';
 
 const anHour = 3_600_000;
 
-/** Creates the first association for whoever has the link from `jointly setup`. */
+/** Creates the first association for whoever has the setup link. */
 @Injectable()
-export class Setup implements SetupServer, OnApplicationBootstrap {
+export class Setup implements SetupServer {
   private readonly link: SetupLink;
   /** Forms are carried out one after the other. */
   private lastSubmission: Promise<unknown> = Promise.resolve();
@@ -50,10 +50,23 @@ export class Setup implements SetupServer, OnApplicationBootstrap {
     this.link = new SetupLink(installation.filesOf('sign-in'), installation.time);
   }
 
-  onApplicationBootstrap(): void {
-    void this.isNeeded().then((isNeeded) => {
-      if (isNeeded) this.log.info('No association exists yet. Run `jointly setup` to create the first one.');
-    });
+  /**
+   * Says how to begin, if the server is empty. The link gives away the server, and logs are copied. So only a terminal
+   * gets it, and never through the logger. Without a terminal no link is made, since that would end the previous one.
+   */
+  async announce(localUrl: string): Promise<void> {
+    if (!(await this.isNeeded())) return;
+    const { setupLink, publicUrl = localUrl } = this.settings;
+    if (setupLink === 'off' || !process.stderr.isTTY)
+      return this.log.info(
+        'No association exists yet. Run `jointly setup` to create the first one. In a checkout, run `npx jointly setup`.',
+      );
+    try {
+      const { href } = new URL(await this.newLink(), publicUrl);
+      process.stderr.write(`\nOpen this link to create your association. It works for 24 hours:\n\n  ${href}\n\n`);
+    } catch (err) {
+      this.log.warn({ err }, 'The setup link could not be made. Run `jointly setup` to try again.');
+    }
   }
 
   /** Whether the server has no association yet. */
@@ -107,7 +120,7 @@ export class Setup implements SetupServer, OnApplicationBootstrap {
     const created = await createAssociation(http, { issuer, subject }, founding);
     // `created` is the id of the association, or a list of refusals.
     if (typeof created !== 'string') return { is: 'OPEN', refused: created };
-    const founded = { name: founding.name, officers: await this.officersWithCodes(created) };
+    const founded = { id: created, name: founding.name, officers: await this.officersWithCodes(created) };
     this.done = { ...visitor, founded, until: later(this.installation.time.now(), anHour) };
     return { is: 'DONE', founded };
   }
@@ -117,9 +130,9 @@ export class Setup implements SetupServer, OnApplicationBootstrap {
     await loadAssociationIds(this.installation, 60_000);
     // No message announces the first codes of a new association.
     const isFirstCode = true;
-    return mapAsync(await loadOfficers(this.installation.models.of(association)), async ({ id, ...officer }) => ({
+    return mapAsync(await loadOfficers(this.installation.models.of(association)), async (officer) => ({
       ...officer,
-      code: await this.signInLinks.newCode(association, id, isFirstCode),
+      code: await this.signInLinks.newCode(association, officer.id, isFirstCode),
     }));
   }
 
