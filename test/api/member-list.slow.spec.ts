@@ -24,6 +24,22 @@ describe('Importing a list of members', () => {
     expect(enterprise.mandates).toContainEqual({ person: { name: 'Sara' } });
   });
 
+  it('appoints nobody without the paper, says so, and appoints them when the paper follows', async () => {
+    const { by } = await found(server, 'guder', 0);
+    const members = [{ name: 'Alder' }, { name: 'Cedar', person: 'Sara' }];
+    const enter = (paper: object) =>
+      by.coordinator.does(
+        'registerEnterprises',
+        { members, ...paper },
+        'listed { entered unappointed } proposals { kind }',
+      );
+    expect(await enter({})).toMatchObject({ listed: { entered: 2, unappointed: 1 }, proposals: [] });
+    expect(await enter({ evidence })).toMatchObject({
+      listed: { entered: 0, unappointed: 0 },
+      proposals: [{ kind: 'MANDATE' }],
+    });
+  });
+
   it('returns a proposal that awaits approval for each imported member', async () => {
     const { by } = await found(server, 'holeta', 0);
     const members = ['Hawi', 'Sara', 'Tola'].map((name, n) => ({ name, phones: [`091122334${n}`] }));

@@ -31,6 +31,7 @@ import { renderPageAt } from './page-at';
 import { loadApproverNames } from './parts/tasks/approvers';
 import { countOfTasks } from './parts/tasks/own';
 import { markSheetsAsSent, readSentSheets } from './cookies/sent-sheets';
+import { readTreasurersCode } from './cookies/treasurers-code';
 import { redirectTo } from './forms/sent-to';
 import type { RenderPage } from './forms/changed-meanwhile';
 import { receiveForm, type Received } from './forms/receive-form';
@@ -192,6 +193,7 @@ async function respondForAssociation(
     secret: formOutcome?.secret,
     done: readDone(request),
     hasStyle: readCookie(request.headers, 'style') === assets.style,
+    treasurersCode: readTreasurersCode(request),
     isAlone: server.isAlone,
   });
 }

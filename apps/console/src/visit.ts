@@ -13,6 +13,7 @@ import type { Sheet } from './downloads/sheet';
 import type { FirstValue } from './forms/first-values';
 import type { Guard } from './forms/guard';
 import type { Formatter } from './texts/formatter';
+import type { KeptCode } from './cookies/treasurers-code';
 
 /** The API answered with an error instead of data. */
 export class QueryFailed extends Error {
@@ -67,6 +68,8 @@ export interface Visit {
   readonly format: Formatter;
   /** Whether the browser has the style sheet in its cache. Absent before the sign-in, where pages stay as small as they can. */
   readonly hasStyle?: boolean;
+  /** The treasurer's first code, if this browser created the association. */
+  readonly treasurersCode?: KeptCode | undefined;
   /** Whether this is the installation's only server, which then gets the browser's next request too. */
   readonly isAlone?: boolean;
   /** Whether a stopped read model has answered one of the page's queries. Known once the page is loaded. */

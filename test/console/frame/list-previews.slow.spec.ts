@@ -152,7 +152,7 @@ describeInBrowser('Every import', () => {
       const phone = await openPhoneLike(coordinator as HttpPage);
       await (await choose(phone, members, 'x'.repeat(11 * 2 ** 20))).click();
       await phone.getByRole('alert').getByText('parts of 10 MB').waitFor();
-      await (await choose(phone, members, 'Name;Village\nMill;Ambo')).click();
+      await (await choose(phone, members, 'Name;Village;Phone\nMill;Ambo;0911223399')).click();
       await phone.getByRole('button', { name: 'Confirm the columns' }).click();
       const importButton = phone.getByRole('button', { name: 'Import 1 member' });
       await importButton.waitFor();

@@ -60,6 +60,7 @@ test('Two people import their list of members on an association’s first day, a
     await coordinator.getByRole('heading', { name: 'First steps' }).waitFor();
     expect(await flawsOf(coordinator)).toEqual([]);
     await coordinator.getByRole('link', { name: 'Add your members' }).click();
+    await coordinator.getByRole('link', { name: 'Import a spreadsheet instead' }).click();
     await coordinator.getByLabel('Your list').setInputFiles(file(list));
     await press(coordinator, 'Preview');
     await confirmColumns(coordinator);

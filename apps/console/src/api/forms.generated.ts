@@ -2142,7 +2142,7 @@ export const forms = {
   ] as Fields,
   registerEnterprises: [
     { name: 'clusterId', type: 'ID' },
-    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'members', type: 'ListedMemberInput', isRequired: true, isList: true, fields: ListedMemberInput },
     { name: 'sector', type: 'String' },
   ] as Fields,

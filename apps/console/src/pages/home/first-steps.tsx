@@ -1,8 +1,9 @@
 import type { ResultOf } from 'gql.tada';
-import { uniqBy } from 'es-toolkit';
+import { countBy, maxBy, uniqBy } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
 import { Task, TaskCard } from '../../components';
 import { isCoordinator, useVisit, type MemberVisit } from '../../visit';
+import { loadAwaitedPeople, type Step } from './awaited-people';
 
 /** Asks what the association has set up already. */
 const document = graphql(`
@@ -38,9 +39,15 @@ const document = graphql(`
         status
       }
     }
-    recordedActions(first: 1) {
+    recordedActions(first: 20) {
       nodes {
+        kind
         phase
+      }
+    }
+    underWay: jointActions(first: 1, stages: [RUNNING, SETTLING, CLOSED], withoutRecords: true) {
+      nodes {
+        id
       }
     }
     standing: jointActions(first: 1, stages: [PREPARING, GATHERING, RUNNING, SETTLING, CLOSED]) {
@@ -56,61 +63,82 @@ const document = graphql(`
   }
 `);
 
-interface Step {
-  readonly title: string;
-  readonly href: string;
-}
+type Setup = ResultOf<typeof document>;
+type PossibleStep = Step & { readonly isDone: boolean };
+
+const listOpen = (steps: readonly PossibleStep[]): Step[] => steps.filter(({ isDone }) => !isDone);
 
 /**
  * What a coordinator still has to set up in a new association. Each step links to its page, and disappears when it is
  * done.
  */
 export async function loadFirstSteps(visit: MemberVisit): Promise<readonly Step[]> {
-  const { t, linkTo, query, who } = visit;
   if (!isCoordinator(visit)) return [];
-  const setup = await query(document);
+  const setup = await visit.query(document);
+  // Some members never sign in, and answer on paper. So Home stops asking once a joint action has got under way.
+  const isEstablished = Boolean(setup.underWay?.nodes.length);
+  return [
+    ...listStepsToFigures(visit, setup),
+    ...(isEstablished ? [] : await loadAwaitedPeople(visit)),
+    ...listLaterSteps(visit, setup),
+    ...listMissingContacts(visit, setup),
+  ];
+}
+
+/** What one person can do alone to see the first figures. */
+function listStepsToFigures({ t, linkTo }: MemberVisit, { enterprises, standing }: Setup): Step[] {
+  if (!enterprises?.totalCount) return [{ title: t('firstSteps.members'), href: linkTo('members', 'names') }];
+  if (standing?.nodes.length) return [];
+  return [
+    { title: t('firstSteps.record'), href: linkTo('recorded', 'new') },
+    { title: t('firstSteps.recordList'), href: linkTo('recorded', 'import') },
+  ];
+}
+
+/** Where a group goes on with each kind of past action. */
+const nextPaths = {
+  PURCHASE: ['rounds'],
+  SALE: ['sales', 'new'],
+  CAMPAIGN: ['campaigns', 'new'],
+  MACHINE: ['equipment', 'new'],
+} as const;
+
+/** The kind that the group has recorded most often. Without records, it is taken to buy together. */
+function findUsualKind({ recordedActions }: Setup): keyof typeof nextPaths {
+  const records = (recordedActions?.nodes ?? []).filter(({ phase }) => phase === 'WAITING' || phase === 'RECORDED');
+  const counts = countBy(records, ({ kind }) => kind);
+  return maxBy(records, ({ kind }) => counts[kind])?.kind ?? 'PURCHASE';
+}
+
+function listLaterSteps({ t, linkTo, who }: MemberVisit, setup: Setup): Step[] {
   // `awaits` is set while a role waits for a second person's approval. Until then, the role has no effect.
   const confirmedRoles = setup.association?.roles.filter(({ awaits }) => !awaits) ?? [];
   const officers = new Set(confirmedRoles.flatMap(({ person }) => person?.id ?? []));
-  const hasMembers = Boolean(setup.enterprises?.totalCount);
+  // These steps lead to the first joint action that is run here, which needs members.
+  const isPreparing = Boolean(setup.enterprises?.totalCount) && !setup.jointActions?.nodes.length;
   const hasOwnFirm = Boolean(who.me?.enterprises.length);
-  const hasJointAction = Boolean(setup.jointActions?.nodes.length);
   const hasStandingAction = Boolean(setup.standing?.nodes.length);
-  const hasSupplier = setup.suppliers?.nodes.some(({ status }) => status === 'ACTIVE');
+  const kind = findUsualKind(setup);
+  const needsSupplier = kind === 'PURCHASE' && !setup.suppliers?.nodes.some(({ status }) => status === 'ACTIVE');
   const hasPaymentAccount = Boolean(who.association?.paymentAccount ?? setup.association?.proposedPaymentAccount);
-  const steps = [
-    { isDone: hasMembers, title: t('firstSteps.members'), href: linkTo('members', 'import') },
-    { isDone: hasStandingAction, title: t('firstSteps.record'), href: linkTo('recorded', 'new') },
-    { isDone: hasStandingAction, title: t('firstSteps.recordList'), href: linkTo('recorded', 'import') },
-    {
-      isDone: !hasStandingAction || hasJointAction,
-      title: t(
-        setup.recordedActions?.nodes[0]?.phase === 'WAITING' ? 'firstSteps.recordWaits' : 'firstSteps.recordMore',
-      ),
-      href: linkTo('recorded'),
-    },
-    { isDone: officers.size > 1, title: t('firstSteps.officers'), href: linkTo('people') },
-    // An officer may have no firm, so this step also ends with the first joint action that is run here.
-    {
-      isDone: !hasMembers || hasOwnFirm || hasJointAction,
-      title: t('firstSteps.ownFirms'),
-      href: linkTo('members'),
-    },
-    { isDone: hasSupplier, title: t('common.addSupplier'), href: linkTo('members', 'suppliers') },
-    { isDone: hasJointAction, title: t('firstSteps.round'), href: linkTo('rounds') },
-    { isDone: hasPaymentAccount, title: t('firstSteps.account'), href: linkTo('money', 'details') },
+  const preparations = [
+    { isDone: !hasStandingAction, title: t('firstSteps.recordMore'), href: linkTo('recorded') },
+    { isDone: hasOwnFirm, title: t('firstSteps.ownFirms'), href: linkTo('members') },
+    { isDone: !needsSupplier, title: t('common.addSupplier'), href: linkTo('members', 'suppliers') },
+    { isDone: false, title: t(`firstSteps.next.${kind}`), href: linkTo(...nextPaths[kind]) },
   ];
-  return [...steps.filter(({ isDone }) => !isDone), ...listMissingContacts(visit, setup)];
+  return listOpen([
+    { isDone: officers.size > 1, title: t('firstSteps.officers'), href: linkTo('people') },
+    ...(isPreparing ? preparations : []),
+    { isDone: hasPaymentAccount, title: t('firstSteps.account'), href: linkTo('money', 'details') },
+  ]);
 }
 
 /**
  * A step for each coordinator or treasurer whom no message reaches. Such an officer hears of no task, and others wait
  * for their approvals.
  */
-function listMissingContacts(
-  { t, linkTo }: MemberVisit,
-  { association, myMessages }: ResultOf<typeof document>,
-): Step[] {
+function listMissingContacts({ t, linkTo }: MemberVisit, { association, myMessages }: Setup): Step[] {
   // `offered` has the channels by which the server can send messages: PHONE, EMAIL or both.
   const channels = myMessages?.offered ?? [];
   if (channels.length === 0) return [];
@@ -132,8 +160,8 @@ export function FirstSteps({ steps }: { readonly steps: readonly Step[] }) {
   const { t } = useVisit();
   return (
     <TaskCard title={t('firstSteps.title')} count={steps.length} empty={false}>
-      {steps.map(({ title, href }) => (
-        <Task title={title} href={href} icon="add" />
+      {steps.map(({ title, href, note }) => (
+        <Task title={title} href={href} note={note} icon="add" />
       ))}
     </TaskCard>
   );

@@ -10,6 +10,7 @@ import { followsClusters, isCoordinator, keepsBooks, useMemberVisit, type Member
 import { BackupWarning, loadBackup } from '../../parts/backup';
 import { balanceFields, BalanceStat, NegativeBalance } from '../../parts/money/balance';
 import { folders } from '../../parts/joint-actions/folders';
+import { renderImportOutcome } from '../../parts/members/import-outcome';
 import { loadOwnTasks } from '../../parts/tasks/own';
 import { loadNextRounds, NextRounds } from '../../parts/rounds/next-rounds';
 import { loadAchievements } from './achievements';
@@ -71,6 +72,7 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
   return withHeader(
     { title: who.association?.name ?? '', note: format.weekday(format.now), actions: startButton },
     <>
+      {renderImportOutcome(visit)}
       <BackupWarning of={backup} />
       {unreached}
       <FirstSteps steps={firstSteps} />

@@ -35,6 +35,7 @@ export async function addMember(visit: MemberVisit): Promise<PageContent> {
       {clusters.length === 0 && <Input name="sector" size={32} required />}
       {clusters.length > 1 && <Input name="clusterId" options={clusters} blank="–" required />}
       <DelegateFields />
+      <a href={linkTo('members', 'names')}>{t('people.names.link')}</a>
     </Form>,
   );
 }
@@ -48,7 +49,7 @@ export function DelegateFields() {
       {/* The delegate is entered as a new person. If an officer has the same name, the form asks before saving. */}
       <Hidden values={{ 'members.0.isNewPerson': 'true' }} />
       <Input name="members.0.phones" type="tel" label={t('people.phone')} size={20} autocomplete="off" />
-      <Input name="evidence" label={t('people.members.paper')} />
+      <Input name="evidence" label={t('people.members.paper')} required />
     </>
   );
 }

@@ -3,6 +3,7 @@ import { defineForm } from '../../forms/define-form';
 import { sendChanges } from '../../parts/members/send-changes';
 import { requireTicked } from '../../parts/lists/require-ticked';
 import { requireShown } from '../../parts/lists/load-list';
+import { askAboutDoubtfulNames, sendNames } from './names/checks';
 import { askAboutOfficerName } from './officer-as-delegate';
 import { askAboutSameName } from './suppliers';
 
@@ -27,8 +28,8 @@ export const memberForms = [
   defineForm('reclassifyEnterprise'),
   defineForm('registerEnterprises', {
     unguarded: 'addsEntry',
-    checks: [requireShown],
-    questions: [askAboutOfficerName],
+    checks: [requireShown, sendNames],
+    questions: [askAboutOfficerName, askAboutDoubtfulNames],
   }),
   defineForm('registerSupplier', { unguarded: 'addsEntry', questions: [askAboutSameName] }),
   defineForm('separateEntries', { unguarded: 'takesStep' }),

@@ -3,9 +3,11 @@ import { duplicate } from './duplicate';
 import { firm } from './firm';
 import { importMembers } from './import/page';
 import { members as allMembers } from './members';
+import { addNames } from './names/page';
 import { network } from './network';
 import { networks } from './networks';
 import { person } from './person';
+import { signingIn } from './signing-in';
 import { supplier } from './supplier';
 import { suppliers } from './suppliers';
 import { route, forCoordinators, type Page } from '../../page';
@@ -26,6 +28,8 @@ export const members = route(
     suppliers: (visit) => suppliers(visit, 'suppliers'),
     buyers: (visit) => suppliers(visit, 'buyers'),
     networks,
+    names: forCoordinators(addNames),
+    'signing-in': forCoordinators(signingIn),
     import: forCoordinators(importMembers),
     duplicate: forCoordinators(duplicate),
   },

@@ -135,11 +135,9 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
   const shownFigures = isBeforeFirstAction ? { owed: figures.owed } : figures;
   const actions = isCoordinator(visit) && (
     <>
-      <LinkButton href={linkTo('members', 'import')} look={hasNoMembersYet ? 'primary' : undefined}>
-        {t('people.members.import')}
-      </LinkButton>
-      <LinkButton href={linkTo('members', 'new')} look={hasNoMembersYet ? undefined : 'primary'} icon="add">
-        {t('people.members.add')}
+      <LinkButton href={linkTo('members', 'import')}>{t('people.members.import')}</LinkButton>
+      <LinkButton href={linkTo('members', hasNoMembersYet ? 'names' : 'new')} look="primary" icon="add">
+        {t(hasNoMembersYet ? 'firstSteps.members' : 'people.members.add')}
       </LinkButton>
     </>
   );

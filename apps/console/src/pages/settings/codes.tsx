@@ -10,7 +10,7 @@ import { tellApart } from './tell-apart';
 import { settingsPage } from './header';
 import { codesDocument } from './codes.query';
 import { Prepare } from './prepare-codes';
-import { readWholeNumber } from '../../address/parameters';
+import { renderImportOutcome } from '../../parts/members/import-outcome';
 
 const wholeCodeLength = 10;
 
@@ -31,15 +31,10 @@ export async function codes(visit: MemberVisit): Promise<PageContent> {
   const sheets = (data.signInSheets ?? []).filter((sheet) => !hasWholeCodes(sheet));
   // A sheet has no codes until another person has approved it.
   const ownUnapprovedSheets = sheets.filter(({ codes, preparedBy }) => !codes && preparedBy?.id === who.me?.person?.id);
-  // After a list was imported, the address says how many members it added and changed.
-  const enteredCount = readWholeNumber(visit, 'entered') ?? 0;
-  const updatedCount = readWholeNumber(visit, 'updated') ?? 0;
   return settingsPage(
     { title: t('people.codes.title') },
     <>
-      {address.searchParams.has('entered') && (
-        <Notice tone="good">{t('people.import.done', { entered: enteredCount, updated: updatedCount })}</Notice>
-      )}
+      {renderImportOutcome(visit)}
       {address.searchParams.get('all') === 'members' && (
         <p class="no-print">{t.rich('firstSteps.later', { a: (text) => <a href={visit.linkTo()}>{text}</a> })}</p>
       )}

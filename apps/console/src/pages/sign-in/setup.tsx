@@ -9,8 +9,9 @@ import {
 } from '@jointly/console-contract';
 import { Button, Card, LinkButton, Notice, Row } from '../../components';
 import { readCookie, withCookie } from '../../cookies/cookies';
+import { keepTreasurersCode } from '../../cookies/treasurers-code';
 import { renderPage, type PageContent } from '../../frame';
-import { Send } from '../../parts/members/send';
+import { FirstLink } from '../../parts/members/first-link';
 import { withHeader } from '../../parts/page-content';
 import { useVisit, type Visit } from '../../visit';
 import { findMistakes, rewordRefusals, readFounding } from './setup-fields';
@@ -41,7 +42,7 @@ interface SetupRequest {
   readonly form: FormData | undefined;
 }
 
-/** The page behind the link from `jointly setup`. */
+/** The page behind the setup link. */
 export async function setupPage(
   visit: Visit,
   setup: SetupServer,
@@ -57,8 +58,10 @@ export async function setupPage(
   const refused = form && reasons && { form, reasons: rewordRefusals(visit, reasons) };
   const shownVisit = refused ? { ...visit, refused } : visit;
   const secureAttribute = visit.address.protocol === 'https:' ? '; Secure' : '';
-  const cookie = `setup=${browser}; Path=${setupPath}; HttpOnly; SameSite=Lax${secureAttribute}`;
-  return withCookie(renderPage(shownVisit, buildPage(shownVisit, state)), cookie);
+  const attributes = `HttpOnly; SameSite=Lax${secureAttribute}`;
+  const cookie = `setup=${browser}; Path=${setupPath}; ${attributes}`;
+  const page = withCookie(renderPage(shownVisit, buildPage(shownVisit, state)), cookie);
+  return state.is === 'DONE' ? keepTreasurersCode(page, state.founded, attributes) : page;
 }
 
 async function submit(setup: SetupServer, visitor: SetupVisitor, form: FormData): Promise<SetupState> {
@@ -92,38 +95,32 @@ function buildPage(visit: Visit, state: SetupState): PageContent {
   return { ...withHeader({ title: t(isTaken ? 'setup.taken.title' : 'setup.invalid.title') }, body), status: 410 };
 }
 
-const foundedPage = ({ t }: Visit, { name, officers }: Founded): PageContent =>
+const foundedPage = ({ t }: Visit, founded: Founded): PageContent =>
   withHeader(
-    { title: t('setup.done.title', { name }) },
+    { title: t('setup.done.title', { name: founded.name }) },
     <>
       <Notice tone="good" role="status" id="done">
         {t('setup.done.text')}
       </Notice>
-      {officers.map((officer) => (
-        <SignInCard association={name} officer={officer} />
+      {founded.officers.map((officer) => (
+        <SignInCard association={founded} officer={officer} />
       ))}
     </>,
   );
 
 interface SignInCardProps {
-  readonly association: string;
+  readonly association: Founded;
   readonly officer: Founded['officers'][number];
 }
 
 /** Shows an officer's sign-in link. The viewer may be that officer or not, so they can use the link or send it on. */
 function SignInCard({ association, officer }: SignInCardProps) {
-  const { t, address } = useVisit();
+  const { t } = useVisit();
   const { name, code, roles } = officer;
-  const link = `${address.origin}/enter/${code}`;
+  const then = roles.includes('TREASURER') ? `/${association.id}/tasks` : undefined;
   return (
     <Card title={name} note={t(roles.includes('COORDINATOR') ? 'setup.coordinator' : 'setup.treasurer')}>
-      <label class="field">
-        {t('setup.done.link', { name })}
-        <textarea readonly rows={2}>
-          {link}
-        </textarea>
-      </label>
-      <Send to={officer} subject={association} text={`${t('setup.done.message', { name, association })} ${link}`} />
+      <FirstLink association={association.name} officer={officer} code={code} then={then} />
       <form method="post" action="/enter">
         <input type="hidden" name="code" value={code} />
         <Button look="primary">{t('setup.done.signIn', { name })}</Button>

@@ -35,6 +35,9 @@ import { mostOnSheet, SignInCodeFailed, type SignInEvent } from './events';
 /** How long codes are valid. */
 const codeLifetime = days(3);
 
+/** The second officer of a new association may come much later, and there are no two people to give them a code. */
+const firstLinkLifetime = days(14);
+
 export const newSheetId = defineIdKind('sheet');
 
 const preparationFields = {
@@ -184,7 +187,7 @@ const printLinkInput = objectSchema({
 export const PrintSignInLink = defineCommand<Static<typeof printLinkInput>, SignInState, PersonLookups, SignInEvent>({
   type: 'PrintSignInLink',
   description:
-    'The system makes a link that signs a person in, for somebody who has the server’s keys. It is valid for three days.',
+    'The system makes a link that signs a person in, for somebody who has the server’s keys. It is valid for three days, or for 14 if the association was created just now.',
   stream: ({ association }) => signInStream(association),
   lookups: lookUpPerson,
   input: printLinkInput,
@@ -192,7 +195,11 @@ export const PrintSignInLink = defineCommand<Static<typeof printLinkInput>, Sign
   decide: ({ id, data, now }) =>
     accept({
       type: 'SignInLinkPrinted',
-      data: { sheetId: newSheetId(id), ...data, expiresAt: later(now, codeLifetime) },
+      data: {
+        sheetId: newSheetId(id),
+        ...data,
+        expiresAt: later(now, data.isFirst ? firstLinkLifetime : codeLifetime),
+      },
     }),
 });
 

@@ -27,15 +27,15 @@ import type { PayloadField } from '../../../core/commands/payload';
 import { firstCluster } from '../first-cluster.mutations';
 import { membersSchema, tidyMemberList } from './listed-member';
 import { inTurn, type Counts } from './progress.fields';
-import { enterRow, planRows, type CommonRowDetails, type Row } from './row';
+import { asksForMandate, enterRow, planRows, type CommonRowDetails, type Row } from './row';
 
 const input = Type.Object({
   members: described(membersSchema, 'The list, 2,000 members at most.'),
   clusterId: optional(clusterIdSchema, 'The cluster to which they belong. Absent for the association’s first one.'),
   sector: optional(nameSchema, 'What they do. Absent for the sector of their cluster.'),
-  evidence: described(
+  evidence: optional(
     evidenceSchema,
-    'The signed list. Only officers can look at it, since it shows the telephone numbers of all members.',
+    'The signed list, which only mandates need. Without it, the members are entered, but no person is added or appointed. Only officers can look at it, since it shows the telephone numbers of all members.',
   ),
 });
 
@@ -120,8 +120,9 @@ async function enterAll(
     report?.({ ...counts, written: written.last?.position });
   }
   if (refusals.length > 0) throw new MalformedCommand(refusals);
+  const unappointed = list.evidence ? 0 : groups.flatMap(({ rows }) => rows).filter(asksForMandate).length;
   // The payload's field `listed` returns this state.
-  return written.last && { ...written.last, state: counts };
+  return written.last && { ...written.last, state: { ...counts, unappointed } };
 }
 
 /**
@@ -146,7 +147,7 @@ const loadCommonDetails = async (
 ): Promise<CommonRowDetails> => ({
   ...(await firstCluster(work, cluster)),
   ...cluster,
-  evidence: asSignedList(evidence),
+  evidence: evidence && asSignedList(evidence),
 });
 
 /** Enters the rows at the same time, and returns the refusals. */
@@ -170,8 +171,11 @@ async function enterRows(
  * Returns the refusal that follows from a row's plan. An unclear row is always refused. A former member is refused only
  * if it is the list's only row, so that the sender learns why nothing happens. In a longer list it is skipped.
  */
-function findPlanRefusal({ plan, member }: Row, { members }: List): Refusal | undefined {
+function findPlanRefusal(row: Row, { members, evidence }: List): Refusal | undefined {
+  const { plan, member } = row;
   if (plan.is === 'UNCLEAR') return refusal(plan.why);
+  // A row with an `id` is sent to add its person, so it must not look as if that had been done.
+  if (member.id && !evidence && asksForMandate(row)) return refusal('EVIDENCE_NEEDED');
   const lacksOfficer = member.officerId && plan.is !== 'LEFT' && 'name' in plan.differences.person;
   if (lacksOfficer) return refusal('NOT_FOUND', { thing: 'officer' });
   return plan.is === 'LEFT' && members.length === 1 ? refusal('FORMER_MEMBER') : undefined;
@@ -185,6 +189,10 @@ function catchRefusal(error: unknown): Refusal {
 const listedMembersShape = defineDocument('ListedMembers', 'What a list of members changed in the register.', {
   entered: described(Type.Integer(), 'The number of new members.'),
   updated: described(Type.Integer(), 'The number of members in the register whose details were changed.'),
+  unappointed: described(
+    Type.Integer(),
+    'The number of rows whose person was left out, since the list came without `evidence`. Send it again with the paper to appoint them.',
+  ),
 });
 
 const listedMembers: PayloadField = {

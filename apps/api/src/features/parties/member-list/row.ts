@@ -70,7 +70,8 @@ const contextOfRow = (work: MutationContext, part: string): MutationContext => (
 export interface CommonRowDetails {
   readonly clusterId: string;
   readonly sector: string;
-  readonly evidence: Evidence;
+  /** The signed list. Nobody is appointed without it. */
+  readonly evidence: Evidence | undefined;
 }
 
 /** People who act for a member in a list get a mandate for everything. */
@@ -106,12 +107,18 @@ export async function enterRow(
 
 const isEmpty = (values: object): boolean => Object.keys(values).length === 0;
 
+const needsMandate = ({ person, delegate, isAppointed }: Omit<Differences, 'entry'>): boolean =>
+  delegate ? isAppointed === true : !isEmpty(person);
+
+/** Whether the row names a person who does not act for its member yet. */
+export const asksForMandate = ({ plan }: Row): boolean => 'differences' in plan && needsMandate(plan.differences);
+
 /** Records where the list differs from the register. */
 async function correctKnownMember(
   work: MutationContext,
   member: Listed,
   { known, differences, number, personId }: Extract<Plan, { is: 'KNOWN' }>,
-  evidence: Evidence,
+  evidence: Evidence | undefined,
 ): Promise<void> {
   const { id: enterpriseId } = known;
   // An enterprise on the list is admitted if it is no member yet. A row with an `id` only adds details, and admits
@@ -135,16 +142,16 @@ const listedAs = (row: Pick<Listed, 'listedAs'>) => ifSet({ listedAs: row.listed
  */
 async function enterDelegate(
   work: MutationContext,
-  mandate: { readonly enterpriseId: string; readonly evidence: Evidence; readonly listedAs?: string },
-  { person, delegate, isAppointed }: Omit<Differences, 'entry'>,
+  mandate: { readonly enterpriseId: string; readonly evidence: Evidence | undefined; readonly listedAs?: string },
+  differences: Omit<Differences, 'entry'>,
   enteredId?: string,
 ): Promise<void> {
+  if (needsMandate(differences) && !mandate.evidence) return;
   // `delegate` is the row's person if the register has them already. `person` has the details that are new.
-  const hasNewDetails = !isEmpty(person);
-  if (delegate && hasNewDetails)
+  const { person, delegate } = differences;
+  if (delegate && !isEmpty(person))
     await work.send(CorrectEntry, { id: delegate.id, ...person, ...listedAs(mandate) }, 'delegate');
-  const needsMandate = delegate ? isAppointed : hasNewDetails;
-  if (!needsMandate) return;
+  if (!needsMandate(differences)) return;
   let personId = delegate?.id ?? enteredId;
   if (personId === undefined) {
     const { commandId } = await enterPerson(work, person);

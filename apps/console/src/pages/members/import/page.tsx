@@ -8,6 +8,7 @@ import { Input, Notice } from '../../../components';
 import { ListForm } from '../../../parts/lists/list-form';
 import { ListPreview } from '../../../parts/lists/list-preview';
 import { loadList } from '../../../parts/lists/load-list';
+import { linkToHomeAfterImport } from '../../../parts/members/import-outcome';
 import type { Page } from '../../../page';
 import type { MemberVisit } from '../../../visit';
 import { compareMembers, type Compared } from './changes';
@@ -82,6 +83,8 @@ async function loadPreview(visit: MemberVisit) {
   // Without an answer, an officer would be entered again as another person.
   const needsAnswer = rowsWithOutcome('NEW', 'CHANGED').some(({ value }) => mayBeOfficer(value));
   const isLong = membersToEnter.length > maxRowsWithoutProgress;
+  const namesPeople = membersToEnter.some(({ person, phones, email }) => person || email || phones.length > 0);
+  const nextPage = namesPeople ? linkToCodesForAll(visit) : linkToHomeAfterImport(visit);
   return (
     <ListPreview
       of={{ ...list, rows: [...sortedRows, ...unreadRows] }}
@@ -89,7 +92,7 @@ async function loadPreview(visit: MemberVisit) {
       columns={memberColumns(t)}
       title={t('people.import.foundCount', { count: comparedRows.length })}
       mutation="registerEnterprises"
-      then={isLong ? linkToProgress(visit, sentMembers.length) : linkToCodesForAll(visit)}
+      then={isLong ? linkToProgress(visit, sentMembers.length) : nextPage}
       done={isLong ? t('people.import.progress.started') : undefined}
       // The rows travel as JSON in one field, which is unpacked into the list `members` when the form is sent.
       values={{ 'packed.members': JSON.stringify(sentMembers), ...(isLong && { showsProgress: 'true' }) }}
@@ -103,7 +106,9 @@ async function loadPreview(visit: MemberVisit) {
       )}
       {count('LEFT') > 0 && <Notice>{t('people.import.leftHelp')}</Notice>}
       {clusters?.totalCount === 0 && <Input name="sector" required />}
-      <Input name="evidence" label={t('people.import.paper')} hint={t('people.import.paperHelp')} />
+      {namesPeople && (
+        <Input name="evidence" label={t('people.import.paper')} hint={t('people.import.paperHelp')} required />
+      )}
     </ListPreview>
   );
 }

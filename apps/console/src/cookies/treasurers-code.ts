@@ -1,0 +1,25 @@
+// The browser that created the association keeps the treasurer's first code, so that it can be sent days later. The
+// server never shows that code again, since whoever has it can act as the treasurer.
+import type { Founded } from '@jointly/console-contract';
+import { readCookie, withCookie } from './cookies';
+
+export interface KeptCode {
+  readonly personId: string;
+  readonly code: string;
+}
+
+/** As long as the code is valid. */
+const keptSeconds = 14 * 86_400;
+
+/** Only the page that shows the link gets the cookie. */
+export function keepTreasurersCode(page: Response, { id, officers }: Founded, attributes: string): Response {
+  const treasurer = officers.find(({ roles }) => roles.includes('TREASURER'));
+  if (!treasurer) return page;
+  const scope = `Path=/${id}/members/signing-in; Max-Age=${keptSeconds}`;
+  return withCookie(page, `treasurer=${treasurer.id}.${treasurer.code}; ${scope}; ${attributes}`);
+}
+
+export function readTreasurersCode({ headers }: Request): KeptCode | undefined {
+  const [, personId, code] = /^([\w-]+)\.(\w+)$/.exec(readCookie(headers, 'treasurer') ?? '') ?? [];
+  return personId && code ? { personId, code } : undefined;
+}

@@ -1,0 +1,59 @@
+// The first steps that depend on other people: who has to approve past actions, and who has not signed in.
+import { uniqBy } from 'es-toolkit';
+import { graphql } from '../../api/graphql';
+import { loadMissingMembers, loadSignInState, type SignInState } from '../../parts/members/not-signed-in';
+import { nameSome } from '../../parts/tasks/approvers';
+import { isViewer, type MemberVisit } from '../../visit';
+
+const document = graphql(`
+  query AwaitedApprovers {
+    proposals(aboutRecords: true, statuses: [OPEN], first: 50) {
+      waitsFor {
+        id
+        name
+      }
+    }
+  }
+`);
+
+export interface Step {
+  readonly title: string;
+  readonly href: string;
+  readonly note?: string;
+}
+
+const mostNames = 3;
+
+export async function loadAwaitedPeople(visit: MemberVisit): Promise<Step[]> {
+  const { t, format, linkTo } = visit;
+  const state = await loadSignInState(visit);
+  const href = linkTo('members', 'signing-in');
+  const steps = [
+    ...(await loadApprovalSteps(visit, state)),
+    ...state.missingOfficers.map((officer) => ({
+      title: t('firstSteps.signIn', { name: format.name(officer) }),
+      href,
+    })),
+  ];
+  const members = (await loadMissingMembers(visit, state))?.nodes ?? [];
+  if (members.length === 0) return steps;
+  const names = members.slice(0, mostNames).map(format.name).join(' · ') + (members.length > mostNames ? ' …' : '');
+  return [...steps, { title: t('firstSteps.membersSignIn'), note: t('firstSteps.notSignedIn', { names }), href }];
+}
+
+/** One step for each group of people of whom one has to approve. What waits for the viewer is among their tasks. */
+async function loadApprovalSteps(visit: MemberVisit, { hasSignedIn }: SignInState): Promise<Step[]> {
+  const { t, linkTo, who } = visit;
+  const { proposals } = await visit.query(document);
+  const steps = (proposals ?? []).flatMap(({ waitsFor }): Step | Step[] => {
+    if (waitsFor.some((person) => isViewer(who, person))) return [];
+    if (waitsFor.length === 0)
+      return { title: t('firstSteps.recordIsStuck'), note: t('frame.noApprover'), href: linkTo('people') };
+    const signedIn = waitsFor.filter(hasSignedIn);
+    const names = nameSome(visit, signedIn.length > 0 ? signedIn : waitsFor);
+    const title = t('firstSteps.recordWaits', { names });
+    if (signedIn.length > 0) return { title, href: linkTo('recorded') };
+    return { title, note: t('firstSteps.signInFirst', { names }), href: linkTo('members', 'signing-in') };
+  });
+  return uniqBy(steps, ({ title }) => title);
+}

@@ -1,0 +1,40 @@
+// Reads a name from each line, as people type them or paste them from a chat or a document.
+import { uniqBy } from 'es-toolkit';
+import { visibleText, wordsOf } from '@jointly/tables';
+
+/** The last two characters are the bullets that Word puts on the clipboard. */
+const bullet = /^(?:[-–—•◦▪●○■‣·✓✔\uf0a7\uf0b7]\ufe0f?|[*+>] )\s*/u;
+/** "1.", "1)", "(1)" and "1 -", but not the beginning of "7-Eleven" or "3.5 Acres". */
+const numbering = /^\(?\p{Nd}{1,3}(?:\.-|[.):]| [-–]|-(?= ))(?!\p{Nd})\s*/u;
+
+function withoutMarks(lines: readonly string[]): string[] {
+  const countsUp = lines.length > 1 && lines.every((line, index) => line.startsWith(`${index + 1} `));
+  if (countsUp) return lines.map((line) => line.replace(/^\d+ (?:[-–] )?/, ''));
+  // If no other line has a mark, the number belongs to the name, as in "1. FC Bakery".
+  const isList = lines.filter((line) => bullet.test(line) || numbering.test(line)).length > 1;
+  const unbulleted = lines.map((line) => line.replace(bullet, ''));
+  return isList ? unbulleted.map((line) => line.replace(numbering, '')) : unbulleted;
+}
+
+/** Drops only accents. Other marks, such as the vowel signs of Devanagari, tell names apart. */
+const comparable = (name: string): string =>
+  name
+    .normalize('NFKD')
+    .toUpperCase()
+    .replace(/[\u0300-\u036f]|[^\p{L}\p{M}\p{N}]/gu, '');
+
+/** Returns each name once, whatever its case, accents and punctuation. A comma within a line is a part of the name. */
+export function readNames(text: string): string[] {
+  const lines = text.split(/[\n\r\v\u2028\u2029]/).map((line) => visibleText(line).replace(/\s+/g, ' '));
+  const names = withoutMarks(lines.filter(wordsOf)).map((line) => line.replace(/ ?[,;]$/, ''));
+  return uniqBy(names.filter(wordsOf), comparable);
+}
+
+/** Lists the names that may be something else: a heading, several names or cells, or a name with a number or contact. */
+export function listDoubtfulNames(text: string): string[] {
+  const names = readNames(text);
+  const isOneLineList = names.length === 1 && text.includes(',');
+  const hasColumns = /\p{L}[ .]?\t+\S/u.test(text);
+  if (isOneLineList || hasColumns) return names;
+  return names.filter((name) => numbering.test(name) || /:$|[;@]|,.*,|(?:\d[ ()/-]{0,2}){7}/.test(name));
+}
