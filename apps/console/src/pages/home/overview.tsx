@@ -12,6 +12,7 @@ import { balanceFields, BalanceStat, NegativeBalance } from '../../parts/money/b
 import { folders } from '../../parts/joint-actions/folders';
 import { renderImportOutcome } from '../../parts/members/import-outcome';
 import { loadOwnTasks } from '../../parts/tasks/own';
+import { loadProvisionalResults } from '../../parts/results/provisional';
 import { loadNextRounds, NextRounds } from '../../parts/rounds/next-rounds';
 import { loadAchievements } from './achievements';
 import { loadClusters } from './clusters';
@@ -75,6 +76,7 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
       {renderImportOutcome(visit)}
       <BackupWarning of={backup} />
       {unreached}
+      {await loadProvisionalResults(visit)}
       <FirstSteps steps={firstSteps} />
       <Stack>
         {achievements}
