@@ -80,5 +80,6 @@ test('Two officers who own firms get last year’s results without a third perso
     expect(await read(coordinator, home)).toContain('once treasurer and a third person approve');
     await treasurer.getByRole('button', { name: /^Approve/ }).click();
     expect(await read(coordinator, home)).toContain('once Delegate of Presser 2 approves');
+    expect(await readShown(coordinator)).toMatch(/wait for Delegate of Presser 2 to approve.*has to sign in first/);
   });
 });

@@ -59,6 +59,13 @@ test('Officers are given e-mail addresses, and one who lost her phone signs in o
     expect((await almaz.ask('{ me { person { email } } }')).me.person.email).toBe('almaz@example.org');
   });
 
+  await step('First steps say who can ask for a code by mail', async () => {
+    await coordinator.goto(home);
+    await coordinator.getByRole('link', { name: 'Invite your members to sign in' }).click();
+    expect(await textOf(coordinator)).toMatch(/open this page and ask for a code[^]*Press[^]*Can ask for a code/);
+    expect(await textOf(coordinator)).not.toContain('Mill');
+  });
+
   await step('The treasurer gets the address of that entry, also after it was removed', async () => {
     await coordinator.goto(`${home}/members`);
     await coordinator.getByRole('link', { name: 'Press' }).first().click();

@@ -28,13 +28,14 @@ export async function loadAwaitedPeople(visit: MemberVisit): Promise<Step[]> {
   const { t, format, linkTo } = visit;
   const state = await loadSignInState(visit);
   const href = linkTo('members', 'signing-in');
-  const steps = [
-    ...(await loadApprovalSteps(visit, state)),
-    ...state.missingOfficers.map((officer) => ({
-      title: t('firstSteps.signIn', { name: format.name(officer) }),
-      href,
-    })),
-  ];
+  const approvals = await loadApprovalSteps(visit, state);
+  // A step about an approval may lead to the officers' links already.
+  const officers = approvals.some((step) => step.href === href) ? [] : state.missingOfficers;
+  const invitations = officers.map((officer) => ({
+    title: t('firstSteps.signIn', { name: format.name(officer) }),
+    href,
+  }));
+  const steps = [...approvals, ...invitations];
   const members = (await loadMissingMembers(visit, state))?.nodes ?? [];
   if (members.length === 0) return steps;
   const names = members.slice(0, mostNames).map(format.name).join(' · ') + (members.length > mostNames ? ' …' : '');

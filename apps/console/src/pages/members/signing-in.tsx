@@ -44,8 +44,11 @@ export const signingIn: Page = async (visit) => {
 
 /** One officer alone can't give another a code. So it takes the link from the setup, or a new one from the server. */
 function OfficersLink({ officer }: { readonly officer: Officer }) {
-  const { t, format, who, linkTo, treasurersCode } = useMemberVisit();
+  const { t, format, who, address, linkTo, treasurersCode } = useMemberVisit();
   const name = format.name(officer);
+  const [, associationId] = address.pathname.split('/');
+  // This is how `jointly sign-in` lists the officer. Unlike a name, it is safe to paste into a shell.
+  const handle = `${associationId}/${officer.id.slice(-8)}`;
   return (
     <>
       {treasurersCode?.personId === officer.id && (
@@ -58,7 +61,7 @@ function OfficersLink({ officer }: { readonly officer: Officer }) {
       )}
       <p>{t('signingIn.newLink', { name })}</p>
       <p>
-        <code translate={false}>jointly sign-in {officer.id}</code>
+        <code translate={false}>jointly sign-in {handle}</code>
       </p>
     </>
   );
