@@ -63,7 +63,7 @@ test('Officers are given e-mail addresses, and one who lost her phone signs in o
     await coordinator.goto(home);
     await coordinator.getByRole('link', { name: 'Invite your members to sign in' }).click();
     expect(await textOf(coordinator)).toMatch(/open this page and ask for a code[^]*Press[^]*Can ask for a code/);
-    expect(await textOf(coordinator)).not.toContain('Mill');
+    expect(await coordinator.locator('tbody a').allInnerTexts()).toEqual(['Press']);
   });
 
   await step('The treasurer gets the address of that entry, also after it was removed', async () => {

@@ -146,16 +146,17 @@ async function enterDelegate(
   differences: Omit<Differences, 'entry'>,
   enteredId?: string,
 ): Promise<void> {
-  if (needsMandate(differences) && !mandate.evidence) return;
+  const { evidence } = mandate;
+  if (needsMandate(differences) && !evidence) return;
   // `delegate` is the row's person if the register has them already. `person` has the details that are new.
   const { person, delegate } = differences;
   if (delegate && !isEmpty(person))
     await work.send(CorrectEntry, { id: delegate.id, ...person, ...listedAs(mandate) }, 'delegate');
-  if (!needsMandate(differences)) return;
+  if (!needsMandate(differences) || !evidence) return;
   let personId = delegate?.id ?? enteredId;
   if (personId === undefined) {
     const { commandId } = await enterPerson(work, person);
     personId = newPersonId(commandId);
   }
-  await work.send(AppointDelegate, { ...mandate, personId, identity: hashLogin(work), scopes });
+  await work.send(AppointDelegate, { ...mandate, evidence, personId, identity: hashLogin(work), scopes });
 }
