@@ -2,8 +2,8 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { practiceSchema, reportYearSchema } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { described, money, moneySchema, nullable, orThrow } from '@jointly/kernel';
-import { defineDocument } from '@jointly/read-models';
+import { described, idsOf, money, moneySchema, nullable, orThrow } from '@jointly/kernel';
+import { defineDocument, wholeList } from '@jointly/read-models';
 import { countBy, mapValues, orderBy, sum } from 'es-toolkit';
 import { smallestGroup } from './training.fields';
 
@@ -28,7 +28,7 @@ export const firmTotalsShape = defineDocument(
     firms: described(Type.Integer(), 'The firms that reported.'),
     members: described(
       Type.Integer(),
-      'The firms that could have reported: the cluster’s members now, and at least `firms`.',
+      'The firms that could have reported: the cluster’s members now, and those that reported and have left it since.',
     ),
     answers: described(
       defineDocument(
@@ -73,7 +73,7 @@ function sumUnlessFew(values: readonly (number | undefined)[]): number | null {
 export async function sumFirmReports(clusterId: string, year: number, { directory }: ReadModels): Promise<FirmTotals> {
   const { currency } = orThrow(await directory.association(), 'the association');
   const reports = await directory.firmReports(clusterId, year);
-  const { total } = await directory.enterprises({ first: 1 }, { clusterId, membership: 'MEMBER' });
+  const { entries } = await directory.enterprises(wholeList, { clusterId, membership: 'MEMBER' });
   const sumPeopleField = (name: 'jobs' | 'women' | 'young') => sumUnlessFew(reports.map((report) => report[name]));
   const sumMoneyField = (name: 'sales' | 'exports') => {
     const minor = sumUnlessFew(reports.map((report) => report[name]?.minor));
@@ -91,7 +91,7 @@ export async function sumFirmReports(clusterId: string, year: number, { director
   return {
     year,
     firms: reports.length,
-    members: Math.max(total ?? 0, reports.length),
+    members: new Set([...idsOf(entries), ...reports.map(({ enterpriseId }) => enterpriseId)]).size,
     answers,
     jobs: sumPeopleField('jobs'),
     women: sumPeopleField('women'),
