@@ -33,7 +33,7 @@ export function checkYearOfOilPressers(demo: () => Ready, coordinator: () => Vis
     const textOf = (html: string) => html.replaceAll(/(<[^>]*>|\s)+/g, ' ');
     const data = await ask('{ results { total { saved { amount } } } }');
     const saved = Number(data['results'].total.saved.amount).toLocaleString('en', { minimumFractionDigits: 2 });
-    expect(textOf(await open('/reop'))).toContain(`Saved, last 12 months ${saved} ETB`);
+    expect(textOf(await open('/reop'))).toContain(`Saved by acting together ${saved} ETB Last 12 months`);
     const results = await open('/reop/results/details');
     expect(textOf(results)).toMatch(/4 members did not take part .*Hamle Oil/);
     const weakestFirst = await open(/href="([^"]*sort=record)"/.exec(results)![1]!);

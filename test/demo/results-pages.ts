@@ -14,14 +14,16 @@ const benefitLinks = (html: string) => uniq(findAll(html, /href="([^"]*\/benefit
 
 export async function expectResultsOnTwoSheets(officer: Visitor): Promise<void> {
   if (!hasBrowser('printing the results')) return;
-  const address = `${officer.home.href}/results`;
-  const body = await readPage(officer, address);
-  expect(benefitLinks(body)).not.toEqual([]);
   const page = await newPhone(await browser(), { serviceWorkers: 'block' });
-  await page.route(address, (route) => route.fulfill({ body, contentType: 'text/html; charset=utf-8' }));
-  await page.goto(address);
-  const printed = await page.pdf({ format: 'A4' });
-  expect(printed.toString('latin1').match(/\/Type \/Page\b/g)?.length).toBeLessThanOrEqual(2);
+  for (const path of ['results', 'results/members']) {
+    const address = `${officer.home.href}/${path}`;
+    const body = await readPage(officer, address);
+    expect(benefitLinks(body).length > 0).toBe(path === 'results/members');
+    await page.route(address, (route) => route.fulfill({ body, contentType: 'text/html; charset=utf-8' }));
+    await page.goto(address);
+    const printed = await page.pdf({ format: 'A4' });
+    expect(printed.toString('latin1').match(/\/Type \/Page\b/g)?.length).toBeLessThanOrEqual(2);
+  }
 }
 
 const headings = ['billed', 'earned', 'invested', 'dividends', 'dues'] as const;
@@ -46,7 +48,7 @@ function addUpBills(html: string, heading: string): number {
 
 /** For the two members that saved most, the listed bills add up to the amounts in their results. */
 export async function expectBillsToAddUp(officer: Visitor, ask: Ask): Promise<void> {
-  for (const member of benefitLinks(await readPage(officer, `${officer.home.href}/results`)).slice(0, 2)) {
+  for (const member of benefitLinks(await readPage(officer, `${officer.home.href}/results/members`)).slice(0, 2)) {
     const results = (await ask(resultsQuery(member.split('/').at(-1)))).data?.['results'];
     const overview = await readPage(officer, member);
     for (const path of benefitLinks(overview).filter((link) => link.startsWith(`${member}/`))) {

@@ -8,9 +8,9 @@ const patternsByWord = {
   keptOnTime: /(?:Kept on time|Commitments kept):? (\d+ of \d+)/g,
   reliability: /Reliability:? (\d+%)/g,
   actionsTakenPartIn: /Took part in (\d+) joint action/g,
-  membersTakingPart: /(\d+) of \d+ members took part|Members taking part (\d+) of/g,
+  membersTakingPart: /(\d+) of \d+ members took part|Members taking part (\d+) · target/g,
   // A cluster’s targets are in whole units, or rounded down for members.
-  saved: /(?:Saved, last 12 months|Saved by acting together|Saved|You saved) ([\d,]+\.\d\d) [A-Z]{3}/g,
+  saved: /(?:Saved by acting together|Saved|You saved) ([\d,]+\.\d\d) [A-Z]{3}/g,
 };
 
 /** Turns HTML into plain text. Each cell of a table gets its column's label before it, so that the patterns match. */
@@ -33,14 +33,15 @@ function splitBySubject({ place, html }: Found): (readonly [subject: string, htm
   if (path.startsWith('/members/')) return [[memberIn(path) ?? '', main]];
   // Agents and agencies see totals since a quarter that the page names. The tables there have single quarters.
   const [since] = /Since Q\d \d{4}/.exec(main) ?? [];
-  if (since) return [[`${association}, ${since}`, main.replaceAll(/<table.*?<\/table>/gs, '')]];
+  const until = main.includes('You see finished quarters') ? 'the last quarter' : 'today';
+  if (since) return [[`${association}, ${since} until ${until}`, main.replaceAll(/<table.*?<\/table>/gs, '')]];
   // Only the three figures at the top of the results are about the whole association.
   if (path === '/results' && !place.includes('?')) return [[`${association}`, main.split('id="actions"')[0] ?? '']];
   // A member's home links to its record for a lender.
   if (path === '') return [[/\/records\/(enterprise_\w+)/.exec(main)?.[1] ?? `${association}`, main]];
   // Other pages are about one joint action or account, or about a period or a cluster that somebody chose.
   const isOfAll = /^\/(results\/details|clusters)/.test(path) && !/[?&](from|until|cluster)=/.test(place);
-  return isOfAll || place.endsWith(report) ? [[association!, main]] : [];
+  return isOfAll || place.endsWith(report) ? [[association!, main.split('id="actions"')[0] ?? '']] : [];
 }
 
 interface Shown {

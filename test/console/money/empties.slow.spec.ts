@@ -60,7 +60,9 @@ test('Returned crates follow their basket, and stay in the books until two peopl
     const { proposals: waiting } = await village.by.coordinator.ask(`{ ${proposals} }`);
     await village.by.coordinator.does('decide', verdict({ proposals: waiting }));
     expect(await read(treasurer, 'money/statement')).toMatch(/Written off\s+12\.00/);
-    expect(await read(treasurer, 'results')).toMatch(/Association’s gain or loss\s+.12\.00[^]*once it is given up/);
+    expect(await read(treasurer, 'results/details')).toMatch(
+      /Association’s gain or loss\s+.12\.00[^]*once it is given up/,
+    );
     await read(treasurer, 'money/payments?show=corrections');
     const entry = treasurer.getByRole('row').filter({ hasText: 'The crates broke.' });
     await treasurer.goto(server.url + (await entry.locator('a[href*="/items/"]').first().getAttribute('href')));

@@ -31,7 +31,7 @@ test('The agent compares the network of a year with that of the year before', as
   const query = `{ cluster(id: "${clusterId}") { network { linked nodes { betweenness } ties { places } } } }`;
 
   await step('without the right to names, there are only figures', async () => {
-    expect(await readText(year)).toMatch(/Members in the period 9 8 Linked, directly or through others 7 3/);
+    expect(await readText(year)).toMatch(/Members in the period 9 8 In the largest linked part 7 3/);
     expect(await read(`${year}&download=csv`)).not.toMatch(/Presser \d|class="network"/);
     expect(await read(`${year}&download=csv&program=gephi`)).not.toMatch(/Presser \d/);
     expect((await by.agent.ask(query)).cluster.network).toEqual({ linked: 8, nodes: [], ties: [] });

@@ -41,7 +41,7 @@ test('An agent writes, reports on and revises a cluster’s plan, and members re
     await page.getByRole('button', { name: 'Adopt this plan' }).click();
     await page.getByRole('heading', { name: vision }).waitFor();
     const text = await page.getByRole('main').innerText();
-    expect(text).toMatch(/Members taking part\s+0 of 12/);
+    expect(text).toMatch(/Members taking part\s+0 · target: 12/);
     expect(text).toContain('Chamber <b> · Due 30 June');
   });
 
@@ -57,10 +57,10 @@ test('An agent writes, reports on and revises a cluster’s plan, and members re
     await agent.getByLabel('Counted on').fill('2026-01-01');
     await agent.getByLabel('Photos or a PDF').first().setInputFiles(paper);
     await agent.getByRole('button', { name: 'Save figure' }).click();
-    await agent.getByText('950 of 1,200').waitFor();
+    await agent.getByText('950 · target: 1,200').waitFor();
     const corrected = agent.getByRole('listitem').filter({ hasText: 'Survey' });
     expect(await mend(agent, corrected, 'Correct', { Figure: '95' })).toEqual([]);
-    await agent.getByText('95 of 1,200').waitFor();
+    await agent.getByText('95 · target: 1,200').waitFor();
     await send(agent, 'Withdraw', { Why: 'Counted twice' });
     await agent.getByText('target: 1,200').waitFor();
     expect(await agent.getByText('950').count()).toBe(0);
@@ -224,7 +224,7 @@ test('An agent writes, reports on and revises a cluster’s plan, and members re
   await step('is read by members, with the progress and without forms', async () => {
     await member.getByRole('link', { name: 'Plan', exact: true }).click();
     const text = await member.getByRole('main').innerText();
-    expect(text).toMatch(/Members taking part\s+0 of 12/);
+    expect(text).toMatch(/Members taking part\s+0 · target: 12/);
     expect(await member.getByText('Revise the plan').count()).toBe(0);
   });
 
@@ -273,7 +273,7 @@ test('An agent writes, reports on and revises a cluster’s plan, and members re
   await step('has results that a coordinator of this cluster alone can follow to each member', async () => {
     const local = await giveRole(server, village, 'local', { role: 'COORDINATOR', clusterIds: [village.clusterId] });
     const [page] = await signIn(server, village, [local]);
-    await page.goto(`${server.url}/village/results?cluster=${village.clusterId}`);
+    await page.goto(`${server.url}/village/results/members?cluster=${village.clusterId}`);
     await page.getByRole('link', { name: 'Presser 0' }).click();
     expect(await menuEntries(page)).toContain('Edit details');
     expect(await page.getByRole('link', { name: 'Was it worth it?' }).count()).toBe(0);

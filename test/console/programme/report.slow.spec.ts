@@ -188,7 +188,7 @@ test('An agent and the agency follow a cluster’s progress, and print a quarter
 
   await step('a target that should fall starts at its first figure', async () => {
     await adopt({ startsAt: midnight('2026-01-01') });
-    await shows(agent, home, /Waste\s+20 of 10\s+30 at the start/);
+    await shows(agent, home, /Waste\s+20 · target: 10\s+30 at the start/);
     await shows(agency, firstQuarter, /Waste\s+29\s+10\s+Behind/);
     const { cluster } = await programme.ask(`{ cluster(id: "${clusterId}") { targetCourses { expectedAtStart } } }`);
     expect(cluster.targetCourses.at(-1)).toEqual({ expectedAtStart: '30' });
@@ -235,6 +235,10 @@ test('An agent and the agency follow a cluster’s progress, and print a quarter
         expect([count, language, (await countSheets(coordinator)) ?? 2]).toEqual([count, language, 2]);
       }
     }
+    // Without the seal, the lists beside the network's picture are longer.
+    await by.coordinator.doesApproved('changeRules', { networkNames: 'AGENTS_TOO' });
+    await shows(agent, `${home}/report?from=2026-04-01&until=2026-06-30`, 'Links groups');
+    expect((await countSheets(agent)) ?? 2).toBe(2);
   });
 
   await step('a year later, an old report keeps its plan, and a total of fewer firms is not behind', async () => {

@@ -96,7 +96,7 @@ test('A programme ranks several clusters in the pages, and collects their figure
     await coordinator.getByLabel('Firms that recycle their waste').fill('10');
     await coordinator.getByRole('button', { name: 'Adopt this plan' }).click();
     await members[0]!.goto(`${clusters}/${village.clusterId}`);
-    expect(await main(members[0]!)).toMatch(/Firms that recycle their waste\s+3 of 10[^]*from 3 of 3 firms/);
+    expect(await main(members[0]!)).toMatch(/Firms that recycle their waste\s+3 · target: 10[^]*from 3 of 3 firms/);
     await coordinator.goto(`${clusters}/${village.clusterId}/report`);
     expect(await main(coordinator)).toMatch(/Totals of 2025[^]*ecycl[^]*3 of 3/);
   });

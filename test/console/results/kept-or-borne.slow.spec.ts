@@ -29,11 +29,11 @@ test('Pages show what the association kept or bore, with its running costs besid
   const [page, approver] = await signIn(server, village, [coordinator, treasurer]);
   const tasks = `${server.url}/village/tasks`;
   const machine = `${server.url}/village/equipment/${assetId}`;
-  const results = `${server.url}/village/results`;
+  const results = `${server.url}/village/results/details`;
 
   async function expectOnEveryPage(lines: RegExp): Promise<void> {
     await caughtUp(server);
-    for (const path of ['', '/results', '/results/details', `/equipment/${assetId}/finances`, '/audit/savings'])
+    for (const path of ['/results/details', `/equipment/${assetId}/finances`, '/audit/savings'])
       await shows(page, `${server.url}/village${path}`, lines);
   }
 

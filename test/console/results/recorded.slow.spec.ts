@@ -34,7 +34,7 @@ test('A new group sees the results of what it did before it was founded', async 
   await step('Home offers to record, and then shows an old estimate', async () => {
     await shows(page, home, /Record what you have done together\s*Or import it from a spreadsheet/);
     await record({ happenedAt: '2024-11-14T09:00:00Z', partyName: 'North Mill' });
-    const text = await shows(page, home, /Estimated saving so far\s+150\.00\sETB[^]*3\s*of 6/);
+    const text = await shows(page, home, /Estimated saving\s+150\.00\sETB\s+All time[^]*3\s*of 6/);
     expect(text).not.toContain('Record what you have');
     expect(text).toMatch(/If officers are members[^]*Open your first order round/);
     expect(text).not.toMatch(emptyFigures);
@@ -66,9 +66,14 @@ test('A new group sees the results of what it did before it was founded', async 
     });
     await page.goto(`${home}/results`);
     await page.getByRole('link', { name: '2025', exact: true }).click();
-    const text = await shows(page, page.url(), /Saved by acting together\s+150\.00\sETB\s+plus 60\.00/);
+    const text = await shows(page, page.url(), /Saved by acting together\s+150\.00\sETB\s+2025\s+plus 60\.00/);
     expect(text).not.toContain('210.00');
-    await shows(page, page.url(), /Oil[^]*60\.00[^]*Presser 0[^]*30\.00[^]*Sale[^]*60\.00[^]*Jun\w* 2025[^]*60\.00/);
+    const rowsByTab = { Members: /Presser 0[^]*30\.00/, Types: /Sale[^]*60\.00/, Months: /Jun\w* 2025[^]*60\.00/ };
+    expect(text).toMatch(/Oil[^]*60\.00/);
+    for (const [name, row] of Object.entries(rowsByTab)) {
+      await page.locator('#breakdown').getByRole('link', { name }).click();
+      expect(await shows(page, page.url(), row)).toContain('to 31 December 2025');
+    }
   });
 
   await step('a member sees only its own figures', async () => {

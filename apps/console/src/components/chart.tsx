@@ -7,7 +7,7 @@ import { useVisit, type Visit } from '../visit';
 import { toPercent } from './figures';
 import { classes, Icon } from './icon';
 
-interface ChartProps {
+export interface ChartProps {
   /** What the chart shows, with the unit, such as "Saved (KES)". */
   readonly label: string;
   readonly months: readonly { readonly endsAt: string }[];
@@ -20,6 +20,8 @@ interface ChartProps {
   /** The values are shares between 0 and 1. */
   readonly isShare?: boolean;
   readonly isSmall?: boolean;
+  /** A phone leaves the chart out. */
+  readonly isWideOnly?: boolean;
 }
 
 /** Rounds up to the next round number: 130 becomes 200, and 620 becomes 1,000. */
@@ -54,7 +56,7 @@ const namePeriods = (visit: Visit, { months, by }: ChartProps): string[] =>
     return months.length <= 12 ? format.month(at) : `${format.month(at)} ${year}`;
   });
 
-interface Scale {
+export interface Scale {
   /** The middle of a label's column, as a share of the width. */
   x(index: number): number;
   y(value: number): number;
@@ -68,17 +70,20 @@ const bottomMargin = 24;
 interface FrameProps extends ChartProps {
   /** Adds the bars or the line. In a chart by day, it also labels the horizontal axis. */
   readonly draw: (scale: Scale) => ComponentChildren;
-  /** A further value that the vertical axis has to reach. */
-  readonly reaches?: number;
+  /** Further values that the vertical axis has to reach. */
+  readonly reaches?: readonly number[];
+  readonly legend?: ComponentChildren;
+  /** The table's columns by their headings, if they are not just the `values`. */
+  readonly columns?: Readonly<Record<string, ChartProps['values']>>;
 }
 
 /** Draws the grid, the labels and the table. */
-function Frame({ draw, reaches = 0, ...chart }: FrameProps) {
-  const { label, months, by, values, isShare, isSmall } = chart;
+export function Frame({ draw, reaches = [], legend, ...chart }: FrameProps) {
+  const { label, months, by, values, isShare, isSmall, isWideOnly } = chart;
   const visit = useVisit();
   const { t, format } = visit;
   const write = (value: number) => format.number(value, isShare ? { style: 'percent', maximumFractionDigits: 0 } : {});
-  const ticks = isShare ? [0, 0.5, 1] : chooseTicks([reaches, ...values.map((value) => value ?? 0)]);
+  const ticks = isShare ? [0, 0.5, 1] : chooseTicks([...reaches, ...values.map((value) => value ?? 0)]);
   const low = Math.min(...ticks);
   const high = Math.max(...ticks);
   const height = isSmall ? 104 : 208;
@@ -90,7 +95,9 @@ function Frame({ draw, reaches = 0, ...chart }: FrameProps) {
   // The class `slim` or `broad` fits the margin to the longest label of the vertical axis.
   const digits = Math.max(...ticks.map((tick) => writeTick(tick).length));
   return (
-    <figure class={classes('chart', (isShare || digits <= 4) && 'slim', digits > 9 && 'broad')}>
+    <figure
+      class={classes('chart', (isShare || digits <= 4) && 'slim', digits > 9 && 'broad', isWideOnly && 'wide-only')}
+    >
       <svg height={height} role="img" aria-label={t(by ? 'chart.overTime' : 'results.byMonth', { what: label })}>
         {ticks.map((tick) => (
           <>
@@ -103,6 +110,7 @@ function Frame({ draw, reaches = 0, ...chart }: FrameProps) {
         {by !== 'day' && <Labels labels={namePeriods(visit, chart)} x={x} y={height - 4} />}
         {draw({ x, y, height })}
       </svg>
+      {legend}
       <AsTable {...chart} write={write} />
     </figure>
   );
@@ -135,10 +143,10 @@ function Labels({ labels, x, y }: Pick<Scale, 'x'> & { readonly labels: readonly
   });
 }
 
-function AsTable({ write, ...chart }: ChartProps & { readonly write: (value: number) => string }) {
+function AsTable({ write, ...chart }: Omit<FrameProps, 'draw'> & { readonly write: (value: number) => string }) {
   const visit = useVisit();
-  const { label, by, values, texts } = chart;
-  const names = namePeriods(visit, chart);
+  const { label, by, values, texts, columns = { [label]: values } } = chart;
+  const writeCell = (value: number | null = null) => (value === null ? '–' : write(value));
   return (
     <details class="figures">
       <summary class="disclose">
@@ -149,45 +157,26 @@ function AsTable({ write, ...chart }: ChartProps & { readonly write: (value: num
         <thead>
           <tr>
             <th scope="col">{visit.t(by ? `chart.by.${by}` : 'results.month')}</th>
-            <th scope="col" class="num">
-              {label}
-            </th>
+            {Object.keys(columns).map((heading) => (
+              <th scope="col" class="num">
+                {heading}
+              </th>
+            ))}
           </tr>
         </thead>
         <tbody>
-          {values.map((value, index) => (
+          {namePeriods(visit, chart).map((name, index) => (
             <tr>
-              <th scope="row">{names[index]}</th>
-              <td class="num">{texts?.[index] ?? (value === null ? '–' : write(value))}</td>
+              <th scope="row">{name}</th>
+              {Object.values(columns).map((column) => (
+                <td class="num">{texts?.[index] ?? writeCell(column[index])}</td>
+              ))}
             </tr>
           ))}
         </tbody>
       </table>
     </details>
   );
-}
-
-/** Columns. They are gold, for what was pooled or saved, unless `isPlain` is set. With `isUnfinished`, the last one is dashed. */
-export function BarChart({
-  isUnfinished,
-  isPlain,
-  ...chart
-}: ChartProps & { isUnfinished?: boolean; isPlain?: boolean }) {
-  const { values } = chart;
-  // A bar fills 65% of its month's column, but at most 12% of the chart.
-  const width = Math.min(0.65 / values.length, 0.12);
-  const draw = ({ x, y }: Scale) =>
-    values.map((value, index) => (
-      <rect
-        class={classes('bar', isPlain && 'plain', isUnfinished && index === values.length - 1 && 'partial')}
-        x={toPercent(x(index) - width / 2)}
-        width={toPercent(width)}
-        y={y(Math.max(value ?? 0, 0))}
-        height={Math.abs(y(value ?? 0) - y(0))}
-        rx="2"
-      />
-    ));
-  return <Frame {...chart} draw={draw} />;
 }
 
 /** Splits the values into stretches without an unknown one. */
@@ -242,5 +231,5 @@ export function GoalChart({ start, goal, ...chart }: GoalChartProps) {
       {drawLine(chart.values, { x: (index) => place(moments[index]), y, height })}
     </>
   );
-  return <Frame {...chart} by="day" reaches={goal.value} draw={draw} />;
+  return <Frame {...chart} by="day" reaches={[goal.value]} draw={draw} />;
 }

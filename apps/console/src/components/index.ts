@@ -1,7 +1,8 @@
 // What pages are composed of. See docs/writing-a-page.md.
 export * from './approval';
 export * from './button';
-export { BarChart, GoalChart, LineChart } from './chart';
+export { BarChart } from './bar-chart';
+export { GoalChart, LineChart } from './chart';
 export * from './choices';
 export { Download, DownloadMenu } from './download';
 export { Expected, type GivenFigure } from './expected';

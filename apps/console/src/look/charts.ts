@@ -28,6 +28,9 @@ export const charts = `
 .chart .axis { stroke: var(--field) }
 .chart .bar { fill: var(--gold); stroke: var(--gold-rim); stroke-width: .75 }
 .chart .bar.plain { fill: var(--plot); stroke: none }
+.chart .estimate { stroke: var(--gold-rim); stroke-width: .75 }
+.chart pattern { fill: var(--gold-rim) }
+.chart .legend { margin-block-start: .25rem; -webkit-print-color-adjust: exact; print-color-adjust: exact }
 .chart .planned { stroke: var(--soft); stroke-dasharray: 4 3 }
 .chart .goal { fill: var(--card); stroke: var(--ink); stroke-width: 1.5 }
 .chart .partial { fill: var(--gold-bg); stroke-dasharray: 3 2 }
@@ -39,6 +42,7 @@ export const charts = `
 .legend { display: flex; flex-wrap: wrap; gap: .25rem 1.25rem; color: var(--soft); font-size: var(--small) }
 .legend li::before { content: ""; display: inline-block; inline-size: .625rem; block-size: .625rem; margin-inline-end: .5rem; border-radius: 2px; background: var(--plot) }
 .legend .gold::before { background: var(--gold) }
+.legend .hatched::before { border: 1px solid var(--gold-rim); background: repeating-linear-gradient(135deg, var(--gold-rim) 0 1px, transparent 1px 3px) }
 .legend b { color: var(--ink) }
 
 /* Minor labels are shown only where the chart is known to be wide enough. */

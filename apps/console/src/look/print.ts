@@ -51,6 +51,12 @@ export const print = `
   tr, .chart { break-inside: avoid }
   .meter, .ticks, .steps { -webkit-print-color-adjust: exact; print-color-adjust: exact }
 }
+@media screen and (max-width: 47.99rem) {
+  .report .table tr { padding-block: .5rem }
+  .report .table .lead { font-size: .875rem }
+  .report .table tbody .key[data-label]::before { display: block }
+  .report .table tbody .key:not(:empty) + .key::before { display: inline }
+}
 @media screen and (min-width: 48rem) { .report .table tbody :is(th, td) { padding-block: .3125rem } }
 @media print {
   .report { --pad: .625rem; --gap: .5rem; display: block }
@@ -89,6 +95,9 @@ export const print = `
   .tight-sheets .card h2 { margin-inline-end: .5rem; font-size: .875rem }
   .tight-sheets .print :is(.body, .lead) > small { display: none }
   .tight-sheets .cols > :first-child dt, .tight-sheets .strip .stat > p { white-space: normal }
+  .tight-sheets .network { max-block-size: 18rem }
+  .tight-sheets #network :is(.body, .legend) { gap: 0 .5rem; font-size: .6875rem }
+  .tight-sheets #network p { overflow: hidden; white-space: nowrap; text-overflow: ellipsis }
   .tight-sheets a { text-decoration: none }
   .tight-sheets .seal { grid-template-columns: 8rem 1fr }
 }

@@ -4,6 +4,7 @@
 import { graphql, type ResultField } from '../../api/graphql';
 import { Facts, Card, LinkButton, Notice, Row } from '../../components';
 import { PeriodForm, readPeriod } from '../../parts/pickers/period';
+import { describeRatio } from '../../parts/results/headline';
 import { useMemberVisit } from '../../visit';
 import { inAuditFrame, isOpenTo, linkWith, type Access, type AuditPage, type AuditVisit } from './frame';
 import { periodDocument, RecomputedTables, type ReplayedPeriod } from './recomputed-tables';
@@ -135,7 +136,8 @@ function agreesWithReport(period: ReplayedPeriod, { saved, participants, kept }:
  * counts what was recorded after the period. `kept` is the share of commitments that were kept.
  */
 function LaterResults({ period, reported }: { readonly period: ReplayedPeriod; readonly reported: ReportTotals }) {
-  const { t } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t } = visit;
   if (agreesWithReport(period, reported)) return null;
   const { saved, participants, kept } = reported;
   return (
@@ -144,8 +146,8 @@ function LaterResults({ period, reported }: { readonly period: ReplayedPeriod; r
       <Facts
         of={[
           [t('recompute.figure.saved'), saved],
-          [t('recompute.figure.participants'), t('results.share', participants)],
-          [t('results.trust.kept'), t('results.share', kept)],
+          [t('recompute.figure.participants'), describeRatio(visit, participants)],
+          [t('results.trust.kept'), describeRatio(visit, kept)],
         ]}
       />
     </Card>

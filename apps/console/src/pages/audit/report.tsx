@@ -10,6 +10,7 @@ import { Checks, Facts, Notice, PrintSheet, Table } from '../../components';
 import { balanceFields, listFigures } from '../../parts/money/balance';
 import { PeriodForm, readPeriod } from '../../parts/pickers/period';
 import { Seal, sealFields } from '../../parts/print/seal';
+import { describeRatio } from '../../parts/results/headline';
 import { actionSavingFields } from '../../parts/results/action-savings';
 import { joinWithDots } from '../../texts/join';
 import { loadComparisons } from './comparison-query';
@@ -153,7 +154,7 @@ async function loadMoneySection(visit: AuditVisit, start: string, end: string) {
         of={[
           ...listSavingLines(visit, total),
           runningCosts && [t('results.runningCosts'), unlessZero(runningCosts)],
-          [t('results.trust.kept'), t('results.share', total.kept)],
+          [t('results.trust.kept'), describeRatio(visit, total.kept)],
           [t('money.cashBook.received'), moneyIn],
           [t('money.cashBook.paid'), moneyOut],
           ...balances,

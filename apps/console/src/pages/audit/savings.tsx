@@ -204,7 +204,7 @@ function Total({ trace: { total, parts }, path }: TraceProps) {
     <Table<Trace['parts'][number]>
       id="total"
       title={t('results.saved')}
-      note={joinWithDots(...notes)}
+      note={joinWithDots(path.length === 0 && t('results.periods.all'), ...notes)}
       action={<Figure value={total.saved} />}
       rows={parts}
       hasSearch={parts.length > 10}

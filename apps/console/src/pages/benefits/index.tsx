@@ -154,7 +154,7 @@ function Savings({ enterprise, byAction }: Benefits) {
         ? visit.format.dayAndYear(row.action.happenedAt)
         : row.kind && t(`results.kinds.${row.kind}`),
       describeAccount(visit, row),
-      !isCompared(row) && isZero(row.softSaved) && (noteOpenSale(t, row.action) ?? t('benefits.notCompared')),
+      !isCompared(row) && isZero(row.softSaved) && (noteOpenSale(t, row.action, row) ?? t('benefits.notCompared')),
     );
   return (
     <Table<(typeof rows)[number]>

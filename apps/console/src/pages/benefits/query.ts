@@ -30,6 +30,8 @@ const actionsDocument = graphql(
             title
             ... on RecordedAction {
               happenedAt
+              kind
+              stage
             }
             ... on JointSale {
               phase

@@ -10,16 +10,17 @@ import { FirstToVisit, inactivityFields } from '../../parts/programme/members-to
 import { quarterFields, QuarterFigures } from '../../parts/programme/quarter-figures';
 import { QuarterRule } from '../../parts/programme/quarter-rule';
 import { linkToReport } from '../../parts/programme/report-links';
+import { usualYearsOfAgents } from '../../parts/results/usual-period';
 import type { MemberVisit } from '../../visit';
 import { planStateFields, PlanState } from './plan-state';
 
 const document = graphql(
   `
-    query ClusterAtHome($id: ID!) {
+    query ClusterAtHome($id: ID!, $last: Int!) {
       hasIncompleteSums(clusterId: $id)
       cluster(id: $id) {
         ...PlanStateFields
-        quarters {
+        quarters(last: $last) {
           ...QuarterFigures
         }
         inactivity {
@@ -55,7 +56,7 @@ export async function loadClusters(visit: MemberVisit) {
 
 async function loadCluster(visit: MemberVisit, { id, name }: FollowedCluster) {
   const { t, query, linkTo } = visit;
-  const data = await query(document, { id });
+  const data = await query(document, { id, last: 4 * usualYearsOfAgents });
   const cluster = orThrow(data.cluster, 'a followed cluster');
   const results = withQuery(linkTo('results'), { cluster: id });
   return (

@@ -92,7 +92,8 @@ export function Members({ sale, isFolded }: TableProps) {
   const missingNote = hasContract && missingCount > 0 && t('sale.notDeliveredCount', { count: missingCount });
   const sellers = rows.filter(({ status }) => status !== 'noPromise' && status !== 'notBound');
   const complete = sellers.filter(({ status }) => status === 'complete').length;
-  const outcome = missingNote || t('sale.outcome.members', { complete, count: sellers.length });
+  const outcome =
+    missingNote || (sellers.length > 0 ? t('sale.outcome.members', { complete, count: sellers.length }) : '–');
   const mayMend = keepsBooks(visit) || maySend(sale, 'excuseSalePromise') || maySend(sale, promiseMutation(sale));
   return (
     <Table

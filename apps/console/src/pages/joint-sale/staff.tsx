@@ -121,7 +121,7 @@ function Figures({ sale: { terms, promised, handedOver, contract, lots, results 
         <Stat
           label={t('sale.deliveredTotal')}
           value={format.quantity(handedOver)}
-          unit={t('common.ofTotal', { figure: format.quantity(promised) })}
+          note={`${t('sale.promisedTotal')} ${format.quantity(promised)}`}
         >
           <Meter value={handedOver} of={promised} tone="gold" />
         </Stat>

@@ -108,7 +108,7 @@ function Figures({ enterprise }: EnterpriseProps) {
     <Stats>
       {owed && <Stat label={t('people.members.owes')} value={owed.open} note={<OwedParts of={owed} />} />}
       {results && (
-        <Stat {...chooseLeadingSaving(visit, results, t('saving.saved'))} isSaved>
+        <Stat {...chooseLeadingSaving(visit, results, t('saving.saved'))} note={t('results.periods.all')} isSaved>
           <Estimate of={results} />
           <a href={linkTo('benefits', enterprise.id)}>{t('benefits.title')}</a>
         </Stat>

@@ -219,7 +219,7 @@ const figureColumns = ({ t, format }: MemberVisit): FigureColumns => ({
       ),
   },
   saved: {
-    label: t('audit.savings.saving'),
+    label: t('people.members.savedSoFar'),
     value: ({ results }) => results?.saved ?? '–',
     cell: ({ results }) => (results ? format.exact(isOnlyEstimated(results) ? results.softSaved : results.saved) : '–'),
     note: ({ results }) => results && isOnlyEstimated(results) && t('recorded.page.estimated'),

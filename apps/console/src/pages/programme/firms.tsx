@@ -180,7 +180,7 @@ interface PublishTotalsProps extends Pick<YearProps, 'values'> {
 
 function PublishTotals({ values, members, reportingFirms }: PublishTotalsProps) {
   const { t } = useVisit();
-  const reported = t('programme.firms.reportedSoFar', reportingFirms);
+  const reported = reportingFirms.n > 0 && t('programme.firms.reportedSoFar', reportingFirms);
   return (
     <Card title={t('programme.firms.totalsOf', { year: String(values.year) })} note={reported}>
       <Notice>{t('programme.firms.once')}</Notice>

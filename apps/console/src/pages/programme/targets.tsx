@@ -67,11 +67,7 @@ function TargetProgress({ target, isRounded }: TargetProgressProps) {
   const { t } = visit;
   const { indicator, first, reached, forWhom, reporter, every } = target;
   const withUnit = (value: string) => formatFigure(visit, target, value);
-  // The goal usually reads like "120 of 200". KEPT is the percentage of obligations that were met, and "90 % of 95 %"
-  // would mislead. So that goal is named as a target instead.
-  const isPercentage = indicator === 'KEPT';
-  const goalKey = reached && !isPercentage ? 'common.ofTotal' : 'programme.target';
-  const hasRoundingNote = isRounded && (indicator === 'SAVED' || isPercentage);
+  const hasRoundingNote = isRounded && (indicator === 'SAVED' || indicator === 'KEPT');
   const basisAtStart = describeBasis(visit, {
     firms: target.firmsAtStart ?? null,
     members: target.membersAtStart ?? null,
@@ -82,7 +78,8 @@ function TargetProgress({ target, isRounded }: TargetProgressProps) {
       <p class="row ends">
         {getTargetName(visit, target)}{' '}
         <span>
-          {reached && <b>{withUnit(reached)}</b>} {t(goalKey, { figure: withUnit(target.value) })}
+          {reached && <b>{withUnit(reached)}</b>} {reached && '· '}
+          {t('programme.target', { figure: withUnit(target.value) })}
         </span>
       </p>
       {reached && (

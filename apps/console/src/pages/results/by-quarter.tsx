@@ -12,6 +12,7 @@ import { AllToVisit, inactivityFields } from '../../parts/programme/members-to-v
 import { hasFigures, quarterFields, QuarterFigures, type Quarter } from '../../parts/programme/quarter-figures';
 import { QuarterRule } from '../../parts/programme/quarter-rule';
 import { describeRatio } from '../../parts/results/headline';
+import { usualYearsOfAgents } from '../../parts/results/usual-period';
 import { useMemberVisit, withParameter, type MemberVisit } from '../../visit';
 
 const document = graphql(
@@ -38,7 +39,7 @@ export async function resultsByQuarter(visit: MemberVisit): Promise<PageContent>
   const title = t('results.title');
   const { clusters, chosen = clusters[0] } = await loadFollowedClusters(visit);
   if (!chosen) return withHeader({ title }, <NoCluster />);
-  const years = readChoice(visit, 'years', offeredYears) ?? '2';
+  const years = readChoice(visit, 'years', offeredYears) ?? String(usualYearsOfAgents);
   const data = await visit.query(document, { id: chosen.id, last: 4 * Number(years) });
   const { quarters, inactivity } = orThrow(data.cluster, 'a followed cluster');
   const switcher = clusters.length > 1 && (

@@ -9,7 +9,8 @@ import { hasEstimate } from '../../parts/results/estimate';
 import { Calculation, EstimateCard, isCompared, savingFields } from '../../parts/results/calculation';
 import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { AssociationRecord, loadRecordOfPeriod } from './association-record';
-import type { Selection } from './query';
+import { resultsDocument, type Selection } from './query';
+import { Reconciliation } from './reconciliation';
 import { listAssociationLines } from '../../parts/results/associations-part';
 
 const document = graphql(
@@ -72,6 +73,7 @@ export async function loadDetails(visit: MemberVisit, selection: Selection) {
   const data = await visit.query(document, selection);
   const details = unlessWithheld(() => data.results);
   if (!details) return undefined;
+  const { results } = await visit.query(resultsDocument, selection);
   const record = await loadRecordOfPeriod(visit, selection);
   return (
     <>
@@ -86,6 +88,7 @@ export async function loadDetails(visit: MemberVisit, selection: Selection) {
           <Declined of={details} />
         </Stack>
       </Columns>
+      {results && <Reconciliation of={results} />}
       {record && <AssociationRecord of={record} />}
     </>
   );

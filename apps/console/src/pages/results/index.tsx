@@ -3,10 +3,8 @@ import type { ComponentChildren } from 'preact';
 import { unlessWithheld } from '../../api/withheld';
 import { DownloadMenu, LinkButton, Notice, PrintButton, Report } from '../../components';
 import type { Page } from '../../page';
-import { isZero } from '../../parts/money/amounts';
 import { withHeader } from '../../parts/page-content';
-import { describeSaving, hasEstimate, isOnlyEstimated } from '../../parts/results/estimate';
-import { Headline } from '../../parts/results/headline';
+import { hasResults, Headline } from '../../parts/results/headline';
 import { findStartOfResults, lastTwelveMonths, periodBefore, type Period } from '../../parts/results/months';
 import { joinWithDots } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
@@ -14,20 +12,17 @@ import { followsClusters, keepsBooks, useMemberVisit, type MemberVisit, type Vis
 import { resultsByQuarter } from './by-quarter';
 import { loadDetails } from './details';
 import { loadDownloads } from './downloads';
-import { Choice, chosenPeriod, kinds } from './period';
+import { Choice, chosenPeriod, findNamedPeriods, kinds, loadDefaultStart, type Starts } from './period';
 import { choicesDocument, resultsDocument, totalDocument, type Selection } from './query';
-import { ByAction, ByKindAndMonth, ByMember } from './tables';
-import { calculateKept } from '../../parts/results/associations-part';
+import { Breakdown, linkToPart } from './breakdown';
+import { withQuery } from '../../address/with-query';
 import { readChoice } from '../../address/parameters';
-
-/** A link without a firm shows the page to the viewer as an officer. */
-const noFirm = undefined;
 
 /**
  * The page of results shows what joint actions saved in a period, who took part, and how well commitments were kept.
  */
 export const results: Page = async (visit, part) => {
-  const { t, address, who, linkAs } = visit;
+  const { t, who } = visit;
   if (followsClusters(visit) && !part) return resultsByQuarter(visit);
   if (!keepsBooks(visit)) return undefined;
   const choices = await visit.query(choicesDocument);
@@ -40,14 +35,15 @@ export const results: Page = async (visit, part) => {
   );
   const cluster = clusters.find(({ id }) => id === clusterId);
   const kind = readChoice(visit, 'kind', kinds);
-  const period = chosenPeriod(visit, startOfResults);
+  const starts = { startOfResults, defaultStart: await loadDefaultStart(visit, !part) };
+  const period = chosenPeriod(visit, starts);
   const selection = period && { ...period, clusterId: cluster?.id ?? null, kind: kind ?? null };
   const showsDetails = part === 'details';
   const loadContent = showsDetails ? loadDetails : loadReport;
-  const content = selection && (await loadContent(visit, selection, startOfResults));
+  const content = selection && (await loadContent(visit, selection, starts, part));
   const header = showsDetails
-    ? { title: t('common.details'), back: [linkAs(noFirm, 'results') + address.search, t('results.title')] as const }
-    : { title: t('results.title'), actions: content && <Actions /> };
+    ? { title: t('common.details'), back: [linkToPart(visit), t('results.title')] as const }
+    : { title: t('results.title'), actions: content && <Actions selection={selection} /> };
   // The content is missing if the period has no days, or if the viewer's role is limited to another cluster.
   const whyNoContent = period ? 'results.chooseCluster' : 'results.noDays';
   const subject = cluster?.name ?? who.association?.name;
@@ -57,7 +53,7 @@ export const results: Page = async (visit, part) => {
       note: joinWithDots(subject, kind && t(`results.kinds.${kind}`), period && describeDays(visit, period)),
     },
     <>
-      <Choice startOfResults={startOfResults} clusters={clusters} clusterId={cluster?.id} kind={kind} />
+      <Choice starts={starts} clusters={clusters} clusterId={cluster?.id} kind={kind} />
       {content ?? <Notice>{t(whyNoContent)}</Notice>}
     </>,
   );
@@ -69,13 +65,16 @@ function describeDays({ t, format }: Visit, { start, end }: Period): string {
   return from === until ? from : t('print.period', { from, until });
 }
 
-function Actions() {
-  const { t, linkAs, address } = useMemberVisit();
+function Actions({ selection: { start, end, clusterId, kind } }: { readonly selection: Selection }) {
+  const visit = useMemberVisit();
+  const { t, format, address } = visit;
+  const days = { from: format.field(start), until: format.field(lastMomentBefore(end)) };
+  const filters = { cluster: clusterId ?? undefined, kind: kind ?? undefined };
   return (
     <>
-      <LinkButton href={linkAs(noFirm, 'results', 'details') + address.search}>{t('common.details')}</LinkButton>
+      <LinkButton href={linkToPart(visit, 'details')}>{t('common.details')}</LinkButton>
       <PrintButton />
-      <DownloadMenu />
+      <DownloadMenu link={(download) => withQuery(address.pathname, { ...days, ...filters, download })} />
     </>
   );
 }
@@ -87,38 +86,26 @@ function Actions() {
 async function loadReport(
   visit: MemberVisit,
   selection: Selection,
-  startOfResults: string,
+  starts: Starts,
+  part: string | undefined,
 ): Promise<ComponentChildren> {
-  const { t, format, query } = visit;
+  const { t, query } = visit;
   const data = await query(resultsDocument, selection);
   const figures = unlessWithheld(() => data.results);
   if (!figures) return undefined;
   const previousPeriod = periodBefore(visit, selection);
-  const didAssociationExist = Date.parse(startOfResults) < Date.parse(previousPeriod.end);
+  const didAssociationExist = Date.parse(starts.startOfResults) < Date.parse(previousPeriod.end);
   const previousTotal = didAssociationExist
     ? (await query(totalDocument, { ...selection, ...previousPeriod })).results?.total
     : undefined;
   const isUnfinished = selection.end === lastTwelveMonths(visit).end;
-  const { reportedSales } = figures.unproven;
-  const { recorded, total } = figures;
+  const before = previousTotal && hasResults(previousTotal) ? previousTotal : undefined;
+  const periodName = findNamedPeriods(visit, starts).shown?.label ?? describeDays(visit, selection);
   return (
     <Report>
-      <Headline of={figures} savedLabel={t('results.saved')} before={previousTotal} isUnfinished={isUnfinished} />
-      <small>
-        {previousTotal
-          ? t('results.before', { figure: describeDays(visit, previousPeriod) })
-          : t('results.nothingBefore')}
-      </small>
-      <ByAction of={figures} />
-      {recorded.actions > 0 && recorded.actions < figures.byAction.length && (
-        <p>{t('results.recordedPart', { count: recorded.actions, saved: describeSaving(visit, recorded) })}</p>
-      )}
-      {figures.byAction.some((row) => !isZero(calculateKept(row))) && <small>{t('results.associationHelp')}</small>}
-      {figures.byAction.some((row) => !isZero(row.uncounted)) && <small>{t('results.uncountedHelp')}</small>}
-      {hasEstimate(total) && !isOnlyEstimated(total) && <small>{t('results.whyEstimated')}</small>}
-      {!isZero(reportedSales) && <small>{t('results.reportedSales', { amount: format.money(reportedSales) })}</small>}
-      <ByMember of={figures} />
-      <ByKindAndMonth of={figures} />
+      <Headline of={figures} periodName={periodName} before={before} isUnfinished={isUnfinished} />
+      {before && <small>{t('results.before', { figure: describeDays(visit, previousPeriod) })}</small>}
+      <Breakdown of={figures} periodName={periodName} part={part} />
       {await loadDownloads(visit, selection)}
     </Report>
   );

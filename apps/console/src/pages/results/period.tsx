@@ -3,28 +3,61 @@
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import { readPeriod, PeriodForm } from '../../parts/pickers/period';
 import { getStartOfDay, lastTwelveMonths, type Period } from '../../parts/results/months';
+import { loadUsualPeriod } from '../../parts/results/usual-period';
+import { withQuery } from '../../address/with-query';
 import { Field, Tabs } from '../../components';
 import { uses } from '../../components/shell/sections';
 import type { Clusters } from './query';
 
 /**
- * Reads the period from the address, and limits it to the days from the start of the results to today. Returns
- * undefined if no day remains. Without a choice, the period is the last twelve months.
+ * Returns the start of the period that applies if the address names no days. Programs that download from the first
+ * page rely on twelve months, so its own links to files name their days.
  */
-export function chosenPeriod(visit: MemberVisit, startOfResults: string): Period | undefined {
+export async function loadDefaultStart(visit: MemberVisit, isFirstPage: boolean): Promise<string> {
+  const { start, end } = readPeriod(visit);
+  const isReleasedFile = isFirstPage && /[?&.]download=/.test(visit.address.search);
+  const period = start || end || isReleasedFile ? lastTwelveMonths(visit) : await loadUsualPeriod(visit);
+  return period.start;
+}
+
+export type Starts = Readonly<Record<'startOfResults' | 'defaultStart', string>>;
+
+/**
+ * Reads the period from the address, and limits it to the days from the start of the results to today. Returns
+ * undefined if no day remains.
+ */
+export function chosenPeriod(visit: MemberVisit, { startOfResults, defaultStart }: Starts): Period | undefined {
   const requestedPeriod = readPeriod(visit);
-  const defaultPeriod = lastTwelveMonths(visit);
+  const endOfToday = lastTwelveMonths(visit).end;
   // A period for which only an end is chosen starts with the results.
-  const defaultStart = requestedPeriod.end ? startOfResults : defaultPeriod.start;
-  const requestedStart = Date.parse(requestedPeriod.start ?? defaultStart);
-  const requestedEnd = Date.parse(requestedPeriod.end ?? defaultPeriod.end);
+  const requestedStart = Date.parse(requestedPeriod.start ?? (requestedPeriod.end ? startOfResults : defaultStart));
+  const requestedEnd = Date.parse(requestedPeriod.end ?? endOfToday);
   const earliestStart = getStartOfDay(visit, startOfResults).epochMilliseconds;
-  const latestEnd = Date.parse(defaultPeriod.end);
+  const latestEnd = Date.parse(endOfToday);
   const start = Math.max(requestedStart, earliestStart);
   const end = Math.min(requestedEnd, latestEnd);
   const hasDays = start < end;
   if (!hasDays) return undefined;
   return { start: new Date(start).toISOString(), end: new Date(end).toISOString() };
+}
+
+/** Lists the periods that have a name, and finds the one that is shown. */
+export function findNamedPeriods(visit: MemberVisit, { startOfResults, defaultStart }: Starts) {
+  const { t, format, address } = visit;
+  const firstDay = format.field(startOfResults);
+  const year = Number(format.field(format.now).slice(0, 4));
+  const offered = [
+    { label: t('results.periods.twelveMonths'), from: format.field(lastTwelveMonths(visit).start), until: '' },
+    { label: t('results.periods.thisYear'), from: `${year}-01-01`, until: '' },
+  ];
+  if (firstDay < `${year}`)
+    offered.push(
+      { label: `${year - 1}`, from: `${year - 1}-01-01`, until: `${year - 1}-12-31` },
+      { label: t('results.periods.all'), from: firstDay, until: '' },
+    );
+  const until = address.searchParams.get('until') ?? '';
+  const from = address.searchParams.get('from') || (until ? firstDay : format.field(defaultStart));
+  return { offered, shown: offered.find((period) => period.from === from && period.until === until) };
 }
 
 const pagesOfKinds = {
@@ -39,37 +72,22 @@ const pagesOfKinds = {
 export const kinds = Object.keys(pagesOfKinds) as (keyof typeof pagesOfKinds)[];
 
 interface ChoiceProps {
-  readonly startOfResults: string;
+  readonly starts: Starts;
   readonly clusters: Clusters;
   readonly clusterId: string | undefined;
   readonly kind: string | undefined;
 }
 
 /** Tabs for the usual periods, and a form for any other. */
-export function Choice({ startOfResults, clusters, clusterId, kind }: ChoiceProps) {
+export function Choice({ starts, clusters, clusterId, kind }: ChoiceProps) {
   const visit = useMemberVisit();
   const { t, format, address } = visit;
-  const firstDay = format.field(startOfResults);
-  const year = Number(format.field(format.now).slice(0, 4));
-  const chosenFrom = address.searchParams.get('from') ?? '';
-  const chosenUntil = address.searchParams.get('until') ?? '';
-  const buildTab = (label: string, from = '', until = '') => {
-    const query = new URLSearchParams();
-    if (from) query.set('from', from);
-    if (until) query.set('until', until);
-    if (clusterId) query.set('cluster', clusterId);
-    if (kind) query.set('kind', kind);
-    const isCurrent = from === chosenFrom && until === chosenUntil;
-    return { label, isCurrent, href: `${address.pathname}?${query}` };
-  };
-  const existedLastYear = firstDay < `${year}`;
-  const tabs = [
-    buildTab(t('results.periods.twelveMonths')),
-    buildTab(t('results.periods.thisYear'), `${year}-01-01`),
-    existedLastYear && buildTab(`${year - 1}`, `${year - 1}-01-01`, `${year - 1}-12-31`),
-    existedLastYear && buildTab(t('results.periods.all'), firstDay),
-  ];
-  const isUsualPeriod = tabs.some((periodTab) => periodTab && periodTab.isCurrent);
+  const { offered, shown } = findNamedPeriods(visit, starts);
+  const tabs = offered.map(({ label, ...days }) => ({
+    label,
+    isCurrent: label === shown?.label,
+    href: withQuery(address.pathname, { ...days, cluster: clusterId, kind }),
+  }));
   const isFiltered = Boolean(clusterId ?? kind);
   const clusterOptions = { '': t('results.allClusters'), ...format.namesById(clusters) };
   // The form offers the chosen kind, and the kinds that the association has begun to use.
@@ -80,7 +98,7 @@ export function Choice({ startOfResults, clusters, clusterId, kind }: ChoiceProp
     <>
       <Tabs label={t('results.periods.label')} tabs={tabs} />
       <div class="no-print">
-        <details open={isFiltered || !isUsualPeriod || Boolean(visit.wrongValues)}>
+        <details open={isFiltered || !shown || Boolean(visit.wrongValues)}>
           <summary>{t('results.filters')}</summary>
           <PeriodForm>
             {clusters.length > 1 && (

@@ -33,6 +33,10 @@ export const resultsDocument = graphql(
             currency
           }
         }
+        runningCosts {
+          amount
+          currency
+        }
         recorded {
           actions
           ...ThreeFigures
@@ -49,6 +53,8 @@ export const resultsDocument = graphql(
             title
             ... on RecordedAction {
               happenedAt
+              kind
+              stage
             }
             ... on JointSale {
               phase

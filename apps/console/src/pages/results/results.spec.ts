@@ -16,6 +16,10 @@ const results = {
   total,
   unproven: total,
   byMonth: [],
+  funnel: { invited: 0 },
+  invitations: [],
+  declined: [],
+  keptByKind: [],
   byAction: [round, sale, resultRow('Export company', 'CONSORTIUM', {})],
   byMember: Array.from({ length: 65 }, (_, place) => resultRow(`Mill ${place}`, '', { saved: 2 })),
   savings: [
@@ -33,16 +37,17 @@ function visitAt(search = '', onAsked = (_asked: object): unknown => undefined) 
   };
   return visitBy(['TREASURER'], answer, { address: new URL(`http://localhost/village/results${search}`) });
 }
-const textOf = async (visit = visitAt()) => (await shown(visit, 'results')).replaceAll(/(<[^>]*>|\s)+/g, ' ');
+const textOf = async (visit = visitAt(), part?: string) =>
+  (await shown(visit, 'results', part)).replaceAll(/(<[^>]*>|\s)+/g, ' ');
 
 describe('The results page', () => {
-  it('shows savings, participation and the cost to the association, with figures of the previous period', async () => {
+  it('shows the three figures and their period, with figures of the previous period', async () => {
     const text = await textOf();
+    expect(text).toContain('-70.00 ETB Last 12 months plus 9.00 ETB estimated Previous period:');
     expect(text).toMatch(
-      /-70.00 ETB plus 9.00 ETB estimated Previous period: .* Members saved 130.00 Association’s gain or loss -200.00/,
+      /2 of 8 members took part Last 12 months Previous period: 2 of 8 .* 3 of 4 Last 12 months Previous period: 3 of 4/,
     );
-    expect(text).toMatch(/2 of 8 members took part Previous period: 2 of 8 .* 3 of 4 Previous period: 3 of 4/);
-    expect(text).toContain('An estimate compares');
+    expect(text).not.toMatch(/gain or loss|Mill/);
   });
 
   it('has no column of zeros if all savings are estimated, but keeps the zeros in the download', async () => {
@@ -50,7 +55,7 @@ describe('The results page', () => {
     const estimated = { ...results, total: row, byAction: [row], byMember: [row], byKind: [row] };
     const visit = visitBy(['TREASURER'], () => ({ results: estimated, association }));
     const text = await textOf(visit);
-    expect(text).toContain('Estimated saving 9.00 ETB Previous period: an estimated 9.00 ETB');
+    expect(text).toMatch(/Estimated saving 9.00 ETB .* Previous period: an estimated 9.00 ETB/);
     expect(text).not.toMatch(/ 0\.00|Kept on time|Not counted/);
     const onDownload = jest.fn();
     await textOf({ ...visit, address: visitAt('?members.download=csv').address, onDownload });
@@ -60,7 +65,7 @@ describe('The results page', () => {
   it('names the part of recorded actions among the others', async () => {
     const recorded = resultRow('', '', { saved: 30, softSaved: 9 });
     const visit = visitBy(['TREASURER'], () => ({ results: { ...results, recorded }, association }));
-    expect(await textOf(visit)).toContain(
+    expect(await textOf(visit, 'details')).toContain(
       '1 action that was recorded afterwards saved 30.00 ETB plus 9.00 ETB estimated',
     );
   });
@@ -77,9 +82,9 @@ describe('The results page', () => {
       results: { ...results, total: row, byAction: [row, round], runningCosts },
       association,
     }));
-    const text = await textOf(visit);
+    const text = await textOf(visit, 'details');
     expect(text).toMatch(
-      /Members saved 100.00 Association’s gain or loss 50.00 Not counted as a saving -20.00 .*running costs of 75.00/,
+      /Members saved 100.00 ETB Association’s gain or loss 50.00 ETB Not counted as a saving -20.00 .*running costs of 75.00/,
     );
     expect((await downloaded(visit, 'results'))?.rows.slice(1, 2).map((cells) => [cells[3], cells[6]])).toEqual([
       [{ amount: '30.00' }, 'Cost to the association'],
@@ -87,8 +92,10 @@ describe('The results page', () => {
   });
 
   it('has a row for each joint action and each member, which add up to the totals', async () => {
-    const text = await textOf();
-    expect(text).toMatch(/Cocoa .* Export company .* Glue .* Total 130.00 -200.00 -70.00 .* Total 130.00/);
+    expect(await textOf()).toMatch(/Cocoa .* Export company .* Glue .* Total -70.00/);
+    expect(await textOf(visitAt(), 'details')).toContain('Total 130.00 -200.00 -70.00');
+    const text = await textOf(visitAt(), 'members');
+    expect(text).toContain('Total 130.00');
     expect(text.match(/Mill \d+/g)).toHaveLength(65);
   });
 
@@ -149,7 +156,7 @@ describe('The results page', () => {
       results: empty,
       association,
     }));
-    expect(await textOf(visit)).toContain('Participation – Previous period: –');
+    expect(await textOf(visit)).toContain('Participation – Last 12 months Previous period: –');
   });
 
   it('asks for other dates if the period ends before the founding', async () => {

@@ -1,25 +1,19 @@
 // The tables of the results page: by joint action, by member, by kind and by month.
 import { EmptyState, Table, type TableColumns } from '../../components';
-import {
-  chooseSort,
-  estimatedAndProvenColumns,
-  hasEstimate,
-  isOnlyEstimated,
-  sortByEstimate,
-} from '../../parts/results/estimate';
+import { chooseSort, estimatedAndProvenColumns, sortByEstimate } from '../../parts/results/estimate';
 import { lastMomentBefore } from '../../texts/moments';
-import { noteRecorded } from '../../parts/results/recorded';
+import { hasResults } from '../../parts/results/headline';
 import { noteOpenSale } from '../../parts/results/open-sale';
 import { joinWithDots } from '../../texts/join';
 import { folders } from '../../parts/joint-actions/folders';
 import { memberColumn } from '../../parts/members/member-column';
-import { unlessZero } from '../../parts/money/amounts';
 import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import type { Results } from './query';
 import { associationColumns } from '../../parts/results/associations-part';
 
-interface Props {
+export interface BreakdownProps {
   readonly of: Results;
+  readonly periodName: string;
 }
 
 /** A page is long enough for most associations to print all their rows at once. */
@@ -36,34 +30,36 @@ const keptColumn = ({ t }: Visit, rows: readonly Pick<Results['total'], 'kept'>[
     place: 'brief' as const,
   };
 
-function actionColumns(visit: MemberVisit, rows: Results['byAction']): TableColumns<Results['byAction'][number]> {
-  const { t, linkTo } = visit;
-  const hasUnpaid = rows.some(({ account }) => unlessZero(account?.unpaid));
-  const { membersSaved, ...ofAssociation } = associationColumns(t, rows, { total: true });
+type ActionRow = Results['byAction'][number];
+
+/** Many recorded actions have the same title, so their days tell them apart. */
+export const actionColumn = ({ t, format, linkTo }: MemberVisit) => ({
+  label: t('results.action'),
+  value: ({ action }: ActionRow) => action?.title,
+  href: ({ action }: ActionRow) => action && linkTo(folders[action.__typename], action.id),
+  note: ({ kind, action, ...savings }: ActionRow) =>
+    joinWithDots(
+      kind && t(`results.kinds.${kind}`),
+      action?.__typename === 'RecordedAction' && format.dayAndYear(action.happenedAt, 'short'),
+      noteOpenSale(t, action, savings),
+    ),
+});
+
+/** A phone shows only the name and the saving of each joint action. */
+function actionColumns(visit: MemberVisit, rows: readonly ActionRow[]): TableColumns<ActionRow> {
+  const { t } = visit;
+  const kept = keptColumn(visit, rows);
+  const { estimated, saving } = estimatedAndProvenColumns(visit, rows);
   return {
-    action: {
-      label: t('results.action'),
-      value: ({ action }) => action?.title,
-      href: ({ action }) => action && linkTo(folders[action.__typename], action.id),
-      note: ({ kind, action }) =>
-        joinWithDots(kind && t(`results.kinds.${kind}`), noteRecorded(visit, action), noteOpenSale(t, action)),
-    },
-    members: { label: t('common.members'), value: ({ participants }) => participants.k, place: 'brief' },
-    kept: keptColumn(visit, rows),
-    open: hasUnpaid && {
-      total: true,
-      place: 'brief',
-      label: t('results.unpaid'),
-      value: (row) => unlessZero(row.account?.unpaid),
-    },
-    membersSaved: rows.some((row) => unlessZero(row.membersSaved)) &&
-      membersSaved && { ...membersSaved, value: (row) => (isOnlyEstimated(row) ? null : row.membersSaved) },
-    ...ofAssociation,
-    ...estimatedAndProvenColumns(visit, rows),
+    action: actionColumn(visit),
+    members: { label: t('common.members'), value: ({ participants }) => participants.k, place: 'wide-only' },
+    kept: kept && { ...kept, place: 'wide-only' },
+    estimated: estimated && { ...estimated, label: t('chart.estimated'), place: 'key' },
+    saving,
   };
 }
 
-export function ByAction({ of: { byAction } }: Props) {
+export function ByAction({ of: { byAction }, periodName }: BreakdownProps) {
   const visit = useMemberVisit();
   const { t } = visit;
   const columns = actionColumns(visit, byAction);
@@ -71,6 +67,7 @@ export function ByAction({ of: { byAction } }: Props) {
     <Table
       id="actions"
       title={t('common.jointActions')}
+      note={periodName}
       rows={sortByEstimate(byAction)}
       sort={chooseSort(byAction)}
       sortable={Object.keys(columns)}
@@ -86,7 +83,7 @@ export function ByAction({ of: { byAction } }: Props) {
   );
 }
 
-export function ByMember({ of: { byMember, byAction } }: Props) {
+export function ByMember({ of: { byMember, byAction }, periodName }: BreakdownProps) {
   const visit = useMemberVisit();
   const { t, linkTo, address } = visit;
   // A member's name leads to the page with all its benefits. A viewer whose role is limited to a cluster may not see
@@ -99,6 +96,7 @@ export function ByMember({ of: { byMember, byAction } }: Props) {
     <Table
       id="members"
       title={t('common.members')}
+      note={periodName}
       rows={byMember}
       sort={chooseSort(byMember)}
       sortable={['member', 'actions', 'kept', 'estimated', 'saving']}
@@ -118,44 +116,47 @@ export function ByMember({ of: { byMember, byAction } }: Props) {
         estimated,
         saving: saving && membersSaved ? { ...saving, label: membersSaved.label } : saving,
       }}
-      empty={false}
     />
   );
 }
 
-type Figures = Pick<Results['total'], 'participants' | 'saved' | 'softSaved'>;
+interface GroupsProps extends Pick<BreakdownProps, 'periodName'> {
+  readonly id: 'kinds' | 'months';
+  readonly label: string;
+  readonly rows: readonly (Omit<Results['byKind'][number], 'kind'> & { readonly name: string | null })[];
+}
 
-const hasFigures = ({ participants, saved, softSaved }: Figures): boolean =>
-  participants.k > 0 || Boolean(unlessZero(saved) ?? unlessZero(softSaved));
-
-/** The headline's chart has room for one kind of saving. So these tables appear where some savings are estimated. */
-export function ByKindAndMonth({ of: { byAction, byKind, byMonth } }: Props) {
+function Groups({ id, label, rows, periodName }: GroupsProps) {
   const visit = useMemberVisit();
-  const { t, format } = visit;
-  if (!byAction.some(hasEstimate)) return null;
-  const renderTable = (id: 'kinds' | 'months', label: string, rows: readonly (Figures & { name: string | null })[]) => (
+  const { t } = visit;
+  return (
     <Table
       id={id}
       title={t(`results.tables.${id}`)}
-      rows={rows.filter(hasFigures)}
+      note={periodName}
+      rows={rows.filter(hasResults)}
       pageSize={pageSize}
       columns={{
         name: { label, value: 'name' },
         members: { label: t('common.members'), value: ({ participants }) => participants.k, place: 'brief' },
+        kept: keptColumn(visit, rows),
         ...estimatedAndProvenColumns(visit, rows),
       }}
-      empty={false}
     />
   );
-  const kinds = byKind.map((row) => ({ ...row, name: row.kind && t(`results.kinds.${row.kind}`) }));
-  const months = byMonth.map((row) => ({
+}
+
+export function ByKind({ of: { byKind }, periodName }: BreakdownProps) {
+  const { t } = useMemberVisit();
+  const rows = byKind.map((row) => ({ ...row, name: row.kind && t(`results.kinds.${row.kind}`) }));
+  return <Groups id="kinds" label={t('common.type')} rows={rows} periodName={periodName} />;
+}
+
+export function ByMonth({ of: { byMonth }, periodName }: BreakdownProps) {
+  const { t, format } = useMemberVisit();
+  const rows = byMonth.map((row) => ({
     ...row,
     name: row.endsAt && format.monthAndYear(lastMomentBefore(row.endsAt)),
   }));
-  return (
-    <>
-      {renderTable('kinds', t('common.type'), kinds)}
-      {renderTable('months', t('results.month'), months)}
-    </>
-  );
+  return <Groups id="months" label={t('results.month')} rows={rows} periodName={periodName} />;
 }

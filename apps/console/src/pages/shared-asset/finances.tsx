@@ -74,11 +74,15 @@ export function listStatementFigures(
   const amount = format.money(withoutSign(result));
   // `recovery` is the income divided by the cost. Where this ratio would mislead, the result is shown instead.
   const hasRatio = isSettled && recovery !== null && Number(recovery) <= highestRecovery;
+  // Use outside the opening hours counts too, so it can exceed the available hours.
+  const isPartOfAvailable = Number(utilisation.usedHours) < Number(utilisation.availableHours);
   return present<StatProps & { readonly unit?: string }>([
     {
       label: t('equipment.figures.used'),
       value: formatHours(utilisation.usedHours),
-      unit: t('equipment.figures.ofHours', { hours: formatHours(utilisation.availableHours) }),
+      unit: isPartOfAvailable
+        ? t('equipment.figures.ofHours', { hours: formatHours(utilisation.availableHours) })
+        : t('equipment.figures.hours'),
       note: t('equipment.figures.uses', { uses }),
     },
     { label: t('equipment.figures.income'), value: income, note: periodName },

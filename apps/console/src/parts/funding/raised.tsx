@@ -66,7 +66,15 @@ export function Raised({ action }: { readonly action: Funded }) {
         </Row>
       }
     >
-      <Figure value={raised ?? target} unit={raised && t('common.ofTotal', { figure: format.money(target) })} />
+      <Figure
+        value={raised ?? target}
+        unit={
+          raised &&
+          t(Number(raised.amount) > Number(target.amount) ? 'programme.target' : 'common.ofTotal', {
+            figure: format.money(target),
+          })
+        }
+      />
       {raised && <Meter value={raised} of={target} tone="gold" isThick />}
       {!raised && <small>{t('funding.totalHidden')}</small>}
       {waitsForWithdrawals(action) && <p>{t('funding.waitsForWithdrawals')}</p>}

@@ -93,7 +93,8 @@ function Saved({ quarters, ...stat }: StatProps) {
   const softSaved = addUp(quarters, 'softSaved');
   const savings = total && softSaved && { saved: total, softSaved };
   const values = quarters.map(({ saved }) => saved && Number(saved.amount));
-  const hasBars = values.some(Boolean);
+  const estimates = quarters.map((quarter) => Number(quarter.softSaved?.amount ?? 0));
+  const hasBars = [...values, ...estimates].some(Boolean);
   const isAllWithheld = !total || (!hasBars && values.includes(null));
   const label = t('quarters.saved');
   const figure = savings ? chooseLeadingSaving(visit, savings, label) : { label, value: isAllWithheld ? '–' : total };
@@ -104,6 +105,7 @@ function Saved({ quarters, ...stat }: StatProps) {
         <BarChart
           label={`${t('results.saving')} (${total.currency})`}
           values={values}
+          estimates={estimates}
           isUnfinished={quarters.some(({ isOver }) => !isOver)}
           {...buildAxis(quarters)}
         />
@@ -120,9 +122,9 @@ function Participation({ quarters, ...stat }: StatProps) {
   // The running quarter's count is still growing, and would look like a fall.
   const finished = quarters.filter(({ isOver }) => isOver);
   const values = finished.map(({ participants }) => participants?.k ?? null);
-  const unit = total && t('home.tookPart', { all: total.n });
+  const figure = total?.n ? { value: total.k, unit: t('home.tookPart', { all: total.n }) } : { value: '–' };
   return (
-    <Stat {...stat} label={t('home.participation')} value={total?.k ?? '–'} unit={unit}>
+    <Stat {...stat} label={t('home.participation')} {...figure}>
       {values.length > 1 && <LineChart label={t('results.takenPart')} values={values} {...buildAxis(finished)} />}
       <small>{t('results.tookPartHelp')}</small>
     </Stat>

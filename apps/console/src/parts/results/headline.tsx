@@ -2,11 +2,11 @@
 // A ratio is `k` out of `n`: the members who took part out of all members, or the kept commitments out of those due.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { BarChart, Facts, LineChart, Stat, Stats } from '../../components';
+import { LineChart, Stat, Stats } from '../../components';
 import { useVisit, type Visit } from '../../visit';
 import { isZero } from '../money/amounts';
-import { chooseLeadingSaving, describeSaving, Estimate, isOnlyEstimated } from './estimate';
-import { listAssociationLines } from './associations-part';
+import { chooseLeadingSaving, describeSaving, Estimate, hasEstimate } from './estimate';
+import { SavingsChart } from './savings-chart';
 
 export const figureFields = graphql(`
   fragment ThreeFigures on ResultRow {
@@ -38,18 +38,6 @@ export const headlineFields = graphql(
           amount
           currency
         }
-        borneByAssociation {
-          amount
-          currency
-        }
-        uncounted {
-          amount
-          currency
-        }
-      }
-      runningCosts {
-        amount
-        currency
       }
       byMonth {
         endsAt
@@ -60,11 +48,13 @@ export const headlineFields = graphql(
   [figureFields],
 );
 
+export const hasResults = (row: ResultOf<typeof figureFields>): boolean =>
+  !isZero(row.saved) || hasEstimate(row) || row.participants.k > 0 || row.kept.n > 0;
+
 interface Props {
   readonly of: ResultOf<typeof headlineFields>;
-  readonly savedLabel: string;
-  /** The text that adds the period to the saving's label, on a page that does not name it. */
-  readonly periodText?: 'home.inTwelveMonths' | 'home.soFar';
+  /** Such as "Last 12 months". It stands at each figure. */
+  readonly periodName: string;
   /** The figures of the period before. */
   readonly before?: ResultOf<typeof figureFields> | undefined;
   /** The last month is not over. */
@@ -81,64 +71,52 @@ export const Headline = (props: Props) => (
   </Stats>
 );
 
-const listMonths = ({ byMonth }: Props['of']) => byMonth.flatMap(({ endsAt }) => (endsAt ? { endsAt } : []));
+const listMonths = ({ byMonth }: Props['of']) =>
+  byMonth.flatMap(({ endsAt, ...figures }) => (endsAt ? { endsAt, ...figures } : []));
 
-function SavingsStat({ of: results, savedLabel, periodText, before, isUnfinished, href }: Props) {
+const Before = ({ figure }: { readonly figure: string }) => (
+  <p class="trend">{useVisit().t('results.before', { figure })}</p>
+);
+
+function SavingsStat({ of: results, periodName, before, isUnfinished, href }: Props) {
   const visit = useVisit();
-  const { t, format } = visit;
-  const { total, runningCosts } = results;
-  const { label: what, value } = chooseLeadingSaving(visit, total, savedLabel);
-  const isEstimate = isOnlyEstimated(total);
-  const label = `${t(isEstimate ? 'results.estimated' : 'results.saving')} (${value.currency})`;
-  const values = results.byMonth.map((month) => Number((isEstimate ? month.softSaved : month.saved).amount));
-  const note = before && t('results.before', { figure: describeSaving(visit, before) });
+  const { t } = visit;
+  const { total } = results;
   return (
-    <Stat label={periodText ? t(periodText, { what }) : what} href={href} value={value} isSaved>
-      {!isEstimate && <Estimate of={total} />}
-      {note && <p class="trend">{note}</p>}
-      {values.length > 1 && <BarChart {...{ label, values, isUnfinished }} months={listMonths(results)} isSmall />}
-      {isEstimate ? <Estimate of={total} /> : <ProvenParts of={results} />}
-      {runningCosts && !isZero(runningCosts) && (
-        <small>{t('results.runningCostsBeside', { amount: format.money(runningCosts) })}</small>
-      )}
+    <Stat {...chooseLeadingSaving(visit, total, t('results.saved'))} href={href} note={periodName} isSaved>
+      <Estimate of={total} />
+      {before && <Before figure={describeSaving(visit, before)} />}
+      <SavingsChart months={listMonths(results)} currency={total.saved.currency} isUnfinished={isUnfinished} />
     </Stat>
   );
-}
-
-function ProvenParts({ of: { total } }: Pick<Props, 'of'>) {
-  const { t, format } = useVisit();
-  const associationLines = listAssociationLines(t, total);
-  if (associationLines.length === 0) return <small>{t('results.nothingBorne')}</small>;
-  const lines = [[t('saving.membersSaved'), total.membersSaved] as const, ...associationLines];
-  return <Facts of={lines.map(([name, amount]) => [name, format.exact(amount)] as const)} />;
 }
 
 export const describeRatio = ({ t }: Visit, ratio: Props['of']['total']['kept'] | null): string =>
   ratio?.n ? t('results.share', ratio) : '–';
 
-function ParticipationStat({ of: results, before, href }: Props) {
+function ParticipationStat({ of: results, periodName, before, href }: Props) {
   const visit = useVisit();
   const { t } = visit;
   const { k, n } = results.total.participants;
   const values = results.byMonth.map(({ participants }) => participants.k);
-  const note = before && t('results.before', { figure: describeRatio(visit, before.participants) });
   return (
     <Stat
       label={t('home.participation')}
       href={href}
       value={n ? k : '–'}
       unit={n > 0 && t('home.tookPart', { all: n })}
-      note={note}
+      note={periodName}
     >
+      {before && <Before figure={describeRatio(visit, before.participants)} />}
       {values.length > 1 && (
-        <LineChart label={t('results.takenPart')} values={values} months={listMonths(results)} isSmall />
+        <LineChart label={t('results.takenPart')} values={values} months={listMonths(results)} isSmall isWideOnly />
       )}
       <small>{t('results.tookPartHelp')}</small>
     </Stat>
   );
 }
 
-function KeptCommitmentsStat({ of: results, before, href }: Props) {
+function KeptCommitmentsStat({ of: results, periodName, before, href }: Props) {
   const visit = useVisit();
   const { t } = visit;
   const { k, n } = results.total.kept;
@@ -146,17 +124,17 @@ function KeptCommitmentsStat({ of: results, before, href }: Props) {
   const label = t('results.trust.kept');
   const values = results.byMonth.map(({ kept }) => (kept.n ? kept.k / kept.n : null));
   const texts = results.byMonth.map(({ kept }) => describeRatio(visit, kept));
-  const note = before && t('results.before', { figure: describeRatio(visit, before.kept) });
   return (
     <Stat
       label={label}
       href={href}
       value={n ? k : '–'}
       unit={n > 0 && t('home.commitmentsKept', { all: n })}
-      note={note}
+      note={periodName}
     >
+      {before && <Before figure={describeRatio(visit, before.kept)} />}
       {n > 0 && values.length > 1 && (
-        <LineChart {...{ label, values, texts }} months={listMonths(results)} isShare isSmall />
+        <LineChart {...{ label, values, texts }} months={listMonths(results)} isShare isSmall isWideOnly />
       )}
       <small>{t('results.trust.help')}</small>
     </Stat>

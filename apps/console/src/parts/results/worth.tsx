@@ -82,7 +82,14 @@ export function WorthInBrief({ of: { results, stakes }, title, href }: Props) {
   ] as const;
   return (
     <Card title={label} footer={<a href={href}>{t('benefits.title')}</a>}>
-      {actions === 0 && isZero(value) ? <small>{t('home.noSavingsYet')}</small> : <Figure value={value} />}
+      {actions === 0 && isZero(value) ? (
+        <small>{t('home.noSavingsYet')}</small>
+      ) : (
+        <div>
+          <Figure value={value} />
+          <p class="trend">{t('results.periods.all')}</p>
+        </div>
+      )}
       <Estimate of={results} />
       {facts.some(([, amount]) => amount) && <Facts of={facts} />}
     </Card>

@@ -52,7 +52,8 @@ export function BeforeOrder({ purchase }: OfPurchase) {
         label={t('common.members')}
         value={totals.members}
         unit={
-          participants.length >= totals.members && t('common.ofTotal', { figure: format.number(participants.length) })
+          participants.length >= Math.max(totals.members, 1) &&
+          t('common.ofTotal', { figure: format.number(participants.length) })
         }
         note={missingMembers > 0 && t('purchase.missingMembers', { count: missingMembers })}
       />

@@ -194,6 +194,7 @@ export async function overviewPage(visit: MemberVisit): Promise<PageContent | un
           },
         }}
       />
+      <small>{t('programme.runningTotals')}</small>
     </>
   );
   return { title, body };

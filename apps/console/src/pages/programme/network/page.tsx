@@ -1,5 +1,5 @@
 // Who acts with whom in a cluster, in a period and in the period before it.
-import { orderBy, sortBy, uniqBy } from 'es-toolkit';
+import { sortBy, uniqBy } from 'es-toolkit';
 import { wrongValue } from '../../../address/parameters';
 import { Card, Columns, Download, EmptyState } from '../../../components';
 import type { PageContent } from '../../../frame';
@@ -10,7 +10,16 @@ import { useVisit, withParameter, type MemberVisit } from '../../../visit';
 import { ClusterHeader, type ChosenCluster } from '../header';
 import { buildEdgeList, escapeForGephi } from './edge-list';
 import { Picture, PictureKey } from './picture';
-import { loadNetwork, roleNames, roles, type Compared, type Network, type Numbers } from './query';
+import {
+  loadNetwork,
+  numberMembers,
+  rankMembers,
+  roleNames,
+  roles,
+  type Compared,
+  type Network,
+  type Numbers,
+} from './query';
 import { FiguresTable, MembersTable } from './tables';
 
 /** The table has the further names. */
@@ -34,6 +43,16 @@ function MembersInRole({ role, network, numbers }: NetworkProps & { readonly rol
   );
 }
 
+export const ExplainedPicture = (props: NetworkProps) => (
+  <>
+    <Picture {...props} />
+    <PictureKey />
+    {roleNames.map((role) => (
+      <MembersInRole role={role} {...props} />
+    ))}
+  </>
+);
+
 function PeriodCard(props: NetworkProps) {
   const { t } = useVisit();
   const { days, ties, linked, members } = props.network;
@@ -47,20 +66,15 @@ function PeriodCard(props: NetworkProps) {
     );
   return (
     <Card title={days} note={t('programme.network.linked', { linked, members })}>
-      <Picture {...props} />
-      <PictureKey />
-      {roleNames.map((role) => (
-        <MembersInRole role={role} {...props} />
-      ))}
+      <ExplainedPicture {...props} />
     </Card>
   );
 }
 
 /** The members are numbered by their partners, the most first. Those that have left come last. */
 function NamedNetworks({ current, previous }: Compared) {
-  const ranked = orderBy(current.nodes, ['partners', 'actions'], ['desc', 'desc']);
-  const members = uniqBy([...ranked, ...previous.nodes], ({ id }) => id);
-  const numbers = new Map(members.map(({ id }, index) => [id, index + 1]));
+  const members = uniqBy([...rankMembers(current), ...previous.nodes], ({ id }) => id);
+  const numbers = numberMembers(members);
   return (
     <>
       <Columns>

@@ -77,8 +77,8 @@ export function Picture({ network, numbers }: { readonly network: Network; reado
   const byImportance = sortBy(marks, [(mark) => Number(!isNotable(mark)), ({ ties }) => ties.length]);
   const needsName = (mark: Mark) => namesAll || isNotable(mark) || mark.ties.length > 0;
   const labels = placeLabels(byImportance, (mark) => (needsName(mark) ? nameMark(visit, mark) : undefined));
-  const { members, linked, groups, alone } = network;
-  const summary = visit.t('programme.network.picture', { members, linked, groups, alone });
+  const { members, linked, apart, alone } = network;
+  const summary = visit.t('programme.network.picture', { members, linked, apart, alone });
   return (
     <svg
       class="network"

@@ -1,3 +1,4 @@
+import { orderBy } from 'es-toolkit';
 import { graphql, type ResultField } from '../../../api/graphql';
 import type { Period } from '../../../parts/results/months';
 import { lastMomentBefore } from '../../../texts/moments';
@@ -45,6 +46,8 @@ export type Tie = Omit<Answer['ties'][number], 'action'> & Readonly<Record<'id' 
 export interface Network extends Omit<Answer, 'nodes' | 'ties'> {
   /** The first and the last day of the period. */
   readonly days: string;
+  /** The members that have partners, but are not in the largest linked part. With `linked` and `alone`, that is all. */
+  readonly apart: number;
   readonly nodes: readonly Member[];
   readonly ties: readonly Tie[];
 }
@@ -62,6 +65,7 @@ export async function loadNetwork(visit: MemberVisit, id: string, period: Period
   if (!network) return undefined;
   return {
     ...network,
+    apart: network.members - network.linked - network.alone,
     days: [period.start, lastMomentBefore(period.end)].map((at) => format.dayAndYear(at, 'short')).join(' – '),
     nodes: network.nodes.map(({ enterprise, ...node }, place) => ({
       ...node,
@@ -75,6 +79,14 @@ export async function loadNetwork(visit: MemberVisit, id: string, period: Period
     })),
   };
 }
+
+/** The first is the sum of the next three. */
+export const memberCounts = ['members', 'linked', 'apart', 'alone', 'withoutAgent', 'withoutFirst'] as const;
+
+export const rankMembers = ({ nodes }: Network) => orderBy(nodes, ['partners', 'actions'], ['desc', 'desc']);
+
+export const numberMembers = (members: readonly Member[]): Numbers =>
+  new Map(members.map(({ id }, index) => [id, index + 1]));
 
 /** The positions that the agent looks for. A member can be a hub and link groups too. */
 export const roles = {

@@ -1,8 +1,8 @@
 import { Table } from '../../../components';
 import { useMemberVisit } from '../../../visit';
-import { roleNames, roles, type Compared, type Member, type Network, type Numbers } from './query';
+import { memberCounts, roleNames, roles, type Compared, type Member, type Network, type Numbers } from './query';
 
-const figures = ['members', 'linked', 'withoutAgent', 'withoutFirst', 'alone', 'groups', 'density'] as const;
+const figures = [...memberCounts, 'groups', 'density'] as const;
 
 /** The figures of both periods. They name no member. */
 export function FiguresTable({ current, previous }: Compared) {

@@ -93,6 +93,7 @@ export function Months({ months }: { readonly months: readonly ResultOf<typeof m
   return (
     <Table
       title={t('programme.cycle.soFar')}
+      note={t('programme.runningTotals')}
       rows={figures}
       columns={{
         name: { label: t('record.association.what'), value: (figure) => t(`programme.cycle.figures.${figure}`) },

@@ -1,8 +1,10 @@
-import { orThrow } from '@jointly/kernel';
+import { instant, orThrow } from '@jointly/kernel';
 import { graphql } from '../../../api/graphql';
 import { sealFields } from '../../../parts/print/seal';
 import { datedActionFields } from '../../../parts/programme/action-day';
+import { lastTwelveMonths } from '../../../parts/results/months';
 import type { MemberVisit } from '../../../visit';
+import { loadNetwork } from '../network/query';
 import { loadProgress, type Period } from '../progress/query';
 import { trainingFields } from '../query';
 import { listQuarters, isSamePeriod } from './quarters';
@@ -47,13 +49,6 @@ const document = graphql(
             ...DatedActionFields
           }
         }
-        network(periodStartsAt: $start, periodEndsAt: $end) {
-          members
-          linked
-          withoutAgent
-          withoutFirst
-          alone
-        }
         attendance(start: $start, end: $end, byQuarter: true) {
           members
           guests
@@ -87,7 +82,7 @@ export async function loadReport(visit: MemberVisit, id: string, { start, end }:
     checkpoint: data.checkpoint,
     quarter: cluster.quarters?.find(isPeriod),
     results: cluster.results ?? [],
-    network: cluster.network,
+    network: await loadNetwork(visit, id, { start: start ?? instant(0), end: end ?? lastTwelveMonths(visit).end }),
     attendance: cluster.attendance,
     trainings: cluster.trainings.filter(({ heldAt }) => (!start || heldAt >= start) && (!end || heldAt < end)),
   };

@@ -1,8 +1,8 @@
 // The report's first sheet: the vision, the quarter's figures and the targets.
 import { sortBy } from 'es-toolkit';
 import { Stat, Stats, Table } from '../../../components';
-import { isZero } from '../../../parts/money/amounts';
 import { describeBases, formatFigure, getTargetName } from '../../../parts/programme/target-texts';
+import { Estimate, isOnlyEstimated } from '../../../parts/results/estimate';
 import { joinWithDots } from '../../../texts/join';
 import { useMemberVisit, useVisit } from '../../../visit';
 import type { ChartedTarget } from '../progress/query';
@@ -70,8 +70,8 @@ function QuarterFigures({
   softSaved,
   isAgency,
 }: NonNullable<ClusterReport['quarter']> & Reader) {
-  const { t, format } = useVisit();
-  const estimate = softSaved && !isZero(softSaved) && t('results.plusEstimated', { amount: format.money(softSaved) });
+  const { t } = useVisit();
+  const savings = saved && softSaved && { saved, softSaved };
   const savedLabel = t(isAgency ? 'programme.report.savingsRecorded' : 'programme.report.savedInQuarter');
   const withheld = { value: '–', note: t('quarters.withheldHelp') };
   const showShare = (share: typeof kept) =>
@@ -81,7 +81,14 @@ function QuarterFigures({
       <Stat label={t('programme.report.actionsInQuarter')} value={actions} />
       <Stat label={t('programme.report.tookPartInQuarter')} {...showShare(participants)} />
       <Stat label={t('programme.report.keptInQuarter')} {...showShare(kept)} />
-      <Stat label={savedLabel} {...(saved ? { value: saved, note: estimate } : withheld)} />
+      {savings && isOnlyEstimated(savings) ? (
+        <Stat label={t('programme.report.estimatedInQuarter')} value={savings.softSaved} />
+      ) : (
+        <Stat
+          label={savedLabel}
+          {...(saved ? { value: saved, note: savings && <Estimate of={savings} /> } : withheld)}
+        />
+      )}
     </Stats>
   );
 }

@@ -1,0 +1,73 @@
+import { useVisit } from '../visit';
+import { Frame, type ChartProps, type Scale } from './chart';
+import { toPercent } from './figures';
+import { classes } from './icon';
+import { usePageState } from './page-state';
+
+interface BarChartProps extends ChartProps {
+  /** The last bar is dashed. */
+  readonly isUnfinished?: boolean;
+  /** Other bars are gold, for what was pooled or saved. */
+  readonly isPlain?: boolean;
+  /** One for each of the `values`, which are proven. */
+  readonly estimates?: readonly number[];
+}
+
+export function BarChart({ estimates, ...chart }: BarChartProps) {
+  if (estimates?.some(Boolean)) return <WithEstimates {...chart} estimates={estimates} />;
+  return <Frame {...chart} draw={(scale) => drawBars(chart, scale)} />;
+}
+
+function placeBar({ months }: ChartProps, { x, y }: Scale, index: number, [from, to]: readonly [number, number]) {
+  // A bar fills 65% of its month's column, but at most 12% of the chart.
+  const width = Math.min(0.65 / months.length, 0.12);
+  const height = Math.abs(y(to) - y(from));
+  return { x: toPercent(x(index) - width / 2), y: y(Math.max(from, to)), width: toPercent(width), height, rx: 2 };
+}
+
+function drawBars(chart: BarChartProps, scale: Scale) {
+  const { values, isPlain, isUnfinished } = chart;
+  return values.map((value, index) => (
+    <rect
+      class={classes('bar', isPlain && 'plain', isUnfinished && index === values.length - 1 && 'partial')}
+      {...placeBar(chart, scale, index, [0, value ?? 0])}
+    />
+  ));
+}
+
+/** An estimate stands on the proven bar, unless only one of the two is a loss. */
+function stackEstimate(proven: number, estimate: number) {
+  const base = proven * estimate > 0 ? proven : 0;
+  return [base, base + estimate] as const;
+}
+
+/** Estimates are hatched, which also shows in black and white. In the table, they have a column of their own. */
+function WithEstimates({ estimates = [], ...chart }: BarChartProps) {
+  const { t } = useVisit();
+  const { label, values } = chart;
+  const hatching = `hatching-${usePageState().count('hatching')}`;
+  const spans = estimates.map((estimate, index) => stackEstimate(values[index] ?? 0, estimate));
+  const hasProven = values.some(Boolean);
+  const columns = {
+    ...(hasProven && { [`${label} · ${t('chart.proven')}`]: values }),
+    [`${label} · ${t('chart.estimated')}`]: estimates,
+  };
+  const draw = (scale: Scale) => (
+    <>
+      <pattern id={hatching} width="4" height="4" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+        <rect width="1.5" height="4" />
+      </pattern>
+      {drawBars(chart, scale)}
+      {spans.map((span, index) => (
+        <rect class="estimate" fill={`url(#${hatching})`} {...placeBar(chart, scale, index, span)} />
+      ))}
+    </>
+  );
+  const legend = (
+    <ul class="legend">
+      {hasProven && <li class="gold">{t('chart.proven')}</li>}
+      <li class="hatched">{t('chart.estimated')}</li>
+    </ul>
+  );
+  return <Frame {...chart} {...{ draw, legend, columns }} reaches={spans.flat()} />;
+}

@@ -1,0 +1,68 @@
+// How each joint action's saving follows from what its members saved, and what the totals leave out.
+import { Stack, Table } from '../../components';
+import { isZero, unlessZero } from '../../parts/money/amounts';
+import { associationColumns } from '../../parts/results/associations-part';
+import {
+  chooseSort,
+  describeSaving,
+  estimatedAndProvenColumns,
+  isOnlyEstimated,
+  sortByEstimate,
+} from '../../parts/results/estimate';
+import { useMemberVisit } from '../../visit';
+import type { Results } from './query';
+import { actionColumn } from './tables';
+
+export function Reconciliation({ of: results }: { readonly of: Results }) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const rows = sortByEstimate(results.byAction);
+  const { membersSaved, borne, uncounted } = associationColumns(t, rows, { total: true });
+  return (
+    <Stack isTight>
+      <Table<(typeof rows)[number]>
+        id="actions"
+        title={t('results.tables.calculation')}
+        rows={rows}
+        sort={chooseSort(rows)}
+        columns={{
+          action: actionColumn(visit),
+          open: rows.some(({ account }) => unlessZero(account?.unpaid)) && {
+            total: true,
+            place: 'brief',
+            label: t('results.unpaidToday'),
+            value: ({ account }) => unlessZero(account?.unpaid),
+          },
+          membersSaved: rows.some((row) => unlessZero(row.membersSaved)) &&
+            membersSaved && { ...membersSaved, value: (row) => (isOnlyEstimated(row) ? null : row.membersSaved) },
+          borne,
+          uncounted,
+          ...estimatedAndProvenColumns(visit, rows),
+        }}
+        empty={false}
+      />
+      <RecordedPart {...results} />
+      {borne && <small>{t('results.associationHelp')}</small>}
+      {uncounted && <small>{t('results.uncountedHelp')}</small>}
+      <LeftOut {...results} />
+    </Stack>
+  );
+}
+
+function RecordedPart({ recorded, byAction }: Results) {
+  const visit = useMemberVisit();
+  if (recorded.actions === 0 || recorded.actions >= byAction.length) return null;
+  return <p>{visit.t('results.recordedPart', { count: recorded.actions, saved: describeSaving(visit, recorded) })}</p>;
+}
+
+function LeftOut({ unproven: { reportedSales }, runningCosts }: Results) {
+  const { t, format } = useMemberVisit();
+  return (
+    <>
+      {!isZero(reportedSales) && <small>{t('results.reportedSales', { amount: format.money(reportedSales) })}</small>}
+      {runningCosts && !isZero(runningCosts) && (
+        <small>{t('results.runningCostsBeside', { amount: format.money(runningCosts) })}</small>
+      )}
+    </>
+  );
+}
