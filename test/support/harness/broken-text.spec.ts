@@ -1,4 +1,4 @@
-import { findBrokenText } from './broken-text';
+import { findBrokenText, requirePossibleRatios } from './broken-text';
 
 describe('The test helper that looks for broken text in pages and downloads', () => {
   it.each([
@@ -16,4 +16,12 @@ describe('The test helper that looks for broken text in pages and downloads', ()
   it('accepts names of people, files and fields', () => {
     expect(findBrokenText('<p>Nana sent paper.pdf.</p><input name="signIn.title">')).toBeUndefined();
   });
+});
+
+it.each(['0 of 0', '<b>22</b> <span>of 18 members</span>', '1,200 of 1,000.'])('A crawl fails for "%s"', (text) => {
+  expect(() => requirePossibleRatios('/', `<p>${text}</p>`)).toThrow('impossible ratio');
+});
+
+it.each(['3 of 3', '950 of 1,200', 'Invoice 45 of 3 March', 'Bill 90 of 12.50 ETB'])('A crawl accepts "%s"', (text) => {
+  expect(() => requirePossibleRatios('/', `<p>${text}</p>`)).not.toThrow();
 });

@@ -26,6 +26,18 @@ export function findBrokenText(pageOrFile: string): string | undefined {
   return broken && withSurroundings(broken);
 }
 
+/** Two whole numbers, as in "3 of 8". An entry of a day, as in "Entry 45 of 3 March", is no ratio. */
+const ratio =
+  /(?<![Ee]ntry)\s(\d[\d,]*)\s+of (\d+(?:,\d{3})*)(?![.,/-]?\d|\s(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec))/g;
+
+/** Throws if an English page has a ratio out of nothing, or one whose part exceeds the whole. */
+export function requirePossibleRatios(address: string, page: string): void {
+  for (const found of readableText(page).matchAll(ratio)) {
+    const [part = 0, whole = 0] = found.slice(1).map((figure) => Number(figure.replaceAll(',', '')));
+    if (whole === 0 || part > whole) throw new Error(`${address} has an impossible ratio: ${withSurroundings(found)}`);
+  }
+}
+
 export function requireSoundText(address: string, pageOrFile: string): void {
   const broken = findBrokenText(pageOrFile);
   if (broken) throw new Error(`${address} has a broken value, a missing space or a raw key: ${broken}`);

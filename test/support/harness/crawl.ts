@@ -1,5 +1,5 @@
 // Follows the console's links.
-import { requireSoundText } from './broken-text';
+import { requirePossibleRatios, requireSoundText } from './broken-text';
 import type { Browsing } from './sign-in';
 
 /** A page or a download, as the server sent it. */
@@ -47,6 +47,7 @@ export async function crawl(open: Browsing, firstPaths: readonly string[], isCho
     const type = answer.headers.get('content-type') ?? '';
     const page = { path, linkedFrom, status: answer.status, isPage: type.includes('html'), text: await answer.text() };
     if (type.startsWith('text/')) requireSoundText(path, page.text);
+    if (page.isPage) requirePossibleRatios(path, page.text);
     crawled.push(page);
     for (const link of linksIn(page)) if (!sources.has(link)) sources.set(link, path);
   }
