@@ -6,6 +6,7 @@ import { GraphqlModule } from './core/graphql/graphql.module';
 import { HttpModule } from './core/http/http.module';
 import { InstallationModule, type Environment } from './core/installation/installation.module';
 import { QueriesModule } from './core/queries/queries.module';
+import { OutlooksModule } from './features/outlooks/outlooks.module';
 import { PartiesModule } from './features/parties/parties.module';
 import { SignInModule } from './features/sign-in/sign-in.module';
 import { SessionsModule } from './features/sessions/sessions.module';
@@ -65,6 +66,7 @@ import { DemoClockModule, OperationsModule } from './features/operations/operati
     QueriesModule,
 
     // Who takes part
+    OutlooksModule,
     PartiesModule,
     SignInModule,
     SessionsModule,

@@ -7,6 +7,7 @@ import { listDownloadParameters, withoutWrongValues } from './address/wrong-valu
 import { requireComplete } from './api/unavailable';
 import { downloadResponse, fileResponse, formats, type Format } from './downloads/download';
 import type { Sheet } from './downloads/sheet';
+import { renderWithOutlooks } from './forms/outlooks';
 import { redirectTo } from './forms/sent-to';
 import { renderPage } from './frame';
 import { declaredForms, pages } from './pages';
@@ -15,7 +16,7 @@ import { choiceOfFirm } from './pages/sign-in/choose-firm';
 import { withOwnEntries } from './parts/approvals/own-entries.query';
 import { withBookOfPage, withoutBook } from './parts/joint-actions/book';
 import { getLocale } from './texts/language';
-import { takesPart, type MemberVisit } from './visit';
+import { takesPart, type MemberVisit, type Visit } from './visit';
 
 /** An unknown thing gets 404, and a wrong value gets the page with a message. @throws Withheld, Unavailable */
 export async function renderPageAt(path: string[], member: MemberVisit, request: Request): Promise<Response> {
@@ -58,10 +59,13 @@ async function renderAsAsked(path: string[], member: MemberVisit, request: Reque
   // instead.
   const downloads: [Sheet, Format][] = [];
   const onDownload = (sheet: Sheet, format: Format) => void downloads.push([sheet, format]);
-  const pageResponse = renderPage(
-    { ...viewer, forms: declaredForms, onDownload },
-    { ...content, ...(member.refused && { status: 422 }) },
-  );
+  const render = (outlookOf?: Visit['outlookOf']) =>
+    renderPage(
+      { ...viewer, forms: declaredForms, onDownload, outlookOf },
+      { ...content, ...(member.refused && { status: 422 }) },
+    );
+  const isShown = page && !member.onForm && listDownloadParameters(member).length === 0;
+  const pageResponse = isShown ? await renderWithOutlooks(viewer, render) : render();
   const download = downloads.at(-1);
   if (!download) return pageResponse;
   requireComplete(member.answers);

@@ -6,7 +6,7 @@ import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { ApiError, PastMoment, Refusal, Server } from '@jointly/console-contract';
 import type { frame } from './api/frame';
-import type { Draft } from './components/draft';
+import type { Draft, FormIdentity } from './components/draft';
 import type { Section } from './components/shell/section';
 import type { Format } from './downloads/download';
 import type { Sheet } from './downloads/sheet';
@@ -40,6 +40,14 @@ export interface Premise {
   readonly choice?: string | undefined;
   /** Describes the entry that the form would replace. */
   readonly entry?: string | undefined;
+}
+
+/** What is known about a form before it is filled in. */
+export interface Outlook {
+  /** Why the viewer has no right to send it. */
+  readonly refusal: Refusal | null;
+  /** Each says when it needs a third person. */
+  readonly notes: readonly string[];
 }
 
 /** A member enterprise for which the person acts. */
@@ -84,6 +92,8 @@ export interface Visit {
   readonly forms?: ReadonlyMap<string, Guard>;
   /** Is called during rendering with the values with which a form begins, for each guarded form. */
   readonly onForm?: (values: readonly FirstValue[]) => void;
+  /** Is called during rendering for each form. See forms/outlooks.ts. */
+  readonly outlookOf?: ((form: FormIdentity) => Outlook | undefined) | undefined;
   /** Is called during rendering for each `RestsOn`. */
   readonly onPremise?: (premise: Premise) => void;
   /** Is called during rendering with the table that the address asks to download. It is sent in place of the page. */

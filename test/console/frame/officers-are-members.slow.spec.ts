@@ -1,3 +1,4 @@
+import { caughtUp } from '../../support/harness/caught-up';
 import { Client, proposals, verdict } from '../../support/harness/client';
 import { jointly } from '../../support/harness/command-line';
 import { SpawnedServer } from '../../support/harness/spawned-server';
@@ -22,6 +23,16 @@ test('Officers whose firms are members approve their own dues with a receipt, an
       'proposals { id noApprover waitsFor { id } }',
     );
 
+  const notesAt = async (page: typeof herPage, path: string) => {
+    await caughtUp(server);
+    await page.goto(`${server.url}/village/${path}`);
+    return (await page.content()).match(/[^>]*third person[^<]*/g) ?? [];
+  };
+
+  await step('read nothing of a third person while they have no firm', async () => {
+    expect(await notesAt(herPage, 'money/cash')).toEqual([]);
+  });
+
   await step('become the contact persons of their firms', async () => {
     await hisPage.goto(`${server.url}/village`);
     await hisPage.getByText('add each as the contact person of their firm').waitFor();
@@ -39,6 +50,21 @@ test('Officers whose firms are members approve their own dues with a receipt, an
     expect(entered['proposals']).toMatchObject([{ noApprover: null, waitsFor: [{ id: await idOf(coordinator) }] }]);
     expect((await other!.by.ask('{ proposals { id } }')).proposals).toEqual([]);
     await coordinator.does('decide', verdict(entered));
+  });
+
+  await step('read beforehand which forms need a third person, and what avoids that', async () => {
+    expect(await notesAt(herPage, 'money/cash')).toEqual([
+      expect.stringMatching(/Presser 0.*attach the bank statement/),
+    ]);
+    const [item] = (await treasurer.ask('{ accountItems(first: 1) { nodes { id } } }')).accountItems.nodes;
+    const reversal = `money/items/${item.id}?form=reverseItem`;
+    expect(await notesAt(herPage, reversal)).toEqual([expect.stringContaining('An entry for Presser 0 needs')]);
+    const ending = (id: string) => `members/${id}?form=endMembership`;
+    expect(await notesAt(hisPage, ending(hers!.enterpriseId))).toEqual([expect.stringContaining('Presser 1')]);
+    expect(await notesAt(hisPage, ending(other!.enterpriseId))).toEqual([]);
+    const question = '{ outlooks(drafts: [{ mutation: "revokeRole", ids: [] }]) { thirdPersonCases { rule } } }';
+    expect((await coordinator.ask(question)).outlooks).toEqual([{ thirdPersonCases: [{ rule: 'ROLE' }] }]);
+    expect((await other!.by.ask(question)).outlooks).toEqual([{ thirdPersonCases: [] }]);
   });
 
   await step('have another member’s contact person approve a refund', async () => {
@@ -72,6 +98,8 @@ test('Officers whose firms are members approve their own dues with a receipt, an
     expect(entered['proposals'][0].noApprover).toContain('Appoint one more officer');
     await herPage.goto(`${server.url}/village/tasks/others`);
     await herPage.getByText('Nobody can approve this now.').waitFor();
+    await herPage.goto(`${server.url}/village/tasks`);
+    await herPage.getByText('needs one more officer').waitFor();
   });
 
   await step('leave a log that verifies, in which an auditor finds these decisions', async () => {

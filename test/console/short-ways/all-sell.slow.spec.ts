@@ -72,6 +72,8 @@ test('All members sell to a known buyer, and two of them are the only officers',
     const officersPage = await openAs(treasurer, 'tasks');
     expect(await officersPage.content()).toContain('Cocoa');
     expect(await officersPage.content()).not.toContain('Nobody can approve');
+    const authorsPage = await openAs(coordinator, 'tasks');
+    expect(await authorsPage.content()).not.toContain('that still waits');
   });
 
   await step('a member does not see the sheet that waits', async () => {

@@ -18,6 +18,7 @@ import { FirstValuesContext, FirstValuesField, Unmerged } from './first-values';
 import { isRefused, isSameForm, useAsCandidate } from './form-identity';
 import { Hidden } from './hidden';
 import { Row } from './layout';
+import { IfSendable, ThirdPersonNotes } from './outlook';
 import { usePageState } from './page-state';
 
 export interface MutationFormProps {
@@ -51,7 +52,13 @@ export interface MutationFormProps {
  * A form that sends one mutation, which is in the field `do`. The fields of the mutation's input are named by their
  * paths, so that refusals can be shown beside them.
  */
-export function MutationForm({
+export const MutationForm = (form: MutationFormProps) => (
+  <IfSendable mutation={form.mutation} values={form.values}>
+    <SendableForm {...form} />
+  </IfSendable>
+);
+
+function SendableForm({
   mutation,
   values = {},
   then,
@@ -77,6 +84,12 @@ export function MutationForm({
   const firstValues: FirstValue[] | undefined = guard && carriesFirstValues(guard, values) ? [] : undefined;
   // A draft is an earlier entry that fills this form. Links jump to such a form by its id.
   const idIfDrafted = visitOfThisForm.draft ? draftId : undefined;
+  const beforeButtons = (
+    <>
+      <ThirdPersonNotes mutation={mutation} values={values} />
+      <Answers />
+    </>
+  );
   return (
     <form method="post" encType="multipart/form-data" id={idIfDrafted} {...props}>
       <VisitContext.Provider value={{ ...visitOfThisForm, wrongValues: undefined }}>
@@ -92,9 +105,9 @@ export function MutationForm({
               }}
             />
           </Unmerged>
-          {!buttons && <Answers />}
+          {!buttons && beforeButtons}
           <MutationContext.Provider value={mutation}>{children}</MutationContext.Provider>
-          {buttons && <Answers />}
+          {buttons && beforeButtons}
           {buttons}
         </FirstValuesContext.Provider>
         {firstValues && <FirstValuesField values={firstValues} sentForm={refused?.form ?? askedForm} />}
@@ -145,9 +158,9 @@ export const AboveForm = createContext<(mutation: Mutation) => ComponentChildren
 
 /** The usual form: its fields below each other, and its button. Without fields it is only a button. */
 export const Form = ({ submit, look = 'primary', cancel, ...form }: FormProps) => (
-  <>
+  <IfSendable mutation={form.mutation} values={form.values}>
     {useContext(AboveForm)(form.mutation)}
-    <MutationForm
+    <SendableForm
       class="form"
       {...form}
       buttons={
@@ -161,7 +174,7 @@ export const Form = ({ submit, look = 'primary', cancel, ...form }: FormProps) =
         </Row>
       }
     />
-  </>
+  </IfSendable>
 );
 
 interface FollowUpProps extends Pick<MutationFormProps, 'values' | 'done' | 'children'> {

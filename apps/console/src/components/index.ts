@@ -14,6 +14,7 @@ export * from './hidden';
 export * from './icon';
 export * from './input';
 export * from './layout';
+export { IfSendable } from './outlook';
 export * from './menu/address';
 export { MenuLink, RowMenu } from './menu/menu';
 export * from './menu/menu-form';

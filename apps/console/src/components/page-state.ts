@@ -35,7 +35,10 @@ export class PageState {
   private readonly counts = new Map<string, number>();
 
   /** @param entered what the request brings for any form of the page */
-  constructor(readonly entered: Pick<Visit, 'refused' | 'draft' | 'wrongValues'> = {}) {}
+  constructor(
+    readonly entered: Pick<Visit, 'refused' | 'draft' | 'wrongValues'> = {},
+    readonly outlookOf?: Visit['outlookOf'],
+  ) {}
 
   /** Counts a use of this name, and returns how often the page has used it so far. */
   count(name: string): number {

@@ -10,7 +10,7 @@ import { inputRefusals, parseStreamId, type AnyCommandDefinition, type JsonObjec
 import { occurredAtField, type Envelope } from '../graphql/types/mutation-payload';
 import { payloadType, type PayloadField } from './payload';
 import type { Ask } from '../queries/query';
-import { findFollowingFields, reportedForPart, resolvePart, type NamedPart, type Part } from './parts';
+import { findFollowingFields, partsByCommand, reportedForPart, resolvePart, type NamedPart, type Part } from './parts';
 import { defineMutation } from './define-mutation';
 import type { Answer, CreatedId, MutationHandler, RunOptions } from './handler';
 
@@ -57,6 +57,7 @@ export function mutation(
 
   const schema = changeFields(command.input, { omit: command.foundByServer, ...options });
   const part = options.part && resolvePart(schema, options.part);
+  if (part) partsByCommand.set(command.type, part);
   const { properties } = part ? part.inputSchema : schema;
   const inputSchema = Schema.Object({ ...(command.mayBeRecordedLater && occurredAtField), ...properties });
 

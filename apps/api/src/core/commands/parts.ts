@@ -10,6 +10,7 @@ import { eventAt } from '../queries/event-at';
 import { getEntityQuery } from '../entities/entity-registry';
 import { defineQuery, type Ask } from '../queries/query';
 import { unknownId } from './handler';
+import type { Viewer } from '../rights/viewer';
 
 /** Something within a whole that commands name by its id, such as a delivery of a purchase. */
 export interface Part {
@@ -63,6 +64,17 @@ export async function findFollowingFields(namedPart: NamedPart, id: string, ask:
   if (ifUnknown) return ifUnknown;
   const partName = field.slice(0, -'Id'.length);
   throw unknownId(partName, field);
+}
+
+/** `mutation()` notes here which part each command names. */
+export const partsByCommand = new Map<string, NamedPart>();
+
+/** Looks up the fields that follow from the part among these ids. Null if they name none that the viewer sees. */
+export async function findIdsOfWhole(command: string, ids: JsonObject, viewer: Viewer, models: ReadModels) {
+  const part = partsByCommand.get(command);
+  const id = part && ids[part.field];
+  if (!part || typeof id !== 'string') return null;
+  return fieldsOfPart.answer(viewer, { ...part, entity: part.entity?.title, id }, models);
 }
 
 /** Moves an error from a field that the server has looked up to the part's id, which the client has sent. */

@@ -18,6 +18,7 @@ import { Viewer } from '../../core/rights/viewer';
 import { waitsFor } from './proposal.fields';
 import { mayDecide, maySee, withOwnInvolvement } from './rights';
 import { createRecordFilter, isAboutRecord } from './waiting-records';
+import { dormancy } from './who-may-decide.fields';
 
 class ProposalsArgs implements ListPage {
   first?: number | null;
@@ -39,6 +40,9 @@ class ProposalsArgs implements ListPage {
 
   @OptionalArg(Boolean, 'True for only those about recorded actions, and false for all others.')
   aboutRecords?: boolean | null;
+
+  @OptionalArg(Boolean, 'True to leave out the checks of savings that hold nothing up, and that nobody can do now.')
+  withoutDormant?: boolean | null;
 }
 
 class AllProposalsArgs extends PageArgs {
@@ -109,9 +113,10 @@ async function searchProposals(
 ) {
   const filter = { status: toFilter(args.statuses), kind: toFilter(args.kinds), about: args.about ?? undefined };
   const page = await models.proposals.list(request, filter, namedIds);
-  const listed = await filterAsync(keepAskedSort(page.entries, args.aboutRecords), (proposal) =>
-    isListed(proposal, args, viewer, models),
-  );
+  const listed = await filterAsync(keepAskedSort(page.entries, args.aboutRecords), async (proposal) => {
+    if (!(await isListed(proposal, args, viewer, models))) return false;
+    return !args.withoutDormant || !(await dormancy.answer(viewer, proposal, models));
+  });
   return { ...page, visible: await withOwnInvolvement(listed, viewer, models) };
 }
 

@@ -56,6 +56,20 @@ export const noApprover = defineField(proposalShape, 'noApprover', {
   },
 });
 
+/**
+ * These checks only prove a saving, and no step waits for them. A purchase's baseline is not among them, since offers
+ * wait for it.
+ */
+const holdsNothingUp = ({ kind, assetId }: ProposalDocument): boolean =>
+  kind === 'GAIN' || (kind === 'BASELINE' && Boolean(assetId));
+
+/** Whether it is such a check, and nobody can do it. It becomes a task as soon as somebody can do it. */
+export const dormancy = defineQuery({
+  waitsFor: whoMayDecide.waitsFor,
+  answer: async (viewer, proposal: ProposalDocument, models) =>
+    holdsNothingUp(proposal) && (await allDeciders.answer(viewer, proposal.id, models))?.length === 0,
+});
+
 /** The delegates who can decide on the proposal with this id. Empty if it is not open, or if an officer can decide. */
 const delegatesInPlaceOfOfficers = defineQuery({
   waitsFor: whoMayDecide.waitsFor,

@@ -8,6 +8,7 @@ import { Form, type FormProps } from '../form';
 import { fingerprint, measureFit } from '../form-identity';
 import { ReasonField } from '../input';
 import { Card } from '../layout';
+import { useOutlook } from '../outlook';
 import { usePageState } from '../page-state';
 import { addressWithForm, isOpened } from './address';
 import { MenuLink, RowContext } from './menu';
@@ -105,7 +106,9 @@ export function MenuForm(props: MenuFormProps) {
   } = props;
   const visit = useVisitOfEntry();
   const back = addressWithForm(visit);
-  const entry = { title, heading, note, button, isLinkedElsewhere, isWide, isDangerous };
+  // A form that the viewer can't send has no entry. Its address still says who can.
+  const hasNoEntry = Boolean(useOutlook(form)?.refusal) || isLinkedElsewhere;
+  const entry = { title, heading, note, button, isLinkedElsewhere: hasNoEntry, isWide, isDangerous };
   return (
     <MenuStep {...entry} name={form.mutation} row={row ?? fingerprint(form)} fit={measureFit(visit, form)}>
       <Card>

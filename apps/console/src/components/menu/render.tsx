@@ -23,7 +23,7 @@ const slot = renderToString(<PageMenuSlot />);
 
 function render(visit: Visit, children: ComponentChildren, contexts?: object) {
   const { refused, draft, wrongValues } = visit;
-  const page = new PageState({ refused, draft, wrongValues });
+  const page = new PageState({ refused, draft, wrongValues }, visit.outlookOf);
   const toHtml = (part: ComponentChildren) =>
     renderToString(
       <VisitContext.Provider value={visit}>

@@ -8,7 +8,7 @@ import { useMemberVisit, type MemberVisit } from '../../visit';
 
 const document = graphql(`
   query OpenRequests($first: Int!, $aboutRecords: Boolean!) {
-    proposals(first: $first, statuses: [OPEN], aboutRecords: $aboutRecords) {
+    proposals(first: $first, statuses: [OPEN], withoutDormant: true, aboutRecords: $aboutRecords) {
       id
       kind
       terms(first: 1) {
@@ -48,9 +48,8 @@ export async function loadStuckRequests({ query, who }: MemberVisit, tasks: read
   const lists = [await load(false), await load(true)];
   const subjectIds = new Set(tasks.map(({ subject }) => subject?.id));
   const officerIds = new Set(tasks.flatMap(({ persons }) => persons.map(({ id }) => id)));
-  const requests = lists.flat().filter(({ id, kind, noApprover, waitsFor, recordedAction }) => {
-    // The check of a gain holds nothing up. It becomes a task once somebody can do it.
-    if (noApprover) return kind !== 'GAIN';
+  const requests = lists.flat().filter(({ id, noApprover, waitsFor, recordedAction }) => {
+    if (noApprover) return true;
     // An officer's tasks name only the first records of a long list.
     const hasTask = (person: { readonly id: string }) =>
       person.id === who.me?.person?.id || (recordedAction ? officerIds : subjectIds).has(person.id);

@@ -10,11 +10,12 @@ import { changeFields, valueFields } from './change-words';
 const document = graphql(
   `
     query OwnEntries($about: ID, $first: Int!, $skip: Int) {
-      proposals(mine: true, statuses: [OPEN], about: $about, first: $first, skip: $skip) {
+      proposals(mine: true, statuses: [OPEN], withoutDormant: true, about: $about, first: $first, skip: $skip) {
         id
         mutation
         isCorrection
         mayWithdraw
+        noApprover
         approvers: waitsFor(first: 4) {
           name
         }

@@ -61,8 +61,10 @@ export function OwnEntries({ entries, namesActions = false, older, isFolded }: O
     const hasOwnPage = path.length > 1;
     return hasOwnPage && linkTo(...path);
   };
-  const describeWait = ({ approvers = [] }: OwnEntry) =>
-    approvers.length > 0 && t('ownEntries.waitsFor', { names: nameSome(visit, approvers) });
+  const describeWait = ({ approvers = [], noApprover }: OwnEntry) => {
+    if (noApprover) return t('ownEntries.noApprover');
+    return approvers.length > 0 && t('ownEntries.waitsFor', { names: nameSome(visit, approvers) });
+  };
   const hasOlder = entries.length > entriesPerPage;
   const count = Math.min(entries.length, entriesPerPage);
   return (

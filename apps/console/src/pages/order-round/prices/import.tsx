@@ -10,6 +10,7 @@ import {
   Field,
   FollowUpText,
   FollowUpTick,
+  IfSendable,
   Input,
   LinkButton,
   MenuForm,
@@ -186,16 +187,18 @@ async function importForm(visit: MemberVisit, suppliers: Named[]) {
   const isListRead = typeof list === 'object';
   if (!supplier || !isListRead) {
     return (
-      <ListForm label={t('round.import.file')} hint={t('round.import.columns')} accept=",.bnn" fault={fault}>
-        <Field
-          name="supplierId"
-          label={t('common.supplier')}
-          options={suppliers}
-          blank={supplier ? undefined : ''}
-          value={supplier?.id}
-          required
-        />
-      </ListForm>
+      <IfSendable mutation="importPriceListFile" values={bookValue(visit)}>
+        <ListForm label={t('round.import.file')} hint={t('round.import.columns')} accept=",.bnn" fault={fault}>
+          <Field
+            name="supplierId"
+            label={t('common.supplier')}
+            options={suppliers}
+            blank={supplier ? undefined : ''}
+            value={supplier?.id}
+            required
+          />
+        </ListForm>
+      </IfSendable>
     );
   }
   const count = takenRows(list).length;

@@ -1,0 +1,64 @@
+// Finds the officers and their firms for which a command would need a third person.
+import { difference, flatMapAsync, uniq } from 'es-toolkit';
+import {
+  applyToFirm,
+  associationBook,
+  bookOf,
+  bookkeepingRoles,
+  consortiumStream,
+  enterpriseStream,
+  everMandated,
+  findThirdPersonRule,
+  ownsBook,
+  type ConsortiumState,
+  type EnterpriseState,
+} from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import type { JsonObject } from '@jointly/kernel';
+import { findIdsOfWhole } from '../../core/commands/parts';
+import { loadHeldOffices } from '../../core/rights/offices';
+import type { Viewer } from '../../core/rights/viewer';
+import type { Draft } from './draft';
+
+/** Only those who keep the book get an answer, since it says who acts for which firm. */
+export async function listThirdPersons({ definition, ids, about }: Draft, viewer: Viewer, models: ReadModels) {
+  const rule = findThirdPersonRule(definition);
+  if (!rule) return [];
+  if (!viewer.isCoordinatorOrTreasurer && (await loadHeldOffices(viewer, models)).length === 0) return [];
+  if (rule === 'ROLE') return listOfficersWithoutApprover(ids['personId'], viewer);
+
+  const input: JsonObject = { ...ids, ...(await findIdsOfWhole(definition.type, ids, viewer, models)) };
+  const book = bookOf((input['book'] as string | null | undefined) ?? about);
+  const stakes = await viewer.once(loadStakes, book, () => loadStakes(book, viewer, models));
+  const namedIds = [...Object.values(input), (input['party'] as JsonObject | undefined)?.['id']];
+  return stakes.flatMap(({ enterpriseId, ...stake }) => {
+    const appliedRule = applyToFirm(rule, viewer.person, stake);
+    return appliedRule ? [{ rule: appliedRule, enterpriseId, isNamed: namedIds.includes(enterpriseId) }] : [];
+  });
+}
+
+function listOfficersWithoutApprover(namedId: string | undefined, { bookkeepers, person }: Viewer) {
+  if (bookkeepers.length !== 2 || !bookkeepers.includes(person)) return [];
+  const others = difference(bookkeepers, [person]);
+  return others.map((personId) => ({ rule: 'ROLE', personId, isNamed: personId === namedId }));
+}
+
+/** The firms for which the book's coordinators and treasurers ever acted, except the consortium that owns the book. */
+async function loadStakes(book: string, viewer: Viewer, models: ReadModels) {
+  const viewerInBook = await viewer.withRightsIn(book);
+  const keepers = viewerInBook.officersAs(bookkeepingRoles);
+  if (!keepers.includes(viewer.person)) return [];
+  const mandates = await flatMapAsync(keepers, async (keeper) => [
+    ...(await models.directory.mandatesOfPerson(keeper)),
+  ]);
+  const owner =
+    book !== associationBook && (await models.load<ConsortiumState>(consortiumStream(viewer.association, book)));
+  const firmIds = uniq(mandates.map(({ enterpriseId }) => enterpriseId));
+  return flatMapAsync(firmIds, async (enterpriseId) => {
+    const { state } = await models.load<EnterpriseState>(enterpriseStream(viewer.association, enterpriseId));
+    const impartial = keepers.filter((keeper) => !everMandated(state, keeper));
+    if (impartial.length === keepers.length || (owner && ownsBook({ owner }, enterpriseId))) return [];
+    const helpers = difference(viewer.bookkeepers, keepers).filter((helper) => !everMandated(state, helper));
+    return [{ enterpriseId, impartial, helpers }];
+  });
+}
