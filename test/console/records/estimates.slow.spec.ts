@@ -1,4 +1,5 @@
 import { caughtUp } from '../../support/harness/caught-up';
+import { proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
@@ -51,8 +52,6 @@ test('Two officers who own firms get last year’s results without a third perso
     expect(treasurer.url()).toContain('/results?from=2025-01-01&until=2025-12-31');
     expect(await readShown(treasurer)).toContain('910.00');
     expect(await read(coordinator, home)).not.toContain('provisional');
-    await coordinator.getByRole('link', { name: 'See all savings since 2025' }).click();
-    expect(await readShown(coordinator)).toContain('910.00');
   });
 
   async function fillSale(title: string, day: string): Promise<void> {
@@ -67,8 +66,11 @@ test('Two officers who own firms get last year’s results without a third perso
   await step('the form’s sale needs no third person without papers', async () => {
     await fillSale('Cake', '2025-11-03');
     await press(coordinator, 'Send for approval');
-    expect(await read(treasurer, coordinator.url())).not.toContain('third person');
+    expect(await read(treasurer, `${home}/tasks`)).not.toContain('third person');
     await treasurer.getByRole('button', { name: /^Approve/ }).click();
+    await treasurer.getByRole('link', { name: /Cake/ }).click();
+    await treasurer.getByRole('link', { name: 'See the year’s results' }).click();
+    expect(await readShown(treasurer)).toContain('930.00');
     expect(await read(coordinator, home)).not.toContain('provisional');
   });
 
@@ -80,5 +82,16 @@ test('Two officers who own firms get last year’s results without a third perso
     expect(await read(coordinator, home)).toContain('once treasurer and a third person approve');
     await treasurer.getByRole('button', { name: /^Approve/ }).click();
     expect(await read(coordinator, home)).toContain('once Delegate of Presser 2 approves');
+  });
+
+  await step('“Uphold” says that it will need the third person again', async () => {
+    const [recordId] = /recorded_\w+/.exec(treasurer.url())!;
+    const third = village.members[2]!.by;
+    await third.does('decide', verdict(await third.ask(`{ ${proposals} }`)));
+    const { by, enterpriseId } = village.members[0]!;
+    await by.does('objectToRecordedAction', { recordId, enterpriseId, reason: 'We sold more.' });
+    await read(coordinator, `${home}/recorded/${recordId}`);
+    await coordinator.getByRole('link', { name: 'Uphold the record' }).click();
+    expect(await readShown(coordinator)).toContain('A third person must approve too');
   });
 });

@@ -6347,7 +6347,6 @@ export type introspection_types = {
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'lastHappenedAt': { name: 'lastHappenedAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'memberCount': { name: 'memberCount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
-      'newlyCountedStartsAt': { name: 'newlyCountedStartsAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'saved': { name: 'saved'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'softSaved': { name: 'softSaved'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'WaitlistPlace': { kind: 'OBJECT'; name: 'WaitlistPlace'; fields: { 'booking': { name: 'booking'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Booking'; ofType: null; }; } };

@@ -1,6 +1,6 @@
 import { groupBy, sortBy } from 'es-toolkit';
 import { sql } from 'kysely';
-import { idsOf, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { idsOf, type EnterpriseId } from '@jointly/kernel';
 import type { Page, PageRequest } from '../paging';
 import type { Reader } from '../reader';
 import type { RecordedActionDocument } from './documents';
@@ -36,16 +36,6 @@ export class RecordedActionQueries {
       const records = sortBy(await this.reader.find('records', {}, isWaiting), ['since']);
       return { records, figures: await addUpWaiting(records, { currency, timeZone }) };
     });
-  }
-
-  /** When the oldest action happened whose record was approved from this day on, such as "2026-11-01". */
-  async oldestApprovedFrom(day: string): Promise<Instant | null> {
-    const [record] = await this.reader.cached(['oldestApprovedFrom', day], () => {
-      const isApproved = sql`"decidedAt" >= ${day} AND document ->> 'phase' = 'RECORDED'`;
-      const oldest = sql`AND ${isApproved} ORDER BY document ->> 'happenedAt' LIMIT 1`;
-      return this.reader.find('records', {}, oldest);
-    });
-    return record?.happenedAt ?? null;
   }
 
   /** What was decided about a member's parts from this day on, such as "2026-11-01", the oldest first. */

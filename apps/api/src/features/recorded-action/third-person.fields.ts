@@ -45,7 +45,7 @@ class PlannedRecordArgs {
   @OptionalArg(ID, 'The member that was itself the supplier or the buyer.')
   partyMemberId?: EnterpriseId | null;
 
-  @OptionalArg(ID, 'The record that would be corrected.')
+  @OptionalArg(ID, 'The record that would be corrected. Without `figures`, it would be stated again as it is.')
   corrects?: string | null;
 
   @OptionalArg(ID, 'In place of all other arguments: the record that would be withdrawn.')
@@ -63,6 +63,7 @@ async function readChange(args: PlannedRecordArgs, models: ReadModels): Promise<
   const { currency } = await requireAssociation(models);
   const before = await loadVersion(args.withdraws ?? args.corrects, models);
   if (args.withdraws) return { before, after: undefined, currency };
+  if (before && !args.figures) return { before, after: before, currency };
   const figures: unknown = args.figures && domainData(figuresSchema, args.figures);
   if (!Value.Check(figuresSchema, figures)) return undefined;
   const [partyMember] = args.partyMemberId ? await models.directory.enterprisesById([args.partyMemberId]) : [];

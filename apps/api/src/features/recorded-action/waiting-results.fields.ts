@@ -3,16 +3,7 @@ import { Type } from '@sinclair/typebox';
 import { flatMapAsync, uniqBy } from 'es-toolkit';
 import { findMissingApprovals, personIdSchema } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import {
-  daysBefore,
-  described,
-  idsOf,
-  instantSchema,
-  localDay,
-  moneySchema,
-  nullable,
-  type PersonId,
-} from '@jointly/kernel';
+import { described, idsOf, instantSchema, moneySchema, nullable, type PersonId } from '@jointly/kernel';
 import { defineDocument, recordedActions, type RecordedActionDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { forbidden } from '../../core/http/fault';
@@ -23,7 +14,6 @@ import { whoMayDecide } from '../proposals/who-may-decide.fields';
 
 /** Finding a record's approvers runs the rules for each officer. */
 const mostChecked = 10;
-const recentDays = 30;
 
 const approvalShape = defineDocument('AwaitedApproval', 'An approval for which one or more records wait.', {
   personIds: described(Type.Array(personIdSchema), 'Any one of these people can give it.'),
@@ -41,10 +31,6 @@ const shape = defineDocument('WaitingResults', 'What the records that wait for a
   firstHappenedAt: nullable(instantSchema, 'The day of the oldest of these actions. Null if none waits.'),
   lastHappenedAt: nullable(instantSchema, 'The day of the latest. Null if none waits.'),
   approvals: described(Type.Array(approvalShape), `The next approvals, ${mostChecked} at most.`),
-  newlyCountedStartsAt: nullable(
-    instantSchema,
-    `The day of the oldest action that was approved in the last ${recentDays} days. A period of \`results\` has to begin by then to show all that waited. Null without one.`,
-  ),
 });
 
 async function findNextApproval({ id }: RecordedActionDocument, viewer: Viewer, models: ReadModels) {
@@ -75,13 +61,11 @@ export const waitingResults = defineField('Query', 'waitingResults', {
     const { records, figures } = await models.recordedActions.waiting(association);
     const days = records.map(({ happenedAt }) => happenedAt).sort();
     const checked = uniqBy(records, findGroup).slice(0, mostChecked);
-    const firstRecentDay = localDay(daysBefore(models.clock.now(), recentDays), association.timeZone);
     return {
       ...figures,
       firstHappenedAt: days[0] ?? null,
       lastHappenedAt: days.at(-1) ?? null,
       approvals: await flatMapAsync(checked, (record) => findNextApproval(record, viewer, models)),
-      newlyCountedStartsAt: await models.recordedActions.oldestApprovedFrom(firstRecentDay),
     };
   },
 });

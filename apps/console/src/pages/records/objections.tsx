@@ -5,7 +5,8 @@ import { Checkbox, Hidden, Input, LinkButton, MenuForm, Row } from '../../compon
 import { NextStepCard } from '../../parts/tasks/next-steps';
 import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import type { Corrected } from './form/correction';
-import type { Part, RecordProps } from './query';
+import type { Part, RecordProps, ShownRecord } from './query';
+import { warnOfThirdPerson } from './third-person';
 
 export const linkToCorrection = ({ linkTo }: MemberVisit, id: string): string =>
   withQuery(linkTo('recorded', 'new'), { corrects: id });
@@ -25,6 +26,9 @@ export function ObjectionFromPaper({ record, part }: RecordProps & { readonly pa
     </MenuForm>
   );
 }
+
+const isEstimate = ({ settlement, evidence, comparisonEvidence }: Corrected): boolean =>
+  settlement === 'OUTSIDE' && !evidence && !comparisonEvidence;
 
 /** To uphold a record, an officer states it again as it is. Returns the fields of that form. */
 function restate({ format }: Visit, record: Corrected, currency: string): Record<string, string> {
@@ -49,7 +53,7 @@ function restate({ format }: Visit, record: Corrected, currency: string): Record
     purchaseFee: percent(record.purchaseFee),
     salesTax: percent(record.salesTax),
     isTurnover: record.isTurnover && 'true',
-    isEstimate: settlement === 'OUTSIDE' && !record.evidence && !record.comparisonEvidence && 'true',
+    isEstimate: isEstimate(record) && 'true',
     priceAlone: typed(record.priceAlone),
     evidence: cited(record.evidence),
     comparisonEvidence: cited(record.comparisonEvidence),
@@ -65,8 +69,8 @@ function restate({ format }: Visit, record: Corrected, currency: string): Record
   return pickBy(flattenObject(input), Boolean);
 }
 
-export function AnswerObjections({ record, statement }: RecordProps & { readonly statement: Corrected }) {
-  const visit = useMemberVisit();
+export async function loadObjectionsCard(visit: MemberVisit, record: ShownRecord, statement: Corrected) {
+  const warning = isEstimate(statement) ? '' : await warnOfThirdPerson(visit, { corrects: record.id });
   const { t, format } = visit;
   const { objections } = statement;
   const quote = ({ enterprise, objection }: (typeof objections)[number]) => (
@@ -85,7 +89,7 @@ export function AnswerObjections({ record, statement }: RecordProps & { readonly
         </LinkButton>
         <MenuForm
           title={t('recorded.page.uphold')}
-          note={t('recorded.page.upholdHelp')}
+          note={`${t('recorded.page.upholdHelp')} ${warning}`.trim()}
           mutation="recordJointAction"
           values={{ corrects: record.id }}
           unguarded="confirmsShown"

@@ -11,7 +11,7 @@ import { isCoordinator, isStaff, useMemberVisit, type Firm, type MemberVisit } f
 import { Bills, loadBills } from './bills';
 import { partColumns } from './figures';
 import { loadCorrected } from './form/correction';
-import { AnswerObjections, linkToCorrection, ObjectionFromPaper } from './objections';
+import { linkToCorrection, loadObjectionsCard, ObjectionFromPaper } from './objections';
 import { OwnPart } from './own-part';
 import { recordDocument, type Part, type RecordProps, type ShownRecord } from './query';
 import { Ending, Saving, WaitingRequest } from './standing';
@@ -95,7 +95,7 @@ async function forOfficers(visit: MemberVisit, record: ShownRecord) {
   const warning = takesObjections ? await warnOfThirdPerson(visit, { withdraws: record.id }) : '';
   return (
     <>
-      {statement && <AnswerObjections record={record} statement={statement} />}
+      {statement && (await loadObjectionsCard(visit, record, statement))}
       <Saving record={record} entered={record.saved} />
       <Table<Part>
         title={visit.t('common.members')}

@@ -8,6 +8,7 @@ import { withOrderedChanges } from '../../parts/records/changes';
 import { mayRecord } from '../../parts/records/listed';
 import { ApprovalsSoFar, getRequestSort, SimilarActions } from '../../parts/records/request';
 import { listSavingParts } from '../../parts/results/action-savings';
+import { linkToResultsOf } from '../../parts/results/provisional';
 import { useMemberVisit, useVisit } from '../../visit';
 import { nameSaving } from './figures';
 import { linkToCorrection } from './objections';
@@ -76,12 +77,15 @@ export function Saving({ record, entered }: RecordProps & { readonly entered: Sh
   const saved = entered && (phase === 'RECORDED' ? counted : entered);
   if (!saved) return proof === 'NOT_COMPARED' ? <Notice>{t(`recorded.proof.${proof}`)}</Notice> : null;
   const isSaved = phase === 'RECORDED' && isAboveZero(saved);
+  const isUndisputed = record.proposals.length === 0 && record.parts.every(({ answer }) => answer !== 'OBJECTED');
+  const offersResults = phase === 'RECORDED' && isUndisputed && mayRecord(visit);
   const parts = results ? listSavingParts(visit, results) : [];
   return (
     <>
       <Stats isLarge>
         <Stat label={nameSaving(visit, record)} value={saved} note={reason} isSaved={isSaved} />
       </Stats>
+      {offersResults && <a href={linkToResultsOf(visit, [record.happenedAt])}>{t('recorded.page.seeResults')}</a>}
       {parts.length > 0 && (
         <Card>
           <Facts of={parts} />

@@ -11,7 +11,7 @@ import { askAboutRecord, listSimilarActions, RecordApprovalCard, SimilarActions 
 import { listUses } from '../../parts/records/uses';
 import { linkToResultsOf } from '../../parts/results/provisional';
 import { joinWithDots } from '../../texts/join';
-import { useMemberVisit, type MemberVisit } from '../../visit';
+import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { requestDocument, waitingRecordsDocument, type WaitingRecord } from './waiting-records.query';
 
 /** The API lists no more waiting records than this at once. */
@@ -62,7 +62,7 @@ function ApproveRecords({ all: requests, title, mayHaveMore }: ListProps) {
     t('recorded.page.listHelp', { hasWarning: String(requests.some(hasWarning)), mayHaveMore: String(mayHaveMore) }),
   );
   const days = requests.flatMap(({ recordedAction }) => recordedAction?.happenedAt ?? []);
-  const nextPage = !mayHaveMore && { then: linkToResultsOf(visit, days) };
+  const nextPage = !mayHaveMore && keepsBooks(visit) && { then: linkToResultsOf(visit, days) };
   return (
     <Table
       title={title}

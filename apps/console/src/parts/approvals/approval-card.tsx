@@ -85,13 +85,14 @@ function isUnchangedTerm({ field }: Change, changes: readonly Change[]): boolean
 }
 
 /** The page of tasks is told the joint action, so that it can show the next step after the decision. */
-function findNextPage({ address: { pathname } }: Visit, proposal: Proposal): string | undefined {
-  const action = getAction(proposal);
+function findNextPage({ address: { pathname } }: Visit, action: CardProps['action']): string | undefined {
   return action && pathname.endsWith('/tasks') ? `${pathname}?decidedIn=${action.id}` : undefined;
 }
 
 interface CardProps {
   readonly proposal: Proposal;
+  /** Its joint action, if the proposal's usual fields don't name it. */
+  readonly action?: { readonly id: string } | null | undefined;
   /** Beside the changes, such as a link to the joint action. */
   readonly aside?: ComponentChildren;
   readonly below?: ComponentChildren;
@@ -103,7 +104,7 @@ interface CardProps {
   readonly doubt?: ComponentChildren;
 }
 
-export function ApprovalCard({ proposal, aside, doubt, ...shown }: CardProps) {
+export function ApprovalCard({ proposal, action, aside, doubt, ...shown }: CardProps) {
   const visit = useVisit();
   const { t, format } = visit;
   // An `obstacle` is the reason why the proposal can't be approved at present.
@@ -120,7 +121,7 @@ export function ApprovalCard({ proposal, aside, doubt, ...shown }: CardProps) {
   const setsPrices = ['BASELINE', 'AWARD', 'BUDGET'].includes(kind);
   // A delegate who stands in for an officer confirms only the weights.
   const lots = takesPart(visit) && isStaff(visit) ? listSheetLots(changes ?? []) : [];
-  const nextPage = findNextPage(visit, proposal);
+  const nextPage = findNextPage(visit, action ?? getAction(proposal));
   return (
     <Approval
       proposal={proposal}

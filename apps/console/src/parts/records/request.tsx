@@ -115,6 +115,7 @@ export function RecordApprovalCard({ of: request }: RequestProps) {
   return (
     <ApprovalCard
       {...arrangeChanges(visit, request)}
+      action={request.recordedAction}
       title={askAboutRecord(visit, request)}
       paper={t('recorded.page.bill')}
       doubt={listSimilarActions(request).length > 0 && <SimilarActions of={request} />}

@@ -10,7 +10,6 @@ import { moneyFields } from '../joint-actions/summary';
 import { isZero } from '../money/amounts';
 import { nameSome } from '../tasks/approvers';
 import { describeSaving, hasEstimate, isOnlyEstimated } from './estimate';
-import { lastTwelveMonths } from './months';
 
 const document = graphql(
   `
@@ -26,7 +25,6 @@ const document = graphql(
         actions
         firstHappenedAt
         lastHappenedAt
-        newlyCountedStartsAt
         approvals {
           isLast
           persons {
@@ -56,13 +54,7 @@ export async function loadProvisionalResults(visit: MemberVisit) {
   if (!keepsBooks(visit) || !uses(visit, 'recorded')) return null;
   const data = await visit.query(document);
   const waiting = unlessWithheld(() => data.waitingResults);
-  if (!waiting) return null;
-  return (
-    <>
-      <ProvisionalResults of={waiting} />
-      <OlderActions startAt={waiting.newlyCountedStartsAt} />
-    </>
-  );
+  return waiting ? <ProvisionalResults of={waiting} /> : null;
 }
 
 /** Returns words such as "once Bea approves". */
@@ -101,20 +93,5 @@ function ProvisionalResults({ of: waiting }: { readonly of: Waiting }) {
         {href !== address.pathname && <a href={href}>{t('results.provisional.open')}</a>}
       </Notice>
     </div>
-  );
-}
-
-/** Explains why the usual period shows less than the provisional figure did. */
-function OlderActions({ startAt }: { readonly startAt: string | null }) {
-  const visit = useMemberVisit();
-  const { t, format, address } = visit;
-  if (!startAt || startAt >= lastTwelveMonths(visit).start || address.searchParams.has('from')) return null;
-  return (
-    <Notice>
-      {t('results.provisional.older')}{' '}
-      <a href={linkToResultsOf(visit, [startAt, format.now])}>
-        {t('results.provisional.since', { year: getYear(visit, startAt) })}
-      </a>
-    </Notice>
   );
 }
