@@ -31,7 +31,7 @@ import { renderPageAt } from './page-at';
 import { loadApproverNames } from './parts/tasks/approvers';
 import { countOfTasks } from './parts/tasks/own';
 import { markSheetsAsSent, readSentSheets } from './cookies/sent-sheets';
-import { readTreasurersCode } from './cookies/treasurers-code';
+import { forgetTreasurersCode, readTreasurersCode } from './cookies/treasurers-code';
 import { redirectTo } from './forms/sent-to';
 import type { RenderPage } from './forms/changed-meanwhile';
 import { receiveForm, type Received } from './forms/receive-form';
@@ -166,7 +166,7 @@ async function respondForAssociation(
   const form = await readForm(request);
   if (form && path[0] === 'leave') {
     await server.leave();
-    return redirectTo('/enter');
+    return forgetTreasurersCode(redirectTo('/enter'), association);
   }
   const member = await loadMember(server, visit, association);
   await adoptLanguage(request, server, member);

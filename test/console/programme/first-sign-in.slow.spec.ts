@@ -22,7 +22,11 @@ async function setUp(server: SpawnedServer): Promise<[Page, Page]> {
   await press(page, 'Create the association');
   const link = await page.getByLabel('Send this link to Bekele').inputValue();
   await press(page, 'I am Almaz');
-  return [page, await enter(link.trim())];
+  const treasurer = await enter((await jointly(server.directory, ['sign-in', 'Bekele'])).out.trim());
+  await caughtUp(server);
+  // The link that Almaz saw has ended, since Bekele signed in with another one.
+  expect((await enter(link.trim())).url()).toBe(`${server.url}/enter`);
+  return [page, treasurer];
 }
 
 test('A new association appoints a development agent and the agency, who sign in and find their pages', async () => {

@@ -1,6 +1,6 @@
 // The browser that created the association keeps the treasurer's first code, so that it can be sent days later. The
 // server never shows that code again, since whoever has it can act as the treasurer.
-import type { Founded } from '@jointly/console-contract';
+import { setupPath, type Founded } from '@jointly/console-contract';
 import { readCookie, withCookie } from './cookies';
 
 export interface KeptCode {
@@ -12,11 +12,19 @@ export interface KeptCode {
 const keptSeconds = 14 * 86_400;
 
 /** Only the page that shows the link gets the cookie. */
+const getPath = (association: string): string => `/${association}/members/signing-in`;
+
 export function keepTreasurersCode(page: Response, { id, officers }: Founded, attributes: string): Response {
   const treasurer = officers.find(({ roles }) => roles.includes('TREASURER'));
   if (!treasurer) return page;
-  const scope = `Path=/${id}/members/signing-in; Max-Age=${keptSeconds}`;
+  const scope = `Path=${getPath(id)}; Max-Age=${keptSeconds}`;
   return withCookie(page, `treasurer=${treasurer.id}.${treasurer.code}; ${scope}; ${attributes}`);
+}
+
+/** The next person at this computer must find the code neither in its cookie nor on the last page of the setup. */
+export function forgetTreasurersCode(answer: Response, association: string): Response {
+  withCookie(answer, `setup=; Path=${setupPath}; Max-Age=0`);
+  return withCookie(answer, `treasurer=; Path=${getPath(encodeURIComponent(association))}; Max-Age=0`);
 }
 
 export function readTreasurersCode({ headers }: Request): KeptCode | undefined {

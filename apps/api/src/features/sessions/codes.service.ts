@@ -2,7 +2,15 @@ import { hash, randomUUID } from 'node:crypto';
 import { Inject, Injectable } from '@nestjs/common';
 import { flatMapAsync, mapAsync } from 'es-toolkit';
 import type { Clock, Refusal } from '@jointly/kernel';
-import { hasValidCodes, isCodeStillUsable, refusal, sheetAfterLoss, SignIn, type SignInSheet } from '@jointly/domain';
+import {
+  hasValidCodes,
+  isCodeStillUsable,
+  isFirstLink,
+  refusal,
+  sheetAfterLoss,
+  SignIn,
+  type SignInSheet,
+} from '@jointly/domain';
 import type { SessionGrant } from '@jointly/privacy';
 import { codeIssuer, type Installation, type ReadModels } from '@jointly/installation';
 import { costOfMillisecond } from '../../core/graphql/limits/cost';
@@ -40,6 +48,8 @@ export class Codes {
     if (!match) return refusal('CODE_NOT_GOOD');
     const { executor, keys, models, time, clock } = this.installation;
     const { association, person, sheet } = match;
+    if (isFirstLink(sheet) && (await isReplaced(sheet, models.lastGoodOf(association))))
+      return refusal('CODE_NOT_GOOD');
     const subject = `${sheet.sheetId}.${person}`;
     const id = deriveSessionId(subject, key);
     const identity = keys.secrets.identityKey(association, codeIssuer, subject);
@@ -88,6 +98,12 @@ export class Codes {
     await mapAsync([...rightHalves], (half) => this.wrongCodes.add(half));
     return undefined;
   }
+}
+
+/** Whoever sent the setup form has seen its links. So an unused one ends when its owner signs in with another code. */
+async function isReplaced({ sheetId, personIds }: SignInSheet, models: ReadModels): Promise<boolean> {
+  const usedCodes = (await models.directory.allUsedCodes()).filter(({ personId }) => personId === personIds[0]);
+  return usedCodes.length > 0 && usedCodes.every((code) => code.sheetId !== sheetId);
 }
 
 /** Loads the sheets whose codes are valid now. The new code of a person who lost their phone is a sheet of its own. */

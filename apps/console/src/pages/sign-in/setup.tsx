@@ -123,6 +123,7 @@ function SignInCard({ association, officer }: SignInCardProps) {
       <FirstLink association={association.name} officer={officer} code={code} then={then} />
       <form method="post" action="/enter">
         <input type="hidden" name="code" value={code} />
+        {then && <input type="hidden" name="then" value={then} />}
         <Button look="primary">{t('setup.done.signIn', { name })}</Button>
       </form>
     </Card>

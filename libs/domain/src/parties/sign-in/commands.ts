@@ -29,7 +29,7 @@ import type { Role } from '../../party-states/association/roles';
 import { personIsNoDuplicate } from '../duplicates/is-duplicate';
 import { isContactConfirmed } from '../../party-states/person/state';
 import { contactSchema } from '../../party-states/contact/events';
-import { evolveSignIns, hasValidCodes, isCodeStillUsable, type SignInState } from './state';
+import { evolveSignIns, hasValidCodes, isCodeStillUsable, type SignInSheet, type SignInState } from './state';
 import { mostOnSheet, SignInCodeFailed, type SignInEvent } from './events';
 
 /** How long codes are valid. */
@@ -37,6 +37,10 @@ const codeLifetime = days(3);
 
 /** The second officer of a new association may come much later, and there are no two people to give them a code. */
 const firstLinkLifetime = days(14);
+
+/** Of all whole codes, only the links from the setup form last this long. */
+export const isFirstLink = ({ isOwn, handedOut }: SignInSheet): boolean =>
+  Boolean(isOwn && handedOut && handedOut.expiresAt === later(handedOut.at, firstLinkLifetime));
 
 export const newSheetId = defineIdKind('sheet');
 
