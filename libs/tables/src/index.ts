@@ -4,7 +4,7 @@ export * from './choices';
 export * from './day';
 export { decodeText } from './decoded';
 export * from './figure';
-export { wordsOf, type Columns } from './headings';
+export { headingMatcher, wordsOf, type Columns } from './headings';
 export { dayReader } from './list/days';
 export * from './list/edited-rows';
 export * from './list/figures';

@@ -41,7 +41,7 @@ describeInBrowser('Two officers who each own one of six firms begin on an empty 
       await follow(ann, 'Add your members');
       await ann.getByLabel('Names, one on each line').fill(names);
       await press(ann, 'Add members');
-      await sees(ann, /6 members added.*Invite Bea to sign in/);
+      await sees(ann, /6 members added.*If officers are members.*Invite Bea to sign in/);
     });
 
     await step('she imports last year, and sees its figures alone', async () => {
@@ -83,6 +83,28 @@ describeInBrowser('Two officers who each own one of six firms begin on an empty 
       await ann.getByLabel('Names, one on each line').fill('ELM\nfir');
       await press(ann, 'Add members');
       await sees(ann, '0 members added, 0 updated');
+    });
+
+    await step('a name that only resembles a member’s is not taken for it', async () => {
+      for (const name of ['राम', 'रीमा']) {
+        await ann.goto(`${home}/members/names`);
+        await ann.getByLabel('Names, one on each line').fill(name);
+        await press(ann, 'Add members');
+        if (name === 'राम') await sees(ann, '1 member added');
+      }
+      await ann.getByLabel('Add them as new members').check();
+      await press(ann, 'Add members');
+      await sees(ann, '1 member added, 0 updated');
+    });
+
+    await step('signing out leaves no secret in the browser', async () => {
+      await ann.goto(`${home}/people/codes`);
+      await follow(ann, 'See who still has to sign in');
+      await sees(ann, 'Needs a contact person');
+      await ann.locator('form[action$="/leave"] button').first().dispatchEvent('click');
+      await ann.waitForURL('**/enter');
+      expect((await ann.context().cookies()).filter(({ name }) => /treasurer|setup|session/.test(name))).toEqual([]);
+      expect((await ann.goto(home))?.status()).toBe(401);
     });
   });
 });

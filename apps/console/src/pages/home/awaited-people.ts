@@ -22,6 +22,12 @@ export interface Step {
   readonly note?: string;
 }
 
+export const buildOwnFirmsStep = ({ t, linkTo }: MemberVisit): Step => ({
+  title: t('firstSteps.ownFirms'),
+  note: t('firstSteps.ownFirmsHelp', { action: t('people.members.officerAsDelegate') }),
+  href: linkTo('members'),
+});
+
 const mostNames = 3;
 
 export async function loadAwaitedPeople(visit: MemberVisit): Promise<Step[]> {
@@ -35,8 +41,12 @@ export async function loadAwaitedPeople(visit: MemberVisit): Promise<Step[]> {
     title: t('firstSteps.signIn', { name: format.name(officer) }),
     href,
   }));
-  const steps = [...approvals, ...invitations];
-  const members = (await loadMissingMembers(visit, state))?.nodes ?? [];
+  const page = await loadMissingMembers(visit, state);
+  const members = page?.nodes ?? [];
+  // A member that is only a name may be an officer's firm. The rule about own firms can't apply until that is known.
+  const mayOwnFirm =
+    members.some(({ need }) => need === 'PERSON') && state.officers.some(({ id }) => !page?.delegateIds.includes(id));
+  const steps = [...(mayOwnFirm ? [buildOwnFirmsStep(visit)] : []), ...approvals, ...invitations];
   if (members.length === 0) return steps;
   const names = members.slice(0, mostNames).map(format.name).join(' · ') + (members.length > mostNames ? ' …' : '');
   return [...steps, { title: t('firstSteps.membersSignIn'), note: t('firstSteps.notSignedIn', { names }), href }];

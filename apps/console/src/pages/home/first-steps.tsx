@@ -3,7 +3,7 @@ import { countBy, maxBy, uniqBy } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
 import { Task, TaskCard } from '../../components';
 import { isCoordinator, useVisit, type MemberVisit } from '../../visit';
-import { loadAwaitedPeople, type Step } from './awaited-people';
+import { buildOwnFirmsStep, loadAwaitedPeople, type Step } from './awaited-people';
 
 /** Asks what the association has set up already. */
 const document = graphql(`
@@ -77,12 +77,13 @@ export async function loadFirstSteps(visit: MemberVisit): Promise<readonly Step[
   const setup = await visit.query(document);
   // Some members never sign in, and answer on paper. So Home stops asking once a joint action has got under way.
   const isEstablished = Boolean(setup.underWay?.nodes.length);
-  return [
+  const steps = [
     ...listStepsToFigures(visit, setup),
     ...(isEstablished ? [] : await loadAwaitedPeople(visit)),
     ...listLaterSteps(visit, setup),
     ...listMissingContacts(visit, setup),
   ];
+  return uniqBy(steps, ({ title, href }) => `${title} ${href}`);
 }
 
 /** What one person can do alone to see the first figures. */
@@ -110,7 +111,8 @@ function findUsualKind({ recordedActions }: Setup): keyof typeof nextPaths {
   return maxBy(records, ({ kind }) => counts[kind])?.kind ?? 'PURCHASE';
 }
 
-function listLaterSteps({ t, linkTo, who }: MemberVisit, setup: Setup): Step[] {
+function listLaterSteps(visit: MemberVisit, setup: Setup): Step[] {
+  const { t, linkTo, who } = visit;
   // `awaits` is set while a role waits for a second person's approval. Until then, the role has no effect.
   const confirmedRoles = setup.association?.roles.filter(({ awaits }) => !awaits) ?? [];
   const officers = new Set(confirmedRoles.flatMap(({ person }) => person?.id ?? []));
@@ -123,7 +125,7 @@ function listLaterSteps({ t, linkTo, who }: MemberVisit, setup: Setup): Step[] {
   const hasPaymentAccount = Boolean(who.association?.paymentAccount ?? setup.association?.proposedPaymentAccount);
   const preparations = [
     { isDone: !hasStandingAction, title: t('firstSteps.recordMore'), href: linkTo('recorded') },
-    { isDone: hasOwnFirm, title: t('firstSteps.ownFirms'), href: linkTo('members') },
+    { isDone: hasOwnFirm, ...buildOwnFirmsStep(visit) },
     { isDone: !needsSupplier, title: t('common.addSupplier'), href: linkTo('members', 'suppliers') },
     { isDone: false, title: t(`firstSteps.next.${kind}`), href: linkTo(...nextPaths[kind]) },
   ];

@@ -3,7 +3,7 @@ import { defineForm } from '../../forms/define-form';
 import { sendChanges } from '../../parts/members/send-changes';
 import { requireTicked } from '../../parts/lists/require-ticked';
 import { requireShown } from '../../parts/lists/load-list';
-import { askAboutDoubtfulNames, sendNames } from './names/checks';
+import { askAboutDoubtfulNames, askAboutSimilarNames, sendNames } from './names/checks';
 import { askAboutOfficerName } from './officer-as-delegate';
 import { askAboutSameName } from './suppliers';
 
@@ -29,7 +29,7 @@ export const memberForms = [
   defineForm('registerEnterprises', {
     unguarded: 'addsEntry',
     checks: [requireShown, sendNames],
-    questions: [askAboutOfficerName, askAboutDoubtfulNames],
+    questions: [askAboutOfficerName, askAboutDoubtfulNames, askAboutSimilarNames],
   }),
   defineForm('registerSupplier', { unguarded: 'addsEntry', questions: [askAboutSameName] }),
   defineForm('separateEntries', { unguarded: 'takesStep' }),

@@ -3,7 +3,7 @@ import { renderSVG } from 'uqr';
 import { Card, EmptyState, Notice, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { identifySheet } from '../../cookies/sent-sheets';
-import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
+import { isCoordinator, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { representedBy, type Sheet } from '../../parts/approvals/approve-codes';
 import { Send } from '../../parts/members/send';
 import { tellApart } from './tell-apart';
@@ -57,6 +57,11 @@ export async function codes(visit: MemberVisit): Promise<PageContent> {
         </Card>
       )}
       {keepsBooks(visit) && <Prepare data={data} sheets={sheets} />}
+      {isCoordinator(visit) && (
+        <p class="no-print">
+          <a href={visit.linkTo('members', 'signing-in')}>{t('signingIn.link')}</a>
+        </p>
+      )}
     </>,
   );
 }

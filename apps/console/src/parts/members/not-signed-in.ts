@@ -68,6 +68,7 @@ export async function loadSignInState(visit: MemberVisit) {
     .filter(({ awaits, end }) => !awaits && (!end || end > visit.format.now))
     .flatMap(({ person }) => person ?? []);
   return {
+    officers,
     hasSignedIn,
     sendsCodes: channels.length > 0,
     canAskForCode: (person: Person) => channels.some((channel) => person?.confirmedContacts.includes(channel)),
@@ -93,5 +94,6 @@ export async function loadMissingMembers(visit: MemberVisit, state: SignInState,
     if (mandates.some(({ person }) => state.hasSignedIn(person))) return [];
     return { id: member.id, name: member.name, need: findNeed(mandates, state) } as const;
   });
-  return { pageInfo: enterprises.pageInfo, nodes };
+  const allMandates = enterprises.nodes.flatMap((member) => currentMandates(visit, member));
+  return { pageInfo: enterprises.pageInfo, nodes, delegateIds: allMandates.flatMap(({ person }) => person?.id ?? []) };
 }

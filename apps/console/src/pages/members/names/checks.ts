@@ -4,8 +4,8 @@ import { readText } from '../../../forms/form-text';
 import { question } from '../../../forms/questions';
 import { toForm } from '../../../forms/requests';
 import { unclear } from '../../../texts/typed';
-import { isCoordinator } from '../../../visit';
-import { listDoubtfulNames, readNames } from './read-names';
+import { isCoordinator, type MemberVisit } from '../../../visit';
+import { comparable, listDoubtfulNames, readNames } from './read-names';
 
 const document = graphql(`
   query KnownNames($members: [ListedMemberInput!]!) {
@@ -22,27 +22,43 @@ const document = graphql(`
 const mostNames = 300;
 const longestName = 200;
 
-/** Turns the box `names` into the mutation's list. A member that is typed again keeps its spelling. */
+/**
+ * Makes a row of each name. A member that is typed again keeps its spelling. The API also matches names that may be
+ * different ones, such as राम and रीमा. These become new members, and `similar` names the match.
+ */
+async function compareWithMembers(names: readonly string[], visit: MemberVisit) {
+  const { memberListChanges } = await visit.query(document, { members: names.map((name) => ({ name })) });
+  return names.map((name, index) => {
+    const change = memberListChanges?.[index];
+    const matches = change?.enterprises.map((member) => member.name ?? name) ?? [];
+    const known = matches.find((match) => comparable(match) === comparable(name));
+    if (known) return { row: { name: known } };
+    const resemblesAnother = matches.length > 0 || change?.outcome === 'UNCLEAR';
+    return { row: resemblesAnother ? { name, isNew: 'true' } : { name }, similar: matches[0] };
+  });
+}
+
+/** Turns the box `names` into the mutation's list. */
 export const sendNames: Check = async (form, visit) => {
   if (!form.has('names') || !isCoordinator(visit)) return form;
   const text = readText(form, 'names');
   const names = text.length > mostNames * longestName ? [] : readNames(text);
   if (names.length === 0 || names.length > mostNames || names.some(({ length }) => length > longestName))
     return { ...unclear('NAME_PER_LINE', { most: `${mostNames}`, letters: `${longestName}` }), path: 'names' };
-  const { memberListChanges } = await visit.query(document, { members: names.map((name) => ({ name })) });
-  const members = names.map((name, index) => {
-    const change = memberListChanges?.[index];
-    const known = change?.enterprises[0];
-    if (known) return { name: known.name ?? name };
-    // Repeats are gone by now, so this name only resembles another one in the box.
-    return change?.outcome === 'UNCLEAR' ? { name, isNew: 'true' } : { name };
-  });
+  const members = (await compareWithMembers(names, visit)).map(({ row }) => row);
   const otherFields = [...form].filter(([field]) => field !== 'names');
   return toForm([...otherFields, ['packed.members', JSON.stringify(members)]]);
 };
 
 export const askAboutDoubtfulNames: Ask = (form, visit) => {
-  if (!isCoordinator(visit)) return [];
+  if (!form.has('names') || !isCoordinator(visit)) return [];
   const names = listDoubtfulNames(readText(form, 'names')).slice(0, 5).join(' · ');
   return names ? [question('DOUBTFUL_NAMES', names, { names }, 'names')] : [];
+};
+
+export const askAboutSimilarNames: Ask = async (form, visit) => {
+  if (!form.has('names') || !isCoordinator(visit)) return [];
+  const compared = await compareWithMembers(readNames(readText(form, 'names')), visit);
+  const names = compared.flatMap(({ row, similar }) => (similar ? `${row.name} (${similar})` : [])).join(' · ');
+  return names ? [question('SIMILAR_NAMES', names, { names })] : [];
 };

@@ -24,6 +24,18 @@ it.each([
   ['Alder\nCedar c@example.org', 'Cedar c@example.org'],
   ['Alder\tAmbo', 'Alder Ambo'],
   ['1. Alder', '1. Alder'],
+  ['Business name\nAlder Mill', 'Business name'],
+  ['Our members in 2025\nAlder', 'Our members in 2025'],
+  ['Alder\nTotal 1', 'Total 1'],
+  ['Alder\nN/A', 'N/A'],
+  ['Alder\nCedar, Elm', 'Cedar, Elm'],
+  ['Alder\n"Cedar"', '"Cedar"'],
+  ['1. Alder\n2. Cedar (old)\tAmbo', 'Cedar (old) Ambo'],
+  ['Alder\nCedar 06.12.34.56.78', 'Cedar 06.12.34.56.78'],
 ])('%j needs a question', (text, name) => {
   expect(listDoubtfulNames(text)).toEqual([name]);
+});
+
+it('asks about numbers that do not count up from 1', () => {
+  expect(listDoubtfulNames('17\tAlder\n23\tCedar')).toEqual(['17 Alder', '23 Cedar']);
 });

@@ -1,6 +1,7 @@
 // Reads a name from each line, as people type them or paste them from a chat or a document.
 import { uniqBy } from 'es-toolkit';
-import { visibleText, wordsOf } from '@jointly/tables';
+import { headingMatcher, looksLikeTotal, visibleText, wordsOf } from '@jointly/tables';
+import { isPlaceholder } from '../import/placeholders';
 
 /** The last two characters are the bullets that Word puts on the clipboard. */
 const bullet = /^(?:[-–—•◦▪●○■‣·✓✔\uf0a7\uf0b7]\ufe0f?|[*+>] )\s*/u;
@@ -17,7 +18,7 @@ function withoutMarks(lines: readonly string[]): string[] {
 }
 
 /** Drops only accents. Other marks, such as the vowel signs of Devanagari, tell names apart. */
-const comparable = (name: string): string =>
+export const comparable = (name: string): string =>
   name
     .normalize('NFKD')
     .toUpperCase()
@@ -30,11 +31,32 @@ export function readNames(text: string): string[] {
   return uniqBy(names.filter(wordsOf), comparable);
 }
 
+const lettersOf = (line: string): string => comparable(line).replace(/^\d+/, '');
+
+const doubtfulPatterns = [
+  numbering,
+  // Another mark of a list or a file, such as "a)" or a quotation mark.
+  /^\p{L}\) |^[^\p{L}\p{N}]/u,
+  // A label, several cells, an e-mail address, or a damaged letter.
+  /[:;|=@\ufffd\p{Cc}]/u,
+  // A comma may separate two names, unless only a legal form follows.
+  /,(?! ?(?:ltda?|inc|llc|plc|s\.? ?[al])\.?$)/i,
+  // A phone number, or no letter at all.
+  /(?:\p{Nd}[ ()./-]{0,2}){7}|^\P{L}*$/u,
+];
+
 /** Lists the names that may be something else: a heading, several names or cells, or a name with a number or contact. */
 export function listDoubtfulNames(text: string): string[] {
   const names = readNames(text);
-  const isOneLineList = names.length === 1 && text.includes(',');
-  const hasColumns = /\p{L}[ .]?\t+\S/u.test(text);
-  if (isOneLineList || hasColumns) return names;
-  return names.filter((name) => numbering.test(name) || /:$|[;@]|,.*,|(?:\d[ ()/-]{0,2}){7}/.test(name));
+  const matchHeading = headingMatcher('members');
+  const rowsWithCells = text.split(/[\n\r]/).filter((line) => /\p{L}.*\t/u.test(line.trim().slice(0, 250)));
+  const namesWithCells = new Set(rowsWithCells.map(lettersOf));
+  const numberedNames = names.filter((name) => /^\p{Nd}+ /u.test(name));
+  return names.filter((name) => {
+    const heading = matchHeading(name);
+    if (heading?.meaning === 'name' || heading?.languages.length) return true;
+    if (numberedNames.length > 1 && numberedNames.includes(name)) return true;
+    if (namesWithCells.has(lettersOf(name))) return true;
+    return looksLikeTotal([name]) || isPlaceholder(name) || doubtfulPatterns.some((pattern) => pattern.test(name));
+  });
 }
