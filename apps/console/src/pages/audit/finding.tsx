@@ -8,6 +8,7 @@ import { entryFields } from './entry-parts';
 import { findingFields, findingInWords, type Finding } from '../../parts/approvals/findings';
 import { Notes, Status } from './finding-parts';
 import type { AuditVisit } from './frame';
+import { folders } from '../../parts/joint-actions/folders';
 import { withHeader } from '../../parts/page-content';
 
 const document = graphql(
@@ -56,10 +57,7 @@ export async function singleFindingPage(visit: AuditVisit, id: string) {
           <EntryList of={events} />
         </Card>
         {linkedParts.map(
-          ({ title, action }) =>
-            action && (
-              <a href={linkTo(action.__typename === 'OrderRound' ? 'rounds' : 'purchases', action.id)}>{title}</a>
-            ),
+          ({ title, action }) => action && <a href={linkTo(folders[action.__typename], action.id)}>{title}</a>,
         )}
       </Stack>
     </Columns>,
