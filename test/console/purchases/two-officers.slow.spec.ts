@@ -254,6 +254,7 @@ test('A coordinator and a treasurer run a whole purchase without any other offic
     expect((await download(coordinator, 'CSV', coordinator.locator('.head'))).text).toMatch(
       /Seed.*,10000.00,.*Compared with buying alone/,
     );
+    await coordinator.locator('#breakdown').getByRole('link', { name: 'Members' }).click();
     expect((await download(coordinator, 'CSV')).name).toBe('Members.csv');
     await coordinator.goto(`${server.url}/village/purchases`);
     expect(await coordinator.getByRole('row').filter({ hasText: 'Seed' }).innerText()).toContain('Complete');

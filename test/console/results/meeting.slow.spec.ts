@@ -136,6 +136,16 @@ test('A group shows its results at a meeting', async () => {
     });
   });
 
+  await step('a member that moves to another cluster stays on both sides of the ratio', async () => {
+    const other = { name: 'Millers', sector: 'Flour', territory: 'Adama', stage: 'PRE_CLUSTER' };
+    const { clusterId: otherId } = await by.coordinator.does('createCluster', other, 'clusterId');
+    for (const { enterpriseId } of members.slice(0, 3))
+      await by.coordinator.doesApproved('reclassifyEnterprise', { enterpriseId, size: 'MICRO', clusterId: otherId });
+    await caughtUp(server);
+    for (const viewer of [officer, agent])
+      await shows(viewer, `${home}/results?cluster=${clusterId}`, /5\s+of 6 members took part/);
+  });
+
   await step('a crawl finds no impossible ratio, also in a period without commitments', async () => {
     const pages = ['/results', '/results/details', '/audit/report', cluster, `${cluster}/cycle`, `${cluster}/report`];
     const paths = pages.flatMap((page) => [`/village${page}`, `/village${page}?from=2024-01-01&until=2024-03-31`]);
