@@ -30,14 +30,22 @@ test('A check of a saving that nobody can do is no task, until somebody can', as
     expect(open.proposals).toEqual([{ waitsFor: [] }, { waitsFor: [] }]);
   });
 
-  await step('no page says that something waits', async () => {
+  await step('no page lists them as tasks', async () => {
     for (const person of [coordinator, treasurer, delegate]) {
       const open = await signedIn(server, person);
       for (const path of ['tasks', 'tasks/others', `equipment/${assetId}`])
         expect(await (await open(`/village/${path}`)).text()).not.toMatch(/that still waits|Nobody can approve/);
     }
-    const { sharedAsset } = await coordinator.ask(`{ sharedAsset(id: "${assetId}") { dueSteps { command } } }`);
-    expect(sharedAsset.dueSteps).not.toContainEqual({ command: 'decide' });
+  });
+
+  const readPrices = async () => {
+    await caughtUp(server);
+    const open = await signedIn(server, coordinator);
+    return (await open(`/village/equipment/${assetId}`)).text();
+  };
+
+  await step('the page of the press says how its price can be verified', async () => {
+    expect(await readPrices()).toContain('give the verifier role');
   });
 
   await step('a new verifier gets both checks', async () => {
@@ -47,5 +55,6 @@ test('A check of a saving that nobody can do is no task, until somebody can', as
     await treasurer.does('decide', verdict(granted, 'FOR', undefined, person.login));
     const verifier = await Client.of(server, 'vera', 'village');
     expect((await verifier.ask('{ proposals { kind } }')).proposals).toEqual([{ kind: 'BASELINE' }, { kind: 'GAIN' }]);
+    expect(await readPrices()).not.toContain('give the verifier role');
   });
 });

@@ -7,7 +7,6 @@ import { accounts } from '@jointly/read-models';
 import { nodesShownTo } from '../../core/entities/node.fields';
 import { defineField } from '../../core/fields/define-field';
 import { JointAction } from '../../core/graphql/types/interfaces';
-import { filterAsync } from '../../core/queries/filter-async';
 import { Viewer } from '../../core/rights/viewer';
 import type { Listed } from '../joint-actions/kind';
 import { readModelsOfKinds, stageOf } from '../joint-actions/kinds';
@@ -15,7 +14,7 @@ import { keepOwnSteps, listDueSteps } from '../joint-actions/next-step';
 import { toDoShape } from '../joint-actions/to-do.queries';
 import { findPaymentStep } from './payment-step';
 import { actionProposals } from './proposal.fields';
-import { dormancy, whoMayDecide } from './who-may-decide.fields';
+import { whoMayDecide } from './who-may-decide.fields';
 
 /** The most officers that are checked. The rules are run for each of them, and a large association has many. */
 const maxOfficers = 50;
@@ -39,8 +38,7 @@ export const dueSteps = defineField(JointAction, 'dueSteps', {
       personId: officer.person,
       ownSteps: await keepOwnSteps(steps, id, officer, models),
     }));
-    const openProposals = await actionProposals.answer(viewer, { id }, models);
-    const proposals = await filterAsync(openProposals, async (open) => !(await dormancy.answer(viewer, open, models)));
+    const proposals = await actionProposals.answer(viewer, { id }, models);
     const proposal = proposals.find(({ kind }) => kind !== 'GAIN') ?? proposals[0];
     const deciders = proposal ? idsOf(await whoMayDecide.answer(viewer, proposal, models)) : [];
     const findPeople = (command: string) => {

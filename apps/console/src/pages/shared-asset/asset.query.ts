@@ -242,6 +242,7 @@ export const assetDocument = graphql(
         proposals {
           id
           kind
+          noApprover
           enterprise {
             name
           }

@@ -18,6 +18,9 @@ type HirePrice = Asset['hireBaselines'][number];
 
 const mayCorrectHirePrices = (asset: Asset): boolean => hasRightTo(asset, 'declareHireBaseline', 'ASSET_RETIRED');
 
+const lacksVerifier = (asset: Asset): boolean =>
+  mayCorrectHirePrices(asset) && asset.proposals.some(({ kind, noApprover }) => kind === 'BASELINE' && noApprover);
+
 /** Finds the time from which a hire price applies. A correction applies from the same time as the wrong price did. */
 function findStart(asset: Asset, { verifiedAt, corrects }: HirePrice): string | null {
   const wrong = asset.hireBaselines.find(({ id }) => id === corrects);
@@ -114,6 +117,7 @@ export function Prices({ asset, children }: AssetProps & WithChildren) {
       <RateWithMenu rate={describeRate(hire.rate, hire.per)}>
         <CorrectHirePrice asset={asset} wrong={hire} />
       </RateWithMenu>
+      {!hire.verifiedAt && lacksVerifier(asset) && <small>{t('equipment.hire.noVerifier')}</small>}
       {hire.isEstimate && <small>{t('equipment.hire.estimate')}</small>}
       {hire.isCorrectedAfterUse && <small>{t('equipment.hire.correctedAfterUse')}</small>}
     </>
