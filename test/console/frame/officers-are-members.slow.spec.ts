@@ -4,6 +4,7 @@ import { jointly } from '../../support/harness/command-line';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found } from '../../support/scenes/village';
+import { hourly, press } from '../../support/scenes/workshop';
 import { openTask, send, signIn } from '../driver';
 
 test('Officers whose firms are members approve their own dues with a receipt, and need another member’s approval for a refund', async () => {
@@ -65,6 +66,21 @@ test('Officers whose firms are members approve their own dues with a receipt, an
     const question = '{ outlooks(drafts: [{ mutation: "revokeRole", ids: [] }]) { thirdPersonCases { rule } } }';
     expect((await coordinator.ask(question)).outlooks).toEqual([{ thirdPersonCases: [{ rule: 'ROLE' }] }]);
     expect((await other!.by.ask(question)).outlooks).toEqual([{ thirdPersonCases: [] }]);
+  });
+
+  await step('read that too before changing the price of a machine that the other’s firm owns', async () => {
+    const owner = { kind: 'ENTERPRISE', enterpriseId: hers!.enterpriseId };
+    const machine = { ...press(village, await idOf(coordinator)), owner };
+    const { assetId } = await coordinator.does('registerAsset', machine, 'assetId');
+    await coordinator.does('recordAcquisition', { assetId, price: birr(0), salvage: birr(0), lifeYears: 10 });
+    await coordinator.does('setTariff', { assetId, ...hourly });
+    await coordinator.does('commissionAsset', { assetId });
+    const notes = await notesAt(hisPage, `equipment/${assetId}/settings?form=setTariff`);
+    expect(notes).toEqual([expect.stringContaining('Presser 1')]);
+    const raised = { assetId, ...hourly, member: birr(60) };
+    const entered = await coordinator.does('setTariff', raised, 'proposals { id waitsFor { id } }');
+    expect(entered['proposals']).toMatchObject([{ waitsFor: [{ id: other!.personId }] }]);
+    await other!.by.does('decide', verdict(entered, 'AGAINST', 'It is too high.'));
   });
 
   await step('have another member’s contact person approve a refund', async () => {

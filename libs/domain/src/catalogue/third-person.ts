@@ -19,6 +19,7 @@ const commandsByRule: readonly (readonly [ThirdPersonRule, readonly string[]])[]
   ['FIRM', ['CorrectUse', 'GiveLeftoverGoods', 'MovePurchaseOrder', 'MoveRoundBasket', 'MoveSalePromise']],
   ['FIRM', ['EndMembership', 'JoinEntries']],
   ['FIRM_AT_TIMES', ['ExcuseSalePromise', 'ProposeCharges', 'RecordHandOut', 'RecordMarkAudit', 'RecordSaleDelivery']],
+  ['FIRM_AT_TIMES', ['SetTariff']],
 ];
 
 /** A command that is not listed has a rule too, if it names a member and can wait for a second person. */

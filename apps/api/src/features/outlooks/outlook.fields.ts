@@ -44,7 +44,7 @@ export const outlooks = defineField('Query', 'outlooks', {
     'For each draft, in their order: whether the viewer lacks the right to send it, and when it would need a third person. Nothing is recorded. `viewerActions` says whether the stage of a joint action allows it.',
   type: [outlookShape],
   args: OutlooksArgs,
-  cost: 200,
+  cost: 1_000,
   waitsFor: [directory, consortia],
   answer: (viewer, { drafts, about }, models) =>
     mapAsync(drafts ?? [], async (input) => {

@@ -30,11 +30,17 @@ export async function listThirdPersons({ definition, ids, about }: Draft, viewer
   const input: JsonObject = { ...ids, ...(await findIdsOfWhole(definition.type, ids, viewer, models)) };
   const book = bookOf((input['book'] as string | null | undefined) ?? about);
   const stakes = await viewer.once(loadStakes, book, () => loadStakes(book, viewer, models));
-  const namedIds = [...Object.values(input), (input['party'] as JsonObject | undefined)?.['id']];
+  const ownerId = definition.type === 'SetTariff' && (await findOwnerOfAsset(ids['assetId'], models));
+  const namedIds = [...Object.values(input), (input['party'] as JsonObject | undefined)?.['id'], ownerId];
   return stakes.flatMap(({ enterpriseId, ...stake }) => {
     const appliedRule = applyToFirm(rule, viewer.person, stake);
     return appliedRule ? [{ rule: appliedRule, enterpriseId, isNamed: namedIds.includes(enterpriseId) }] : [];
   });
+}
+
+/** A tariff concerns the member that owns the machine. */
+async function findOwnerOfAsset(assetId: string | undefined, models: ReadModels) {
+  return assetId && (await models.sharedAssets.asset(assetId))?.owner.enterpriseId;
 }
 
 function listOfficersWithoutApprover(namedId: string | undefined, { bookkeepers, person }: Viewer) {
