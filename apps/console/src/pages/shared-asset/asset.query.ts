@@ -243,6 +243,7 @@ export const assetDocument = graphql(
         proposals {
           id
           kind
+          noApprover
           enterprise {
             name
           }
