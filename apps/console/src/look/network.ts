@@ -1,6 +1,7 @@
 /** The picture of a cluster's network, and its key. */
 export const network = `
 .network { inline-size: calc(100% + 1rem); max-inline-size: 28rem; margin-inline: -.5rem; place-self: center; overflow: visible; font-size: 11px; text-anchor: middle }
+.print .network { inline-size: calc(100% - 1rem); margin-inline: 0 }
 .network path { fill: none; stroke-linecap: round }
 .network .area { stroke: var(--sunk); stroke-width: 36 }
 .network .ties { stroke: var(--field); stroke-width: .7 }
