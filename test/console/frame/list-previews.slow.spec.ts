@@ -4,7 +4,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { describeInBrowser, openPhoneLike } from '../browser/browser';
-import { confirmColumns, paper, send, signIn } from '../driver';
+import { answerAsUsual, confirmColumns, paper, send, signIn, updatePreview } from '../driver';
 import type { HttpPage } from '../driver/http-page';
 
 /** Each list leaves a question open, and `answer` answers it. */
@@ -168,4 +168,36 @@ describeInBrowser('Every import', () => {
       await phone.getByText('1 member added').waitFor();
     });
   });
+});
+
+it('Every import saves a list in which a cell was emptied in the preview', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2);
+  const [page] = await signIn(server, village, [village.by.coordinator]);
+  // Cell B2 is the one to empty.
+  const lists: Record<Import['path'], string> = {
+    'members/import': 'Business name;Town\nDairy;unknown',
+    'money/opening': 'Name;Due;Invoice;Amount\nPresser 0;soon;A1;5.00',
+    'rounds/import': 'Name;Category;Unit;Price excl. VAT;VAT %\nJam;unknown;jar;2.50;7',
+    'money/bank': 'Date;Reference;Name;Amount\n2025-12-23;unknown;Payer;+5.00',
+    'recorded/import': 'Date;Supplier;Type;What;Member;Amount\n2025-10-14;unknown;Purchase;Seed;Presser 0;5.00',
+  };
+  const failures: string[] = [];
+  for (const { path, submit } of imports) {
+    await page.goto(`${server.url}/village/${path}`);
+    if (path === 'money/opening') await page.getByLabel('Balances at the end of').fill('2025-12-31');
+    await page.locator('[name=file]').setInputFiles(toFile(lists[path]));
+    await page.getByRole('button', { name: 'Preview' }).click();
+    await answerAsUsual(page);
+    await confirmColumns(page);
+    for (const folded of await page.locator('details.edit:not([open]) > summary').all()) await folded.click();
+    await page.getByLabel('Cell B2').fill('');
+    await updatePreview(page);
+    if (path === 'money/bank') await page.getByLabel('Or record as income').selectOption('Other income');
+    for (const file of await page.locator('input[type=file][required]').all()) await file.setInputFiles(paper);
+    await page.getByRole('button', { name: submit }).click();
+    for (const alert of await page.getByRole('alert').allInnerTexts()) failures.push(`${path}: ${alert}`);
+  }
+  expect(failures).toEqual([]);
 });

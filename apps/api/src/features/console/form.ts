@@ -125,6 +125,8 @@ async function readValue(
   position: FieldPosition,
 ): Promise<unknown> {
   if (filled === undefined) {
+    // A person can correct a cell of an imported list by emptying it.
+    if (position.parentTypeName === 'CellCorrectionInput' && field.name === 'text') return '';
     // A required list that was not filled in is sent as an empty list. The mutation decides whether that is allowed.
     const isRequiredList = isRequiredInputField(field) && isListType(getNullableType(type));
     return isRequiredList ? [] : undefined;
