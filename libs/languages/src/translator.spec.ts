@@ -38,3 +38,17 @@ it('findWritingDirection gives rtl or ltr by the script of a language tag', () =
   expect(['ar', 'ur-PK', 'he', 'qaa-Arab'].map(findWritingDirection)).toEqual(['rtl', 'rtl', 'rtl', 'rtl']);
   expect(['en-GB', 'am-ET', 'tr', 'qaa'].map(findWritingDirection)).toEqual(['ltr', 'ltr', 'ltr', 'ltr']);
 });
+
+it.each([
+  ['en', 'somebody with the role coordinator or commission', 'Ask somebody with the role coordinator.'],
+  ['en', 'somebody with the role cda or award committee', 'the role development agent or award committee.'],
+  ['fr', 'its holder or somebody with the role treasurer', 'le rôle de trésorier.'],
+])('In %s, a page says whom to ask in place of “%s”, and the API keeps its words', (language, who, advice) => {
+  const refusal = {
+    code: 'NOT_PERMITTED',
+    message: `This has to be done by ${who}.`,
+    values: [{ name: 'who', text: who }],
+  };
+  expect(translatorFor(language).refusal(refusal)).toContain(advice);
+  expect(translatorFor(language).refusalOfApi(refusal)).toContain(who);
+});

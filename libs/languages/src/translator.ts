@@ -97,7 +97,8 @@ function createTranslator(language: string): Translate {
     labels: (prefix: string, names: readonly string[]) =>
       Object.fromEntries(names.map((name) => [name, t(`${prefix}.${name}`)])) as never,
     event: (type: string, valueOf: (name: string) => string) => writeEvent(t, type, valueOf),
-    refusal: (refusal: Refusal) => writeRefusal(refusal, ownMessages),
+    refusal: (refusal: Refusal) =>
+      explainMissingRole(refusal, t, ownMessages.locale) ?? writeRefusal(refusal, ownMessages),
     refusalOfApi: (refusal: Refusal) => translateApiRefusal(refusal, ownMessages) ?? refusal.message,
   });
 }
@@ -126,3 +127,20 @@ function translateApiRefusal(refusal: Refusal, ownMessages: Messages): string | 
 
 const indexValuesByName = ({ values = [] }: Refusal) =>
   Object.fromEntries(values.map(({ name, text }) => [name, text]));
+
+/** Every association has these roles, and its members know who holds them. Other roles are often vacant. */
+const familiarRoles = ['COORDINATOR', 'TREASURER'];
+
+/**
+ * Says whom to ask, with the names that roles have on pages. The API names them in English, as in "somebody with the
+ * role cda or award committee". Returns undefined for a refusal that names no role.
+ */
+function explainMissingRole({ values }: Refusal, t: Translate['optional'], locale: string): string | undefined {
+  const who = values?.find(({ name }) => name === 'who')?.text ?? '';
+  const [, namesInApi] = who.split('somebody with the role ');
+  if (!namesInApi) return undefined;
+  const roles = namesInApi.split(' or ').map((name) => name.toUpperCase().replaceAll(' ', '_'));
+  const familiar = roles.filter((role) => familiarRoles.includes(role));
+  const names = (familiar.length > 0 ? familiar : roles).map((role) => t(`code.role.${role}`) ?? role);
+  return t('formError.NEEDS_ROLE', { roles: new Intl.ListFormat(locale, { type: 'disjunction' }).format(names) });
+}

@@ -42,7 +42,8 @@ function listForms({ path, text }: Crawled): string[] {
   return text.includes('name="file"') ? [...mutations, uploads[path.split('?')[0]!] ?? 'enterPayments'] : mutations;
 }
 
-const saysWhoCan = ({ text }: Crawled): boolean => /has to be done by|no valid mandate/.test(text);
+const saysWhoCan = ({ text }: Crawled): boolean =>
+  /Ask somebody with the role|has to be done by|no valid mandate/.test(text);
 const linksIn = ({ text }: Crawled) => [...text.matchAll(/<a [^>]*?href="([^"#]*)/g)].map(([, href]) => href!);
 
 /** Lists the role's mutations whose forms would be hidden, with or without their ids. */

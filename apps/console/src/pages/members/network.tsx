@@ -95,7 +95,7 @@ function LeaveForm(values: Readonly<Record<'networkId' | 'enterpriseId', string>
   const { t } = useMemberVisit();
   return (
     <MenuForm title={t('people.networks.leave')} mutation="leaveNetwork" values={values} isDangerous>
-      <Input name="evidence" label={t('people.members.paper')} required />
+      <Input name="evidence" label={t('people.members.paper')} hint={t('people.networks.leavePaperHelp')} required />
     </MenuForm>
   );
 }

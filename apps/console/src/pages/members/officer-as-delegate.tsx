@@ -72,7 +72,7 @@ export function OfficerAsDelegate({ enterpriseId, officers }: OfficerAsDelegateP
       {allScopes.map((scope) => (
         <input type="hidden" name="scopes" value={scope} />
       ))}
-      <Input name="evidence" label={t('people.members.paper')} required />
+      <Input name="evidence" label={t('people.members.paper')} hint={t('people.members.paperHelp')} required />
     </MenuForm>
   );
 }

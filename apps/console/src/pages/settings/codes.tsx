@@ -31,11 +31,13 @@ export async function codes(visit: MemberVisit): Promise<PageContent> {
   const sheets = (data.signInSheets ?? []).filter((sheet) => !hasWholeCodes(sheet));
   // A sheet has no codes until another person has approved it.
   const ownUnapprovedSheets = sheets.filter(({ codes, preparedBy }) => !codes && preparedBy?.id === who.me?.person?.id);
+  // An import leads here although the person did not ask for codes.
+  const isAfterImport = address.searchParams.has('entered') && ownUnapprovedSheets.length === 0;
   return settingsPage(
     { title: t('people.codes.title') },
     <>
       {renderImportOutcome(visit)}
-      {address.searchParams.get('all') === 'members' && (
+      {isAfterImport && (
         <p class="no-print">{t.rich('firstSteps.later', { a: (text) => <a href={visit.linkTo()}>{text}</a> })}</p>
       )}
       {data.expiredSignInCodes && (
