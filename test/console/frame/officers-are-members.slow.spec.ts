@@ -1,5 +1,5 @@
 import { caughtUp } from '../../support/harness/caught-up';
-import { Client, proposals, verdict } from '../../support/harness/client';
+import { Client, moveClock, proposals, verdict } from '../../support/harness/client';
 import { jointly } from '../../support/harness/command-line';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
@@ -55,7 +55,7 @@ test('Officers whose firms are members approve their own dues with a receipt, an
 
   await step('read beforehand which forms need a third person, and what avoids that', async () => {
     expect(await notesAt(herPage, 'money/cash')).toEqual([
-      expect.stringMatching(/Presser 0.*attach the bank statement/),
+      expect.stringMatching(/Presser 0.*attach the bank statement.*The third person is/),
     ]);
     const [item] = (await treasurer.ask('{ accountItems(first: 1) { nodes { id } } }')).accountItems.nodes;
     const reversal = `money/items/${item.id}?form=reverseItem`;
@@ -77,6 +77,8 @@ test('Officers whose firms are members approve their own dues with a receipt, an
     await coordinator.does('commissionAsset', { assetId });
     const notes = await notesAt(hisPage, `equipment/${assetId}/settings?form=setTariff`);
     expect(notes).toEqual([expect.stringContaining('Presser 1')]);
+    expect(await notesAt(hisPage, `equipment/${assetId}/uses?form=recordPastUse&row=${assetId}`)).toEqual([]);
+    expect(await hisPage.content()).toContain('name="do" value="recordPastUse"');
     const raised = { assetId, ...hourly, member: birr(60) };
     const entered = await coordinator.does('setTariff', raised, 'proposals { id waitsFor { id } }');
     expect(entered['proposals']).toMatchObject([{ waitsFor: [{ id: other!.personId }] }]);
@@ -110,12 +112,29 @@ test('Officers whose firms are members approve their own dues with a receipt, an
   await step('are told at once if nobody can approve', async () => {
     const ending = { enterpriseId: other!.enterpriseId, reason: 'It closed.' };
     await coordinator.doesApproved('endMembership', ending);
+    for (const path of ['money/cash', 'recorded/new?kind=SALE'])
+      expect(await notesAt(herPage, path)).toEqual([expect.stringContaining('Nobody can be the third person yet')]);
     const entered = await enters({ reference: 'Cash' });
     expect(entered['proposals'][0].noApprover).toContain('Appoint one more officer');
-    await herPage.goto(`${server.url}/village/tasks/others`);
-    await herPage.getByText('Nobody can approve this now.').waitFor();
+    await herPage.goto(`${server.url}/village`);
+    await herPage.getByRole('link', { name: 'See what to do' }).click();
+    await herPage.getByText(/Nobody can approve this now.*a contact person.*bank statement/).waitFor();
     await herPage.goto(`${server.url}/village/tasks`);
     await herPage.getByText('needs one more officer').waitFor();
+  });
+
+  await step('are asked to sign members in while the group is new, although its machine runs', async () => {
+    await hisPage.goto(`${server.url}/village/members/names`);
+    await hisPage.locator('textarea').fill('Cedar');
+    await hisPage.getByRole('main').getByRole('button', { name: /^Add/ }).click();
+    await caughtUp(server);
+    await hisPage.goto(`${server.url}/village`);
+    await hisPage.getByText('Not signed in yet: Cedar').waitFor();
+    await moveClock(server, '2026-02-10T08:00:00Z');
+    const [laterPage] = await signIn(server, village, [coordinator]);
+    await laterPage.goto(`${server.url}/village`);
+    await laterPage.getByRole('link', { name: 'See what to do' }).waitFor();
+    expect(await laterPage.content()).not.toContain('Not signed in yet');
   });
 
   await step('leave a log that verifies, in which an auditor finds these decisions', async () => {

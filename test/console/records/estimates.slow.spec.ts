@@ -3,7 +3,7 @@ import { proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
-import { paper, send, signIn, type Page } from '../driver';
+import { choose, paper, send, signIn, type Page } from '../driver';
 import { fill, press, rowOf } from './record-form';
 
 /** The first two actions are older than twelve months. */
@@ -79,6 +79,11 @@ test('Two officers who own firms get last year’s results without a third perso
     await coordinator.getByLabel('Invoice or receipt').setInputFiles(paper);
     await press(coordinator, 'Send for approval');
     expect(await read(treasurer, coordinator.url())).toContain('a third person must approve too');
+    expect(await readShown(treasurer)).toMatch(/since a paper with the price alone .* is missing/);
+    await choose(coordinator, 'Withdraw your request');
+    expect(await readShown(coordinator)).not.toContain('The member ');
+    await read(coordinator, `${home}/tasks`);
+    await coordinator.locator('tbody').getByRole('link', { name: 'Record a past action' }).waitFor();
     expect(await read(coordinator, home)).toContain('once treasurer and a third person approve');
     await treasurer.getByRole('button', { name: /^Approve/ }).click();
     expect(await read(coordinator, home)).toContain('once Delegate of Presser 2 approves');

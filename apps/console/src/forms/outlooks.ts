@@ -18,6 +18,7 @@ const document = graphql(
         thirdPersonCases {
           rule
           isNamed
+          hasNobody
           enterprise {
             id
             name
@@ -39,7 +40,7 @@ const isId = (text: string): boolean => /^[a-z]+_\w+$/.test(text) && text.length
 
 function toDraft({ mutation, values = {} }: FormIdentity) {
   const fields = Object.entries(values).map(([field, value]) => ({ field, id: String(value) }));
-  return { mutation, ids: fields.filter(({ field, id }) => /^(id|book|\w+Id)$/.test(field) && isId(id)) };
+  return { mutation, ids: fields.filter(({ field, id }) => /^(id|book|corrects|\w+Id)$/.test(field) && isId(id)) };
 }
 type Draft = ReturnType<typeof toDraft>;
 
@@ -90,6 +91,9 @@ function keepPossible(cases: readonly Case[], { mutation, ids }: Draft, html: st
 function describeCases({ t, format }: MemberVisit, cases: readonly Case[]): string[] {
   return [...groupBy(cases, ({ rule }) => rule)].map(([rule, casesOfRule]) => {
     const names = format.either(casesOfRule.map(({ enterprise, person }) => format.name(enterprise ?? person)));
-    return t(`frame.thirdPerson.${rule}`, { names });
+    const reason = t(`frame.thirdPerson.${rule}`, { names });
+    if (rule === 'OWN_PAYMENT') return reason;
+    const hasNobody = casesOfRule.some((thirdPersonCase) => thirdPersonCase.hasNobody);
+    return `${reason} ${t(hasNobody ? 'frame.thirdPersonIsMissing' : 'frame.thirdPersonIsAsked')}`;
   });
 }

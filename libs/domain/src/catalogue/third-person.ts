@@ -23,7 +23,12 @@ const commandsByRule: readonly (readonly [ThirdPersonRule, readonly string[]])[]
 ];
 
 /** A command that is not listed has a rule too, if it names a member and can wait for a second person. */
-export function findThirdPersonRule({ type, waitsIf, input }: AnyCommandDefinition): ThirdPersonRule | undefined {
+export function findThirdPersonRule(
+  { type, waitsIf, input }: AnyCommandDefinition,
+  knownIds: object,
+): ThirdPersonRule | undefined {
+  // A use by another officer's firm waits only if it replaces something.
+  if (type === 'RecordPastUse' && !('corrects' in knownIds || 'bookingId' in knownIds)) return undefined;
   const [listedRule] = commandsByRule.find(([, types]) => types.includes(type)) ?? [];
   return listedRule ?? (waitsIf && 'enterpriseId' in input.properties ? 'FIRM_AT_TIMES' : undefined);
 }

@@ -20,6 +20,7 @@ const thirdPersonShape = defineDocument('ThirdPersonCase', 'A case in which two 
   enterpriseId: optional(enterpriseIdSchema, 'The officer’s firm that the entry would have to concern.'),
   personId: optional(personIdSchema, 'The officer whom the entry would have to concern.'),
   isNamed: described(Type.Boolean(), 'Whether the known ids already point to this firm or officer.'),
+  hasNobody: described(Type.Boolean(), 'Whether nobody could be the third person at present.'),
 });
 
 const outlookShape = defineDocument('Outlook', 'What is known about a mutation before its input is filled in.', {

@@ -18,35 +18,44 @@ import type { JsonObject } from '@jointly/kernel';
 import { findIdsOfWhole } from '../../core/commands/parts';
 import { loadHeldOffices } from '../../core/rights/offices';
 import type { Viewer } from '../../core/rights/viewer';
+import { hasStandIn } from '../proposals/stand-ins';
 import type { Draft } from './draft';
 
 /** Only those who keep the book get an answer, since it says who acts for which firm. */
 export async function listThirdPersons({ definition, ids, about }: Draft, viewer: Viewer, models: ReadModels) {
-  const rule = findThirdPersonRule(definition);
+  const rule = findThirdPersonRule(definition, ids);
   if (!rule) return [];
   if (!viewer.isCoordinatorOrTreasurer && (await loadHeldOffices(viewer, models)).length === 0) return [];
-  if (rule === 'ROLE') return listOfficersWithoutApprover(ids['personId'], viewer);
+  if (rule === 'ROLE') return listOfficersWithoutApprover(ids['personId'], viewer, models);
 
   const input: JsonObject = { ...ids, ...(await findIdsOfWhole(definition.type, ids, viewer, models)) };
   const book = bookOf((input['book'] as string | null | undefined) ?? about);
   const stakes = await viewer.once(loadStakes, book, () => loadStakes(book, viewer, models));
   const ownerId = definition.type === 'SetTariff' && (await findOwnerOfAsset(ids['assetId'], models));
   const namedIds = [...Object.values(input), (input['party'] as JsonObject | undefined)?.['id'], ownerId];
-  return stakes.flatMap(({ enterpriseId, ...stake }) => {
+  return flatMapAsync(stakes, async ({ enterpriseId, ...stake }) => {
     const appliedRule = applyToFirm(rule, viewer.person, stake);
-    return appliedRule ? [{ rule: appliedRule, enterpriseId, isNamed: namedIds.includes(enterpriseId) }] : [];
+    if (!appliedRule) return [];
+    const hasOfficer = appliedRule === 'OWN_PAYMENT' || stake.helpers.length > 0;
+    const hasNobody = !hasOfficer && (await lacksStandIn(viewer, models));
+    return [{ rule: appliedRule, enterpriseId, isNamed: namedIds.includes(enterpriseId), hasNobody }];
   });
 }
+
+const lacksStandIn = async (viewer: Viewer, models: ReadModels): Promise<boolean> =>
+  !(await viewer.once(hasStandIn, viewer.association, () => hasStandIn(viewer, models)));
 
 /** A tariff concerns the member that owns the machine. */
 async function findOwnerOfAsset(assetId: string | undefined, models: ReadModels) {
   return assetId && (await models.sharedAssets.asset(assetId))?.owner.enterpriseId;
 }
 
-function listOfficersWithoutApprover(namedId: string | undefined, { bookkeepers, person }: Viewer) {
+async function listOfficersWithoutApprover(namedId: string | undefined, viewer: Viewer, models: ReadModels) {
+  const { bookkeepers, officers, person } = viewer;
   if (bookkeepers.length !== 2 || !bookkeepers.includes(person)) return [];
   const others = difference(bookkeepers, [person]);
-  return others.map((personId) => ({ rule: 'ROLE', personId, isNamed: personId === namedId }));
+  const hasNobody = officers.length === 2 && (await lacksStandIn(viewer, models));
+  return others.map((personId) => ({ rule: 'ROLE', personId, isNamed: personId === namedId, hasNobody }));
 }
 
 /** The firms for which the book's coordinators and treasurers ever acted, except the consortium that owns the book. */

@@ -1,5 +1,6 @@
 // Tells a form beforehand whether two officers will be enough for a record, its correction or its withdrawal.
 import { ID } from '@nestjs/graphql';
+import { Type } from '@sinclair/typebox';
 import { Value } from '@sinclair/typebox/value';
 import { mapAsync, without } from 'es-toolkit';
 import {
@@ -21,6 +22,7 @@ import { forbidden } from '../../core/http/fault';
 import { loadRecordedAction, requireAssociation } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
 import { loadConcernedMembers } from '../proposals/record-changes';
+import { hasStandIn } from '../proposals/stand-ins';
 import { completeRecord } from './record.mutations';
 import { figuresSchema } from './shares.fields';
 
@@ -102,12 +104,15 @@ export const recordThirdPerson = defineField('Query', 'recordThirdPerson', {
     'Whether the viewer’s `recordJointAction` or `withdrawRecordedAction` would need a third person. It saves nothing. For coordinators and treasurers.',
   type: defineDocument('RecordThirdPerson', 'Who would have to approve a planned record.', {
     need: described(needSchema, 'Whether two officers are enough, or why not.'),
+    hasNobody: described(Type.Boolean(), 'Whether the officers’ stake calls for a third person, and there is none.'),
   }),
   args: PlannedRecordArgs,
   cost: 100,
   waitsFor: [directory, recordedActions],
   async answer(viewer, args, models) {
     if (!viewer.isCoordinatorOrTreasurer) throw forbidden('Only coordinators and treasurers can record past actions.');
-    return { need: await findNeed(args, viewer, models) };
+    const need = await findNeed(args, viewer, models);
+    const needsStandIn = need !== 'NOT_NEEDED' && need !== 'ABOVE_LIMIT' && viewer.bookkeepers.length <= 2;
+    return { need, hasNobody: needsStandIn && !(await hasStandIn(viewer, models)) };
   },
 });

@@ -57,9 +57,7 @@ async function loadApprovalSteps(visit: MemberVisit, { hasSignedIn }: SignInStat
   const { t, linkTo, who } = visit;
   const { proposals } = await visit.query(document);
   const steps = (proposals ?? []).flatMap(({ waitsFor }): Step | Step[] => {
-    if (waitsFor.some((person) => isViewer(who, person))) return [];
-    if (waitsFor.length === 0)
-      return { title: t('firstSteps.recordIsStuck'), note: t('frame.noApprover'), href: linkTo('people') };
+    if (waitsFor.length === 0 || waitsFor.some((person) => isViewer(who, person))) return [];
     const signedIn = waitsFor.filter(hasSignedIn);
     const names = nameSome(visit, signedIn.length > 0 ? signedIn : waitsFor);
     const title = t('firstSteps.recordWaits', { names });

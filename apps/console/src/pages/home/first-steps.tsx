@@ -12,6 +12,7 @@ const document = graphql(`
       totalCount
     }
     association {
+      foundedAt
       roles {
         role
         awaits
@@ -75,15 +76,21 @@ const listOpen = (steps: readonly PossibleStep[]): Step[] => steps.filter(({ isD
 export async function loadFirstSteps(visit: MemberVisit): Promise<readonly Step[]> {
   if (!isCoordinator(visit)) return [];
   const setup = await visit.query(document);
-  // Some members never sign in, and answer on paper. So Home stops asking once a joint action has got under way.
-  const isEstablished = Boolean(setup.underWay?.nodes.length);
   const steps = [
     ...listStepsToFigures(visit, setup),
-    ...(isEstablished ? [] : await loadAwaitedPeople(visit)),
+    ...(isEstablished(visit, setup) ? [] : await loadAwaitedPeople(visit)),
     ...listLaterSteps(visit, setup),
     ...listMissingContacts(visit, setup),
   ];
   return uniqBy(steps, ({ title, href }) => `${title} ${href}`);
+}
+
+const daysAsNewGroup = 30;
+
+/** Some members never sign in, and answer on paper. So Home stops asking a group that is at work and no longer new. */
+function isEstablished({ format }: MemberVisit, { association, underWay }: Setup): boolean {
+  if (!association || !underWay?.nodes.length) return false;
+  return Date.parse(format.now) - Date.parse(association.foundedAt) > daysAsNewGroup * 86_400_000;
 }
 
 /** What one person can do alone to see the first figures. */

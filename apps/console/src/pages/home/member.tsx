@@ -15,6 +15,7 @@ import { loadBaskets } from './baskets';
 import { loadClusters } from './clusters';
 import { EnteredUses, loadEnteredUses } from './entered-uses';
 import { FirstSteps, loadFirstSteps } from './first-steps';
+import { loadStuckNotice } from './stuck';
 import { OwnTasks } from './own-tasks';
 import { tellOfRecordedParts } from './recorded-parts';
 import { withHeader } from '../../parts/page-content';
@@ -79,6 +80,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
   return withHeader(
     { title: firm.name, note: format.weekday(format.now), isNarrow: !followsClusters(visit) },
     <>
+      {await loadStuckNotice(visit)}
       <FirstSteps steps={firstSteps} />
       <OwnTasks toDos={[...toDos, ...baskets.pickups, ...listGoodsToCollect(visit, props)]} />
       {baskets.count > 0 && (

@@ -18,6 +18,7 @@ import { loadAchievements } from './achievements';
 import { loadClusters } from './clusters';
 import { FirstSteps, loadFirstSteps } from './first-steps';
 import { OwnTasks } from './own-tasks';
+import { loadStuckNotice } from './stuck';
 import { loadUnreached } from './unreached';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
@@ -74,6 +75,7 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
     { title: who.association?.name ?? '', note: format.weekday(format.now), actions: startButton },
     <>
       {renderImportOutcome(visit)}
+      {await loadStuckNotice(visit)}
       <BackupWarning of={backup} />
       {unreached}
       {await loadProvisionalResults(visit)}

@@ -6,6 +6,7 @@ import { WithdrawOrReject } from '../../parts/approvals/withdraw-or-reject';
 import { isAboveZero, unlessZero } from '../../parts/money/amounts';
 import { withOrderedChanges } from '../../parts/records/changes';
 import { mayRecord } from '../../parts/records/listed';
+import { findMissingProof } from '../../parts/records/missing-proof';
 import { ApprovalsSoFar, getRequestSort, SimilarActions } from '../../parts/records/request';
 import { listSavingParts } from '../../parts/results/action-savings';
 import { linkToResultsOf } from '../../parts/results/provisional';
@@ -26,7 +27,11 @@ export function WaitingRequest({ of: request }: { readonly of: ShownRecord['prop
   });
   return (
     <>
-      {request.noApprover && <Notice tone="bad">{t('frame.noApprover')}</Notice>}
+      {request.noApprover && (
+        <Notice tone="bad">
+          {t('frame.noApprover')} {sort === 'entry' && t('frame.noApproverOfRecord')}
+        </Notice>
+      )}
       <ApprovalsSoFar of={request} />
       <SimilarActions of={request} />
       <Warnings of={request} />
@@ -37,7 +42,10 @@ export function WaitingRequest({ of: request }: { readonly of: ShownRecord['prop
           <small>{t('recorded.page.countsUntil')}</small>
         </FinishedStage>
       )}
-      <WithdrawOrReject proposal={request} title={t('decision.withdrawRequest')} />
+      <WithdrawOrReject
+        proposal={{ ...request, ...withOrderedChanges(visit, request) }}
+        title={t('decision.withdrawRequest')}
+      />
     </>
   );
 }
@@ -66,9 +74,10 @@ export function Saving({ record, entered }: RecordProps & { readonly entered: Sh
   const { kind, phase, proof, isHard, results, settlement } = record;
   if (phase === 'REJECTED' || phase === 'WITHDRAWN') return null;
   const takesPapers = proof === 'LACKS_PAPERS' && mayRecord(visit) && record.proposals.length === 0;
+  const exactProof = proof === 'LACKS_PAPERS' ? findMissingProof(visit, record) : proof;
   const reason = (
     <>
-      {t(`recorded.proof.${proof}`)}{' '}
+      {t(`recorded.proof.${exactProof}`)}{' '}
       {kind === 'SALE' && settlement === 'BILLED' && `${t('recorded.page.gainsByPayments')} `}
       {takesPapers && <a href={`${linkToCorrection(visit, record.id)}#papers`}>{t('recorded.page.addPapers')}</a>}
     </>

@@ -21,6 +21,7 @@ const document = graphql(`
       withdraws: $withdraws
     ) {
       need
+      hasNobody
     }
   }
 `);
@@ -28,6 +29,8 @@ const document = graphql(`
 /** Says that a change of a record will need a third person, and what avoids that. Empty if two officers are enough. */
 export async function warnOfThirdPerson(visit: MemberVisit, change: VariablesOf<typeof document>): Promise<string> {
   const data = await visit.query(document, change);
-  const need = unlessWithheld(() => data.recordThirdPerson?.need);
-  return !need || need === 'NOT_NEEDED' ? '' : visit.t(`recorded.thirdPerson.${need}`);
+  const { need, hasNobody } = unlessWithheld(() => data.recordThirdPerson) ?? {};
+  if (!need || need === 'NOT_NEEDED') return '';
+  const reason = visit.t(`recorded.thirdPerson.${need}`);
+  return hasNobody ? `${reason} ${visit.t('frame.thirdPersonIsMissing')}` : reason;
 }

@@ -27,6 +27,7 @@ const document = graphql(`
       recordedAction {
         id
         title
+        phase
       }
     }
   }
@@ -58,6 +59,14 @@ export async function loadStuckRequests({ query, who }: MemberVisit, tasks: read
   return { requests, mayHaveMore: lists.some((list) => list.length === mostChecked) };
 }
 
+function describeRemedies(visit: MemberVisit, request: OpenRequest): string {
+  const { t } = visit;
+  const isPayment = request.kind === 'PAYMENT' && !askAboutEntry(visit, request);
+  const isNewRecord = request.recordedAction?.phase === 'WAITING';
+  if (!isPayment && !isNewRecord) return t('frame.noApprover');
+  return `${t('frame.noApprover')} ${t(isPayment ? 'frame.noApproverOfPayment' : 'frame.noApproverOfRecord')}`;
+}
+
 /** Says whom a request waits for, or that nobody can approve it. In that case, the viewer may be able to reject it. */
 export function StuckRequest({ request }: { readonly request: OpenRequest }) {
   const visit = useMemberVisit();
@@ -66,7 +75,9 @@ export function StuckRequest({ request }: { readonly request: OpenRequest }) {
   const approvers = waitsFor.slice(0, maxNamedApprovers).map(({ name }) => name);
   const question = askAboutEntry(visit, request) ?? t(`approval.question.${kind}`);
   const title = record?.title ?? joinWithCommas(enterprise?.name, question);
-  const note = noApprover ? t('frame.noApprover') : t('tasks.approvers', { names: joinWithCommas(...approvers) });
+  const note = noApprover
+    ? describeRemedies(visit, request)
+    : t('tasks.approvers', { names: joinWithCommas(...approvers) });
   return (
     <Task
       title={title}

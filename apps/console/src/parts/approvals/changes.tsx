@@ -45,6 +45,7 @@ export function Changes({ of: proposal, stated = [] }: ChangesProps) {
   const facts = otherChanges.filter(
     (change) => !replacements.includes(change) && !warningChanges.includes(change) && !isInHeading(change),
   );
+  const labelFact = (fact: Change) => (nameCommand(visit, [fact]) ? visit.t('tasks.request') : getLabel(visit, fact));
   return (
     <>
       {comparison && <BeforeAndAfter {...comparison} />}
@@ -53,7 +54,7 @@ export function Changes({ of: proposal, stated = [] }: ChangesProps) {
       ))}
       {warningChanges.length > 0 && <Checks of={warningChanges.flatMap((change) => listWarnings(visit, change))} />}
       {facts.length > 0 && (
-        <Facts of={facts.map((fact) => [getLabel(visit, fact), showOldAndNew(visit, fact, chooseOldLabel(fact))])} />
+        <Facts of={facts.map((fact) => [labelFact(fact), showOldAndNew(visit, fact, chooseOldLabel(fact))])} />
       )}
       {groups.filter(isList).map((rows) => (
         <Rows rows={rows} oldLabel={chooseOldLabel(rows[0])} />
@@ -94,6 +95,12 @@ function speaksForItself(visit: Visit, change: Change): boolean {
   const capitalAtStart = /^\p{Lu}/u;
   if (change.field === 'command') return capitalAtStart.test(inWords(visit, change));
   return change.field === 'entry' || change.after[0]?.field === 'article';
+}
+
+/** The sentence that says what an officer's request does, if the changes have one. */
+export function nameCommand(visit: Visit, changes: readonly Change[] | null): string | undefined {
+  const command = changes?.find((change) => change.field === 'command' && speaksForItself(visit, change));
+  return command && inWords(visit, command);
 }
 
 type Sides = Pick<Change, 'field' | 'before' | 'after'>;

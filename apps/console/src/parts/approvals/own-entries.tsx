@@ -5,7 +5,7 @@ import { joinWithCommas } from '../../texts/join';
 import { useMemberVisit } from '../../visit';
 import { nameSome } from '../tasks/approvers';
 import { getDecisionPath, titleAbout } from '../tasks/proposal-place';
-import { ChangesInBrief } from './changes';
+import { ChangesInBrief, nameCommand } from './changes';
 import { linkToForm } from './form-place';
 import { entriesPerPage, ownEntriesHere, type OwnEntry } from './own-entries.query';
 import { getQuestion } from './proposal';
@@ -65,6 +65,7 @@ export function OwnEntries({ entries, namesActions = false, older, isFolded }: O
     if (noApprover) return t('ownEntries.noApprover');
     return approvers.length > 0 && t('ownEntries.waitsFor', { names: nameSome(visit, approvers) });
   };
+  const nameChange = ({ kind, changes }: OwnEntry) => (kind === 'CHANGE' ? nameCommand(visit, changes) : undefined);
   const hasOlder = entries.length > entriesPerPage;
   const count = Math.min(entries.length, entriesPerPage);
   return (
@@ -78,12 +79,16 @@ export function OwnEntries({ entries, namesActions = false, older, isFolded }: O
       columns={{
         entry: {
           label: t('tasks.request'),
-          value: (entry) => t(`approval.entry.${getQuestion(entry)}`),
+          value: (entry) => nameChange(entry) ?? t(`approval.entry.${getQuestion(entry)}`),
           href: (entry) => namesActions && linkToAction(entry),
           note: (entry) =>
             joinWithCommas(namesActions && titleAbout(entry), format.shortDay(entry.proposedAt), describeWait(entry)),
         },
-        changes: { label: t('common.details'), cell: (entry) => <Summary entry={entry} />, place: 'full' },
+        changes: {
+          label: t('common.details'),
+          cell: (entry) => <Summary entry={entry} stated={nameChange(entry) ? ['command'] : []} />,
+          place: 'full',
+        },
       }}
       menu={(entry) => entry.mayWithdraw && <WithdrawOrCorrect entry={entry} />}
     />
@@ -93,10 +98,10 @@ export function OwnEntries({ entries, namesActions = false, older, isFolded }: O
 /** The summary shows at most this many changes. A run of dues, for example, has a change for each member. */
 const mostChanges = 8;
 
-function Summary({ entry: { changes } }: { readonly entry: OwnEntry }) {
+function Summary({ entry: { changes }, stated = [] }: { readonly entry: OwnEntry; readonly stated?: string[] }) {
   return (
     <div>
-      <ChangesInBrief of={{ changes: changes?.slice(0, mostChanges) ?? null }} />
+      <ChangesInBrief of={{ changes: changes?.slice(0, mostChanges) ?? null }} stated={stated} />
       {changes && changes.length > mostChanges && '…'}
     </div>
   );

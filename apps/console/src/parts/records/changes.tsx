@@ -5,6 +5,7 @@ import type { MemberVisit } from '../../visit';
 import type { Change } from '../approvals/change-words';
 import { Changes } from '../approvals/changes';
 import { getNewValue, type Proposal } from '../approvals/proposal';
+import { findMissingProof } from './missing-proof';
 
 /** The order in which one reads a bill. Other fields come last. */
 const fieldOrder =
@@ -38,6 +39,12 @@ function withoutRepeats(changes: readonly Change[]): Change[] {
   return changes.filter(({ field }) => field !== 'isEstimate' && !(repeatsTax && field === 'taxOwed'));
 }
 
+function withExactProof(visit: MemberVisit, request: Proposal, change: Change): Change {
+  const [proof] = change.after;
+  if (change.field !== 'proof' || proof?.text !== 'LACKS_PAPERS') return change;
+  return { ...change, after: [{ ...proof, text: findMissingProof(visit, request) }] };
+}
+
 /** Orders the changes, and leaves out those that the heading states or that go without saying. */
 export function withOrderedChanges(visit: MemberVisit, request: Proposal): Proposal {
   const [amount, total] = ['amount', 'total'].map((field) => getNewValue(request.changes ?? [], field)[0]?.money);
@@ -49,7 +56,8 @@ export function withOrderedChanges(visit: MemberVisit, request: Proposal): Propo
     );
   if (!changes) return request;
   const placeOf = (field: string) => (fieldOrder.includes(field) ? fieldOrder.indexOf(field) : fieldOrder.length);
-  return { ...request, changes: withFormLabels(visit, sortBy(changes, [({ field }) => placeOf(field)])) };
+  const exactChanges = changes.map((change) => withExactProof(visit, request, change));
+  return { ...request, changes: withFormLabels(visit, sortBy(exactChanges, [({ field }) => placeOf(field)])) };
 }
 
 const fold = (title: string, changes: Change[]) =>
