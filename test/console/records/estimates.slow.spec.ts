@@ -1,5 +1,6 @@
 import { caughtUp } from '../../support/harness/caught-up';
 import { proposals, verdict } from '../../support/harness/client';
+import { signedIn } from '../../support/harness/sign-in';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
@@ -44,6 +45,12 @@ test('Two officers who own firms get last year’s results without a third perso
         /910.00.* saved by 3 members, once treasurer approves.*4 past actions in 2025/,
       );
     expect(await read(treasurer, home)).toContain('once you approve');
+    const results = await read(coordinator, `${home}/results`);
+    expect(results).toMatch(/Provisional savings.*Seed.*400\.00.*Food fair.*Oil.*Press.*Total.*910\.00/);
+    expect(results).not.toMatch(/ 0\.00|took part|No savings/);
+    const open = await signedIn(server, village.by.coordinator);
+    for (const search of ['download=csv', 'members.download=csv'])
+      expect((await open(`/village/results?${search}`)).headers.get('content-type')).toContain('text/csv');
   });
 
   await step('one approval leads to the same figure', async () => {
@@ -52,6 +59,10 @@ test('Two officers who own firms get last year’s results without a third perso
     expect(treasurer.url()).toContain('/results?from=2025-01-01&until=2025-12-31');
     expect(await readShown(treasurer)).toContain('910.00');
     expect(await read(coordinator, home)).not.toContain('provisional');
+    expect(await readShown(coordinator)).toMatch(/910\.00.*First steps.*Your tasks/);
+    expect(await read(coordinator, `${home}/results/details`)).toMatch(
+      /Seed.*2,000\.00.*1,600\.00.*400\.00.*Oil.*600\.00.*720\.00.*120\.00/,
+    );
   });
 
   async function fillSale(title: string, day: string): Promise<void> {

@@ -6355,10 +6355,14 @@ export type introspection_types = {
       'kind': { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AccountItemKind'; ofType: null; }; } }; }; };
     'WaitingResults': { kind: 'OBJECT'; name: 'WaitingResults'; fields: { 'actions': { name: 'actions'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'approvals': { name: 'approvals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AwaitedApproval'; ofType: null; }; }; }; } };
+      'byAction': { name: 'byAction'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'WaitingSaving'; ofType: null; }; }; }; } };
       'firstHappenedAt': { name: 'firstHappenedAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'lastHappenedAt': { name: 'lastHappenedAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'memberCount': { name: 'memberCount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'saved': { name: 'saved'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'softSaved': { name: 'softSaved'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
+    'WaitingSaving': { kind: 'OBJECT'; name: 'WaitingSaving'; fields: { 'action': { name: 'action'; type: { kind: 'INTERFACE'; name: 'JointAction'; ofType: null; } };
       'saved': { name: 'saved'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'softSaved': { name: 'softSaved'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'WaitlistPlace': { kind: 'OBJECT'; name: 'WaitlistPlace'; fields: { 'booking': { name: 'booking'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Booking'; ofType: null; }; } };

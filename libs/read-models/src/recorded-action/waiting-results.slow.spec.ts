@@ -3,7 +3,6 @@ import { etb, memberId, price, RecordStory } from '@jointly/domain/testing';
 import { addUpResults } from '@jointly/indicators';
 import { money } from '@jointly/kernel';
 import { lookAt } from '../testing/look-at';
-import { addUpWaiting } from './waiting-results';
 
 const locale = { currency: 'ETB', timeZone: 'Africa/Addis_Ababa' };
 const anyMoney = (min: number, max: number) => fc.integer({ min, max }).map((minor) => money(minor, 'ETB'));
@@ -61,9 +60,10 @@ test.each(kinds)('Waiting records with %j have the figures that their approval g
       const { saved, softSaved, participants, actions } = addUpResults(await results.lines({ action }), 'ETB');
       return { saved, softSaved, memberCount: participants.k, actions };
     }
-    for (const record of waiting.records)
-      expect(await addUpWaiting([record], locale)).toEqual(await readResults([record.id]));
-    expect(waiting.figures).toEqual(await readResults(ids));
+    const { byAction, ...total } = waiting.figures;
+    expect(byAction).toHaveLength(ids.length);
+    for (const { actionId, ...savings } of byAction) expect(await readResults([actionId])).toMatchObject(savings);
+    expect(total).toEqual(await readResults(ids));
     expect((await recordedActions.waiting(locale)).records).toEqual([]);
   });
 });

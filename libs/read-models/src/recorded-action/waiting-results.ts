@@ -16,10 +16,14 @@ function foreseeLines(record: RecordedActionDocument, locale: Locale): ResultLin
 
 export async function addUpWaiting(records: readonly RecordedActionDocument[], locale: Locale) {
   const lines: ResultLine[] = [];
+  const byAction = [];
   for (const record of records) {
-    lines.push(...foreseeLines(record, locale));
+    const ownLines = foreseeLines(record, locale);
+    const { saved, softSaved } = addUpResults(ownLines, locale.currency);
+    byAction.push({ actionId: record.id, saved, softSaved });
+    lines.push(...ownLines);
     await nextTurn();
   }
   const { saved, softSaved, participants, actions } = addUpResults(lines, locale.currency);
-  return { saved, softSaved, memberCount: participants.k, actions };
+  return { saved, softSaved, memberCount: participants.k, actions, byAction };
 }

@@ -14,18 +14,29 @@ import { whoMayDecide } from '../proposals/who-may-decide.fields';
 
 /** Finding a record's approvers runs the rules for each officer. */
 const mostChecked = 10;
+const mostListed = 200;
 
 const approvalShape = defineDocument('AwaitedApproval', 'An approval for which one or more records wait.', {
   personIds: described(Type.Array(personIdSchema), 'Any one of these people can give it.'),
   isLast: described(Type.Boolean(), 'False if a further approval has to follow, whichever of them gives it.'),
 });
 
-const shape = defineDocument('WaitingResults', 'What the records that wait for approval will add to `results`.', {
+const savings = {
   saved: described(
     moneySchema,
     'The saving that papers prove. That of a sale also needs an approver who sold nothing.',
   ),
   softSaved: described(moneySchema, 'The estimated saving.'),
+};
+
+const actionShape = defineDocument('WaitingSaving', 'What one record will add to `results` once it is approved.', {
+  actionId: described(Type.String({ title: 'ID' }), 'The record that waits.'),
+  ...savings,
+});
+
+const shape = defineDocument('WaitingResults', 'What the records that wait for approval will add to `results`.', {
+  ...savings,
+  byAction: described(Type.Array(actionShape), `The first ${mostListed} records, in the order of their entry.`),
   memberCount: described(Type.Integer(), 'How many members took part.'),
   actions: described(Type.Integer(), 'How many records wait.'),
   firstHappenedAt: nullable(instantSchema, 'The day of the oldest of these actions. Null if none waits.'),
@@ -63,6 +74,7 @@ export const waitingResults = defineField('Query', 'waitingResults', {
     const checked = uniqBy(records, findGroup).slice(0, mostChecked);
     return {
       ...figures,
+      byAction: figures.byAction.slice(0, mostListed),
       firstHappenedAt: days[0] ?? null,
       lastHappenedAt: days.at(-1) ?? null,
       approvals: await flatMapAsync(checked, (record) => findNextApproval(record, viewer, models)),

@@ -70,6 +70,7 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
       {t('jointActions.start.purchases')}
     </LinkButton>
   );
+  const hasTasks = toDos.length > 0;
   return withHeader(
     { title: who.association?.name ?? '', note: format.weekday(format.now), actions: startButton },
     <>
@@ -77,9 +78,10 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
       <BackupWarning of={backup} />
       {unreached}
       {await loadProvisionalResults(visit)}
+      {!hasTasks && achievements}
       <FirstSteps steps={firstSteps} />
       <Stack>
-        {achievements}
+        {hasTasks && achievements}
         <Columns leadsOnPhone>
           <OwnTasks toDos={toDos} />
           <RunningNow actions={unlessWithheld(() => data.running?.nodes) ?? []} />

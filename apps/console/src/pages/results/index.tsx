@@ -6,16 +6,17 @@ import type { Page } from '../../page';
 import { withHeader } from '../../parts/page-content';
 import { hasResults, Headline } from '../../parts/results/headline';
 import { findStartOfResults, lastTwelveMonths, periodBefore, type Period } from '../../parts/results/months';
-import { loadProvisionalResults } from '../../parts/results/provisional';
+import { loadWaitingResults, ProvisionalResults } from '../../parts/results/provisional';
 import { joinWithDots } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
 import { followsClusters, keepsBooks, useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { resultsByQuarter } from './by-quarter';
 import { loadDetails } from './details';
 import { loadDownloads } from './downloads';
-import { Choice, chosenPeriod, findNamedPeriods, kinds, loadDefaultStart, type Starts } from './period';
-import { choicesDocument, resultsDocument, totalDocument, type Selection } from './query';
+import { asksForFile, Choice, chosenPeriod, findNamedPeriods, kinds, loadDefaultStart, type Starts } from './period';
+import { choicesDocument, resultsDocument, totalDocument, type Clusters, type Selection } from './query';
 import { Breakdown, linkToPart } from './breakdown';
+import { hasNoResultsSince, loadWaitingActions } from './waiting';
 import { withQuery } from '../../address/with-query';
 import { readChoice } from '../../address/parameters';
 
@@ -28,7 +29,28 @@ export const results: Page = async (visit, part) => {
   if (!keepsBooks(visit)) return undefined;
   const choices = await visit.query(choicesDocument);
   const startOfResults = findStartOfResults(visit, orThrow(choices.association, 'the association'));
-  const clusters = choices.clusters?.nodes ?? [];
+  const waiting = await loadWaitingResults(visit);
+  const notice = waiting && <ProvisionalResults of={waiting} />;
+  if (!waiting || asksForFile(visit) || !(await hasNoResultsSince(visit, startOfResults)))
+    return loadPeriodPage(visit, { part, startOfResults, clusters: choices.clusters?.nodes ?? [], notice });
+  return withHeader(
+    { title: t('results.title'), note: who.association?.name, actions: <PrintButton /> },
+    <>
+      {notice}
+      {await loadWaitingActions(visit)}
+    </>,
+  );
+};
+
+interface PeriodPage {
+  readonly part: string | undefined;
+  readonly startOfResults: string;
+  readonly clusters: Clusters;
+  readonly notice: ComponentChildren;
+}
+
+async function loadPeriodPage(visit: MemberVisit, { part, startOfResults, clusters, notice }: PeriodPage) {
+  const { t, who } = visit;
   const clusterId = readChoice(
     visit,
     'cluster',
@@ -54,12 +76,12 @@ export const results: Page = async (visit, part) => {
       note: joinWithDots(subject, kind && t(`results.kinds.${kind}`), period && describeDays(visit, period)),
     },
     <>
-      {await loadProvisionalResults(visit)}
+      {notice}
       <Choice starts={starts} clusters={clusters} clusterId={cluster?.id} kind={kind} />
       {content ?? <Notice>{t(whyNoContent)}</Notice>}
     </>,
   );
-};
+}
 
 function describeDays({ t, format }: Visit, { start, end }: Period): string {
   const from = format.dayAndYear(start);

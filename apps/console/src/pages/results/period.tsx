@@ -9,13 +9,15 @@ import { Field, Tabs } from '../../components';
 import { uses } from '../../components/shell/sections';
 import type { Clusters } from './query';
 
+export const asksForFile = ({ address }: MemberVisit): boolean => /[?&.]download=/.test(address.search);
+
 /**
  * Returns the start of the period that applies if the address names no days. Programs that download from the first
  * page rely on twelve months, so its own links to files name their days.
  */
 export async function loadDefaultStart(visit: MemberVisit, isFirstPage: boolean): Promise<string> {
   const { start, end } = readPeriod(visit);
-  const isReleasedFile = isFirstPage && /[?&.]download=/.test(visit.address.search);
+  const isReleasedFile = isFirstPage && asksForFile(visit);
   const period = start || end || isReleasedFile ? lastTwelveMonths(visit) : await loadUsualPeriod(visit);
   return period.start;
 }
@@ -98,7 +100,7 @@ export function Choice({ starts, clusters, clusterId, kind }: ChoiceProps) {
     <>
       <Tabs label={t('results.periods.label')} tabs={tabs} />
       <div class="no-print">
-        <details open={isFiltered || !shown || Boolean(visit.wrongValues)}>
+        <details open={isFiltered || !chosenPeriod(visit, starts) || Boolean(visit.wrongValues)}>
           <summary>{t('results.filters')}</summary>
           <PeriodForm>
             {clusters.length > 1 && (

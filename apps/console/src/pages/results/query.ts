@@ -1,5 +1,6 @@
 import type { VariablesOf } from 'gql.tada';
 import { graphql, type ResultField } from '../../api/graphql';
+import { savingFields } from '../../parts/results/calculation';
 import { figureFields, headlineFields } from '../../parts/results/headline';
 
 /** Queries what the filters of the results page need. */
@@ -61,10 +62,7 @@ export const resultsDocument = graphql(
             }
           }
           ...ThreeFigures
-          membersSaved {
-            amount
-            currency
-          }
+          ...SavingFields
           borneByAssociation {
             amount
             currency
@@ -102,7 +100,7 @@ export const resultsDocument = graphql(
       }
     }
   `,
-  [headlineFields, figureFields],
+  [headlineFields, figureFields, savingFields],
 );
 
 /** Queries only the totals, for the earlier period with which the results are compared. */

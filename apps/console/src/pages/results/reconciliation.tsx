@@ -1,7 +1,11 @@
 // How each joint action's saving follows from what its members saved, and what the totals leave out.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
 import { Stack, Table } from '../../components';
+import { moneyFields } from '../../parts/joint-actions/summary';
 import { isZero, unlessZero } from '../../parts/money/amounts';
 import { associationColumns } from '../../parts/results/associations-part';
+import { isCompared, toComparison } from '../../parts/results/calculation';
 import {
   chooseSort,
   describeSaving,
@@ -13,10 +17,50 @@ import { useMemberVisit } from '../../visit';
 import type { Results } from './query';
 import { actionColumn } from './tables';
 
-export function Reconciliation({ of: results }: { readonly of: Results }) {
+export const comparisonFields = graphql(
+  `
+    fragment ComparisonFields on PeriodResults {
+      savings {
+        class
+        byAction {
+          action {
+            id
+          }
+          baselineCost {
+            ...MoneyFields
+          }
+          jointCost {
+            ...MoneyFields
+          }
+          saving {
+            amount
+          }
+        }
+      }
+    }
+  `,
+  [moneyFields],
+);
+
+type Props = ResultOf<typeof comparisonFields> & { readonly of: Results };
+
+/** Adds the amounts alone and together. An estimate can have several bases, so it gets the one that gives its amount. */
+function listComparedActions({ of: { byAction }, savings }: Props) {
+  const estimates = savings.filter((group) => group.class === 'SOFT').flatMap((group) => group.byAction);
+  return sortByEstimate(byAction).map((row) => ({
+    ...row,
+    comparison: isCompared(row)
+      ? toComparison(row)
+      : estimates.find(({ action, saving }) => action?.id === row.action?.id && saving.amount === row.softSaved.amount),
+  }));
+}
+
+export function Reconciliation(props: Props) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const rows = sortByEstimate(results.byAction);
+  const { of: results } = props;
+  const rows = listComparedActions(props);
+  const hasComparison = rows.some(({ comparison }) => comparison);
   const { membersSaved, borne, uncounted } = associationColumns(t, rows, { total: true });
   return (
     <Stack isTight>
@@ -27,6 +71,8 @@ export function Reconciliation({ of: results }: { readonly of: Results }) {
         sort={chooseSort(rows)}
         columns={{
           action: actionColumn(visit),
+          alone: hasComparison && { label: t('results.alone'), value: (row) => row.comparison?.baselineCost },
+          together: hasComparison && { label: t('results.together'), value: (row) => row.comparison?.jointCost },
           open: rows.some(({ account }) => unlessZero(account?.unpaid)) && {
             total: true,
             place: 'brief',

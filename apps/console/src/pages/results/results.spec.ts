@@ -43,7 +43,7 @@ const textOf = async (visit = visitAt(), part?: string) =>
 describe('The results page', () => {
   it('shows the three figures and their period, with figures of the previous period', async () => {
     const text = await textOf();
-    expect(text).toContain('-70.00 ETB Last 12 months plus 9.00 ETB estimated Previous period:');
+    expect(text).toContain('-70.00 ETB Last 12 months plus 9.00 ETB estimated The association bore costs of 200.00');
     expect(text).toMatch(
       /2 of 8 members took part Last 12 months Previous period: 2 of 8 .* 3 of 4 Last 12 months Previous period: 3 of 4/,
     );
@@ -60,6 +60,46 @@ describe('The results page', () => {
     const onDownload = jest.fn();
     await textOf({ ...visit, address: visitAt('?members.download=csv').address, onDownload });
     expect(onDownload.mock.calls[0][0].rows).toEqual([['Flour', 1, 0, 0, { amount: '0.00' }, { amount: '9.00' }]]);
+  });
+
+  it.each([
+    [{ saved: -12, softSaved: 562 }, /Estimated saving 562.00 ETB .* bore costs of 12.00 ETB. They are not deducted/],
+    [{ saved: -12, membersSaved: -12 }, /together -12.00 ETB .* cost more than it saved/],
+    [{ softSaved: -12 }, /Estimated saving -12.00 ETB .* prices alone were better/],
+  ])('explains the loss in %j', async (amounts, explanation) => {
+    const answer = { results: { ...results, total: resultRow('', '', amounts) }, association };
+    expect(await textOf(visitBy(['TREASURER'], () => answer))).toMatch(explanation);
+  });
+
+  it('calls a provisional loss a loss, and marks an action that may be a repeat', async () => {
+    const happenedAt = '2025-07-20T09:00:00Z';
+    const row = resultRow('Eggs', '', { softSaved: -50 });
+    const action = { ...row.action, __typename: 'RecordedAction', kind: 'PURCHASE', happenedAt, similarActions: [{}] };
+    const waitingResults = {
+      ...row,
+      memberCount: 2,
+      firstHappenedAt: happenedAt,
+      lastHappenedAt: happenedAt,
+      approvals: [{ persons: [], isLast: false }],
+      byAction: [{ ...row, action }],
+    };
+    const nothing = { ...resultRow('', '', {}), participants: { k: 0, n: 8 }, kept: { k: 0, n: 0 } };
+    const visit = visitBy(['TREASURER'], () => ({ results: { total: nothing }, waitingResults, association }));
+    expect(await textOf(visit)).toMatch(/A loss of 50.00 ETB for 2 members.* Eggs .* counted twice/);
+  });
+
+  it('leaves the unfinished month out of the line of participation', async () => {
+    const byMonth = ['02-01', '03-01', '03-02'].map((day) => ({ ...total, endsAt: `2026-${day}T00:00:00Z` }));
+    const text = await textOf(visitBy(['TREASURER'], () => ({ results: { ...results, byMonth }, association })));
+    const [participation] = /Participation.*Those who bought/.exec(text)!;
+    expect(participation).toContain('Feb');
+    expect(participation).not.toContain('Mar');
+  });
+
+  it('opens the form for other dates only if they have to change', async () => {
+    const openForm = /<details open[^>]*><summary>Filters/;
+    expect(await shown(visitAt('?from=2024-01-01&until=2025-12-31'), 'results')).not.toMatch(openForm);
+    expect(await shown(visitAt('?until=2020-12-31'), 'results')).toMatch(openForm);
   });
 
   it('names the part of recorded actions among the others', async () => {
@@ -92,7 +132,7 @@ describe('The results page', () => {
   });
 
   it('has a row for each joint action and each member, which add up to the totals', async () => {
-    expect(await textOf()).toMatch(/Cocoa .* Export company .* Glue .* Total -70.00/);
+    expect(await textOf()).toMatch(/Cocoa .* Export company .* Not compared .* Glue .* Total -70.00/);
     expect(await textOf(visitAt(), 'details')).toContain('Total 130.00 -200.00 -70.00');
     const text = await textOf(visitAt(), 'members');
     expect(text).toContain('Total 130.00');

@@ -1,6 +1,7 @@
 // The tables of the results page: by joint action, by member, by kind and by month.
 import { EmptyState, Table, type TableColumns } from '../../components';
-import { chooseSort, estimatedAndProvenColumns, sortByEstimate } from '../../parts/results/estimate';
+import { isCompared } from '../../parts/results/calculation';
+import { chooseSort, estimatedAndProvenColumns, hasEstimate, sortByEstimate } from '../../parts/results/estimate';
 import { lastMomentBefore } from '../../texts/moments';
 import { hasResults } from '../../parts/results/headline';
 import { noteOpenSale } from '../../parts/results/open-sale';
@@ -41,7 +42,7 @@ export const actionColumn = ({ t, format, linkTo }: MemberVisit) => ({
     joinWithDots(
       kind && t(`results.kinds.${kind}`),
       action?.__typename === 'RecordedAction' && format.dayAndYear(action.happenedAt, 'short'),
-      noteOpenSale(t, action, savings),
+      noteOpenSale(t, action, savings) ?? (!isCompared(savings) && !hasEstimate(savings) && t('benefits.notCompared')),
     ),
 });
 

@@ -2,9 +2,10 @@
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Card, Facts } from '../../components';
-import { isZero } from '../../parts/money/amounts';
+import { isZero, unlessZero } from '../../parts/money/amounts';
 import { actionSavingFields } from '../../parts/results/action-savings';
 import { listAssociationLines } from '../../parts/results/associations-part';
+import { isOnlyEstimated } from '../../parts/results/estimate';
 import { keepsBooks, type MemberVisit } from '../../visit';
 
 const document = graphql(
@@ -31,12 +32,15 @@ export async function loadSavings(visit: MemberVisit, id: string) {
   const data = await query(document, { id });
   const results = unlessWithheld(() => data.sharedAsset?.results);
   if (!results) return null;
-  const lines = [[t('saving.membersSaved'), results.membersSaved] as const, ...listAssociationLines(t, results)];
+  const lines = [
+    [t('saving.membersSaved'), unlessZero(results.membersSaved)] as const,
+    ...listAssociationLines(t, results),
+  ];
   const hasEstimate = !isZero(results.softSaved);
-  if (!hasEstimate && lines.every(([, amount]) => isZero(amount))) return null;
+  if (!hasEstimate && !lines.some(([, amount]) => amount)) return null;
   return (
     <Card title={t('results.saved')} note={t('results.periods.all')}>
-      <Facts of={lines} total={[t('results.saving'), results.saved]} />
+      {!isOnlyEstimated(results) && <Facts of={lines} total={[t('results.saving'), results.saved]} />}
       {hasEstimate && (
         <>
           <Facts of={[[t('results.estimated'), results.softSaved]]} />

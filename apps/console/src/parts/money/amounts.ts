@@ -46,3 +46,5 @@ export const unlessZero = (money: Money | undefined): Money | undefined =>
 
 /** False if there is no amount. */
 export const isAboveZero = (money: Pick<Money, 'amount'> | null | undefined): boolean => Number(money?.amount) > 0;
+
+export const isBelowZero = ({ amount }: Pick<Money, 'amount'>): boolean => Number(amount) < 0;

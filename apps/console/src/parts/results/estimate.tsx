@@ -2,7 +2,7 @@
 // Pages never add the two.
 import type { Money } from '../../texts/formatter';
 import { useVisit, type Visit } from '../../visit';
-import { isZero, unlessZero } from '../money/amounts';
+import { isAboveZero, isBelowZero, isZero, subtract, unlessZero } from '../money/amounts';
 
 interface Savings {
   readonly saved: Money;
@@ -17,18 +17,35 @@ export const hasEstimate = ({ softSaved }: Savings): boolean => !isZero(softSave
 
 export const isOnlyEstimated = (savings: Savings): boolean => hasEstimate(savings) && !hasProven(savings);
 
+/** The estimate also leads if all that is proven is a cost to the association. */
+const leadsWithEstimate = (savings: Savings): boolean =>
+  hasEstimate(savings) && isZero(savings.membersSaved ?? savings.saved) && !isAboveZero(savings.saved);
+
 /** Returns the figure to show large, with its label. */
 export const chooseLeadingSaving = ({ t }: Visit, savings: Savings, provenLabel: string) =>
-  isOnlyEstimated(savings)
+  leadsWithEstimate(savings)
     ? { label: t('results.estimated'), value: savings.softSaved }
     : { label: provenLabel, value: savings.saved };
 
-/** The line below that figure. It names the estimate, or explains it if the figure is the estimate. */
+/** The lines below that figure. They name or explain the estimate, and say why a saving is below zero. */
 export function Estimate({ of: savings }: { readonly of: Savings }) {
   const { t, format } = useVisit();
-  if (!hasEstimate(savings)) return null;
-  if (!hasProven(savings)) return <small>{t('results.whyEstimated')}</small>;
-  return <strong>{t('results.plusEstimated', { amount: format.money(savings.softSaved) })}</strong>;
+  const { saved, softSaved, membersSaved = saved } = savings;
+  const borne = { amount: format.money(subtract(membersSaved, saved)) };
+  if (leadsWithEstimate(savings))
+    return (
+      <>
+        <small>{t(isBelowZero(softSaved) ? 'results.whyEstimatedLoss' : 'results.whyEstimated')}</small>
+        {isBelowZero(saved) && <small>{t('results.borneBeside', borne)}</small>}
+      </>
+    );
+  const whyLoss = isBelowZero(membersSaved) ? t('results.whyLoss') : t('results.whyBorneLoss', borne);
+  return (
+    <>
+      {hasEstimate(savings) && <strong>{t('results.plusEstimated', { amount: format.money(softSaved) })}</strong>}
+      {isBelowZero(saved) && <small> {whyLoss}</small>}
+    </>
+  );
 }
 
 export function describeSaving({ t, format }: Visit, savings: Savings): string {

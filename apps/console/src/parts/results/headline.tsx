@@ -94,11 +94,13 @@ function SavingsStat({ of: results, periodName, before, isUnfinished, href }: Pr
 export const describeRatio = ({ t }: Visit, ratio: Props['of']['total']['kept'] | null): string =>
   ratio?.n ? t('results.share', ratio) : '–';
 
-function ParticipationStat({ of: results, periodName, before, href }: Props) {
+function ParticipationStat({ of: results, periodName, before, isUnfinished, href }: Props) {
   const visit = useVisit();
   const { t } = visit;
   const { k, n } = results.total.participants;
-  const values = results.byMonth.map(({ participants }) => participants.k);
+  // A month that has just begun would look like a fall.
+  const months = listMonths(results).slice(0, isUnfinished ? -1 : undefined);
+  const values = months.map(({ participants }) => participants.k);
   return (
     <Stat
       label={t('home.participation')}
@@ -108,8 +110,8 @@ function ParticipationStat({ of: results, periodName, before, href }: Props) {
       note={periodName}
     >
       {before && <Before figure={describeRatio(visit, before.participants)} />}
-      {values.length > 1 && (
-        <LineChart label={t('results.takenPart')} values={values} months={listMonths(results)} isSmall isWideOnly />
+      {values.length > 1 && values.some(Boolean) && (
+        <LineChart label={t('results.takenPart')} values={values} months={months} isSmall isWideOnly />
       )}
       <small>{t('results.tookPartHelp')}</small>
     </Stat>

@@ -7,7 +7,7 @@ import { Notice } from '../../components';
 import { uses } from '../../components/shell/sections';
 import { isViewer, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { moneyFields } from '../joint-actions/summary';
-import { isZero } from '../money/amounts';
+import { isAboveZero, isBelowZero, isZero, negate } from '../money/amounts';
 import { nameSome } from '../tasks/approvers';
 import { describeSaving, hasEstimate, isOnlyEstimated } from './estimate';
 
@@ -50,11 +50,17 @@ export function linkToResultsOf(visit: MemberVisit, days: readonly string[]): st
   return withQuery(visit.linkAs(noFirm, 'results'), { from: `${years[0]}-01-01`, until: `${years.at(-1)}-12-31` });
 }
 
-export async function loadProvisionalResults(visit: MemberVisit) {
+/** Returns null if nothing waits, or if the viewer may not see it. */
+export async function loadWaitingResults(visit: MemberVisit) {
   if (!keepsBooks(visit) || !uses(visit, 'recorded')) return null;
   const data = await visit.query(document);
   const waiting = unlessWithheld(() => data.waitingResults);
-  return waiting ? <ProvisionalResults of={waiting} /> : null;
+  return waiting?.approvals.length ? waiting : null;
+}
+
+export async function loadProvisionalResults(visit: MemberVisit) {
+  const waiting = await loadWaitingResults(visit);
+  return waiting && <ProvisionalResults of={waiting} />;
 }
 
 /** Returns words such as "once Bea approves". */
@@ -74,15 +80,20 @@ function describeFigures(visit: MemberVisit, waiting: Waiting): string {
   const { t, format } = visit;
   const values = { count: waiting.memberCount, condition: describeCondition(visit, waiting) };
   if (isZero(waiting.saved) && !hasEstimate(waiting)) return t('results.provisional.tookPart', values);
-  const amount = isOnlyEstimated(waiting) ? format.money(waiting.softSaved) : describeSaving(visit, waiting);
-  return t('results.provisional.saved', { ...values, amount });
+  const describe = (savings: Pick<Waiting, 'saved' | 'softSaved'>) =>
+    isOnlyEstimated(savings) ? format.money(savings.softSaved) : describeSaving(visit, savings);
+  const amounts = [waiting.saved, waiting.softSaved];
+  if (!amounts.some(isBelowZero)) return t('results.provisional.saved', { ...values, amount: describe(waiting) });
+  if (amounts.some(isAboveZero)) return t('results.provisional.mixed', { ...values, amount: describe(waiting) });
+  const loss = { saved: negate(waiting.saved), softSaved: negate(waiting.softSaved) };
+  return t('results.provisional.lost', { ...values, amount: describe(loss) });
 }
 
-function ProvisionalResults({ of: waiting }: { readonly of: Waiting }) {
+export function ProvisionalResults({ of: waiting }: { readonly of: Waiting }) {
   const visit = useMemberVisit();
   const { t, linkAs, who, address } = visit;
   const { actions: count, firstHappenedAt, lastHappenedAt, approvals } = waiting;
-  if (!firstHappenedAt || !lastHappenedAt || approvals.length === 0) return null;
+  if (!firstHappenedAt || !lastHappenedAt) return null;
   const years = uniq([firstHappenedAt, lastHappenedAt].map((day) => getYear(visit, day))).join('–');
   const mayApprove = approvals.some(({ persons }) => persons.some((person) => isViewer(who, person)));
   const href = linkAs(noFirm, mayApprove ? 'tasks' : 'recorded');
