@@ -10,6 +10,8 @@ export interface Asked {
   readonly after?: string | null;
 }
 
+const association = { foundedAt: '2026-01-01T08:00:00Z', resultsStartAt: '2026-01-01T08:00:00Z' };
+
 /** Somebody with these roles, to whom the API answers everything with `answer`. */
 export const visitBy = (
   roles: readonly string[],
@@ -24,7 +26,10 @@ export const visitBy = (
     },
     linkTo: (...path: string[]) => path.join('/'),
     linkAs: (_firm: string, ...path: string[]) => path.join('/'),
-    query: (_document: unknown, asked: Asked = {}) => Promise.resolve(answer(asked)),
+    query: (document: unknown, asked: Asked = {}) =>
+      Promise.resolve(
+        String(document).includes('query StartOfResults') ? { association, ...answer(asked) } : answer(asked),
+      ),
     readList,
     ...more,
   }) as unknown as MemberVisit;

@@ -7,13 +7,13 @@ import { documents } from './graphql';
 const schema = buildSchema(readFileSync(join(__dirname, '../../../../schema.graphql'), 'utf8'));
 
 /** These types add up result lines. */
-const ofResults = /^(ResultRow|TracedSaving|ActionResult|AnnualStatement|ConsortiumYear|Cluster|QuarterTotals)/;
+const ofResults = /^(ResultRow|TracedSaving|ActionResult|AnnualStatement|ConsortiumYear|Cluster|QuarterTotals|Waiting)/;
 
 /** Each of these is another figure, and pages say so. */
 const otherFigures = {
   forecasts: ['Basket', 'BasketDraft', 'Quote', 'RoundBilling', 'RoundOrder', 'StageSaving'],
   asEntered: ['ListedAction', 'RecordShare', 'RecordedAction', 'RecordedPart', 'RecordedVersion'],
-  byBaseline: ['BaselineCheck', 'MemberSavings', 'SavingPart', 'SavingTotal'],
+  byBaseline: ['ActionSavings', 'BaselineCheck', 'MemberSavings', 'SavingPart', 'SavingTotal'],
 };
 
 function listTypesWithSaving(document: string): string[] {
