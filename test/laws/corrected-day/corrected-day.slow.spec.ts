@@ -1,5 +1,5 @@
-import { CloseYear, ConfirmYearChange, ReopenYear, type RecordedAccountEvent } from '@jointly/domain';
-import { coordinator, etb, idIn, memberId, treasurer } from '@jointly/domain/testing';
+import { CloseYear, ConfirmYearChange, RecordAssetCost, ReopenYear, type RecordedAccountEvent } from '@jointly/domain';
+import { coordinator, etb, idIn, memberId, treasurer, supplierId, type AssetStory } from '@jointly/domain/testing';
 import { daysAfter, instant, type Instant } from '@jointly/kernel';
 import { AccountQueries, accounts, wholeList } from '@jointly/read-models';
 import { withReadModels } from '../simulation/figures';
@@ -127,6 +127,16 @@ describe.each(Object.entries(trades))('A %s with a corrected day', (_kind, enter
       expect(await readYears(corrected)).toEqual(await readYears(unchanged));
     },
   );
+});
+
+it('A payment settles another cost until it bounced, if its own cost moves into the new year', async () => {
+  const enter = () => trades['machine’s cost']!(december, true);
+  const [moved, right] = [enter(), enter()];
+  const cost = { category: 'MAINTENANCE', variable: false, amount: etb(90), supplierId } as const;
+  (moved.story as AssetStory).does(RecordAssetCost, cost, treasurer, december);
+  for (const trade of [moved, right]) undoLastPayment(trade);
+  moved.correctDay(january);
+  expect((await readYears(moved))[0]).toEqual((await readYears(right))[0]);
 });
 
 it('A bill keeps its date in a closed year, and gets the corrected one when that year is reopened', async () => {

@@ -10,18 +10,25 @@ import { allItems, reversalsOfPayments, signedAmountLeft } from '../state/items'
 
 const isCorrected = ({ left, minor }: Item): boolean => left !== Math.abs(minor);
 
+/** Whether a bill was entered or paid after the posting with this number, or is still open. */
+function wasOpenAfter(account: OpenAccount, { itemId, open }: Item, nth: number): boolean {
+  const ids = [itemId, ...getMatches(account, itemId).flatMap(({ debit, credit }) => [debit, credit])];
+  return open > 0 || ids.some((id) => getOrThrow(account.items, id).nth > nth);
+}
+
 /**
- * A payment settled the bills of its time until it bounced, but has no match with those that were entered later.
+ * A payment settled the bills of its time until it bounced, but is matched with none after that.
  * Lists the payments that bounced after a date and could have settled a changed item, with such bills.
  */
-function listBouncedItems({ items }: OpenAccount, changedItems: readonly Item[], from: Instant): Item[] {
+function listBouncedItems(account: OpenAccount, changedItems: readonly Item[], from: Instant): Item[] {
+  const { items } = account;
   return reversalsOfPayments(items).flatMap(({ undoes = '', datedAt: bouncedAt = from, nth }) => {
     const payment = getOrThrow(items, undoes);
     if (payment.bound || payment.payer || bouncedAt <= latest(from, payment.datedAt ?? from)) return [];
     const isBill = (item: Item) => item.kind === 'OBLIGATION' && item.minor * payment.minor < 0;
     if (!changedItems.some(isBill)) return [];
-    const laterBills = allItems(items).filter((item) => isBill(item) && item.nth > nth);
-    return [payment, ...laterBills.filter(({ datedAt = from }) => datedAt < bouncedAt)];
+    const bills = allItems(items).filter((item) => isBill(item) && wasOpenAfter(account, item, nth));
+    return [payment, ...bills.filter(({ datedAt = from }) => datedAt < bouncedAt)];
   });
 }
 
