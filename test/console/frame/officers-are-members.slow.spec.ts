@@ -77,8 +77,7 @@ test('Officers whose firms are members approve their own dues with a receipt, an
     await coordinator.does('commissionAsset', { assetId });
     const notes = await notesAt(hisPage, `equipment/${assetId}/settings?form=setTariff`);
     expect(notes).toEqual([expect.stringContaining('Presser 1')]);
-    expect(await notesAt(hisPage, `equipment/${assetId}/uses?form=recordPastUse&row=${assetId}`)).toEqual([]);
-    expect(await hisPage.content()).toContain('name="do" value="recordPastUse"');
+    expect(await notesAt(hisPage, `equipment/${assetId}/uses?form=recordPastUse&row=${assetId}`)).toEqual(notes);
     const raised = { assetId, ...hourly, member: birr(60) };
     const entered = await coordinator.does('setTariff', raised, 'proposals { id waitsFor { id } }');
     expect(entered['proposals']).toMatchObject([{ waitsFor: [{ id: other!.personId }] }]);

@@ -19,7 +19,7 @@ const press = (phone: Phone, name: string | RegExp) => phone.getByRole('button',
 const follow = (phone: Phone, name: string) => phone.getByRole('link', { name }).click();
 const sees = (phone: Phone, text: string | RegExp) => phone.getByRole('main').filter({ hasText: text }).waitFor();
 
-describeInBrowser('Two officers who each own one of six firms begin on an empty server', () => {
+describeInBrowser('Two officers and six firms begin on an empty server', () => {
   it('Five forms give provisional results, and two more with one hand-over make them count', async () => {
     const server = await SpawnedServer.here();
     afterTest(() => server.discard());

@@ -27,8 +27,9 @@ export function findThirdPersonRule(
   { type, waitsIf, input }: AnyCommandDefinition,
   knownIds: object,
 ): ThirdPersonRule | undefined {
-  // A use by another officer's firm waits only if it replaces something.
-  if (type === 'RecordPastUse' && !('corrects' in knownIds || 'bookingId' in knownIds)) return undefined;
+  // A use by another officer's firm waits only if it replaces a use or that firm's booking, or if a member owns the machine.
+  if (type === 'RecordPastUse' && !['corrects', 'enterpriseId', 'ownerId'].some((id) => id in knownIds))
+    return undefined;
   const [listedRule] = commandsByRule.find(([, types]) => types.includes(type)) ?? [];
   return listedRule ?? (waitsIf && 'enterpriseId' in input.properties ? 'FIRM_AT_TIMES' : undefined);
 }

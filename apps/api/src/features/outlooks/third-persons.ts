@@ -23,7 +23,8 @@ import type { Draft } from './draft';
 
 /** Only those who keep the book get an answer, since it says who acts for which firm. */
 export async function listThirdPersons({ definition, ids, about }: Draft, viewer: Viewer, models: ReadModels) {
-  const rule = findThirdPersonRule(definition, ids);
+  const ownerId = await findConcernedOwner(definition.type, ids['assetId'], models);
+  const rule = findThirdPersonRule(definition, { ...ids, ...(ownerId && { ownerId }) });
   if (!rule) return [];
   if (!viewer.isCoordinatorOrTreasurer && (await loadHeldOffices(viewer, models)).length === 0) return [];
   if (rule === 'ROLE') return listOfficersWithoutApprover(ids['personId'], viewer, models);
@@ -31,7 +32,6 @@ export async function listThirdPersons({ definition, ids, about }: Draft, viewer
   const input: JsonObject = { ...ids, ...(await findIdsOfWhole(definition.type, ids, viewer, models)) };
   const book = bookOf((input['book'] as string | null | undefined) ?? about);
   const stakes = await viewer.once(loadStakes, book, () => loadStakes(book, viewer, models));
-  const ownerId = definition.type === 'SetTariff' && (await findOwnerOfAsset(ids['assetId'], models));
   const namedIds = [...Object.values(input), (input['party'] as JsonObject | undefined)?.['id'], ownerId];
   return flatMapAsync(stakes, async ({ enterpriseId, ...stake }) => {
     const appliedRule = applyToFirm(rule, viewer.person, stake);
@@ -45,9 +45,10 @@ export async function listThirdPersons({ definition, ids, about }: Draft, viewer
 const lacksStandIn = async (viewer: Viewer, models: ReadModels): Promise<boolean> =>
   !(await viewer.once(hasStandIn, viewer.association, () => hasStandIn(viewer, models)));
 
-/** A tariff concerns the member that owns the machine. */
-async function findOwnerOfAsset(assetId: string | undefined, models: ReadModels) {
-  return assetId && (await models.sharedAssets.asset(assetId))?.owner.enterpriseId;
+/** A tariff or a use concerns the member that owns the machine. */
+async function findConcernedOwner(command: string, assetId: string | undefined, models: ReadModels) {
+  if (!assetId || !['SetTariff', 'RecordPastUse'].includes(command)) return undefined;
+  return (await models.sharedAssets.asset(assetId))?.owner.enterpriseId;
 }
 
 async function listOfficersWithoutApprover(namedId: string | undefined, viewer: Viewer, models: ReadModels) {

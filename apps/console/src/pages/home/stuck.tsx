@@ -5,11 +5,8 @@ import { keepsBooks, type MemberVisit } from '../../visit';
 
 /** Records are loaded apart, so that an imported list hides no other request. */
 const document = graphql(`
-  query StuckAtHome {
-    records: proposals(first: 10, statuses: [OPEN], aboutRecords: true) {
-      noApprover
-    }
-    others: proposals(first: 20, statuses: [OPEN], aboutRecords: false, withoutDormant: true) {
+  query StuckAtHome($aboutRecords: Boolean!) {
+    proposals(first: 50, statuses: [OPEN], aboutRecords: $aboutRecords, withoutDormant: true) {
       noApprover
     }
   }
@@ -18,8 +15,9 @@ const document = graphql(`
 export async function loadStuckNotice(visit: MemberVisit) {
   if (!keepsBooks(visit)) return null;
   const { t, linkTo, query } = visit;
-  const { records, others } = await query(document);
-  if (![records, others].flat().some((request) => request?.noApprover)) return null;
+  const isAnyStuck = async (aboutRecords: boolean) =>
+    (await query(document, { aboutRecords })).proposals?.some(({ noApprover }) => noApprover);
+  if (!(await isAnyStuck(false)) && !(await isAnyStuck(true))) return null;
   return (
     <Notice tone="wait">
       {t('home.stuck')} <a href={linkTo('tasks', 'others')}>{t('home.stuckLink')}</a>

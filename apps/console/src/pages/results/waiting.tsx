@@ -66,7 +66,10 @@ export async function loadWaitingActions(visit: MemberVisit) {
     <Table<(typeof rows)[number]>
       id="waiting"
       title={t('results.provisional.title')}
-      note={t('results.provisional.help')}
+      note={joinWithDots(
+        t('results.provisional.help'),
+        !isComplete && t('results.share', { k: rows.length, n: waitingResults?.actions ?? 0 }),
+      )}
       rows={sortByEstimate(rows)}
       sort={chooseSort(rows)}
       pageSize={Infinity}

@@ -39,11 +39,13 @@ export function Estimate({ of: savings }: { readonly of: Savings }) {
         {isBelowZero(saved) && <small>{t('results.borneBeside', borne)}</small>}
       </>
     );
-  const whyLoss = isBelowZero(membersSaved) ? t('results.whyLoss') : t('results.whyBorneLoss', borne);
+  const whyLoss = isBelowZero(membersSaved)
+    ? !isAboveZero(softSaved) && t('results.whyLoss')
+    : t('results.whyBorneLoss', borne);
   return (
     <>
       {hasEstimate(savings) && <strong>{t('results.plusEstimated', { amount: format.money(softSaved) })}</strong>}
-      {isBelowZero(saved) && <small> {whyLoss}</small>}
+      {isBelowZero(saved) && whyLoss && <small> {whyLoss}</small>}
     </>
   );
 }

@@ -70,8 +70,8 @@ function describeCondition(visit: MemberVisit, { approvals }: Waiting): string {
     ({ persons, isLast }) => isLast && persons.some((person) => isViewer(who, person)),
   );
   if (isViewersTurn) return t('results.provisional.onceYouApprove');
-  const names = uniq(approvals.map(({ persons }) => nameSome(visit, persons) || t('results.provisional.newOfficer')));
-  if (approvals.some(({ persons, isLast }) => persons.length > 0 && !isLast))
+  const names = uniq(approvals.map(({ persons }) => nameSome(visit, persons)).filter(Boolean));
+  if (approvals.some(({ persons, isLast }) => persons.length === 0 || !isLast))
     names.push(t('results.provisional.thirdPerson'));
   return t('results.provisional.onceApproved', { names: format.list(names), count: names.length });
 }
