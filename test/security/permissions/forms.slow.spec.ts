@@ -101,7 +101,7 @@ test('Every role sees only the forms that it can send, also at addresses to whic
 
   await step('a page that is only such a form says who can send it', async () => {
     const open = await signedIn(server, by['delegate']!);
-    expect(await (await open('/village/purchases/new')).text()).toContain('the role coordinator or commission');
+    expect(await (await open('/village/purchases/new')).text()).toContain('Ask somebody with the role coordinator.');
   });
 
   await step('a delegate who may only vote can’t order, book or promise', async () => {

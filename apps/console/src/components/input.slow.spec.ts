@@ -42,6 +42,8 @@ const namedIn = (text = ''): Mutation[] => [...(text.match(/(?<=['"])\w+(?=['"])
 /** The mutation that an element gives to the fields in it: as its own, or as that of a table's `form`. */
 function mutationsGivenBy(element: ts.JsxOpeningLikeElement): Mutation[] | undefined {
   const tag = element.tagName.getText();
+  // It only asks who may send a mutation. The form in it can lead to a preview.
+  if (tag === 'IfSendable') return undefined;
   const given = findAttribute(element, tag === 'MutationContext.Provider' ? 'value' : 'mutation');
   const own = given ?? findAttribute(element, 'form');
   const spread = element.attributes.properties.find(ts.isJsxSpreadAttribute);
