@@ -131,7 +131,8 @@ describe.each(Object.entries(trades))('A %s with a corrected day', (_kind, enter
 
 it('A payment settles another cost until it bounced, if its own cost moves into the new year', async () => {
   const enter = () => trades['machine’s cost']!(december, true);
-  const [moved, right] = [enter(), enter()];
+  const moved = enter();
+  const right = enter();
   const cost = { category: 'MAINTENANCE', variable: false, amount: etb(90), supplierId } as const;
   (moved.story as AssetStory).does(RecordAssetCost, cost, treasurer, december);
   for (const trade of [moved, right]) undoLastPayment(trade);
