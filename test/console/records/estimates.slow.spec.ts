@@ -61,7 +61,7 @@ test('Two officers who own firms get last year’s results without a third perso
     expect(await read(coordinator, home)).not.toContain('provisional');
     expect(await readShown(coordinator)).toMatch(/910\.00.*First steps.*Your tasks/);
     expect(await read(coordinator, `${home}/results/details`)).toMatch(
-      /Seed.*2,000\.00.*1,600\.00.*400\.00.*Oil.*600\.00.*720\.00.*120\.00/,
+      /prices behind its estimate.*Seed.*400\.00.*Oil.*120\.00/,
     );
   });
 

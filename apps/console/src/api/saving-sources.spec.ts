@@ -13,7 +13,7 @@ const ofResults = /^(ResultRow|TracedSaving|ActionResult|AnnualStatement|Consort
 const otherFigures = {
   forecasts: ['Basket', 'BasketDraft', 'Quote', 'RoundBilling', 'RoundOrder', 'StageSaving'],
   asEntered: ['ListedAction', 'RecordShare', 'RecordedAction', 'RecordedPart', 'RecordedVersion'],
-  byBaseline: ['ActionSavings', 'BaselineCheck', 'MemberSavings', 'SavingPart', 'SavingTotal'],
+  byBaseline: ['BaselineCheck', 'MemberSavings', 'SavingPart', 'SavingTotal'],
 };
 
 function listTypesWithSaving(document: string): string[] {

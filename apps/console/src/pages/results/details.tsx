@@ -10,7 +10,7 @@ import { Calculation, EstimateCard, isCompared, savingFields } from '../../parts
 import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { AssociationRecord, loadRecordOfPeriod } from './association-record';
 import { resultsDocument, type Selection } from './query';
-import { comparisonFields, Reconciliation } from './reconciliation';
+import { Reconciliation } from './reconciliation';
 import { listAssociationLines } from '../../parts/results/associations-part';
 
 const document = graphql(
@@ -29,7 +29,6 @@ const document = graphql(
             n
           }
         }
-        ...ComparisonFields
         hardShare
         funnel {
           invited
@@ -62,7 +61,7 @@ const document = graphql(
       }
     }
   `,
-  [savingFields, actionSavingFields, comparisonFields],
+  [savingFields, actionSavingFields],
 );
 
 interface Props {
@@ -89,7 +88,7 @@ export async function loadDetails(visit: MemberVisit, selection: Selection) {
           <Declined of={details} />
         </Stack>
       </Columns>
-      {results && <Reconciliation of={results} savings={details.savings} />}
+      {results && <Reconciliation of={results} />}
       {record && <AssociationRecord of={record} />}
     </>
   );

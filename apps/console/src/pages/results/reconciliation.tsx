@@ -1,8 +1,5 @@
 // How each joint action's saving follows from what its members saved, and what the totals leave out.
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
 import { Stack, Table } from '../../components';
-import { moneyFields } from '../../parts/joint-actions/summary';
 import { isZero, unlessZero } from '../../parts/money/amounts';
 import { associationColumns } from '../../parts/results/associations-part';
 import { isCompared, toComparison } from '../../parts/results/calculation';
@@ -10,6 +7,7 @@ import {
   chooseSort,
   describeSaving,
   estimatedAndProvenColumns,
+  hasEstimate,
   isOnlyEstimated,
   sortByEstimate,
 } from '../../parts/results/estimate';
@@ -17,49 +15,13 @@ import { useMemberVisit } from '../../visit';
 import type { Results } from './query';
 import { actionColumn } from './tables';
 
-export const comparisonFields = graphql(
-  `
-    fragment ComparisonFields on PeriodResults {
-      savings {
-        class
-        byAction {
-          action {
-            id
-          }
-          baselineCost {
-            ...MoneyFields
-          }
-          jointCost {
-            ...MoneyFields
-          }
-          saving {
-            amount
-          }
-        }
-      }
-    }
-  `,
-  [moneyFields],
-);
-
-type Props = ResultOf<typeof comparisonFields> & { readonly of: Results };
-
-/** Adds the amounts alone and together. An estimate can have several bases, so it gets the one that gives its amount. */
-function listComparedActions({ of: { byAction }, savings }: Props) {
-  const estimates = savings.filter((group) => group.class === 'SOFT').flatMap((group) => group.byAction);
-  return sortByEstimate(byAction).map((row) => ({
-    ...row,
-    comparison: isCompared(row)
-      ? toComparison(row)
-      : estimates.find(({ action, saving }) => action?.id === row.action?.id && saving.amount === row.softSaved.amount),
-  }));
-}
-
-export function Reconciliation(props: Props) {
+export function Reconciliation({ of: results }: { readonly of: Results }) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const { of: results } = props;
-  const rows = listComparedActions(props);
+  const rows = sortByEstimate(results.byAction).map((row) => ({
+    ...row,
+    comparison: isCompared(row) ? toComparison(row) : undefined,
+  }));
   const hasComparison = rows.some(({ comparison }) => comparison);
   const { membersSaved, borne, uncounted } = associationColumns(t, rows, { total: true });
   return (
@@ -67,6 +29,7 @@ export function Reconciliation(props: Props) {
       <Table<(typeof rows)[number]>
         id="actions"
         title={t('results.tables.calculation')}
+        note={rows.some(hasEstimate) ? t('results.tables.estimateHelp') : undefined}
         rows={rows}
         sort={chooseSort(rows)}
         columns={{
