@@ -40,6 +40,15 @@ const firstReports = [
   'RecordSaleDelivery',
 ];
 
+/** A weighing gets a new id when its day is corrected. A later correction names that one, as a person would. */
+function withPresentWeighing({ world }: Play, input: JsonObject): JsonObject {
+  if (!input['corrects']) return input;
+  const successor = world.log.find(
+    ({ type, data }) => type === 'SaleDelivered' && data['corrects'] === input['corrects'],
+  );
+  return successor ? { ...input, corrects: successor.data['deliveryId'] as string } : input;
+}
+
 export class Diary extends Play {
   readonly entries: Entry[] = [];
 
@@ -69,7 +78,8 @@ export class Diary extends Play {
         : entry;
       play.world.passTime(findTime(entry));
       play.world.origin = origin;
-      play.send(definition, data, people, definition.mayBeRecordedLater && !data['corrects'] ? at : undefined);
+      const input = withPresentWeighing(play, data);
+      play.send(definition, input, people, definition.mayBeRecordedLater && !data['corrects'] ? at : undefined);
       if (entry !== wrongEntries.at(-1)) continue;
       play.world.origin = 'the day is corrected';
       correctDay(play, wrongEntries[0]!.at);
