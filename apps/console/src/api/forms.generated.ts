@@ -522,6 +522,10 @@ const ReturnedGoodsInput: Fields = [
   { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
 ];
 const RecordedActionKind = ['CAMPAIGN', 'MACHINE', 'PURCHASE', 'SALE'];
+const RecordedOutlayInput: Fields = [
+  { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  { name: 'enterpriseId', type: 'ID', isRequired: true },
+];
 const RecordedRowInput: Fields = [
   { name: 'alone', type: 'MoneyInput', fields: MoneyInput },
   { name: 'amount', type: 'MoneyInput', fields: MoneyInput },
@@ -926,6 +930,7 @@ export const forms = {
     { name: 'financialYearStartMonth', type: 'Int' },
     { name: 'graceDays', type: 'Int' },
     { name: 'invoiceTolerance', type: 'Decimal', isShare: true },
+    { name: 'membersMayStart', type: 'Boolean' },
     { name: 'minimumMembershipShare', type: 'Decimal', isShare: true },
     { name: 'networkNames', type: 'NetworkNames', codes: NetworkNames },
     { name: 'paymentDueDays', type: 'Int' },
@@ -1893,6 +1898,7 @@ export const forms = {
     { name: 'isTurnover', type: 'Boolean' },
     { name: 'kind', type: 'RecordedActionKind', isRequired: true, codes: RecordedActionKind },
     { name: 'machineId', type: 'ID' },
+    { name: 'paidBy', type: 'RecordedOutlayInput', isList: true, fields: RecordedOutlayInput },
     { name: 'partyMemberId', type: 'ID' },
     { name: 'partyName', type: 'String' },
     { name: 'priceAlone', type: 'UnitPriceInput', fields: UnitPriceInput },

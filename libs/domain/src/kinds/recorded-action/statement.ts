@@ -8,6 +8,7 @@ import {
   enterpriseIdSchema,
   idSchema,
   instantSchema,
+  listSchema,
   memberIdSchema,
   nameSchema,
   nonEmptyListSchema,
@@ -54,6 +55,12 @@ const rowSchema = named(
 );
 export type RecordRow = Static<typeof rowSchema>;
 
+const outlaySchema = named(
+  'RecordedOutlay',
+  'What a member paid to the supplier for the others.',
+  objectSchema({ enterpriseId: memberIdSchema, amount: described(amountSchema, 'What it paid, with tax.') }),
+);
+
 export const recordStatementFields = {
   ...actionFields,
   kind: kindSchema,
@@ -95,6 +102,10 @@ export const recordStatementFields = {
     'The day that decides who gets an odd cent, if it is not `happenedAt`. A correction always keeps that of the version that counts.',
   ),
   settlement: settlementSchema,
+  paidBy: optional(
+    listSchema(outlaySchema, maxRecordRows),
+    'The members that paid the supplier, except in a sale. Their amounts add up to the total with tax.',
+  ),
   isEstimate: optional(
     Type.Boolean(),
     'Marks a record without bills and papers. Two officers are then enough, whatever stake their firms have, unless it replaces a version with bills or papers. A correction has to say it again.',

@@ -50,6 +50,7 @@ const changesAllowedAlone: { readonly [Name in RuleName]?: MayChange<Name> } = {
   smallDifferenceLimit: (to, from) => to.minor <= (from?.minor ?? 0),
   disclosure: (to) => to === 'BANDED',
   networkNames: (to) => to === 'BOOKKEEPERS',
+  membersMayStart: (to) => !to,
   // This rule is deprecated and has no effect, so any change is harmless.
   paymentReference: () => true,
 };
@@ -63,7 +64,12 @@ function isSameValue(proposedValue: StatedRules[RuleName] = '0', presentValue: S
 }
 
 /** What these optional rules mean while they are not set. */
-const impliedRules = { financialYearStartMonth: 1, reliabilityMinimumMonths: 1, networkNames: 'BOOKKEEPERS' } as const;
+const impliedRules = {
+  financialYearStartMonth: 1,
+  reliabilityMinimumMonths: 1,
+  networkNames: 'BOOKKEEPERS',
+  membersMayStart: false,
+} as const;
 
 /** Returns the names of the rules whose values in `rules` differ from the present values. */
 export function changedRules(rules: SomeRules, presentRules: StatedRules): RuleName[] {

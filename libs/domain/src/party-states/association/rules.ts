@@ -81,6 +81,10 @@ export const statedRulesSchema = named(
       }),
       'Who sees the names in a cluster’s network. Absent for BOOKKEEPERS.',
     ),
+    membersMayStart: optional(
+      Type.Boolean(),
+      'Whether members may suggest joint actions and split their receipts. Absent for no.',
+    ),
     paymentReference: described(
       amountSchema,
       'Deprecated, and without effect: reliability compares a member’s payments with its own usual amount.',
