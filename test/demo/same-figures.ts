@@ -56,10 +56,16 @@ function readFigures(page: Found): Shown[] {
   for (const [subject, html] of splitBySubject(page)) {
     if (!subject) continue;
     const text = textOf(html);
+    // Officers see a member's savings of twelve months, and the member sees those of all time.
+    const period = place.includes('/members/') && text.includes('Last 12 months') ? ' in 12 months' : '';
     for (const [word, pattern] of Object.entries(patternsByWord))
       // A pattern with two wordings has a group for each of them.
       for (const [, firstGroup, secondGroup] of text.matchAll(pattern))
-        shown.push({ label: `${word} of ${subject}`, figure: firstGroup ?? secondGroup!, place });
+        shown.push({
+          label: `${word} of ${subject}${word === 'saved' ? period : ''}`,
+          figure: firstGroup ?? secondGroup!,
+          place,
+        });
   }
   return shown;
 }

@@ -43,6 +43,21 @@ test('A coordinator and a treasurer change the rules, and add a cluster and a ne
     expect(await text(coordinator)).not.toContain('(before:');
   });
 
+  await step('let members start joint actions together, and stop that alone', async () => {
+    const rule = 'Members may suggest joint actions and split receipts';
+    await coordinator.getByLabel(rule).selectOption({ label: 'yes' });
+    await send(coordinator, 'Save rules');
+    expect(await coordinator.getByLabel(rule).inputValue()).toBe('false');
+    await open(treasurer, 'tasks');
+    expect(await treasurer.locator('article').innerText()).toContain(rule);
+    await send(treasurer, 'Approve');
+    await open(coordinator, 'people/settings');
+    expect(await coordinator.getByLabel(rule).inputValue()).toBe('true');
+    await coordinator.getByLabel(rule).selectOption({ label: 'no' });
+    await send(coordinator, 'Save rules');
+    expect(await coordinator.getByLabel(rule).inputValue()).toBe('false');
+  });
+
   await step('add a second cluster, which a new member can join', async () => {
     await open(coordinator, 'people/clusters');
     await send(coordinator, 'Add cluster', { Name: 'Weavers', Trade: 'Weaving', Area: 'Ambo' });

@@ -152,4 +152,18 @@ test('A group shows its results at a meeting', async () => {
     const crawled = await crawl(await signedIn(server, by.treasurer), paths, (path) => paths.includes(path));
     expect(crawled.map(({ status }) => status)).toEqual(paths.map(() => 200));
   });
+
+  await step('a year later, officers see and sort the members’ savings of the last twelve months', async () => {
+    await moveClock(server, '2027-02-10T09:00:00Z');
+    const rows = members.slice(3, 5).map(({ enterpriseId }) => ({ enterpriseId, amount: birr(10), alone: birr(17) }));
+    await by.coordinator.doesApproved('recordJointAction', {
+      ...{ kind: 'PURCHASE', title: 'Twine', happenedAt: '2027-02-01', settlement: 'OUTSIDE', clusterId, rows },
+      ...{ evidence, comparisonEvidence: { ...evidence, sha256: 'b'.repeat(64) }, comparedAt: '2027-02-01' },
+    });
+    await caughtUp(server);
+    const [treasurer] = await signIn(server, village, [by.treasurer]);
+    await shows(treasurer, `${home}/results`, /14\.00\sETB\s+Last 12 months/);
+    await shows(treasurer, `${home}/members?sort=-saved`, /Saved, last 12 months[^]*Presser 3[^]*\s7\.00[^]*Presser 0/);
+    await shows(treasurer, `${home}/members/${members[3]!.enterpriseId}`, /\s7\.00\sETB\s+Last 12 months/);
+  });
 });

@@ -20,7 +20,17 @@ import {
   type ResultRow,
   type ResultSheet,
 } from '@jointly/indicators';
-import { described, earliest, groupBy, instantSchema, later, moneySchema, orThrow, type Money } from '@jointly/kernel';
+import {
+  described,
+  earliest,
+  groupBy,
+  instantSchema,
+  later,
+  moneySchema,
+  orThrow,
+  type Instant,
+  type Money,
+} from '@jointly/kernel';
 import {
   accounts,
   associationShape,
@@ -29,9 +39,11 @@ import {
   enterpriseShape,
   recordedActionShape,
 } from '@jointly/read-models';
+import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { JointAction } from '../../core/graphql/types/interfaces';
 import { describeProperty } from '../../core/graphql/types/output';
+import { DateTime } from '../../core/graphql/types/scalars';
 import { listMembersDuring } from '../../core/queries/members-during';
 import { requireAssociation } from '../../core/queries/states';
 import type { ReadModels } from '@jointly/installation';
@@ -180,8 +192,9 @@ async function readPermittedLines(viewer: Viewer, subject: Subject, models: Read
   return { lines, currency, until: end ?? later(models.clock.now(), 1) };
 }
 
-async function readRow(viewer: Viewer, subject: Subject, models: ReadModels) {
-  const { lines, currency, until } = await readPermittedLines(viewer, subject, models);
+async function readRow(viewer: Viewer, subject: Subject, models: ReadModels, start?: Instant | null) {
+  const { lines: allLines, currency, until } = await readPermittedLines(viewer, subject, models);
+  const lines = allLines.filter(({ at }) => !start || at >= start);
   // A joint action's period begins with its first result, so members that had left before it don't count.
   const from = lines.map(({ at }) => at).reduce(earliest, later(until, -1));
   const members = subject.enterpriseId
@@ -192,11 +205,17 @@ async function readRow(viewer: Viewer, subject: Subject, models: ReadModels) {
 
 const rowField = { type: resultRowShape, nullable: true, cost: 50, waitsFor };
 
+class StartArgs {
+  @OptionalArg(DateTime, 'The first moment that counts. Absent for all times.')
+  start?: Instant | null;
+}
+
 export const resultsOfEnterprise = defineField(enterpriseShape, 'results', {
   ...rowField,
-  description: 'Its savings, participation and kept commitments of all times. Null if the viewer may not see them.',
-  answer: async (viewer, { id: enterpriseId }, models) =>
-    (await viewer.sees(enterpriseId)) ? readRow(viewer, { enterpriseId }, models) : null,
+  description: 'Its savings, participation and kept commitments. Null if the viewer may not see them.',
+  args: StartArgs,
+  answer: async (viewer, { id: enterpriseId, start }, models) =>
+    (await viewer.sees(enterpriseId)) ? readRow(viewer, { enterpriseId }, models, start) : null,
 });
 
 export const resultsByMember = defineField(recordedActionShape, 'resultsByMember', {

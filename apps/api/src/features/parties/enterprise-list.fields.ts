@@ -12,7 +12,7 @@ import {
 import { memberNumberFinder } from '@jointly/tables';
 import type { ReadModels } from '@jointly/installation';
 import { addUpResults, type ResultRow } from '@jointly/indicators';
-import { groupBy, ifSet } from '@jointly/kernel';
+import { groupBy, ifSet, type Instant } from '@jointly/kernel';
 import { OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { enumType } from '../../core/graphql/types/enums';
@@ -27,6 +27,7 @@ import type { Viewer } from '../../core/rights/viewer';
 import { loadDelegateNames } from './delegates';
 import { requireLatest } from '../../core/queries/stopped-models';
 import { orderMembersByName } from '../../core/lists/by-member';
+import { DateTime } from '../../core/graphql/types/scalars';
 
 export const enterpriseOrders = {
   REGISTERED: 'By when they were registered.',
@@ -35,7 +36,7 @@ export const enterpriseOrders = {
   ACTIONS:
     'By the number of joint actions in which they did something, as in `results`. Only for coordinators and treasurers.',
   TOOK_PART: 'By the number of joint actions in which they met an obligation. Only for coordinators and treasurers.',
-  SAVED: 'By what they saved or gained in all, as in `results`. Only for coordinators and treasurers.',
+  SAVED: 'By what they saved or gained, as in `results`. Only for coordinators and treasurers.',
   RELIABILITY: 'By the expected share of kept obligations. Only for coordinators and treasurers.',
 };
 
@@ -53,6 +54,9 @@ const EnterpriseOrder = enumType('EnterpriseOrder', 'An order of enterprises.', 
 class EnterprisesArgs extends SortedPageArgs {
   @OptionalArg(EnterpriseOrder, 'The order. Absent for the order of registration.')
   orderBy?: keyof typeof enterpriseOrders | null;
+
+  @OptionalArg(DateTime, 'For the order SAVED: the first moment that counts. Absent for all times.')
+  periodStartsAt?: Instant | null;
 
   @OptionalArg(EnterpriseFilter, 'Only those of which this is true. For coordinators and treasurers.')
   only?: keyof typeof enterpriseFilters | null;
@@ -131,7 +135,7 @@ async function chooseOrder(
   const order = args.orderBy ?? (args.byName ? 'NAME' : 'REGISTERED');
   if (order === 'REGISTERED') return { keyOf: ({ since }) => since };
   if (order === 'NAME') return orderMembersByName(entries, args, models);
-  const figures = await loadFigures(viewer, order, models);
+  const figures = await loadFigures(viewer, order, models, args.periodStartsAt);
   return { keyOf: ({ id }) => figures.get(id) ?? (order === 'RELIABILITY' ? null : 0) };
 }
 
@@ -141,7 +145,12 @@ type Figure = keyof typeof enterpriseFilters | Exclude<keyof typeof enterpriseOr
  * Loads one figure of each member, by the member's id. Sorting or filtering by a figure reveals it, so the viewer needs
  * the right to see all members' figures.
  */
-async function loadFigures(viewer: Viewer, figure: Figure, models: ReadModels): Promise<Map<string, number | null>> {
+async function loadFigures(
+  viewer: Viewer,
+  figure: Figure,
+  models: ReadModels,
+  start?: Instant | null,
+): Promise<Map<string, number | null>> {
   if (!viewer.seesMembers)
     throw forbidden('Only coordinators and treasurers can sort or filter members by their figures.');
   await requireLatest([accounts, facts], models);
@@ -149,7 +158,7 @@ async function loadFigures(viewer: Viewer, figure: Figure, models: ReadModels): 
     const expected = Object.entries(await models.indicators.expectedOfAll());
     return new Map(expected.map(([enterpriseId, share]) => [enterpriseId, toMillionths(share)]));
   }
-  if (figure === 'SAVED') return loadResults(({ saved }) => saved.minor, models);
+  if (figure === 'SAVED') return loadResults(({ saved }) => saved.minor, models, start);
   if (figure === 'ACTIONS' || figure === 'IDLE') return loadResults(({ actions }) => actions, models);
   if (figure === 'TOOK_PART' || figure === 'NOT_TAKEN_PART') {
     const { members } = (await models.indicators.participation()).figure;
@@ -159,9 +168,10 @@ async function loadFigures(viewer: Viewer, figure: Figure, models: ReadModels): 
   return new Map(debts.map(({ party, open, overdue }) => [party, figure === 'OVERDUE' ? overdue : open]));
 }
 
-async function loadResults(figureOf: (row: ResultRow) => number, models: ReadModels): Promise<Map<string, number>> {
+async function loadResults(figureOf: (row: ResultRow) => number, models: ReadModels, start?: Instant | null) {
   const { currency } = await requireAssociation(models);
-  const byMember = groupBy(await models.results.lines(), ({ enterprise }) => enterprise ?? '');
+  const countedLines = (await models.results.lines()).filter(({ at }) => !start || at >= start);
+  const byMember = groupBy(countedLines, ({ enterprise }) => enterprise ?? '');
   return new Map([...byMember].map(([id, lines]) => [id, figureOf(addUpResults(lines, currency))]));
 }
 

@@ -8,7 +8,7 @@ import { owedFields } from '../../parts/money/owed';
  */
 export const firmDocument = graphql(
   `
-    query Firm($id: ID!) {
+    query Firm($id: ID!, $start: DateTime) {
       association {
         roles {
           person {
@@ -65,7 +65,7 @@ export const firmDocument = graphql(
         owed {
           ...OwedFields
         }
-        results {
+        results(start: $start) {
           saved {
             amount
             currency

@@ -5,7 +5,7 @@ import { unlessWithheld } from '../../api/withheld';
 import { Badge, Card, Columns, Facts, LinkButton, Notice, Stack, Stat, Stats } from '../../components';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
-import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
+import { isCoordinator, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { chooseLeadingSaving, Estimate } from '../../parts/results/estimate';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { EditFirm } from './edit-firm';
@@ -19,6 +19,7 @@ import { RecordCard, loadRecord } from '../../parts/members/record';
 import { Phone } from '../../parts/members/phone';
 import { withHeader } from '../../parts/page-content';
 import { OwedParts } from '../../parts/money/owed';
+import { loadUsualPeriod } from '../../parts/results/usual-period';
 
 interface EnterpriseProps {
   readonly enterprise: Enterprise;
@@ -26,7 +27,8 @@ interface EnterpriseProps {
 
 export async function firm(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, format, linkTo } = visit;
-  const answer = await visit.query(firmDocument, { id });
+  const period = keepsBooks(visit) ? await loadUsualPeriod(visit) : { start: null, name: t('results.periods.all') };
+  const answer = await visit.query(firmDocument, { id, start: period.start });
   const { enterprise, association } = answer;
   if (!enterprise) return undefined;
   const { memberNumber, village, sector, membership } = enterprise;
@@ -59,7 +61,7 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
         </Notice>
       )}
       {mayEdit && <DoubledContact enterprise={enterprise} />}
-      <Figures enterprise={enterprise} />
+      <Figures enterprise={enterprise} periodName={period.name} />
       <Columns hasAside={Boolean(record)}>
         {record && (
           <Stack>
@@ -98,7 +100,7 @@ function DoubledContact({ enterprise }: EnterpriseProps) {
 }
 
 /** Figures that the viewer may not see are left out. */
-function Figures({ enterprise }: EnterpriseProps) {
+function Figures({ enterprise, periodName }: EnterpriseProps & { readonly periodName: string }) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const owed = unlessWithheld(() => enterprise.owed);
@@ -108,7 +110,7 @@ function Figures({ enterprise }: EnterpriseProps) {
     <Stats>
       {owed && <Stat label={t('people.members.owes')} value={owed.open} note={<OwedParts of={owed} />} />}
       {results && (
-        <Stat {...chooseLeadingSaving(visit, results, t('saving.saved'))} note={t('results.periods.all')} isSaved>
+        <Stat {...chooseLeadingSaving(visit, results, t('saving.saved'))} note={periodName} isSaved>
           <Estimate of={results} />
           <a href={linkTo('benefits', enterprise.id)}>{t('benefits.title')}</a>
         </Stat>

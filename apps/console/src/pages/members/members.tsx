@@ -3,6 +3,7 @@ import { graphql, type ResultRow } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { EmptyState, LinkButton, loadPage, Table, Ticks, type Column, type FileCells } from '../../components';
 import { isOnlyEstimated } from '../../parts/results/estimate';
+import { loadUsualPeriod } from '../../parts/results/usual-period';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
 import { keepsBooks, isCoordinator, isDownload, type MemberVisit } from '../../visit';
@@ -26,6 +27,7 @@ const document = graphql(
       $orderBy: EnterpriseOrder
       $descending: Boolean
       $hasFigures: Boolean!
+      $start: DateTime
     ) {
       enterprises(
         first: 50
@@ -36,6 +38,7 @@ const document = graphql(
         only: $only
         orderBy: $orderBy
         descending: $descending
+        periodStartsAt: $start
       ) {
         totalCount
         pageInfo {
@@ -58,6 +61,8 @@ const document = graphql(
           }
           results @include(if: $hasFigures) {
             actions
+          }
+          savings: results(start: $start) @include(if: $hasFigures) {
             softSaved {
               amount
               currency
@@ -109,6 +114,7 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
     ? (Object.keys(apiOrderByColumn) as (keyof typeof apiOrderByColumn)[])
     : (['name'] as const);
   const offeredSelections = seesFigures ? selections : [];
+  const period = seesFigures ? await loadUsualPeriod(visit) : undefined;
   const rows = await loadPage(visit, async ({ after, search }, { show, sort }) => {
     // `sort` and `show` come from the address. `sort` names a column, with a leading "-" for descending order.
     const requestedColumn = sort?.replace(/^-/, '');
@@ -122,6 +128,7 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
       orderBy: apiOrderByColumn[sortColumn ?? 'name'],
       descending: Boolean(sortColumn && sort?.startsWith('-')),
       hasFigures: seesFigures && !isDownload(visit),
+      start: period?.start ?? null,
     });
     return enterprises && { ...enterprises, nodes: enterprises.nodes.map(withVisibleFigures) };
   });
@@ -131,7 +138,7 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
   const isWholeList = isUnfiltered && rows.nodes.length === rows.totalCount;
   // Before the first joint action, the only meaningful figure is what members owe.
   const isBeforeFirstAction = isWholeList && !rows.nodes.some(hasHistory);
-  const figures = figureColumns(visit);
+  const figures = figureColumns(visit, period?.name);
   const shownFigures = isBeforeFirstAction ? { owed: figures.owed } : figures;
   const actions = isCoordinator(visit) && (
     <>
@@ -167,7 +174,7 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
 function withVisibleFigures(member: Member): Member {
   const { id, name, memberNumber, village, mandates } = member;
   const figure = <Name extends keyof Member>(field: Name) => unlessWithheld(() => member[field]) ?? null;
-  const figures = { results: figure('results'), record: figure('record') };
+  const figures = { results: figure('results'), savings: figure('savings'), record: figure('record') };
   return { id, name, memberNumber, village, mandates, ...figures, owed: figure('owed') };
 }
 
@@ -199,7 +206,7 @@ function contactColumns(visit: MemberVisit): Columns {
 
 type FigureColumns = Readonly<Record<'tookPart' | 'record' | 'saved' | 'owed', Column<Member>>>;
 
-const figureColumns = ({ t, format }: MemberVisit): FigureColumns => ({
+const figureColumns = ({ t, format }: MemberVisit, period = ''): FigureColumns => ({
   tookPart: {
     label: t('people.members.tookPart'),
     cell: ({ results }) => (results?.actions ? t('people.members.actionCount', { count: results.actions }) : '–'),
@@ -217,10 +224,10 @@ const figureColumns = ({ t, format }: MemberVisit): FigureColumns => ({
       ),
   },
   saved: {
-    label: t('people.members.savedSoFar'),
-    value: ({ results }) => results?.saved ?? '–',
-    cell: ({ results }) => (results ? format.exact(isOnlyEstimated(results) ? results.softSaved : results.saved) : '–'),
-    note: ({ results }) => results && isOnlyEstimated(results) && t('recorded.page.estimated'),
+    label: t('people.members.savedIn', { period: period.toLowerCase() }),
+    value: ({ savings }) => savings?.saved ?? '–',
+    cell: ({ savings }) => (savings ? format.exact(isOnlyEstimated(savings) ? savings.softSaved : savings.saved) : '–'),
+    note: ({ savings }) => savings && isOnlyEstimated(savings) && t('recorded.page.estimated'),
   },
   owed: {
     label: t('people.members.owes'),

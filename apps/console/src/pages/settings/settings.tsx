@@ -25,6 +25,7 @@ const document = graphql(`
         financialYearStartMonth
         graceDays
         invoiceTolerance
+        membersMayStart
         minimumMembershipShare
         networkNames
         paymentDueDays
@@ -81,6 +82,7 @@ const ruleDefinitions = {
   costLimit: { kind: 'money', alone: 'lower' },
   disclosure: { kind: 'choice', alone: 'coarse' },
   networkNames: { kind: 'choice', alone: 'fewerNames' },
+  membersMayStart: { kind: 'flag', alone: 'off' },
   paymentDueDays: { kind: 'number', alone: 'none' },
   graceDays: { kind: 'number', alone: 'none' },
   smallDifferenceLimit: { kind: 'money', alone: 'lower' },
@@ -94,7 +96,15 @@ const ruleDefinitions = {
 } as const satisfies Record<keyof Rules, { kind: string; alone: string }>;
 
 const groups = {
-  buying: ['directAwardLimit', 'awardApprovals', 'sealedBidsAbove', 'invoiceTolerance', 'costLimit', 'disclosure'],
+  buying: [
+    'directAwardLimit',
+    'awardApprovals',
+    'sealedBidsAbove',
+    'invoiceTolerance',
+    'costLimit',
+    'disclosure',
+    'membersMayStart',
+  ],
   billing: [
     'paymentDueDays',
     'graceDays',
@@ -207,6 +217,11 @@ function buildRule({ t, format, who }: MemberVisit, name: keyof Rules, currentRu
       const month = `${currentRules.financialYearStartMonth ?? 1}`;
       const options = nameMonths(format.language);
       return { label, field: <Input {...props} options={options} value={month} />, text: options[month] };
+    }
+    case 'flag': {
+      const options = t.labels('code', ['false', 'true']);
+      const chosen = currentRules[name] ? 'true' : 'false';
+      return { label, field: <Input {...props} options={options} value={chosen} />, text: options[chosen] };
     }
     case 'choice': {
       const codes = name === 'disclosure' ? (['BANDED', 'OPEN'] as const) : (['BOOKKEEPERS', 'AGENTS_TOO'] as const);

@@ -18,6 +18,7 @@ export function readFounding(form: FormData): Founding {
     currency: read('currency'),
     timeZone: read('timeZone'),
     locale: read('locale'),
+    rules: { membersMayStart: read('membersMayStart') === 'true' },
     coordinator: officer('coordinator'),
     treasurer: officer('treasurer'),
   };

@@ -2,7 +2,7 @@ import { countBy, memoize } from 'es-toolkit';
 import { countryOf } from '@jointly/contacts';
 import { isCurrency } from '@jointly/kernel';
 import { languageNames } from '../../language/chosen-language';
-import { Button, Card, Field, Row, Stack } from '../../components';
+import { Button, Card, Checkbox, Field, Row, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import { withHeader } from '../../parts/page-content';
 import { useVisit, type Visit } from '../../visit';
@@ -84,6 +84,9 @@ function Association() {
           options={languageNames()}
           value={t.language}
         />
+        <Checkbox name="membersMayStart" checked>
+          {t('change.field.membersMayStart')}
+        </Checkbox>
       </div>
     </Card>
   );
