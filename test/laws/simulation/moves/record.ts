@@ -30,9 +30,16 @@ function readStatement({ world }: Play, recordId: string): Input {
   return pick(version.data, fields) as Input;
 }
 
+/** Marks a record without bills and papers, as the pages do. A campaign stays unmarked, as from an older client. */
+function markEstimate(statement: Input): Input {
+  const { kind, settlement, evidence, comparisonEvidence } = statement;
+  const isEstimate = kind !== 'CAMPAIGN' && settlement === 'OUTSIDE' && !evidence && !comparisonEvidence;
+  return { ...omit(statement, ['isEstimate']), ...(isEstimate && { isEstimate }) };
+}
+
 /** @returns the id of the record */
 export function enterRecord(play: Play, statement: Input): string {
-  const [proposed] = play.officer(domain.RecordJointAction, statement).events;
+  const [proposed] = play.officer(domain.RecordJointAction, markEstimate(statement)).events;
   if (!proposed) throw new NothingToDo();
   return parseStreamId(proposed.stream).id;
 }
@@ -42,7 +49,7 @@ const recordNew = (play: Play, kind: RecordKind = play.dice.pick(recordKinds)): 
 
 export const correcting = (change: (statement: Input, play: Play) => Input) => (play: Play, recordId: string) => {
   const statement = domain.withWholeDays(change(readStatement(play, recordId), play), play.world.timeZone);
-  return play.officer(domain.RecordJointAction, { ...statement, corrects: recordId });
+  return play.officer(domain.RecordJointAction, { ...markEstimate(statement), corrects: recordId });
 };
 
 export const withdrawRecord = (play: Play, recordId: string) =>
