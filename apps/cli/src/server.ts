@@ -63,12 +63,14 @@ export async function askServer<Name extends keyof CommandLineAnswers>(
   { url, issuer }: ReachedServer,
   name: Name,
   input: object = {},
+  signal: AbortSignal | null = null,
 ): Promise<CommandLineAnswers[Name]> {
   const token = await issuer.mint('command-line', minuteInSeconds, commandLineAudience);
   const response = await fetch(`${url}${commandLinePath}/${name}`, {
     method: 'POST',
     headers: { 'content-type': 'application/json', authorization: `Bearer ${token}` },
     body: JSON.stringify(input),
+    signal,
   }).catch(({ cause, message }: Error & { cause?: { code?: string } }) => {
     throw new Failure(
       `${url} can't be reached (${cause?.code ?? message}). Is the server running there? If you have just started it, try again in a minute.`,

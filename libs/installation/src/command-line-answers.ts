@@ -1,4 +1,4 @@
-// What a server answers to `jointly setup` and `jointly sign-in`. These requests are no part of the API.
+// What a server answers to `jointly setup`, `sign-in` and `token`. These requests are no part of the API.
 
 /** The paths of these requests begin with this. No association can have this path, as its id has no hyphen. */
 export const commandLinePath = '/command-line';
@@ -22,6 +22,7 @@ export interface SignInLink {
 /** The answer to each request, by the last part of its path. */
 export interface CommandLineAnswers {
   readonly 'setup-link': { readonly path: string };
+  readonly subject: { readonly isLinked: boolean };
   readonly officers: readonly ListedOfficer[];
   readonly 'sign-in-links': readonly SignInLink[];
 }

@@ -125,9 +125,16 @@ test('Officers are given e-mail addresses, and one who lost her phone signs in o
     expect(printedSignInLinks).toEqual([{ person: { name: 'Chaltu Bedada' } }, { person: { name: 'Hawi Bekele' } }]);
   });
 
+  await step('A token for a name or a handle comes with a warning, and one for a subject with none', async () => {
+    const token = { code: 0, out: expect.stringMatching(/^ey\S+\n$/) };
+    for (const name of ['Hawi', handle])
+      expect(await jointly('token', name)).toMatchObject({ ...token, err: expect.stringContaining('has no rights') });
+    expect(await jointly('token', 'chaltu')).toMatchObject({ ...token, err: '' });
+  });
+
   await step('No token of the API makes a link or lists the officers', async () => {
     for (const token of ['', await server.token('operator'), await server.token('almaz')])
-      for (const path of ['sign-in-links', 'officers', 'setup-link']) {
+      for (const path of ['sign-in-links', 'officers', 'setup-link', 'subject']) {
         const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
         const request = { method: 'POST', headers, body: JSON.stringify({ who: handle }) };
         expect((await fetch(`${server.url}/command-line/${path}`, request)).status).toBe(401);

@@ -1,6 +1,8 @@
 import { Command, InvalidArgumentError } from 'commander';
+import { findRunningServer } from '@jointly/installation';
 import { openLocalIssuer } from '@jointly/privacy';
 import { dataDirectory, requireInstallation } from '../options';
+import { askServer, reachServer } from '../server';
 
 const dayInSeconds = 86_400;
 
@@ -15,7 +17,21 @@ export const tokenCommand = (): Command =>
       requireInstallation(options.dataDir);
       const issuer = await openLocalIssuer(options.dataDir);
       console.log(await issuer.mint(subject, options.days * dayInSeconds));
+      if (await seemsUnlinked(subject, options.dataDir))
+        console.error(
+          `This token has no rights in an association unless a person has the subject "${subject}". A name is not a subject. To sign an officer in by name, run \`jointly sign-in\`.`,
+        );
     });
+
+const patienceInMs = 2_000;
+
+/** A token needs no server. If none answers, only what looks like a full name or an officer's handle is doubted. */
+async function seemsUnlinked(who: string, dataDir: string): Promise<boolean> {
+  const server = (await findRunningServer(dataDir)) && (await reachServer({ dataDir }));
+  const answer =
+    server && (await askServer(server, 'subject', { who }, AbortSignal.timeout(patienceInMs)).catch(() => undefined));
+  return answer ? !answer.isLinked : /[\s/]/.test(who);
+}
 
 export function requiredSubject(text: string): string {
   if (text.trim() === '') throw new InvalidArgumentError('Name whom the token is for, such as almaz.');

@@ -6,7 +6,7 @@ import { ServerKeysGuard } from './server-keys.guard';
 import { Setup } from './setup.service';
 import { SignInLinks } from './sign-in-links.service';
 
-/** What `jointly setup` and `jointly sign-in` ask the running server. */
+/** What `jointly setup`, `sign-in` and `token` ask the running server. */
 @Controller(commandLinePath)
 @UseGuards(ServerKeysGuard)
 @UseFilters(FaultFilter)
@@ -24,6 +24,11 @@ export class CommandLineController {
   @Post('officers')
   officers(): Promise<CommandLineAnswers['officers']> {
     return this.signInLinks.listOfficers();
+  }
+
+  @Post('subject')
+  async subject(@Body() body: { who?: unknown } | null): Promise<CommandLineAnswers['subject']> {
+    return { isLinked: typeof body?.who === 'string' && (await this.signInLinks.findBySubject(body.who)).length > 0 };
   }
 
   @Post('sign-in-links')

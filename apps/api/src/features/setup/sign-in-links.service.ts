@@ -60,7 +60,7 @@ export class SignInLinks {
     return halves.join('');
   }
 
-  private async findBySubject(subject: string): Promise<FoundPerson[]> {
+  async findBySubject(subject: string): Promise<FoundPerson[]> {
     return flatMapAsync(await loadAssociationIds(this.installation), async (association) => {
       const id = await this.viewers.personOf({ issuer: localIssuerName, subject }, association);
       return id ? [{ association, id }] : [];
