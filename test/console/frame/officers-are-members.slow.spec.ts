@@ -3,7 +3,8 @@ import { Client, moveClock, proposals, verdict } from '../../support/harness/cli
 import { jointly } from '../../support/harness/command-line';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
-import { birr, evidence, found } from '../../support/scenes/village';
+import { contractCocoa, openCocoa } from '../../support/scenes/cocoa';
+import { birr, evidence, found, kg } from '../../support/scenes/village';
 import { hourly, press } from '../../support/scenes/workshop';
 import { openTask, send, signIn } from '../driver';
 
@@ -28,6 +29,15 @@ test('Officers whose firms are members approve their own dues with a receipt, an
     await caughtUp(server);
     await page.goto(`${server.url}/village/${path}`);
     return (await page.content()).match(/[^>]*third person[^<]*/g) ?? [];
+  };
+
+  const casesOf = async (client: Client, mutation: string, about: string) => {
+    await caughtUp(server);
+    const fields = 'thirdPersonCases { rule isNamed tolerance limit { amount } }';
+    const { outlooks } = await client.ask(
+      `{ outlooks(drafts: [{ mutation: "${mutation}", ids: [] }], about: "${about}") { ${fields} } }`,
+    );
+    return outlooks[0].thirdPersonCases;
   };
 
   await step('read nothing of a third person while they have no firm', async () => {
@@ -68,10 +78,43 @@ test('Officers whose firms are members approve their own dues with a receipt, an
     expect((await other!.by.ask(question)).outlooks).toEqual([{ thirdPersonCases: [] }]);
   });
 
+  await step('read that too before a paper makes the other a contact person of their own firm', async () => {
+    const appointing = (id: string) => `members/${id}?form=appointDelegate`;
+    expect(await notesAt(hisPage, appointing(his!.enterpriseId))).toEqual([
+      expect.stringMatching(/You act for Presser 0.*of this firm\.$/),
+    ]);
+    expect(await notesAt(hisPage, appointing(other!.enterpriseId))).toEqual([]);
+  });
+
+  await step('read the limit of a sale’s costs, once the other has recorded some', async () => {
+    const saleId = await openCocoa(village);
+    const promised = [{ grade: 'ordinary', quantity: kg(100) }];
+    await his!.by.does('promiseToSell', { saleId, enterpriseId: his!.enterpriseId, promised });
+    await contractCocoa({ ...village, by: { ...village.by, verifier: treasurer, approver: treasurer } }, saleId);
+    await coordinator.does('recordSaleCost', { saleId, what: 'Truck', amount: birr(15), borneBy: 'ALL', evidence });
+    expect(await casesOf(coordinator, 'recordSaleCost', saleId)).toEqual([]);
+    expect(await notesAt(herPage, `sales/${saleId}?form=recordSaleCost`)).toContainEqual(
+      expect.stringMatching(/each record costs above .*1,000/),
+    );
+  });
+
+  await step('read the limits of invoices and awards', async () => {
+    expect(await casesOf(treasurer, 'recordInvoice', 'association')).toMatchObject([
+      { rule: 'GAIN' },
+      { rule: 'INVOICE', tolerance: '0.02', isNamed: false },
+    ]);
+    await coordinator.doesApproved('changeRules', { awardApprovals: 2, directAwardLimit: birr(500) });
+    expect(await notesAt(hisPage, 'purchases/new')).toEqual([
+      expect.stringContaining('Buying from Presser 1'),
+      expect.stringMatching(/Above .*500.*too few officers/),
+    ]);
+  });
+
   await step('read that too before changing the price of a machine that the other’s firm owns', async () => {
     const owner = { kind: 'ENTERPRISE', enterpriseId: hers!.enterpriseId };
     const machine = { ...press(village, await idOf(coordinator)), owner };
     const { assetId } = await coordinator.does('registerAsset', machine, 'assetId');
+    expect(await casesOf(coordinator, 'commissionAsset', assetId)).toMatchObject([{ rule: 'SET_UP', isNamed: true }]);
     await coordinator.does('recordAcquisition', { assetId, price: birr(0), salvage: birr(0), lifeYears: 10 });
     await coordinator.does('setTariff', { assetId, ...hourly });
     await coordinator.does('commissionAsset', { assetId });
@@ -115,11 +158,15 @@ test('Officers whose firms are members approve their own dues with a receipt, an
       expect(await notesAt(herPage, path)).toEqual([expect.stringContaining('Nobody can be the third person yet')]);
     const entered = await enters({ reference: 'Cash' });
     expect(entered['proposals'][0].noApprover).toContain('Appoint one more officer');
+    const payments = Array.from({ length: 55 }, (_, at) => ({ ...payment, evidence, amount: birr(100 + at) }));
+    await herPage.goto(`${server.url}/village/tasks`);
+    await herPage.getByText('needs one more officer').waitFor();
+    // Newer requests that have an approver don't hide it.
+    await treasurer.does('enterPayments', { payments });
+    await caughtUp(server);
     await herPage.goto(`${server.url}/village`);
     await herPage.getByRole('link', { name: 'See what to do' }).click();
     await herPage.getByText(/Nobody can approve this now.*a contact person.*bank statement/).waitFor();
-    await herPage.goto(`${server.url}/village/tasks`);
-    await herPage.getByText('needs one more officer').waitFor();
   });
 
   await step('are asked to sign members in while the group is new, although its machine runs', async () => {

@@ -6136,9 +6136,11 @@ export type introspection_types = {
     'ThirdPersonCase': { kind: 'OBJECT'; name: 'ThirdPersonCase'; fields: { 'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
       'hasNobody': { name: 'hasNobody'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'isNamed': { name: 'isNamed'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
+      'limit': { name: 'limit'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'person': { name: 'person'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
-      'rule': { name: 'rule'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ThirdPersonRule'; ofType: null; }; } }; }; };
-    'ThirdPersonRule': { name: 'ThirdPersonRule'; enumValues: 'FIRM' | 'FIRM_AT_TIMES' | 'OWN_PAYMENT' | 'PAYMENT' | 'ROLE'; };
+      'rule': { name: 'rule'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ThirdPersonRule'; ofType: null; }; } };
+      'tolerance': { name: 'tolerance'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } }; }; };
+    'ThirdPersonRule': { name: 'ThirdPersonRule'; enumValues: 'ABOVE_LIMIT' | 'COSTS' | 'FIRM' | 'FIRM_AT_TIMES' | 'GAIN' | 'INVOICE' | 'MANDATE' | 'OWN_PAYMENT' | 'PAYMENT' | 'ROLE' | 'SET_UP' | 'SUPPLIER'; };
     'ThresholdGap': { kind: 'OBJECT'; name: 'ThresholdGap'; fields: { 'membersGap': { name: 'membersGap'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'met': { name: 'met'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'quantityGap': { name: 'quantityGap'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; }; } }; }; };

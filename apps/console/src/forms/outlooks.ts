@@ -19,6 +19,11 @@ const document = graphql(
           rule
           isNamed
           hasNobody
+          tolerance
+          limit {
+            amount
+            currency
+          }
           enterprise {
             id
             name
@@ -82,18 +87,23 @@ function keepPossible(cases: readonly Case[], { mutation, ids }: Draft, html: st
   const forms = html.match(/<form .*?<\/form>/gs)?.filter((form) => marks.every((mark) => form.includes(mark))) ?? [];
   // Links name the viewer's own firm in `for`.
   const content = forms.join().replace(/\bfor=\w+/g, '');
-  return cases.filter(({ isNamed, enterprise, person }) => {
+  return cases.filter(({ rule, isNamed, enterprise, person }) => {
     const party = enterprise ?? person;
-    return forms.length > 0 && party && (isNamed || content.includes(party.id));
+    // A firm can gain without being on the form.
+    return forms.length > 0 && (isNamed || (party && (rule === 'GAIN' || content.includes(party.id))));
   });
 }
+
+const rulesWithOwnRemedy = ['OWN_PAYMENT', 'MANDATE', 'COSTS', 'ABOVE_LIMIT'];
 
 function describeCases({ t, format }: MemberVisit, cases: readonly Case[]): string[] {
   return [...groupBy(cases, ({ rule }) => rule)].map(([rule, casesOfRule]) => {
     const names = format.either(casesOfRule.map(({ enterprise, person }) => format.name(enterprise ?? person)));
-    const reason = t(`frame.thirdPerson.${rule}`, { names });
-    if (rule === 'OWN_PAYMENT') return reason;
+    const { limit: amount, tolerance } = casesOfRule[0] ?? {};
+    const limit = amount ? format.money(amount) : format.percent(tolerance ?? 0);
     const hasNobody = casesOfRule.some((thirdPersonCase) => thirdPersonCase.hasNobody);
+    const reason = t(`frame.thirdPerson.${rule}`, { names, limit, hasNobody: String(hasNobody) });
+    if (rulesWithOwnRemedy.includes(rule)) return reason;
     return `${reason} ${t(hasNobody ? 'frame.thirdPersonIsMissing' : 'frame.thirdPersonIsAsked')}`;
   });
 }

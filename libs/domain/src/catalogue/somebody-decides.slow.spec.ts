@@ -21,8 +21,9 @@ import {
   custodian,
 } from '../testing';
 import { decideOn } from '../testing/deciding';
-import { allProposals } from './catalogue';
+import { allCommands, allProposals } from './catalogue';
 import { stories } from './changes.fixture';
+import { listThirdPersonRules } from './third-person';
 
 /** Every proposal of the stories, with the log before its approval. The stories have all kinds of proposals. */
 const cases = Object.values(stories).flatMap((story) => {
@@ -32,6 +33,7 @@ const cases = Object.values(stories).flatMap((story) => {
     const log = world.log.slice(0, world.log.indexOf(approval!));
     return {
       world,
+      command: opening.metadata.command,
       proposal,
       log,
       proposer: proposal.proposedById ?? opening.metadata.actor,
@@ -117,3 +119,63 @@ describe('With two or three officers who are members', () => {
     expect(commandsOf(needless)).toEqual(['ConfirmRole']);
   });
 });
+
+describe('A form says beforehand that it can need a third person', () => {
+  const silentCommands = allCommands.filter(
+    (definition) => !definition.isStep && listThirdPersonRules(definition, { corrects: 'any' }).length === 0,
+  );
+  const listTypes = (reasons: Record<string, string>) => Object.values(reasons).join(' ').split(/\s+/).sort();
+
+  it('if the rules refuse the other of two officers who own firms', () => {
+    const pairsOfFirms = [
+      [1, 2],
+      [2, 1],
+      [1, 3],
+      [1, 1],
+    ];
+    const needsThird = (proposalCase: Case) =>
+      pairsOfFirms.some((firms) =>
+        findDeciders(proposalCase, { roles: ['COORDINATOR', 'TREASURER'], firms }).officers.every(
+          (person) => person === custodian,
+        ),
+      );
+    const unannounced = silentCommands.filter(({ type }) =>
+      cases.filter(({ command }) => command === type).some(needsThird),
+    );
+    expect(unannounced.map(({ type }) => type).sort()).toEqual(
+      listTypes({
+        'It takes effect at once, and only a saving stays unproven': 'NoteGatePrices ReportCampaignSales',
+        'Mediators decide': 'ProposeDisputeOutcome',
+      }),
+    );
+  });
+
+  it('unless there is a reason why it need not, also for commands that no story has', () => {
+    // An officer may confirm what their own firm has said.
+    const isMembersAnswer = /unless the \w+’s own delegate does it/;
+    const waiting = silentCommands
+      .filter(
+        ({ type, steps, description }) =>
+          steps || /takes two people/.test(description) || cases.some(({ command }) => command === type),
+      )
+      .filter(({ type, description }) => !type.endsWith('ByPhone') && !isMembersAnswer.test(description));
+    expect(waiting.map(({ type }) => type).sort()).toEqual(listTypes(reasonsForSilence));
+  });
+});
+
+const reasonsForSilence = {
+  'The test above gives the reason': 'NoteGatePrices ProposeDisputeOutcome ReportCampaignSales',
+  'The query `recordThirdPerson` warns of it': 'RecordJointAction WithdrawRecordedAction',
+  'It is a member’s own answer': 'ChangeBooking RecordPhoneOrder',
+  'It only proves a saving': 'CorrectPriceAlone DeclareBaseline DeclareHireBaseline',
+  'It posts to no member’s account': `EnterExpense EnterIncome EnterIncomeOrExpense EnterTransfer RecordAcquisition
+    RecordAssetCost RecordCampaignCost VoidAssetCost VoidCampaignCost`,
+  'Its approver may act for any member': `ChangeAccessRules ChangeClusterStage ChangeOwnContacts ChangeRules CloseYear
+    CorrectCluster CorrectEntry CorrectFoundersPayee CreateProgramKey EditMarkRequirements ElectLeader InviteSuppliers
+    MoveBidDeadline PrepareSignInSheet ProposeCampaignBudget ProposeDues ProposeOpeningList ProposePaymentAccount
+    ProposeSaleContract RecordOffer ReopenYear ReportVotes ResumeProgramKey`,
+  'It is one of two steps by different people': `AbsorbExcessCost AcceptRoundFigures AgreeOnSharing BillRound BridgeGrant
+    CallGuarantee ConfirmFirstContacts ConfirmRoundHandOuts InspectDelivery OpenBids RecordDelivery RecordGrant
+    RecordRoundExtra RecordRoundHandOut RecordSaleLotResult SendSaleLot`,
+  'Only the system sends it': 'ContinuePurchase',
+};

@@ -1,6 +1,7 @@
 // Says beforehand where two officers are not enough. The approving commands enforce these rules.
 import type { Static } from '@sinclair/typebox';
 import { enumSchema, type AnyCommandDefinition, type PersonId } from '@jointly/kernel';
+import { billingCommands } from './own-firm/trial';
 
 export const thirdPersonRuleSchema = enumSchema('ThirdPersonRule', 'Why an entry needs a third person.', {
   PAYMENT: 'It is a payment of an officer’s firm. Evidence avoids the third person if the money came in.',
@@ -8,30 +9,54 @@ export const thirdPersonRuleSchema = enumSchema('ThirdPersonRule', 'Why an entry
   FIRM: 'It concerns a firm for which all other coordinators and treasurers act, or once acted.',
   FIRM_AT_TIMES: 'Like FIRM, but only for some inputs, such as a correction or a credit.',
   ROLE: 'It changes a role of the only other coordinator or treasurer.',
+  GAIN: 'Like FIRM, but only if it has to be approved, and favours the firm but not most members concerned.',
+  SUPPLIER: 'Like FIRM, if the firm is the supplier.',
+  INVOICE: 'Like SUPPLIER, if the invoice has to be approved, for example because it exceeds `tolerance`.',
+  SET_UP: 'Like FIRM, if the set-up of the firm’s machine has a tariff.',
+  MANDATE: 'A paper makes the only other officer a delegate of the sender’s firm.',
+  COSTS: 'If both officers record costs above `limit`, neither can share the sale’s proceeds.',
+  ABOVE_LIMIT: 'An award above `limit` needs several approvals.',
 });
-type ThirdPersonRule = Static<typeof thirdPersonRuleSchema>;
+export type ThirdPersonRule = Static<typeof thirdPersonRuleSchema>;
 
 const commandsByRule: readonly (readonly [ThirdPersonRule, readonly string[]])[] = [
   ['PAYMENT', ['EnterPayment']],
-  ['ROLE', ['GrantRole', 'RevokeRole']],
+  ['ROLE', ['DismissLeader', 'GrantRole', 'RevokeRole']],
   ['FIRM', ['AddPaymentEvidence', 'CorrectBatch', 'ReverseBatch', 'ReverseItem', 'WriteOff']],
   ['FIRM', ['CorrectBasket', 'CorrectCommitment', 'CorrectPledge', 'CorrectSalePromise', 'CorrectShares']],
   ['FIRM', ['CorrectUse', 'GiveLeftoverGoods', 'MovePurchaseOrder', 'MoveRoundBasket', 'MoveSalePromise']],
   ['FIRM', ['EndMembership', 'JoinEntries']],
   ['FIRM_AT_TIMES', ['ExcuseSalePromise', 'ProposeCharges', 'RecordHandOut', 'RecordMarkAudit', 'RecordSaleDelivery']],
   ['FIRM_AT_TIMES', ['SetTariff']],
+  ['GAIN', ['CompleteRun', 'CorrectRunCost', 'ProposeDistribution', 'RecordInvoice', 'RecordRoundInvoice']],
+  ['SUPPLIER', ['BuyAtKnownPrice']],
+  ['INVOICE', ['RecordInvoice']],
+  ['SET_UP', ['CommissionAsset', 'RegisterAsset']],
+  ['MANDATE', ['AppointDelegate']],
+  ['COSTS', ['RecordSaleCost']],
+  ['ABOVE_LIMIT', ['AwardDirectly', 'BuyAtKnownPrice', 'ProposeSupplyTerms']],
 ];
 
-/** A command that is not listed has a rule too, if it names a member and can wait for a second person. */
-export function findThirdPersonRule(
+const favouringNoMember = [
+  'ChangeAccessRules',
+  'CorrectFoundersPayee',
+  'MoveBidDeadline',
+  'RecordOffer',
+  'VoidAssetCost',
+  'VoidCampaignCost',
+];
+
+/** An unlisted command that can wait has a rule too, if it names a member or falls under the own-firm rule. */
+export function listThirdPersonRules(
   { type, waitsIf, input }: AnyCommandDefinition,
   knownIds: object,
-): ThirdPersonRule | undefined {
+): ThirdPersonRule[] {
   // A use by another officer's firm waits only if it replaces a use or that firm's booking, or if a member owns the machine.
-  if (type === 'RecordPastUse' && !['corrects', 'enterpriseId', 'ownerId'].some((id) => id in knownIds))
-    return undefined;
-  const [listedRule] = commandsByRule.find(([, types]) => types.includes(type)) ?? [];
-  return listedRule ?? (waitsIf && 'enterpriseId' in input.properties ? 'FIRM_AT_TIMES' : undefined);
+  if (type === 'RecordPastUse' && !['corrects', 'enterpriseId', 'ownerId'].some((id) => id in knownIds)) return [];
+  const listedRules = commandsByRule.filter(([, types]) => types.includes(type)).map(([rule]) => rule);
+  if (listedRules.length > 0 || !waitsIf) return listedRules;
+  if ('enterpriseId' in input.properties || 'party' in input.properties) return ['FIRM_AT_TIMES'];
+  return billingCommands.has(type) && !favouringNoMember.includes(type) ? ['GAIN'] : [];
 }
 
 /** An officer's firm, with the people who never acted for it. */

@@ -1,5 +1,6 @@
 // A draft is a mutation of which only some ids are known, as in a form that nobody has filled in yet.
 import { Type, type Static } from '@sinclair/typebox';
+import { Value } from '@sinclair/typebox/value';
 import { upperFirst } from 'es-toolkit';
 import { allCommands, idSchema, objectSchema } from '@jointly/domain';
 import { described, indexBy, named, type AnyCommandDefinition } from '@jointly/kernel';
@@ -51,7 +52,8 @@ export function readDraft({ mutation, ids }: DraftInput, about: string): Draft |
   if (!definition || definition.isStep) return undefined;
   const { properties, required = [] } = definition.input;
   const [kind] = about.split('_');
-  const impliedIds = required.includes(`${kind}Id`) ? [{ field: `${kind}Id`, id: about }] : [];
+  const impliedIds =
+    required.includes(`${kind}Id`) && Value.Check(idSchema, about) ? [{ field: `${kind}Id`, id: about }] : [];
   const knownIds = [...impliedIds, ...ids].filter(({ field }) => properties[field]?.type === 'string');
   return { definition, about, ids: Object.fromEntries(knownIds.map(({ field, id }) => [field, id])) };
 }

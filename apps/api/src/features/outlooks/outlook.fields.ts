@@ -3,8 +3,14 @@ import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { ArrayMaxSize } from 'class-validator';
 import { mapAsync } from 'es-toolkit';
-import { associationBook, enterpriseIdSchema, personIdSchema, thirdPersonRuleSchema } from '@jointly/domain';
-import { described, inputRefusals, nullable, optional } from '@jointly/kernel';
+import {
+  associationBook,
+  enterpriseIdSchema,
+  personIdSchema,
+  shareSchema,
+  thirdPersonRuleSchema,
+} from '@jointly/domain';
+import { described, inputRefusals, moneySchema, nullable, optional } from '@jointly/kernel';
 import { consortia, defineDocument, directory } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
@@ -19,6 +25,8 @@ const thirdPersonShape = defineDocument('ThirdPersonCase', 'A case in which two 
   rule: described(thirdPersonRuleSchema, 'Why a third person has to approve.'),
   enterpriseId: optional(enterpriseIdSchema, 'The officer’s firm that the entry would have to concern.'),
   personId: optional(personIdSchema, 'The officer whom the entry would have to concern.'),
+  limit: optional(moneySchema, 'The amount above which the rule applies.'),
+  tolerance: optional(shareSchema, 'The share by which an invoice may exceed the agreed sum.'),
   isNamed: described(Type.Boolean(), 'Whether the known ids already point to this firm or officer.'),
   hasNobody: described(Type.Boolean(), 'Whether nobody could be the third person at present.'),
 });

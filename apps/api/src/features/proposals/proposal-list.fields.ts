@@ -15,6 +15,7 @@ import { matchingPage } from '../../core/lists/search';
 import { filterAsync } from '../../core/queries/filter-async';
 import { hasRoleOrOfficeAnywhere, reachOfOffices } from '../../core/rights/offices';
 import { Viewer } from '../../core/rights/viewer';
+import { createNeedFilter } from './needing-others';
 import { waitsFor } from './proposal.fields';
 import { mayDecide, maySee, withOwnInvolvement } from './rights';
 import { createRecordFilter, isAboutRecord } from './waiting-records';
@@ -46,6 +47,12 @@ class ProposalsArgs implements ListPage {
 
   @OptionalArg(Boolean, 'True to leave out the checks of savings that hold nothing up, and that nobody can do now.')
   withoutDormant?: boolean | null;
+
+  @OptionalArg(
+    Boolean,
+    'With `statuses: [OPEN]`: true for only those that no coordinator or treasurer can decide on, with at most 50 about recorded actions.',
+  )
+  needsOthers?: boolean | null;
 }
 
 class AllProposalsArgs extends PageArgs {
@@ -72,18 +79,16 @@ export const proposalList = defineField('Query', 'proposals', {
   waitsFor,
   async answer(viewer, args, models): Promise<ProposalDocument[]> {
     const isSearch = Boolean(args.statuses?.length) || args.mine;
-    const namedIds = await listIdsToMatch(viewer, args, models);
-    const readWaiting = createWaitingReader(args, viewer, models);
+    const readPage = isSearch
+      ? await createSearchReader(args, viewer, models)
+      : createWaitingReader(args, viewer, models);
     const proposals: ProposalDocument[] = [];
     const wantedCount = upToPage(args).first;
     // The cursor is the number of the event that made the last proposal of the previous page (its `since`).
     let after: number | undefined;
     // Pages are read until enough proposals have passed the checks of the viewer's rights.
     while (proposals.length < wantedCount) {
-      const request = { first: maxProposals, ...ifSet({ after }) };
-      const page = isSearch
-        ? await searchProposals(request, namedIds, args, viewer, models)
-        : await readWaiting(request);
+      const page = await readPage({ first: maxProposals, ...ifSet({ after }) });
       proposals.push(...page.visible);
       if (!page.hasNextPage) break;
       after = page.entries.at(-1)?.since;
@@ -106,21 +111,20 @@ async function listIdsToMatch(viewer: Viewer, { mine }: ProposalsArgs, models: R
 
 type ProposalPageRequest = { readonly first: number; readonly after?: number };
 
-/** Reads a page of open and decided proposals. `visible` has those of its entries that are listed for the viewer. */
-async function searchProposals(
-  request: ProposalPageRequest,
-  namedIds: readonly string[] | undefined,
-  args: ProposalsArgs,
-  viewer: Viewer,
-  models: ReadModels,
-) {
+/** Returns a function that reads a page of open and decided proposals. `visible` has those listed for the viewer. */
+async function createSearchReader(args: ProposalsArgs, viewer: Viewer, models: ReadModels) {
+  const namedIds = await listIdsToMatch(viewer, args, models);
+  const keepNeedingOthers = args.needsOthers && (await createNeedFilter(viewer, models));
   const filter = { status: toFilter(args.statuses), kind: toFilter(args.kinds), about: args.about ?? undefined };
-  const page = await models.proposals.list(request, filter, namedIds);
-  const listed = await filterAsync(keepAskedSort(page.entries, args.aboutRecords), async (proposal) => {
-    if (!(await isListed(proposal, args, viewer, models))) return false;
-    return !args.withoutDormant || !(await dormancy.answer(viewer, proposal, models));
-  });
-  return { ...page, visible: await withOwnInvolvement(listed, viewer, models) };
+  return async (request: ProposalPageRequest) => {
+    const page = await models.proposals.list(request, filter, namedIds);
+    const asked = keepAskedSort(page.entries, args.aboutRecords);
+    const listed = await filterAsync(keepNeedingOthers ? await keepNeedingOthers(asked) : asked, async (proposal) => {
+      if (!(await isListed(proposal, args, viewer, models))) return false;
+      return !args.withoutDormant || !(await dormancy.answer(viewer, proposal, models));
+    });
+    return { ...page, visible: await withOwnInvolvement(listed, viewer, models) };
+  };
 }
 
 /** Returns a function that reads a page of open proposals. `visible` has those on which the viewer can decide. */

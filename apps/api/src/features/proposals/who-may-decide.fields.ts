@@ -133,7 +133,7 @@ export async function findInterestedFirms(proposal: ProposalDocument, viewer: Vi
 }
 
 /** Keeps the people who can decide on the proposal now. */
-const keepDeciders = (
+export const keepDeciders = (
   people: readonly PersonId[],
   proposal: ProposalDocument,
   models: ReadModels,

@@ -3,6 +3,7 @@ import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Card, Notice, PageHeader, Tabs, TaskCard } from '../../components';
 import type { PageContent } from '../../frame';
+import { loadStuckRequests, StuckRequest } from '../../parts/approvals/stuck-requests';
 import { useMemberVisit, withParameter, type MemberVisit } from '../../visit';
 import { OwnEntries } from '../../parts/approvals/own-entries';
 import { entriesPerPage, loadOwnEntries } from '../../parts/approvals/own-entries.query';
@@ -16,7 +17,6 @@ import { ToDos } from '../../parts/tasks/rows';
 import { route } from '../../page';
 import { requestPage } from './request';
 import { approvalsDocument, findPlace, listAllRequests, type Proposal } from './requests';
-import { loadStuckRequests, StuckRequest } from './stuck-requests';
 
 const othersDocument = graphql(
   `

@@ -220,7 +220,7 @@ const byCoordinator = requiresRole('COORDINATOR');
 const mayDismiss: Policy<{ readonly electionId?: string }, unknown, AssociationLookups> = (command, state, known) =>
   command.data.electionId === undefined ? byCoordinator(command, state, known) : requiresOffice(command, state, known);
 
-const findLeaderId = (network: NetworkState) =>
+export const findLeaderId = (network: NetworkState) =>
   network.status === 'ABSENT' ? undefined : confirmedLeader(network)?.personId;
 
 function dismissesAnotherPerson(network: NetworkState, { actor, data }: Command<{ readonly electionId?: string }>) {

@@ -1,14 +1,14 @@
 // The requests that are no officer's task: nobody can approve them, or they wait for a member's contact person.
 import { graphql, type ResultRow } from '../../api/graphql';
-import { RowMenu, Task } from '../../components';
-import { RejectForm } from '../../parts/approvals/decisions';
-import { askAboutEntry } from '../../parts/approvals/entry-question';
+import { Notice, RowMenu, Task } from '../../components';
 import { joinWithCommas } from '../../texts/join';
-import { useMemberVisit, type MemberVisit } from '../../visit';
+import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
+import { RejectForm } from './decisions';
+import { askAboutEntry } from './entry-question';
 
 const document = graphql(`
   query OpenRequests($first: Int!, $aboutRecords: Boolean!) {
-    proposals(first: $first, statuses: [OPEN], withoutDormant: true, aboutRecords: $aboutRecords) {
+    proposals(first: $first, statuses: [OPEN], needsOthers: true, withoutDormant: true, aboutRecords: $aboutRecords) {
       id
       kind
       terms(first: 1) {
@@ -39,24 +39,41 @@ interface OfficersTask {
   readonly persons: readonly { readonly id: string }[];
 }
 
-const mostChecked = 50;
+const mostListed = 50;
 const maxNamedApprovers = 5;
 
 /** Records are loaded apart, so that an imported list hides no other request. */
-export async function loadStuckRequests({ query, who }: MemberVisit, tasks: readonly OfficersTask[]) {
+async function loadLists({ query }: MemberVisit) {
   const load = async (aboutRecords: boolean) =>
-    (await query(document, { first: mostChecked, aboutRecords })).proposals ?? [];
-  const lists = [await load(false), await load(true)];
+    (await query(document, { first: mostListed, aboutRecords })).proposals ?? [];
+  return [await load(false), await load(true)];
+}
+
+export async function loadStuckRequests(visit: MemberVisit, tasks: readonly OfficersTask[]) {
+  const lists = await loadLists(visit);
   const subjectIds = new Set(tasks.map(({ subject }) => subject?.id));
   const officerIds = new Set(tasks.flatMap(({ persons }) => persons.map(({ id }) => id)));
   const requests = lists.flat().filter(({ id, noApprover, waitsFor, recordedAction }) => {
     if (noApprover) return true;
     // An officer's tasks name only the first records of a long list.
     const hasTask = (person: { readonly id: string }) =>
-      person.id === who.me?.person?.id || (recordedAction ? officerIds : subjectIds).has(person.id);
+      person.id === visit.who.me?.person?.id || (recordedAction ? officerIds : subjectIds).has(person.id);
     return waitsFor.length > 0 && !subjectIds.has(id) && !waitsFor.some(hasTask);
   });
-  return { requests, mayHaveMore: lists.some((list) => list.length === mostChecked) };
+  return { requests, mayHaveMore: lists.some((list) => list.length === mostListed) };
+}
+
+/** Tells coordinators and treasurers at Home that nobody can approve a request. */
+export async function loadStuckNotice(visit: MemberVisit) {
+  if (!keepsBooks(visit)) return null;
+  const { t, linkTo } = visit;
+  const requests = (await loadLists(visit)).flat();
+  if (!requests.some(({ noApprover }) => noApprover)) return null;
+  return (
+    <Notice tone="wait">
+      {t('home.stuck')} <a href={linkTo('tasks', 'others')}>{t('home.stuckLink')}</a>
+    </Notice>
+  );
 }
 
 function describeRemedies(visit: MemberVisit, request: OpenRequest): string {

@@ -1,0 +1,39 @@
+import { flatMapAsync, partition } from 'es-toolkit';
+import type { ReadModels } from '@jointly/installation';
+import type { ProposalDocument } from '@jointly/read-models';
+import type { Viewer } from '../../core/rights/viewer';
+import { createRecordFilter, isAboutRecord } from './waiting-records';
+import { keepDeciders } from './who-may-decide.fields';
+
+const mostAlike = 50;
+
+/**
+ * Returns a filter for the pages of one list, which keeps what no coordinator or treasurer can decide on. An import
+ * makes thousands of like proposals. Once 50 of them have an approver, only those about officers or their firms
+ * are checked.
+ */
+export async function createNeedFilter({ bookkeepers }: Viewer, models: ReadModels) {
+  const ownIds = await flatMapAsync(bookkeepers, async (person) => [
+    person,
+    ...(await models.directory.mandatesOfPerson(person)).map(({ enterpriseId }) => enterpriseId),
+  ]);
+  const decidableCounts = new Map<string, number>();
+  async function keep(proposals: readonly ProposalDocument[]) {
+    const kept: ProposalDocument[] = [];
+    for (const proposal of proposals) {
+      const group = `${proposal.approve} ${proposal.proposedById}`;
+      const count = decidableCounts.get(group) ?? 0;
+      const text = JSON.stringify([proposal.enterpriseId, proposal.data]);
+      if (count >= mostAlike && !ownIds.some((id) => text.includes(id))) continue;
+      if ((await keepDeciders(bookkeepers, proposal, models)).length === 0) kept.push(proposal);
+      else decidableCounts.set(group, count + 1);
+    }
+    return kept;
+  }
+  const keepRecords = createRecordFilter(keep, models, true);
+  return async (proposals: readonly ProposalDocument[]) => {
+    const [records, others] = partition(proposals, isAboutRecord);
+    const kept = [...(await keep(others)), ...(await keepRecords(records))];
+    return proposals.filter((proposal) => kept.includes(proposal));
+  };
+}
