@@ -1,4 +1,4 @@
-import { orThrow } from '@jointly/kernel';
+import { orThrow, getTaxFactors } from '@jointly/kernel';
 import { maySend } from '../../../api/mutations';
 import { Card, Checks, Input, MenuForm, MenuFormWithReason, Notice, Row } from '../../../components';
 import type { PageContent } from '../../../frame';
@@ -14,7 +14,7 @@ import { memberDocument, type MyPurchase, type Parts } from './member.query';
 import { loadInvoices } from '../outcome.query';
 import { Bill, Prepayment, listPrepaymentTerms, loadCredit } from './payment';
 import { Pool } from './pool';
-import { getTaxFactors, Price } from './price';
+import { Price } from './price';
 import { Quantity, readQuantity, Wishes } from './quantity';
 import { PurchaseStages, ExpectedDelivery } from '../stage';
 import { withHeader } from '../../../parts/page-content';

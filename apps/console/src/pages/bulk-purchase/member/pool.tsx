@@ -2,7 +2,7 @@ import { Card, Facts, Meter } from '../../../components';
 import type { Money } from '../../../texts/formatter';
 import type { Parts } from './member.query';
 import { useVisit } from '../../../visit';
-import { getTaxFactors } from './price';
+import { getTaxFactors } from '@jointly/kernel';
 
 /**
  * Shows how near members' combined quantity, the "pool", is to the purchase's minimum. It also lists up to four

@@ -4,23 +4,7 @@ import { getHighestPrice } from './answer';
 import type { Parts } from './member.query';
 import { isProvenBasis } from '../../../parts/prices-alone/proof';
 import { useMemberVisit } from '../../../visit';
-
-/**
- * What a member's maximum price is multiplied by, to give its bill (`withTax`) and that bill without tax. The maximum
- * includes the tax that the association can't reclaim. A registered association adds its tax on top.
- */
-export function getTaxFactors({ purchase, quote }: Parts, maximum: { readonly amount: string }) {
-  const { terms } = purchase;
-  const salesTax = purchase.salesTax ?? 0;
-  if (!quote?.tax) return { withTax: Decimal.sum(1, salesTax), withoutTax: new Decimal(1) };
-  const maximumTotal = Decimal.max(Decimal.mul(maximum.amount, quote.quantity.value), quote.present.total.amount);
-  const withoutTax = Decimal.div(quote.net.amount, quote.present.total.amount);
-  if (withoutTax.lt(1)) return { withTax: new Decimal(1), withoutTax };
-  // Nobody knows yet which rate a further cost would have.
-  const highestRate = Decimal.max(salesTax, terms.taxRate ?? 0, terms.freightTaxRate ?? 0);
-  const tax = maximumTotal.minus(quote.net.amount).times(highestRate).plus(quote.tax.amount);
-  return { withTax: tax.div(maximumTotal).plus(1), withoutTax };
-}
+import { calculateOrderCeiling } from '@jointly/kernel';
 
 /**
  * Shows the most that the member can be charged, and the least that it saves, in whole units of the currency. Savings
@@ -35,11 +19,7 @@ export function Price(pageData: Parts) {
   // Once the costs are shared, the page shows what the member has to pay instead of the most that it can be.
   const areCostsShared = Boolean(purchase.part?.allocations.length);
   if (areCostsShared) return null;
-  const { withTax, withoutTax } = getTaxFactors(pageData, maximumUnitPrice);
-  const totalAt = (factor: Decimal) =>
-    factor.times(maximumUnitPrice.amount).times(quantity.value).toDecimalPlaces(6).ceil();
-  const maximumTotal = totalAt(withTax);
-  const netTotal = totalAt(withoutTax);
+  const { maximumTotal, netTotal } = calculateOrderCeiling(pageData, maximumUnitPrice, quantity.value);
   // After a short delivery, the quote is for more than the member gets. No saving is shown then.
   const isSameQuantity = Number(quote.quantity.value) === Number(quantity.value);
   // A baseline is the price of buying alone. A saving is promised only against a verified and proven one.

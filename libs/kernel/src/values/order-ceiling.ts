@@ -1,0 +1,44 @@
+// The most that a member pays for an order in a purchase. The API and the pages both state it.
+import { Decimal } from './decimal';
+
+interface Amount {
+  readonly amount: string;
+}
+type Rate = string | null | undefined;
+
+interface QuotedOrder {
+  readonly purchase: {
+    readonly salesTax: Rate;
+    readonly terms: { readonly taxRate?: Rate; readonly freightTaxRate?: Rate };
+  };
+  readonly quote: {
+    readonly quantity: { readonly value: string };
+    readonly present: { readonly total: Amount };
+    readonly net: Amount;
+    readonly tax: Amount | null;
+  } | null;
+}
+
+/**
+ * What a member's maximum price is multiplied by, to give its bill (`withTax`) and that bill without tax. The maximum
+ * includes the tax that the association can't reclaim. A registered association adds its tax on top.
+ */
+export function getTaxFactors({ purchase, quote }: QuotedOrder, maximum: Amount) {
+  const { terms } = purchase;
+  const salesTax = purchase.salesTax ?? 0;
+  if (!quote?.tax) return { withTax: Decimal.sum(1, salesTax), withoutTax: new Decimal(1) };
+  const maximumTotal = Decimal.max(Decimal.mul(maximum.amount, quote.quantity.value), quote.present.total.amount);
+  const withoutTax = Decimal.div(quote.net.amount, quote.present.total.amount);
+  if (withoutTax.lt(1)) return { withTax: new Decimal(1), withoutTax };
+  // Nobody knows yet which rate a further cost would have.
+  const highestRate = Decimal.max(salesTax, terms.taxRate ?? 0, terms.freightTaxRate ?? 0);
+  const tax = maximumTotal.minus(quote.net.amount).times(highestRate).plus(quote.tax.amount);
+  return { withTax: tax.div(maximumTotal).plus(1), withoutTax };
+}
+
+/** The bill at the member's maximum price, with and without tax. Both are rounded up to whole units of the currency. */
+export function calculateOrderCeiling(order: QuotedOrder, maximum: Amount, quantity: string) {
+  const { withTax, withoutTax } = getTaxFactors(order, maximum);
+  const totalAt = (factor: Decimal) => factor.times(maximum.amount).times(quantity).toDecimalPlaces(6).ceil();
+  return { maximumTotal: totalAt(withTax), netTotal: totalAt(withoutTax) };
+}
