@@ -18,6 +18,7 @@ import { ProposalsModule } from './features/proposals/proposals.module';
 import { AccountsModule } from './features/accounts/accounts.module';
 import { InvoicesModule } from './features/invoices/invoices.module';
 import { DisputeModule } from './features/dispute/dispute.module';
+import { SuggestionsModule } from './features/suggestions/suggestions.module';
 import { FinancialYearsModule } from './features/financial-years/financial-years.module';
 import { ListsModule } from './features/lists/lists.module';
 import { SearchModule } from './features/search/search.module';
@@ -82,6 +83,7 @@ import { DemoClockModule, OperationsModule } from './features/operations/operati
     FinancialYearsModule,
     InvoicesModule,
     DisputeModule,
+    SuggestionsModule,
     FundingModule,
     SharingOutModule,
 

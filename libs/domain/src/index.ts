@@ -63,6 +63,7 @@ export * from './parties/messages/state';
 export * from './parties/messages/message-due';
 export * from './parties/notices/commands';
 export * from './parties/notices/state';
+export * from './suggestion';
 export * from './parties/network';
 export * from './parties/contact/commands';
 export * from './parties/contact/own';

@@ -23,6 +23,7 @@ export * from './quality-mark';
 export * from './read-models';
 export { Reader } from './reader';
 export * from './shared-asset';
+export * from './suggestion';
 export * from './trades';
 export { bookIdOf, defineDocument, evidence, sealedText } from './document';
 export { withSealPlaces } from './documents';

@@ -41,6 +41,7 @@ import { QualityMarkQueries, qualityMarks } from './quality-mark';
 import { BookingQueries, SharedAssetQueries, sharedAssets } from './shared-asset';
 import { AcrossAssociations } from './across-associations';
 import { Reader } from './reader';
+import { SuggestionQueries, suggestions } from './suggestion';
 import { TradeQueries, trades } from './trades';
 
 /** Each group of queries, with the read model that it reads. */
@@ -77,6 +78,7 @@ const queries = {
   recordedActions: [recordedActions, RecordedActionQueries],
   trades: [trades, TradeQueries],
   comparisons: [facts, ComparisonQueries],
+  suggestions: [suggestions, SuggestionQueries],
 } as const;
 
 /** All read models. */

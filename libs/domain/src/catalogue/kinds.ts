@@ -17,6 +17,7 @@ import { joinKind } from '../parties/duplicates/kind';
 import { programmeKind } from '../programme/kind';
 import { programKeyKind } from '../parties/program-key/kind';
 import { noticeKind } from '../parties/notices/kind';
+import { suggestionKind } from '../suggestion/kind';
 import { invoiceKind } from '../invoices/kind';
 
 /**
@@ -45,4 +46,5 @@ export const kinds = [
   programKeyKind,
   recordedActionKind,
   noticeKind,
+  suggestionKind,
 ];

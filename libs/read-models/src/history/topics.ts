@@ -34,7 +34,7 @@ const categories: Readonly<Record<Exclude<EventTopic, 'OTHER'>, readonly string[
     'sharingOut',
   ],
   DISPUTES: ['dispute'],
-  PEOPLE: ['enterprise', 'person', 'network', 'supplier', 'legalIdentity', 'notices'],
+  PEOPLE: ['enterprise', 'person', 'network', 'supplier', 'legalIdentity', 'notices', 'suggestions'],
   RULES: ['association', 'rulePack', 'programKeys'],
   PLAN: ['cluster', 'programme', 'firmReport'],
   LOOKS: ['auditPermit', 'feedReader'],

@@ -12,7 +12,7 @@ import {
   type FieldValues,
 } from '../../framework/schemas';
 
-const disclosureSchema = enumSchema('Disclosure', 'What members see of each other.', {
+export const disclosureSchema = enumSchema('Disclosure', 'What members see of each other.', {
   BANDED: 'Only how full the pool is, in coarse steps.',
   OPEN: 'The list with every member’s quantity.',
 });

@@ -1,0 +1,2 @@
+export * from './commands';
+export { suggestionKindSchema, type SuggestionEvent } from './events';

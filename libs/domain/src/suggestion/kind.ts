@@ -1,0 +1,22 @@
+// Suggestions give no facts: they count for neither participation nor trust.
+import type { Aggregate } from '@jointly/kernel';
+import { withoutFacts } from '../framework/fact-table';
+import type { Kind } from '../framework/kind';
+import { AnswerSuggestion, CloseSuggestion, SuggestJointAction } from './commands';
+import * as events from './events';
+import { suggestionRefusals } from './refusals';
+import { evolveSuggestions, noSuggestions, type SuggestionsState } from './state';
+
+const suggestions: Aggregate<SuggestionsState, events.SuggestionEvent> = {
+  category: 'suggestions',
+  initial: noSuggestions,
+  evolve: evolveSuggestions,
+  commands: [SuggestJointAction, AnswerSuggestion, CloseSuggestion],
+};
+
+export const suggestionKind: Kind = {
+  refusals: ['Members’ suggestions', suggestionRefusals],
+  aggregates: [suggestions],
+  events,
+  facts: withoutFacts('JointActionSuggested', 'SuggestionAnswered', 'SuggestionAnswerWithdrawn', 'SuggestionClosed'),
+};

@@ -1,0 +1,74 @@
+import type { Instant, Policy, Quantity, Refusal } from '@jointly/kernel';
+import { enterpriseRefusal, getRules, roleRefusal, type MemberLookups } from '../authority';
+import { requireExisting } from '../framework/existing';
+import type { ByEnterprise } from '../framework/lookups';
+import { noSuch } from '../framework/refusals';
+import { largeQuantityRefusal } from '../parts/item';
+import { mandateFor, type EnterpriseState } from '../party-states/enterprise/state';
+import { isPlainText } from './plain-text';
+import { refusal } from './refusals';
+import { isSuggestionOpen, suggestionDays, type Suggestion, type SuggestionsState } from './state';
+
+type Rule<Input = unknown> = Policy<ByEnterprise & Input, SuggestionsState, MemberLookups>;
+type AboutSuggestion = { readonly suggestionId: string };
+
+const mostSuggestions = 3;
+
+export const noSuchSuggestion = noSuch('suggestion', 'suggestionId');
+
+/** Members speak for themselves: no officer records this from a paper. */
+export const isOwnDelegate: Rule = ({ actor, now }, _state, { enterprise: { state } }) =>
+  enterpriseRefusal(state) ??
+  (mandateFor(requireExisting(state), actor, 'COMMIT', now) ? undefined : refusal('NO_MANDATE', { scope: 'commit' }));
+
+export const membersMayStart: Rule = (_command, _state, { association }) =>
+  getRules(association).membersMayStart
+    ? undefined
+    : refusal('NOT_PERMITTED', {
+        who: 'an officer, until a coordinator lets members start joint actions in the settings',
+      });
+
+/** Closed suggestions count, since the others have seen them. */
+export const isWithinLimit: Rule = ({ data, now }, { suggestions }) => {
+  const counted = suggestions.filter(
+    ({ enterpriseId, expiresAt }) => enterpriseId === data.enterpriseId && now < expiresAt,
+  );
+  if (counted.size < mostSuggestions) return undefined;
+  const earliest = counted.map(({ expiresAt }) => expiresAt).min() ?? now;
+  return refusal('TOO_MANY_SUGGESTIONS', { most: mostSuggestions, days: suggestionDays, earliest });
+};
+
+type Content = Pick<Suggestion, 'kind'> & { readonly text: string; readonly quantity?: Quantity };
+
+export function contentRefusal({ kind, text, quantity }: Content): Refusal | undefined {
+  if (!isPlainText(text)) return refusal('NOT_PLAIN_TEXT');
+  const isAboutGoods = kind === 'PURCHASE' || kind === 'SALE';
+  if (!quantity) return isAboutGoods ? refusal('QUANTITY_NOT_POSITIVE') : undefined;
+  if (quantity.value === '0') return refusal('QUANTITY_NOT_POSITIVE');
+  // The unit is shown after a figure, and must not form a link with it.
+  const isPlainUnit = quantity.unit.trim() !== '' && isPlainText(`1${quantity.unit}`);
+  return isPlainUnit
+    ? largeQuantityRefusal(quantity, 'quantity')
+    : refusal('NOT_PLAIN_TEXT', { field: 'quantity.unit' });
+}
+
+export const isOpen: Rule<AboutSuggestion> = ({ data, now }, { suggestions }) => {
+  const suggestion = suggestions.get(data.suggestionId);
+  return suggestion && isSuggestionOpen(suggestion, now) ? undefined : noSuchSuggestion;
+};
+
+/** A member's suggestions and answers end when it leaves, and don't return if it is admitted again. */
+export function hasLeftSince(enterprise: EnterpriseState, since: Instant): boolean {
+  const { leftAt } = requireExisting(enterprise);
+  return leftAt !== undefined && leftAt >= since;
+}
+
+export const isAuthorOrOfficer: Rule<AboutSuggestion> = (command, state, known) => {
+  const suggestion = state.suggestions.get(command.data.suggestionId);
+  if (suggestion?.enterpriseId !== command.data.enterpriseId) return noSuchSuggestion;
+  const isAuthor = isOwnDelegate(command, state, known) === undefined;
+  if (isAuthor) return undefined;
+  return roleRefusal(known.association.state, command, ['COORDINATOR', 'TREASURER'], 'its author', [
+    suggestion.clusterId,
+  ]);
+};

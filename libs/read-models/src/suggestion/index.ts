@@ -1,0 +1,3 @@
+export * from './documents';
+export { suggestions } from './projection';
+export { SuggestionQueries } from './queries';
