@@ -50,6 +50,7 @@ const asOldAsCorrections = {
 const aboutOneRequest = {
   agreeToShareTransfer: 'withdraws',
   billRound: 'accepts isBeforeInvoice',
+  buyAtKnownPrice: 'suggestionId',
   changeClusterStage: 'evidence',
   closeYear: 'isBankCompared',
   correctTraining: 'newGuests',

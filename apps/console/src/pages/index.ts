@@ -65,6 +65,9 @@ import { assetSummary } from './shared-asset/summary';
 import { withPhoneOrders } from './phone-orders';
 import { phoneOrderForms } from './phone-orders/forms';
 import { withCutOffNotice } from './audit/cut-off-notice';
+import { suggestedOrder } from './bulk-purchase/member/suggested';
+import { suggestedPromise } from './joint-sale/suggested';
+import { suggestedPledge } from '../parts/funding/suggested';
 
 /** The audit pages show a past joint action by its summary. Each key is the prefix of the ids of one kind. */
 const audit = auditPages({
@@ -78,6 +81,13 @@ const audit = auditPages({
   mark: markSummary,
 });
 
+const suggestedForms = {
+  BulkPurchase: suggestedOrder,
+  JointSale: suggestedPromise,
+  SharedAsset: suggestedPledge,
+  Campaign: suggestedPledge,
+};
+
 /** The books of a consortium, at `/consortia/<id>/money`, are shown by the money pages. */
 const consortia: Page = (visit, ...path) => {
   const [id, tab] = path;
@@ -87,7 +97,7 @@ const consortia: Page = (visit, ...path) => {
 
 /** All pages of an association, by the first part of their path. `withEdit` adds "Edit" and the list of edits. */
 export const pages: Readonly<Record<string, Page>> = {
-  home: (visit) => (isOnlyAuditor(visit) ? audit(visit) : home(visit)),
+  home: (visit) => (isOnlyAuditor(visit) ? audit(visit) : home(visit, suggestedForms)),
   actions, // redirects old links to the pages of joint actions
   tasks,
   notice: noticePage,

@@ -164,3 +164,7 @@ export const actionFields = {
   clusterId: described(idSchema, 'The cluster in whose figures it counts.'),
   title: titleSchema,
 };
+
+export const suggestionField = {
+  suggestionId: optional(idSchema, 'The member’s suggestion that it is opened from. This closes the suggestion.'),
+};

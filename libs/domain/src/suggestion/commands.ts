@@ -105,7 +105,7 @@ export const AnswerSuggestion = memberCommand({
   rules: [isOpen],
   decide({ actor, now, data: { suggestionId, enterpriseId, quantity: value } }, { suggestions }, known: Lookups) {
     const { answers, hasUnit, suggestedAt } = getOrThrow(suggestions, suggestionId);
-    if (known.author && hasLeftSince(known.author.state, suggestedAt)) return refuse(noSuchSuggestion);
+    if (value !== '0' && known.author && hasLeftSince(known.author.state, suggestedAt)) return refuse(noSuchSuggestion);
     const answer = { suggestionId, enterpriseId, consent: determineConsent({ actor, now, data: {} }, known, 'COMMIT') };
     if (value === '0')
       return answers.has(enterpriseId) ? accept({ type: 'SuggestionAnswerWithdrawn', data: answer }) : accept();

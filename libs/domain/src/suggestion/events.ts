@@ -53,4 +53,10 @@ export const SuggestionClosed = defineEvent('SuggestionClosed', 'The author or a
   enterpriseId: enterpriseIdSchema,
 });
 
+export const SuggestionOpened = defineEvent(
+  'SuggestionOpened',
+  'A joint action was opened from a suggestion, which takes no more answers. Another can follow if it is called off.',
+  { suggestionId: idSchema, actionId: idSchema },
+);
+
 export type SuggestionEvent = EventOf<typeof import('./events')>;

@@ -6,17 +6,25 @@ import { AnswerSuggestion, CloseSuggestion, SuggestJointAction } from './command
 import * as events from './events';
 import { suggestionRefusals } from './refusals';
 import { evolveSuggestions, noSuggestions, type SuggestionsState } from './state';
+import { MarkSuggestionOpened, openingProcess } from './opening';
 
 const suggestions: Aggregate<SuggestionsState, events.SuggestionEvent> = {
   category: 'suggestions',
   initial: noSuggestions,
   evolve: evolveSuggestions,
-  commands: [SuggestJointAction, AnswerSuggestion, CloseSuggestion],
+  commands: [SuggestJointAction, AnswerSuggestion, CloseSuggestion, MarkSuggestionOpened],
 };
 
 export const suggestionKind: Kind = {
   refusals: ['Members’ suggestions', suggestionRefusals],
   aggregates: [suggestions],
   events,
-  facts: withoutFacts('JointActionSuggested', 'SuggestionAnswered', 'SuggestionAnswerWithdrawn', 'SuggestionClosed'),
+  process: openingProcess,
+  facts: withoutFacts(
+    'JointActionSuggested',
+    'SuggestionAnswered',
+    'SuggestionAnswerWithdrawn',
+    'SuggestionOpened',
+    'SuggestionClosed',
+  ),
 };

@@ -52,8 +52,10 @@ export function contentRefusal({ kind, text, quantity }: Content): Refusal | und
     : refusal('NOT_PLAIN_TEXT', { field: 'quantity.unit' });
 }
 
-export const isOpen: Rule<AboutSuggestion> = ({ data, now }, { suggestions }) => {
+/** An answer can still be withdrawn after the joint action was opened. */
+export const isOpen: Rule<AboutSuggestion & { readonly quantity?: string }> = ({ data, now }, { suggestions }) => {
   const suggestion = suggestions.get(data.suggestionId);
+  if (suggestion?.actionIds && data.quantity === '0') return undefined;
   return suggestion && isSuggestionOpen(suggestion, now) ? undefined : noSuchSuggestion;
 };
 

@@ -26,6 +26,8 @@ export interface Suggestion extends Pick<
   readonly suggestedAt: Instant;
   readonly hasUnit: boolean;
   readonly isClosed: boolean;
+  /** The joint actions that were opened from it. Absent before the first. */
+  readonly actionIds?: readonly string[];
   /** Each interested member's quantity, or null if it named none. */
   readonly answers: Map<EnterpriseId, string | null>;
 }
@@ -37,8 +39,8 @@ export interface SuggestionsState {
 
 export const noSuggestions: SuggestionsState = { suggestions: Map() };
 
-export const isSuggestionOpen = ({ isClosed, expiresAt }: Suggestion, now: Instant): boolean =>
-  !isClosed && now < expiresAt;
+export const isSuggestionOpen = ({ isClosed, actionIds, expiresAt }: Suggestion, now: Instant): boolean =>
+  !isClosed && !actionIds && now < expiresAt;
 
 function withChange(
   { suggestions }: SuggestionsState,
@@ -61,5 +63,7 @@ export const evolveSuggestions = evolveByType<SuggestionsState, SuggestionEvent>
     withChange(state, suggestionId, ({ answers }) => ({ answers: answers.set(enterpriseId, quantity) })),
   SuggestionAnswerWithdrawn: (state, { data: { suggestionId, enterpriseId } }) =>
     withChange(state, suggestionId, ({ answers }) => ({ answers: answers.delete(enterpriseId) })),
+  SuggestionOpened: (state, { data }) =>
+    withChange(state, data.suggestionId, ({ actionIds = [] }) => ({ actionIds: [...actionIds, data.actionId] })),
   SuggestionClosed: (state, { data }) => withChange(state, data.suggestionId, () => ({ isClosed: true })),
 });

@@ -6,8 +6,9 @@ import {
   enterpriseIdSchema,
   instantSchema,
   suggestionKindSchema,
+  idSchema,
 } from '@jointly/domain';
-import { described, enumSchema, nullable, quantityValueSchema } from '@jointly/kernel';
+import { described, enumSchema, nullable, quantityValueSchema, optional } from '@jointly/kernel';
 import { defineDocument, id, sealedText, type ListedDocumentOf } from '../document';
 
 export const suggestionShape = defineDocument(
@@ -17,6 +18,7 @@ export const suggestionShape = defineDocument(
     id,
     status: enumSchema('SuggestionStatus', 'Whether a suggestion takes answers.', {
       OPEN: 'Members can answer.',
+      OPENED: 'A joint action was opened from it.',
       CLOSED: 'It was closed, or its author has left.',
       EXPIRED: 'Its 30 days are over.',
     }),
@@ -27,6 +29,7 @@ export const suggestionShape = defineDocument(
     clusterId: described(clusterIdSchema, 'The author’s cluster. Members of all clusters can answer.'),
     disclosure: described(disclosureSchema, 'The rule when it was made. Under OPEN, members see all answers.'),
     answerCount: described(countSchema, 'The number of interested members. The author’s own answer counts.'),
+    actionId: optional(idSchema, 'The latest joint action that was opened from it.'),
     suggestedAt: described(instantSchema, 'When the author asked.'),
     expiresAt: described(instantSchema, 'When it stops taking answers.'),
   },

@@ -50,6 +50,8 @@ const folds: FoldsInto<Tables, FoldedEvent> = {
       suggestions.update(suggestionId, ({ answerCount }) => ({ answerCount: answerCount + 1 }));
   },
   SuggestionAnswerWithdrawn: ({ data }, tables) => removeAnswer(data, tables),
+  SuggestionOpened: ({ data: { suggestionId, actionId } }, { suggestions }) =>
+    suggestions.update(suggestionId, ({ status }) => ({ actionId, status: status === 'OPEN' ? 'OPENED' : status })),
   SuggestionClosed: ({ data }, { suggestions }) => suggestions.update(data.suggestionId, { status: 'CLOSED' }),
   MembershipEnded: ({ data: { enterpriseId } }, tables) => {
     for (const suggestionId of tables.members.get(enterpriseId)?.suggestionIds ?? []) {

@@ -5,7 +5,7 @@ import { covers, instantSchema } from '@jointly/domain';
 import { ratio, ratioShape } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import { daysAfter, described, earliest, later, latest, orThrow, type Instant } from '@jointly/kernel';
-import { clusterShape, defineDocument, directory, type Scope, type Tie } from '@jointly/read-models';
+import { clusterShape, defineDocument, directory, type Scope, type Tie, suggestions } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { DateTime } from '../../core/graphql/types/scalars';
@@ -22,6 +22,10 @@ const independenceShape = defineDocument('Independence', 'How far a cluster did 
   withoutAgent: described(
     ratioShape,
     'The joint actions in which no development agent acted or helped, of all that first linked members in the quarter.',
+  ),
+  startedByMembers: described(
+    ratioShape,
+    'The splits and the opened suggestions whose author held no role at the time, of the same joint actions.',
   ),
 });
 
@@ -42,6 +46,11 @@ async function listFirstTies({ action }: Scope, models: ReadModels): Promise<Tie
   return uniqBy(sortBy(ties, ['recordedAt']), ({ actionId }) => actionId);
 }
 
+async function countStartedByMembers(ties: readonly Tie[], models: ReadModels): Promise<number> {
+  const actionIds = ties.map(({ actionId }) => actionId);
+  return models.suggestions.countStartedByMembers(actionIds);
+}
+
 function* listQuarters(start: Instant, end: Instant, timeZone: string) {
   for (let quarter = quarterOf(start, timeZone); quarter.from < end; quarter = quarterOf(quarter.until, timeZone))
     yield { from: quarter.from, until: earliest(quarter.until, end) };
@@ -49,12 +58,12 @@ function* listQuarters(start: Instant, end: Instant, timeZone: string) {
 
 export const independence = defineField(clusterShape, 'independence', {
   description:
-    'The share of its joint actions that ran without an agent, by quarter, for ten years at most. The role PROGRAMME gets only finished quarters. Null for others who may not see totals.',
+    'The share of its joint actions that ran without an agent, and that members started, by quarter, for ten years at most. The role PROGRAMME gets only finished quarters. Null for others who may not see totals.',
   type: [independenceShape],
   nullable: true,
   args: IndependenceArgs,
   cost: 2_000,
-  waitsFor: months.waitsFor,
+  waitsFor: [...months.waitsFor, suggestions],
   async answer(viewer, { id, periodStartsAt, periodEndsAt }, models) {
     if (!followsCluster(viewer)) return null;
     const { timeZone } = await requireAssociation(models);
@@ -67,7 +76,11 @@ export const independence = defineField(clusterShape, 'independence', {
     const rows = [];
     for (const { from, until } of listQuarters(start, end, timeZone)) {
       const ties = firstTies.filter(({ recordedAt }) => from <= recordedAt && recordedAt < until);
-      rows.push({ end: until, withoutAgent: ratio((await withoutAgents(ties, models)).length, ties.length) });
+      rows.push({
+        end: until,
+        withoutAgent: ratio((await withoutAgents(ties, models)).length, ties.length),
+        startedByMembers: ratio(await countStartedByMembers(ties, models), ties.length),
+      });
     }
     return rows;
   },

@@ -68,7 +68,7 @@ export const details = defineFields(suggestionShape, detailsShape, {
   async answer(viewer, { id }, models) {
     const { enterpriseId, status } = orThrow((await models.suggestions.byIds([id]))[0], 'the suggestion');
     const refusal = await refusalNow(CloseSuggestion, { suggestionId: id, enterpriseId }, viewer, models);
-    const viewerMayClose = status === 'OPEN' && !refusal;
+    const viewerMayClose = status !== 'CLOSED' && !refusal;
     if (!(await seesAllAnswers(viewer, id, models))) return { viewerMayClose, totalQuantity: null };
     const { entries } = await models.suggestions.answers(id, wholeList);
     return { viewerMayClose, totalQuantity: sumDecimalsBy(entries, ({ quantity }) => quantity ?? 0).toFixed() };

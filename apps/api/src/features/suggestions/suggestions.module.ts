@@ -4,11 +4,12 @@ import { entityQuery } from '../../core/entities/entity-registry';
 import { RegisterEntities } from '../../core/entities/register-entities';
 import { collectFields } from '../../core/fields/define-field';
 import { suggestionModels, suggestionsShownTo } from './sight';
+import * as openedFields from './opened.fields';
 import * as suggestionFields from './suggestion.fields';
 import { suggestionMutations } from './suggestion.mutations';
 
 /** A member asks who else needs something, and the others answer. */
-@Module({ providers: [...suggestionMutations, ...collectFields(suggestionFields)] })
+@Module({ providers: [...suggestionMutations, ...collectFields(suggestionFields, openedFields)] })
 @RegisterEntities({
   shape: suggestionShape,
   idPrefix: 'suggestion',

@@ -3,7 +3,7 @@ import type { MemberVisit } from '../../visit';
 
 /** The page to show after a supplier was added. The server replaces `{id}`, which must not be encoded. */
 export function linkWithAddedSupplier({ address }: MemberVisit): string {
-  const kept = [...address.searchParams].filter(([name]) => ['from', 'again'].includes(name));
+  const kept = [...address.searchParams].filter(([name]) => ['from', 'again', 'suggestion'].includes(name));
   return `${address.pathname}?${new URLSearchParams([...kept, ['added', '']]).toString()}{id}`;
 }
 

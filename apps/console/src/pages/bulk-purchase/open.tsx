@@ -12,6 +12,7 @@ import { ItemFields } from '../../parts/joint-actions/item-fields';
 import { formPage, withHeader } from '../../parts/page-content';
 import { loadFiguresToRepeat } from './known-price/earlier';
 import { buildPriceForm } from './known-price/form';
+import { loadSuggestionToOpen, OpeningForm } from '../../parts/suggestions/opening';
 
 /** The page that opens a purchase: at a known price or, with `?way=offers`, by asking suppliers for offers. */
 export async function openPurchase(visit: MemberVisit): Promise<PageContent | undefined> {
@@ -39,7 +40,8 @@ export async function repeatPurchase(visit: MemberVisit, id: string): Promise<Pa
 function withWays(visit: MemberVisit, way: 'price' | 'offers', form: ComponentChildren, offersLink?: string) {
   const { t, linkTo } = visit;
   const title = t('jointActions.start.purchases');
-  const href = linkTo('purchases', 'new');
+  const suggestion = readParameter(visit, 'suggestion');
+  const href = withQuery(linkTo('purchases', 'new'), { suggestion });
   const tabs = [
     { href, label: t('purchase.known.title'), isCurrent: way === 'price' },
     {
@@ -61,15 +63,16 @@ function withWays(visit: MemberVisit, way: 'price' | 'offers', form: ComponentCh
 /** In `then`, the server replaces `{id}` with the new purchase's id. */
 const buildOffersForm = async (visit: MemberVisit) => (
   <Card>
-    <Form
+    <OpeningForm
       mutation="openBulkPurchase"
+      suggestion={await loadSuggestionToOpen(visit, 'PURCHASE')}
       values={{ ...presetTerms, ...bookValue(visit) }}
       submit={visit.t('purchase.open.submit')}
       then={visit.linkTo('purchases', '{id}')}
     >
       <ItemFields clusters={await loadClusters(visit)} />
       <TermsFields />
-    </Form>
+    </OpeningForm>
   </Card>
 );
 

@@ -1,10 +1,11 @@
-import { Card, Form, Input, Steps } from '../../components';
+import { Card, Input, Steps } from '../../components';
 import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
 import { Cluster, loadClusters } from '../../parts/pickers/clusters';
 import { campaignProgress } from './stage';
 import { bookValue } from '../../parts/joint-actions/book';
 import { withHeader } from '../../parts/page-content';
+import { loadSuggestionToOpen, OpeningForm } from '../../parts/suggestions/opening';
 
 /** Starts a campaign. Its own page then asks for the budget, and for the money. */
 export async function startCampaign(visit: MemberVisit): Promise<PageContent> {
@@ -19,8 +20,9 @@ export async function startCampaign(visit: MemberVisit): Promise<PageContent> {
     <>
       <Steps steps={campaignProgress('PLANNED', visit).stages} current={0} />
       <Card>
-        <Form
+        <OpeningForm
           mutation="openCampaign"
+          suggestion={await loadSuggestionToOpen(visit, 'FAIR')}
           values={bookValue(visit)}
           then={linkTo('campaigns', '{id}')}
           submit={t('campaign.start.submit')}
@@ -36,7 +38,7 @@ export async function startCampaign(visit: MemberVisit): Promise<PageContent> {
             value={t('campaign.start.usualSalesRule')}
           />
           <Cluster label={t('purchase.open.cluster')} of={await loadClusters(visit)} />
-        </Form>
+        </OpeningForm>
       </Card>
     </>,
   );

@@ -21,6 +21,8 @@ import { tellOfRecordedParts } from './recorded-parts';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
 import { Credit, owedFields, OwedParts } from '../../parts/money/owed';
+import type { SuggestedForms } from '../../parts/suggestions/opened.query';
+import { loadOpenedSuggestions } from './opened-suggestions';
 
 const document = graphql(
   `
@@ -65,11 +67,12 @@ interface Props {
   readonly data: ResultOf<typeof document>;
 }
 
-export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageContent> {
+export async function memberHome(visit: MemberVisit, firm: Firm, forms: SuggestedForms): Promise<PageContent> {
   const { format } = visit;
+  const opened = await loadOpenedSuggestions(visit, forms, firm);
   const [data, { toDos, waiting }, firstSteps, record, enteredUses, baskets] = await Promise.all([
     visit.query(document, { firm: firm.id }),
-    loadOwnTasks(visit),
+    loadOwnTasks(visit, opened.keepsTask),
     loadFirstSteps(visit),
     loadRecord(visit, firm.id),
     loadEnteredUses(visit, firm),
@@ -81,6 +84,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
     { title: firm.name, note: format.weekday(format.now), isNarrow: !followsClusters(visit) },
     <>
       {await loadStuckNotice(visit)}
+      {opened.cards}
       <FirstSteps steps={firstSteps} />
       <OwnTasks toDos={[...toDos, ...baskets.pickups, ...listGoodsToCollect(visit, props)]} />
       {baskets.count > 0 && (

@@ -22,6 +22,8 @@ import { loadStuckNotice } from './stuck';
 import { loadUnreached } from './unreached';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
+import type { SuggestedForms } from '../../parts/suggestions/opened.query';
+import { loadOpenedSuggestions } from './opened-suggestions';
 
 const document = graphql(
   `
@@ -51,12 +53,13 @@ type RunningAction = ResultRow<typeof document, 'running'>;
 /** The home page shows this many of the next rounds. The others are on the page "Order rounds". */
 const maxNextRounds = 3;
 
-export async function overview(visit: MemberVisit): Promise<PageContent> {
+export async function overview(visit: MemberVisit, forms: SuggestedForms): Promise<PageContent> {
   if (followsClusters(visit)) return agentsOverview(visit);
   const { t, format, who, linkTo } = visit;
+  const opened = await loadOpenedSuggestions(visit, forms);
   const [data, { toDos }, firstSteps, achievements, rounds, backup] = await Promise.all([
     visit.query(document, { keepsBooks: keepsBooks(visit) }),
-    loadOwnTasks(visit),
+    loadOwnTasks(visit, opened.keepsTask),
     loadFirstSteps(visit),
     keepsBooks(visit) && loadAchievements(visit),
     isCoordinator(visit) && loadNextRounds(visit),
@@ -79,6 +82,7 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
       {await loadStuckNotice(visit)}
       <BackupWarning of={backup} />
       {unreached}
+      {opened.cards}
       {await loadProvisionalResults(visit)}
       {!hasTasks && achievements}
       <FirstSteps steps={firstSteps} />

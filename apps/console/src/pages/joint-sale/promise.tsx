@@ -53,7 +53,7 @@ interface PromiseProps {
 }
 
 /** Members of a sale to a known buyer see its offer before they promise. */
-function KnownOffer({ sale: { promisesDueAt, offers, item } }: Pick<PromiseProps, 'sale'>) {
+export function KnownOffer({ sale: { promisesDueAt, offers, item } }: Pick<PromiseProps, 'sale'>) {
   const { t, format } = useVisit();
   if (!promisesDueAt) return null;
   return offers.map(({ buyer, prices, deliveryDueAt }) => (

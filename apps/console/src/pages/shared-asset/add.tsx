@@ -1,6 +1,6 @@
 import { compact } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
-import { CheckboxList, Condition, Form, Hidden, Input, Stack } from '../../components';
+import { CheckboxList, Condition, Hidden, Input, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import { isViewer, type MemberVisit } from '../../visit';
 import { Cluster, loadClusters } from '../../parts/pickers/clusters';
@@ -10,6 +10,7 @@ import { loadSuppliersForOfficer } from './set-up';
 import { SetUpFields } from './set-up-fields';
 import { bookValue } from '../../parts/joint-actions/book';
 import { formPage } from '../../parts/page-content';
+import { loadSuggestionToOpen, OpeningForm } from '../../parts/suggestions/opening';
 
 const document = graphql(`
   query Custodians {
@@ -47,8 +48,9 @@ export async function addMachine(visit: MemberVisit): Promise<PageContent> {
   const title = t('equipment.add');
   return formPage(
     { back: [linkTo('equipment'), t('equipment.title')], title, note: t('equipment.addHelp') },
-    <Form
+    <OpeningForm
       mutation="registerAsset"
+      suggestion={await loadSuggestionToOpen(visit, 'MACHINE')}
       values={{ ...buildHiddenRuleValues(usualRules), ...bookValue(visit) }}
       then={linkTo('equipment', '{id}')}
       submit={title}
@@ -88,6 +90,6 @@ export async function addMachine(visit: MemberVisit): Promise<PageContent> {
           <RulesFields rules={usualRules} />
         </Stack>
       </details>
-    </Form>,
+    </OpeningForm>,
   );
 }

@@ -52,7 +52,7 @@ export function Contribution({ firm, action }: { readonly firm: Firm; readonly a
   );
 }
 
-function PledgeFields({ action, funding, pledge }: FundingProps & { readonly pledge: Pledge | undefined }) {
+export function PledgeFields({ action, funding, pledge }: FundingProps & { readonly pledge: Pledge | undefined }) {
   const { t, format } = useVisit();
   return (
     <>

@@ -26,7 +26,7 @@ import { requireExisting } from '../../framework/existing';
 import { findFirstRefusal } from '../../framework/first-refusal';
 import { bookField, withAssociation, withCluster } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
-import { idSchema, reasonSchema, objectSchema } from '../../framework/schemas';
+import { idSchema, reasonSchema, objectSchema, suggestionField } from '../../framework/schemas';
 import { campaignStream, newOwnedIdOf, sharedAssetStream } from '../../framework/streams';
 import { commandsOn, type ActionRule } from '../../joint-action/commands-on';
 import { moneyRefusal } from '../../joint-action/amounts';
@@ -45,13 +45,14 @@ import { renamingRefusal, withRenamedLines } from './renamed-lines';
 import type { Campaign, CampaignState } from './state';
 import type { FundingLookups } from '../../funding/state';
 import { recountEvents, withCampaignFunding } from './savings';
+import { fitsSuggestion } from '../../suggestion/opening';
 
 export type CampaignRule<Data = unknown, Lookups = unknown> = ActionRule<Campaign, Data, Lookups>;
 
 /** The id of the campaign that this command opens. */
 const newCampaignId = newOwnedIdOf('campaign');
 
-const opening = objectSchema({ ...campaignFields, ...bookField });
+const opening = objectSchema({ ...campaignFields, ...bookField, ...suggestionField });
 
 export const OpenCampaign = defineCommand<
   Static<typeof opening>,
@@ -65,7 +66,7 @@ export const OpenCampaign = defineCommand<
   stream: ({ association, id, data }) => campaignStream(association, newCampaignId(id, data.book)),
   lookups: withCluster,
   input: opening,
-  policies: [requiresRole('COORDINATOR', 'COMMISSION'), bookOwnerCanAct, clusterExists],
+  policies: [requiresRole('COORDINATOR', 'COMMISSION'), bookOwnerCanAct, clusterExists, fitsSuggestion('FAIR')],
   // The id is derived from the command, so an existing campaign with this id was opened by this very command.
   decide: ({ id, data: { book, ...data } }, { status }, { association }) => {
     const { currency } = requireExisting(association.state);

@@ -30,6 +30,7 @@ import {
   textSchema,
   titleSchema,
   shareSchema,
+  suggestionField,
 } from '../../framework/schemas';
 import { correctsField } from '../../joint-action/cost';
 import { movedDaysField } from '../../accounts/settlement/moved-days';
@@ -49,7 +50,7 @@ export const campaignFields = {
 export const CampaignOpened = defineEvent(
   'CampaignOpened',
   'A coordinator opened a campaign, such as a fair or a town’s brand.',
-  { ...campaignIdField, ...campaignFields, currency: currencySchema },
+  { ...campaignIdField, ...campaignFields, ...suggestionField, currency: currencySchema },
 );
 
 export const budgetFields = {

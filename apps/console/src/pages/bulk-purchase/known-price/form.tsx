@@ -15,6 +15,7 @@ import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { loadEarlierPurchase, readWholePurchase, type Earlier } from './earlier';
 import { Comparison, Goods, Orders, Price, RareFields, Tiers } from './fields';
 import { linkWithAddedSupplier } from '../add-supplier';
+import { loadSuggestionToOpen, OpeningForm } from '../../../parts/suggestions/opening';
 
 const suppliersDocument = graphql(
   `
@@ -46,8 +47,9 @@ export async function buildPriceForm(visit: MemberVisit, earlier: Earlier, purch
     <Card>
       <AddSupplier />
       <FindSupplier of={found} />
-      <Form
+      <OpeningForm
         mutation="buyAtKnownPrice"
+        suggestion={await loadSuggestionToOpen(visit, 'PURCHASE')}
         values={purchaseId ? { purchaseId, isCorrection: 'true' } : bookValue(visit)}
         submit={t('common.sendForApproval')}
         then={linkTo('purchases', purchaseId ?? '{id}')}
@@ -55,7 +57,7 @@ export async function buildPriceForm(visit: MemberVisit, earlier: Earlier, purch
         {[Goods, Price, Tiers, Comparison, Orders, RareFields].map((Fields) => (
           <Fields {...props} />
         ))}
-      </Form>
+      </OpeningForm>
     </Card>
   );
 }

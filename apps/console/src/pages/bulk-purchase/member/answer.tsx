@@ -99,7 +99,7 @@ export const requireShownQuantity: Check = (form, { format }) => {
   return { code: 'CHANGED_SINCE', message: '' };
 };
 
-function buildHiddenValues({ format }: MemberVisit, { purchase, quantity, quote }: Parts) {
+export function buildHiddenValues({ format }: MemberVisit, { purchase, quantity, quote }: Parts) {
   const { termsVersion, item, currency } = purchase;
   const commonValues = { termsVersion, 'quantity.unit': item.unit };
   if (findAnswerMutation(purchase) === 'registerDemand')

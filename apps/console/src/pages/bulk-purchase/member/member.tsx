@@ -25,7 +25,7 @@ import { beforeTax } from '../../../parts/money/registered';
  * purchase goes ahead. The member's answer is at first a request for a quantity, and later a binding order.
  */
 export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string): Promise<PageContent | undefined> {
-  const loaded = await loadPurchase(visit, firm, id);
+  const loaded = await loadPurchase(visit, firm, id, readQuantity(visit));
   if (!loaded) return undefined;
   const { parts: pageData, proposals } = loaded;
   const { purchase } = pageData;
@@ -73,8 +73,12 @@ const getSavedQuantity = (purchase: MyPurchase) =>
   findAnswerMutation(purchase) ? getAnsweredQuantity(purchase) : getFinalQuantity(purchase);
 
 /** Loads the purchase, with the price of the typed quantity or of the member's last answer. */
-async function loadPurchase(visit: MemberVisit, firm: Firm, id: string) {
-  const typedQuantity = readQuantity(visit);
+export async function loadPurchase(
+  visit: MemberVisit,
+  firm: Firm,
+  id: string,
+  typedQuantity: ReturnType<typeof readQuantity>,
+) {
   const { data, problem } = await queryWithPrice(visit, firm, id, typedQuantity);
   const { bulkPurchase: purchase, whatWillIPay, association, proposals } = data;
   if (!purchase) return undefined;
@@ -129,7 +133,7 @@ function MaximumTooLow({ purchase: { part: participation, phase, currency, sales
 }
 
 /** What the member agrees to by its order, in a few sentences. */
-function Terms(pageData: Parts) {
+export function Terms({ isBare, ...pageData }: Parts & { readonly isBare?: boolean }) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const { purchase, quote, rules } = pageData;
@@ -150,11 +154,8 @@ function Terms(pageData: Parts) {
     t('purchase.terms.binding', { until: format.lastDay(commitmentsCloseAt) }),
     ...listPrepaymentTerms(visit, quote.prepayment),
   ];
-  return (
-    <Card title={t('purchase.terms.title')}>
-      <Checks of={sentences.map((text) => text && { tone: 'good', text })} />
-    </Card>
-  );
+  const list = <Checks of={sentences.map((text) => text && { tone: 'good', text })} />;
+  return isBare ? list : <Card title={t('purchase.terms.title')}>{list}</Card>;
 }
 
 /** The form with which a member withdraws its answer. A member with nothing to withdraw gets the form to decline. */

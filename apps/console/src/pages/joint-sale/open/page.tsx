@@ -8,6 +8,7 @@ import { isCoordinator, useMemberVisit, withParameter, type MemberVisit } from '
 import { KnownBuyerFields } from './known-buyer';
 import { loadOpening, type Opening } from './query';
 import { FieldsBeforeOffers } from './term-fields';
+import { loadSuggestionToOpen, OpeningForm } from '../../../parts/suggestions/opening';
 
 /** Opens a sale to a known buyer or, with `?way=offers`, one that collects offers. `?from=<sale>` fills the form in. */
 export async function openSale(visit: MemberVisit): Promise<PageContent | undefined> {
@@ -29,14 +30,15 @@ export async function openSale(visit: MemberVisit): Promise<PageContent | undefi
       {!asksForOffers && <NewBuyer {...opening} />}
       {!hasNobodyToChoose && (
         <Card>
-          <Form
+          <OpeningForm
             mutation="openJointSale"
+            suggestion={await loadSuggestionToOpen(visit, 'SALE')}
             values={bookValue(visit)}
             submit={t('sale.open.submit')}
             then={linkTo('sales', '{id}')}
           >
             {asksForOffers ? <FieldsBeforeOffers {...opening} /> : <KnownBuyerFields {...opening} />}
-          </Form>
+          </OpeningForm>
         </Card>
       )}
     </>,

@@ -5,38 +5,41 @@ import { useVisit, type Visit } from '../../../visit';
 import type { Progress } from './query';
 
 type Quarters = Progress['independence'];
+type Measure = 'withoutAgent' | 'startedByMembers';
 
 /** A longer time is shown by year. */
 const mostQuarters = 12;
 
-function addUpYears({ format }: Visit, quarters: Quarters) {
+function addUpYears({ format }: Visit, quarters: Quarters, measure: Measure) {
   const byYear = groupBy(quarters, ({ endsAt }) => format.field(lastMomentBefore(endsAt)).slice(0, 'YYYY'.length));
   return Object.entries(byYear).map(([name, ofYear]) => {
-    const addUp = (part: 'k' | 'n') => sumBy(ofYear, ({ withoutAgent }) => withoutAgent[part]);
+    const addUp = (part: 'k' | 'n') => sumBy(ofYear, (quarter) => quarter[measure][part]);
     return { name, endsAt: `${name}-07-01T00:00:00Z`, k: addUp('k'), n: addUp('n') };
   });
 }
 
-const nameQuarters = (visit: Visit, quarters: Quarters) =>
-  quarters.map(({ endsAt, withoutAgent }) => ({
+const nameQuarters = (visit: Visit, quarters: Quarters, measure: Measure) =>
+  quarters.map(({ endsAt, [measure]: share }) => ({
     name: nameQuarter(visit, lastMomentBefore(endsAt)),
     endsAt,
-    ...withoutAgent,
+    ...share,
   }));
 
-/** Charts the share of joint actions that ran without the development agent. */
+/** Charts the share of joint actions that ran without the development agent, or that members started. */
 export function Independence({
   quarters,
+  measure = 'withoutAgent',
   isSmall = false,
 }: {
   readonly quarters: Quarters;
+  readonly measure?: Measure;
   readonly isSmall?: boolean;
 }) {
   const visit = useVisit();
   const { t } = visit;
-  const label = t('programme.cycle.withoutAgent');
+  const label = t(`programme.cycle.${measure}`);
   const by = quarters.length > mostQuarters ? 'year' : 'quarter';
-  const periods = by === 'year' ? addUpYears(visit, quarters) : nameQuarters(visit, quarters);
+  const periods = by === 'year' ? addUpYears(visit, quarters, measure) : nameQuarters(visit, quarters, measure);
   const latest = periods.findLast(({ n }) => n > 0);
   if (!latest) return <Stat label={label} value="–" note={t('programme.cycle.noActions')} />;
   return (
@@ -50,7 +53,7 @@ export function Independence({
         values={periods.map(({ k, n }) => (n > 0 ? k / n : null))}
         texts={periods.map((period) => (period.n > 0 ? t('results.share', period) : '–'))}
       />
-      <small>{t('programme.cycle.withoutAgentRule')}</small>
+      <small>{t(`programme.cycle.${measure}Rule`)}</small>
     </Stat>
   );
 }

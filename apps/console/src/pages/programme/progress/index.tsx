@@ -29,6 +29,7 @@ export async function progressPage(visit: MemberVisit, cluster: ChosenCluster): 
       <h2>{t('programme.cycle.independence')}</h2>
       <Stats isLarge>
         <Independence quarters={independence} />
+        <Independence quarters={independence} measure="startedByMembers" />
       </Stats>
       <h2>{t('programme.cycle.firms')}</h2>
       {firmTotals.length > 0 ? (

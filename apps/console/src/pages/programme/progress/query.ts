@@ -51,6 +51,10 @@ const document = graphql(
         }
         independence(periodStartsAt: $chartStart, periodEndsAt: $end) {
           endsAt: end
+          startedByMembers {
+            k
+            n
+          }
           withoutAgent {
             k
             n

@@ -9,6 +9,7 @@ import {
   optionalFlag,
   instantSchema,
   shareSchema,
+  suggestionField,
 } from '../../../framework/schemas';
 import { itemSchema } from '../../../parts/item';
 import { termsSchema, termsVersionSchema } from './schemas';
@@ -33,6 +34,7 @@ export const BulkPurchaseOpened = defineEvent(
     fee: frozenFee,
     salesTax,
     roundsAlike: optionalFlag('An invoice’s id has no effect on which member pays an odd cent.'),
+    ...suggestionField,
     previousPurchaseId: optional(idSchema, 'The purchase that it repeats.'),
     previousSupplierId: optional(idSchema, 'The supplier that was awarded that purchase.'),
   },

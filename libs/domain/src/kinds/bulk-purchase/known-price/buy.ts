@@ -33,6 +33,7 @@ import { ownSupplyRefusal } from './rules';
 import { statementFields, type Statement } from './statement';
 import { statementEvents } from './stating';
 import { withEvents } from '../state/evolve';
+import { fitsSuggestion } from '../../../suggestion/opening';
 
 type Lookups = AssociationLookups & ClusterLookups & SupplierLookups;
 type StatementPolicy = Policy<Statement, BulkPurchaseState, Lookups>;
@@ -60,7 +61,14 @@ const stating = defineCommand<Statement, BulkPurchaseState, Lookups, BulkPurchas
   input: objectSchema(statementFields),
   foundByServer: ['supplierMemberId'],
   replacesWaiting: withAnyInput,
-  policies: [...coordinatorsOnly, bookOwnerCanAct, canBeCorrected, partiesExist, isValidStatement],
+  policies: [
+    ...coordinatorsOnly,
+    bookOwnerCanAct,
+    canBeCorrected,
+    partiesExist,
+    fitsSuggestion('PURCHASE'),
+    isValidStatement,
+  ],
   decide(command, state, known) {
     const isRepeated = state.status !== 'ABSENT' && command.data.purchaseId === undefined;
     return isRepeated ? accept() : accept(...statementEvents(command, state, known));

@@ -37,7 +37,7 @@ function describeFigures(figures: Figures, purchase: Purchase, isSavingProven: b
   };
 }
 
-const replacedFields = ['priceAlone', 'estimatedValue', 'comparisonEvidence', 'clusterId', 'reason'];
+const replacedFields = ['priceAlone', 'estimatedValue', 'comparisonEvidence', 'clusterId', 'suggestionId', 'reason'];
 
 /** Describes the price whose award is proposed or approved. Undefined in any other purchase. */
 export function describeKnownPrice(purchase: Purchase): Values | undefined {

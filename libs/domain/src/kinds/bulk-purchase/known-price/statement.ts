@@ -4,7 +4,14 @@ import { pricePerUnit, type UnitPrice, unitPriceSchema } from '../../../framewor
 import { estimateBill } from '../rules/pricing';
 import type { Purchase } from '../state/purchase';
 import { bookField } from '../../../framework/lookups';
-import { actionFields, idSchema, instantSchema, nameSchema, type FieldValues } from '../../../framework/schemas';
+import {
+  actionFields,
+  idSchema,
+  instantSchema,
+  nameSchema,
+  type FieldValues,
+  suggestionField,
+} from '../../../framework/schemas';
 import { evidenceSchema } from '../../../parts/evidence';
 import { itemSchema } from '../../../parts/item';
 import { knownPriceFields, offerFields } from '../events';
@@ -16,6 +23,7 @@ export const statementFields = {
   purchaseId: optional(idSchema, 'A purchase at a known price that is corrected. Its cluster and its book stay.'),
   clusterId: actionFields.clusterId,
   ...bookField,
+  ...suggestionField,
   title: optional(nameSchema, 'The title. Absent for the name of the goods.'),
   item: described(itemSchema, 'What is bought.'),
   supplierId: offerFields.supplierId,

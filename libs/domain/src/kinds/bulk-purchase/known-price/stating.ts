@@ -23,10 +23,10 @@ export function termsEvents(
   known: AssociationLookups,
 ): BulkPurchaseEvent[] {
   const { id, data, now } = command;
-  const { clusterId, book, item, title = item.name } = data;
+  const { clusterId, book, suggestionId, item, title = item.name } = data;
   const opened = openedEvent(
     id,
-    { clusterId, ...ifSet({ book }), title, item, terms: toStatedTerms(data, now) },
+    { clusterId, ...ifSet({ book, suggestionId }), title, item, terms: toStatedTerms(data, now) },
     known,
   );
   const stated = {

@@ -25,7 +25,7 @@ import { noSuch } from '../../../framework/refusals';
 import { notInOwnMatter } from '../../../joint-action/another-person';
 import { inMinor, moneyRefusal } from '../../../joint-action/amounts';
 import { quantityRefusal, largeQuantityRefusal } from '../../../parts/item';
-import { reasonSchema, objectSchema } from '../../../framework/schemas';
+import { reasonSchema, objectSchema, suggestionField } from '../../../framework/schemas';
 import { jointSaleStream, newOwnedIdOf } from '../../../framework/streams';
 import { promiseFields, saleFields, type JointSaleEvent, type Promised } from '../events';
 import { refusal } from '../refusals';
@@ -43,10 +43,12 @@ import type { JointSaleState, Sale } from '../state';
 import { leaverSaleCommand, memberSaleCommand, saleCommand } from './sale-command';
 import { totalCost } from '../sharing';
 import { isValidKnownBuyer, knownBuyerSchema, statePrices } from '../known-buyer';
+import { fitsSuggestion } from '../../../suggestion/opening';
 
 const opening = objectSchema({
   ...saleFields,
   ...bookField,
+  ...suggestionField,
   knownBuyer: optional(
     knownBuyerSchema,
     'Set if the buyer is known. The deadline then proposes the contract, and the proceeds are shared once the buyer has paid.',
@@ -72,6 +74,7 @@ export const OpenJointSale = defineCommand<
     requiresRole('COORDINATOR', 'COMMISSION'),
     bookOwnerCanAct,
     clusterExists,
+    fitsSuggestion('SALE'),
     ({ data }) => quantityRefusal(data, data.terms.target, 'terms.target'),
     isValidKnownBuyer,
   ],

@@ -15,6 +15,7 @@ import {
   personIdSchema,
   reasonSchema,
   objectSchema,
+  suggestionField,
 } from '../../../framework/schemas';
 import {
   exchange,
@@ -39,6 +40,7 @@ export const JointSaleOpened = defineEvent(
   {
     ...saleIdField,
     ...saleFields,
+    ...suggestionField,
     currency: currencySchema,
     promisesDueAt: optional(promisesDueAt, 'The deadline for promises. Only a sale to a known buyer has one.'),
     hasSeveralLots: optionalFlag(),

@@ -16,6 +16,7 @@ import {
   objectSchema,
   shareSchema,
   textSchema,
+  suggestionField,
 } from '../../../framework/schemas';
 import {
   accessRulesSchema,
@@ -64,6 +65,7 @@ export const AssetRegistered = defineEvent(
     assetId: idSchema,
     ...assetFields,
     ...ownershipFields,
+    ...suggestionField,
     disclosure: frozenDisclosure,
   },
 );

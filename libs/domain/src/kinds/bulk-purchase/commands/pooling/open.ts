@@ -15,7 +15,7 @@ import { bookOwnerCanAct, requiresRole, type AssociationLookups } from '../../..
 import { clusterExists, type ClusterLookups } from '../../../../programme/lookups';
 import { requireExisting } from '../../../../framework/existing';
 import { bookField, withCluster } from '../../../../framework/lookups';
-import { actionFields, objectSchema } from '../../../../framework/schemas';
+import { actionFields, objectSchema, suggestionField } from '../../../../framework/schemas';
 import { bulkPurchaseStream, newOwnedIdOf } from '../../../../framework/streams';
 import type { BulkPurchaseEvent } from '../../events';
 import { refusal } from '../../refusals';
@@ -23,12 +23,14 @@ import { daysToAnswer } from '../../rules/prepayment';
 import { itemSchema, quantityRefusal, type Item } from '../../../../parts/item';
 import { termsSchema, type Terms } from '../../events/schemas';
 import type { BulkPurchaseState } from '../../state/purchase';
+import { fitsSuggestion } from '../../../../suggestion/opening';
 
 const opening = objectSchema({
   ...actionFields,
   item: described(itemSchema, 'What is bought.'),
   terms: described(termsSchema, 'Its terms, version 1.'),
   ...bookField,
+  ...suggestionField,
 });
 type Opening = Static<typeof opening>;
 type Lookups = AssociationLookups & ClusterLookups;
@@ -47,6 +49,7 @@ export const OpenBulkPurchase = defineCommand<Opening, BulkPurchaseState, Lookup
     requiresRole('COORDINATOR', 'COMMISSION'),
     bookOwnerCanAct,
     clusterExists,
+    fitsSuggestion('PURCHASE'),
     ({ data, now }) => termsRefusal(data.item, data.terms, now),
   ],
   // The id is derived from the command, so an existing purchase with this id was opened by this very command.

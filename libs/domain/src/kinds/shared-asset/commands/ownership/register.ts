@@ -9,7 +9,7 @@ import type { AssociationState } from '../../../../party-states/association/stat
 import type { EnterpriseState } from '../../../../party-states/enterprise/state';
 import { requireExisting } from '../../../../framework/existing';
 import { bookField, withCluster } from '../../../../framework/lookups';
-import { objectSchema } from '../../../../framework/schemas';
+import { objectSchema, suggestionField } from '../../../../framework/schemas';
 import { associationStream, enterpriseStream, newOwnedIdOf, sharedAssetStream } from '../../../../framework/streams';
 import { timeZoneRefusal } from '../../../../parts/time-zone';
 import { accessRulesRefusal } from '../../rules/access-rules';
@@ -23,11 +23,13 @@ import type { CreditorLookups } from '../../../../joint-action/creditor';
 import { hasSetUp, setUpFields, type SetUp } from '../../rules/set-up';
 import { createAsset } from '../../state/evolve/asset';
 import { CommissionAsset, commissioningRules, withSupplierOfSetUp } from './commissioning';
+import { fitsSuggestion } from '../../../../suggestion/opening';
 
 const registration = objectSchema({
   ...proposedFields,
   ...ownershipFields,
   ...bookField,
+  ...suggestionField,
   ...setUpFields,
   timeZone: optional(
     assetFields.timeZone,
@@ -119,6 +121,7 @@ export const RegisterAsset = defineCommand<Registration, SharedAssetState, Looku
     // This is about the consortium that the book belongs to. The asset's owner is checked below.
     bookOwnerCanAct,
     clusterExists,
+    fitsSuggestion('MACHINE'),
     ownerIsNamed,
     ownerIsKnown,
     custodiansAreKnown,

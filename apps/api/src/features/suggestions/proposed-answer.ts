@@ -1,0 +1,98 @@
+// Turns a member's answer to a suggestion into the figures of its order, promise or pledge.
+import {
+  jointSaleStream,
+  quantityRefusal,
+  quoteRefusal,
+  type Item,
+  type Sale,
+  requireExisting,
+  type Purchase,
+} from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import {
+  calculateOrderCeiling,
+  formatMoney,
+  money,
+  parseMoney,
+  type EnterpriseId,
+  type Money,
+  type Quantity,
+} from '@jointly/kernel';
+import type { SuggestionAnswerDocument, SuggestionDocument } from '@jointly/read-models';
+import { loadPurchase, loadPurchaseTax, stateLoader } from '../../core/queries/states';
+import type { Viewer } from '../../core/rights/viewer';
+import { whatWillIPay } from '../bulk-purchase/quote.fields';
+
+export interface Interest {
+  readonly actionId: string;
+  readonly suggestion: SuggestionDocument;
+  readonly answer: SuggestionAnswerDocument;
+}
+
+const normalizeUnit = (unit: string): string => unit.normalize('NFKC').trim().toLowerCase();
+
+/** Quantities are never converted. So there is none if the officer chose another unit. */
+function findQuantity({ suggestion, answer }: Interest, { unit }: Item, models: ReadModels): Quantity | undefined {
+  const isSameUnit = normalizeUnit(models.name(suggestion.unit) ?? '') === normalizeUnit(unit);
+  return isSameUnit && answer.quantity ? { value: answer.quantity, unit } : undefined;
+}
+
+const toAmount = (sum: Money) => ({ amount: formatMoney(sum) });
+
+async function priceOrder(
+  purchase: Purchase,
+  enterpriseId: EnterpriseId,
+  quantity: Quantity,
+  viewer: Viewer,
+  models: ReadModels,
+) {
+  const { purchaseId, terms, currency } = purchase;
+  const quote = await whatWillIPay.answer(viewer, { purchaseId, enterpriseId, quantity: quantity.value }, models);
+  if (!quote?.awarded) return {};
+  const { present, net, tax, highest } = quote;
+  const order = {
+    purchase: { terms, salesTax: await loadPurchaseTax(purchaseId, models) },
+    quote: {
+      quantity,
+      present: { total: toAmount(present.total) },
+      net: toAmount(net),
+      tax: tax ? toAmount(tax) : null,
+    },
+  };
+  const { maximumTotal } = calculateOrderCeiling(order, highest.unitPrice, quantity.value);
+  return { maximumLandedUnitPrice: highest.unitPrice, maximumTotal: parseMoney(maximumTotal.toFixed(), currency) };
+}
+
+/** A request in the purchase itself is newer than the answer. */
+async function proposeOrder(interest: Interest, viewer: Viewer, models: ReadModels) {
+  const { enterpriseId } = interest.answer;
+  const purchase = requireExisting(await loadPurchase(interest.actionId, models));
+  const statedQuantity = (purchase.commitments.get(enterpriseId) ?? purchase.demands.get(enterpriseId))?.quantity;
+  const quantity = statedQuantity ?? findQuantity(interest, purchase.item, models);
+  if (!quantity || quoteRefusal(purchase, quantity)) return {};
+  return { quantity, ...(await priceOrder(purchase, enterpriseId, quantity, viewer, models)) };
+}
+
+const loadSale = stateLoader<Sale>(jointSaleStream);
+
+async function proposePromise(interest: Interest, models: ReadModels) {
+  const sale = await loadSale(interest.actionId, models);
+  const quantity = findQuantity(interest, sale.item, models);
+  const hasOneGrade = sale.terms.grades.length === 1;
+  return quantity && hasOneGrade && !quantityRefusal(sale, quantity, 'quantity') ? { quantity } : {};
+}
+
+/** Those who answered share a fair's target equally. */
+async function proposePledge({ actionId, suggestion: { answerCount } }: Interest, models: ReadModels) {
+  const target = (await models.fundings.ofAction(actionId)).at(-1)?.target;
+  if (!target || answerCount < 2) return {};
+  return { maximumTotal: money(Math.ceil(target.minor / answerCount), target.currency) };
+}
+
+/** Returns no figures if the member has to be asked for them. */
+export async function proposeAnswer(interest: Interest, viewer: Viewer, models: ReadModels) {
+  const { kind } = interest.suggestion;
+  if (kind === 'PURCHASE') return proposeOrder(interest, viewer, models);
+  if (kind === 'SALE') return proposePromise(interest, models);
+  return kind === 'FAIR' ? proposePledge(interest, models) : {};
+}

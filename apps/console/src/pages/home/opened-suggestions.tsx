@@ -1,0 +1,74 @@
+// The joint actions that came of suggestions. Those who answered can take part without leaving Home.
+import { Card, Form, Task, TaskCard } from '../../components';
+import { folders } from '../../parts/joint-actions/folders';
+import { openedDocument, type Opened, type SuggestedForms } from '../../parts/suggestions/opened.query';
+import { OpenThis } from '../../parts/suggestions/opening';
+import type { Waiting } from '../../parts/tasks/to-do.query';
+import { useMemberVisit, type Firm, type MemberVisit } from '../../visit';
+import { unlessWithheld } from '../../api/withheld';
+
+/** Further invitations stay among the tasks. */
+const mostCards = 2;
+
+/** `keepsTask` leaves out the invitations that have a card. Officers get the cards of all their firms. */
+export async function loadOpenedSuggestions(visit: MemberVisit, forms: SuggestedForms, firm?: Firm) {
+  const data = await visit.query(openedDocument, {});
+  const all = unlessWithheld(() => data.openedSuggestions) ?? [];
+  const shown = all.filter(({ enterprise }) => !firm || enterprise?.id === firm.id);
+  const ready = shown.filter(({ status }) => status === 'READY').slice(0, mostCards);
+  const waiting = shown.filter(({ status }) => status !== 'READY');
+  const cards = (
+    <>
+      {await Promise.all(ready.map((opened) => buildCard(visit, forms, opened)))}
+      <TaskCard title={visit.t('suggestion.opened.title')} empty={false}>
+        {waiting.map((opened) => (
+          <WaitingAction {...opened} />
+        ))}
+      </TaskCard>
+    </>
+  );
+  return { cards, keepsTask: (task: Waiting) => !ready.some((opened) => isInvitationTo(opened, task)) };
+}
+
+const isInvitationTo = ({ action, enterprise, command }: Opened, task: Waiting): boolean =>
+  task.command === command && task.subject?.id === action?.id && task.enterprise?.id === enterprise?.id;
+
+async function buildCard(visit: MemberVisit, forms: SuggestedForms, opened: Opened) {
+  const { t, linkAs, who } = visit;
+  const { action, enterprise, suggestion } = opened;
+  const firm = who.me?.enterprises.find(({ id }) => id === enterprise?.id);
+  if (!action || !firm) return null;
+  // A purchase is declined on its own page, which asks for the reason.
+  const isPurchase = action.__typename === 'BulkPurchase';
+  const link = (
+    <a href={linkAs(firm.id, folders[action.__typename], action.id)}>
+      {t(isPurchase ? 'suggestion.opened.changeOrDecline' : 'suggestion.opened.change')}
+    </a>
+  );
+  return (
+    <Card title={action.title} note={t('suggestion.opened.ready', { firm: firm.name })} footer={link}>
+      {await forms[action.__typename]?.(visit, firm, action.id, opened)}
+      {suggestion && !isPurchase && (
+        <Form
+          mutation="answerSuggestion"
+          values={{ suggestionId: suggestion.id, enterpriseId: firm.id, quantity: '0' }}
+          unguarded="takesStep"
+          submit={t('purchase.answer.decline')}
+          done={t('suggestion.opened.declined')}
+          look="plain"
+        />
+      )}
+    </Card>
+  );
+}
+
+function WaitingAction({ action, status, suggestion, enterprise }: Opened) {
+  const { t, linkTo } = useMemberVisit();
+  if (!action || !suggestion) return null;
+  const note = t(status === 'PREPARING' ? 'suggestion.opened.preparing' : 'suggestion.opened.calledOff');
+  return (
+    <Task title={action.title} note={note} href={linkTo('suggestions', suggestion.id)}>
+      {!enterprise && <OpenThis of={suggestion} />}
+    </Task>
+  );
+}

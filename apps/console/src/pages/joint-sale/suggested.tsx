@@ -1,0 +1,52 @@
+import { Form, Hidden } from '../../components';
+import type { SuggestedForm } from '../../parts/suggestions/opened.query';
+import { KnownOffer, PromiseFields } from './promise';
+import { saleDocument, type Sale } from './query';
+import { TermFacts } from './terms';
+
+function findKnownPrice({ promisesDueAt, offers, currency }: Sale) {
+  const price = promisesDueAt && offers.length === 1 ? offers[0]?.prices[0]?.unitPrice : undefined;
+  return price?.currency === currency ? price : undefined;
+}
+
+/** The buyer's price is sent as the member's lowest, so that one tap never binds it to a price that it has not seen. */
+export const suggestedPromise: SuggestedForm = async ({ query, t, format }, firm, id, { quantity }) => {
+  const { jointSale: sale } = await query(saleDocument, { id, firm: firm.id });
+  if (!sale) return null;
+  const [grade = ''] = sale.terms.grades;
+  const price = findKnownPrice(sale);
+  const isComplete = quantity && price;
+  const submit = isComplete
+    ? t('suggestion.opened.promise', {
+        amount: format.quantity(quantity),
+        price: format.quoted(price),
+        unit: quantity.unit,
+      })
+    : t('sale.promise.submit', { firm: firm.name });
+  return (
+    <Form
+      mutation="promiseToSell"
+      values={{ saleId: id, enterpriseId: firm.id }}
+      unguarded="confirmsShown"
+      submit={submit}
+      look="plain"
+    >
+      <KnownOffer sale={sale} />
+      <TermFacts terms={sale.terms} isOpen />
+      <small>{t(isComplete ? 'suggestion.opened.promiseTerms' : 'sale.promise.terms')}</small>
+      {isComplete ? (
+        <Hidden
+          values={{
+            'promised.0.grade': grade,
+            'promised.0.quantity.value': format.typed(quantity.value),
+            'promised.0.quantity.unit': quantity.unit,
+            'promised.0.leastPrice.amount': format.typed(price.amount),
+            'promised.0.leastPrice.currency': price.currency,
+          }}
+        />
+      ) : (
+        <PromiseFields sale={sale} promised={[{ grade, quantity, leastPrice: undefined }]} />
+      )}
+    </Form>
+  );
+};

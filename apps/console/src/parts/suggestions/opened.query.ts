@@ -1,0 +1,41 @@
+import type { ComponentChildren } from 'preact';
+import { graphql, type ResultField } from '../../api/graphql';
+import type { Firm, MemberVisit } from '../../visit';
+
+export const openedDocument = graphql(`
+  query OpenedSuggestions {
+    openedSuggestions {
+      status
+      command
+      suggestion {
+        id
+        kind
+      }
+      action {
+        __typename
+        id
+        title
+      }
+      enterprise {
+        id
+        name
+      }
+      quantity {
+        value
+        unit
+      }
+      maximumTotal {
+        amount
+        currency
+      }
+    }
+  }
+`);
+
+export type Opened = ResultField<typeof openedDocument, 'openedSuggestions'>[number];
+
+/** Renders the terms of the joint action `id`, and the form with which a member acts on its answer to a suggestion. */
+export type SuggestedForm = (visit: MemberVisit, firm: Firm, id: string, opened: Opened) => Promise<ComponentChildren>;
+
+/** The forms by the type of their joint action. */
+export type SuggestedForms = Readonly<Record<string, SuggestedForm>>;
