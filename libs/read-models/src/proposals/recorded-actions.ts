@@ -1,5 +1,11 @@
 // The total of a proposal about a recorded action.
-import { calculateRecordTotal, joinInput, readRecordCurrency, type RecordInput } from '@jointly/domain';
+import {
+  calculateRecordTotal,
+  joinInput,
+  readProposedStatement,
+  readRecordCurrency,
+  type RecordInput,
+} from '@jointly/domain';
 import type { JsonObject, Money } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 
@@ -10,7 +16,7 @@ import type { Recorded } from '@jointly/projections';
 export function describeProposedRecord(event: Recorded, approvedTotal: Money | undefined) {
   const said = joinInput(event.data['said'] as JsonObject, event.data);
   if (!('rows' in said)) return { fields: { amount: approvedTotal ?? null }, lists: [] };
-  const input = said as RecordInput;
+  const input = readProposedStatement(said) as RecordInput;
   const amount = calculateRecordTotal(input, readRecordCurrency(input));
   const lists = [input.evidence, ...(input.rows.some(({ alone }) => alone) ? [input.comparisonEvidence] : [])];
   return { fields: { amount }, lists: lists.flatMap((paper) => paper?.sha256 ?? []) };

@@ -1,6 +1,14 @@
 // What the read model of recorded actions stores and the API shows. A member sees only its own rows and part.
 import { Type, type Static } from '@sinclair/typebox';
-import { personIdSchema, recordAnswerFields, recordShareFields, recordStatementFields } from '@jointly/domain';
+import {
+  personIdSchema,
+  recordAnswerFields,
+  recordShareFields,
+  recordStatementFields,
+  splitFields,
+  splitStatementFields,
+  type LinkedFirms,
+} from '@jointly/domain';
 import {
   described,
   enumSchema,
@@ -11,6 +19,7 @@ import {
   nullable,
   optional,
   perEnterprise,
+  type EnterpriseId,
 } from '@jointly/kernel';
 import {
   currency,
@@ -41,6 +50,26 @@ const part = defineDocument('RecordedPart', 'What a recorded action cost or earn
 const optionalTotal = (sentence: string) => memberTotal(optional(moneySchema), sentence);
 const paper = (sentence: string) => managersOnly(optional(evidence), sentence);
 
+const splitEntry = defineDocument('SplitEntry', 'What a member typed to split an expense.', {
+  title: described(sealedText, 'What was bought. Null if that was erased.'),
+  partyName: optional(sealedText, 'The shop.'),
+  payTo: optional(sealedText, 'Where the others repay the payer.'),
+  happenedAt: splitFields.happenedAt,
+  paid: described(moneySchema, 'What the member paid, with tax.'),
+  tax: splitFields.tax,
+  shopPrice: splitFields.shopPrice,
+  rows: splitFields.rows,
+  evidence: optional(evidence, 'The receipt.'),
+});
+export type SplitEntryDocument = DocumentOf<typeof splitEntry>;
+
+interface SplitTexts {
+  /** Set if the version is as a member typed it. */
+  readonly isAsTyped?: true;
+  /** See `withOpenedTexts`. */
+  readonly sealedTexts?: Partial<Pick<SplitEntryDocument, 'title' | 'partyName'>>;
+}
+
 const versionFields = {
   ...recordStatementFields,
   amount: optionalTotal('The amount that was entered for all members, without costs and tax.'),
@@ -57,18 +86,23 @@ const versionFields = {
   isHard: nullable(Type.Boolean(), 'Whether papers prove the saving. If not, it is an estimate. Null while it waits.'),
   evidence: paper('The invoice or receipt. It may list several members.'),
   comparisonEvidence: paper('The paper with the price alone.'),
-  enteredById: described(personIdSchema, 'The officer who entered it.'),
+  splitBy: splitStatementFields.splitBy,
+  payTo: optional(
+    sealedText,
+    'Where the payer of a split wants to be repaid, as plain text. Only for officers and those who share it.',
+  ),
+  enteredById: described(personIdSchema, 'The officer who entered it, or the author of a split.'),
   enteredAt: described(instantSchema, 'When it was sent for approval.'),
   approverIds: described(Type.Array(personIdSchema), 'Who has approved it.'),
   approvedAt: nullable(instantSchema, 'When it took effect. Null while it waits.'),
 };
 
 const version = defineDocument('RecordedVersion', 'One version of a recorded action.', versionFields);
-export type RecordVersionDocument = DocumentOf<typeof version>;
+export type RecordVersionDocument = DocumentOf<typeof version> & SplitTexts;
 
 export const recordedActionShape = defineDocument(
   'RecordedAction',
-  'A purchase, a sale, a campaign or the use of a machine that two officers recorded after it had happened.',
+  'A purchase, a sale, a campaign or the use of a machine that two officers recorded after it had happened, or an expense that a member split.',
   {
     id,
     ...versionFields,
@@ -81,11 +115,20 @@ export const recordedActionShape = defineDocument(
       optional(sealedText),
       'Why the last request about it was rejected. Null once another is sent.',
     ),
+    splitEntry: managersOnly(
+      optional(splitEntry),
+      'What the author of a split typed last, to fill in its correction. The author sees it too, like its own correction and the reason for a rejection.',
+    ),
     withdrawnAt: optional(instantSchema, 'When its withdrawal was approved. Null while it counts.'),
     withdrawalReason: managersOnly(optional(sealedText), 'Why it was withdrawn.'),
   },
 );
-export interface RecordedActionDocument extends ListedDocumentOf<typeof recordedActionShape> {
+export interface RecordedActionDocument extends ListedDocumentOf<typeof recordedActionShape>, SplitTexts {
+  readonly correction?: RecordVersionDocument;
+  readonly earlierVersions: readonly RecordVersionDocument[];
+  /** Set if it began as a split. `isLastToAsk` says whether the latest request was its author's. */
+  readonly split?: { readonly by: EnterpriseId; readonly number: number; readonly isLastToAsk: boolean };
+  readonly linkedFirms?: LinkedFirms;
   /** The ids of its items on accounts that are not settled yet. */
   readonly open?: readonly string[];
 }

@@ -1,5 +1,5 @@
 // Computes the read model of recorded actions. A record appears when it is proposed, so that its approver can see it.
-import { compact, omit, union, without } from 'es-toolkit';
+import { compact, omit, pick, union, without } from 'es-toolkit';
 import {
   account,
   calculateRecordShares,
@@ -7,7 +7,10 @@ import {
   joinInput,
   readRecordCurrency,
   recordedAction,
-  RecordJointAction,
+  listCountedParts,
+  readProposedStatement,
+  SplitExpense,
+  type LinkedFirms,
   type AccountEvent,
   type ChangeEvent,
   type RecordedActionEvent,
@@ -21,19 +24,24 @@ import {
   type RecordedActionDocument as Document,
   type RecordVersionDocument as Version,
 } from './documents';
+import { withKeptSplit, withRequest, withTypedTexts, type SealedSplit } from './splits';
 
 type Event = RecordedActionEvent | ChangeEvent;
 type Proposed = RecordedOfType<Event, 'ChangeProposed'>;
 
 /** Sets the parts of a version, and the saving that they add up to. */
-function withParts<Whole extends Omit<Version, 'parts'>>(whole: Whole, parts: Version['parts']) {
-  const savings = compact(parts.map(({ answer, saved }) => answer !== 'OBJECTED' && saved));
+function withParts<Whole extends Omit<Version, 'parts'>>(whole: Whole, parts: Version['parts'], links?: LinkedFirms) {
+  const countedParts = whole.approvedAt ? listCountedParts({ ...whole, parts }, links) : parts;
+  const savings = compact(countedParts.map(({ saved }) => saved));
   const isCompared = parts.some(({ saved }) => saved);
   return { ...whole, parts, ...(isCompared && { saved: sumMoney(savings, whole.total.currency) }) };
 }
 
 function toProposedVersion(event: Proposed): Version {
-  const input = omit(joinInput(event.data.said, event.data) as RecordInput, ['corrects', 'upholds']);
+  const input = omit(readProposedStatement(joinInput(event.data.said, event.data)) as RecordInput, [
+    'corrects',
+    'upholds',
+  ]);
   const currency = readRecordCurrency(input);
   const version = {
     ...(withSealPlaces(input, event) as unknown as Version),
@@ -48,6 +56,8 @@ function toProposedVersion(event: Proposed): Version {
   return withParts(version, parts);
 }
 
+const fieldsOfSplit = ['split', 'splitEntry', 'linkedFirms'] as const;
+
 const toVersion = (record: Document): Version =>
   omit(record, [
     'id',
@@ -61,17 +71,28 @@ const toVersion = (record: Document): Version =>
     'withdrawnAt',
     'withdrawalReason',
     'open',
+    ...fieldsOfSplit,
   ]);
 
 /** Replaces the version that a record shows. An approved one is kept among the earlier versions. */
 function withVersion(record: Document, version: Version, phase: Document['phase']): Document {
   const { id, currency, openedAt, since, open = [] } = record;
   const earlierVersions = [...record.earlierVersions, ...(record.approvedAt ? [toVersion(record)] : [])];
-  return { ...version, id, phase, currency, openedAt, since, open, earlierVersions };
+  return { ...version, ...pick(record, fieldsOfSplit), id, phase, currency, openedAt, since, open, earlierVersions };
 }
 
 function afterProposal(record: Document | undefined, event: Proposed): Document {
-  const version = toProposedVersion(event);
+  const { command, said } = event.data;
+  const entry =
+    command === SplitExpense.type
+      ? (withSealPlaces(joinInput(said, event.data), event) as unknown as SealedSplit)
+      : undefined;
+  const stated = toProposedVersion(event);
+  const version = entry ? withTypedTexts(stated, entry) : withKeptSplit(stated, record);
+  return withRequest(withProposedVersion(record, version, event), entry);
+}
+
+function withProposedVersion(record: Document | undefined, version: Version, event: Proposed): Document {
   if (record)
     return record.approvedAt
       ? { ...omit(record, ['rejectionReason']), correction: version }
@@ -89,7 +110,7 @@ function afterApproval(record: Document, event: RecordedOfType<Event, 'JointActi
     part.answer === 'NONE' ? part : { ...part, ...ifSet({ objection: objections.get(part.enterpriseId) }) },
   );
   const version = { ...(record.correction ?? toVersion(record)), isHard, approverIds, approvedAt: event.recordedAt };
-  return withVersion(record, withParts(version, parts), 'RECORDED');
+  return withVersion(record, withParts(version, parts, record.linkedFirms), 'RECORDED');
 }
 
 function afterPartApproval(record: Document, { metadata }: Recorded<Event>): Document {
@@ -117,14 +138,20 @@ function afterEvent(record: Document, event: Recorded<Event>): Document {
       };
     case 'RecordedActionObjectedTo': {
       const { enterpriseId, reason: objection } = dataWithSealPlaces(event);
-      return withParts(record, withChangesWhere(record.parts, { enterpriseId }, { answer: 'OBJECTED', objection }));
+      return withParts(
+        record,
+        withChangesWhere(record.parts, { enterpriseId }, { answer: 'OBJECTED', objection }),
+        record.linkedFirms,
+      );
     }
     case 'RecordedActionConfirmed': {
-      const { enterpriseId } = event.data;
-      return withParts(record, withChangesWhere(record.parts, { enterpriseId }, { answer: 'CONFIRMED' }));
+      const { enterpriseId, linkedFirms: firms } = event.data;
+      const linkedFirms = firms && { ...record.linkedFirms, [enterpriseId]: firms };
+      const parts = withChangesWhere(record.parts, { enterpriseId }, { answer: 'CONFIRMED' });
+      return withParts({ ...record, ...ifSet({ linkedFirms }) }, parts, linkedFirms);
     }
     case 'ChangeProposed':
-      return omit(record, ['rejectionReason']);
+      return withRequest(omit(record, ['rejectionReason']), undefined);
     case 'ChangeApproved':
       return record;
   }
@@ -153,24 +180,25 @@ function findAwaited(record: Document): 'ANSWER' | 'FURTHER_APPROVAL' | null {
 
 export const recordedActions = defineProjection({
   name: 'recorded-actions',
-  foldVersion: 3,
+  foldVersion: 4,
   categories: [recordedAction.category, account.category],
   tables: {
-    records: listed<Document, 'kind' | 'cluster' | 'awaits' | 'decidedAt'>(
+    records: listed<Document, 'kind' | 'cluster' | 'awaits' | 'decidedAt' | 'author'>(
       {
         kind: 'kind',
         cluster: 'clusterId',
         awaits: findAwaited,
         decidedAt: (record) => record.withdrawnAt ?? record.approvedAt,
+        author: ({ split }) => split?.by ?? null,
       },
-      [[], ['cluster'], ['awaits'], ['decidedAt']],
+      [[], ['cluster'], ['awaits'], ['decidedAt'], ['author']],
     ),
   },
   fold(event: Recorded<Event | AccountEvent>, { records }) {
     if (isOfAccount(event)) return noteOpenItems(event, records);
     const { id } = parseStreamId(event.stream);
     const record = records.get(id);
-    const proposesVersion = event.type === 'ChangeProposed' && event.data.command === RecordJointAction.type;
+    const proposesVersion = event.type === 'ChangeProposed' && 'rows' in event.data.said;
     records.put(id, proposesVersion ? afterProposal(record, event) : afterEvent(orThrow(record, 'the record'), event));
   },
 });

@@ -20,6 +20,10 @@ export class RecordedActionQueries {
     return this.reader.newestFirst('records', page, { kind, cluster });
   }
 
+  splitsBy(author: EnterpriseId): Promise<RecordedActionDocument[]> {
+    return this.reader.find('records', { author });
+  }
+
   withObjections(): Promise<RecordedActionDocument[]> {
     return this.reader.find('records', { awaits: 'ANSWER' });
   }
@@ -29,10 +33,10 @@ export class RecordedActionQueries {
     return idsOf(await this.reader.find('records', { awaits: 'FURTHER_APPROVAL' }));
   }
 
-  /** The new records that wait for approval, the oldest entry first, and what they will add to the results. */
+  /** The new records that wait for approval, the oldest entry first, and what they will add. A split adds nothing yet. */
   waiting({ currency, timeZone }: Locale) {
     return this.reader.cached(['waiting', currency, timeZone], async () => {
-      const isWaiting = sql`AND "decidedAt" IS NULL AND document ->> 'phase' = 'WAITING'`;
+      const isWaiting = sql`AND "decidedAt" IS NULL AND author IS NULL AND document ->> 'phase' = 'WAITING'`;
       const records = sortBy(await this.reader.find('records', {}, isWaiting), ['since']);
       return { records, figures: await addUpWaiting(records, { currency, timeZone }) };
     });

@@ -3,14 +3,15 @@ import { omit, sumBy } from 'es-toolkit';
 import {
   batchCategory,
   joinInput,
+  readProposedStatement,
   RecordJointAction,
+  SplitExpense,
   type BatchEvent,
   type BulkPurchaseEvent,
   type CampaignEvent,
   type ChangeEvent,
   type JointSaleEvent,
   type RecordedActionEvent,
-  type RecordInput,
   type RoundEvent,
 } from '@jointly/domain';
 import { ifSet, parseStreamId } from '@jointly/kernel';
@@ -145,12 +146,13 @@ const addLot = ({ data, occurredAt }: EventOf<'SaleLotJudged' | 'SaleLotBilledAg
 
 const folds: { readonly [Type in Event['type']]?: (event: EventOf<Type>, writer: TradeWriter) => void } = {
   ChangeProposed({ data }, writer) {
-    if (data.command !== RecordJointAction.type) return;
-    writer.put('waiting', toTradeTerms(joinInput(data.said, data) as RecordInput), 'WAITING');
+    if (data.command !== RecordJointAction.type && data.command !== SplitExpense.type) return;
+    writer.put('waiting', toTradeTerms(readProposedStatement(joinInput(data.said, data))), 'WAITING');
   },
   ChangeApproved: (_event, writer) => writer.remove('waiting'),
   ChangeRejected: (_event, writer) => writer.remove('waiting'),
-  JointActionRecorded: ({ data }, writer) => writer.put('record', toTradeTerms(data)),
+  JointActionRecorded: ({ data }, writer) =>
+    writer.put('record', toTradeTerms({ ...data, ...ifSet({ evidence: data.receipt }) })),
   RecordedActionWithdrawn: (_event, writer) => writer.remove('record'),
   PurchaseConfirmed: ({ data }, writer) => writer.putOrder(data.supplierId, data.landedCost.minor),
   MemberShareConfirmed: ({ data }, writer) => writer.addMembers([data.enterpriseId]),

@@ -1,7 +1,13 @@
 import { mapAsync } from 'es-toolkit';
 import { recordStatementFields } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { directory, recordedActions, recordedActionShape, type RecordedActionDocument } from '@jointly/read-models';
+import {
+  directory,
+  recordedActions,
+  recordedActionShape,
+  withOpenedTexts,
+  type RecordedActionDocument,
+} from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { PageArgs } from '../../core/fields/general.args';
@@ -11,22 +17,37 @@ import { matchingPage } from '../../core/lists/search';
 import { filterAsync } from '../../core/queries/filter-async';
 import type { Viewer } from '../../core/rights/viewer';
 import { visiblePart } from '../../core/rights/visibility';
+import { concernsMember, showSplit } from './split/visibility';
 
 /** Members learn of a record only once two officers have stated it. */
-const maySee = async (viewer: Viewer, { id, approvedAt }: RecordedActionDocument): Promise<boolean> =>
-  approvedAt !== null || (await viewer.within(id)).seesTotals;
+async function maySee(viewer: Viewer, record: RecordedActionDocument): Promise<boolean> {
+  const isOpen = record.split ? concernsMember(record, await viewer.ownEnterprises()) : record.approvedAt !== null;
+  return isOpen || (await viewer.within(record.id)).seesTotals;
+}
+
+const withTextsOfSplit = (record: RecordedActionDocument, models: ReadModels): RecordedActionDocument => ({
+  ...withOpenedTexts(record, models),
+  ...(record.correction && { correction: withOpenedTexts(record.correction, models) }),
+  earlierVersions: record.earlierVersions.map((version) => withOpenedTexts(version, models)),
+});
 
 /** The records without the fields that the viewer may not see. */
-const visibleTo = (person: Viewer, records: readonly RecordedActionDocument[]): Promise<RecordedActionDocument[]> =>
+const visibleTo = (
+  person: Viewer,
+  records: readonly RecordedActionDocument[],
+  models: ReadModels,
+): Promise<RecordedActionDocument[]> =>
   mapAsync(records, async (record) => {
     const viewer = await person.within(record.id);
     const visibility = { own: await person.ownEnterprises(), all: viewer.seesMembers, totals: viewer.seesTotals };
-    return visiblePart(visibility, recordedActionShape, record);
+    const visible = visiblePart(visibility, recordedActionShape, record);
+    if (!record.split) return visible;
+    return withTextsOfSplit(visibility.all ? visible : showSplit(record, visible, visibility.own), models);
   });
 
 export async function recordsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
   const records = await models.recordedActions.recordsById(ids);
-  return visibleTo(viewer, await filterAsync(records, (record) => maySee(viewer, record)));
+  return visibleTo(viewer, await filterAsync(records, (record) => maySee(viewer, record)), models);
 }
 
 class RecordsArgs extends PageArgs {
@@ -50,6 +71,6 @@ export const recordList = defineField('Query', 'recordedActions', {
     const page = viewer.seesTotals
       ? await list(args)
       : await matchingPage(list, args, (record) => maySee(viewer, record));
-    return withNodes(page, await visibleTo(viewer, page.nodes));
+    return withNodes(page, await visibleTo(viewer, page.nodes, models));
   },
 });

@@ -1,5 +1,5 @@
 // What officers have to do in recorded actions. Members have no task, since a record asks for no answer.
-import { recordedAction, RecordJointAction } from '@jointly/domain';
+import { recordedAction, RecordJointAction, SplitExpense } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { hasObjection, type RecordedActionDocument } from '@jointly/read-models';
 import { filterAsync } from '../../core/queries/filter-async';
@@ -12,7 +12,10 @@ export const recordCommands: CommandTarget = {
   // A correction is tried with the record as it is.
   async wholeInputs(id, models) {
     const records = await models.recordedActions.recordsById([id]);
-    return { [RecordJointAction.type]: records.map((record) => ({ ...record, corrects: id })) };
+    return {
+      [RecordJointAction.type]: records.map((record) => ({ ...record, corrects: id })),
+      [SplitExpense.type]: records.flatMap(({ splitEntry }) => (splitEntry ? { ...splitEntry, corrects: id } : [])),
+    };
   },
 };
 

@@ -1,21 +1,32 @@
 // A record claims no consent. Each member may confirm its own part, or object to it.
 import { isEqual, omit } from 'es-toolkit';
-import { accept, daysAfter, recordAs, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { accept, daysAfter, Decimal, recordAs, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { ByEnterprise } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { objectionSchema } from '../../framework/schemas';
-import { actsFor } from '../../party-states/enterprise/state';
+import { actsFor, noEnterprise } from '../../party-states/enterprise/state';
 import type { RecordPart } from './events';
 import { memberRecordCommand, type RecordRule } from './record-command';
 import { refusal } from './refusals';
 import type { RecordShare } from './shares';
 import { describeBurden, findPart, type RecordedAction } from './state';
 import type { RecordRow, RecordStatement } from './statement';
+import { lookUpMembers } from './approvals';
+import { listLinkedFirms, listSplitFirms } from './split/counting';
 
 const daysToObject = 90;
 
-const hasPart: RecordRule<ByEnterprise> = ({ current }, { data }) =>
-  findPart(current, data.enterpriseId) ? undefined : noSuch('participant', 'enterpriseId');
+/** Those who have no part in a split don't learn that it exists. */
+const hasPart: RecordRule<ByEnterprise> = ({ current, split }, { data }) => {
+  if (findPart(current, data.enterpriseId)) return undefined;
+  return split ? noSuch('record', 'recordId') : noSuch('participant', 'enterpriseId');
+};
+
+/** Confirming a split is what makes the member owe its share. */
+function calculateSplitDebt({ enterpriseId }: ByEnterprise, { current }: RecordedAction): Decimal {
+  const part = findPart(current, enterpriseId);
+  return new Decimal(part && current?.splitBy ? describeBurden(current, part).cost : 0);
+}
 
 const mayStillObject: RecordRule<ByEnterprise> = ({ current }, { data, now }) => {
   const { answer, objectionEndsAt: until = now } = findPart(current, data.enterpriseId) ?? {};
@@ -38,16 +49,21 @@ export const ConfirmRecordedAction = memberRecordCommand({
   description:
     'A member’s own delegate confirms its part in a record, or takes back its objection. One person is enough: it is the member’s own affair.',
   mandate: 'COMMIT',
+  worth: calculateSplitDebt,
   rules: [
     // Otherwise one officer could end an objection alone.
     (_record, { actor, now }, { enterprise }) =>
       actsFor(enterprise.state, actor, now) ? undefined : refusal('NO_MANDATE', { scope: 'commit' }),
     hasPart,
   ],
-  decide: ({ data }, { current }) =>
-    findPart(current, data.enterpriseId)?.answer === 'CONFIRMED'
-      ? accept()
-      : accept({ type: 'RecordedActionConfirmed', data }),
+  decide({ association, actor, data }, { current }, known) {
+    if (findPart(current, data.enterpriseId)?.answer === 'CONFIRMED') return accept();
+    if (!current?.splitBy) return accept({ type: 'RecordedActionConfirmed', data });
+    const firms = listSplitFirms(current);
+    const members = lookUpMembers(association, firms, known);
+    const linkedFirms = listLinkedFirms(data.enterpriseId, actor, firms, (id) => members[id]?.state ?? noEnterprise);
+    return accept({ type: 'RecordedActionConfirmed', data: { ...data, linkedFirms } });
+  },
 });
 
 type Correction = RecordStatement & { readonly upholds?: readonly EnterpriseId[] };
@@ -74,6 +90,8 @@ export function toPart(share: RecordShare, record: RecordedAction, after: Correc
   const { current: before, objectedRows = [] } = record;
   const earlier = findPart(before, share.enterpriseId);
   const changed = toChangedPart(share, earlier, after, now);
+  const isTypedByMember = after.splitBy === share.enterpriseId;
+  if (isTypedByMember) return { ...changed, answer: 'CONFIRMED', confirmed: describeBurden(after, share) };
   const ownRows = (rows: readonly RecordRow[]) => rows.filter((row) => row.enterpriseId === share.enterpriseId);
   const keepsRows = (rows: readonly RecordRow[]) => isEqual(ownRows(rows), ownRows(after.rows));
   if (!before || !earlier) return keepsRows(objectedRows) ? { ...changed, answer: 'OBJECTED' } : changed;

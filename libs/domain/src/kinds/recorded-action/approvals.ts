@@ -89,13 +89,18 @@ const countingApprovals = (approve: AnyCommandDefinition): AnyCommandDefinition 
 });
 
 /** Makes a command on a record wait for all its approvals. It replaces what its sender had proposed before. */
-export function needsApprovals<Data, Known extends AssociationLookups, E extends DomainEvent>(
+export function waitingForApprovals<Data, Known extends AssociationLookups, E extends DomainEvent>(
   definition: CommandDefinition<Data, RecordedActionState, Known, E>,
+  mayApprove: Policy<Data, RecordedActionState, Known>,
 ): CommandDefinition<Data, RecordedActionState, Known> {
-  const policies = [keepsBooks, ...definition.policies];
-  const waiting = needsSecondPerson({ ...definition, policies, replacesWaiting: withAnyInput }, () => true, mayDecide);
+  const waiting = needsSecondPerson({ ...definition, replacesWaiting: withAnyInput }, () => true, mayApprove);
   const steps = (waiting.steps ?? []).map((step) =>
     step.findProposer ? keepingReason(step, 'recordId') : countingApprovals(step),
   );
   return { ...waiting, steps };
 }
+
+/** Like `waitingForApprovals`, for the commands of officers. */
+export const needsApprovals = <Data, Known extends AssociationLookups, E extends DomainEvent>(
+  definition: CommandDefinition<Data, RecordedActionState, Known, E>,
+) => waitingForApprovals<Data, Known, E>({ ...definition, policies: [keepsBooks, ...definition.policies] }, mayDecide);

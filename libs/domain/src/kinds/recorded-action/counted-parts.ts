@@ -1,8 +1,9 @@
 // Says what each member's part in a record counts for. Both `facts.ts` and `results.ts` start from this.
 import { uniq } from 'es-toolkit';
 import { gatePrice, type AmountAlone, type EnterpriseId, type Instant } from '@jointly/kernel';
-import type { RecordedActionEvent, RecordPart, CountedVersion } from './events';
+import type { RecordedActionEvent, RecordPart, CountedVersion, RecordVersion } from './events';
 import { findCurrentVersion, findPart, type RecordedAction, type RecordedActionState } from './state';
+import { listCountedParts } from './split/counting';
 
 const bases = { PURCHASE: 'STANDALONE', SALE: gatePrice, CAMPAIGN: 'STANDALONE', MACHINE: 'HIRE_RATE' };
 
@@ -10,9 +11,16 @@ export const actionOf = ({ recordId: id }: Pick<RecordedAction, 'recordId'>) => 
 
 export const isCounted = (part: RecordPart | undefined): boolean => part !== undefined && part.answer !== 'OBJECTED';
 
+/** The current version. That of a split has only the parts that count. */
+export function findCountedVersion(state: RecordedActionState): RecordVersion | undefined {
+  if (state.status === 'ABSENT' || !state.current?.splitBy) return findCurrentVersion(state);
+  return { ...state.current, parts: listCountedParts(state.current, state.linkedFirms) };
+}
+
 /** Lists the members whose part an event may have changed, also those that a correction removed. */
 export function listChangedMembers(before: RecordedActionState, { data }: RecordedActionEvent): EnterpriseId[] {
-  if ('enterpriseId' in data) return [data.enterpriseId];
+  // One answer can make a whole split count, or end that.
+  if ('enterpriseId' in data && !findCurrentVersion(before)?.splitBy) return [data.enterpriseId];
   const parts = [...(findCurrentVersion(before)?.parts ?? []), ...('parts' in data ? data.parts : [])];
   return uniq(parts.map(({ enterpriseId }) => enterpriseId));
 }

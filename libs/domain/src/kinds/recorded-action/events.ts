@@ -15,6 +15,7 @@ import {
   enterpriseIdSchema,
   idSchema,
   instantSchema,
+  listSchema,
   objectSchema,
   oneOfSchema,
   optionalFlag,
@@ -24,7 +25,7 @@ import {
 } from '../../framework/schemas';
 import { consentSchema, evidenceAbout } from '../../parts/evidence';
 import { recordShareFields } from './shares';
-import { recordStatementFields } from './statement';
+import { maxRecordRows, recordStatementFields, splitStatementFields } from './statement';
 import { transferPurposes } from './transfers';
 
 export const recordAnswerFields = {
@@ -79,7 +80,7 @@ const decisionFields = {
 
 export const JointActionRecorded = defineEvent(
   'JointActionRecorded',
-  'Two officers stated that a joint action has happened. A later event of this type replaces the earlier one.',
+  'Two officers stated that a joint action has happened, or a member’s split was approved. A later event of this type replaces the earlier one.',
   {
     ...decisionFields,
     ...recordStatementFields,
@@ -89,6 +90,9 @@ export const JointActionRecorded = defineEvent(
     parts: Type.Array(partSchema),
     evidence: optional(evidenceAbout('recordId')),
     comparisonEvidence: optional(evidenceAbout('recordId')),
+    ...splitStatementFields,
+    receipt: optional(evidenceAbout('splitBy')),
+    isCorrectedByOfficers: optionalFlag('Set if this version of a split is not as its author typed it.'),
   },
 );
 
@@ -115,7 +119,13 @@ export const RecordedActionObjectedTo = defineEvent(
 export const RecordedActionConfirmed = defineEvent(
   'RecordedActionConfirmed',
   'A member confirmed its part in a record. This takes back its objection.',
-  answerFields,
+  {
+    ...answerFields,
+    linkedFirms: optional(
+      listSchema(enterpriseIdSchema, maxRecordRows),
+      'In a split: its firms that have a delegate in common with this member.',
+    ),
+  },
 );
 
 export type RecordedActionEvent = EventOf<typeof import('./events')>;

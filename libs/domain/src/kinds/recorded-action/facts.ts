@@ -3,9 +3,17 @@
 import { isEqual, uniq } from 'es-toolkit';
 import { addMoney, Decimal, quantityFromDecimal, type EnterpriseId, type NewFact } from '@jointly/kernel';
 import { noFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
-import { actionOf, findBaseline, isCounted, listChangedMembers, listDays, onEachChange } from './counted-parts';
+import {
+  actionOf,
+  findBaseline,
+  findCountedVersion,
+  isCounted,
+  listChangedMembers,
+  listDays,
+  onEachChange,
+} from './counted-parts';
 import type { RecordedActionEvent, RecordVersion } from './events';
-import { findCurrentVersion, findPart, type RecordedAction, type RecordedActionState } from './state';
+import { findPart, type RecordedAction, type RecordedActionState } from './state';
 
 export const recordFacts: FactTable<RecordedActionState, RecordedActionEvent> = {
   ...onEachChange(stateFacts),
@@ -15,8 +23,8 @@ export const recordFacts: FactTable<RecordedActionState, RecordedActionEvent> = 
 type Version = RecordVersion | undefined;
 
 function stateFacts(state: RecordedActionState, event: RecordedActionEvent, record: RecordedAction): NewFact[] {
-  const before = findCurrentVersion(state);
-  const after = record.current;
+  const before = findCountedVersion(state);
+  const after = findCountedVersion(record);
   const ofMembers = listChangedMembers(state, event).flatMap((enterprise): FactWithoutAction[] => [
     { fact: 'recorded', enterprise, times: listDays(after, enterprise) },
     ...changedSaving(before, after, enterprise),

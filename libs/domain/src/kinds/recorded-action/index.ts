@@ -19,6 +19,10 @@ export { foreseeRecordResults } from './results';
 export { calculateRecordShares, recordShareFields, type RecordShare } from './shares';
 export { keepOddCents } from './sharing';
 export { withApproval as withRecordApproval, type RecordedAction, type RecordedActionState } from './state';
+export { SplitExpense } from './split/command';
+export * from './split/counting';
+export * from './split/entry';
+export { findFreeSplitNumber, mostWaitingSplits } from './split/limits';
 export * from './statement';
 export { calculateRecordTotal } from './totals';
 export { listTransferChanges } from './transfers';
@@ -29,11 +33,12 @@ export {
   findWaitingRecord,
   foreseesThirdPerson,
 } from './waiting';
+import { SplitExpense } from './split/command';
 
 /** A joint action that two officers recorded after it had happened. It contains no promise. */
 export const recordedAction: Aggregate<RecordedActionState, RecordedActionEvent> = {
   category: 'recordedAction',
   initial: { status: 'ABSENT' },
   evolve: evolveRecordedAction,
-  commands: [RecordJointAction, WithdrawRecordedAction, ObjectToRecordedAction, ConfirmRecordedAction],
+  commands: [RecordJointAction, SplitExpense, WithdrawRecordedAction, ObjectToRecordedAction, ConfirmRecordedAction],
 };

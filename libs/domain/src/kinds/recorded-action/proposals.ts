@@ -10,6 +10,7 @@ import type { RecordedAction } from './state';
 import { recordStatementFields, type RecordStatement } from './statement';
 import { amountToShare, calculateRecordTotal } from './totals';
 import { calculateOwnShare } from './transfers';
+import { toSplitStatement, type SplitInput } from './split/entry';
 
 /** The currency of a statement that has passed the rules. */
 export const readRecordCurrency = ({ amount, rows }: RecordStatement): Currency =>
@@ -102,6 +103,27 @@ const changesOfRecord = {
     current ? { ...pick(current, statementFields), ...describeFigures(current, [input as RecordInput, current]) } : {},
 };
 
+/** The member's texts are sealed, so only the new ones are shown. */
+const changesOfSplit = {
+  effects(input: JsonObject, { current }: RecordedAction) {
+    const after = toSplitStatement(input as SplitInput);
+    const hasOtherPapers = current && current.receipt?.sha256 !== after.evidence?.sha256;
+    return {
+      ...describeFigures(after, [after, current]),
+      paid: undefined,
+      splitNumber: undefined,
+      ...(hasOtherPapers && { hasOtherPapers }),
+    };
+  },
+  before: (input: JsonObject, { current }: RecordedAction) =>
+    current
+      ? {
+          ...pick(current, ['clusterId', 'happenedAt', 'tax']),
+          ...describeFigures(current, [toSplitStatement(input as SplitInput), current]),
+        }
+      : {},
+};
+
 const changesOfWithdrawal = {
   effects: (_input: JsonObject, { current }: RecordedAction) => ({
     ...(current && pick(current, ['title', 'happenedAt', 'supplierId', 'partyName', 'partyMemberId', 'unit'])),
@@ -118,6 +140,10 @@ const changesOfWithdrawal = {
 
 export const recordProposals: ProposalsOf<RecordedActionEvent, RecordedAction> = {
   opened: {},
-  changesOfPapers: { RecordJointAction: changesOfRecord, WithdrawRecordedAction: changesOfWithdrawal },
+  changesOfPapers: {
+    RecordJointAction: changesOfRecord,
+    SplitExpense: changesOfSplit,
+    WithdrawRecordedAction: changesOfWithdrawal,
+  },
   approved: { RecordPartlyApproved: ({ changeId }) => ({ partly: changeId }) },
 };

@@ -33,7 +33,7 @@ import { toPart } from './answers';
 import { lookUpFirms, lookUpMembers, needsApprovals } from './approvals';
 import { billingRefusal, buildPostings, markErased } from './billing';
 import { ageRefusal, datesRefusal } from './dates';
-import type { RecordedActionEvent } from './events';
+import type { RecordedActionEvent, RecordVersion } from './events';
 import { estimateRefusal } from './estimates';
 import { recordFiguresRefusal } from './figures';
 import { listConcernedMembers } from './interests';
@@ -47,6 +47,7 @@ import { deriveRecordId, maxRecordRows, recordStatementFields, type RecordStatem
 import { calculateRecordTotal } from './totals';
 import { listTransferChanges } from './transfers';
 import { joinRefusal } from '../../parties/duplicates';
+import { describeSplit, findSplitAuthor } from './split/counting';
 
 const fields = {
   ...recordStatementFields,
@@ -79,6 +80,15 @@ const isNewOrCorrection: RecordPolicy = ({ data, actor }, state) => {
     ({ by, said }) => by === actor && isEqual(statementIn(said), statementIn(data)),
   );
   return isOnlyEntry && !state.current ? undefined : refusal('ALREADY_RECORDED');
+};
+
+/** In a split, only a member's own word binds it. */
+const respectsSplit: RecordPolicy = ({ data }, state) => {
+  if (state.status === 'ABSENT' || !state.split) return undefined;
+  if (!state.current) return noSuch('record', 'corrects');
+  return data.upholds?.length && findSplitAuthor(state.current, data)
+    ? inputRefusal('upholds', 'must be left out for a split. Correct or remove the member’s row')
+    : undefined;
 };
 
 /** The day of admission does not matter, since imported members count as admitted on the day of their import. */
@@ -139,22 +149,24 @@ function describeDecision(
   return { recordId, enteredBy, approvedBy: [...approvedBy], ...books, dueAt };
 }
 
-function recordedEvent(command: Command<RecordInput>, record: RecordedAction, known: Lookups): RecordedActionEvent {
+export function describeVersion(
+  command: Command<RecordInput>,
+  record: RecordedAction,
+  known: AssociationLookups,
+): RecordVersion {
   const { association, data, now } = command;
   const { currency, timeZone } = requireExisting(known.association.state);
   const firmsOf = lookUpFirms(association, { before: undefined, after: data, currency }, known);
   const proof = judgeRecordProof(data, record.approvedBy.map(firmsOf), { currency, timeZone }, record.current);
   const parts = calculateRecordShares(data, currency).map((share) => toPart(share, record, data, now));
   return {
-    type: 'JointActionRecorded',
-    data: {
-      ...omit(data, ['corrects', 'upholds']),
-      ...describeDecision(command, record, known, data),
-      version: record.versionCount + 1,
-      total: calculateRecordTotal(data, currency),
-      isHard: proof === 'PROVEN',
-      parts,
-    },
+    ...omit(data, ['corrects', 'upholds']),
+    ...describeDecision(command, record, known, data),
+    version: record.versionCount + 1,
+    total: calculateRecordTotal(data, currency),
+    isHard: proof === 'PROVEN',
+    parts,
+    ...describeSplit(record.current, data),
   };
 }
 
@@ -172,13 +184,14 @@ const proposeRecord = needsApprovals(
       clusterExists,
       supplierIsKnown,
       isNewOrCorrection,
+      respectsSplit,
       namesMembers,
       mayChargeTax,
       isValidStatement,
     ],
     decide(command, state, known) {
       const record = state.status === 'ABSENT' ? newRecord(deriveRecordId(command.data), command.data) : state;
-      return accept(recordedEvent(command, record, known));
+      return accept({ type: 'JointActionRecorded', data: describeVersion(command, record, known) });
     },
   }),
 );

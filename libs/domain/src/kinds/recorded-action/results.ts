@@ -11,7 +11,15 @@ import {
   type SaleProceeds,
 } from '@jointly/kernel';
 import type { ResultTable } from '../../framework/fact-table';
-import { actionOf, findBaseline, isCounted, listChangedMembers, listDays, onEachChange } from './counted-parts';
+import {
+  actionOf,
+  findBaseline,
+  findCountedVersion,
+  isCounted,
+  listChangedMembers,
+  listDays,
+  onEachChange,
+} from './counted-parts';
 import type { RecordedActionEvent, CountedVersion } from './events';
 import { findCurrentVersion, findPart, type RecordedAction, type RecordedActionState } from './state';
 
@@ -20,8 +28,9 @@ export const recordResults: ResultTable<RecordedActionState, RecordedActionEvent
 function stateResults(before: RecordedActionState, event: RecordedActionEvent, record: RecordedAction): ResultFact[] {
   const action = actionOf(record);
   const { happenedAt: at } = orThrow(record.current ?? findCurrentVersion(before), 'a version of the record');
+  const counted = findCountedVersion(record);
   const facts = listChangedMembers(before, event).flatMap((enterprise) =>
-    statePart(record.current, { action, enterprise }, at),
+    statePart(counted, { action, enterprise }, at),
   );
   const proceeds = describeProceeds(record.current);
   if (!isEqual(proceeds, describeProceeds(findCurrentVersion(before))))

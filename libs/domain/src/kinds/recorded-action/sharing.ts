@@ -30,6 +30,8 @@ function createSharer(statement: RecordStatement, members: readonly Member[], cu
 
 /** Tax follows what it is charged on. Members pay none in a sale. */
 function shareTax(statement: RecordStatement, share: Share, goodsOf: PartOf, costsOf: PartOf): PartOf {
+  const { rowTaxes } = statement;
+  if (rowTaxes) return ({ id }) => rowTaxes[statement.rows.findIndex((row) => row.enterpriseId === id)]?.minor ?? 0;
   const tax = statement.kind === 'SALE' ? 0 : (statement.tax?.minor ?? 0);
   if (!hasTaxRates(statement)) return share('tax', tax, (member) => goodsOf(member) + costsOf(member));
   const weigh = createTaxWeigher(statement);

@@ -8,6 +8,7 @@ import { isAboutChange, type HasChanges } from '../../framework/proposed-changes
 import type { RecordedActionEvent, RecordPart, RecordVersion } from './events';
 import type { RecordShare } from './shares';
 import type { RecordRow, RecordStatement } from './statement';
+import type { LinkedFirms } from './split/counting';
 
 export interface RecordedAction extends HasChanges {
   readonly status: 'ENTERED';
@@ -22,12 +23,18 @@ export interface RecordedAction extends HasChanges {
   readonly objectedRows?: readonly RecordRow[];
   /** Who has approved the waiting change so far. */
   readonly approvedBy: readonly PersonId[];
+  /** Set if the record began as a member's split. */
+  readonly split?: { readonly by: EnterpriseId; readonly requestCount: number };
+  readonly linkedFirms?: LinkedFirms;
 }
 
 export type RecordedActionState = Absent | RecordedAction;
 
 export const findCurrentVersion = (state: RecordedActionState): RecordVersion | undefined =>
   state.status === 'ABSENT' ? undefined : state.current;
+
+export const isWaitingForFirstApproval = ({ versionCount, changes = {} }: RecordedAction): boolean =>
+  versionCount === 0 && Object.keys(changes).length > 0;
 
 export const findPart = (
   version: Pick<RecordVersion, 'parts'> | undefined,
@@ -73,7 +80,10 @@ const evolveRecordEvents = evolveByType<RecordedActionState, RecordedActionEvent
   RecordedActionWithdrawn: (record) => withoutVersion(record),
   RecordPartlyApproved: (record, { metadata }) => withApproval(record, metadata.actor),
   RecordedActionObjectedTo: (record, { data }) => withAnswer(record, data.enterpriseId, 'OBJECTED'),
-  RecordedActionConfirmed: (record, { data }) => withAnswer(record, data.enterpriseId, 'CONFIRMED'),
+  RecordedActionConfirmed: (record, { data: { enterpriseId, linkedFirms } }) => ({
+    ...withAnswer(record, enterpriseId, 'CONFIRMED'),
+    ...(linkedFirms && { linkedFirms: { ...record.linkedFirms, [enterpriseId]: linkedFirms } }),
+  }),
 });
 
 export const newRecord = (recordId: string, { clusterId }: RecordStatement): RecordedAction => ({
@@ -89,10 +99,16 @@ export const newRecord = (recordId: string, { clusterId }: RecordStatement): Rec
 const recordOfProposal = ({ stream, data }: RecordedEvent) =>
   newRecord(parseStreamId(stream).id, data['said'] as RecordStatement);
 
+function countSplitRequest({ split }: RecordedAction, { data }: RecordedEvent) {
+  if (data['command'] !== 'SplitExpense') return undefined;
+  const { enterpriseId: by } = data['said'] as { readonly enterpriseId: EnterpriseId };
+  return { split: { by, requestCount: (split?.requestCount ?? 0) + 1 } };
+}
+
 export function evolveRecordedAction(state: RecordedActionState, event: RecordedEvent<RecordedActionEvent>) {
   const record = evolveRecordEvents(state.status === 'ABSENT' ? recordOfProposal(event) : state, event);
   if (!isAboutChange(event)) return record;
   // A rejected record may be entered again for another cluster.
   const { clusterId } = record.versionCount === 0 ? recordOfProposal(event) : record;
-  return { ...record, clusterId, approvedBy: [] };
+  return { ...record, clusterId, approvedBy: [], ...countSplitRequest(record, event) };
 }

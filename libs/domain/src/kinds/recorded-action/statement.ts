@@ -115,7 +115,16 @@ export const recordStatementFields = {
     'One row for each member that took part. A member can have one for each rate of tax or, for a machine, for each day.',
   ),
 };
-export type RecordStatement = FieldValues<typeof recordStatementFields>;
+
+/** What only a member's split states. */
+export const splitStatementFields = {
+  splitBy: optional(
+    enterpriseIdSchema,
+    'The member that entered it as a split. Null for the officers’ records, and once it is billed.',
+  ),
+  rowTaxes: optional(listSchema(amountSchema, maxRecordRows), 'The tax in each row’s share, in the order of the rows.'),
+};
+export type RecordStatement = FieldValues<typeof recordStatementFields & typeof splitStatementFields>;
 
 /** A new record has no `before`, and a withdrawal has no `after`. */
 export interface RecordChange {

@@ -1,7 +1,8 @@
 // Says which approvals a record, its correction or its withdrawal still needs. Usually one other officer is enough.
 // - A billed record above the limit for direct awards needs as many approvals as an award.
 // - If the officers have a stake of their own, somebody without a stake must approve too, except for an estimate.
-import type { EnterpriseId, PersonId } from '@jointly/kernel';
+// - A member's split needs one officer, or two for a shop price. An officer who is its author counts as one.
+import type { EnterpriseId, Instant, PersonId } from '@jointly/kernel';
 import type { ActiveAssociation } from '../../party-states/association/state';
 import { everMandated, type EnterpriseState } from '../../party-states/enterprise/state';
 import { changesOnlyEstimate } from './estimates';
@@ -9,6 +10,8 @@ import { isSingledOut, listConcernedMembers } from './interests';
 import type { RecordedActionState } from './state';
 import type { RecordChange, RecordStatement } from './statement';
 import { calculateRecordTotal } from './totals';
+import { readProposedStatement } from './split/entry';
+import { isClusterAgent, roleRefusal } from '../../authority';
 
 /** Lists the members in a change for which a person ever acted. */
 export type FirmsOf = (person: PersonId) => EnterpriseId[];
@@ -24,14 +27,35 @@ export function countApprovalsNeeded({ after, currency }: RecordChange, { rules 
   return isLikeAward ? rules.awardApprovals : 1;
 }
 
+export const keepsBooksOf = (
+  { clusterId }: Pick<RecordStatement, 'clusterId'>,
+  actor: PersonId,
+  now: Instant,
+  association: ActiveAssociation,
+): boolean =>
+  !roleRefusal(association, { actor, now }, ['COORDINATOR', 'TREASURER'], undefined, [clusterId]) &&
+  !isClusterAgent(association, { actor, now });
+
+function countSplitApprovals(
+  split: RecordStatement,
+  { by, at }: { by: PersonId; at: Instant },
+  association: ActiveAssociation,
+) {
+  const hasShopPrice = split.rows.some(({ alone }) => alone);
+  return hasShopPrice && !keepsBooksOf(split, by, at, association) ? 2 : 1;
+}
+
 /** Describes the change that waits in a record. Undefined if none waits. */
 export function findWaitingRecord(state: RecordedActionState, association: ActiveAssociation) {
   if (state.status === 'ABSENT') return undefined;
   const [proposal] = Object.values(state.changes ?? {});
   if (!proposal) return undefined;
-  const after = 'rows' in proposal.said ? (proposal.said as RecordStatement) : undefined;
+  const after = 'rows' in proposal.said ? readProposedStatement(proposal.said) : undefined;
   const change: RecordChange = { before: state.current, after, currency: association.currency };
-  return { change, proposal, approvedBy: state.approvedBy, approvalsNeeded: countApprovalsNeeded(change, association) };
+  const approvalsNeeded = after?.splitBy
+    ? countSplitApprovals(after, proposal, association)
+    : countApprovalsNeeded(change, association);
+  return { change, proposal, approvedBy: state.approvedBy, approvalsNeeded };
 }
 export type WaitingRecord = NonNullable<ReturnType<typeof findWaitingRecord>>;
 
@@ -46,7 +70,7 @@ export function hasStake(person: PersonId, { change, proposal, approvedBy }: Dec
 /** An ordinary row is no obstacle for a third person, since all members may have taken part. */
 function lacksImpartialApproval(waiting: Decision, firmsOf: FirmsOf): boolean {
   const { change, proposal, approvedBy } = waiting;
-  if (changesOnlyEstimate(change)) return false;
+  if (change.after?.splitBy || changesOnlyEstimate(change)) return false;
   if (approvedBy.length === 0 || approvedBy.some((approver) => firmsOf(approver).length === 0)) return false;
   if (approvedBy.length > 1) return approvedBy.every((approver) => hasStake(approver, waiting, firmsOf));
   const doBothSell = change.after?.kind === 'SALE' && firmsOf(proposal.by).length > 0;

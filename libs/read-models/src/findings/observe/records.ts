@@ -37,7 +37,7 @@ export function observeRecord(event: Recorded<RecordedActionEvent>, tables: Tabl
 }
 
 function describeRecord(version: RecordVersion, tables: Tables) {
-  const { recordId: id, title, happenedAt, total: value, evidence, comparisonEvidence } = version;
+  const { recordId: id, title, happenedAt, total: value, evidence = version.receipt, comparisonEvidence } = version;
   const papers = compact([
     evidence && ({ as: 'BILL', sha256: evidence.sha256 } as const),
     comparisonEvidence && ({ as: 'BASELINE', sha256: comparisonEvidence.sha256 } as const),

@@ -1,0 +1,80 @@
+// Completes what a member typed, and sends it as a split. A split that is sent twice is entered once.
+import { isEqual, omit, pick } from 'es-toolkit';
+import { findFreeSplitNumber, mostWaitingSplits, SplitExpense, type SplitInput } from '@jointly/domain';
+import type { Outcome } from '@jointly/event-store';
+import type { ReadModels } from '@jointly/installation';
+import { indexBy, instantSchema, optional } from '@jointly/kernel';
+import { directory, recordedActions, type RecordedActionDocument } from '@jointly/read-models';
+import { CommandRefused, unknownId, type MutationContext } from '../../../core/commands/handler';
+import { idOfStream, mutation } from '../../../core/commands/mutation';
+import { defineQuery } from '../../../core/queries/query';
+import { loadEnterprise } from '../../../core/queries/states';
+import { returns } from '../record.mutations';
+import { daysAround, loadTimeZone } from '../repeats/days';
+
+type SentSplit = Omit<SplitInput, 'clusterId' | 'happenedAt'> & Partial<Pick<SplitInput, 'happenedAt'>>;
+
+/** A split with the same title, shop, day and amount is the same expense. */
+function compare(split: SplitInput, { splitEntry: entry, phase }: RecordedActionDocument, models: ReadModels) {
+  if (!entry || phase === 'REJECTED' || phase === 'WITHDRAWN') return 'OTHER';
+  const hasSame = (...fields: ('happenedAt' | 'paid' | 'rows' | 'tax' | 'shopPrice')[]) =>
+    isEqual(pick(entry, fields), pick(split, fields));
+  const hasSameText = (field: 'title' | 'partyName' | 'payTo') =>
+    models.name(entry[field] ?? null) === (split[field] ?? null);
+  if (!hasSame('happenedAt', 'paid') || !hasSameText('title') || !hasSameText('partyName')) return 'OTHER';
+  const hasSameReceipt = entry.evidence?.sha256 === split.evidence?.sha256;
+  return hasSame('rows', 'tax', 'shopPrice') && hasSameText('payTo') && hasSameReceipt ? 'REPEAT' : 'SAME_EXPENSE';
+}
+
+function withNumber(split: SplitInput, ownSplits: readonly RecordedActionDocument[], models: ReadModels): SplitInput {
+  const twin = ownSplits.find((record) => compare(split, record, models) !== 'OTHER');
+  if (twin?.split) {
+    const isRepeat = compare(split, twin, models) === 'REPEAT';
+    return { ...split, splitNumber: twin.split.number, ...(isRepeat && { isRepeat }) };
+  }
+  const splitsById = indexBy(ownSplits, 'id');
+  const isWaiting = (id: string) => (splitsById.has(id) ? splitsById.get(id)?.phase === 'WAITING' : undefined);
+  return { ...split, splitNumber: findFreeSplitNumber(split.enterpriseId, isWaiting) };
+}
+
+const completedSplit = defineQuery({
+  waitsFor: [directory, recordedActions],
+  latest: true,
+  async answer(_viewer, sent: SentSplit, models): Promise<SplitInput> {
+    const payer = await loadEnterprise(sent.enterpriseId, models);
+    if (payer.status === 'ABSENT') throw unknownId('enterprise', 'enterpriseId');
+    const ownSplits = await models.recordedActions.splitsBy(sent.enterpriseId);
+    const corrected = ownSplits.find(({ id }) => id === sent.corrects);
+    const { from: happenedAt } = daysAround(
+      sent.happenedAt ?? corrected?.happenedAt ?? models.clock.now(),
+      await loadTimeZone(models),
+    );
+    const split = { ...sent, happenedAt, clusterId: corrected?.clusterId ?? payer.clusterId };
+    // A rejected split is sent again as a new one, since it counts among those that wait.
+    const isNew = !sent.corrects || corrected?.phase === 'REJECTED';
+    return isNew ? withNumber(omit(split, ['corrects']), ownSplits, models) : split;
+  },
+});
+
+/** Tries again if a concurrent request took the number. */
+async function sendSplit(work: MutationContext, sent: SentSplit, retries = mostWaitingSplits): Promise<Outcome> {
+  try {
+    return await work.send(SplitExpense, await work.ask(completedSplit, sent));
+  } catch (error) {
+    const isTaken = error instanceof CommandRefused && error.outcome.refusal?.code === 'ALREADY_RECORDED';
+    if (!isTaken || retries === 0) throw error;
+    return sendSplit(work, sent, retries - 1);
+  }
+}
+
+export const splitMutation = mutation(SplitExpense, {
+  returns,
+  creates: ['recordId', idOfStream],
+  add: {
+    happenedAt: optional(
+      instantSchema,
+      'The day of the purchase, within the last 90 days. Absent for today, or for the day of the corrected split.',
+    ),
+  },
+  handle: (work, data) => sendSplit(work, data as SentSplit),
+});

@@ -1,0 +1,46 @@
+// What members see of a split. Its author sees what it typed. The others see their own row, the payer and where to pay.
+import { omit, pick } from 'es-toolkit';
+import type { EnterpriseId } from '@jointly/kernel';
+import type { RecordedActionDocument as Document, RecordVersionDocument as Version } from '@jointly/read-models';
+
+type Own = readonly EnterpriseId[];
+
+const isAuthor = ({ split }: Document, own: Own): boolean => split !== undefined && own.includes(split.by);
+
+const isNamedIn = ({ parts, paidBy = [] }: Version, own: Own): boolean =>
+  [...parts, ...paidBy].some(({ enterpriseId }) => own.includes(enterpriseId));
+
+/** The others learn of a split only after its approval, and only if it names them. */
+export const concernsMember = (record: Document, own: Own): boolean =>
+  isAuthor(record, own) ||
+  (record.approvedAt !== null && [record, ...record.earlierVersions].some((version) => isNamedIn(version, own)));
+
+/** The receipt counts as a list of several members, which its author may open. */
+const withOwnReceipt = <Cited extends Pick<Version, 'evidence'>>(cited: Cited): Cited =>
+  cited.evidence ? { ...cited, evidence: { ...cited.evidence, seesLists: true } } : cited;
+
+const pickTypedFigures = (version: Version, own: Own) => ({
+  ...withOwnReceipt(pick(version, ['amount', 'tax', 'total', 'saved', 'rows', 'paidBy', 'evidence'])),
+  parts: version.parts.map((part) => (own.includes(part.enterpriseId) ? part : omit(part, ['objection']))),
+});
+
+/** @param visible is what any member with these enterprises may see of `record` */
+export function showSplit(record: Document, visible: Document, own: Own): Document {
+  const isOwnSplit = isAuthor(record, own);
+  const show = <Shown extends Version>(version: Version, shown: Shown): Shown => {
+    if (isOwnSplit) return version.isAsTyped ? { ...shown, ...pickTypedFigures(version, own) } : shown;
+    return isNamedIn(version, own) ? shown : (omit(shown, ['payTo']) as Shown);
+  };
+  const earlierVersions = visible.earlierVersions.map((shown, index) =>
+    show(record.earlierVersions[index] ?? shown, shown),
+  );
+  const split = { ...show(record, visible), earlierVersions };
+  if (!isOwnSplit) return split;
+  const { correction, splitEntry } = record;
+  return {
+    ...split,
+    ...(splitEntry && { splitEntry: withOwnReceipt(splitEntry) }),
+    ...(correction?.isAsTyped && { correction: withOwnReceipt(correction) }),
+    ...(record.split?.isLastToAsk && pick(record, ['rejectionReason'])),
+  };
+}

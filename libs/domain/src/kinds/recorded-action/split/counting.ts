@@ -1,0 +1,65 @@
+// A split is one member's word. It counts only for those who confirm it, and only while two independent firms agree.
+import type { EnterpriseId, PersonId } from '@jointly/kernel';
+import { everMandated, type EnterpriseState } from '../../../party-states/enterprise/state';
+
+/** For each member that confirmed: the firms of the split with which it had a common delegate at that time. */
+export type LinkedFirms = Readonly<Record<string, readonly EnterpriseId[]>>;
+
+interface Answered {
+  readonly enterpriseId: EnterpriseId;
+  readonly answer: string;
+}
+interface Version<Part> {
+  readonly splitBy?: EnterpriseId;
+  readonly parts: readonly Part[];
+}
+
+/** Lists the parts of a record that count in results. */
+export function listCountedParts<Part extends Answered>(
+  { splitBy, parts }: Version<Part>,
+  links: LinkedFirms = {},
+): Part[] {
+  if (!splitBy) return parts.filter(({ answer }) => answer !== 'OBJECTED');
+  const confirmedParts = parts.filter(({ answer }) => answer === 'CONFIRMED');
+  const hasAuthorRow = parts.some(({ enterpriseId }) => enterpriseId === splitBy);
+  const firms = [...confirmedParts.map(({ enterpriseId }) => enterpriseId), ...(hasAuthorRow ? [] : [splitBy])];
+  const areIndependent = (one: EnterpriseId, other: EnterpriseId) =>
+    one !== other && !links[one]?.includes(other) && !links[other]?.includes(one);
+  return firms.some((one) => firms.some((other) => areIndependent(one, other))) ? confirmedParts : [];
+}
+
+export const listSplitFirms = ({ splitBy, parts }: Version<Answered>): EnterpriseId[] =>
+  splitBy ? [...new Set([splitBy, ...parts.map(({ enterpriseId }) => enterpriseId)])] : [];
+
+/**
+ * Lists the other firms for which one of this member's delegates ever acted. A network's elected leader acts for all
+ * its firms, and links them only by confirming in person.
+ */
+export function listLinkedFirms(
+  member: EnterpriseId,
+  confirmer: PersonId,
+  firms: readonly EnterpriseId[],
+  stateOf: (id: EnterpriseId) => EnterpriseState,
+): EnterpriseId[] {
+  const listDelegates = (id: EnterpriseId) => {
+    const firm = stateOf(id);
+    const mandates = firm.status === 'ABSENT' ? [] : [...firm.mandates.values()];
+    return mandates.filter(({ isElected, awaits }) => !isElected && !awaits).map(({ personId }) => personId);
+  };
+  const delegates = listDelegates(member);
+  const isLinked = (id: EnterpriseId) =>
+    everMandated(stateOf(id), confirmer) || listDelegates(id).some((person) => delegates.includes(person));
+  return firms.filter((id) => id !== member && isLinked(id));
+}
+
+/** A split stays one when officers correct it, unless they bill it. */
+export const findSplitAuthor = (
+  before: { readonly splitBy?: EnterpriseId } | undefined,
+  after: { readonly splitBy?: EnterpriseId; readonly settlement: string },
+): EnterpriseId | undefined => after.splitBy ?? (after.settlement === 'OUTSIDE' ? before?.splitBy : undefined);
+
+/** The fields that mark a new version as a split. */
+export function describeSplit(...[before, after]: Parameters<typeof findSplitAuthor>) {
+  const splitBy = findSplitAuthor(before, after);
+  return splitBy ? { splitBy, ...(!after.splitBy && { isCorrectedByOfficers: true as const }) } : {};
+}

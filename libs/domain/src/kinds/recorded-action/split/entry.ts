@@ -1,0 +1,125 @@
+// What a member types to split an expense, and the record that follows from it. A member types amounts with tax.
+import { pick } from 'es-toolkit';
+import {
+  allocate,
+  Decimal,
+  described,
+  ifSet,
+  money,
+  named,
+  optional,
+  partId,
+  quantityValueSchema,
+  type EnterpriseId,
+  type JsonObject,
+} from '@jointly/kernel';
+import {
+  amountSchema,
+  enterpriseIdSchema,
+  idSchema,
+  instantSchema,
+  integerBetween,
+  memberIdSchema,
+  nameSchema,
+  nonEmptyListSchema,
+  objectSchema,
+  optionalFlag,
+  personalText,
+  textSchema,
+  type FieldValues,
+} from '../../../framework/schemas';
+import { evidenceSchema, type Evidence } from '../../../parts/evidence';
+import type { RecordRow, RecordStatement } from '../statement';
+import { sumOwnAmounts } from '../totals';
+
+const maxSplitRows = 30;
+
+/** Stands for the member's own title wherever a text can't be erased, as in the signed statement. */
+export const splitTitle = 'Shared expense';
+
+const rowSchema = named(
+  'SplitRow',
+  'A member that shares an expense.',
+  objectSchema({
+    enterpriseId: memberIdSchema,
+    quantity: optional(quantityValueSchema, 'How many shares or pieces it took. Absent for 1.'),
+    amount: optional(amountSchema, 'Its own part, with tax. Rows without one share the rest by quantity.'),
+  }),
+);
+
+export const splitFields = {
+  enterpriseId: described(enterpriseIdSchema, 'The member that paid. The sender needs its mandate to commit.'),
+  title: described(personalText(nameSchema), 'What was bought.'),
+  paid: described(amountSchema, 'What the member paid, with tax. The rule `costLimit` is the maximum.'),
+  rows: described(
+    nonEmptyListSchema(rowSchema, maxSplitRows),
+    `Who shares it, ${maxSplitRows} members at most. The payer has a row if it bears a share too.`,
+  ),
+  partyName: optional(personalText(nameSchema), 'The shop.'),
+  happenedAt: described(instantSchema, 'The day of the purchase.'),
+  evidence: optional(evidenceSchema, 'The receipt. The other members can’t open it.'),
+  payTo: optional(personalText(textSchema(200)), 'Where the others repay the payer, such as an account number.'),
+  tax: optional(amountSchema, 'The tax that is included in `paid`.'),
+  shopPrice: optional(
+    amountSchema,
+    'What all of it would have cost if each had bought alone, with tax. It gives an estimated saving, and takes two officers.',
+  ),
+  corrects: optional(idSchema, 'The member’s own split that this one replaces wholly.'),
+  clusterId: idSchema,
+  /** See `findFreeSplitNumber`. A correction has none. */
+  splitNumber: optional(integerBetween(0, 1_000_000)),
+  isRepeat: optionalFlag(),
+};
+export type SplitInput = FieldValues<typeof splitFields>;
+
+export const deriveSplitId = (author: EnterpriseId, splitNumber = 0): string =>
+  partId('recorded_purchase', author, String(splitNumber));
+
+/** Divides an amount among the rows, in minor units. */
+function divide({ rows, paid, enterpriseId }: SplitInput, minor: number, weights: readonly (string | number)[]) {
+  if (minor === 0) return rows.map(() => 0);
+  const shares = rows.map((row, index) => ({ id: row.enterpriseId, weight: new Decimal(weights[index] ?? 0) }));
+  const parts = allocate(money(minor, paid.currency), shares, { action: enterpriseId, line: 'split' });
+  return rows.map((row) => parts.get(row.enterpriseId)?.minor ?? 0);
+}
+
+/** The tax is taken out of each share, so that 120.00 among three is 40.00 each, whatever the tax. */
+function toRows(split: SplitInput): Pick<RecordStatement, 'rows' | 'rowTaxes'> {
+  const { paid, tax, shopPrice } = split;
+  const quantities = split.rows.map(({ amount, quantity = '1' }) => (amount ? 0 : quantity));
+  const rests = divide(split, paid.minor - sumOwnAmounts(split.rows), quantities);
+  const shares = split.rows.map(({ amount }, index) => amount?.minor ?? rests[index] ?? 0);
+  const taxes = divide(split, tax?.minor ?? 0, shares);
+  const netShopPrice = Decimal.mul(shopPrice?.minor ?? 0, paid.minor - (tax?.minor ?? 0)).div(paid.minor);
+  const amountsAlone = divide(split, netShopPrice.round().toNumber(), shares);
+  const toMoney = (minor = 0) => money(minor, paid.currency);
+  const rows = split.rows.map(({ enterpriseId, quantity = '1', amount }, index): RecordRow => ({
+    enterpriseId,
+    quantity,
+    ...((amount ?? tax) && { amount: toMoney((shares[index] ?? 0) - (taxes[index] ?? 0)) }),
+    ...(shopPrice && { alone: toMoney(amountsAlone[index]) }),
+  }));
+  return { rows, ...(tax && { rowTaxes: taxes.map((minor) => toMoney(minor)) }) };
+}
+
+type ProposedStatement = RecordStatement & { readonly evidence?: Evidence };
+
+/** The statement has none of the member's texts. They stay sealed in the proposal. */
+export function toSplitStatement(split: SplitInput): ProposedStatement {
+  const { enterpriseId, paid, tax, evidence } = split;
+  return {
+    ...pick(split, ['clusterId', 'happenedAt']),
+    title: splitTitle,
+    kind: 'PURCHASE',
+    settlement: 'OUTSIDE',
+    amount: money(paid.minor - (tax?.minor ?? 0), paid.currency),
+    ...ifSet({ tax, evidence }),
+    ...toRows(split),
+    paidBy: [{ enterpriseId, amount: paid }],
+    splitBy: enterpriseId,
+  };
+}
+
+/** Reads the input of a command that proposes a version of a record, be it an officer's or a member's. */
+export const readProposedStatement = (input: JsonObject): ProposedStatement =>
+  'paid' in input ? toSplitStatement(input as SplitInput) : (input as RecordStatement);

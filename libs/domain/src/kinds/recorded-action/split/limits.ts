@@ -1,0 +1,52 @@
+// Limits how much a member can ask of the officers. These rules apply when a split is sent, not when it is approved.
+//
+// A firm's splits are numbered, and number n can be used only once number n - 3 is decided. Each number is a stream that
+// starts once, and never waits for a first approval again. So even concurrent requests can't make four splits wait.
+import { lookUpFurther, type EnterpriseId, type Policy } from '@jointly/kernel';
+import { getRules, type MemberLookups } from '../../../authority';
+import { recordedActionStream } from '../../../framework/streams';
+import { refusal } from '../refusals';
+import { isWaitingForFirstApproval, type RecordedActionState } from '../state';
+import { deriveSplitId, type SplitInput } from './entry';
+
+export type SplitPolicy = Policy<SplitInput, RecordedActionState, MemberLookups>;
+
+export const mostWaitingSplits = 3;
+
+/** A waiting correction holds up those of the officers, so a member can't send them without end. */
+const mostCorrections = 5;
+
+/**
+ * Finds the number for a firm's next split. If three wait, the command will refuse that number.
+ * @param isWaiting returns undefined for a split that does not exist
+ */
+export function findFreeSplitNumber(author: EnterpriseId, isWaiting: (id: string) => boolean | undefined): number {
+  const waits = (splitNumber: number) => isWaiting(deriveSplitId(author, splitNumber));
+  for (let splitNumber = 0; ; splitNumber++) {
+    let next = splitNumber;
+    while (waits(next) !== undefined) next += mostWaitingSplits;
+    if (!waits(next - mostWaitingSplits) || splitNumber === mostWaitingSplits - 1) return next;
+  }
+}
+
+const hasFreeNumber: SplitPolicy = ({ association, data: { enterpriseId, splitNumber = 0 } }, _state, known) => {
+  if (splitNumber < mostWaitingSplits) return undefined;
+  const stream = recordedActionStream(association, deriveSplitId(enterpriseId, splitNumber - mostWaitingSplits));
+  const earlier = lookUpFurther<RecordedActionState>(known, { stream })['stream']?.state;
+  const isDecided = earlier?.status === 'ENTERED' && !isWaitingForFirstApproval(earlier);
+  return isDecided ? undefined : refusal('TOO_MANY_SPLITS', { most: mostWaitingSplits });
+};
+
+export const isWithinLimits: SplitPolicy = (command, state, known) => {
+  const { corrects, isRepeat } = command.data;
+  if (state.status === 'ABSENT') return hasFreeNumber(command, state, known);
+  if (!corrects) return isRepeat ? undefined : refusal('ALREADY_RECORDED');
+  return (state.split?.requestCount ?? 0) > mostCorrections ? refusal('SPLIT_IS_FINAL') : undefined;
+};
+
+export const mayStartSplit: SplitPolicy = (_command, state, { association }) =>
+  state.status !== 'ABSENT' || getRules(association).membersMayStart
+    ? undefined
+    : refusal('NOT_PERMITTED', {
+        who: 'an officer, until a coordinator lets members start joint actions in the settings',
+      });

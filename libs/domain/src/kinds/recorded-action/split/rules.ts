@@ -1,0 +1,105 @@
+// The rules that a split must pass when it is sent, and again when it is approved.
+import { inputRefusal, money, type Currency, type Refusal } from '@jointly/kernel';
+import { getRules, isClusterAgent, listOfficers } from '../../../authority';
+import { requireExisting } from '../../../framework/existing';
+import { findFirstRefusal } from '../../../framework/first-refusal';
+import { noSuch } from '../../../framework/refusals';
+import { moneyRefusal } from '../../../joint-action/amounts';
+import { calendarLater, startOfDay } from '../../../parts/time-zone';
+import { joinRefusal } from '../../../parties/duplicates';
+import { everMandated, isMember, mandateFor } from '../../../party-states/enterprise/state';
+import { lookUpMembers } from '../approvals';
+import { datesRefusal } from '../dates';
+import { recordFiguresRefusal } from '../figures';
+import { refusal } from '../refusals';
+import { findCurrentVersion, findPart, isWaitingForFirstApproval } from '../state';
+import { sumOwnAmounts } from '../totals';
+import { keepsBooksOf } from '../waiting';
+import { toSplitStatement, type SplitInput } from './entry';
+import type { SplitPolicy } from './limits';
+
+const oldestDays = 90;
+
+/** No officer can enter a split from a paper. Officers have `RecordJointAction`. */
+export const isPayersDelegate: SplitPolicy = (command, _state, { association, enterprise: { state: payer } }) => {
+  const hasMandate = payer.status === 'REGISTERED' && mandateFor(payer, command.actor, 'COMMIT', command.now);
+  if (!hasMandate) return refusal('NO_MANDATE', { scope: 'commit' });
+  if (isClusterAgent(association.state, command)) return refusal('CDA_IS_IMPARTIAL');
+  return isMember(payer) ? undefined : refusal('NOT_A_MEMBER');
+};
+
+/** Anybody else's record gets the same answer as one that does not exist. */
+const correctsOwnSplit: SplitPolicy = ({ data, actor }, state) => {
+  if (!data.corrects) return undefined;
+  if (state.status === 'ABSENT' || state.split?.by !== data.enterpriseId) return noSuch('record', 'corrects');
+  const { current, changes = {} } = state;
+  const isAsTyped = current ? current.splitBy && !current.isCorrectedByOfficers : isWaitingForFirstApproval(state);
+  if (!isAsTyped) return refusal('SPLIT_IS_FINAL');
+  const isOwnChange = Object.values(changes).every(({ command, by }) => command === 'SplitExpense' && by === actor);
+  return isOwnChange ? undefined : refusal('CORRECTION_WAITS');
+};
+
+const namesMembers: SplitPolicy = ({ association, data }, state, known) => {
+  const ids = data.rows.map(({ enterpriseId }) => enterpriseId);
+  if (ids.every((id) => id === data.enterpriseId)) return inputRefusal('rows', 'must name at least one other member');
+  const members = lookUpMembers(association, ids, known);
+  return findFirstRefusal(ids, (id, index) => {
+    const field = `rows.${index}.enterpriseId`;
+    const member = members[id]?.state;
+    if (!member || member.status === 'ABSENT') return noSuch('enterprise', field);
+    if (ids.indexOf(id) < index) return refusal('MEMBER_IN_TWO_ROWS', { field });
+    if (member.join?.isConfirmed) return joinRefusal('ENTRY_IS_DUPLICATE', { field });
+    return isMember(member) || findPart(findCurrentVersion(state), id) ? undefined : refusal('NOT_A_MEMBER', { field });
+  });
+};
+
+function amountsRefusal({ paid, tax, shopPrice, rows }: SplitInput, currency: Currency): Refusal | undefined {
+  const positiveRefusal = (amount: SplitInput['tax'], field: string) =>
+    amount?.minor === 0 ? inputRefusal(field, 'must be above zero') : moneyRefusal({ currency }, amount, field);
+  const rowRefusal = findFirstRefusal(rows, ({ amount, quantity }, index) =>
+    Number(quantity) === 0
+      ? refusal('QUANTITY_NOT_POSITIVE', { field: `rows.${index}.quantity` })
+      : positiveRefusal(amount, `rows.${index}.amount`),
+  );
+  const found =
+    positiveRefusal(paid, 'paid') ??
+    positiveRefusal(shopPrice, 'shopPrice') ??
+    moneyRefusal({ currency }, tax, 'tax') ??
+    rowRefusal;
+  if (found) return found;
+  if (tax && tax.minor >= paid.minor) return inputRefusal('tax', 'must be less than what was paid');
+  const sum = sumOwnAmounts(rows);
+  const addsUp = rows.every(({ amount }) => amount) ? sum === paid.minor : sum < paid.minor;
+  return addsUp ? undefined : refusal('SHARES_DO_NOT_FIT', { sum: money(sum, currency) });
+}
+
+const hasValidFigures: SplitPolicy = ({ data, actor, now }, _state, { association, enterprise }) => {
+  const { currency } = requireExisting(association.state);
+  const { costLimit: limit } = getRules(association);
+  const most = mandateFor(requireExisting(enterprise.state), actor, 'COMMIT', now)?.most;
+  if (data.paid.minor > limit.minor) return refusal('TOO_LARGE_TO_SPLIT', { limit });
+  if (most && data.paid.minor > most.minor) return refusal('ABOVE_MANDATE', { most });
+  return amountsRefusal(data, currency) ?? recordFiguresRefusal(toSplitStatement(data), currency);
+};
+
+const isRecent: SplitPolicy = ({ data, now }, state, { association }) => {
+  const { timeZone } = requireExisting(association.state);
+  const firstDay = startOfDay(calendarLater(now, { days: -oldestDays }, timeZone), timeZone);
+  const isTooOld = data.happenedAt < firstDay && data.happenedAt !== findCurrentVersion(state)?.happenedAt;
+  return isTooOld
+    ? inputRefusal('happenedAt', 'must be within the last 90 days. An officer can record older expenses')
+    : datesRefusal(data, now, timeZone);
+};
+
+/** No delegate stands in for an officer here, since a saving enters the signed statement. */
+export const hasOfficersForShopPrice: SplitPolicy = ({ data, actor, now }, _state, known) => {
+  if (!data.shopPrice) return undefined;
+  const officers = listOfficers(known, now)
+    .filter((officer) => keepsBooksOf(data, officer, now, requireExisting(known.association.state)))
+    .filter((officer) => officer === actor || !everMandated(known.enterprise.state, officer));
+  return officers.length >= 2
+    ? undefined
+    : inputRefusal('shopPrice', 'must be left out, since two officers from other enterprises would have to approve it');
+};
+
+export const splitRules = [correctsOwnSplit, namesMembers, hasValidFigures, isRecent, hasOfficersForShopPrice];
