@@ -12,6 +12,7 @@ import {
   listConcernedMembers,
   listDebtChanges,
   listTransferChanges,
+  payersRefusal,
   recordStatementFields,
   toRecordPart,
   withRecordApproval,
@@ -65,8 +66,8 @@ function pairWithApproved({ data, metadata, recordedAt }: RecordedEvent, approva
       [proposal.by, approvedBy, actor],
     ],
     postings: [
-      stated.postings.map(({ party, amount }) => [party, amount.minor]),
-      listDebtChanges(change).map(({ party, minor }) => [party, minor]),
+      stated.postings.map(({ party, amount, isOutlay = false }) => [party, amount.minor, isOutlay]),
+      listDebtChanges(change).map(({ party, minor, isOutlay = false }) => [party, minor, isOutlay]),
     ],
     'fees or taxes': [
       (stated.transfers ?? []).map((transfer) => omit(transfer, ['itemId'])),
@@ -79,6 +80,7 @@ function pairWithApproved({ data, metadata, recordedAt }: RecordedEvent, approva
   return {
     ...ofDecision,
     'members’ parts': [stated.parts, parts].map((list) => list.map((part) => omit(part, ['objectionEndsAt']))),
+    'payers’ amounts': [payersRefusal(stated, currency) === undefined, true],
     totals: [stated.total, calculateRecordTotal(after, currency)],
     proofs: [stated.isHard, stated.isHard && proof === 'PROVEN'],
   };

@@ -130,3 +130,10 @@ export const isJointAction = ({ kind }: { readonly kind: string }): boolean =>
 /** Whether an item comes from a joint action that was recorded afterwards. The member has not promised to pay it. */
 export const isOfRecord = ({ action }: { readonly action?: { readonly kind: string } }): boolean =>
   action?.kind === 'recordedAction';
+
+/** This value of `action.part` keeps what a member paid to a record's supplier apart from its share. */
+export const outlayPart = 'outlay';
+
+/** Whether an item credits what a member paid for the others, or takes that back. It is no income or cost of the member. */
+export const isOutlay = ({ action }: { readonly action?: { readonly part?: string } }): boolean =>
+  action?.part === outlayPart;

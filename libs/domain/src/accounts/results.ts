@@ -13,7 +13,7 @@ import {
 } from '@jointly/kernel';
 import type { ResultTable } from '../framework/fact-table';
 import { getOrThrow } from '../framework/get-or-throw';
-import { duesKind, incomeAccount, isJointAction } from './chart';
+import { duesKind, incomeAccount, isJointAction, isOutlay } from './chart';
 import type { AccountEvent, Action, RecordedAccountEvent, EntryLine } from './events';
 import { findItem, type AccountState, type Item, type OpenAccount } from './state/account';
 import { getAccountingDate } from './state/dates';
@@ -101,12 +101,12 @@ const duesAccounts = [incomeAccount('DUES'), incomeAccount('JOINING_FEES')];
 const isHeldCapital = (itemId: string): boolean => itemId.startsWith('held_') || itemId.endsWith('_held');
 
 /**
- * Finds the heading under which a member's item counts. Loans, guarantees, grants and their advances, and other debts
+ * Finds the heading under which a member's item counts. Outlays, loans, guarantees, grants and their advances, and other debts
  * outside joint actions have none.
  */
 function findHeading({ itemId, action, against = '' }: Item): AccountHeading | undefined {
   if (duesAccounts.includes(against) || action?.kind === duesKind) return 'dues';
-  if (!action || !isJointAction(action) || isHeldCapital(itemId)) return undefined;
+  if (!action || !isJointAction(action) || isHeldCapital(itemId) || isOutlay({ action })) return undefined;
   if (against === 'surplus') return 'dividends';
   if (against === 'capital') return action.kind === 'campaign' ? 'billed' : 'invested';
   if (action.kind === 'consortium' || isOfFunding(action)) return undefined;
@@ -173,7 +173,7 @@ function financingField(action: Action, against = '') {
 function postingFacts(event: RecordedAccountEvent<'ItemPosted'>): ResultFact[] {
   const { itemId: id, kind, party, action, amount, against, to, lines, undoes = '' } = event.data;
   if (!canLowerSavings(action)) return [];
-  if (party.kind === 'MEMBER' && isChangeByDispute(event.data)) {
+  if (party.kind === 'MEMBER' && isChangeByDispute(event.data) && !isOutlay(event.data)) {
     const change = { id, minor: amount.minor, ...ifSet({ decision: findDecisionId(undoes) ?? findDecisionId(id) }) };
     return [{ fact: 'disputed', action, enterprise: party.id as EnterpriseId, ...change }];
   }

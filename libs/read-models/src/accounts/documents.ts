@@ -178,6 +178,10 @@ export const itemShape = defineDocument(
     ),
     payerId: optional(idSchema, 'The enterprise or supplier that paid for the party, such as its guarantor.'),
     payingBook: optional(Type.String(), 'The id that was given for a payer of the kind BOOK. Null for other payers.'),
+    isOutlay: optional(
+      Type.Boolean(),
+      'True if it credits what a member paid to a supplier for the others, or corrects that.',
+    ),
     paidAt: nullable(instantSchema, 'When the payment was made.'),
     countedAt: optional(
       instantSchema,

@@ -4,6 +4,7 @@
 import {
   getAccountingDate,
   isOfRecord,
+  isOutlay,
   makePaymentReference,
   paymentOfDifference,
   absoluteAmount,
@@ -69,6 +70,7 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: Accou
     ...describeMovement(event, tables),
     // The other parts of joint actions, such as joint runs, are not shown.
     ...(action?.part?.startsWith('booking_') && { bookingId: action.part }),
+    ...(isOutlay(event.data) && { isOutlay: true }),
     ...ifSet({ payerId: payer?.id, aboveLimit }),
     ...(payer?.kind === 'BOOK' && { payingBook: payer.id }),
     ...(foreignAmount && { foreignAmount, worth: Math.abs(amount.minor) }),

@@ -1,6 +1,12 @@
 // What the read model of recorded actions stores and the API shows. A member sees only its own rows and part.
 import { Type, type Static } from '@sinclair/typebox';
-import { personIdSchema, recordAnswerFields, recordShareFields, recordStatementFields } from '@jointly/domain';
+import {
+  idSchema,
+  personIdSchema,
+  recordAnswerFields,
+  recordShareFields,
+  recordStatementFields,
+} from '@jointly/domain';
 import {
   described,
   enumSchema,
@@ -53,6 +59,11 @@ const versionFields = {
     'What all members saved or gained as it was entered, without those that object. `results` also counts fees, disputes, write-offs and what a buyer owes.',
   ),
   rows: perEnterprise(recordStatementFields.rows, 'The rows as they were entered.'),
+  paidBy: perEnterprise(recordStatementFields.paidBy, 'What each of the `payingMembers` paid to the supplier.'),
+  payingMemberIds: optional(
+    Type.Array(idSchema),
+    'The members that paid the supplier for the others. Null if none did, and for a member without a part in it.',
+  ),
   parts: perEnterprise(Type.Array(part), 'Each member’s cost or proceeds, and its saving.'),
   isHard: nullable(Type.Boolean(), 'Whether papers prove the saving. If not, it is an estimate. Null while it waits.'),
   evidence: paper('The invoice or receipt. It may list several members.'),

@@ -5,6 +5,7 @@ import {
   calculateRecordShares,
   calculateRecordTotal,
   joinInput,
+  listPayers,
   readRecordCurrency,
   recordedAction,
   RecordJointAction,
@@ -37,6 +38,7 @@ function toProposedVersion(event: Proposed): Version {
   const currency = readRecordCurrency(input);
   const version = {
     ...(withSealPlaces(input, event) as unknown as Version),
+    ...(input.paidBy?.length && { payingMemberIds: listPayers(input) }),
     total: calculateRecordTotal(input, currency),
     isHard: null,
     enteredById: event.metadata.actor,

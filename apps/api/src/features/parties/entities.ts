@@ -44,6 +44,7 @@ export const partyEntities: readonly Entity[] = [
       'seller',
       'related',
       'partyMember',
+      'payingMember',
       'supplierMember',
     ],
     query: enterprises,

@@ -16,12 +16,19 @@ import { visiblePart } from '../../core/rights/visibility';
 const maySee = async (viewer: Viewer, { id, approvedAt }: RecordedActionDocument): Promise<boolean> =>
   approvedAt !== null || (await viewer.within(id)).seesTotals;
 
+/** Only those who see a row or an outlay of a version learn who paid. */
+const hidePayers = <Version extends Pick<RecordedActionDocument, 'parts' | 'paidBy'>>(version: Version): Version =>
+  version.parts.length > 0 || version.paidBy?.length
+    ? version
+    : { ...version, paidBy: undefined, payingMemberIds: undefined };
+
 /** The records without the fields that the viewer may not see. */
 const visibleTo = (person: Viewer, records: readonly RecordedActionDocument[]): Promise<RecordedActionDocument[]> =>
   mapAsync(records, async (record) => {
     const viewer = await person.within(record.id);
     const visibility = { own: await person.ownEnterprises(), all: viewer.seesMembers, totals: viewer.seesTotals };
-    return visiblePart(visibility, recordedActionShape, record);
+    const visible = visiblePart(visibility, recordedActionShape, record);
+    return { ...hidePayers(visible), earlierVersions: visible.earlierVersions.map(hidePayers) };
   });
 
 export async function recordsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {

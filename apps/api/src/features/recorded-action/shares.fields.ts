@@ -20,7 +20,7 @@ export const figuresSchema = named(
   'The fields of `recordJointAction` from which the members’ shares follow.',
   Type.Object({
     ...pick(recordStatementFields, ['kind', 'happenedAt', 'amount', 'costs', 'tax', 'grant', 'priceAlone', 'rows']),
-    ...pick(recordStatementFields, ['purchaseFee', 'salesTax', 'commission', 'tieBreakAt']),
+    ...pick(recordStatementFields, ['purchaseFee', 'salesTax', 'commission', 'tieBreakAt', 'paidBy']),
   }),
 );
 

@@ -12,12 +12,14 @@ import { cancellationId } from '../state/item-ids';
 import { requireItemDate } from '../state/items';
 import { originalsForSameThing } from '../state/same-thing';
 import { systemCommand } from './system-command';
+import { isOutlay, outlayPart } from '../chart';
 
 interface Version {
   readonly settlement: string;
   readonly happenedAt: Instant;
   readonly supplierId?: string;
   readonly reference?: string;
+  readonly paidBy?: readonly { readonly enterpriseId: string }[];
   readonly parts: readonly (AnsweredPart & { readonly enterpriseId: string })[];
 }
 type RecordLookups = { readonly record: StreamState<{ readonly current?: Version }> };
@@ -28,10 +30,12 @@ const findPart = (version: Version | undefined, { id }: Party) =>
   version?.parts.find(({ enterpriseId }) => enterpriseId === id);
 
 /** What the party's items have to say. Undefined if the record no longer bills it. */
-function findDetails(version: Version | undefined, party: Party): Details | undefined {
+function findDetails(version: Version | undefined, party: Party, action: Action): Details | undefined {
   if (version?.settlement !== 'BILLED') return undefined;
-  const { happenedAt: datedAt, supplierId, reference: document } = version;
-  if (party.id === supplierId) return { datedAt, ...ifSet({ document }) };
+  const { happenedAt: datedAt, supplierId, reference: document, paidBy = [] } = version;
+  if (isOutlay({ action }))
+    return paidBy.some(({ enterpriseId }) => enterpriseId === party.id) ? { datedAt } : undefined;
+  if (party.id === supplierId && paidBy.length === 0) return { datedAt, ...ifSet({ document }) };
   return party.kind === 'BOOK' || findPart(version, party) ? { datedAt } : undefined;
 }
 
@@ -51,14 +55,12 @@ function postAgain(postings: Postings, item: Item, details: Details): void {
   postings.post({ itemId, kind: 'OBLIGATION', amount, ...kept, ...details }, settlingIds);
 }
 
-function restatingEvents(account: OpenAccount, items: readonly Item[], details: Details, now: Instant) {
+function restateItems(postings: Postings, action: Action, details: Details): void {
+  const items = originalsForSameThing(postings.account.items, { action });
   const isOutdated = ({ datedAt, document }: Item) => datedAt !== details.datedAt || document !== details.document;
   // What a dispute restores later on an older bill stays there.
-  if (!items.slice(-1).some(isOutdated)) return [];
-  const matchesOnce = true;
-  const postings = new Postings(account, now, {}, matchesOnce);
+  if (!items.slice(-1).some(isOutdated)) return;
   for (const item of items) if (item.left > 0 && isOutdated(item)) postAgain(postings, item, details);
-  return postings.events;
 }
 
 function answerEvents({ whose, confirmedRecords }: OpenAccount, action: Action, isConfirmed: boolean): AccountEvent[] {
@@ -73,11 +75,15 @@ export const FollowRecord = systemCommand({
   lookups: ({ association, data }) => ({ record: recordedActionStream(association, data.action.id) }),
   decide: ({ now, data: { party, action } }, account, { record }: RecordLookups) => {
     if (account.status === 'ABSENT') return accept();
-    const items = originalsForSameThing(account.items, { action });
-    if (items.length === 0) return accept();
-    const details = findDetails(record.state.current, party);
+    const matchesOnce = true;
+    const postings = new Postings(account, now, {}, matchesOnce);
+    for (const shareOrOutlay of [action, { ...action, part: outlayPart }]) {
+      const details = findDetails(record.state.current, party, shareOrOutlay);
+      if (details) restateItems(postings, shareOrOutlay, details);
+    }
+    if (originalsForSameThing(account.items, { action }).length === 0) return accept(...postings.events);
     return accept<AccountEvent>(
-      ...(details ? restatingEvents(account, items, details, now) : []),
+      ...postings.events,
       ...answerEvents(account, action, isPartConfirmed(findPart(record.state.current, party))),
     );
   },

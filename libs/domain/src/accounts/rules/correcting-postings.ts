@@ -7,9 +7,9 @@
 //
 // An item's `left` is the part that was not reversed. A reversal names the item that it reverses in `undoes`.
 import { orderBy, partition, sortBy, sumBy } from 'es-toolkit';
-import { money, sumMinor, type Instant } from '@jointly/kernel';
+import { ifSet, money, sumMinor, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
-import { isOfRecord } from '../chart';
+import { isOfRecord, isOutlay } from '../chart';
 import type { NewItem } from '../events';
 import { currentDueDate, findOriginalItemId, type Item, type Items } from '../state/account';
 import { getMatches } from '../state/balances';
@@ -19,7 +19,7 @@ import { billsOfDispute, withDisputeScope } from '../state/disputed-bills';
 import { billsAfterIncrease } from '../state/increases';
 import { findDecisionId, numberedId, toObligationId } from '../state/item-ids';
 import { itemsOfDecisions } from '../state/items';
-import { isPayoutOfRecord } from '../state/records';
+import { isPayoutOfRecord, isShareOfOutlay } from '../state/records';
 import { listItemsToReduce, reductionsToTakeBack } from './corrections';
 import {
   decisionsOnBill,
@@ -52,6 +52,11 @@ function calculateCreditToTakeBack({ account }: Postings, creditId: string, now:
   return credit.left - sumMinor(getMatches(account, creditId).filter((match) => isPayoutOfRecord(account, match)));
 }
 
+/** The share that the outlay had settled gets a new term. Other bills reopen with their old due dates. */
+function takeOutlayBack(postings: Postings, { dueAt }: Obligation, reversal: NewItem): void {
+  postings.post({ ...reversal, ...ifSet({ dueAt }) }, [], { isLate: (bill) => !isShareOfOutlay(bill, reversal) });
+}
+
 /** Takes as much of the amount as possible off earlier items, and returns the rest. Both are in minor units. */
 export function reduceEarlierItems(postings: Postings, obligation: Obligation, minor: number, now: Instant): number {
   let remainingAmount = minor;
@@ -67,7 +72,8 @@ export function reduceEarlierItems(postings: Postings, obligation: Obligation, m
     const reversal = nextReversal(postings, obligation, id, Math.min(Math.abs(remainingAmount), limit));
     const hasSameSignAsRest = reversal.amount.minor * remainingAmount > 0;
     if (!hasSameSignAsRest) continue;
-    postings.post(reversal);
+    if (restoresDebt && isOutlay(obligation)) takeOutlayBack(postings, obligation, reversal);
+    else postings.post(reversal);
     remainingAmount -= reversal.amount.minor;
   }
   return remainingAmount;

@@ -3,6 +3,7 @@
 // reversal names the item that it reverses in `undoes`. A `Draft` is a working copy of the account.
 import { ifSet, latest, type Instant } from '@jointly/kernel';
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
+import { isOutlay } from '../chart';
 import type { Effects, NewItem, Posting } from '../events';
 import type { Action, Standing } from '../events/schemas';
 import {
@@ -24,7 +25,7 @@ import { Draft } from './draft';
 import { releaseLaterSetOffs, setOffAgain, type FreedCredit } from './later-set-offs';
 import { doubleEntryLines } from './lines';
 import { undoMatches, matchWith, cancelInstalments, matchOpenItems } from './matching';
-import { matchUnnamedPayment, releaseLaterPayments } from './members-payments';
+import { matchUnnamedPayment, releaseLaterPayments, settleOwnShare } from './members-payments';
 import { returnUnneededCredit, settleAsBefore } from './taken-back';
 import { applyWriteOffs, returnPaymentsToDebt } from './write-offs';
 
@@ -58,6 +59,7 @@ export function computePosting(
   if (regains) settleAsBefore(draft, originalId ?? itemId, now);
   else if (undoes !== undefined && !isSwap) undoMatches(draft, undoes);
   if (newBill) returnUnneededCredit(draft, newBill);
+  if (isOutlay(item) && item.amount.minor < 0 && undoes === undefined) settleOwnShare(draft, itemId);
   matchAsMeant(before, draft, item, settlesFirst);
   if (originalId !== undefined) cancelInstalments(draft, originalId);
   if (!isFollowed) {

@@ -11,7 +11,7 @@ import { freeCredit, openItems } from '../state/balances';
 import { isOnHold } from '../state/disputed-bills';
 import { loanSettlementId, followsFrom } from '../state/item-ids';
 import { allItems } from '../state/items';
-import { isPayoutOfRecord } from '../state/records';
+import { isPayoutOfRecord, isShareOfOutlay } from '../state/records';
 import { Draft } from './draft';
 import { findWriteOff } from './lines';
 import { replaceWriteOffs } from './write-offs';
@@ -27,7 +27,10 @@ export function undoMatches(draft: Draft, reversedId: string): void {
   const latestFirst = draft.getMatches(originalId).toReversed();
   const writeOffs = latestFirst.filter((match) => findWriteOff(draft, match));
   const [payouts, otherMatches] = partition(latestFirst, (match) => isPayoutOfRecord(draft.account, match));
-  for (const match of [...writeOffs, ...otherMatches, ...payouts]) draft.reduce(match, excess());
+  const [ownShares, setOffs] = partition(otherMatches, ({ debit }) =>
+    isShareOfOutlay(draft.item(debit), draft.item(originalId)),
+  );
+  for (const match of [...writeOffs, ...setOffs, ...ownShares, ...payouts]) draft.reduce(match, excess());
 }
 
 /** Matches a new item with one that it names. A payment also replaces a write-off of that item. */

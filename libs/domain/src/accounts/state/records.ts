@@ -1,14 +1,18 @@
 // What an account knows about the items of actions that were recorded afterwards.
 import { getOrThrow } from '../../framework/get-or-throw';
-import { isOfRecord } from '../chart';
+import { isOfRecord, isOutlay } from '../chart';
 import type { Item, Match, OpenAccount } from './account';
 import { findDebtId } from './debts';
 
 /** Whether it bills a record that the member has not confirmed. Two officers alone can't spoil a member's record. */
 export const isUnconfirmed = ({ confirmedRecords }: OpenAccount, bill: Item): boolean =>
-  isOfRecord(bill) && !confirmedRecords?.has(bill.action?.id ?? '');
+  isOutlay(bill) || (isOfRecord(bill) && !confirmedRecords?.has(bill.action?.id ?? ''));
 
-/** Whether the match pays a member its proceeds of a recorded sale. An older payment was a debt, and is only set off. */
+/** Whether the credit is an outlay, and the bill is the payer's share in the same record. */
+export const isShareOfOutlay = (bill: Item, credit: Pick<Item, 'action'>): boolean =>
+  isOutlay(credit) && bill.kind === 'OBLIGATION' && bill.minor > 0 && bill.action?.id === credit.action?.id;
+
+/** Whether the match pays a member its outlay or proceeds of a record. An older payment was a debt, and is only set off. */
 export function isPayoutOfRecord({ items, whose }: OpenAccount, match: Match): boolean {
   const proceeds = getOrThrow(items, match.credit);
   if (whose.party.kind !== 'MEMBER' || proceeds.kind !== 'OBLIGATION' || !isOfRecord(proceeds)) return false;

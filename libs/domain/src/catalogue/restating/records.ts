@@ -20,7 +20,7 @@ function pairRows(rows: readonly RecordRow[], earlierRows: readonly RecordRow[])
 
 export const ofRecords = [
   keeps(RecordJointAction, {
-    fields: ['purchaseFee', 'salesTax', 'commission', 'isTurnover', 'rows.*.taxRate'],
+    fields: ['purchaseFee', 'salesTax', 'commission', 'isTurnover', 'paidBy', 'rows.*.taxRate'],
     findEarlier(state, { data }) {
       const record = ifExisting(state);
       const waiting = Object.values(record?.changes ?? {}).find(({ command }) => command === RecordJointAction.type);

@@ -6,6 +6,7 @@ import { noSuch } from '../../framework/refusals';
 import { objectionSchema } from '../../framework/schemas';
 import { actsFor } from '../../party-states/enterprise/state';
 import type { RecordPart } from './events';
+import { hasSamePayers } from './payers';
 import { memberRecordCommand, type RecordRule } from './record-command';
 import { refusal } from './refusals';
 import type { RecordShare } from './shares';
@@ -73,14 +74,15 @@ function toChangedPart(
 export function toPart(share: RecordShare, record: RecordedAction, after: Correction, now: Instant): RecordPart {
   const { current: before, objectedRows = [] } = record;
   const earlier = findPart(before, share.enterpriseId);
-  const changed = toChangedPart(share, earlier, after, now);
+  const keepsPayers = before !== undefined && hasSamePayers(before, after);
+  const changed = toChangedPart(share, keepsPayers ? earlier : undefined, after, now);
   const ownRows = (rows: readonly RecordRow[]) => rows.filter((row) => row.enterpriseId === share.enterpriseId);
   const keepsRows = (rows: readonly RecordRow[]) => isEqual(ownRows(rows), ownRows(after.rows));
   if (!before || !earlier) return keepsRows(objectedRows) ? { ...changed, answer: 'OBJECTED' } : changed;
   if (!keepsRows(before.rows)) return changed;
   const isObjected = earlier.answer === 'OBJECTED';
   if (isObjected && !after.upholds?.includes(share.enterpriseId)) return { ...changed, answer: 'OBJECTED' };
-  const hasSameTerms = before.settlement === after.settlement && before.happenedAt === after.happenedAt;
+  const hasSameTerms = keepsPayers && before.settlement === after.settlement && before.happenedAt === after.happenedAt;
   if (!hasSameTerms || !isEqual(omit(earlier, ['answer', 'objectionEndsAt', 'confirmed']), share)) return changed;
   // The time to object ends too. Otherwise the member could confirm its part, and then object again.
   return isObjected ? { ...earlier, answer: 'UPHELD', objectionEndsAt: now } : earlier;

@@ -1,5 +1,5 @@
 // What a billed record makes each party owe, and when a record may be billed.
-import { groupBy, sumBy } from 'es-toolkit';
+import { groupBy, partition, sumBy } from 'es-toolkit';
 import {
   ifSet,
   inputRefusal,
@@ -21,50 +21,70 @@ import { noSuch } from '../../framework/refusals';
 import { enterpriseStream, supplierStream } from '../../framework/streams';
 import type { CreditorLookups } from '../../joint-action/creditor';
 import type { RecordPosting } from './events';
+import { listPayers } from './payers';
 import { refusal } from './refusals';
 import { calculateRecordShares } from './shares';
 import type { RecordChange, RecordStatement } from './statement';
 import { calculateRecordTotal } from './totals';
 
 /** What a party owes, in minor units. It is negative if the party is owed it. */
-type Debt = { readonly party: Party; readonly minor: number };
+type Debt = { readonly party: Party; readonly minor: number; readonly isOutlay?: true };
+
+/** A payer's share and its outlay are two debts. */
+const identifyDebt = ({ party, isOutlay }: Debt): string => (isOutlay ? `${party.id} outlay` : party.id);
+
+/** Lists to whom the invoice is owed: the members that paid it, or else the supplier. A buyer owes it. */
+function listInvoiceDebts(statement: RecordStatement, currency: Currency): Debt[] {
+  const { kind, supplierId, paidBy = [] } = statement;
+  if (paidBy.length > 0)
+    return paidBy.map(({ enterpriseId, amount }) => ({
+      party: memberParty(enterpriseId),
+      minor: -amount.minor,
+      isOutlay: true,
+    }));
+  const { minor } = calculateRecordTotal(statement, currency);
+  const party = supplierParty(orThrow(supplierId, 'the supplier of a billed record'));
+  return [{ party, minor: kind === 'SALE' ? minor : -minor }];
+}
 
 /** The debts add up to the association's own share. A sale's costs and a grant are on the book's own account. */
 function listDebts(statement: RecordStatement | undefined, currency: Currency): Debt[] {
   if (statement?.settlement !== 'BILLED') return [];
-  const { kind, supplierId, costs, grant } = statement;
+  const { kind, costs, grant } = statement;
   const sign = kind === 'SALE' ? -1 : 1;
   const debtsOfMembers = calculateRecordShares(statement, currency).map(({ enterpriseId, amount, tax }) => ({
     party: memberParty(enterpriseId),
     minor: sign * (amount.minor + tax.minor),
   }));
-  const supplier = supplierParty(orThrow(supplierId, 'the supplier of a billed record'));
   return [
-    { party: supplier, minor: -sign * calculateRecordTotal(statement, currency).minor },
+    ...listInvoiceDebts(statement, currency),
     ...debtsOfMembers,
     { party: ownAccount(), minor: sign * ((kind === 'SALE' ? costs : grant)?.minor ?? 0) },
   ];
 }
 
-/** Lists the parties whose debt changes, each with the difference. */
+/** Lists the debts that change, each with the difference. Outlays come last, so that they find their shares posted. */
 export function listDebtChanges({ before, after, currency }: RecordChange): Debt[] {
-  const reversals = listDebts(before, currency).map(({ party, minor }) => ({ party, minor: -minor }));
-  const debtsByParty = groupBy([...reversals, ...listDebts(after, currency)], ({ party }) => party.id);
-  return Object.values(debtsByParty)
-    .map((debts) => ({ party: orThrow(debts[0], 'a debt').party, minor: sumBy(debts, ({ minor }) => minor) }))
+  const reversals = listDebts(before, currency).map((debt) => ({ ...debt, minor: -debt.minor }));
+  const versionsByDebt = groupBy([...reversals, ...listDebts(after, currency)], identifyDebt);
+  const changes = Object.values(versionsByDebt)
+    .map((debts) => ({ ...orThrow(debts[0], 'a debt'), minor: sumBy(debts, ({ minor }) => minor) }))
     .filter(({ minor }) => minor !== 0);
+  return partition(changes, ({ isOutlay }) => !isOutlay).flat();
 }
 
 /** A party that is no longer billed has its items taken back on their own day. */
 export function buildPostings(commandId: CommandId, change: RecordChange): RecordPosting[] {
   const { before, after, currency } = change;
-  const newDebts = new Map(listDebts(after, currency).map(({ party, minor }) => [party.id, minor]));
-  return listDebtChanges(change).map(({ party, minor }) => {
-    const { happenedAt: datedAt, reference } = orThrow(newDebts.has(party.id) ? after : before, 'the billed version');
+  const newDebts = new Map(listDebts(after, currency).map((debt) => [identifyDebt(debt), debt.minor]));
+  return listDebtChanges(change).map((debt) => {
+    const { party, minor, isOutlay } = debt;
+    const key = identifyDebt(debt);
+    const { happenedAt: datedAt, reference } = orThrow(newDebts.has(key) ? after : before, 'the billed version');
     // A reduction with the number would keep that number in use after a withdrawal.
-    const raisesInvoice = party.kind === 'SUPPLIER' && minor * (newDebts.get(party.id) ?? 0) > 0;
-    const posting = { itemId: newId('charge', commandId, party.id), party, amount: money(minor, currency), datedAt };
-    return raisesInvoice ? { ...posting, ...ifSet({ document: reference }) } : posting;
+    const raisesInvoice = party.kind === 'SUPPLIER' && minor * (newDebts.get(key) ?? 0) > 0;
+    const posting = { itemId: newId('charge', commandId, key), party, amount: money(minor, currency), datedAt };
+    return { ...posting, ...ifSet({ isOutlay, document: raisesInvoice ? reference : undefined }) };
   });
 }
 
@@ -107,7 +127,8 @@ function invoiceRefusal(statement: RecordStatement & { readonly evidence?: unkno
   const { supplierId, machineId, evidence } = statement;
   if (machineId)
     return inputRefusal('settlement', 'must be OUTSIDE. Bill the uses of a registered machine on its page');
-  if (!supplierId) return inputRefusal('supplierId', 'must name a registered supplier or buyer, to post its invoice');
+  if (!supplierId && listPayers(statement).length === 0)
+    return inputRefusal('supplierId', 'must name a registered supplier or buyer, to post its invoice');
   return evidence ? undefined : refusal('EVIDENCE_NEEDED');
 }
 

@@ -54,6 +54,7 @@ const postingSchema = objectSchema({
   amount: moneySchema,
   datedAt: instantSchema,
   document: recordStatementFields.reference,
+  isOutlay: optionalFlag('It is for what the member paid to the supplier, and not for its share.'),
   isErased: optionalFlag('The party was erased, so this goes to the book’s own account.'),
 });
 /** A change of what a party owes. It is negative if the party owes less, or is owed more. */

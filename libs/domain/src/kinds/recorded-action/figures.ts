@@ -5,6 +5,7 @@ import { findFirstRefusal } from '../../framework/first-refusal';
 import { priceTimes } from '../../framework/price';
 import { amountRefusal, inMinor, moneyRefusal } from '../../joint-action/amounts';
 import { largeQuantityRefusal } from '../../parts/item';
+import { payersRefusal } from './payers';
 import { refusal } from './refusals';
 import type { RecordRow, RecordStatement } from './statement';
 import { taxRatesRefusal } from './tax-rates';
@@ -25,7 +26,8 @@ export const recordFiguresRefusal = (statement: RecordStatement, currency: Curre
   ) ??
   sharingRefusal(statement, currency) ??
   totalRefusal(statement, currency) ??
-  taxRatesRefusal(statement, currency);
+  taxRatesRefusal(statement, currency) ??
+  payersRefusal(statement, currency);
 
 function fieldsOfKindRefusal(statement: RecordStatement): Refusal | undefined {
   const { kind, settlement, rows } = statement;

@@ -11,6 +11,7 @@ export { withWholeDays } from './dates';
 export * from './events';
 export { recordFiguresRefusal } from './figures';
 export { listConcernedMembers } from './interests';
+export { listPayers, payersRefusal } from './payers';
 export { readRecordCurrency } from './proposals';
 export * from './proof';
 export * from './recording';

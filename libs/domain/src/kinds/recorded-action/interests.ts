@@ -3,21 +3,29 @@
 import { compact, isEqual, sumBy, uniq } from 'es-toolkit';
 import { Decimal, type EnterpriseId } from '@jointly/kernel';
 import { listDebtChanges } from './billing';
+import { listPayers } from './payers';
 import { calculateRecordShares, type RecordShare } from './shares';
 import type { RecordChange, RecordRow, RecordStatement } from './statement';
 
-/** The members that have a row, or are the supplier or buyer, before or after the change. */
+/** The members that have a row, paid, or are the supplier or buyer, before or after the change. */
 export const listConcernedMembers = ({ before, after }: Omit<RecordChange, 'currency'>): EnterpriseId[] =>
   uniq(
-    compact([before, after]).flatMap(({ rows, partyMemberId }) =>
-      compact([...rows.map(({ enterpriseId }) => enterpriseId), partyMemberId]),
+    compact([before, after]).flatMap(({ rows, paidBy = [], partyMemberId }) =>
+      compact([...[...rows, ...paidBy].map(({ enterpriseId }) => enterpriseId), partyMemberId]),
     ),
   );
 
-/** Whether the member is the supplier or buyer, has better terms than the others, or gains by a correction alone. */
+/**
+ * Whether the member is the supplier or buyer, is credited as a payer, has better terms than the others, or gains by a
+ * correction alone.
+ */
 export function isSingledOut(member: EnterpriseId, change: RecordChange): boolean {
-  const isParty = [change.before, change.after].some((statement) => statement?.partyMemberId === member);
-  return isParty || hasSpecialAmount(member, change) || gainsByCorrection(member, change);
+  const versions = compact([change.before, change.after]);
+  const isParty = versions.some(({ partyMemberId }) => partyMemberId === member);
+  const isCredited = versions.some(
+    (version) => version.settlement === 'BILLED' && listPayers(version).includes(member),
+  );
+  return isParty || isCredited || hasSpecialAmount(member, change) || gainsByCorrection(member, change);
 }
 
 /** Shares of one price differ by up to this many minor units, since goods, costs and fee are rounded separately. */
@@ -65,7 +73,9 @@ const leastSharing = 3;
 function gainsByCorrection(member: EnterpriseId, change: RecordChange): boolean {
   const { before, after, currency } = change;
   if (!before) return false;
-  const gains = listDebtChanges(change).filter(({ party, minor }) => party.kind === 'MEMBER' && minor < 0);
+  const gains = listDebtChanges(change).filter(
+    ({ party, minor, isOutlay }) => party.kind === 'MEMBER' && !isOutlay && minor < 0,
+  );
   if (!gains.some(({ party }) => party.id === member)) return false;
   if (after && !isEqual(rowsOf(member, before), rowsOf(member, after))) return true;
   const gainingIds = new Set(gains.map(({ party }) => party.id));

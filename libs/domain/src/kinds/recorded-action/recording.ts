@@ -37,6 +37,7 @@ import type { RecordedActionEvent } from './events';
 import { estimateRefusal } from './estimates';
 import { recordFiguresRefusal } from './figures';
 import { listConcernedMembers } from './interests';
+import { listPayers } from './payers';
 import { judgeRecordProof } from './proof';
 import { recordCommand } from './record-command';
 import { refusal } from './refusals';
@@ -86,12 +87,15 @@ const namesMembers: RecordPolicy = ({ association, data }, state, known) => {
   const members = lookUpMembers(association, listConcernedMembers({ before: undefined, after: data }), known);
   if (data.partyMemberId && members[data.partyMemberId]?.state.status === 'ABSENT')
     return noSuch('enterprise', 'partyMemberId');
-  return findFirstRefusal(data.rows, ({ enterpriseId }, index) => {
-    const field = `rows.${index}.enterpriseId`;
+  const before = findCurrentVersion(state);
+  const entries = (['rows', 'paidBy'] as const).flatMap((list) =>
+    (data[list] ?? []).map(({ enterpriseId }, index) => ({ enterpriseId, field: `${list}.${index}.enterpriseId` })),
+  );
+  return findFirstRefusal(entries, ({ enterpriseId, field }) => {
     const member = members[enterpriseId]?.state;
     if (!member || member.status === 'ABSENT') return noSuch('enterprise', field);
     if ('join' in member && member.join?.isConfirmed) return joinRefusal('ENTRY_IS_DUPLICATE', { field });
-    if (findPart(findCurrentVersion(state), enterpriseId)) return undefined;
+    if (findPart(before, enterpriseId) || listPayers(before).includes(enterpriseId)) return undefined;
     if (member.status === 'ERASED') return refusal('ENTERPRISE_ERASED', { field });
     return member.membership === 'NONE' ? refusal('NOT_A_MEMBER', { field }) : undefined;
   });

@@ -27,6 +27,10 @@ export const recordRefusals = {
     'The parts add up to {sum}, which does not fit the total. Look for a missing row or a typing mistake, and enter freight and tax separately. If every row has an amount, a discount can take off up to half.',
     'amount',
   ],
+  PAYERS_DO_NOT_ADD_UP: [
+    'What the payers paid has to add up to {total}, the total with costs and tax. Correct their amounts.',
+    'paidBy',
+  ],
   TAX_DOES_NOT_FIT: [
     'The rates in the rows give {sum} of tax. Enter the tax on the invoice, and check the rates.',
     'tax',

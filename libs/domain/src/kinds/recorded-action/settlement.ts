@@ -1,4 +1,4 @@
-import { isOfRecord } from '../../accounts/chart';
+import { isOfRecord, isOutlay, outlayPart } from '../../accounts/chart';
 import type { AccountEvent, Action, Party } from '../../accounts/events';
 import { memberParty, ownAccount, postDebt, postTransfer } from '../../accounts/settlement/postings';
 import { isChangeByDispute } from '../../accounts/state/item-ids';
@@ -12,7 +12,9 @@ export const recordSettlementProcess = defineProcessManager<RecordedActionEvent 
   RecordedActionConfirmed: ({ data }) => followRecord(data, [memberParty(data.enterpriseId)]),
   RecordedActionObjectedTo: ({ data }) => followRecord(data, [memberParty(data.enterpriseId)]),
   ItemPosted: ({ data }) =>
-    data.action && isOfRecord(data) && isChangeByDispute(data) ? moveDisputedLoss(data.action, [data.party]) : [],
+    data.action && isOfRecord(data) && !isOutlay(data) && isChangeByDispute(data)
+      ? moveDisputedLoss(data.action, [data.party])
+      : [],
 });
 
 const moveDisputedLoss = (action: Action, parties: readonly Party[]): Reaction[] =>
@@ -53,7 +55,11 @@ const postTransfers = ({ transfers = [], ...record }: Decision) =>
   );
 
 const postDebts = ({ postings, dueAt, ...record }: Decision) =>
-  postings.flatMap(({ party, isErased, ...item }) => {
-    const action = { ...actionOf(record), ...(isErased && { part: party.id }) };
+  postings.flatMap(({ party, isErased, isOutlay: isForOutlay, ...item }) => {
+    const action = {
+      ...actionOf(record),
+      ...(isForOutlay && { part: outlayPart }),
+      ...(isErased && { part: party.id }),
+    };
     return postDebt(isErased ? ownAccount() : party, { ...item, action, dueAt, corrects: true });
   });

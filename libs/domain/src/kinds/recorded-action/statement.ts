@@ -65,7 +65,7 @@ export const recordStatementFields = {
   ...actionFields,
   kind: kindSchema,
   happenedAt: described(instantSchema, 'The day on which it happened, within the last five years. Results use it.'),
-  supplierId: optional(idSchema, 'The registered supplier or buyer. A billed record needs one.'),
+  supplierId: optional(idSchema, 'The registered supplier or buyer. A billed record needs one, unless members paid.'),
   partyName: optional(nameSchema, 'The name of a supplier or buyer who is not registered. It can’t be erased later.'),
   partyMemberId: optional(enterpriseIdSchema, 'The member that was itself the supplier or the buyer.'),
   machineId: optional(idSchema, 'The machine, if it is registered here. Such a record can’t be billed.'),
@@ -104,7 +104,7 @@ export const recordStatementFields = {
   settlement: settlementSchema,
   paidBy: optional(
     listSchema(outlaySchema, maxRecordRows),
-    'The members that paid the supplier, except in a sale. Their amounts add up to the total with tax.',
+    'The members that paid the supplier, except in a sale. Their amounts add up to the total with costs and tax. A billed record credits them instead of the supplier. An empty list removes the payers of a corrected record.',
   ),
   isEstimate: optional(
     Type.Boolean(),
