@@ -5,6 +5,7 @@ import {
   calculateRecordShares,
   calculateRecordTotal,
   joinInput,
+  listPayers,
   readRecordCurrency,
   recordedAction,
   listCountedParts,
@@ -45,6 +46,7 @@ function toProposedVersion(event: Proposed): Version {
   const currency = readRecordCurrency(input);
   const version = {
     ...(withSealPlaces(input, event) as unknown as Version),
+    ...(input.paidBy?.length && { payingMemberIds: listPayers(input) }),
     total: calculateRecordTotal(input, currency),
     isHard: null,
     enteredById: event.metadata.actor,

@@ -31,6 +31,12 @@ const withTextsOfSplit = (record: RecordedActionDocument, models: ReadModels): R
   earlierVersions: record.earlierVersions.map((version) => withOpenedTexts(version, models)),
 });
 
+/** Only those who see a row or an outlay of a version learn who paid. */
+const hidePayers = <Version extends Pick<RecordedActionDocument, 'parts' | 'paidBy'>>(version: Version): Version =>
+  version.parts.length > 0 || version.paidBy?.length
+    ? version
+    : { ...version, paidBy: undefined, payingMemberIds: undefined };
+
 /** The records without the fields that the viewer may not see. */
 const visibleTo = (
   person: Viewer,
@@ -41,8 +47,9 @@ const visibleTo = (
     const viewer = await person.within(record.id);
     const visibility = { own: await person.ownEnterprises(), all: viewer.seesMembers, totals: viewer.seesTotals };
     const visible = visiblePart(visibility, recordedActionShape, record);
-    if (!record.split) return visible;
-    return withTextsOfSplit(visibility.all ? visible : showSplit(record, visible, visibility.own), models);
+    const shown = { ...hidePayers(visible), earlierVersions: visible.earlierVersions.map(hidePayers) };
+    if (!record.split) return shown;
+    return withTextsOfSplit(visibility.all ? shown : showSplit(record, shown, visibility.own), models);
   });
 
 export async function recordsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {

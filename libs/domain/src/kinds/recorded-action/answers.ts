@@ -6,6 +6,7 @@ import { noSuch } from '../../framework/refusals';
 import { objectionSchema } from '../../framework/schemas';
 import { actsFor, noEnterprise } from '../../party-states/enterprise/state';
 import type { RecordPart } from './events';
+import { hasSamePayers } from './payers';
 import { memberRecordCommand, type RecordRule } from './record-command';
 import { refusal } from './refusals';
 import type { RecordShare } from './shares';
@@ -89,7 +90,8 @@ function toChangedPart(
 export function toPart(share: RecordShare, record: RecordedAction, after: Correction, now: Instant): RecordPart {
   const { current: before, objectedRows = [] } = record;
   const earlier = findPart(before, share.enterpriseId);
-  const changed = toChangedPart(share, earlier, after, now);
+  const keepsPayers = before !== undefined && hasSamePayers(before, after);
+  const changed = toChangedPart(share, keepsPayers ? earlier : undefined, after, now);
   const isTypedByMember = after.splitBy === share.enterpriseId;
   if (isTypedByMember) return { ...changed, answer: 'CONFIRMED', confirmed: describeBurden(after, share) };
   const ownRows = (rows: readonly RecordRow[]) => rows.filter((row) => row.enterpriseId === share.enterpriseId);
@@ -98,7 +100,7 @@ export function toPart(share: RecordShare, record: RecordedAction, after: Correc
   if (!keepsRows(before.rows)) return changed;
   const isObjected = earlier.answer === 'OBJECTED';
   if (isObjected && !after.upholds?.includes(share.enterpriseId)) return { ...changed, answer: 'OBJECTED' };
-  const hasSameTerms = before.settlement === after.settlement && before.happenedAt === after.happenedAt;
+  const hasSameTerms = keepsPayers && before.settlement === after.settlement && before.happenedAt === after.happenedAt;
   if (!hasSameTerms || !isEqual(omit(earlier, ['answer', 'objectionEndsAt', 'confirmed']), share)) return changed;
   // The time to object ends too. Otherwise the member could confirm its part, and then object again.
   return isObjected ? { ...earlier, answer: 'UPHELD', objectionEndsAt: now } : earlier;
