@@ -18,7 +18,7 @@ import { enterpriseOfCommand, withEnterprise, type ByEnterprise } from '../frame
 import { enterpriseIdSchema, idSchema, personalText } from '../framework/schemas';
 import { enterpriseStream } from '../framework/streams';
 import { largeQuantityRefusal } from '../parts/item';
-import { isInForce } from '../party-states/association/roles';
+import { holdsAnyRole } from '../party-states/association/roles';
 import type { EnterpriseState } from '../party-states/enterprise/state';
 import { suggestionKindSchema, suggestionTextSchema, type SuggestionEvent } from './events';
 import {
@@ -80,7 +80,7 @@ export const SuggestJointAction = memberCommand({
     const terms = {
       clusterId: requireExisting(known.enterprise.state).clusterId,
       disclosure: getRules(known.association).disclosure,
-      authorHeldRole: grants.some((grant) => grant.personId === actor && isInForce(grant, now)),
+      authorHeldRole: holdsAnyRole(grants, actor, now),
       expiresAt: daysAfter(now, suggestionDays),
     };
     return accept<SuggestionEvent>(

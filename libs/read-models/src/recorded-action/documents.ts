@@ -134,6 +134,7 @@ export interface RecordedActionDocument extends ListedDocumentOf<typeof recorded
   readonly earlierVersions: readonly RecordVersionDocument[];
   /** Set if it began as a split. `isLastToAsk` says whether the latest request was its author's. */
   readonly split?: { readonly by: EnterpriseId; readonly number: number; readonly isLastToAsk: boolean };
+  readonly isStartedByMember?: true;
   readonly linkedFirms?: LinkedFirms;
   /** The ids of its items on accounts that are not settled yet. */
   readonly open?: readonly string[];

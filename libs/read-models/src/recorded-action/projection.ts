@@ -58,7 +58,7 @@ function toProposedVersion(event: Proposed): Version {
   return withParts(version, parts);
 }
 
-const fieldsOfSplit = ['split', 'splitEntry', 'linkedFirms'] as const;
+const fieldsOfSplit = ['split', 'splitEntry', 'linkedFirms', 'isStartedByMember'] as const;
 
 const toVersion = (record: Document): Version =>
   omit(record, [
@@ -124,7 +124,7 @@ function afterPartApproval(record: Document, { metadata }: Recorded<Event>): Doc
 function afterEvent(record: Document, event: Recorded<Event>): Document {
   switch (event.type) {
     case 'JointActionRecorded':
-      return afterApproval(record, event);
+      return { ...afterApproval(record, event), ...pick(event.data, ['isStartedByMember']) };
     case 'RecordPartlyApproved':
       return afterPartApproval(record, event);
     case 'ChangeRejected': {

@@ -59,6 +59,12 @@ export class RecordedActionQueries {
     return ids.filter((id) => hasAgentHelped(id));
   }
 
+  /** Counts those of the records that began as the split of a member without a role. */
+  async countStartedByMembers(ids: readonly string[]): Promise<number> {
+    const isStartedByMember = await this.reader.textByIds('records', 'isStartedByMember', ids);
+    return ids.filter((id) => isStartedByMember(id)).length;
+  }
+
   recordsById(ids: readonly string[]): Promise<RecordedActionDocument[]> {
     return this.reader.byIds('records', ids);
   }

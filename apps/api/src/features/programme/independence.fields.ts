@@ -48,7 +48,8 @@ async function listFirstTies({ action }: Scope, models: ReadModels): Promise<Tie
 
 async function countStartedByMembers(ties: readonly Tie[], models: ReadModels): Promise<number> {
   const actionIds = ties.map(({ actionId }) => actionId);
-  return models.suggestions.countStartedByMembers(actionIds);
+  const splitCount = await models.recordedActions.countStartedByMembers(actionIds);
+  return splitCount + (await models.suggestions.countStartedByMembers(actionIds));
 }
 
 function* listQuarters(start: Instant, end: Instant, timeZone: string) {

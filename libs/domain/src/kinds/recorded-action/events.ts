@@ -92,6 +92,7 @@ export const JointActionRecorded = defineEvent(
     evidence: optional(evidenceAbout('recordId')),
     comparisonEvidence: optional(evidenceAbout('recordId')),
     ...splitStatementFields,
+    isStartedByMember: optionalFlag('Set in a split’s first version if its author held no role at the approval.'),
     receipt: optional(evidenceAbout('splitBy')),
     isCorrectedByOfficers: optionalFlag('Set if this version of a split is not as its author typed it.'),
   },

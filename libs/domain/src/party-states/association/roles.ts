@@ -190,3 +190,6 @@ export function withConfirmedRole(grants: Grants, heldRole: HeldRole): Grants {
     : grants;
   return [...withoutRole(withoutPredecessor, heldRole), grant];
 }
+
+export const holdsAnyRole = (grants: Grants, person: PersonId, now: Instant): boolean =>
+  grants.some((grant) => grant.personId === person && isInForce(grant, now));

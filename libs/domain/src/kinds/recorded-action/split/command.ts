@@ -15,6 +15,7 @@ import { findWaitingRecord } from '../waiting';
 import { deriveSplitId, splitFields, toSplitStatement, type SplitInput } from './entry';
 import { isWithinLimits, mayStartSplit, type SplitPolicy } from './limits';
 import { hasOfficersForShopPrice, isPayersDelegate, splitRules } from './rules';
+import { holdsAnyRole } from '../../../party-states/association/roles';
 
 const getId = ({ corrects, enterpriseId, splitNumber }: SplitInput) =>
   corrects ?? deriveSplitId(enterpriseId, splitNumber);
@@ -34,7 +35,13 @@ function decideSplit(command: Command<SplitInput>, state: RecordedActionState, k
   const statement = toSplitStatement(command.data);
   const record = state.status === 'ABSENT' ? newRecord(getId(command.data), statement) : state;
   const version = describeVersion({ ...command, data: omit(statement, ['evidence']) }, record, known);
-  const data = { ...version, ...ifSet({ receipt: statement.evidence }) };
+  const { grants } = requireExisting(known.association.state);
+  const isStartedByMember = version.version === 1 && !holdsAnyRole(grants, version.enteredBy, command.now);
+  const data = {
+    ...version,
+    ...(isStartedByMember && { isStartedByMember }),
+    ...ifSet({ receipt: statement.evidence }),
+  };
   return accept<RecordedActionEvent>({ type: 'JointActionRecorded', data });
 }
 
