@@ -653,6 +653,7 @@ const LotPartPaymentInput: Fields = [
   { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
   { name: 'lotId', type: 'ID', isRequired: true },
 ];
+const SuggestionKind = ['FAIR', 'MACHINE', 'PURCHASE', 'SALE'];
 
 export const forms = {
   absorbExcessCost: [
@@ -757,6 +758,11 @@ export const forms = {
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'keepsPromise', type: 'Boolean', isRequired: true },
     { name: 'saleId', type: 'ID', isRequired: true },
+  ] as Fields,
+  answerSuggestion: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'quantity', type: 'Decimal' },
+    { name: 'suggestionId', type: 'ID', isRequired: true },
   ] as Fields,
   applyForMark: [
     { name: 'criteriaVersion', type: 'Int', isRequired: true },
@@ -967,6 +973,9 @@ export const forms = {
   ] as Fields,
   closeSaleDeliveries: [
     { name: 'saleId', type: 'ID', isRequired: true },
+  ] as Fields,
+  closeSuggestion: [
+    { name: 'suggestionId', type: 'ID', isRequired: true },
   ] as Fields,
   closeYear: [
     { name: 'book', type: 'ID' },
@@ -2495,6 +2504,12 @@ export const forms = {
   ] as Fields,
   stopRepeatingRounds: [
     { name: 'agreementId', type: 'ID', isRequired: true },
+  ] as Fields,
+  suggestJointAction: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'kind', type: 'SuggestionKind', isRequired: true, codes: SuggestionKind },
+    { name: 'quantity', type: 'QuantityInput', fields: QuantityInput },
+    { name: 'text', type: 'String', isRequired: true },
   ] as Fields,
   takeNewerPrices: [
     { name: 'roundId', type: 'ID', isRequired: true },

@@ -25,6 +25,8 @@ import { books } from './money/books';
 import { dispute } from './money/disputes';
 import { invoices } from './money/invoices';
 import { receipt } from './money/items/receipt';
+import { suggestions } from './suggestions';
+import { suggestionForms } from './suggestions/forms';
 import { noticeForms } from './notices/forms';
 import { noticePage } from './notices/write';
 import { rounds } from './order-round';
@@ -91,6 +93,7 @@ export const pages: Readonly<Record<string, Page>> = {
   actions, // redirects old links to the pages of joint actions
   tasks,
   notice: noticePage,
+  suggestions,
   edit: needsId(edit), // corrects the title and the other texts of anything
   rounds: withPhoneOrders('rounds', withEdit(rounds)),
   invoices,
@@ -134,6 +137,7 @@ export const formRules = [
   ...memberForms,
   ...moneyForms,
   ...noticeForms,
+  ...suggestionForms,
   ...orderRoundForms,
   ...phoneOrderForms,
   ...programmeForms,

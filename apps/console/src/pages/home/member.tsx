@@ -12,6 +12,7 @@ import { loadOwnTasks } from '../../parts/tasks/own';
 import type { ToDo } from '../../parts/tasks/to-do';
 import type { Waiting } from '../../parts/tasks/to-do.query';
 import { loadBaskets } from './baskets';
+import { loadSuggestions } from './suggestions';
 import { loadClusters } from './clusters';
 import { EnteredUses, loadEnteredUses } from './entered-uses';
 import { FirstSteps, loadFirstSteps } from './first-steps';
@@ -92,6 +93,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
       )}
       {await tellOfRecordedParts(visit, firm)}
       <EnteredUses uses={enteredUses} />
+      {await loadSuggestions(visit, firm)}
       <Owed {...props} waiting={waiting} />
       <Credit balance={data.latest?.nodes[0]?.balance} />
       {data.enterprise && (

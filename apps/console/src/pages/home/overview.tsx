@@ -15,6 +15,7 @@ import { loadOwnTasks } from '../../parts/tasks/own';
 import { loadProvisionalResults } from '../../parts/results/provisional';
 import { loadNextRounds, NextRounds } from '../../parts/rounds/next-rounds';
 import { loadAchievements } from './achievements';
+import { loadSuggestions } from './suggestions';
 import { loadClusters } from './clusters';
 import { FirstSteps, loadFirstSteps } from './first-steps';
 import { OwnTasks } from './own-tasks';
@@ -88,6 +89,7 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
           <OwnTasks toDos={toDos} />
           <RunningNow actions={unlessWithheld(() => data.running?.nodes) ?? []} />
         </Columns>
+        {await loadSuggestions(visit)}
         {rounds && <NextRounds all={rounds.next.slice(0, maxNextRounds)} />}
       </Stack>
       {data.bookSummary && <Money of={data.bookSummary} />}
@@ -112,6 +114,7 @@ async function agentsOverview(visit: MemberVisit): Promise<PageContent> {
     <>
       {toDos.length > 0 && <OwnTasks toDos={toDos} />}
       {clusters}
+      {await loadSuggestions(visit)}
       {running.length > 0 && <RunningNow actions={running} />}
     </>,
   );

@@ -114,6 +114,8 @@ const aboutJointActions: readonly Destination[] = [
   { name: 'returnInRound', path: 'rounds', users: ['TREASURER'], pick: 'round' },
   { name: 'ownBaskets', path: 'rounds/baskets', users: members },
   { name: 'pickup', path: 'rounds/pickup', users: [...bookkeepers, 'INSPECTOR'] },
+  { name: 'suggestJointAction', path: 'suggestions/new', users: members },
+  { name: 'suggestions', path: 'suggestions', users: [...members, ...bookkeepers] },
   { name: 'sendNotice', path: 'notice', users: bookkeepers },
   { name: 'roundCode', path: 'rounds', users: coordinators, pick: 'round' },
   { name: 'moveRoundBasket', path: 'rounds', users: bookkeepers, pick: 'round' },

@@ -1,8 +1,9 @@
-import { Card, MenuStep, Row } from '../../../components';
+import { Card, MenuStep } from '../../../components';
 import { useVisit } from '../../../visit';
 import { membersCanAnswer } from '../stage';
 import type { OfPurchase } from './data';
 import { Send } from '../../../parts/members/send';
+import { TextToCopy } from '../../../parts/members/text-to-copy';
 
 /**
  * A text for the members’ WhatsApp group while they can answer, to copy or to send from the viewer’s own phone. It says
@@ -26,20 +27,3 @@ export function GroupMessage({ purchase }: OfPurchase) {
     </MenuStep>
   );
 }
-
-/** A text with a button that copies it. */
-export const TextToCopy = ({ label, text }: { readonly label: string; readonly text: string }) => (
-  <>
-    <label class="field">
-      {label}
-      <textarea readonly rows={5}>
-        {text}
-      </textarea>
-    </label>
-    <Row>
-      <button type="button" data-copy={text}>
-        {useVisit().t('people.groupMessage.copy')}
-      </button>
-    </Row>
-  </>
-);

@@ -1,7 +1,7 @@
 import { Card } from '../../../components';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
 import { joinWithCommas } from '../../../texts/join';
-import { TextToCopy } from './group-message';
+import { TextToCopy } from '../../../parts/members/text-to-copy';
 import { Send } from '../../../parts/members/send';
 import type { OfPurchase, StaffPurchase } from './data';
 

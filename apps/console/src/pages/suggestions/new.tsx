@@ -1,0 +1,48 @@
+import { graphql } from '../../api/graphql';
+import { Form, Input } from '../../components';
+import type { Page } from '../../page';
+import { formPage } from '../../parts/page-content';
+import { findOwnFirm } from '../../parts/suggestions/suggestion';
+
+const document = graphql(`
+  query NewSuggestion {
+    association {
+      rules {
+        disclosure
+      }
+    }
+  }
+`);
+
+const kinds = ['PURCHASE', 'SALE', 'MACHINE', 'FAIR'] as const;
+
+export const newSuggestion: Page = async (visit) => {
+  const { t, linkTo } = visit;
+  const firm = findOwnFirm(visit);
+  if (!firm) return undefined;
+  const { association } = await visit.query(document);
+  const options = Object.fromEntries(kinds.map((kind) => [kind, t(`suggestion.kind.${kind}`)]));
+  return formPage(
+    {
+      title: t('suggestion.start'),
+      note: t('suggestion.new.note', { name: firm.name }),
+      back: [linkTo(), t('navigation.to.home')],
+    },
+    <Form
+      mutation="suggestJointAction"
+      values={{ enterpriseId: firm.id }}
+      then={linkTo('suggestions', '{id}')}
+      submit={t('suggestion.new.submit')}
+    >
+      <Input name="kind" label={t('suggestion.new.kind')} options={options} />
+      <Input name="text" label={t('suggestion.new.text')} hint={t('suggestion.new.textHint')} maxLength={100} />
+      <div class="pair">
+        <Input name="quantity" label={t('suggestion.new.quantity')} />
+        <Input name="quantity.unit" label={t('suggestion.new.unit')} required={false} maxLength={20} />
+      </div>
+      <small>
+        {t('suggestion.new.quantityHint')} {t(`suggestion.whoSees.${association?.rules.disclosure ?? 'BANDED'}`)}
+      </small>
+    </Form>,
+  );
+};
