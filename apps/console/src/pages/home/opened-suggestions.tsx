@@ -52,7 +52,7 @@ async function buildCard(visit: MemberVisit, forms: SuggestedForms, opened: Open
         <Form
           mutation="answerSuggestion"
           values={{ suggestionId: suggestion.id, enterpriseId: firm.id, quantity: '0' }}
-          unguarded="takesStep"
+
           submit={t('purchase.answer.decline')}
           done={t('suggestion.opened.declined')}
           look="plain"

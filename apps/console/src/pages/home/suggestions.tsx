@@ -6,6 +6,7 @@ import { Answer } from '../../parts/suggestions/answer';
 import { suggestionFields, writeQuestion, type Suggestion } from '../../parts/suggestions/suggestion';
 import { joinWithDots } from '../../texts/join';
 import { useMemberVisit, type Firm, type MemberVisit } from '../../visit';
+import { OpenThis } from '../../parts/suggestions/opening';
 
 const document = graphql(
   `
@@ -27,7 +28,12 @@ function Entry({ suggestion, firm }: { readonly suggestion: Suggestion; readonly
   const question = writeQuestion(visit, suggestion);
   const href = linkTo('suggestions', suggestion.id);
   const interest = t('suggestion.interested', { count: suggestion.answerCount });
-  if (!firm) return <Task title={question} href={href} note={interest} />;
+  if (!firm)
+    return (
+      <Task title={question} href={href} note={interest}>
+        {suggestion.viewerMayOpen && <OpenThis of={suggestion} />}
+      </Task>
+    );
   return (
     <Task
       title={<a href={href}>{question}</a>}

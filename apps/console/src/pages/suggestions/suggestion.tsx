@@ -1,6 +1,6 @@
 // The page of one suggestion. The text for the group's chat links to it.
 import { graphql, type ResultField } from '../../api/graphql';
-import { Button, Card, Hidden, MenuForm, Notice } from '../../components';
+import { Button, Card, Hidden, MenuForm, Notice, Row } from '../../components';
 import type { Page } from '../../page';
 import { Send } from '../../parts/members/send';
 import { TextToCopy } from '../../parts/members/text-to-copy';
@@ -10,6 +10,8 @@ import { findOwnFirm, suggestionFields, writeQuestion } from '../../parts/sugges
 import { joinWithDots } from '../../texts/join';
 import { keepsBooks, useMemberVisit } from '../../visit';
 import { loadAnswers } from './answers';
+import { OpenThis } from '../../parts/suggestions/opening';
+import { folders } from '../../parts/joint-actions/folders';
 
 const document = graphql(
   `
@@ -21,6 +23,11 @@ const document = graphql(
         expiresAt
         totalQuantity
         viewerMayClose
+        action {
+          __typename
+          id
+          title
+        }
       }
       noticeBoard @include(if: $keepsBooks) {
         mayWrite
@@ -72,6 +79,18 @@ function TellOthers({ suggestion, maySendNotice }: Props & { readonly maySendNot
   );
 }
 
+function NextStep({ suggestion }: Props) {
+  const { linkTo } = useMemberVisit();
+  const { action, viewerMayOpen } = suggestion;
+  if (!action && !viewerMayOpen) return null;
+  return (
+    <Row>
+      {action && <a href={linkTo(folders[action.__typename], action.id)}>{action.title}</a>}
+      {viewerMayOpen && <OpenThis of={suggestion} />}
+    </Row>
+  );
+}
+
 function Close({ suggestion }: Props) {
   const { t, linkTo } = useMemberVisit();
   return (
@@ -98,7 +117,9 @@ export const suggestionPage: Page = async (visit, id) => {
     { title: writeQuestion(visit, suggestion), note, back: [linkTo(), t('navigation.to.home')], isNarrow: true },
     <>
       {status === 'OPEN' ? <OwnAnswer suggestion={suggestion} /> : <Notice>{t(`suggestion.ended.${status}`)}</Notice>}
+      <NextStep suggestion={suggestion} />
       {totalQuantity !== null && answerCount > 0 && (await loadAnswers(visit, suggestion, totalQuantity))}
+      {status === 'OPENED' && suggestion.viewerMayOpen && <Close suggestion={suggestion} />}
       {status === 'OPEN' && viewerMayClose && (
         <>
           <TellOthers suggestion={suggestion} maySendNotice={noticeBoard?.mayWrite ?? false} />

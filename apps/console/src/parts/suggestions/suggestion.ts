@@ -10,6 +10,7 @@ export const suggestionFields = graphql(`
     text
     unit
     answerCount
+    viewerMayOpen
     enterprise {
       id
       name
