@@ -1,10 +1,11 @@
 import type { Page as Phone } from 'playwright-core';
 import { caughtUp } from '../../support/harness/caught-up';
+import { proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { found, type Village } from '../../support/scenes/village';
 import { describeInBrowser, flawsOf, openPhoneLike } from '../browser/browser';
 import { Effort } from '../browser/effort';
-import { paper, signIn, type Page } from '../driver';
+import { choose, paper, signIn, type Page } from '../driver';
 import type { HttpPage } from '../driver/http-page';
 import { fill, flour, press, receipt, rowOf } from './record-form';
 
@@ -84,7 +85,7 @@ describeInBrowser('Two officers record what six members did last month', () => {
     ['Sale', sale, { Quantity: '100' }, '120.00'],
     ['Fair or campaign', fair, { Stands: '1' }, '600.00'],
     ['Machine', machine, { Hours: '4' }, '72.00'],
-  ])('%s: two forms and one hand-over', async (kind, fields, row, amount) => {
+  ])('%s: two forms and one hand-over, and "Do this again" records it anew', async (kind, fields, row, amount) => {
     if (kind !== 'Purchase') await press(coordinator, kind);
     const address = await record(fields, row, 'Settled outside');
     expect(await load(address, 'phase isHard saved { amount }')).toEqual({
@@ -93,6 +94,19 @@ describeInBrowser('Two officers record what six members did last month', () => {
       saved: { amount },
     });
     expect(effort.count()).toEqual({ forms: 2, handOvers: 1 });
+
+    const officer = signedIn[0]!;
+    await officer.goto(address);
+    await choose(officer, 'Do this again');
+    await press(officer, 'Send for approval');
+    expect(officer.url()).not.toBe(address);
+    expect(await load(officer.url(), 'phase saved { amount } evidence { uri } comparedAt')).toEqual({
+      phase: 'WAITING',
+      saved: { amount },
+      evidence: null,
+      comparedAt: null,
+    });
+    await village.by.coordinator.does('decide', verdict(await load(officer.url(), proposals), 'WITHDRAW'));
   });
 
   it('Billed purchase with seven payments: four forms and two hand-overs', async () => {

@@ -119,7 +119,7 @@ test('A purchase at a known price, with two officers who are members', async () 
     const record = { ...flour, rows, happenedAt: '2025-12-14T10:00:00Z', settlement: 'OUTSIDE' };
     const { recordId } = await by.coordinator.does('recordJointAction', record, 'recordId');
     await read(coordinator, `${home}/recorded/${recordId}`);
-    await choose(coordinator, 'Do this again');
+    await choose(coordinator, 'Start a purchase like this');
     expect(Number(await valueOf('Price per unit'))).toBe(0.8);
   });
 

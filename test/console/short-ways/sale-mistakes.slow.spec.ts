@@ -32,8 +32,8 @@ test('Officers mend each step of a sale to a known buyer, and do the sale again'
       .getByLabel(new RegExp(`^${label}`))
       .first()
       .inputValue();
-  const repeat = async () => {
-    const link = coordinator.getByRole('link', { name: 'Do this again', includeHidden: true });
+  const repeat = async (name = 'Do this again') => {
+    const link = coordinator.getByRole('link', { name, includeHidden: true });
     await coordinator.goto(`${server.url}${await link.getAttribute('href')}`);
     return Promise.all(
       ['Product', 'Buyer pays', 'Grade 2', 'Date of the traders', 'Last day for promises'].map(valueOf),
@@ -154,7 +154,7 @@ test('Officers mend each step of a sale to a known buyer, and do the sale again'
     await village.by.treasurer.does('decide', verdict(recorded));
     await caughtUp(server);
     await coordinator.goto(`${server.url}/village/recorded/${recorded['recordId']}`);
-    expect(await repeat()).toEqual(['Oil', '12.5', '', '', '']);
+    expect(await repeat('Start a sale like this')).toEqual(['Oil', '12.5', '', '', '']);
   });
 });
 

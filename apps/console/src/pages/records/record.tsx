@@ -105,13 +105,25 @@ async function forOfficers(visit: MemberVisit, record: ShownRecord) {
         menu={takesObjections && ((part) => <ObjectionFromPaper record={record} part={part} />)}
         empty={false}
       />
-      {['PURCHASE', 'SALE'].includes(record.kind) && isCoordinator(visit) && (
+      <Repeat record={record} />
+      {mayRecord(visit) && <CorrectOrWithdraw record={record} warning={warning} />}
+    </>
+  );
+}
+
+function Repeat({ record: { id, kind } }: RecordProps) {
+  const visit = useMemberVisit();
+  const { t, linkTo } = visit;
+  const linkToCopy = (folder: string) => withQuery(linkTo(folder, 'new'), { from: id });
+  return (
+    <>
+      {mayRecord(visit) && <MenuLink href={linkToCopy('recorded')} label={t('purchase.known.again')} />}
+      {['PURCHASE', 'SALE'].includes(kind) && isCoordinator(visit) && (
         <MenuLink
-          href={withQuery(visit.linkTo(record.kind === 'SALE' ? 'sales' : 'purchases', 'new'), { from: record.id })}
-          label={visit.t('purchase.known.again')}
+          href={linkToCopy(kind === 'SALE' ? 'sales' : 'purchases')}
+          label={t('recorded.page.startLike', { kind })}
         />
       )}
-      {mayRecord(visit) && <CorrectOrWithdraw record={record} warning={warning} />}
     </>
   );
 }

@@ -1,4 +1,4 @@
-// Gives a sale that was recorded afterwards the form of an ordinary one, for "Do this again".
+// Gives a sale that was recorded afterwards the form of an ordinary one, for "Start a sale like this".
 import Decimal from 'decimal.js';
 import { graphql } from '../../../api/graphql';
 import type { MemberVisit } from '../../../visit';

@@ -7,6 +7,7 @@ import type { PageContent } from '../../../frame';
 import type { Page } from '../../../page';
 import { formPage } from '../../../parts/page-content';
 import { keepsBooks, useMemberVisit, useVisit, VisitContext, type MemberVisit } from '../../../visit';
+import { toRepeatedForm } from './again';
 import { loadChoices, type Choices } from './choices';
 import { loadCorrected, toTypedForm, type Corrected } from './correction';
 import { AgentsHelp, MoneyChoice, Objections, Papers, RareFields, WhatHappened, type PartProps } from './fields';
@@ -21,16 +22,19 @@ export const recordForm: Page = async (visit) => {
   const { t, linkTo } = visit;
   if (!keepsBooks(visit)) return undefined;
   if (visit.form?.get('ask') === 'outputs') return answerScript(await loadOutputs(visit, visit.form));
-  const id = readParameter(visit, 'corrects');
-  const corrected = /^recorded_\w{1,60}$/.test(id) ? await loadCorrected(visit, id) : undefined;
-  if (id && !corrected) return undefined;
+  const correctedId = readParameter(visit, 'corrects');
+  const id = correctedId || readParameter(visit, 'from');
+  const earlier = /^recorded_\w{1,60}$/.test(id) ? await loadCorrected(visit, id) : undefined;
+  if (id && !earlier) return undefined;
+  const corrected = correctedId ? earlier : undefined;
+  const note = earlier && t('recorded.form.copied', { title: earlier.title });
   const choices = await loadChoices(visit);
-  const { form, reasons } = prepareForm(visit, visit.form ?? beginForm(visit, choices, corrected), choices);
+  const { form, reasons } = prepareForm(visit, visit.form ?? beginForm(visit, choices, earlier), choices);
   const outputs = await loadOutputs(visit, form);
   return formPage(
     corrected
       ? { title: t('recorded.form.correct'), back: [linkTo('recorded', id), corrected.title] }
-      : { title: t('recorded.record'), back: [linkTo('recorded'), t('navigation.to.recorded')] },
+      : { title: t('recorded.record'), note, back: [linkTo('recorded'), t('navigation.to.recorded')] },
     <AsTyped refused={{ form, reasons }}>
       <RecordForm {...{ form, choices, corrected, outputs }} kind={readKind(form)} />
     </AsTyped>,
@@ -44,9 +48,11 @@ const answerScript = (outputs: Outputs): PageContent => ({
   file: { name: 'outputs', extension: 'json', content: [JSON.stringify(outputs)] },
 });
 
-function beginForm(visit: MemberVisit, choices: Choices, corrected: Corrected | undefined): FormData {
+function beginForm(visit: MemberVisit, choices: Choices, earlier: Corrected | undefined): FormData {
   const kind = readChoice(visit, 'kind', kinds) ?? 'PURCHASE';
-  const form = corrected ? toTypedForm(visit, corrected, choices) : toForm([['kind', kind]]);
+  const corrected = readParameter(visit, 'corrects') ? earlier : undefined;
+  const copy = corrected ? toTypedForm : toRepeatedForm;
+  const form = earlier ? copy(visit, earlier, choices) : toForm([['kind', kind]]);
   form.set('do', 'recordJointAction');
   presetTerms(visit, form, choices.usualRates, corrected);
   return withFirstRows(form, choices);
@@ -71,6 +77,7 @@ function RecordForm({ outputs, ...parts }: PartProps & { readonly outputs: Outpu
       {/* The Enter key presses the first button, which must not change the kind. */}
       <button {...askButton} value="update" id="update" class="hide" tabIndex={-1} aria-hidden />
       <Hidden values={{ kind, seenVersion: readText(form, 'seenVersion'), tieBreakAt: readText(form, 'tieBreakAt') }} />
+      <Hidden values={{ copiedKind: readText(form, 'copiedKind') || undefined }} />
       {!corrected && <KindButtons {...parts} />}
       <WhatHappened {...parts} />
       <MemberRows form={form} members={choices.members} outputs={outputs} />

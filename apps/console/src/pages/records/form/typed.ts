@@ -36,10 +36,11 @@ export const listUnsentFields = (form: FormData): string[] => [
   ...(form.get('settlement') === 'OUTSIDE' ? [...rateFields, 'isTurnover'] : []),
 ];
 
-/** A fair counts stands and a machine hours, unless the record that is corrected has another unit. */
+/** A fair counts stands and a machine hours, unless the record that is corrected or copied has another unit. */
 export function readUnit(form: FormData): string {
   const kind = readKind(form);
-  if (form.has('corrects') || !unusedFields[kind].includes('unit')) return readText(form, 'unit').trim();
+  const hasEarlierUnit = form.has('corrects') || form.get('copiedKind') === kind;
+  if (hasEarlierUnit || !unusedFields[kind].includes('unit')) return readText(form, 'unit').trim();
   return kind === 'MACHINE' ? 'h' : '';
 }
 
