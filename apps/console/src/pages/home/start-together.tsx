@@ -1,0 +1,29 @@
+import { graphql } from '../../api/graphql';
+import { LinkButton, Row } from '../../components';
+import { currentMandates } from '../../parts/members/current-mandates';
+import { findOwnFirm } from '../../parts/suggestions/suggestion';
+import { isViewer, type MemberVisit } from '../../visit';
+
+const document = graphql(`
+  query MayStart($firm: ID!) {
+    association { rules { membersMayStart } }
+    enterprise(id: $firm) { membership mandates { person { id } scopes end endedAt } }
+  }
+`);
+
+/** The two ways in which a member starts a joint action. They need the rule, and a mandate to commit. */
+export async function loadStartButtons(visit: MemberVisit) {
+  const { t, who, linkAs } = visit;
+  const firm = findOwnFirm(visit);
+  if (!firm) return null;
+  const { association, enterprise } = await visit.query(document, { firm: firm.id });
+  if (!association?.rules.membersMayStart || enterprise?.membership !== 'MEMBER') return null;
+  const ownMandates = currentMandates(visit, enterprise).filter(({ person }) => isViewer(who, person));
+  if (!ownMandates.some(({ scopes }) => scopes.includes('COMMIT'))) return null;
+  return (
+    <Row>
+      <LinkButton href={linkAs(firm.id, 'splits', 'new')}>{t('split.start')}</LinkButton>
+      <LinkButton href={linkAs(firm.id, 'suggestions', 'new')}>{t('suggestion.start')}</LinkButton>
+    </Row>
+  );
+}

@@ -1,0 +1,66 @@
+// A split as its author sees it: where it stands, who has answered, and how to mend it.
+import { withQuery } from '../../address/with-query';
+import { MenuForm, MenuLink, Notice, Table } from '../../components';
+import { add } from '../../parts/money/amounts';
+import { useMemberVisit } from '../../visit';
+import { answerTones } from './figures';
+import type { Part, RecordProps } from './query';
+
+/** The page of a new split shows its figures. A correction's are in its form. */
+export function WaitingSplit({ record: { phase, parts, proposals, correction } }: RecordProps) {
+  const { t } = useMemberVisit();
+  const [request] = proposals;
+  const needsTwo = String(parts.some(({ alone }) => alone));
+  return (
+    <>
+      {phase === 'WAITING' && <Notice tone="wait" title={t('recorded.status.WAITING')}>{t('split.waits', { needsTwo })}</Notice>}
+      {correction && <Notice tone="wait" title={t('recorded.waiting.correction')}>{t('recorded.page.countsUntil')}</Notice>}
+      {request?.noApprover && <Notice tone="bad">{t('split.noApprover')}</Notice>}
+      {request?.mayWithdraw && (
+        <MenuForm
+          title={t(phase === 'WAITING' ? 'mend.withdraw' : 'decision.withdrawRequest')}
+          mutation="decide"
+          values={{ 'decisions.0.proposalId': request.id, 'decisions.0.verdict': 'WITHDRAW' }}
+          done={t('ownEntries.withdrawn')}
+          isDangerous
+        />
+      )}
+    </>
+  );
+}
+
+export function OwnSplit({ record }: RecordProps) {
+  const { t, format, linkTo } = useMemberVisit();
+  const { id, phase, parts } = record;
+  const form = linkTo('splits', 'new');
+  const isApproved = phase === 'RECORDED';
+  const hasObjection = isApproved && parts.some(({ answer }) => answer === 'OBJECTED');
+  return (
+    <>
+      {hasObjection && <Notice>{t('split.objected')}</Notice>}
+      <Table<Part>
+        title={t('split.form.shares')}
+        note={isApproved && t('split.counts')}
+        rows={parts}
+        columns={{
+          member: {
+            label: t('common.member'),
+            value: ({ enterprise }) => format.name(enterprise),
+          },
+          share: { label: t('common.amount'), value: ({ amount, tax }) => add(amount, tax), place: 'key' },
+          answer: isApproved && {
+            label: t('recorded.page.answer'),
+            value: ({ answer }) => t(`recorded.answers.${answer}`),
+            tone: ({ answer }) => answerTones[answer],
+            isSelfExplanatory: true,
+          },
+        }}
+        empty={false}
+      />
+      {phase !== 'WITHDRAWN' && (
+        <MenuLink href={withQuery(form, { corrects: id })} label={t(phase === 'REJECTED' ? 'ownEntries.again' : 'mend.correct')} />
+      )}
+      <MenuLink href={withQuery(form, { from: id })} label={t('purchase.known.again')} />
+    </>
+  );
+}

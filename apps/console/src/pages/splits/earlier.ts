@@ -1,0 +1,41 @@
+// Fills the form with one of the member's own splits, to correct it or to do it again.
+import { graphql } from '../../api/graphql';
+import { toForm } from '../../forms/requests';
+import { earlierPaperFields } from '../../parts/corrections/earlier-paper';
+import type { Firm, MemberVisit } from '../../visit';
+import { withRows } from './typed';
+
+const document = graphql(
+  `
+    query EarlierSplit($id: ID!) {
+      recordedAction(id: $id) {
+        phase
+        splitBy { id }
+        splitEntry {
+          title partyName payTo happenedAt
+          paid { amount } tax { amount } shopPrice { amount }
+          rows { enterprise { id } quantity amount { amount } }
+          evidence { ...EarlierPaperFields }
+        }
+      }
+    }
+  `,
+  [earlierPaperFields],
+);
+
+export async function loadOwnSplit(visit: MemberVisit, firm: Firm, id: string) {
+  const record = /^recorded_\w{1,60}$/.test(id) ? (await visit.query(document, { id })).recordedAction : null;
+  return record?.splitBy?.id === firm.id && record.splitEntry ? { ...record.splitEntry, id, phase: record.phase } : undefined;
+}
+export type OwnSplit = NonNullable<Awaited<ReturnType<typeof loadOwnSplit>>>;
+
+export function toTypedForm({ format }: MemberVisit, split: OwnSplit): FormData {
+  const figure = (value: string | null | undefined) => (value ? format.typed(value) : '');
+  const texts = (['title', 'partyName', 'payTo'] as const).map((name) => [name, split[name] ?? ''] as const);
+  const form = toForm(texts);
+  for (const name of ['paid', 'tax', 'shopPrice'] as const) form.set(`${name}.amount`, figure(split[name]?.amount));
+  const rows = split.rows.flatMap(({ enterprise, quantity, amount }) =>
+    enterprise ? { id: enterprise.id, isTicked: true, quantity: figure(quantity), amount: figure(amount?.amount) } : [],
+  );
+  return withRows(form, rows);
+}

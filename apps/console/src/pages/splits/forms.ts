@@ -1,0 +1,31 @@
+// The rules of this folder's form. forms/define-form.ts says which forms need a line here.
+import { defineForm, type Check } from '../../forms/define-form';
+import { readText } from '../../forms/form-text';
+import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
+import { unclear } from '../../texts/typed';
+import { askAboutShopPrice } from './shares';
+import { hasFigure, readRows } from './typed';
+
+/** The API's limit for one split. */
+const mostMembers = 30;
+
+/** A member who was named but not ticked would be left out, and the others would pay its share. */
+const requireTicks: Check = (form) => {
+  if (!form.has('listed')) return form;
+  if (readText(form, 'search').trim()) return { ...unclear('SPLIT_SEARCH_OPEN', {}), path: 'search' };
+  const rows = readRows(form);
+  const index = rows.findIndex((row) => !row.isTicked && hasFigure(row));
+  const field = rows[index]?.amount ? 'amount' : 'quantity';
+  if (index >= 0) return { ...unclear('SPLIT_NOT_TICKED', {}), path: `rows.${index}.${field}` };
+  const ticked = rows.filter(({ isTicked }) => isTicked);
+  if (ticked.length > mostMembers) return unclear('SPLIT_TOO_MANY', { most: String(mostMembers) });
+  return ticked.some(({ id }) => id !== form.get('enterpriseId')) ? form : unclear('SPLIT_WITH_NOBODY', {});
+};
+
+export const splitForms = [
+  defineForm('splitExpense', {
+    unguarded: 'confirmsShown',
+    checks: [requireTicks, citeEarlierPaper],
+    questions: [askAboutShopPrice],
+  }),
+];

@@ -1,0 +1,65 @@
+// `/splits/new`: "I paid, split it". Once it is sent, a split is a record and has that page.
+import { readParameter } from '../../address/parameters';
+import { Button, Hidden, Input, MutationForm, Row } from '../../components';
+import { route, type Page } from '../../page';
+import { EarlierPaper } from '../../parts/corrections/earlier-paper';
+import { formPage } from '../../parts/page-content';
+import { loadMemberNames } from '../../parts/pickers/member-names';
+import { answerScript, askButton, AsTyped } from '../../parts/records/live-form';
+import { useMemberVisit } from '../../visit';
+import { loadOwnSplit } from './earlier';
+import { RareFields, WhoShares, type SplitProps } from './rows';
+import { loadOutputs } from './shares';
+import { beginForm, prepareForm } from './shown-form';
+
+const splitForm: Page = async (visit) => {
+  const { t, firm, linkTo } = visit;
+  if (!firm) return { title: '', body: null, movedTo: linkTo() };
+  if (visit.form?.get('ask') === 'outputs') return answerScript(await loadOutputs(visit, visit.form));
+  const correctedId = readParameter(visit, 'corrects');
+  const id = correctedId || readParameter(visit, 'from');
+  const earlier = await loadOwnSplit(visit, firm, id);
+  if (id && !earlier) return undefined;
+  const setting = { ...(await loadMemberNames(visit)), firm, corrected: correctedId ? earlier : undefined };
+  const { form, reasons } = prepareForm(visit, visit.form ?? (await beginForm(visit, setting, earlier)), setting);
+  return formPage(
+    correctedId
+      ? { title: t('split.form.correct'), back: [linkTo('recorded', id), earlier?.title ?? t('split.badge')] }
+      : { title: t('split.start'), back: [linkTo(), t('navigation.to.home')] },
+    <AsTyped refused={{ form, reasons }}>
+      <SplitForm form={form} setting={setting} outputs={await loadOutputs(visit, form)} />
+    </AsTyped>,
+  );
+};
+
+export const splits = route({ new: splitForm });
+
+const longestText = 200;
+
+function SplitForm(props: SplitProps) {
+  const { t, who, linkAs } = useMemberVisit();
+  const { firm, corrected } = props.setting;
+  const currency = who.association?.currency ?? '';
+  return (
+    <MutationForm class="form" mutation="splitExpense" values={{ enterpriseId: firm.id, corrects: corrected?.id }} then={linkAs(firm.id, 'recorded', '{id}')}>
+      {/* The Enter key presses the first button, which searches and calculates. */}
+      <button {...askButton} value="update" class="hide" tabIndex={-1} aria-hidden />
+      <Hidden values={{ 'notice.saysWhoApproves': 'true' }} />
+      <Input name="title" label={t('recorded.form.title', { kind: 'PURCHASE' })} maxLength={longestText} />
+      <div class="pair">
+        <Input name="paid" currency={currency} label={t('split.form.paid', { currency })} />
+        <Input name="happenedAt" day="start" label={t('recorded.form.happenedAt', { kind: 'PURCHASE' })} />
+      </div>
+      <WhoShares {...props} />
+      <RareFields {...props} />
+      <Input name="partyName" label={t('split.form.shop')} maxLength={longestText} />
+      <EarlierPaper of={corrected?.evidence} label={t('split.form.receipt')} removal={t('split.form.removeReceipt')} />
+      <Input name="payTo" label={t('split.form.payTo')} hint={t('split.form.payToHint')} maxLength={longestText} />
+      <small>{t(corrected?.phase === 'RECORDED' ? 'split.form.afterCorrection' : 'split.form.next')}</small>
+      <Row>
+        <Button look="primary">{t(corrected ? 'common.sendForApproval' : 'split.form.send')}</Button>
+        <button {...askButton} value="update" class="without-script">{t('recorded.form.calculate')}</button>
+      </Row>
+    </MutationForm>
+  );
+}

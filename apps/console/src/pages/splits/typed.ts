@@ -1,0 +1,36 @@
+// The rows of the form as they were typed. The field `listed` names the member of each row, ticked or not.
+import { readText } from '../../forms/form-text';
+import { toForm } from '../../forms/requests';
+
+export interface TypedRow {
+  readonly id: string;
+  readonly isTicked: boolean;
+  readonly quantity: string;
+  readonly amount: string;
+}
+
+export const mostRowsInForm = 100;
+
+export const toBlankRow = (id: string): TypedRow => ({ id, isTicked: false, quantity: '', amount: '' });
+
+export const hasFigure = ({ quantity, amount }: TypedRow): boolean => Boolean(quantity || amount);
+
+export const readRows = (form: FormData): TypedRow[] =>
+  (readText(form, 'listed').match(/\w+/g) ?? []).slice(0, mostRowsInForm).map((id, index) => ({
+    id,
+    isTicked: form.get(`rows.${index}.enterpriseId`) === id,
+    quantity: readText(form, `rows.${index}.quantity`).trim(),
+    amount: readText(form, `rows.${index}.amount.amount`).trim(),
+  }));
+
+/** Returns a copy of the form with these rows in place of its own. */
+export function withRows(form: FormData, rows: readonly TypedRow[]): FormData {
+  const copy = toForm([...form].filter(([name]) => !name.startsWith('rows.')));
+  copy.set('listed', rows.map(({ id }) => id).join(' '));
+  for (const [index, { id, isTicked, quantity, amount }] of rows.entries()) {
+    if (isTicked) copy.set(`rows.${index}.enterpriseId`, id);
+    copy.set(`rows.${index}.quantity`, quantity);
+    copy.set(`rows.${index}.amount.amount`, amount);
+  }
+  return copy;
+}

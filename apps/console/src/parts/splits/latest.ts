@@ -1,0 +1,34 @@
+// The latest splits that a member sent or shares.
+import { graphql, type ResultRow } from '../../api/graphql';
+import { uses } from '../../components/shell/sections';
+import type { Firm, MemberVisit } from '../../visit';
+import { moneyFields } from '../joint-actions/summary';
+
+const document = graphql(
+  `
+    query LatestSplits {
+      recordedActions(first: 40, kind: PURCHASE) {
+        nodes {
+          id title phase happenedAt enteredAt payTo
+          splitBy { id name }
+          payingMembers { id name }
+          parts { enterprise { id } answer objectionEndsAt amount { ...MoneyFields } tax { ...MoneyFields } }
+        }
+      }
+    }
+  `,
+  [moneyFields],
+);
+export type LatestSplit = ResultRow<typeof document, 'recordedActions'>;
+
+export async function loadLatestSplits(visit: MemberVisit, firm: Firm) {
+  const records = uses(visit, 'recorded') ? ((await visit.query(document)).recordedActions?.nodes ?? []) : [];
+  const own = records.filter(({ splitBy }) => splitBy?.id === firm.id);
+  const shared = records.flatMap((split) => {
+    const isOfOtherMember = split.splitBy && split.splitBy.id !== firm.id && split.phase === 'RECORDED';
+    const part = isOfOtherMember && split.parts.find(({ enterprise }) => enterprise?.id === firm.id);
+    return part ? [{ split, part }] : [];
+  });
+  return { own, shared };
+}
+export type LatestSplits = Awaited<ReturnType<typeof loadLatestSplits>>;
