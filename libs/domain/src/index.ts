@@ -94,7 +94,7 @@ export { baselineBasisSchema, newBaselineId } from './joint-action/baseline';
 export * from './parts/stakeholder';
 export * from './parts/tiers';
 export { calendarLater, localTime, startOfDate } from './parts/time-zone';
-export { itemSchema } from './parts/item';
+export { itemSchema, quantityRefusal, type Item } from './parts/item';
 export { progressSchema } from './parts/progress';
 export * from './framework/price';
 export * from './framework/proposals';

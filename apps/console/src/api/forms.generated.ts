@@ -653,6 +653,11 @@ const LotPartPaymentInput: Fields = [
   { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
   { name: 'lotId', type: 'ID', isRequired: true },
 ];
+const SplitRowInput: Fields = [
+  { name: 'amount', type: 'MoneyInput', fields: MoneyInput },
+  { name: 'enterpriseId', type: 'ID', isRequired: true },
+  { name: 'quantity', type: 'Decimal' },
+];
 const SuggestionKind = ['FAIR', 'MACHINE', 'PURCHASE', 'SALE'];
 
 export const forms = {
@@ -818,6 +823,7 @@ export const forms = {
     { name: 'prepayment', type: 'PrepaymentTermsInput', fields: PrepaymentTermsInput },
     { name: 'priceAlone', type: 'UnitPriceInput', fields: UnitPriceInput },
     { name: 'purchaseId', type: 'ID' },
+    { name: 'suggestionId', type: 'ID' },
     { name: 'supplierId', type: 'ID', isRequired: true },
     { name: 'supplierMemberId', type: 'ID' },
     { name: 'taxRate', type: 'Decimal', isShare: true },
@@ -1617,6 +1623,7 @@ export const forms = {
     { name: 'book', type: 'ID' },
     { name: 'clusterId', type: 'ID' },
     { name: 'item', type: 'ItemInput', isRequired: true, fields: ItemInput },
+    { name: 'suggestionId', type: 'ID' },
     { name: 'terms', type: 'TermsInput', isRequired: true, fields: TermsInput },
     { name: 'title', type: 'String', isRequired: true },
   ] as Fields,
@@ -1632,6 +1639,7 @@ export const forms = {
     { name: 'clusterId', type: 'ID' },
     { name: 'purpose', type: 'String', isRequired: true },
     { name: 'salesRule', type: 'String', isRequired: true },
+    { name: 'suggestionId', type: 'ID' },
     { name: 'title', type: 'String', isRequired: true },
   ] as Fields,
   openDispute: [
@@ -1652,6 +1660,7 @@ export const forms = {
     { name: 'clusterId', type: 'ID' },
     { name: 'item', type: 'ItemInput', isRequired: true, fields: ItemInput },
     { name: 'knownBuyer', type: 'KnownBuyerInput', fields: KnownBuyerInput },
+    { name: 'suggestionId', type: 'ID' },
     { name: 'terms', type: 'SaleTermsInput', isRequired: true, fields: SaleTermsInput },
     { name: 'title', type: 'String', isRequired: true },
   ] as Fields,
@@ -2140,6 +2149,7 @@ export const forms = {
     { name: 'reading', type: 'Decimal' },
     { name: 'rules', type: 'AccessRulesInput', isRequired: true, fields: AccessRulesInput },
     { name: 'shareCapital', type: 'ShareCapitalInput', fields: ShareCapitalInput },
+    { name: 'suggestionId', type: 'ID' },
     { name: 'tariff', type: 'SetUpTariffInput', fields: SetUpTariffInput },
     { name: 'timeZone', type: 'String' },
     { name: 'title', type: 'String', isRequired: true },
@@ -2487,6 +2497,19 @@ export const forms = {
   skipRoundOrder: [
     { name: 'occurredAt', type: 'DateTime' },
     { name: 'roundId', type: 'ID', isRequired: true },
+  ] as Fields,
+  splitExpense: [
+    { name: 'corrects', type: 'ID' },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'happenedAt', type: 'DateTime' },
+    { name: 'paid', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'partyName', type: 'String' },
+    { name: 'payTo', type: 'String' },
+    { name: 'rows', type: 'SplitRowInput', isRequired: true, isList: true, fields: SplitRowInput },
+    { name: 'shopPrice', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'tax', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'title', type: 'String', isRequired: true },
   ] as Fields,
   stateConflictOfInterest: [
     { name: 'purchaseId', type: 'ID', isRequired: true },
