@@ -17,6 +17,7 @@ const contents: Readonly<Record<string, string>> = {
   'Joint sales': 'jointSale',
   Campaigns: 'campaign',
   'Past actions': 'recordedAction',
+  Suggestions: 'suggestions suggestion',
   'Quality marks': 'qualityMark',
   'Cluster programmes': 'programme cluster',
   'Savings and reliability': 'indicators lenderRecord paymentRecord',

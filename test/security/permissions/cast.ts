@@ -52,7 +52,15 @@ export async function castFor(server: SpawnedServer, roles: readonly string[]) {
   const [reading] = (await coordinator.ask(readings, { id: assetId })).sharedAsset.readings.nodes;
   const recorded = await coordinator.does('recordJointAction', flour(village), `recordId ${proposals}`);
   await treasurer.does('decide', verdict(recorded));
+  await coordinator.doesApproved('changeRules', { membersMayStart: true });
+  const idea = { enterpriseId, kind: 'FAIR', text: 'the spring fair' };
+  const suggest = async (): Promise<string> =>
+    (await delegate.does('suggestJointAction', idea, 'suggestionId'))['suggestionId'];
+  const suggestionId = await suggest();
   const named: Named = {
+    suggestionId,
+    suggestion: suggestionId,
+    closeSuggestion: await suggest(),
     recordId: recorded['recordId'],
     recordedAction: recorded['recordId'],
     assetId,

@@ -36,7 +36,9 @@ export function requestsAbout(named: Named, idempotencyKey: string): readonly [R
     const ids = {
       ...named,
       ...(partId &&
-        (name.endsWith('LostPhone') ? { personId: partId } : { itemId: partId, costId: partId, invoiceId: partId })),
+        (name.endsWith('LostPhone')
+          ? { personId: partId }
+          : { itemId: partId, costId: partId, invoiceId: partId, suggestionId: partId })),
     };
     return {
       name,

@@ -10,12 +10,12 @@ interface Refusal {
 }
 
 /**
- * Whether a refusal is about the sender's rights, and not about the input. The booking, the dispute and the reading do
+ * Whether a refusal is about the sender's rights, and not about the input. The things named below do
  * exist, so NOT_FOUND for them means that the sender may not see them.
  */
 const isLackOfRights = ({ code, path }: Refusal): boolean =>
   /^(NOT_PERMITTED|NO_MANDATE|CDA_IS_IMPARTIAL|ASSOCIATION_UNKNOWN)$/.test(code) ||
-  (code === 'NOT_FOUND' && /^(booking|dispute|reading)Id$/.test(path ?? ''));
+  (code === 'NOT_FOUND' && /^(booking|dispute|reading|suggestion)Id$/.test(path ?? ''));
 
 /**
  * Lists the queries that this person gets answered in full, and the mutations that are not refused for lack of rights.

@@ -12,6 +12,7 @@ import { History } from '../history';
 import { Causes } from './causes';
 import { fault, harmless, type Check, type Remark } from './check';
 import { invariants } from './invariants';
+import { suggestionRemarks } from './suggestions';
 import { lenderRecordRemarks } from './lender-records';
 import { recordedAsApproved } from './recorded-actions';
 import { Rights } from './rights';
@@ -44,6 +45,7 @@ export function rules(hasServerFigures: boolean): Check {
       rights.take(entry.sequence, currentEvent);
       remarks.push(...readOrderFaults(currentEvent, history), ...causes.check(currentEvent));
       remarks.push(...lenderRecordRemarks(currentEvent, history), ...checkRecordedAction(currentEvent));
+      remarks.push(...suggestionRemarks(currentEvent, history));
       const { before, after } = history.add(currentEvent);
       if (hasServerFigures) {
         const associationFigures = getOrAdd(figures, place.association, () => new Figures());

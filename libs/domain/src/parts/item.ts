@@ -49,7 +49,7 @@ export function quantityRefusal(
  * delivery may exceed the order.
  * The limit applies to each member and not to the sum, so that a refusal reveals nothing about what others take.
  */
-const maxQuantityPerMember = 10 ** 11 / 2_000;
+export const maxQuantityPerMember = 10 ** 11 / 2_000;
 
 export const largeQuantityRefusal = (quantity: Quantity | undefined, field: string): Refusal | undefined =>
   !quantity || Number(quantity.value) <= maxQuantityPerMember

@@ -1,6 +1,5 @@
 import {
   accept,
-  daysAfter,
   defineIdKind,
   described,
   ifSet,
@@ -10,28 +9,28 @@ import {
   refuse,
   type StreamState,
 } from '@jointly/kernel';
-import { determineConsent, getRules, isNotClusterAgent, requiresMembership, type MemberLookups } from '../authority';
+import { determineConsent, isNotClusterAgent, requiresMembership, type MemberLookups } from '../authority';
 import { commandsIn } from '../framework/commands-in';
 import { requireExisting } from '../framework/existing';
 import { getOrThrow } from '../framework/get-or-throw';
 import { enterpriseOfCommand, withEnterprise, type ByEnterprise } from '../framework/lookups';
 import { enterpriseIdSchema, idSchema, personalText } from '../framework/schemas';
 import { enterpriseStream } from '../framework/streams';
-import { largeQuantityRefusal } from '../parts/item';
-import { isInForce } from '../party-states/association/roles';
 import type { EnterpriseState } from '../party-states/enterprise/state';
 import { suggestionKindSchema, suggestionTextSchema, type SuggestionEvent } from './events';
 import {
   contentRefusal,
+  determineSuggestionTerms,
   hasLeftSince,
   isAuthorOrOfficer,
   isOpen,
   isOwnDelegate,
   isWithinLimit,
+  largeFigureRefusal,
   membersMayStart,
   noSuchSuggestion,
 } from './rules';
-import { suggestionDays, suggestionsStream, type SuggestionsState } from './state';
+import { suggestionsStream, type SuggestionsState } from './state';
 
 export const newSuggestionId = defineIdKind('suggestion');
 
@@ -76,12 +75,9 @@ export const SuggestJointAction = memberCommand({
     const { enterpriseId, kind, text, quantity } = data;
     const consent = determineConsent({ actor, now, data: {} }, known, 'COMMIT');
     const byAuthor = { suggestionId: newSuggestionId(id), enterpriseId, consent };
-    const { grants } = requireExisting(known.association.state);
     const terms = {
       clusterId: requireExisting(known.enterprise.state).clusterId,
-      disclosure: getRules(known.association).disclosure,
-      authorHeldRole: grants.some((grant) => grant.personId === actor && isInForce(grant, now)),
-      expiresAt: daysAfter(now, suggestionDays),
+      ...determineSuggestionTerms(requireExisting(known.association.state), { actor, now }),
     };
     return accept<SuggestionEvent>(
       { type: 'JointActionSuggested', data: { ...byAuthor, ...terms, kind, text, ...ifSet({ unit: quantity?.unit }) } },
@@ -110,8 +106,7 @@ export const AnswerSuggestion = memberCommand({
     if (value === '0')
       return answers.has(enterpriseId) ? accept({ type: 'SuggestionAnswerWithdrawn', data: answer }) : accept();
     const quantity = hasUnit ? value : undefined;
-    // The unit is sealed, so the refusal can't name it.
-    const refusal = quantity && largeQuantityRefusal({ value: quantity, unit: '' }, 'quantity');
+    const refusal = largeFigureRefusal(quantity);
     if (refusal) return refuse(refusal);
     const isUnchanged =
       answers.get(enterpriseId) === (quantity ?? null) && !hasLeftSince(known.enterprise.state, suggestedAt);

@@ -8,10 +8,13 @@ const hiddenCharacter = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Poin
 const dotLookalikes =
   /(?:[\u00b7\u0660\u06d4\u06f0\u0701\u0702\u2022\u2027\u2219\u22c5\u2e31\u2e33\u3002\u30fb\ua4f8\ua60e]|[[(](?:\.|dot)[\])])(?=[a-z])/gi;
 
+/** Units such as "sq.ft", whose endings are no domains, and the double l of Catalan. */
+const harmlessDots = /\.(?:ft|oz|yd)\b(?!\.\S)|l\u00b7l/gi;
+
 const linkPatterns = [
   /:\/\/|\bwww\.|\b(?:https?|mailto|tel|sms):\S/i,
   // A domain ends in two letters or more, unlike "2.5 kg", "No.5" and "N.P.K.".
-  /[\p{L}\p{M}\p{N}]\.(?:\p{L}\p{M}*){2}/u,
+  /[\p{L}\p{M}\p{N}]\.(?:\p{M}*\p{L}){2}/u,
   /\d{1,3}(?:\.\d{1,3}){3}/,
 ];
 
@@ -19,6 +22,6 @@ const linkPatterns = [
 export function isPlainText(text: string): boolean {
   const withoutJoiners = text.replace(neededJoiners, '$1');
   if (hiddenCharacter.test(withoutJoiners)) return false;
-  const asRead = withoutJoiners.normalize('NFKC').replace(dotLookalikes, '.');
+  const asRead = withoutJoiners.normalize('NFKC').replace(harmlessDots, 'x').replace(dotLookalikes, '.');
   return !linkPatterns.some((pattern) => pattern.test(asRead));
 }

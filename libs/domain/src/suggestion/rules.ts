@@ -1,9 +1,11 @@
-import type { Instant, Policy, Quantity, Refusal } from '@jointly/kernel';
-import { enterpriseRefusal, getRules, roleRefusal, type MemberLookups } from '../authority';
+import { daysAfter, type EnterpriseId, type Instant, type Policy, type Quantity, type Refusal } from '@jointly/kernel';
+import { enterpriseRefusal, getRules, roleRefusal, type ActorAndTime, type MemberLookups } from '../authority';
 import { requireExisting } from '../framework/existing';
 import type { ByEnterprise } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
-import { largeQuantityRefusal } from '../parts/item';
+import { maxQuantityPerMember } from '../parts/item';
+import { isInForce } from '../party-states/association/roles';
+import type { ActiveAssociation } from '../party-states/association/state';
 import { mandateFor, type EnterpriseState } from '../party-states/enterprise/state';
 import { isPlainText } from './plain-text';
 import { refusal } from './refusals';
@@ -29,14 +31,27 @@ export const membersMayStart: Rule = (_command, _state, { association }) =>
       });
 
 /** Closed suggestions count, since the others have seen them. */
-export const isWithinLimit: Rule = ({ data, now }, { suggestions }) => {
-  const counted = suggestions.filter(
-    ({ enterpriseId, expiresAt }) => enterpriseId === data.enterpriseId && now < expiresAt,
-  );
+export function suggestionLimitRefusal({ suggestions }: SuggestionsState, author: EnterpriseId, now: Instant) {
+  const counted = suggestions.filter(({ enterpriseId, expiresAt }) => enterpriseId === author && now < expiresAt);
   if (counted.size < mostSuggestions) return undefined;
   const earliest = counted.map(({ expiresAt }) => expiresAt).min() ?? now;
   return refusal('TOO_MANY_SUGGESTIONS', { most: mostSuggestions, days: suggestionDays, earliest });
-};
+}
+
+export const isWithinLimit: Rule = ({ data, now }, state) => suggestionLimitRefusal(state, data.enterpriseId, now);
+
+/** What is fixed when a suggestion is made. */
+export const determineSuggestionTerms = ({ rules, grants }: ActiveAssociation, { actor, now }: ActorAndTime) => ({
+  disclosure: rules.disclosure,
+  authorHeldRole: grants.some((grant) => grant.personId === actor && isInForce(grant, now)),
+  expiresAt: daysAfter(now, suggestionDays),
+});
+
+/** The unit is sealed, so the refusal does not name it. */
+export const largeFigureRefusal = (value = '0'): Refusal | undefined =>
+  Number(value) > maxQuantityPerMember
+    ? refusal('QUANTITY_TOO_LARGE', { most: maxQuantityPerMember, field: 'quantity' })
+    : undefined;
 
 type Content = Pick<Suggestion, 'kind'> & { readonly text: string; readonly quantity?: Quantity };
 
@@ -45,11 +60,8 @@ export function contentRefusal({ kind, text, quantity }: Content): Refusal | und
   const isAboutGoods = kind === 'PURCHASE' || kind === 'SALE';
   if (!quantity) return isAboutGoods ? refusal('QUANTITY_NOT_POSITIVE') : undefined;
   if (quantity.value === '0') return refusal('QUANTITY_NOT_POSITIVE');
-  // The unit is shown after a figure, and must not form a link with it.
-  const isPlainUnit = quantity.unit.trim() !== '' && isPlainText(`1${quantity.unit}`);
-  return isPlainUnit
-    ? largeQuantityRefusal(quantity, 'quantity')
-    : refusal('NOT_PLAIN_TEXT', { field: 'quantity.unit' });
+  const isPlainUnit = quantity.unit.trim() !== '' && isPlainText(quantity.unit);
+  return isPlainUnit ? largeFigureRefusal(quantity.value) : refusal('NOT_PLAIN_TEXT', { field: 'quantity.unit' });
 }
 
 export const isOpen: Rule<AboutSuggestion> = ({ data, now }, { suggestions }) => {

@@ -50,6 +50,9 @@ export const parties: Area = {
   ChooseMessages: sentAgain(),
   SendNotice: by('WithdrawNotice'),
   WithdrawNotice: by('SendNotice'),
+  SuggestJointAction: by('CloseSuggestion'),
+  AnswerSuggestion: sentAgain(),
+  CloseSuggestion: by('SuggestJointAction'),
 
   CreateProgramKey: by('RevokeProgramKey'),
   ApproveProgramKey: by('RevokeProgramKey'),

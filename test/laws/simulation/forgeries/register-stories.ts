@@ -73,6 +73,15 @@ function firms() {
   );
 }
 
+const suggestion = () =>
+  playLines(
+    new Story({ rules: { membersMayStart: true } }),
+    ['SuggestJointAction', { ...member, kind: 'FAIR', text: 'the spring fair' }],
+    ['AnswerSuggestion', { quantity: '0' }],
+    'AnswerSuggestion',
+    'CloseSuggestion',
+  );
+
 const network = () =>
   playLines(
     withHawi(),
@@ -133,4 +142,4 @@ function programKey() {
   return playLines(story, 'ResumeProgramKey', 'RejectKeyResumption');
 }
 
-export const registerStories = { officers, people, firms, network, cluster, twinning, programKey };
+export const registerStories = { officers, people, firms, suggestion, network, cluster, twinning, programKey };

@@ -1,7 +1,15 @@
-import { defineForm } from '../../forms/define-form';
+import { defineForm, type Check } from '../../forms/define-form';
+import { readText } from '../../forms/form-text';
+import { unclear } from '../../texts/typed';
+
+/** The browser can't require the unit, since a machine or a fair needs no quantity. */
+const requireUnit: Check = (form) => {
+  const lacksUnit = readText(form, 'quantity.value').trim() !== '' && readText(form, 'quantity.unit').trim() === '';
+  return lacksUnit ? { ...unclear('UNIT_NEEDED', {}), path: 'quantity.unit' } : form;
+};
 
 export const suggestionForms = [
-  defineForm('suggestJointAction', { unguarded: 'addsEntry' }),
+  defineForm('suggestJointAction', { unguarded: 'addsEntry', checks: [requireUnit] }),
   defineForm('answerSuggestion', { unguarded: 'statesChoice' }),
   defineForm('closeSuggestion', { unguarded: 'takesStep' }),
 ];

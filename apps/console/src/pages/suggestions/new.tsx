@@ -1,7 +1,7 @@
 import { graphql } from '../../api/graphql';
-import { Form, Input } from '../../components';
+import { Form, Input, Notice } from '../../components';
 import type { Page } from '../../page';
-import { formPage } from '../../parts/page-content';
+import { formPage, withHeader } from '../../parts/page-content';
 import { findOwnFirm } from '../../parts/suggestions/suggestion';
 
 const document = graphql(`
@@ -9,6 +9,7 @@ const document = graphql(`
     association {
       rules {
         disclosure
+        membersMayStart
       }
     }
   }
@@ -21,13 +22,11 @@ export const newSuggestion: Page = async (visit) => {
   const firm = findOwnFirm(visit);
   if (!firm) return undefined;
   const { association } = await visit.query(document);
+  const header = { title: t('suggestion.start'), back: [linkTo(), t('navigation.to.home')] } as const;
+  if (!association?.rules.membersMayStart) return withHeader(header, <Notice>{t('suggestion.new.turnedOff')}</Notice>);
   const options = Object.fromEntries(kinds.map((kind) => [kind, t(`suggestion.kind.${kind}`)]));
   return formPage(
-    {
-      title: t('suggestion.start'),
-      note: t('suggestion.new.note', { name: firm.name }),
-      back: [linkTo(), t('navigation.to.home')],
-    },
+    { ...header, note: t('suggestion.new.note', { name: firm.name }) },
     <Form
       mutation="suggestJointAction"
       values={{ enterpriseId: firm.id }}
@@ -41,7 +40,7 @@ export const newSuggestion: Page = async (visit) => {
         <Input name="quantity.unit" label={t('suggestion.new.unit')} required={false} maxLength={20} />
       </div>
       <small>
-        {t('suggestion.new.quantityHint')} {t(`suggestion.whoSees.${association?.rules.disclosure ?? 'BANDED'}`)}
+        {t('suggestion.new.quantityHint')} {t(`suggestion.whoSees.${association.rules.disclosure}`)}
       </small>
     </Form>,
   );

@@ -1,4 +1,4 @@
-import { Badge, Button, Input, MenuForm, MutationForm, Row, RowMenu } from '../../components';
+import { Badge, Button, Hidden, Input, MenuForm, MutationForm, Row, RowMenu } from '../../components';
 import { useVisit, type Firm } from '../../visit';
 import { writeOwnAnswer, writeQuestion, type Suggestion } from './suggestion';
 
@@ -12,7 +12,13 @@ function QuantityInput({ suggestion: { unit, kind, myAnswer } }: Props) {
   if (!unit) return null;
   const label = t('suggestion.quantityIn', { kind, unit });
   const isAboutGoods = kind === 'PURCHASE' || kind === 'SALE';
-  return <Input name="quantity" label={label} value={myAnswer?.quantity} expected={null} required={isAboutGoods} />;
+  return (
+    <>
+      <Input name="quantity" label={label} value={myAnswer?.quantity} expected={null} required={isAboutGoods} />
+      {/* With the unit, "30 kg" is read as 30. */}
+      <Hidden values={{ unit }} />
+    </>
+  );
 }
 
 function GivenAnswer({ suggestion, firm }: Props) {

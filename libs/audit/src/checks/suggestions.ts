@@ -1,0 +1,43 @@
+// Checks the limits of members' suggestions. The check of rights covers who sent them.
+import {
+  associationStream,
+  determineSuggestionTerms,
+  isSuggestionOpen,
+  suggestionLimitRefusal,
+  type ActiveAssociation,
+  type SuggestionEvent,
+  type SuggestionsState,
+} from '@jointly/domain';
+import type { RecordedEvent, RecordedEventOfType } from '@jointly/kernel';
+import type { History } from '../history';
+import { fault, type Remark } from './check';
+
+type Suggested = RecordedEventOfType<SuggestionEvent, 'JointActionSuggested'>;
+
+function checkTerms({ association, data, metadata, occurredAt: now }: Suggested, history: History): Remark[] {
+  const stream = associationStream(association);
+  if (history.isHidden(stream)) return [];
+  const { state, revision } = history.at(stream);
+  const hasChangedMeanwhile = metadata.authority.some((read) => read.stream === stream && read.revision < revision);
+  if (hasChangedMeanwhile) return [];
+  const terms = determineSuggestionTerms(state as ActiveAssociation, { actor: metadata.actor, now });
+  return (Object.keys(terms) as (keyof typeof terms)[])
+    .filter((field) => data[field] !== terms[field])
+    .map((field) => fault(`the suggestion’s ${field} does not follow from the rules and roles of its time`));
+}
+
+/** Call this before the event is added to the history. */
+export function suggestionRemarks(anyEvent: RecordedEvent, history: History): Remark[] {
+  const event = anyEvent as RecordedEvent<SuggestionEvent>;
+  if (event.type !== 'JointActionSuggested' && event.type !== 'SuggestionAnswered') return [];
+  const state = history.at(event.stream).state as SuggestionsState;
+  if (event.type === 'SuggestionAnswered') {
+    const suggestion = state.suggestions.get(event.data.suggestionId);
+    return suggestion && isSuggestionOpen(suggestion, event.occurredAt)
+      ? []
+      : [fault('it answers a suggestion that is not open')];
+  }
+  if (suggestionLimitRefusal(state, event.data.enterpriseId, event.occurredAt))
+    return [fault('the member has made too many suggestions')];
+  return checkTerms(event, history);
+}
