@@ -24,7 +24,7 @@ describeInBrowser('A member asks who else needs sugar', () => {
     const member = await watch('members', pages[1]);
     const coordinator = await watch('coordinator', pages[2]);
     const treasurer = await watch('treasurer', pages[3]);
-    const home = `${server.url}/village/`;
+    const home = `${server.url}/village/home`;
 
     await read(author, home);
     await author.getByRole('link', { name: 'Who else needs' }).click();
