@@ -67,10 +67,10 @@ const longest: Readonly<Record<string, number>> = {
   'ChangeProposed.personalValues': 300,
   'JointActionRecorded.parts': 300,
   'JointActionRecorded.approvedBy': 21,
-  'JointActionRecorded.postings': 603,
+  'JointActionRecorded.postings': 663,
   'JointActionRecorded.accountsToUpdate': members,
   'RecordedActionWithdrawn.approvedBy': 21,
-  'RecordedActionWithdrawn.postings': 603,
+  'RecordedActionWithdrawn.postings': 663,
   'RecordedActionWithdrawn.accountsToUpdate': members,
   // Two accounts in each month of a life of 100 years, for a wrong purchase and for its correction.
   'AssetDepreciated.writeDowns': 5_000,

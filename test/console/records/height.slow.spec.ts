@@ -16,7 +16,8 @@ describeInBrowser('The page of a billed record with eight members', () => {
     const { coordinator, treasurer } = village.by;
     const pages = await signIn(server, village, [coordinator, treasurer]);
     const rows = recordRows(village, 10, 20, 30, 40, 100, 100, 100, 200);
-    const input = flour(village, { rows, settlement: 'BILLED', reference: 'M-1', tax: birr(51) });
+    const paidBy = (total: number) => [{ enterpriseId: rows[1]!.enterpriseId, amount: birr(total) }];
+    const input = flour(village, { rows, paidBy: paidBy(561), settlement: 'BILLED', reference: 'M-1', tax: birr(51) });
     const entry = await coordinator.does('recordJointAction', input, `recordId ${proposals}`);
     const { recordId } = entry;
     const tooLong: string[] = [];
@@ -39,7 +40,7 @@ describeInBrowser('The page of a billed record with eight members', () => {
     await measure('objection');
     const correction = await coordinator.does(
       'recordJointAction',
-      { ...input, corrects: recordId, amount: birr(500), evidence },
+      { ...input, corrects: recordId, amount: birr(500), paidBy: paidBy(581), evidence },
       proposals,
     );
     await measure('correction');

@@ -103,7 +103,8 @@ export const entries: Readonly<Record<string, (field?: string) => Entry>> = {
     const purchase = { purchaseFee: '0.05', salesTax: '0.19', tax: etb(51), rows };
     const sale = { kind: 'SALE', commission: etb(12) };
     const fair = { kind: 'CAMPAIGN', isTurnover: true };
-    const terms = { commission: sale, isTurnover: fair }[field] ?? purchase;
+    const paid = { paidBy: [{ enterpriseId: story.members[0], amount: etb(510) }] };
+    const terms = { commission: sale, isTurnover: fair, paidBy: paid }[field] ?? purchase;
     const prepareSecond = (first: Answer) => {
       story.id = parseStreamId(first.events[0]!.stream).id;
       story.approves();

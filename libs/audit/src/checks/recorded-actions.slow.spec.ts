@@ -71,6 +71,18 @@ describe('The audit of recorded actions', () => {
     expect(await faultsIn(withChanged(recorded, changes))).toContainEqual(expect.stringContaining(`other ${name}`));
   });
 
+  it('accepts payers, and reports an outlay that is posted as a share or does not fit the total', async () => {
+    const paidBy = [{ enterpriseId: memberId(1), amount: etb(510) }];
+    const story = new RecordStory().records({ settlement: 'BILLED', paidBy });
+    const version = story.events.at(-1)!.data as RecordVersion;
+    story.corrects({ settlement: 'BILLED' });
+    expect(await faultsIn(story.world.log)).toEqual([]);
+    Reflect.deleteProperty(version.postings.at(-1)!, 'isOutlay');
+    expect(await faultsIn(story.world.log)).toContainEqual(expect.stringContaining('other postings'));
+    Object.assign(version, { paidBy: [{ ...paidBy[0], amount: etb(900) }] });
+    expect(await faultsIn(story.world.log)).toContainEqual(expect.stringContaining('other payers’ amounts'));
+  });
+
   it('reports an estimate that is stated as proven', async () => {
     const { world } = new RecordStory().records({ comparisonEvidence: undefined });
     Object.assign(world.log.at(-1)!.data, { isHard: true });

@@ -87,6 +87,18 @@ describe.each(['OUTSIDE', 'BILLED'] as const)('A record with the settlement %s',
     for (const { action, at } of lines) expect([kindOfAction(action), at]).toEqual([kind, story.flour.happenedAt]);
   });
 
+  it('counts the same whoever paid, also a member without a row', async () => {
+    const paidBy = [1, 4].map((number) => ({ enterpriseId: memberId(number), amount: etb(255) }));
+    const paid = new RecordStory({ members: 4 }).records({ settlement, paidBy });
+    const withoutAccounts = async (story: RecordStory) => ({
+      ...(await figuresOf(story)),
+      lines: await amountsOf(story),
+    });
+    expect(await withoutAccounts(paid)).toEqual(
+      await withoutAccounts(new RecordStory({ members: 4 }).records({ settlement })),
+    );
+  });
+
   it('counts after a correction as if it had been right at once', async () => {
     const story = new RecordStory();
     const right = { settlement, rows: story.flour.rows.slice(1) };

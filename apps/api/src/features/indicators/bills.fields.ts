@@ -37,7 +37,7 @@ const headingOfItem = defineQuery({
 
 export const resultHeading = defineField(itemShape, 'resultHeading', {
   description:
-    'Where it counts in a member’s results. A correction counts where the corrected item does. Null for payments, write-offs, loans, and the items of other parties.',
+    'Where it counts in a member’s results. A correction counts where the corrected item does. Null for payments, write-offs, loans, outlays, and the items of other parties.',
   type: headingSchema,
   nullable: true,
   resolve: ({ id, partyId, undoesId }: Item, { ask }) => ask(headingOfItem, { id, partyId, undoesId }),

@@ -79,15 +79,21 @@ export async function showRecordChanges(
 /** The fields that say nothing about a member's quantity or amount. */
 const openFields = new Set(
   `command kind title clusterId happenedAt supplierId partyName partyMemberId machineId reference unit priceAlone
-  unitPriceAlone comparedAt hasAgentHelped settlement purchaseFee salesTax isTurnover isEstimate reason`.split(/\s+/),
+  unitPriceAlone comparedAt hasAgentHelped settlement purchaseFee salesTax isTurnover isEstimate reason
+  defaultBorneBy`.split(/\s+/),
 );
 
-/** Keeps the open fields, and the rows of these firms. */
+const isName = ({ type }: TypedValue): boolean => type === 'REFERENCE';
+const isOutlay = ({ field }: TypedValue): boolean => field === 'outlayCredited' || field === 'outlayTakenBack';
+
+/** Keeps the open fields, and the rows of these firms. What a payer paid would reveal the total. */
 function keepOpenChanges(changes: readonly FieldChange[], firms: readonly string[]): FieldChange[] {
   const isShownFirm = ({ value }: TypedValue) => firms.includes(value as string);
   return changes.map((change) => {
     const { field, before, after } = change;
     if (openFields.has(field)) return change;
+    if (field === 'paidBy') return { field, before: before.filter(isName), after: after.filter(isName) };
+    if (after.some(isOutlay)) return { field, before: [], after: [] };
     if (field === 'upholds') return { ...change, after: after.filter(isShownFirm) };
     return { field, before: before.some(isShownFirm) ? before : [], after: after.some(isShownFirm) ? after : [] };
   });

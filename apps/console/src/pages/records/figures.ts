@@ -15,10 +15,23 @@ const getKindOfUnit = ({ kind, unit }: Version) => (kind === 'SALE' || !unit || 
 export const nameQuantity = ({ t }: Visit, version: Version) =>
   t('recorded.form.quantity', { kind: getKindOfUnit(version) });
 
+export const findOutlay = ({ paidBy }: Version, memberId: string | undefined) =>
+  paidBy?.find(({ enterprise }) => enterprise?.id === memberId)?.amount;
+
+/** Each of several payers has its amount, if the viewer may see it. */
+function namePayers({ format }: Visit, version: Version): string | undefined {
+  const names = version.payingMembers?.map((payer, _index, all) => {
+    const outlay = all.length > 1 && findOutlay(version, payer.id);
+    return outlay ? `${format.name(payer)} (${format.money(outlay)})` : format.name(payer);
+  });
+  return names?.length ? format.list(names) : undefined;
+}
+
 export function listRecordFigures(visit: Visit, version: Version): SummaryFigure[] {
   const { t, format } = visit;
   const { kind, priceAlone, comparedAt, approvedAt } = version;
   const fee = version.settlement === 'BILLED' && version.purchaseFee;
+  const isRepaid = version.settlement === 'OUTSIDE' && Boolean(version.payingMembers?.length);
   const approvers = format.list(version.approvers.map(format.name));
   return present<SummaryFigure>([
     [t('recorded.page.happenedAt'), format.dayAndYear(version.happenedAt)],
@@ -34,7 +47,11 @@ export function listRecordFigures(visit: Visit, version: Version): SummaryFigure
     [t('recorded.page.grant'), version.grant],
     priceAlone && [t('recorded.form.amounts.priceAlone', { kind: getKindOfUnit(version) }), format.money(priceAlone)],
     comparedAt && [t('recorded.page.comparedAt'), format.dayAndYear(comparedAt)],
-    [t('navigation.to.money'), t(`recorded.page.settlement.${version.settlement}`)],
+    [t('change.field.paidBy'), namePayers(visit, version)],
+    [
+      t('navigation.to.money'),
+      isRepaid ? t('code.REPAID_TO_PAYER') : t(`recorded.page.settlement.${version.settlement}`),
+    ],
     version.hasAgentHelped === true && [t('recorded.page.helpedBy'), t('recorded.page.agent')],
     [t('recorded.page.enteredBy'), joinWithCommas(format.name(version.enteredBy), format.day(version.enteredAt))],
     approvedAt && [t('common.approvedBy'), joinWithCommas(approvers, format.day(approvedAt))],

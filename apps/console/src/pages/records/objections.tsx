@@ -57,6 +57,9 @@ function restate({ format }: Visit, record: Corrected, currency: string): Record
     priceAlone: typed(record.priceAlone),
     evidence: cited(record.evidence),
     comparisonEvidence: cited(record.comparisonEvidence),
+    paidBy:
+      record.paidBy?.length &&
+      record.paidBy.map(({ enterprise, amount }) => ({ enterpriseId: enterprise?.id, amount: typed(amount) })),
     rows: record.rows.map(({ enterprise, usedAt, quantity, amount, alone, taxRate }) => ({
       enterpriseId: enterprise?.id,
       usedAt,

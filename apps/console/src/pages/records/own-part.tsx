@@ -5,7 +5,7 @@ import { writeValue } from '../../components/table/columns';
 import { isAboveZero } from '../../parts/money/amounts';
 import { listUses } from '../../parts/records/uses';
 import { useVisit } from '../../visit';
-import { answerTones, getQuantity, nameQuantity } from './figures';
+import { answerTones, findOutlay, getQuantity, nameQuantity } from './figures';
 import type { Part, RecordProps } from './query';
 
 type PartProps = RecordProps & { readonly part: Part };
@@ -24,6 +24,7 @@ export function OwnPart({ record, part }: PartProps) {
           isAboveZero(part.tax) && [t('recorded.page.tax'), part.tax],
           isAboveZero(part.subsidy) && [t('recorded.page.grant'), part.subsidy],
           [t('recorded.page.alone'), part.alone],
+          [t('recorded.payers.youPaid'), findOutlay(record, part.enterprise?.id)],
         ]}
       />
       {record.phase === 'RECORDED' && <Answer record={record} part={part} />}
@@ -50,7 +51,7 @@ function Answer({ record, part }: PartProps) {
       <Row>
         {answer !== 'CONFIRMED' && maySend(record, 'confirmRecordedAction') && (
           <MutationForm mutation="confirmRecordedAction" values={values}>
-            <RestsOn facts={[figures, record.settlement, record.happenedAt]} />
+            <RestsOn facts={[figures, record.settlement, record.happenedAt, record.payingMembers]} />
             <Button look={isUnanswered ? 'primary' : undefined}>
               {t(answer === 'OBJECTED' ? 'recorded.page.confirmAfterAll' : 'recorded.page.confirm')}
             </Button>

@@ -9,7 +9,7 @@ import { PaymentStep, Waiting } from '../../parts/tasks/due';
 import { joinWithDots } from '../../texts/join';
 import { isCoordinator, isStaff, useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 import { Bills, loadBills } from './bills';
-import { partColumns } from './figures';
+import { findOutlay, partColumns } from './figures';
 import { loadCorrected } from './form/correction';
 import { linkToCorrection, loadObjectionsCard, ObjectionFromPaper } from './objections';
 import { OwnPart } from './own-part';
@@ -73,8 +73,10 @@ async function describeRecord(visit: MemberVisit, record: ShownRecord, firm: Fir
 }
 
 function ForMember({ record, firm }: RecordProps & { readonly firm: Firm }) {
-  const { t } = useMemberVisit();
+  const { t, format } = useMemberVisit();
+  const outlay = findOutlay(record, firm.id);
   const part = record.parts.find(({ enterprise }) => enterprise?.id === firm.id);
+  if (!part && outlay) return <Notice>{t('recorded.payers.onlyPaid', { amount: format.money(outlay) })}</Notice>;
   if (!part) return <Notice>{t('recorded.page.noPart')}</Notice>;
   return (
     <>

@@ -58,6 +58,7 @@ const hitsFields = graphql(`
           status
           isWithdrawn
           isPrepayment
+          isOutlay
           purpose
           invoiceNumber
           memberInvoice {

@@ -1,4 +1,4 @@
-// Records without papers and bills, as an import makes them, are approved in one table. Any other has its own card.
+// Records without papers, payers and bills, as an import makes them, are approved in one table. Any other has its own card.
 import { difference, flatMapAsync, groupBy } from 'es-toolkit';
 import { orThrow } from '@jointly/kernel';
 import { Button, Facts, Stack, Table } from '../../components';
@@ -20,7 +20,12 @@ const mostListed = 200;
 const mostCards = 50;
 
 const isPlain = ({ recordedAction: record, evidence, comparisonEvidence, obstacle }: WaitingRecord): boolean =>
-  record?.phase === 'WAITING' && record.settlement === 'OUTSIDE' && !evidence && !comparisonEvidence && !obstacle;
+  record?.phase === 'WAITING' &&
+  record.settlement === 'OUTSIDE' &&
+  !record.payingMembers?.length &&
+  !evidence &&
+  !comparisonEvidence &&
+  !obstacle;
 
 const hasWarning = (request: WaitingRecord): boolean =>
   request.warnings.length > 0 || listSimilarActions(request).length > 0;

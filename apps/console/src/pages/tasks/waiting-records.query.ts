@@ -41,6 +41,9 @@ export const waitingRecordsDocument = graphql(
           partyMember {
             name
           }
+          payingMembers {
+            id
+          }
           total {
             ...MoneyFields
           }

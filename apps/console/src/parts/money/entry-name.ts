@@ -9,19 +9,21 @@ interface Entry {
   readonly datedAt?: string;
   readonly correctsDay?: boolean;
   readonly kind: NameIn<'money.entryKinds'>;
-  readonly item: { readonly id: string; readonly isPrepayment: boolean } | null;
+  readonly item: { readonly id: string; readonly isPrepayment: boolean; readonly isOutlay?: boolean | null } | null;
   readonly amount: { readonly amount: string; readonly currency: string };
 }
 
 /**
- * Returns the name of an account's entry, which is usually the name of its kind. Prepayments have names of their own.
- * So do corrections after a dispute, which are recognised by an id that begins with "outcome_".
+ * Returns the name of an account's entry, which is usually the name of its kind. Outlays and prepayments have names of
+ * their own. So do corrections after a dispute, whose ids begin with "outcome_".
  */
 export function entryName(
   t: Translate,
   { kind, item, correctsDay }: Pick<Entry, 'kind' | 'item' | 'correctsDay'>,
 ): string {
   if (correctsDay) return t('money.dateCorrected');
+  if (item?.isOutlay && kind === 'CREDIT') return t('money.outlay');
+  if (item?.isOutlay && (kind === 'CHARGE' || kind === 'CORRECTION')) return t('money.outlayCorrected');
   if (item?.isPrepayment && (kind === 'CHARGE' || kind === 'CREDIT')) return t(`money.beforeOrder.${kind}`);
   return kind === 'CORRECTION' && item?.id.startsWith('outcome_')
     ? t('money.afterDispute')

@@ -10,8 +10,8 @@ import { findMissingProof } from './missing-proof';
 /** The order in which one reads a bill. Other fields come last. */
 const fieldOrder =
   `reason upholds title kind happenedAt supplierId partyName partyMemberId machineId reference discount amount costs
-  tax grant total settlement purchaseFee fee commission salesTax taxOwed recovered isTurnover unit priceOfOthers
-  priceAlone unitPriceAlone comparedAt saved proof`.split(/\s+/);
+  tax grant total settlement defaultBorneBy paidBy purchaseFee fee commission salesTax taxOwed recovered isTurnover
+  unit priceOfOthers priceAlone unitPriceAlone comparedAt saved proof`.split(/\s+/);
 
 /** Gives the other party and the invoice's tax the labels that they have in the form. A withdrawal states no kind. */
 function withFormLabels({ t }: MemberVisit, changes: readonly Change[]): Change[] {
@@ -45,6 +45,15 @@ function withExactProof(visit: MemberVisit, request: Proposal, change: Change): 
   return { ...change, after: [{ ...proof, text: findMissingProof(visit, request) }] };
 }
 
+/** With payers, OUTSIDE does not mean that all is settled. */
+function withExactSettlement(change: Change, _index: number, changes: readonly Change[]): Change {
+  if (change.field !== 'settlement') return change;
+  const bearer = changes.find(({ field }) => field === 'defaultBorneBy');
+  const restate = (side: 'before' | 'after') =>
+    change[side].map((value) => (bearer?.[side][0]?.text === 'PAYER' ? { ...value, text: 'REPAID_TO_PAYER' } : value));
+  return { ...change, before: restate('before'), after: restate('after') };
+}
+
 /** Orders the changes, and leaves out those that the heading states or that go without saying. */
 export function withOrderedChanges(visit: MemberVisit, request: Proposal): Proposal {
   const [amount, total] = ['amount', 'total'].map((field) => getNewValue(request.changes ?? [], field)[0]?.money);
@@ -56,7 +65,7 @@ export function withOrderedChanges(visit: MemberVisit, request: Proposal): Propo
     );
   if (!changes) return request;
   const placeOf = (field: string) => (fieldOrder.includes(field) ? fieldOrder.indexOf(field) : fieldOrder.length);
-  const exactChanges = changes.map((change) => withExactProof(visit, request, change));
+  const exactChanges = changes.map((change) => withExactProof(visit, request, change)).map(withExactSettlement);
   return { ...request, changes: withFormLabels(visit, sortBy(exactChanges, [({ field }) => placeOf(field)])) };
 }
 

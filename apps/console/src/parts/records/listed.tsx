@@ -48,6 +48,14 @@ const document = graphql(
               ...MoneyFields
             }
           }
+          paidBy @include(if: $isForFirm) {
+            enterprise {
+              id
+            }
+            amount {
+              ...MoneyFields
+            }
+          }
           answers: parts @skip(if: $isForFirm) {
             answer
           }
@@ -73,11 +81,13 @@ const document = graphql(
 export type ListedRecord = ResultRow<typeof document, 'recordedActions'>;
 type Kind = ListedRecord['kind'];
 
-/** Gives the record a member's own figures in place of the totals. Returns nothing if the member had no part. */
+/** Gives the record a member's own figures in place of the totals. Returns nothing if it neither took part nor paid. */
 function keepOwnPart(record: ListedRecord, firmId: string): ListedRecord[] {
   const part = record.parts?.find(({ enterprise }) => enterprise?.id === firmId);
-  if (!part || record.phase === 'WAITING' || record.phase === 'REJECTED') return [];
-  return [{ ...record, total: add(part.amount, part.tax), answers: [part] }];
+  if (record.phase === 'WAITING' || record.phase === 'REJECTED') return [];
+  if (part) return [{ ...record, total: add(part.amount, part.tax), answers: [part] }];
+  const outlay = record.paidBy?.find(({ enterprise }) => enterprise?.id === firmId);
+  return outlay ? [{ ...record, total: outlay.amount, answers: [] }] : [];
 }
 
 /** Loads the records by the day on which they happened, the latest first. A member gets those in which it took part. */

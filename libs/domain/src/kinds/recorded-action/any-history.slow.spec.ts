@@ -2,7 +2,8 @@
 import { sumBy, uniq } from 'es-toolkit';
 import fc from 'fast-check';
 import { daysBefore, money } from '@jointly/kernel';
-import { ConfirmRecordedAction, WithdrawRecordedAction, type RecordStatement } from '.';
+import { calculateRecordTotal, ConfirmRecordedAction, WithdrawRecordedAction, type RecordStatement } from '.';
+import { isOutlay } from '../../accounts/chart';
 import { checkEvent, emptyCheck } from '../../accounts/check';
 import { findDebtId } from '../../accounts/state/debts';
 import { isChangeByDispute } from '../../accounts/state/item-ids';
@@ -27,6 +28,7 @@ const anyStep = fc.record({
   daysEarlier: fc.constantFrom(0, 0, 50),
   supplier: fc.constantFrom(supplierId, supplierId, secondSupplier),
   reference: fc.constantFrom('A', 'A', 'B', undefined),
+  payers: fc.constantFrom<number[]>([], [], [1], [1], [2], [1, 3]),
   settlement: fc.constantFrom(...(['BILLED', 'BILLED', 'BILLED', 'OUTSIDE'] as const)),
 });
 type Step = typeof anyStep extends fc.Arbitrary<infer Value> ? Value : never;
@@ -71,7 +73,7 @@ class History extends RecordStory {
     this.disputes.decides(dispute, { amount: money(Math.floor(minor / 2), this.currency) });
   }
 
-  private states({ goods, extra, quantities, daysEarlier, supplier, reference, settlement }: Step): void {
+  private states({ goods, extra, quantities, daysEarlier, supplier, reference, settlement, payers }: Step): void {
     const { kind } = this;
     const rows = quantities.flatMap((quantity, index) =>
       quantity ? { enterpriseId: memberId(index + 1), quantity: `${quantity}` } : [],
@@ -86,23 +88,29 @@ class History extends RecordStory {
       [extraField]: etb(extra),
     };
     const happenedAt = daysBefore(this.flour.happenedAt, daysEarlier);
-    if (this.record.current) this.corrects({ ...figures, happenedAt, supplierId: supplier, reference });
-    else this.records(figures);
+    const mayHavePayers = kind !== 'SALE' && (kind !== 'CAMPAIGN' || settlement === 'BILLED');
+    const total = calculateRecordTotal({ ...this.flour, ...figures }, this.currency);
+    const amount = { ...total, minor: total.minor / payers.length };
+    const paidBy = mayHavePayers ? payers.map((payer) => ({ enterpriseId: memberId(payer), amount })) : [];
+    if (this.record.current) this.corrects({ ...figures, paidBy, happenedAt, supplierId: supplier, reference });
+    else this.records({ ...figures, paidBy });
   }
 }
 
-function expectRightAccount(history: History, party: string): void {
+/** Checks either the party's outlay, or its other items. */
+function expectRightAccount(history: History, party: string, ofOutlay: boolean): void {
   const { current: after } = history.record;
   const debts = listDebtChanges({ before: undefined, after, currency: history.currency });
-  const debt = debts.find((listed) => listed.party.id === party)?.minor ?? 0;
-  const items = history.itemsOf(party);
+  const debt = debts.find((listed) => listed.party.id === party && Boolean(listed.isOutlay) === ofOutlay)?.minor ?? 0;
+  const items = history.itemsOf(party).filter((item) => isOutlay(item) === ofOutlay);
   const addUp = (keeps: (item: (typeof items)[number]) => boolean) => sumBy(items.filter(keeps), ({ minor }) => minor);
   expect(addUp((item) => !isChangeByDispute(item))).toBe(debt);
   const originals = items.filter(({ undoes }) => !undoes);
   const debtIds = uniq(originals.map((item) => findDebtId(history.account(party).items, item)));
-  // A seller can have both proceeds and a bill to return some.
-  expect(debtIds.length).toBeLessThanOrEqual(history.kind === 'SALE' && party.startsWith('enterprise') ? 2 : 1);
-  if (debt === 0 && history.kind !== 'SALE') expect(addUp(() => true)).toBe(0);
+  // A seller or payer can have both a credit and a bill to return some.
+  const isCredited = ofOutlay || history.kind === 'SALE';
+  expect(debtIds.length).toBeLessThanOrEqual(isCredited && party.startsWith('enterprise') ? 2 : 1);
+  if (debt === 0 && !isCredited) expect(addUp(() => true)).toBe(0);
   if (!history.disputing.has(party)) expect(addUp(({ datedAt }) => datedAt === after?.happenedAt)).toBe(debt);
   if (party !== after?.supplierId) return;
   expect(originals.filter(({ left, document }) => left > 0 && document !== after.reference)).toEqual([]);
@@ -132,7 +140,7 @@ test.each(['PURCHASE', 'SALE', 'CAMPAIGN', 'MACHINE'] as const)('The accounts fo
     const history = new History(kind);
     for (const step of steps) {
       history.play(step);
-      for (const party of parties) expectRightAccount(history, party);
+      for (const party of parties) for (const ofOutlay of [false, true]) expectRightAccount(history, party, ofOutlay);
       expectRightTransfers(history);
       expect(history.balance(/^action:/)).toBe(0);
     }

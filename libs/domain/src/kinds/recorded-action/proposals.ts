@@ -28,6 +28,9 @@ const describeShare = (
 
 const listMembers = (statement?: RecordStatement) => statement?.rows.map(({ enterpriseId }) => enterpriseId) ?? [];
 
+/** Who loses the money if a member does not pay its share of what others paid. */
+const bearersOfDefault = { OUTSIDE: 'PAYER', BILLED: 'ASSOCIATION' };
+
 /** The discount, the rates that take effect, and what they bring the association. */
 function describeTerms(statement: RecordStatement, currency: Currency) {
   const ifAny = (minor = 0) => (minor > 0 ? money(minor, currency) : undefined);
@@ -40,6 +43,7 @@ function describeTerms(statement: RecordStatement, currency: Currency) {
     [statement.kind === 'SALE' ? 'commission' : 'fee']: ifAny(ownShare.FEE),
     taxOwed: ifAny(ownShare.TAX),
     recovered: ifAny(ownShare.RECOVERED_TAX),
+    defaultBorneBy: statement.paidBy?.length ? bearersOfDefault[statement.settlement] : undefined,
     // The members' shares show who gets an odd cent.
     tieBreakAt: undefined,
   };
@@ -76,7 +80,12 @@ function describePostings(before: RecordStatement | undefined, after: RecordStat
   const currency = readRecordCurrency(orThrow(after ?? before, 'a version of the record'));
   return listDebtChanges({ before, after, currency })
     .filter(({ party }) => party.kind !== 'BOOK')
-    .map(({ party, minor }) => ({ party, [minor > 0 ? 'owesMore' : 'owesLess']: money(Math.abs(minor), currency) }));
+    .map(({ party, minor, isOutlay }) => {
+      const [increase, decrease] = isOutlay
+        ? (['outlayTakenBack', 'outlayCredited'] as const)
+        : (['owesMore', 'owesLess'] as const);
+      return { party, [minor > 0 ? increase : decrease]: money(Math.abs(minor), currency) };
+    });
 }
 
 const listPapers = ({ evidence, comparisonEvidence }: Partial<Record<PaperField, { readonly sha256: string }>>) => [
@@ -110,8 +119,8 @@ const changesOfWithdrawal = {
   before: (_input: JsonObject, { current }: RecordedAction) =>
     current
       ? {
-          ...pick(current, ['costs', 'grant']),
-          ...omit(describeFigures(current, [current]), ['purchaseFee', 'salesTax']),
+          ...pick(current, ['costs', 'grant', 'paidBy']),
+          ...omit(describeFigures(current, [current]), ['purchaseFee', 'salesTax', 'defaultBorneBy']),
         }
       : {},
 };

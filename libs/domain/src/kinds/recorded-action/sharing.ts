@@ -28,10 +28,29 @@ function createSharer(statement: RecordStatement, members: readonly Member[], cu
   };
 }
 
+/**
+ * Weighs the tax so that it evens out the odd cents of goods and costs. Three members then repay 40.00 each of 100.00
+ * and 20.00 of tax. Records without payers keep the cents that earlier releases calculated.
+ */
+function createEvenWeigher(statement: RecordStatement, netOf: PartOf) {
+  const { rows, costs, tax } = statement;
+  const weigh = createTaxWeigher(statement);
+  const valueOf = (some: readonly RecordRow[]) => weigh(some).valueWithoutRate;
+  const sizeOf = sumRowQuantities(rows).isZero() ? valueOf : sumRowQuantities;
+  const costPerSize = Decimal.div(costs?.minor ?? 0, sizeOf(rows));
+  const exactNetOf = (some: readonly RecordRow[]) => sizeOf(some).times(costPerSize).plus(valueOf(some));
+  if (!exactNetOf(rows).gt(0)) return netOf;
+  const grossPerNet = Decimal.div(tax?.minor ?? 0, exactNetOf(rows)).plus(1);
+  return (member: Member) =>
+    Decimal.max(0, exactNetOf(member.rows).times(grossPerNet).minus(netOf(member))).toDecimalPlaces(6);
+}
+
 /** Tax follows what it is charged on. Members pay none in a sale. */
 function shareTax(statement: RecordStatement, share: Share, goodsOf: PartOf, costsOf: PartOf): PartOf {
   const tax = statement.kind === 'SALE' ? 0 : (statement.tax?.minor ?? 0);
-  if (!hasTaxRates(statement)) return share('tax', tax, (member) => goodsOf(member) + costsOf(member));
+  const netOf: PartOf = (member) => goodsOf(member) + costsOf(member);
+  if (!hasTaxRates(statement))
+    return share('tax', tax, statement.paidBy?.length ? createEvenWeigher(statement, netOf) : netOf);
   const weigh = createTaxWeigher(statement);
   const { taxByRates, valueWithoutRate } = sumByRates(statement);
   const ratedTax = valueWithoutRate > 0 ? Math.min(tax, taxByRates) : tax;

@@ -19,6 +19,7 @@ import {
 } from '../../framework/schemas';
 
 export const maxRecordRows = 300;
+const maxPayers = 30;
 
 const kindSchema = enumSchema('RecordedActionKind', 'What the members did together.', {
   PURCHASE: 'They bought goods. This is compared with the shop price.',
@@ -103,7 +104,7 @@ export const recordStatementFields = {
   ),
   settlement: settlementSchema,
   paidBy: optional(
-    listSchema(outlaySchema, maxRecordRows),
+    listSchema(outlaySchema, maxPayers),
     'The members that paid the supplier, except in a sale. Their amounts add up to the total with costs and tax. A billed record credits them instead of the supplier. An empty list removes the payers of a corrected record.',
   ),
   isEstimate: optional(

@@ -63,7 +63,9 @@ export function compareWithRecord(input: RecordInput, record: RecordedActionDocu
 
 /** A list may replace only a record that has nothing that the list can't state, such as papers or bills. */
 export function canBeReplaced(record: RecordedActionDocument, input: RecordInput): boolean {
-  const { evidence, comparisonEvidence, settlement, tax, machineId, rows, correction } = record;
-  const hasMore = [evidence, comparisonEvidence, tax && !input.tax, machineId, correction].some(Boolean);
+  const { evidence, comparisonEvidence, settlement, tax, machineId, rows, correction, paidBy } = record;
+  const hasMore = [evidence, comparisonEvidence, tax && !input.tax, machineId, correction, paidBy?.length].some(
+    Boolean,
+  );
   return !hasMore && settlement === 'OUTSIDE' && !rows.some(({ usedAt, taxRate }) => usedAt ?? taxRate);
 }

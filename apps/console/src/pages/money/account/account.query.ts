@@ -89,6 +89,7 @@ export const accountDocument = graphql(
             dueAt
             countedAt
             isPrepayment
+            isOutlay
             amount {
               amount
             }

@@ -29,6 +29,7 @@ const pageFields = graphql(`
           amount
         }
         isPrepayment
+        isOutlay
         purpose
         invoiceNumber
         memberInvoice {

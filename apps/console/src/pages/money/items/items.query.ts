@@ -17,6 +17,7 @@ export const itemFields = graphql(`
     standing
     inFavourOf
     isPrepayment
+    isOutlay
     isReserved
     purpose
     categoryAccount

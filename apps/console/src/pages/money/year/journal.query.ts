@@ -49,6 +49,7 @@ const document = graphql(
             id
             kind
             isPrepayment
+            isOutlay
             invoiceNumber
             memberInvoice @skip(if: $byDay) {
               id

@@ -4,8 +4,9 @@ import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { listAttached } from '../../../forms/kept-values';
 import { citeEarlierPaper, citingEarlierPaper } from '../../../parts/corrections/earlier-paper';
-import { unclear } from '../../../texts/typed';
 import { loadSupplierNames } from './choices';
+import { namePayers } from './payer-checks';
+import { refuse, refuseMember, refuseShared } from './refusals';
 import type { Names } from '../../../parts/pickers/names';
 import {
   hasFigures,
@@ -21,21 +22,6 @@ import {
   type TypedRow,
 } from './typed';
 import { loadMemberNames } from '../../../parts/pickers/member-names';
-
-const refuse = (code: Parameters<typeof unclear>[0], path: string | null, values = {}): Refusal => ({
-  ...unclear(code, values),
-  path,
-});
-
-function refuseMember(typed: string, path: string, members: Names): Refusal {
-  if (!typed) return refuse('ROW_WITHOUT_MEMBER', path);
-  return members.isShared(typed) ? refuseShared(typed, path, members) : refuse('NO_MEMBER_OF_NAME', path, { typed });
-}
-
-function refuseShared(typed: string, path: string, names: Names): Refusal {
-  const namesakes = names.suggest(typed).map(({ name }) => name);
-  return refuse('NAME_SHARED', path, { typed, names: namesakes.join(', ') });
-}
 
 export const listUnknownMembers = (rows: readonly TypedRow[], members: Names): Refusal[] =>
   rows.flatMap((row, index) =>
@@ -107,13 +93,15 @@ const explainBilling: Check = (request) => {
   if (request.get('settlement') !== 'BILLED')
     return request.get('commission.amount') ? refuse('COMMISSION_NEEDS_BILL', 'commission.amount') : request;
   if (request.get('machineId')) return refuse('BILL_ON_MACHINE_PAGE', 'settlement');
-  if (!request.has('supplierId')) return refuse('BILL_NEEDS_PARTY', 'partyName');
+  if (!request.has('supplierId') && !request.has('paidBy.0.enterpriseId'))
+    return refuse('BILL_NEEDS_PARTY', 'partyName');
   return hasPaper(request, 'evidence') ? request : refuse('BILL_NEEDS_PAPER', 'evidence');
 };
 
 /** Other forms send the mutation's own fields, and pass unchanged. */
 export const recordChecks = [
   nameMembers,
+  namePayers,
   recogniseSupplier,
   citeEarlierPaper,
   citingEarlierPaper('comparisonEvidence'),

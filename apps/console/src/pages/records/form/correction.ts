@@ -11,6 +11,7 @@ import type { MemberVisit } from '../../../visit';
 import { loadChoices, type Choices } from './choices';
 import { presetTerms } from './terms';
 import { withRows } from './typed';
+import { withPayers } from './typed-payers';
 
 /** A record and its waiting correction have the same fields, but share no GraphQL type. */
 const statementFields = `
@@ -19,6 +20,7 @@ const statementFields = `
   cluster { id } supplier { id } partyMember { id } machine { id }
   amount { amount } costs { amount } tax { amount } grant { amount } priceAlone { amount }
   evidence { ...EarlierPaperFields } comparisonEvidence { ...EarlierPaperFields }
+  paidBy { enterprise { id } amount { amount } }
   rows { enterprise { id } usedAt taxRate quantity amount { amount } alone { amount } }
 `;
 
@@ -61,7 +63,7 @@ export function toTypedForm({ format }: MemberVisit, record: Corrected, { member
     title: record.title,
     reference: record.reference,
     unit: record.unit,
-    settlement: record.settlement,
+    settlement: record.settlement === 'OUTSIDE' && record.paidBy?.length ? 'REPAID' : record.settlement,
     tieBreakAt: record.tieBreakAt ?? record.happenedAt,
     clusterId: record.cluster?.id,
     machineId: record.machine?.id,
@@ -84,7 +86,11 @@ export function toTypedForm({ format }: MemberVisit, record: Corrected, { member
     alone: figure(row.alone?.amount),
     taxRate: row.taxRate ? format.typedPercent(row.taxRate) : '',
   }));
-  return withRows(form, rows);
+  const payers = (record.paidBy ?? []).map(({ enterprise, amount }, _index, all) => ({
+    name: members.findName(enterprise?.id) ?? format.name(null),
+    amount: all.length > 1 ? figure(amount.amount) : '',
+  }));
+  return withRows(withPayers(form, payers), rows);
 }
 
 /** A correction is not asked about figures that it leaves as they are. */

@@ -141,7 +141,11 @@ export function AgentsHelp({ form, choices }: PartProps) {
 export function MoneyChoice({ kind }: PartProps) {
   const visit = useVisit();
   const { t } = visit;
-  const options = { OUTSIDE: t('recorded.form.outside'), BILLED: t('recorded.form.billed', { kind }) };
+  const options = {
+    OUTSIDE: t('recorded.form.outside'),
+    ...(kind !== 'SALE' && { REPAID: t('recorded.form.repaid') }),
+    BILLED: t('recorded.form.billed', { kind }),
+  };
   return (
     <>
       <Input name="settlement" type="radio" label={t('recorded.form.money')} options={options} required />

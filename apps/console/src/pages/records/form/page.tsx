@@ -12,6 +12,7 @@ import { loadChoices, type Choices } from './choices';
 import { loadCorrected, toTypedForm, type Corrected } from './correction';
 import { AgentsHelp, MoneyChoice, Objections, Papers, RareFields, WhatHappened, type PartProps } from './fields';
 import type { Names } from '../../../parts/pickers/names';
+import { Payers } from './payers';
 import { askButton, MemberRows } from './rows';
 import { loadOutputs, type Outputs } from './shares';
 import { prepareForm, withFirstRows } from './shown-form';
@@ -85,6 +86,7 @@ function RecordForm({ outputs, ...parts }: PartProps & { readonly outputs: Outpu
       <Papers {...parts} />
       <AgentsHelp {...parts} />
       <RareFields {...parts} />
+      <Payers {...parts} />
       <MoneyChoice {...parts} />
       <NameList id="members" names={choices.members} />
       <NameList id="suppliers" names={choices.suppliers} />

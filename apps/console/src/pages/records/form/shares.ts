@@ -5,6 +5,7 @@ import { graphql } from '../../../api/graphql';
 import type { Ask } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { question } from '../../../forms/questions';
+import { toForm } from '../../../forms/requests';
 import { askAboutGaps } from '../../../parts/prices-alone/gaps';
 import { countDecimals } from '../../../texts/decimals';
 import type { Money } from '../../../texts/formatter';
@@ -21,6 +22,7 @@ import {
   type TypedRow,
 } from './typed';
 import { loadMemberNames } from '../../../parts/pickers/member-names';
+import { readSentPayers, type TypedPayer } from './typed-payers';
 
 const document = graphql(`
   query RecordShares($figures: RecordFiguresInput!) {
@@ -98,14 +100,16 @@ function readFigures({ format, who }: MemberVisit, form: FormData, rows: readonl
   return { figures, doubts };
 }
 
-async function loadShares(visit: MemberVisit, form: FormData) {
+type Outlays = Awaited<ReturnType<typeof loadOutlays>>;
+
+async function loadShares(visit: MemberVisit, form: FormData, paidBy: Outlays = []) {
   const sentRows = toSentRows(readRows(form), readKind(form));
   const hasNewNames = sentRows.some(({ enterpriseId, name }) => name && !enterpriseId);
   const rows = hasNewNames ? withMemberIds(sentRows, (await loadMemberNames(visit)).members) : sentRows;
   const { figures, doubts } = readFigures(visit, form, rows);
   if (doubts.length > 0 || figures.rows.length === 0) return { rows, doubts, shares: [] };
   // The API refuses the whole query for a figure or a year that is out of range. Sending the form names that field.
-  const answer = await visit.query(document, { figures }).catch(ignoreRefusedQuery);
+  const answer = await visit.query(document, { figures: { ...figures, paidBy } }).catch(ignoreRefusedQuery);
   return { rows, doubts, shares: answer?.recordShares ?? [] };
 }
 
@@ -116,14 +120,39 @@ function ignoreRefusedQuery(error: unknown): undefined {
 const sumAmounts = (amounts: readonly (Money | null)[]) =>
   Decimal.sum(0, ...amounts.map((money) => money?.amount ?? 0));
 
+/** Gives a payer without an amount the invoice's total. That is zero while the API would refuse the other figures. */
+export async function loadPaidAmounts(visit: MemberVisit, form: FormData): Promise<TypedPayer[]> {
+  const payers = readSentPayers(form);
+  if (payers.every(({ amount }) => amount)) return payers;
+  // Without the association's fee, the shares add up to the invoice.
+  const { shares } = await loadShares(visit, toForm([...form].filter(([name]) => name !== 'purchaseFee.percent')));
+  const total = sumAmounts(shares.flatMap(({ amount, tax, subsidy }) => [amount, tax, subsidy]));
+  return payers.map(({ name, amount }) => ({ name, amount: amount || visit.format.typed(total.toFixed()) }));
+}
+
+/** Reads `paidBy`, without the payers whose name or amount is unclear. */
+async function loadOutlays(visit: MemberVisit, form: FormData) {
+  const payers = await loadPaidAmounts(visit, form);
+  if (payers.length === 0) return [];
+  const { members } = await loadMemberNames(visit);
+  const currency = visit.who.association?.currency ?? '';
+  return payers.flatMap((payer) => {
+    const enterpriseId = members.findId(payer.name);
+    const amount = visit.format.read(payer.amount, { currency });
+    return enterpriseId && typeof amount === 'string' ? { enterpriseId, amount: { amount, currency } } : [];
+  });
+}
+
 /** The texts of the form's `output` elements, by their ids. */
 export type Outputs = Readonly<Record<string, string>>;
 
 export async function loadOutputs(visit: MemberVisit, form: FormData): Promise<Outputs> {
-  const calculated = await loadShares(visit, form);
+  const paidBy = await loadOutlays(visit, form);
+  const calculated = await loadShares(visit, form, paidBy);
   const partyMember = readText(form, 'partyMember').trim();
+  const { figures } = readFigures(visit, form, calculated.rows);
   const warning = await warnOfThirdPerson(visit, {
-    figures: calculated.shares.length > 0 ? readFigures(visit, form, calculated.rows).figures : null,
+    figures: calculated.shares.length > 0 ? { ...figures, paidBy } : null,
     settlement: form.get('settlement') === 'BILLED' ? 'BILLED' : 'OUTSIDE',
     partyName: readText(form, 'partyName'),
     partyMemberId: (partyMember && (await loadMemberNames(visit)).members.findId(partyMember)) || null,

@@ -19,6 +19,7 @@ import {
   withRows,
   type TypedRow,
 } from './typed';
+import { readPayers, withPayers } from './typed-payers';
 
 /** A larger group begins with empty rows, in which one names those who took part. */
 const mostListedMembers = 30;
@@ -64,7 +65,10 @@ function takePaste(visit: MemberVisit, form: FormData, { members }: Choices) {
 export function prepareForm(visit: MemberVisit, typed: FormData, choices: Choices) {
   const asked = typed.get('ask');
   const { rows, refusal } = takePaste(visit, typed, choices);
-  const form = withRows(typed, [...rows, ...(asked === 'rows' ? blankRows : [])].slice(0, mostRowsInForm));
+  const form = withRows(
+    withPayers(typed, readPayers(typed)),
+    [...rows, ...(asked === 'rows' ? blankRows : [])].slice(0, mostRowsInForm),
+  );
   const kind = kinds.find((candidate) => candidate === asked);
   if (kind) form.set('kind', kind);
   // A refusal may be about a missing day, whose field must then be visible.

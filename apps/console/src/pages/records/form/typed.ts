@@ -33,7 +33,7 @@ export function listUnusedFields(form: FormData): readonly string[] {
 /** A record that was settled outside has no terms of billing. */
 export const listUnsentFields = (form: FormData): string[] => [
   ...listUnusedFields(form),
-  ...(form.get('settlement') === 'OUTSIDE' ? [...rateFields, 'isTurnover'] : []),
+  ...(['OUTSIDE', 'REPAID'].includes(readText(form, 'settlement')) ? [...rateFields, 'isTurnover'] : []),
 ];
 
 /** A fair counts stands and a machine hours, unless the record that is corrected or copied has another unit. */

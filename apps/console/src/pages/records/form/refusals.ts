@@ -1,0 +1,18 @@
+import type { Refusal } from '@jointly/console-contract';
+import type { Names } from '../../../parts/pickers/names';
+import { unclear } from '../../../texts/typed';
+
+export const refuse = (code: Parameters<typeof unclear>[0], path: string | null, values = {}): Refusal => ({
+  ...unclear(code, values),
+  path,
+});
+
+export function refuseMember(typed: string, path: string, members: Names): Refusal {
+  if (!typed) return refuse('ROW_WITHOUT_MEMBER', path);
+  return members.isShared(typed) ? refuseShared(typed, path, members) : refuse('NO_MEMBER_OF_NAME', path, { typed });
+}
+
+export function refuseShared(typed: string, path: string, names: Names): Refusal {
+  const namesakes = names.suggest(typed).map(({ name }) => name);
+  return refuse('NAME_SHARED', path, { typed, names: namesakes.join(', ') });
+}

@@ -1,0 +1,94 @@
+import { caughtUp } from '../../support/harness/caught-up';
+import { expectSoundLog } from '../../support/harness/command-line';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { found } from '../../support/scenes/village';
+import { paper, signIn, type Page } from '../driver';
+import { fill, press, rowOf } from './record-form';
+
+test('An officer records that one of three members paid 90 at the till', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 4, ['coordinator', 'treasurer']);
+  const { by, members } = village;
+  const [page, approver, payer, fourth] = await signIn(server, village, [
+    by.coordinator,
+    by.treasurer,
+    members[0]!.by,
+    members[3]!.by,
+  ]);
+  let recordId = '';
+
+  async function read(reader: Page, path: string): Promise<string> {
+    await caughtUp(server);
+    await reader.goto(`${server.url}/village/${path}`);
+    return (await reader.getByRole('main').innerText()).replaceAll(/\s+/g, ' ');
+  }
+  async function sendAndApprove(): Promise<string> {
+    await press(page, 'Send for approval');
+    recordId = /recorded_\w+/.exec(page.url())![0];
+    const card = await read(approver, `recorded/${recordId}`);
+    await approver.getByRole('button', { name: /^Approve/ }).click();
+    return card;
+  }
+  async function expectRefusal(text: string): Promise<void> {
+    await press(page, 'Send for approval');
+    expect(await page.getByRole('alert').innerText()).toContain(text);
+  }
+
+  await step('takes two forms, and the payer is owed 60', async () => {
+    await read(page, 'recorded/new');
+    await fill(page, { 'What did': 'Boxes', Supplier: 'Market', 'Bought on': '2025-12-14', 'Paid by': 'presser 0' });
+    await fill(page, { 'Cost of goods': '75', 'Tax on the': '15' });
+    for (const index of [0, 1, 2]) await fill(rowOf(page, `Presser ${index}`), { Quantity: '1' });
+    await page.getByLabel('Invoice or receipt').setInputFiles(paper);
+    await page.getByLabel('Bill members').check();
+    expect(await sendAndApprove()).toMatch(/The association bears the loss.*Paid by.*Presser 0\D+90.00/);
+    expect(await read(payer, `recorded/${recordId}`)).toMatch(/You paid for the group\D+90.00.*Is owed.*60.00/);
+    expect(await read(payer, 'money')).toContain('Paid for the group');
+    expect(await read(approver, `print/statement/${members[0]!.enterpriseId}`)).toContain('Paid for the group');
+  });
+
+  await step('tells the others who paid, but not how much', async () => {
+    const query = `{ recordedAction(id: "${recordId}") { payingMembers { name } paidBy { amount { amount } } } }`;
+    expect((await members[1]!.by.ask(query)).recordedAction).toEqual({
+      payingMembers: [{ name: 'Presser 0' }],
+      paidBy: [],
+    });
+    expect(JSON.stringify(await members[3]!.by.ask(query))).not.toContain('Presser');
+  });
+
+  await step('corrects it to two payers, and keeps what was typed', async () => {
+    await read(page, `recorded/new?corrects=${recordId}`);
+    await fill(page, { 'Payer 3': 'Presser 3', 'What payer 3': '20' });
+    await expectRefusal('Enter what each of them paid');
+    await fill(page, { 'What payer 1': '60' });
+    await expectRefusal('90.00');
+    await fill(page, { 'What payer 1': '70' });
+    await page.getByLabel('Settled outside').check();
+    await expectRefusal('Choose how it gets its money back');
+    await page.getByLabel('Members repay the payer').check();
+    expect(await sendAndApprove()).toMatch(/Members repay the payer.*The payer bears the loss/);
+    expect(await read(fourth, 'recorded')).toContain('Boxes');
+    expect(await read(fourth, `recorded/${recordId}`)).toMatch(/You paid\D+20.00.*Paid by Presser 0 and Presser 3/);
+  });
+
+  await step('keeps the payers when a record is upheld', async () => {
+    const { enterpriseId, by: objector } = members[1]!;
+    await objector.does('objectToRecordedAction', { recordId, enterpriseId, reason: 'Too much.' });
+    await read(page, `recorded/${recordId}`);
+    await page.getByRole('link', { name: /^Uphold/ }).click();
+    await sendAndApprove();
+    expect(await read(page, `recorded/${recordId}`)).toMatch(/Upheld.*Paid by Presser 0 \(\D*70.00/i);
+  });
+
+  await step('removes the payers', async () => {
+    await read(page, `recorded/new?corrects=${recordId}`);
+    await fill(page, { 'Paid by': '', 'What payer 1': '', 'Payer 2': '', 'What payer 2': '' });
+    await expectRefusal('The payer is missing');
+    await page.getByLabel('Settled outside').check();
+    await sendAndApprove();
+    expect(await read(fourth, 'recorded')).not.toContain('Boxes');
+  });
+  await expectSoundLog(server, 'village');
+});
