@@ -80,6 +80,7 @@ export interface News {
     | ('PHONE_ANSWER' | 'PHONE_ORDER_CONFIRMED' | 'PHONE_ORDER_REJECTED' | 'PHONE_ORDER_LAPSED')
     | ('FUNDING_MOVED' | 'TARGET_CORRECTED' | 'RUN_MOVED' | 'QUALITY_EDITED' | 'SALES_RULE_EDITED')
     | ('RECORD_ENTERED' | 'RECORDS_ENTERED' | 'RECORD_CORRECTED' | 'RECORD_UPHELD' | 'RECORD_REMOVED')
+    | ('SPLIT_ENTERED' | 'SPLIT_CORRECTED' | 'SPLIT_REJECTED')
     | ('ARRIVED' | 'CUT' | 'TOOK' | 'PAYMENT_RECEIVED' | 'INVOICE' | 'CREDIT_NOTE' | 'CREDIT_WRITTEN_OFF');
   /** When goods arrived, a payment was made, or a booking was to begin. */
   readonly at?: string;

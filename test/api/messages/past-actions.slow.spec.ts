@@ -4,7 +4,7 @@ import { moveClock, proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { flour, importedFlour, recordRows } from '../../support/scenes/flour';
-import { found } from '../../support/scenes/village';
+import { birr, found } from '../../support/scenes/village';
 import { phoneOf } from './crowd';
 import { isReachedBy, Receivers } from './receivers';
 
@@ -61,6 +61,25 @@ test('Each member is told its own part in a record and each change of it, and an
   await step('a withdrawal', async () => {
     const withdraw = () => decide('withdrawRecordedAction', { recordId, reason: 'Entered twice.' });
     await expectTold(withdraw, { 0: 'withdrawn', 1: 'withdrawn', 2: 'withdrawn' });
+  });
+
+  await step('a split, whose corrections reach only those who confirmed', async () => {
+    await by.coordinator.doesApproved('changeRules', { membersMayStart: true });
+    const shares = members.map(({ enterpriseId }) => ({ enterpriseId }));
+    const send = (changes: object) =>
+      members[0]!.by.does(
+        'splitExpense',
+        { ...shares[0], title: 'Boxes', rows: shares, ...changes },
+        `recordId ${proposals}`,
+      );
+    const entered = await send({ paid: birr(120) });
+    await expectTold(() => by.treasurer.does('decide', verdict(entered)), { 1: '40.00', 2: 'Boxes' });
+    await members[1]!.by.does('confirmRecordedAction', { ...shares[1], recordId: entered['recordId'] });
+    const corrected = await send({ paid: birr(150), corrects: entered['recordId'] });
+    await expectTold(() => by.treasurer.does('decide', verdict(corrected)), { 1: '50.00' });
+    const proposalId = (await send({ paid: birr(9) }))['proposals'][0].id;
+    const decisions = [{ proposalId, verdict: 'AGAINST', reason: 'No receipt.' }];
+    await expectTold(() => by.treasurer.does('decide', { decisions }), { 0: 'rejected' });
   });
 
   await step('an import', async () => {

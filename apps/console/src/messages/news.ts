@@ -198,6 +198,8 @@ function writeParticulars(visit: MemberVisit, news: News, withAmounts: boolean):
     case 'RECORDS_ENTERED':
     case 'RECORD_CORRECTED':
     case 'RECORD_UPHELD':
+    case 'SPLIT_ENTERED':
+    case 'SPLIT_CORRECTED':
       return describeRecordedParts(visit, news, withAmounts);
     case 'PLACE_CHANGED':
       return { sentences: [place && withFullStop(t('message.collectAt', { place }))] };

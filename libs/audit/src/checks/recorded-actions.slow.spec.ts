@@ -9,6 +9,7 @@ import {
   price,
   RecordStory,
   secondTreasurer,
+  SplitStory,
   treasurer,
 } from '@jointly/domain/testing';
 import type { RecordedEvent } from '@jointly/kernel';
@@ -108,5 +109,33 @@ describe('The audit of recorded actions', () => {
     for (const { metadata } of events) Object.assign(metadata, { actor: treasurer });
     Object.assign(events.at(-1)!.data, { approvedBy: [treasurer] });
     expect(await faultsIn(story.world.log)).toEqual([expect.stringContaining('lacks an approval')]);
+  });
+});
+
+describe('The audit of splits', () => {
+  const story = new SplitStory().owns(delegateOf(memberId(1)), 2);
+  for (const splitNumber of [0, 3]) {
+    story.splits({ splitNumber, tax: etb(20), shopPrice: etb(150) });
+    story.approves();
+    story.approves(coordinator);
+  }
+  story.confirms(2);
+  story.splits({ corrects: story.id, paid: etb(90) });
+  story.approves();
+  const { log: splitLog } = story.corrects({}).world;
+
+  it('accepts their approvals, confirmations and corrections', async () => {
+    expect(await faultsIn(splitLog)).toEqual([]);
+  });
+
+  it.each([
+    ['RecordedActionConfirmed', { linkedFirms: [] }, 'common delegate'],
+    ['JointActionRecorded', { splitBy: memberId(4) }, 'other authors'],
+    ['JointActionRecorded', { approvedBy: [coordinator] }, 'other people'],
+  ])('reports %s with %j', async (type, data, words) => {
+    const forged = splitLog.map((event) =>
+      event.type === type ? { ...event, data: { ...event.data, ...data } } : event,
+    );
+    expect(await faultsIn(forged)).toContainEqual(expect.stringContaining(words));
   });
 });

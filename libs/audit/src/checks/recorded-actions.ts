@@ -4,6 +4,7 @@ import {
   associationStream,
   calculateRecordShares,
   calculateRecordTotal,
+  describeSplit,
   enterpriseStream,
   findFirmsIn,
   findMissingApprovals,
@@ -24,6 +25,7 @@ import {
 import { canonicalJson, type JsonObject, type RecordedEvent, type StreamId } from '@jointly/kernel';
 import type { History } from '../history';
 import { fault, type Remark } from './check';
+import { checkSplitConfirmation } from './split-confirmations';
 
 const isOfRecord = ({ stream }: RecordedEvent): boolean => stream.startsWith('recordedAction-');
 
@@ -53,6 +55,8 @@ type Approval = NonNullable<ReturnType<typeof readApproval>>;
 const statementIn = (version: Partial<RecordVersion>) => ({
   ...pick(version, Object.keys(recordStatementFields) as (keyof RecordVersion)[]),
   ...mapValues(pick(version, ['evidence', 'comparisonEvidence']), (paper) => paper?.sha256),
+  ...pick(version, ['rowTaxes']),
+  ...(version.receipt && { evidence: version.receipt.sha256 }),
 });
 
 /** Pairs what the event states with what follows from the approval, under the words that name it in a fault. */
@@ -81,6 +85,7 @@ function pairWithApproved({ data, metadata, recordedAt }: RecordedEvent, approva
     ...ofDecision,
     'members’ parts': [stated.parts, parts].map((list) => list.map((part) => omit(part, ['objectionEndsAt']))),
     'payers’ amounts': [payersRefusal(stated, currency) === undefined, true],
+    authors: [pick(stated, ['splitBy', 'isCorrectedByOfficers']), describeSplit(record.current, after)],
     totals: [stated.total, calculateRecordTotal(after, currency)],
     proofs: [stated.isHard, stated.isHard && proof === 'PROVEN'],
   };
@@ -94,6 +99,7 @@ export function recordedAsApproved(history: History): (event: RecordedEvent) => 
     if (!isOfRecord(event) || history.isHidden(associationStream(association))) return [];
     const approval = approvals.get(stream);
     approvals.delete(stream);
+    if (type === 'RecordedActionConfirmed') return checkSplitConfirmation(event, history);
     if (type === 'ChangeApproved') approvals.set(stream, readApproval(event, history));
     if (type !== 'JointActionRecorded' && type !== 'RecordedActionWithdrawn') return [];
     if (!approval?.isComplete) return [fault('the record lacks an approval that it needs')];

@@ -19,3 +19,4 @@ export * from './good-record';
 export * from './record-story';
 export * from './sugar-story';
 export * from './given-commands';
+export * from './split-story';

@@ -21,6 +21,7 @@ import {
   optional,
   perEnterprise,
   type EnterpriseId,
+  type Instant,
 } from '@jointly/kernel';
 import {
   currency,
@@ -133,7 +134,13 @@ export interface RecordedActionDocument extends ListedDocumentOf<typeof recorded
   readonly correction?: RecordVersionDocument;
   readonly earlierVersions: readonly RecordVersionDocument[];
   /** Set if it began as a split. `isLastToAsk` says whether the latest request was its author's. */
-  readonly split?: { readonly by: EnterpriseId; readonly number: number; readonly isLastToAsk: boolean };
+  readonly split?: {
+    readonly by: EnterpriseId;
+    readonly number: number;
+    readonly isLastToAsk: boolean;
+    readonly rejectedAt?: Instant;
+    readonly firstRequest: { readonly commandId: string | undefined; readonly happenedAt: Instant };
+  };
   readonly linkedFirms?: LinkedFirms;
   /** The ids of its items on accounts that are not settled yet. */
   readonly open?: readonly string[];

@@ -1,12 +1,15 @@
 // Finds what each decision on a record meant for each member, so that only those concerned are told.
-import { differenceBy, isEqual, pick } from 'es-toolkit';
+import { differenceBy, isEqual, omit, pick } from 'es-toolkit';
 import { recordShareFields } from '@jointly/domain';
-import type { Instant } from '@jointly/kernel';
+import type { EnterpriseId, Instant } from '@jointly/kernel';
 import type { RecordedActionDocument, RecordVersionDocument as Version } from './documents';
 
 type Part = Version['parts'][number];
 
-export interface PartChange extends Pick<Version, 'title' | 'kind' | 'happenedAt' | 'unit'> {
+export interface PartChange extends Pick<
+  Version,
+  'title' | 'kind' | 'happenedAt' | 'unit' | 'splitBy' | 'sealedTexts'
+> {
   readonly recordId: string;
   readonly change: 'ENTERED' | 'CORRECTED' | 'UPHELD' | 'REMOVED';
   readonly at: Instant;
@@ -23,16 +26,33 @@ function compareParts(before: Part | undefined, after: Part): PartChange['change
   return isAskedAgain || !isEqual(figuresOf(before), figuresOf(after)) ? 'CORRECTED' : undefined;
 }
 
+/** A member is told of a split once. It hears of a change only if it had confirmed, so corrections can't pester it. */
+function isToldOfSplit(
+  member: EnterpriseId,
+  { splitBy, isAsTyped }: Version,
+  earlierVersions: readonly Version[],
+): boolean {
+  if (member === splitBy) return !isAsTyped;
+  const earlierParts = earlierVersions.map(({ parts }) => parts.find(({ enterpriseId }) => enterpriseId === member));
+  return earlierParts.at(-1)?.answer === 'CONFIRMED' || earlierParts.every((part) => !part);
+}
+
 /** Returns the changes of all versions, the oldest first. A withdrawal counts as a version without parts. */
 export function listPartChanges(record: RecordedActionDocument): PartChange[] {
-  const withdrawal: Version[] = record.withdrawnAt ? [{ ...record, parts: [], approvedAt: record.withdrawnAt }] : [];
+  const withdrawal: Version[] = record.withdrawnAt
+    ? [{ ...omit(record, ['isAsTyped']), parts: [], approvedAt: record.withdrawnAt }]
+    : [];
   const versions = [...record.earlierVersions, record, ...withdrawal];
-  return versions.flatMap(({ title, kind, happenedAt, unit, approvedAt: at, parts }, index) => {
+  return versions.flatMap((version, index) => {
+    const { approvedAt: at, parts } = version;
     if (!at) return [];
     const earlierParts = versions[index - 1]?.parts ?? [];
     const earlierByMember = new Map(earlierParts.map((part) => [part.enterpriseId, part]));
+    const subject = pick(version, ['title', 'kind', 'happenedAt', 'unit', 'splitBy', 'sealedTexts']);
+    const isTold = ({ enterpriseId }: Part) =>
+      !version.splitBy || isToldOfSplit(enterpriseId, version, versions.slice(0, index));
     const describe = (part: Part, change: PartChange['change'] | undefined): PartChange[] =>
-      change ? [{ recordId: record.id, title, kind, happenedAt, ...(unit && { unit }), change, at, part }] : [];
+      change && isTold(part) ? [{ recordId: record.id, ...subject, change, at, part }] : [];
     const removedParts = differenceBy(earlierParts, parts, ({ enterpriseId }) => enterpriseId);
     return [
       ...parts.flatMap((part) => describe(part, compareParts(earlierByMember.get(part.enterpriseId), part))),

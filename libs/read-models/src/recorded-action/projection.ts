@@ -25,7 +25,7 @@ import {
   type RecordedActionDocument as Document,
   type RecordVersionDocument as Version,
 } from './documents';
-import { withKeptSplit, withRequest, withTypedTexts, type SealedSplit } from './splits';
+import { withKeptSplit, withRejection, withRequest, withTypedTexts, type SealedSplit } from './splits';
 
 type Event = RecordedActionEvent | ChangeEvent;
 type Proposed = RecordedOfType<Event, 'ChangeProposed'>;
@@ -91,7 +91,7 @@ function afterProposal(record: Document | undefined, event: Proposed): Document 
       : undefined;
   const stated = toProposedVersion(event);
   const version = entry ? withTypedTexts(stated, entry) : withKeptSplit(stated, record);
-  return withRequest(withProposedVersion(record, version, event), entry);
+  return withRequest(withProposedVersion(record, version, event), entry, event.metadata.commandId);
 }
 
 function withProposedVersion(record: Document | undefined, version: Version, event: Proposed): Document {
@@ -128,7 +128,10 @@ function afterEvent(record: Document, event: Recorded<Event>): Document {
     case 'RecordPartlyApproved':
       return afterPartApproval(record, event);
     case 'ChangeRejected': {
-      const rejected = { ...record, ...ifSet({ rejectionReason: dataWithSealPlaces(event).reason }) };
+      const rejected = {
+        ...withRejection(record, event.metadata.actor, event.recordedAt),
+        ...ifSet({ rejectionReason: dataWithSealPlaces(event).reason }),
+      };
       return record.phase === 'WAITING' ? { ...rejected, phase: 'REJECTED' } : omit(rejected, ['correction']);
     }
     case 'RecordedActionWithdrawn':
@@ -153,7 +156,7 @@ function afterEvent(record: Document, event: Recorded<Event>): Document {
       return withParts({ ...record, ...ifSet({ linkedFirms }) }, parts, linkedFirms);
     }
     case 'ChangeProposed':
-      return withRequest(omit(record, ['rejectionReason']), undefined);
+      return withRequest(omit(record, ['rejectionReason']));
     case 'ChangeApproved':
       return record;
   }

@@ -24,6 +24,14 @@ export class RecordedActionQueries {
     return this.reader.find('records', { author });
   }
 
+  /** The approved splits whose latest version is from this day or later, such as "2026-11-01". */
+  splitsFrom(day: string): Promise<RecordedActionDocument[]> {
+    const isSplit = sql`AND "decidedAt" >= ${day} AND author IS NOT NULL ORDER BY since`;
+    return this.reader.cached(['splitsFrom', day], async () =>
+      (await this.reader.find('records', {}, isSplit)).filter(({ phase, splitBy }) => phase === 'RECORDED' && splitBy),
+    );
+  }
+
   withObjections(): Promise<RecordedActionDocument[]> {
     return this.reader.find('records', { awaits: 'ANSWER' });
   }

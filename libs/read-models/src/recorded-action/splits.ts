@@ -1,16 +1,37 @@
 // Keeps what a member typed for its split. Its texts stay sealed, so that they are erased with the member.
-import { omit, pick } from 'es-toolkit';
+import { isEqual, pick } from 'es-toolkit';
 import { findSplitAuthor, splitTitle, type SplitInput } from '@jointly/domain';
-import type { SealedAt } from '@jointly/kernel';
+import type { Instant, PersonId, SealedAt } from '@jointly/kernel';
 import type { RecordedActionDocument, RecordVersionDocument as Version, SplitEntryDocument } from './documents';
 
 export type SealedSplit = SplitEntryDocument & Pick<SplitInput, 'enterpriseId' | 'splitNumber'>;
 
 /** Notes on a split who sent its latest request. `entry` is undefined if an officer did. */
-export function withRequest(record: RecordedActionDocument, entry: SealedSplit | undefined): RecordedActionDocument {
+export function withRequest(
+  record: RecordedActionDocument,
+  entry?: SealedSplit,
+  commandId?: string,
+): RecordedActionDocument {
   if (!entry) return record.split ? { ...record, split: { ...record.split, isLastToAsk: false } } : record;
-  const split = { by: entry.enterpriseId, number: entry.splitNumber ?? 0, ...record.split, isLastToAsk: true };
+  const firstRequest = { commandId, happenedAt: entry.happenedAt };
+  const split = {
+    by: entry.enterpriseId,
+    number: entry.splitNumber ?? 0,
+    firstRequest,
+    ...record.split,
+    isLastToAsk: true,
+  };
   return { ...record, split, splitEntry: entry };
+}
+
+/** Notes when somebody else rejected what the author had sent. */
+export function withRejection(
+  record: RecordedActionDocument,
+  actor: PersonId,
+  rejectedAt: Instant,
+): RecordedActionDocument {
+  const isToBeTold = record.split?.isLastToAsk && actor !== (record.correction ?? record).enteredById;
+  return isToBeTold ? { ...record, split: { ...record.split, rejectedAt } } : record;
 }
 
 export const withTypedTexts = (version: Version, entry: SplitEntryDocument): Version => ({
@@ -22,20 +43,16 @@ export const withTypedTexts = (version: Version, entry: SplitEntryDocument): Ver
 
 /** The officers' correction of a split keeps the member's texts and receipt, unless it has its own. */
 export function withKeptSplit(version: Version, record: RecordedActionDocument | undefined): Version {
-  const splitBy = findSplitAuthor(record, version);
-  if (!record || !splitBy) return version;
-  const hasSamePayer = version.paidBy?.every(({ enterpriseId }) => enterpriseId === splitBy);
-  const sealedTexts = omit({ ...record.sealedTexts }, [
-    ...(version.title === splitTitle ? [] : (['title'] as const)),
-    ...((version.partyName ?? version.supplierId) ? (['partyName'] as const) : []),
-  ]);
-  return {
-    ...pick(record, ['evidence']),
-    ...(hasSamePayer && pick(record, ['payTo'])),
-    ...version,
-    splitBy,
-    sealedTexts,
+  if (!record?.sealedTexts) return version;
+  const sealedTexts = {
+    ...(version.title === splitTitle && pick(record.sealedTexts, ['title'])),
+    ...(!version.partyName && !version.supplierId && pick(record.sealedTexts, ['partyName'])),
   };
+  const splitBy = findSplitAuthor(record, version);
+  if (!splitBy) return { ...version, sealedTexts };
+  const payTo = isEqual(version.payingMemberIds, [splitBy]) && pick(record, ['payTo']);
+  const receipt = !version.comparisonEvidence && pick(record, ['evidence']);
+  return { ...receipt, ...payTo, ...version, splitBy, sealedTexts };
 }
 
 /** Puts a member's own title and shop into a version. After an erasure, the neutral title stays. */

@@ -1,6 +1,6 @@
 // The terms by which a record is compared with other joint actions.
 import { omit, pick } from 'es-toolkit';
-import { calculateRecordTotal, readRecordCurrency, type RecordStatement } from '@jointly/domain';
+import { calculateRecordTotal, splitTitle, readRecordCurrency, type RecordStatement } from '@jointly/domain';
 import { ifSet } from '@jointly/kernel';
 
 const comparedFields = ['kind', 'happenedAt', 'supplierId', 'partyName', 'reference', 'machineId'] as const;
@@ -23,7 +23,9 @@ export function toTradeTerms(
 ): TradeTerms {
   const currency = readRecordCurrency(record);
   return {
-    ...pick(record, [...comparedFields, 'title', 'rows', 'settlement']),
+    ...pick(record, [...comparedFields, 'rows', 'settlement']),
+    // All splits have the same neutral title.
+    ...(record.title !== splitTitle && { title: record.title }),
     minor: calculateRecordTotal(record, currency).minor,
     goods: calculateRecordTotal(omit(record, ['costs', 'tax']), currency).minor,
     ...ifSet({ paper: record.evidence?.sha256 }),

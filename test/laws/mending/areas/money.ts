@@ -35,6 +35,7 @@ export const money: Area = {
   ProposeDisputeOutcome: sentAgain(),
 
   RecordJointAction: by('RecordJointAction.corrects', 'WithdrawRecordedAction'),
+  SplitExpense: by('SplitExpense.corrects', 'WithdrawRecordedAction'),
   WithdrawRecordedAction: by('RecordJointAction'),
   ObjectToRecordedAction: by('ConfirmRecordedAction', 'RecordJointAction.upholds'),
   ConfirmRecordedAction: by('ObjectToRecordedAction'),

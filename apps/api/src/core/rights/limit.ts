@@ -77,6 +77,7 @@ export async function findLeaving(ownEnterprises: readonly EnterpriseId[], model
 async function isInRecord(enterprises: readonly EnterpriseId[], id: string, models: ReadModels): Promise<boolean> {
   await requireLatest([recordedActions], models);
   const [record] = await models.recordedActions.recordsById([id]);
+  if (record?.split && enterprises.includes(record.split.by)) return true;
   const versions = record?.approvedAt ? [record, ...record.earlierVersions] : [];
   return versions.some(({ parts }) => parts.some(({ enterpriseId }) => enterprises.includes(enterpriseId)));
 }

@@ -2,7 +2,7 @@
 import { flatMapAsync } from 'es-toolkit';
 import type { MessageInput, News } from '@jointly/console-contract';
 import { mostInMessage, type Task } from '@jointly/domain';
-import type { EnterpriseId, PersonId } from '@jointly/kernel';
+import { localDay, type EnterpriseId, type PersonId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import { memberInvoices, standingAt } from '@jointly/read-models';
 import { readModelNames } from '../../core/queries/query';
@@ -82,6 +82,8 @@ const toNewsTopic = ({ version, ...news }: FoundNews, enterpriseId: EnterpriseId
 /** Returns a list with the task's topic, or an empty list if no message is to mention the task. */
 async function toTopics(openTask: ToDo, viewer: Viewer, models: ReadModels): Promise<Topic[]> {
   const { subjectId, command, enterpriseId, dueAt } = openTask;
+  // The news of a split asks for its confirmation, and no reminder follows.
+  if (command === 'confirmRecordedAction') return [];
   const isBillToPay = command === null;
   const [bill] = isBillToPay ? await models.accounts.itemsById([subjectId]) : [];
   if (bill && (await isReminderHeldBack(bill, models))) return [];
@@ -91,9 +93,17 @@ async function toTopics(openTask: ToDo, viewer: Viewer, models: ReadModels): Pro
   // The key changes when a bill becomes overdue, so a message names the bill once more.
   const isOverdue =
     bill !== undefined && standingAt(bill, await models.accounts.dueClock(models.clock.now())) === 'OVERDUE';
-  const key = joinKey(subjectId, command, enterpriseId, dueAt, isOverdue && 'overdue');
+  const splitKey = command === 'decide' ? await findSplitKey(subjectId, models) : undefined;
+  const key = splitKey ?? joinKey(subjectId, command, enterpriseId, dueAt, isOverdue && 'overdue');
   const task = { subjectId, command, enterpriseId, standsIn: partInDecision === 'STANDS_IN' };
   return [{ key, dueAt, isApproval: command === 'decide', task }];
+}
+
+/** All that a member splits or corrects on one day is announced once, so that it can't flood the officers. */
+async function findSplitKey(proposalId: string, models: ReadModels): Promise<string | undefined> {
+  const [proposal] = proposalId.startsWith('proposal_change_') ? await models.proposals.byIds([proposalId]) : [];
+  if (proposal?.mutation !== 'splitExpense') return undefined;
+  return joinKey(proposal.enterpriseId, proposal.mutation, localDay(proposal.proposedAt, 'UTC'));
 }
 
 /**

@@ -56,6 +56,8 @@ export async function loadWaitingRecord(proposal: ProposalDocument, { person }: 
 /** Whether the viewer may see all rows and the bill. The award committee may while its approvals are needed. */
 export async function seesWholeRecord(proposal: ProposalDocument, viewer: Viewer, models: ReadModels) {
   if (viewer.seesMembers) return true;
+  // A split replaces only what its author typed too.
+  if (proposal.mutation === 'splitExpense') return proposal.proposedById === viewer.person;
   return viewer.holds('AWARD_COMMITTEE') && ((await loadWaiting(proposal, models))?.approvalsNeeded ?? 1) > 1;
 }
 
@@ -79,7 +81,7 @@ export async function showRecordChanges(
 /** The fields that say nothing about a member's quantity or amount. */
 const openFields = new Set(
   `command kind title clusterId happenedAt supplierId partyName partyMemberId machineId reference unit priceAlone
-  unitPriceAlone comparedAt hasAgentHelped settlement purchaseFee salesTax isTurnover isEstimate reason
+  unitPriceAlone comparedAt hasAgentHelped settlement purchaseFee salesTax isTurnover isEstimate reason payTo
   defaultBorneBy`.split(/\s+/),
 );
 

@@ -91,7 +91,8 @@ export async function withOwnInvolvement(proposals: readonly ProposalDocument[],
     const seesContact = seesLists && status === 'OPEN';
     const showPaper = (paper: ProposalDocument['evidence'] | undefined) =>
       paper && (seesLists || !sharedPapers.has(paper.sha256)) ? { ...paper, seesLists } : undefined;
-    const seesAmount = !recordedActionId || (await withRightsFor(proposal, viewer)).seesTotals;
+    const isOwnSplit = proposal.mutation === 'splitExpense' && proposal.proposedById === viewer.person;
+    const seesAmount = !recordedActionId || isOwnSplit || (await withRightsFor(proposal, viewer)).seesTotals;
     return {
       ...proposal,
       amount: seesAmount ? proposal.amount : null,

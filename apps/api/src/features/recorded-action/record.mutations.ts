@@ -10,6 +10,7 @@ import { defineQuery } from '../../core/queries/query';
 import { loadTimeZone } from './repeats/days';
 import { loadPartyNames } from './repeats/parties';
 import { sendUnlessCounted } from './repeats/refusing';
+import { withoutMembersTexts } from './split/corrected-texts';
 
 export const returns = [changedEntity(recordedActionShape)];
 
@@ -37,7 +38,8 @@ export async function completeRecord(record: SentRecord, models: ReadModels): Pr
 const completedRecord = defineQuery({
   waitsFor: [directory, recordedActions],
   latest: true,
-  answer: (_viewer, record: SentRecord, models) => completeRecord(record, models),
+  answer: async (_viewer, record: SentRecord, models) =>
+    withoutMembersTexts(await completeRecord(record, models), models),
 });
 
 /** Sends a record for approval, with all the checks of the server. */

@@ -1,6 +1,13 @@
-// What officers have to do in recorded actions. Members have no task, since a record asks for no answer.
-import { recordedAction, RecordJointAction, SplitExpense } from '@jointly/domain';
+// What officers have to do in recorded actions. Members are asked to answer only a split.
+import {
+  ConfirmRecordedAction,
+  daysToObjectToRecord,
+  recordedAction,
+  RecordJointAction,
+  SplitExpense,
+} from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
+import { daysBefore, localDay } from '@jointly/kernel';
 import { hasObjection, type RecordedActionDocument } from '@jointly/read-models';
 import { filterAsync } from '../../core/queries/filter-async';
 import type { CommandTarget, Steps } from '../joint-actions/kind';
@@ -36,4 +43,24 @@ export const findObjectionsToAnswer: FindTasks = async ({ viewer, models }) => {
     return waitingChanges.length === 0 && (await viewer.within(id)).isCoordinatorOrTreasurer;
   });
   return records.map(({ id }) => ({ command: 'recordJointAction', dueAt: null, subjectId: id }));
+};
+
+/** Asks a member about its share in a split, for as long as it can object. */
+export const findSplitsToConfirm: FindTasks = async ({ own, models }) => {
+  if (own.length === 0) return [];
+  const now = models.clock.now();
+  const splits = await models.recordedActions.splitsFrom(localDay(daysBefore(now, daysToObjectToRecord), 'UTC'));
+  return splits.flatMap(({ id: recordId, parts }) =>
+    parts
+      .filter(
+        ({ enterpriseId, answer, objectionEndsAt = now }) =>
+          own.includes(enterpriseId) && answer === 'NONE' && now < objectionEndsAt,
+      )
+      .map(({ enterpriseId }) => ({
+        definition: ConfirmRecordedAction,
+        input: { recordId, enterpriseId },
+        subjectId: recordId,
+        enterpriseId,
+      })),
+  );
 };

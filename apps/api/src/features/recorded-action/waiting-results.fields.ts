@@ -61,7 +61,7 @@ const findGroup = ({ id, isEstimate, enteredById, clusterId }: RecordedActionDoc
 
 export const waitingResults = defineField('Query', 'waitingResults', {
   description:
-    'Provisional results, for coordinators and treasurers: the new records that wait for approval, without corrections. `results`, reports and statements never include them. A billed sale is taken as unpaid, and so gains nothing yet.',
+    'Provisional results, for coordinators and treasurers: the new records that wait for approval, without corrections and members’ splits. `results`, reports and statements never include them. A billed sale is taken as unpaid, and so gains nothing yet.',
   type: shape,
   cost: 500,
   waitsFor: [recordedActions, ...whoMayDecide.waitsFor],

@@ -1,6 +1,7 @@
 // A record claims no consent. Each member may confirm its own part, or object to it.
 import { isEqual, omit } from 'es-toolkit';
 import { accept, daysAfter, Decimal, recordAs, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { isWithinMandate } from '../../authority';
 import type { ByEnterprise } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { objectionSchema } from '../../framework/schemas';
@@ -14,8 +15,9 @@ import { describeBurden, findPart, type RecordedAction } from './state';
 import type { RecordRow, RecordStatement } from './statement';
 import { lookUpMembers } from './approvals';
 import { listLinkedFirms, listSplitFirms } from './split/counting';
+import { enterpriseStream } from '../../framework/streams';
 
-const daysToObject = 90;
+export const daysToObject = 90;
 
 /** Those who have no part in a split don't learn that it exists. */
 const hasPart: RecordRule<ByEnterprise> = ({ current, split }, { data }) => {
@@ -50,12 +52,15 @@ export const ConfirmRecordedAction = memberRecordCommand({
   description:
     'A member’s own delegate confirms its part in a record, or takes back its objection. One person is enough: it is the member’s own affair.',
   mandate: 'COMMIT',
-  worth: calculateSplitDebt,
+  // The event then records at which revisions these firms were read, for the audit.
+  lookupsOf: ({ current }, association) =>
+    Object.fromEntries((current ? listSplitFirms(current) : []).map((id) => [id, enterpriseStream(association, id)])),
   rules: [
     // Otherwise one officer could end an objection alone.
     (_record, { actor, now }, { enterprise }) =>
       actsFor(enterprise.state, actor, now) ? undefined : refusal('NO_MANDATE', { scope: 'commit' }),
     hasPart,
+    isWithinMandate('COMMIT', calculateSplitDebt),
   ],
   decide({ association, actor, data }, { current }, known) {
     if (findPart(current, data.enterpriseId)?.answer === 'CONFIRMED') return accept();

@@ -5,7 +5,12 @@ import { RecordJointAction, WithdrawRecordedAction } from './recording';
 import { evolveRecordedAction, type RecordedActionState } from './state';
 
 export { isPartConfirmed } from '../../joint-action/record-confirmation';
-export { ConfirmRecordedAction, ObjectToRecordedAction, toPart as toRecordPart } from './answers';
+export {
+  ConfirmRecordedAction,
+  daysToObject as daysToObjectToRecord,
+  ObjectToRecordedAction,
+  toPart as toRecordPart,
+} from './answers';
 export { listDebtChanges } from './billing';
 export { withWholeDays } from './dates';
 export * from './events';

@@ -121,6 +121,8 @@ const changesOfSplit = {
       ...describeFigures(after, [after, current]),
       paid: undefined,
       splitNumber: undefined,
+      shopPrice: undefined,
+      shopPriceWithTax: input['shopPrice'],
       ...(hasOtherPapers && { hasOtherPapers }),
     };
   },

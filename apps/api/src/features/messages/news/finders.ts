@@ -5,7 +5,7 @@ import { startOfNews, type FindNews } from '../../joint-actions/news';
 import { newsOfPurchaseQuality, newsOfSaleQuality, newsOfSalesRules } from './edited-terms';
 import { newsOfMarks } from './marks';
 import { newsOfPlaces } from './places';
-import { newsOfRecords } from './records';
+import { newsOfRecords, newsOfRejectedSplits } from './records';
 import { newsOfRoundPrices } from './round-prices';
 import { newsOfPhoneOrders } from './phone-orders';
 import { newsOfDismissedNotices, newsOfInvoices, newsOfPayments } from './money';
@@ -91,6 +91,7 @@ const newsFinders: readonly (readonly [FindNews, Subjects?])[] = [
   [newsOfInvoices],
   [newsOfMarks, 'marks'],
   [newsOfRecords, 'records'],
+  [newsOfRejectedSplits, 'records'],
 ];
 
 /** Leaves out the finders that have nothing to search. It is asked once for a group of people. */

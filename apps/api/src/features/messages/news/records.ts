@@ -2,7 +2,7 @@
 // imported list costs one message.
 import { groupBy, partition } from 'es-toolkit';
 import { addMoney, daysBefore, formatMoney, localDay } from '@jointly/kernel';
-import type { PartChange } from '@jointly/read-models';
+import { withOpenedTexts, type PartChange } from '@jointly/read-models';
 import { requireAssociation } from '../../../core/queries/states';
 import { isRecent, startOfNews, type FindNews, type FoundNews } from '../../joint-actions/news';
 
@@ -10,25 +10,36 @@ import { isRecent, startOfNews, type FindNews, type FoundNews } from '../../join
 const mostListed = 30;
 
 /** The amount includes fee and tax, like the member's bill. */
-const describePart = ({ title, kind, happenedAt, unit = '', part: { amount, tax, quantity } }: PartChange) => ({
+const describePart = ({
+  title,
+  kind,
+  happenedAt,
+  unit = '',
+  splitBy,
+  part: { amount, tax, quantity },
+}: PartChange) => ({
   title,
   kind,
   at: happenedAt,
   amount: { amount: formatMoney(addMoney(amount, tax)), currency: amount.currency },
-  ...(quantity && { quantity: { value: quantity, unit } }),
+  ...(quantity && !splitBy && { quantity: { value: quantity, unit } }),
 });
 
+function nameChange({ change, splitBy }: PartChange): FoundNews['became'] {
+  return splitBy && (change === 'ENTERED' || change === 'CORRECTED') ? `SPLIT_${change}` : `RECORD_${change}`;
+}
+
 function toNews(changes: readonly PartChange[], latest: PartChange): FoundNews {
-  const { recordId: subjectId, title, happenedAt, change, part } = latest;
+  const { recordId: subjectId, title, happenedAt, splitBy, part } = latest;
   return {
     subjectId,
     title,
-    became: changes.length > 1 ? 'RECORDS_ENTERED' : `RECORD_${change}`,
+    became: changes.length > 1 ? 'RECORDS_ENTERED' : nameChange(latest),
     version: latest.at,
     at: happenedAt,
     count: changes.length,
     recordedParts: changes.slice(-mostListed).map(describePart),
-    ...(part.objectionEndsAt && { dueAt: part.objectionEndsAt }),
+    ...(part.objectionEndsAt && !splitBy && { dueAt: part.objectionEndsAt }),
   };
 }
 
@@ -39,10 +50,20 @@ export const newsOfRecords: FindNews = async (member, models) => {
   const changes = await models.recordedActions.partChangesFrom(firstDay, member);
   if (changes.length === 0) return [];
   const { timeZone } = await requireAssociation(models);
-  const [entries, laterChanges] = partition(changes, ({ change }) => change === 'ENTERED');
+  const [entries, laterChanges] = partition(
+    changes.map((change) => withOpenedTexts(change, models)),
+    ({ change, splitBy }) => change === 'ENTERED' && !splitBy,
+  );
   const entriesByDay = Object.values(groupBy(entries, ({ at }) => localDay(at, timeZone)));
   return [...entriesByDay, ...laterChanges.map((change) => [change])].flatMap((group) => {
     const latest = group.at(-1);
     return latest && isRecent(latest.at, models) ? toNews(group, latest) : [];
   });
 };
+
+export const newsOfRejectedSplits: FindNews = async (member, models) =>
+  (await models.recordedActions.splitsBy(member)).flatMap((record): FoundNews[] => {
+    const version = record.split?.rejectedAt;
+    if (!version || !isRecent(version, models)) return [];
+    return [{ subjectId: record.id, title: withOpenedTexts(record, models).title, became: 'SPLIT_REJECTED', version }];
+  });

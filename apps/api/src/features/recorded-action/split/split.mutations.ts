@@ -14,6 +14,9 @@ import { daysAround, loadTimeZone } from '../repeats/days';
 
 type SentSplit = Omit<SplitInput, 'clusterId' | 'happenedAt'> & Partial<Pick<SplitInput, 'happenedAt'>>;
 
+/** The command's id is known from the second attempt on. */
+type Attempt = { readonly sent: SentSplit; readonly commandId?: string };
+
 /** A split with the same title, shop, day and amount is the same expense. */
 function compare(split: SplitInput, { splitEntry: entry, phase }: RecordedActionDocument, models: ReadModels) {
   if (!entry || phase === 'REJECTED' || phase === 'WITHDRAWN') return 'OTHER';
@@ -40,30 +43,36 @@ function withNumber(split: SplitInput, ownSplits: readonly RecordedActionDocumen
 const completedSplit = defineQuery({
   waitsFor: [directory, recordedActions],
   latest: true,
-  async answer(_viewer, sent: SentSplit, models): Promise<SplitInput> {
+  async answer(_viewer, { sent, commandId }: Attempt, models): Promise<SplitInput> {
     const payer = await loadEnterprise(sent.enterpriseId, models);
     if (payer.status === 'ABSENT') throw unknownId('enterprise', 'enterpriseId');
     const ownSplits = await models.recordedActions.splitsBy(sent.enterpriseId);
     const corrected = ownSplits.find(({ id }) => id === sent.corrects);
+    const first = commandId
+      ? ownSplits.find(({ split }) => split?.firstRequest.commandId === commandId)?.split
+      : undefined;
     const { from: happenedAt } = daysAround(
-      sent.happenedAt ?? corrected?.happenedAt ?? models.clock.now(),
+      sent.happenedAt ?? first?.firstRequest.happenedAt ?? corrected?.happenedAt ?? models.clock.now(),
       await loadTimeZone(models),
     );
     const split = { ...sent, happenedAt, clusterId: corrected?.clusterId ?? payer.clusterId };
+    if (first) return { ...omit(split, ['corrects']), splitNumber: first.number };
     // A rejected split is sent again as a new one, since it counts among those that wait.
     const isNew = !sent.corrects || corrected?.phase === 'REJECTED';
     return isNew ? withNumber(omit(split, ['corrects']), ownSplits, models) : split;
   },
 });
 
-/** Tries again if a concurrent request took the number. */
-async function sendSplit(work: MutationContext, sent: SentSplit, retries = mostWaitingSplits): Promise<Outcome> {
+/** A concurrent request may have taken the number. Or this one is repeated, and its split has changed since. */
+const signsOfWrongNumber = ['ALREADY_RECORDED', 'TOO_MANY_SPLITS', 'IDEMPOTENCY_KEY_REUSED'];
+
+async function sendSplit(work: MutationContext, attempt: Attempt, retries = mostWaitingSplits): Promise<Outcome> {
   try {
-    return await work.send(SplitExpense, await work.ask(completedSplit, sent));
+    return await work.send(SplitExpense, await work.ask(completedSplit, attempt));
   } catch (error) {
-    const isTaken = error instanceof CommandRefused && error.outcome.refusal?.code === 'ALREADY_RECORDED';
-    if (!isTaken || retries === 0) throw error;
-    return sendSplit(work, sent, retries - 1);
+    const mayHelp = error instanceof CommandRefused && signsOfWrongNumber.includes(error.outcome.refusal?.code ?? '');
+    if (!mayHelp || retries === 0) throw error;
+    return sendSplit(work, { ...attempt, commandId: error.outcome.commandId }, retries - 1);
   }
 }
 
@@ -76,5 +85,5 @@ export const splitMutation = mutation(SplitExpense, {
       'The day of the purchase, within the last 90 days. Absent for today, or for the day of the corrected split.',
     ),
   },
-  handle: (work, data) => sendSplit(work, data as SentSplit),
+  handle: (work, data) => sendSplit(work, { sent: data as SentSplit }),
 });

@@ -1,4 +1,5 @@
 // A split is one member's word. It counts only for those who confirm it, and only while two independent firms agree.
+import { uniq } from 'es-toolkit';
 import type { EnterpriseId, PersonId } from '@jointly/kernel';
 import { everMandated, type EnterpriseState } from '../../../party-states/enterprise/state';
 
@@ -23,13 +24,13 @@ export function listCountedParts<Part extends Answered>(
   const confirmedParts = parts.filter(({ answer }) => answer === 'CONFIRMED');
   const hasAuthorRow = parts.some(({ enterpriseId }) => enterpriseId === splitBy);
   const firms = [...confirmedParts.map(({ enterpriseId }) => enterpriseId), ...(hasAuthorRow ? [] : [splitBy])];
-  const areIndependent = (one: EnterpriseId, other: EnterpriseId) =>
-    one !== other && !links[one]?.includes(other) && !links[other]?.includes(one);
-  return firms.some((one) => firms.some((other) => areIndependent(one, other))) ? confirmedParts : [];
+  const areIndependent = (firm: EnterpriseId, partner: EnterpriseId) =>
+    firm !== partner && !links[firm]?.includes(partner) && !links[partner]?.includes(firm);
+  return firms.some((firm) => firms.some((partner) => areIndependent(firm, partner))) ? confirmedParts : [];
 }
 
 export const listSplitFirms = ({ splitBy, parts }: Version<Answered>): EnterpriseId[] =>
-  splitBy ? [...new Set([splitBy, ...parts.map(({ enterpriseId }) => enterpriseId)])] : [];
+  splitBy ? uniq([splitBy, ...parts.map(({ enterpriseId }) => enterpriseId)]) : [];
 
 /**
  * Lists the other firms for which one of this member's delegates ever acted. A network's elected leader acts for all
