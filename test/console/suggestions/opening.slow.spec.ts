@@ -18,7 +18,7 @@ beforeAll(async () => void (server = await SpawnedServer.here()));
 afterAll(() => server.discard());
 beforeEach(async () => {
   village = await foundWithTwoOfficers(server, `village${++villageCount}`, true);
-  home = `${server.url}/${village.association}/home`;
+  home = `${server.url}/${village.association}`;
   await village.by.coordinator.doesApproved('changeRules', { membersMayStart: true });
   [coordinator, member] = await signIn(server, village, [village.by.coordinator, village.members[3]!.by]);
 });
@@ -75,7 +75,7 @@ test('The answers outlast cancelled purchases, and are offered only where they f
   // 30 × 8.00, with 5% of fee and 15% of tax, is 289.80.
   const purchaseId = await buy(suggestionId, 'KG', { taxRate: '0.15' });
   expect(await read(member, home)).toMatch(/Order 30\sKG, at most \D*290\.00/);
-  expect(await read(coordinator, `${server.url}/${village.association}/purchases/${purchaseId}/repeat`)).not.toContain(
+  expect(await read(coordinator, `${home}/purchases/${purchaseId}/repeat`)).not.toContain(
     'suggestion',
   );
   const query = '{ openedSuggestions { command quantity { value } maximumTotal { amount } } }';
@@ -191,7 +191,7 @@ test('Progress counts the splits and suggestions of authors without a role', asy
     };
     await by.treasurer.does('inspectDelivery', { deliveryId, accepted: kg(60), rejected: kg(0), invoice });
   }
-  expect(await read(coordinator, `${server.url}/${village.association}/clusters/${clusterId}/cycle`)).toMatch(
+  expect(await read(coordinator, `${home}/clusters/${clusterId}/cycle`)).toMatch(
     /started by members\s+2 of 4/,
   );
 });
