@@ -398,6 +398,11 @@ const SelectionMarkInput: Fields = [
   { name: 'source', type: 'String', isRequired: true },
 ];
 const ActivityStatus = ['DONE', 'DROPPED', 'OPEN'];
+const RepaymentMarkInput: Fields = [
+  { name: 'debtorId', type: 'ID', isRequired: true },
+  { name: 'earlierTotal', type: 'MoneyInput', fields: MoneyInput },
+  { name: 'total', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+];
 const GradePriceInput: Fields = [
   { name: 'grade', type: 'String', isRequired: true },
   { name: 'unitPrice', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
@@ -1523,6 +1528,12 @@ export const forms = {
     { name: 'clusterId', type: 'ID', isRequired: true },
     { name: 'happenedAt', type: 'DateTime' },
     { name: 'status', type: 'ActivityStatus', isRequired: true, codes: ActivityStatus },
+  ] as Fields,
+  markRepaid: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'recordId', type: 'ID', isRequired: true },
+    { name: 'repayments', type: 'RepaymentMarkInput', isRequired: true, isList: true, fields: RepaymentMarkInput },
   ] as Fields,
   moveBidDeadline: [
     { name: 'closesAt', type: 'DateTime', isRequired: true },

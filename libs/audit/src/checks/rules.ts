@@ -14,6 +14,7 @@ import { fault, harmless, type Check, type Remark } from './check';
 import { invariants } from './invariants';
 import { lenderRecordRemarks } from './lender-records';
 import { recordedAsApproved } from './recorded-actions';
+import { repaymentRemarks } from './repayments';
 import { Rights } from './rights';
 
 /**
@@ -44,6 +45,7 @@ export function rules(hasServerFigures: boolean): Check {
       rights.take(entry.sequence, currentEvent);
       remarks.push(...readOrderFaults(currentEvent, history), ...causes.check(currentEvent));
       remarks.push(...lenderRecordRemarks(currentEvent, history), ...checkRecordedAction(currentEvent));
+      remarks.push(...repaymentRemarks(currentEvent, history));
       const { before, after } = history.add(currentEvent);
       if (hasServerFigures) {
         const associationFigures = getOrAdd(figures, place.association, () => new Figures());

@@ -220,6 +220,11 @@ export const commonRefusals = {
   ],
   ABOVE_DEPOSITS: ['Suppliers owe only {claim} for empties. Enter that amount or less.', 'amount'],
   ABOVE_OPEN: ['Only {open} of this bill is open. Enter that amount or less.', 'amount'],
+  FIGURES_CHANGED: [
+    'A figure was changed or accepted meanwhile. Load the page again, and check what it shows now.',
+    'accepts',
+    'REFRESH',
+  ],
   CORRECTION_WAITS: ['A correction of this entry waits already. Have it approved or withdraw it first.', 'REFRESH'],
   ALREADY_REVERSED: ['This was reversed already.', 'itemId', 'REFRESH'],
   HAS_EVIDENCE: ['This payment has evidence already, or evidence that waits for approval.', 'itemId', 'REFRESH'],

@@ -1,6 +1,12 @@
 // What the read model of recorded actions stores and the API shows. A member sees only its own rows and part.
 import { Type, type Static } from '@sinclair/typebox';
-import { personIdSchema, recordAnswerFields, recordShareFields, recordStatementFields } from '@jointly/domain';
+import {
+  personIdSchema,
+  recordAnswerFields,
+  recordShareFields,
+  recordStatementFields,
+  type Repayment,
+} from '@jointly/domain';
 import {
   described,
   enumSchema,
@@ -88,6 +94,7 @@ export const recordedActionShape = defineDocument(
 export interface RecordedActionDocument extends ListedDocumentOf<typeof recordedActionShape> {
   /** The ids of its items on accounts that are not settled yet. */
   readonly open?: readonly string[];
+  readonly repayments?: readonly Repayment[];
 }
 
 export const hasObjection = ({ phase, parts }: RecordedActionDocument): boolean =>

@@ -1,4 +1,5 @@
 export * from './documents';
+export type { MemberDebtDocument } from './member-debts';
 export type { PartChange } from './part-changes';
 export { recordedActions } from './projection';
 export { RecordedActionQueries } from './queries';

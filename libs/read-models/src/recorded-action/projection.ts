@@ -8,6 +8,7 @@ import {
   readRecordCurrency,
   recordedAction,
   RecordJointAction,
+  withRepayment,
   type AccountEvent,
   type ChangeEvent,
   type RecordedActionEvent,
@@ -21,6 +22,7 @@ import {
   type RecordedActionDocument as Document,
   type RecordVersionDocument as Version,
 } from './documents';
+import { memberDebtTable, storeMemberDebts } from './member-debts';
 
 type Event = RecordedActionEvent | ChangeEvent;
 type Proposed = RecordedOfType<Event, 'ChangeProposed'>;
@@ -61,13 +63,14 @@ const toVersion = (record: Document): Version =>
     'withdrawnAt',
     'withdrawalReason',
     'open',
+    'repayments',
   ]);
 
 /** Replaces the version that a record shows. An approved one is kept among the earlier versions. */
 function withVersion(record: Document, version: Version, phase: Document['phase']): Document {
-  const { id, currency, openedAt, since, open = [] } = record;
+  const { id, currency, openedAt, since, open = [], repayments } = record;
   const earlierVersions = [...record.earlierVersions, ...(record.approvedAt ? [toVersion(record)] : [])];
-  return { ...version, id, phase, currency, openedAt, since, open, earlierVersions };
+  return { ...version, id, phase, currency, openedAt, since, open, earlierVersions, ...ifSet({ repayments }) };
 }
 
 function afterProposal(record: Document | undefined, event: Proposed): Document {
@@ -123,6 +126,8 @@ function afterEvent(record: Document, event: Recorded<Event>): Document {
       const { enterpriseId } = event.data;
       return withParts(record, withChangesWhere(record.parts, { enterpriseId }, { answer: 'CONFIRMED' }));
     }
+    case 'RepaymentMarked':
+      return { ...record, repayments: withRepayment(record.repayments, event.data) };
     case 'ChangeProposed':
       return omit(record, ['rejectionReason']);
     case 'ChangeApproved':
@@ -153,9 +158,10 @@ function findAwaited(record: Document): 'ANSWER' | 'FURTHER_APPROVAL' | null {
 
 export const recordedActions = defineProjection({
   name: 'recorded-actions',
-  foldVersion: 3,
+  foldVersion: 4,
   categories: [recordedAction.category, account.category],
   tables: {
+    memberDebts: memberDebtTable,
     records: listed<Document, 'kind' | 'cluster' | 'awaits' | 'decidedAt'>(
       {
         kind: 'kind',
@@ -166,11 +172,12 @@ export const recordedActions = defineProjection({
       [[], ['cluster'], ['awaits'], ['decidedAt']],
     ),
   },
-  fold(event: Recorded<Event | AccountEvent>, { records }) {
+  fold(event: Recorded<Event | AccountEvent>, { records, memberDebts }) {
     if (isOfAccount(event)) return noteOpenItems(event, records);
     const { id } = parseStreamId(event.stream);
     const record = records.get(id);
     const proposesVersion = event.type === 'ChangeProposed' && event.data.command === RecordJointAction.type;
     records.put(id, proposesVersion ? afterProposal(record, event) : afterEvent(orThrow(record, 'the record'), event));
+    storeMemberDebts(record, records.getOrThrow(id), memberDebts);
   },
 });

@@ -1,8 +1,9 @@
-import { groupBy, sortBy } from 'es-toolkit';
+import { groupBy, sortBy, uniq } from 'es-toolkit';
 import { sql } from 'kysely';
+import { hasDebtAmounts, offsetDebts } from '@jointly/domain';
 import { idsOf, type EnterpriseId } from '@jointly/kernel';
 import type { Page, PageRequest } from '../paging';
-import type { Reader } from '../reader';
+import { jsonList, type Reader } from '../reader';
 import type { RecordedActionDocument } from './documents';
 import { listPartChanges, type PartChange } from './part-changes';
 import type { recordedActions } from './projection';
@@ -53,6 +54,24 @@ export class RecordedActionQueries {
     // SQLite returns true and false as the numbers 1 and 0.
     const hasAgentHelped = await this.reader.textByIds('records', 'hasAgentHelped', ids);
     return ids.filter((id) => hasAgentHelped(id));
+  }
+
+  /** What a member owes other members, and is owed by them, the latest record first. */
+  async debtsOfMember(member: string) {
+    const ownDebts = await this.reader.find('memberDebts', { debtor: member });
+    const claims = await this.reader.find('memberDebts', { creditor: member });
+    return offsetDebts(sortBy([...ownDebts, ...claims].filter(hasDebtAmounts), ['since'])).reverse();
+  }
+
+  /** The open debts of other records are read too, since they may offset these. */
+  async debtsOfRecord(record: string) {
+    const debts = (await this.reader.find('memberDebts', { record }, sql`ORDER BY key`)).filter(hasDebtAmounts);
+    if (debts.length === 0) return [];
+    const members = jsonList(uniq(debts.flatMap(({ debtorId, creditorId }) => [debtorId, creditorId])));
+    const isAmongThem = sql`debtor IN ${members} AND creditor IN ${members}`;
+    const mayOffset = sql`AND ${isAmongThem} AND record != ${record} AND document ->> 'open' > 0`;
+    const others = await this.reader.find('memberDebts', {}, mayOffset);
+    return offsetDebts(sortBy([...debts, ...others], ['since'])).filter((debt) => debt.recordedActionId === record);
   }
 
   recordsById(ids: readonly string[]): Promise<RecordedActionDocument[]> {

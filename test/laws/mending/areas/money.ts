@@ -38,4 +38,5 @@ export const money: Area = {
   WithdrawRecordedAction: by('RecordJointAction'),
   ObjectToRecordedAction: by('ConfirmRecordedAction', 'RecordJointAction.upholds'),
   ConfirmRecordedAction: by('ObjectToRecordedAction'),
+  MarkRepaid: sentAgain(),
 };

@@ -40,6 +40,8 @@ export const partyEntities: readonly Entity[] = [
       'enterprise',
       'electedEnterprise',
       'fromEnterprise',
+      'debtor',
+      'creditor',
       'proxy',
       'seller',
       'related',

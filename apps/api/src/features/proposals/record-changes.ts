@@ -22,13 +22,14 @@ import { Decimal } from '@jointly/kernel';
 import type { ProposalDocument } from '@jointly/read-models';
 import { loadEnterprise, loadRecordedAction } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
+import { loadRepayments } from './record-repayments';
 
 /** Undefined unless the proposal is open and about a recorded action. */
 async function loadWaiting({ recordedActionId, status }: ProposalDocument, models: ReadModels) {
   if (!recordedActionId || status !== 'OPEN') return undefined;
   const { state: association } = await models.load<ActiveAssociation>(associationStream(models.association));
   const waiting = findWaitingRecord(await loadRecordedAction(recordedActionId, models), association);
-  return waiting && { ...waiting, association };
+  return waiting && { ...waiting, association, recordId: recordedActionId };
 }
 
 /** Returns the function that gives the state of each member in the change. */
@@ -68,12 +69,19 @@ export async function showRecordChanges(
 ): Promise<FieldChange[]> {
   const waiting = await loadWaitingRecord(proposal, viewer, models);
   const proof = listChanges({}, { proof: waiting?.proof }, {});
-  if (await seesWholeRecord(proposal, viewer, models)) return [...changes, ...proof];
+  const repayments = waiting ? await loadRepayments(waiting.recordId, waiting.change, models) : [];
+  if (await seesWholeRecord(proposal, viewer, models)) return [...changes, ...proof, ...repayments];
   if (!waiting) return keepOpenChanges(changes, []);
   const officersFirms = [waiting.proposal.by, ...waiting.approvedBy].flatMap(waiting.firmsOf);
   const { before, after } = waiting.change;
   const price = listChanges(describePrice(before, officersFirms), describePrice(after, officersFirms), {});
-  return [...keepOpenChanges(changes, [...officersFirms, ...(await viewer.ownEnterprises())]), ...price, ...proof];
+  const hasRepayments = listChanges({}, { hasRepayments: repayments.length > 0 || undefined }, {});
+  return [
+    ...keepOpenChanges(changes, [...officersFirms, ...(await viewer.ownEnterprises())]),
+    ...price,
+    ...proof,
+    ...hasRepayments,
+  ];
 }
 
 /** The fields that say nothing about a member's quantity or amount. */

@@ -10,6 +10,7 @@ import { RegisterKind } from '../joint-actions/kinds';
 import { importPastActions } from './import/import.mutations';
 import { pastActionList } from './import/preview.fields';
 import { recordedActionKind } from './kind';
+import * as memberDebtFields from './member-debts.fields';
 import * as proofFields from './proof.fields';
 import * as recordFields from './record.fields';
 import { recordMutation, returns } from './record.mutations';
@@ -27,7 +28,7 @@ import { waitingResults } from './waiting-results.fields';
     pastActionList,
     recordThirdPerson,
     waitingResults,
-    ...collectFields(proofFields, recordFields, shareFields, openingFields, similarFields),
+    ...collectFields(memberDebtFields, proofFields, recordFields, shareFields, openingFields, similarFields),
   ],
 })
 @RegisterCommands(recordedAction, returns)

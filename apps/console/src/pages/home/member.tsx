@@ -18,6 +18,7 @@ import { FirstSteps, loadFirstSteps } from './first-steps';
 import { loadStuckNotice } from './stuck';
 import { OwnTasks } from './own-tasks';
 import { tellOfRecordedParts } from './recorded-parts';
+import { tellOfMemberDebts } from '../../parts/member-debts/balances';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
 import { Credit, owedFields, OwedParts } from '../../parts/money/owed';
@@ -91,6 +92,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
         </Row>
       )}
       {await tellOfRecordedParts(visit, firm)}
+      {await tellOfMemberDebts(visit, firm)}
       <EnteredUses uses={enteredUses} />
       <Owed {...props} waiting={waiting} />
       <Credit balance={data.latest?.nodes[0]?.balance} />

@@ -4,10 +4,12 @@ import { recordChecks } from './form/checks';
 import { askAboutNewerVersion, unlessUnchanged } from './form/correction';
 import { askAboutDiscount, askAboutPriceAlone } from './form/shares';
 import { requireShown } from '../../parts/lists/load-list';
+import { unpackTicks } from '../../parts/member-debts/ticks';
 
 export const recordForms = [
   defineForm('confirmRecordedAction', { unguarded: 'confirmsShown' }),
   defineForm('importPastActions', { unguarded: 'confirmsShown', checks: [requireShown] }),
+  defineForm('markRepaid', { unguarded: 'confirmsShown', checks: [unpackTicks] }),
   defineForm('objectToRecordedAction', { unguarded: 'statesChoice' }),
   defineForm('recordJointAction', {
     unguarded: 'confirmsShown',

@@ -7,6 +7,7 @@ import { getStatus, recordColumns } from '../../parts/records/columns';
 import { loadRecords, mayRecord, type ListedRecord } from '../../parts/records/listed';
 import { loadProvisionalResults } from '../../parts/results/provisional';
 import type { Visit } from '../../visit';
+import { offerDownload } from './download';
 
 /** A longer list gets a search, filters and a choice of period. */
 const longestShortList = 8;
@@ -36,6 +37,7 @@ export const recordList: Page = async (visit) => {
         {t('recorded.record')}
       </LinkButton>
       <LinkButton href={linkTo('recorded', 'import')}>{t('recorded.page.import')}</LinkButton>
+      {await offerDownload(visit)}
     </>
   );
   return withHeader(

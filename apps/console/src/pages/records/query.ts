@@ -1,6 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { moneyFields } from '../../parts/joint-actions/summary';
+import { debtFields } from '../../parts/member-debts/debt';
 import { recordRequestFields } from '../../parts/records/request';
 import { actionSavingFields } from '../../parts/results/action-savings';
 import { dueFields } from '../../parts/tasks/due';
@@ -43,6 +44,9 @@ export const recordDocument = graphql(
           ...ActionSavingFields
         }
         rejectionReason
+        memberDebts(enterpriseId: $firm) {
+          ...MemberDebtFields
+        }
         viewerActions(enterpriseId: $firm) {
           command
           refusal {
@@ -61,7 +65,7 @@ export const recordDocument = graphql(
       }
     }
   `,
-  [shownRecordFields, dueFields, recordRequestFields, actionSavingFields],
+  [shownRecordFields, dueFields, recordRequestFields, actionSavingFields, debtFields],
 );
 
 export type ShownRecord = NonNullable<ResultOf<typeof recordDocument>['recordedAction']>;

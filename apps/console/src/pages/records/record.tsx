@@ -11,6 +11,7 @@ import { isCoordinator, isStaff, useMemberVisit, type Firm, type MemberVisit } f
 import { Bills, loadBills } from './bills';
 import { partColumns } from './figures';
 import { loadCorrected } from './form/correction';
+import { MemberDebts } from './member-debts';
 import { linkToCorrection, loadObjectionsCard, ObjectionFromPaper } from './objections';
 import { OwnPart } from './own-part';
 import { recordDocument, type Part, type RecordProps, type ShownRecord } from './query';
@@ -64,6 +65,7 @@ async function describeRecord(visit: MemberVisit, record: ShownRecord, firm: Fir
   return (
     <>
       {record.proposals.length === 0 && !firm && <PaymentStep of={record} />}
+      <MemberDebts debts={record.memberDebts ?? []} firm={firm} />
       {firm ? <ForMember record={record} firm={firm} /> : await forOfficers(visit, record)}
       <Bills of={bills} />
       {!firm && hasObjection(record) ? <FinishedStage {...details} outcome="" /> : <Card {...details} />}

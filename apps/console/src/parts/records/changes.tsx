@@ -73,7 +73,9 @@ export function arrangeChanges(visit: MemberVisit, request: Proposal) {
   const { changes } = withOrderedChanges(visit, request);
   if (!changes) return { proposal: request };
   const has = (name: string) => changes.some(({ field }) => field === name);
-  const [lists, figures] = partition(changes, ({ field }) => ['members', 'rows', 'postings'].includes(field));
+  const [lists, figures] = partition(changes, ({ field }) =>
+    ['members', 'rows', 'postings', 'repayments'].includes(field),
+  );
   // Unchanged figures stay open for a delegate, and for checking new papers if no bills take their room.
   const needsAll = (has('hasOtherPapers') && !has('postings')) || has('priceOfOthers');
   const [unchanged, changed] = partition(

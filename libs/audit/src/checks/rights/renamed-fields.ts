@@ -122,6 +122,9 @@ const byCommand: Readonly<Record<string, Fields>> = {
     advanceFor: (data) => (data['bound'] ? data['action'] : undefined),
     formerParty: (data) => get(data, 'movedFrom.party'),
   },
+  MarkRepaid: {
+    repayments: (_data, { events }) => events.map(({ data: { debtorId, total } }) => ({ debtorId, total })),
+  },
   OpenDispute: { line: ({ action, handledBy }) => ({ action, handledBy }) },
   RecordPastUse: {
     startsAt: (_data, command) => findEnteredUse(command)?.['start'],

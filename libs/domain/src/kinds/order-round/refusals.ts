@@ -202,11 +202,6 @@ export const roundRefusals = {
     'The price of {name} is not on the approved list. Look at it on the billing page, and accept it with the billing.',
     'accepts',
   ],
-  FIGURES_CHANGED: [
-    'A price or a quantity was changed or accepted meanwhile. Load the page again, and accept what it shows now.',
-    'accepts',
-    'REFRESH',
-  ],
   ORDER_SKIPPED: 'Nothing was ordered in this round, so nothing was delivered. Enter the goods as from the shelf.',
   NOT_RECEIVED: ['No {name} arrived in this round. Enter it as goods from the shelf.', 'source'],
   EXTRA_INVOICED: [

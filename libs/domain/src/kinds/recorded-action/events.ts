@@ -118,6 +118,12 @@ export const RecordedActionConfirmed = defineEvent(
   answerFields,
 );
 
+export const RepaymentMarked = defineEvent(
+  'RepaymentMarked',
+  'A member stated all that it has received from another member for a record. This replaces its earlier mark.',
+  { ...answerFields, debtorId: enterpriseIdSchema, total: moneySchema },
+);
+
 export type RecordedActionEvent = EventOf<typeof import('./events')>;
 
 /** The fields of a version from which its results follow. A version that waits has them too. */

@@ -10,6 +10,7 @@ import { findCurrentVersion, findPart, type RecordedAction, type RecordedActionS
 export const recordFacts: FactTable<RecordedActionState, RecordedActionEvent> = {
   ...onEachChange(stateFacts),
   RecordPartlyApproved: noFacts,
+  RepaymentMarked: noFacts,
 };
 
 type Version = RecordVersion | undefined;

@@ -2,6 +2,7 @@ import type { Aggregate } from '@jointly/kernel';
 import { ConfirmRecordedAction, ObjectToRecordedAction } from './answers';
 import type { RecordedActionEvent } from './events';
 import { RecordJointAction, WithdrawRecordedAction } from './recording';
+import { MarkRepaid } from './repaying';
 import { evolveRecordedAction, type RecordedActionState } from './state';
 
 export { isPartConfirmed } from '../../joint-action/record-confirmation';
@@ -11,10 +12,12 @@ export { withWholeDays } from './dates';
 export * from './events';
 export { recordFiguresRefusal } from './figures';
 export { listConcernedMembers } from './interests';
+export * from './member-debts';
 export { readRecordCurrency } from './proposals';
 export * from './proof';
 export * from './recording';
 export { refusal as recordRefusal } from './refusals';
+export { MarkRepaid } from './repaying';
 export { foreseeRecordResults } from './results';
 export { calculateRecordShares, recordShareFields, type RecordShare } from './shares';
 export { keepOddCents } from './sharing';
@@ -35,5 +38,5 @@ export const recordedAction: Aggregate<RecordedActionState, RecordedActionEvent>
   category: 'recordedAction',
   initial: { status: 'ABSENT' },
   evolve: evolveRecordedAction,
-  commands: [RecordJointAction, WithdrawRecordedAction, ObjectToRecordedAction, ConfirmRecordedAction],
+  commands: [RecordJointAction, WithdrawRecordedAction, ObjectToRecordedAction, ConfirmRecordedAction, MarkRepaid],
 };

@@ -6,6 +6,7 @@ import type { Absent } from '../../framework/existing';
 import { evolveByType } from '../../framework/fold-table';
 import { isAboutChange, type HasChanges } from '../../framework/proposed-changes';
 import type { RecordedActionEvent, RecordPart, RecordVersion } from './events';
+import { withRepayment, type Repayment } from './member-debts';
 import type { RecordShare } from './shares';
 import type { RecordRow, RecordStatement } from './statement';
 
@@ -20,6 +21,8 @@ export interface RecordedAction extends HasChanges {
   readonly billedParties: readonly Party[];
   /** The rows that were withdrawn or removed while their members objected. */
   readonly objectedRows?: readonly RecordRow[];
+  /** What members have repaid each other, under any version. */
+  readonly repayments?: readonly Repayment[];
   /** Who has approved the waiting change so far. */
   readonly approvedBy: readonly PersonId[];
 }
@@ -74,6 +77,7 @@ const evolveRecordEvents = evolveByType<RecordedActionState, RecordedActionEvent
   RecordPartlyApproved: (record, { metadata }) => withApproval(record, metadata.actor),
   RecordedActionObjectedTo: (record, { data }) => withAnswer(record, data.enterpriseId, 'OBJECTED'),
   RecordedActionConfirmed: (record, { data }) => withAnswer(record, data.enterpriseId, 'CONFIRMED'),
+  RepaymentMarked: (record, { data }) => ({ ...record, repayments: withRepayment(record.repayments, data) }),
 });
 
 export const newRecord = (recordId: string, { clusterId }: RecordStatement): RecordedAction => ({

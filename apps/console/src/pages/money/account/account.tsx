@@ -17,6 +17,7 @@ import { Credit, OwedParts, type Owed } from '../../../parts/money/owed';
 import { PayTo } from '../../../parts/money/pay-to';
 import { ownCapital } from '../../../parts/money/own-capital';
 import { ReportForms, ReportLink, ReportStatus } from './report-payment';
+import { loadMemberDebts } from '../../../parts/member-debts/balances';
 import { withHeader } from '../../../parts/page-content';
 import { isAboveZero, isZero } from '../../../parts/money/amounts';
 
@@ -32,6 +33,7 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
   const earliestFirst = (memberStatement?.nodes ?? []).toReversed();
   const nodes = withJoinedSteps(earliestFirst).toReversed();
   const consortiumList = consortia?.nodes ?? [];
+  const memberDebts = await loadMemberDebts(visit, firm);
   const headerButtons = (
     <>
       {linksToBooks(visit, consortiumList)}
@@ -52,7 +54,7 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
       {bills.map((bill) => (
         <ReportStatus {...bill} name={nameBill(visit, bill)} />
       ))}
-      {bills.length === 0 && (
+      {bills.length === 0 && !memberDebts.owesMembers && (
         <Card isFlush>
           <EmptyState icon="check" title={t('money.empty.payables')} />
         </Card>
@@ -61,6 +63,7 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
       <Bills firm={firm} bills={billsOfAssociation} owed={enterprise?.owed} />
       {billsOfAssociation.length > 0 && <PayTo bills={billsOfAssociation} association={association} />}
       <Bills firm={firm} bills={billsOfConsortia} />
+      {memberDebts.cards}
       {await Promise.all(consortiumList.map((consortium) => loadConsortiumAccountCard(visit, firm, consortium)))}
       {await Promise.all(consortiumList.map((consortium) => ownCapital(visit, firm, consortium)))}
       {memberStatement && nodes.length > 0 && (

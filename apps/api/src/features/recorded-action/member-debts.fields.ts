@@ -1,0 +1,115 @@
+// Shows what members owe each other, to the two members and to those who see all accounts.
+import { Type } from '@sinclair/typebox';
+import { groupBy, mapValues, partition, pick, sumBy } from 'es-toolkit';
+import { enterpriseIdSchema, hasDebtAmounts, idSchema, noDebt } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { described, money, moneySchema, nullable, orThrow } from '@jointly/kernel';
+import {
+  defineDocument,
+  directory,
+  enterpriseShape,
+  recordedActions,
+  recordedActionShape,
+  type MemberDebtDocument,
+} from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+import { MemberArgs } from '../../core/fields/general.args';
+import { filterAsync } from '../../core/queries/filter-async';
+import { loadEnterprise } from '../../core/queries/states';
+
+const debtShape = defineDocument('MemberDebt', 'What a member owes another for one record, outside the books.', {
+  recordedActionId: described(idSchema, 'The record that it comes from.'),
+  debtorId: nullable(enterpriseIdSchema, 'Who owes it. Null for the sum of those who have not confirmed.'),
+  creditorId: described(enterpriseIdSchema, 'Who is owed it, and may send `markRepaid`.'),
+  share: described(moneySchema, 'What the creditor paid for the debtor, as far as that is confirmed or repaid.'),
+  unconfirmed: described(moneySchema, 'What is added once the debtor confirms. The creditor sees only the sum.'),
+  repaid: described(moneySchema, 'What the creditor has marked as received.'),
+  offset: described(moneySchema, 'What is settled by the creditor’s own debts to the debtor in other records.'),
+  open: described(moneySchema, 'What is left to pay. It includes repayments that are owed back after a correction.'),
+});
+
+const balanceShape = defineDocument('MemberBalance', 'What two members owe each other in all records.', {
+  enterpriseId: described(enterpriseIdSchema, 'The other member.'),
+  net: described(moneySchema, 'What the other member owes. It is negative if that member is owed.'),
+  debts: described(Type.Array(debtShape), 'The open debts, and then the five latest settled ones.'),
+});
+
+const settledDebtsShown = 5;
+
+type Debt = MemberDebtDocument & { readonly offset: number };
+
+const withMoney = (debt: Debt) => ({
+  ...debt,
+  ...mapValues(pick(debt, ['share', 'unconfirmed', 'repaid', 'offset', 'open']), (minor) =>
+    money(minor, debt.currency),
+  ),
+});
+
+/** An erased member can neither be paid nor mark a payment, so nothing is owed to it. */
+const withoutErasedCreditors = (debts: readonly Debt[], models: ReadModels) =>
+  filterAsync(debts, async ({ creditorId }) => (await loadEnterprise(creditorId, models)).status !== 'ERASED');
+
+const keepConfirmed = (debts: readonly Debt[]): Debt[] =>
+  debts.map((debt) => ({ ...debt, unconfirmed: 0 })).filter((debt) => hasDebtAmounts(debt) || debt.offset > 0);
+
+/** A payer can work these sums out from its own outlay. They don't say who has a row, or who objects. */
+function sumUnconfirmed(debts: readonly Debt[]) {
+  const awaited = debts.filter(({ unconfirmed }) => unconfirmed > 0);
+  return Object.values(groupBy(awaited, (debt) => `${debt.recordedActionId}/${debt.creditorId}`)).map((group) => {
+    const unconfirmed = sumBy(group, (debt) => debt.unconfirmed);
+    return { ...withMoney({ ...orThrow(group[0], 'a debt'), ...noDebt, offset: 0, unconfirmed }), debtorId: null };
+  });
+}
+
+export const debtsOfRecord = defineField(recordedActionShape, 'memberDebts', {
+  description: 'What members owe those who paid, outside the books. A member sees only what it owes or is owed.',
+  type: [debtShape],
+  args: MemberArgs,
+  waitsFor: [recordedActions, directory],
+  async answer(viewer, { id, enterpriseId }, models) {
+    const debts = await withoutErasedCreditors(await models.recordedActions.debtsOfRecord(id), models);
+    if (enterpriseId) await viewer.mustSee(enterpriseId);
+    else if (viewer.seesMembers) return debts.map(withMoney);
+    const own: readonly string[] = enterpriseId ? [enterpriseId] : await viewer.ownEnterprises();
+    const [ownDebts, others] = partition(debts, ({ debtorId }) => own.includes(debtorId));
+    const claims = others.filter(({ creditorId }) => own.includes(creditorId));
+    return [...[...ownDebts, ...keepConfirmed(claims)].map(withMoney), ...sumUnconfirmed(claims)];
+  },
+});
+
+function toBalance(enterpriseId: string, debts: readonly Debt[]) {
+  const [openDebts, settled] = partition(debts, ({ open }) => open > 0);
+  const net = sumBy(openDebts, ({ debtorId, open }) => (debtorId === enterpriseId ? open : -open));
+  return {
+    enterpriseId,
+    net: money(net, orThrow(debts[0], 'a debt').currency),
+    debts: [...openDebts, ...settled.slice(0, settledDebtsShown)].map(withMoney),
+  };
+}
+
+const forOwnPeople = 'Null unless the viewer acts for it or keeps the books.';
+
+export const memberBalances = defineField(enterpriseShape, 'memberBalances', {
+  description: `One net sum for each member that it paid for, or that paid for it, the latest first. ${forOwnPeople}`,
+  type: [balanceShape],
+  nullable: true,
+  waitsFor: [recordedActions],
+  async answer(viewer, { id }, models) {
+    if (!(await viewer.sees(id))) return null;
+    const debts = await withoutErasedCreditors(keepConfirmed(await models.recordedActions.debtsOfMember(id)), models);
+    const byOther = groupBy(debts, ({ debtorId, creditorId }): string => (debtorId === id ? creditorId : debtorId));
+    return Object.entries(byOther).map(([other, debtsWithOther]) => toBalance(other, debtsWithOther));
+  },
+});
+
+export const unconfirmedClaims = defineField(enterpriseShape, 'unconfirmedClaims', {
+  description: `For each record, what it is owed once the others confirm their parts, the latest first. ${forOwnPeople}`,
+  type: [debtShape],
+  nullable: true,
+  waitsFor: [recordedActions],
+  async answer(viewer, { id }, models) {
+    if (!(await viewer.sees(id))) return null;
+    const debts = await models.recordedActions.debtsOfMember(id);
+    return sumUnconfirmed(debts.filter(({ creditorId }) => creditorId === id));
+  },
+});

@@ -1,0 +1,128 @@
+// What a member and the other members owe each other. It stands apart from the member's account with the association.
+import { compact, partition } from 'es-toolkit';
+import { graphql } from '../../api/graphql';
+import { Card, FinishedStage, Notice, Stack } from '../../components';
+import { uses } from '../../components/shell/sections';
+import { joinWithDots } from '../../texts/join';
+import { useMemberVisit, type Firm, type MemberVisit } from '../../visit';
+import { moneyFields } from '../joint-actions/summary';
+import { isAboveZero, isBelowZero, isZero, sum, withoutSign } from '../money/amounts';
+import { debtFields, explainDebt, isOpen, type Debt } from './debt';
+import { RepaidTicks } from './ticks';
+
+const document = graphql(
+  `
+    query MemberBalances($firm: ID!, $hasParts: Boolean!) {
+      enterprise(id: $firm) {
+        memberBalances {
+          enterprise {
+            name
+          }
+          net {
+            ...MoneyFields
+          }
+          debts @include(if: $hasParts) {
+            ...MemberDebtFields
+          }
+        }
+        unconfirmedClaims {
+          ...MemberDebtFields
+        }
+      }
+    }
+  `,
+  [debtFields, moneyFields],
+);
+
+async function loadBalances(visit: MemberVisit, firm: Firm, hasParts: boolean) {
+  const data = uses(visit, 'recorded') ? await visit.query(document, { firm: firm.id, hasParts }) : undefined;
+  return { balances: data?.enterprise?.memberBalances ?? [], awaited: data?.enterprise?.unconfirmedClaims ?? [] };
+}
+type Balance = Awaited<ReturnType<typeof loadBalances>>['balances'][number];
+
+function nameBalance({ t, format }: MemberVisit, { enterprise, net }: Balance): string {
+  const name = format.name(enterprise);
+  if (isZero(net)) return name;
+  const amount = format.money(withoutSign(net));
+  return t(isAboveZero(net) ? 'memberDebts.owesYou' : 'memberDebts.youOwe', { name, amount });
+}
+
+interface SumProps {
+  readonly firm: Firm;
+  readonly title: string;
+  readonly debts: readonly Debt[];
+}
+
+function SumWithParts({ firm, title, debts }: SumProps) {
+  const visit = useMemberVisit();
+  const { format, linkAs } = visit;
+  const parts = debts.map((debt) => {
+    const { recordedAction: record, open } = debt;
+    const day = record && format.shortDay(record.happenedAt);
+    return (
+      <p>
+        {record && <a href={linkAs(firm.id, 'recorded', record.id)}>{record.title}</a>}{' '}
+        <small>{joinWithDots(day, isOpen(debt) && format.money(open), explainDebt(visit, debt))}</small>
+      </p>
+    );
+  });
+  return (
+    <Stack isTight>
+      <b>{title}</b>
+      {parts}
+    </Stack>
+  );
+}
+
+/** The cards for Money, and whether the member has to pay anybody. */
+export async function loadMemberDebts(visit: MemberVisit, firm: Firm) {
+  const { t, format } = visit;
+  const { balances, awaited } = await loadBalances(visit, firm, true);
+  const [settled, open] = partition(balances, ({ net }) => isZero(net));
+  const unconfirmed = sum(awaited.map((debt) => debt.unconfirmed));
+  const show = (balance: Balance) => (
+    <SumWithParts firm={firm} title={nameBalance(visit, balance)} debts={balance.debts ?? []} />
+  );
+  const cards = (
+    <>
+      {(open.length > 0 || unconfirmed) && (
+        <Card id="members" title={t('memberDebts.title')} note={t('memberDebts.note')}>
+          {open.map(show)}
+          <RepaidTicks firm={firm} debts={open.flatMap(({ debts }) => debts ?? [])} />
+          {unconfirmed && (
+            <SumWithParts
+              firm={firm}
+              title={t('memberDebts.awaited', { amount: format.money(unconfirmed) })}
+              debts={awaited}
+            />
+          )}
+        </Card>
+      )}
+      {settled.length > 0 && (
+        <FinishedStage title={t('memberDebts.settled')} outcome="">
+          {settled.map(show)}
+        </FinishedStage>
+      )}
+    </>
+  );
+  return { cards, owesMembers: open.some(({ net }) => isBelowZero(net)) };
+}
+
+/** One line for Home. */
+export async function tellOfMemberDebts(visit: MemberVisit, firm: Firm) {
+  const { t, format, linkAs } = visit;
+  const { balances } = await loadBalances(visit, firm, false);
+  const nets = balances.map(({ net }) => net);
+  const toPay = sum(nets.filter(isBelowZero).map(withoutSign));
+  const toReceive = sum(nets.filter(isAboveZero));
+  const sentences = compact([
+    toPay && t('memberDebts.youOweOthers', { amount: format.money(toPay) }),
+    toReceive && t('memberDebts.othersOweYou', { amount: format.money(toReceive) }),
+  ]);
+  if (sentences.length === 0) return null;
+  return (
+    <Notice>
+      <a href={`${linkAs(firm.id, 'money')}#members`}>{sentences.join(' ')}</a>
+    </Notice>
+  );
+}

@@ -1,0 +1,56 @@
+// A debt between two members, as the record's page and Money show it.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { joinWithDots } from '../../texts/join';
+import type { Visit } from '../../visit';
+import { moneyFields } from '../joint-actions/summary';
+import { isAboveZero } from '../money/amounts';
+
+export const debtFields = graphql(
+  `
+    fragment MemberDebtFields on MemberDebt {
+      recordedAction {
+        id
+        title
+        happenedAt
+      }
+      debtor {
+        id
+        name
+      }
+      creditor {
+        id
+        name
+      }
+      share {
+        ...MoneyFields
+      }
+      unconfirmed {
+        ...MoneyFields
+      }
+      repaid {
+        ...MoneyFields
+      }
+      offset {
+        ...MoneyFields
+      }
+      open {
+        ...MoneyFields
+      }
+    }
+  `,
+  [moneyFields],
+);
+
+export type Debt = ResultOf<typeof debtFields>;
+
+export const isOpen = ({ open }: Debt): boolean => isAboveZero(open);
+
+/** Says why the open amount differs from the share. */
+export const explainDebt = ({ t, format }: Visit, { share, unconfirmed, repaid, offset, open }: Debt): string =>
+  joinWithDots(
+    Number(open.amount) > Number(share.amount) && t('memberDebts.owedBack'),
+    isAboveZero(repaid) && t('memberDebts.repaid', { amount: format.money(repaid) }),
+    isAboveZero(offset) && t('memberDebts.offset', { amount: format.money(offset) }),
+    isAboveZero(unconfirmed) && t('memberDebts.unconfirmed', { amount: format.money(unconfirmed) }),
+  );

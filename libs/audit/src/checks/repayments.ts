@@ -1,0 +1,14 @@
+// Checks that a member marked no more as repaid than it was owed. Otherwise it would seem to owe the rest back.
+import { findMemberDebt, listMemberDebts, type RecordedAction, type RecordedActionEvent } from '@jointly/domain';
+import type { RecordedEvent } from '@jointly/kernel';
+import type { History } from '../history';
+import { fault, type Remark } from './check';
+
+/** It is called before the event is added to the history. */
+export function repaymentRemarks(event: RecordedEvent, history: History): Remark[] {
+  const { type, data, stream } = event as RecordedEvent<RecordedActionEvent>;
+  if (type !== 'RepaymentMarked') return [];
+  const { current, repayments } = history.at(stream).state as RecordedAction;
+  const { repaid, open } = findMemberDebt(listMemberDebts(current, repayments), data.debtorId, data.enterpriseId);
+  return data.total.minor > repaid + open ? [fault('more is marked as repaid than the member was owed')] : [];
+}

@@ -1,0 +1,110 @@
+// What members owe each other after some of them paid for a record outside the books. Amounts are in minor units.
+import { getOrAdd, type EnterpriseId, type Money } from '@jointly/kernel';
+import { isPartConfirmed, type AnsweredPart } from '../../joint-action/record-confirmation';
+import type { RecordShare } from './shares';
+import type { RecordStatement } from './statement';
+
+interface Pair {
+  readonly debtorId: EnterpriseId;
+  readonly creditorId: EnterpriseId;
+}
+
+/** All that the creditor has marked as received from the debtor for one record. */
+export interface Repayment extends Pair {
+  readonly total: Money;
+}
+
+export interface MemberDebt extends Pair {
+  /** The part of the debtor's share that the creditor paid, as far as it is confirmed or repaid. */
+  readonly share: number;
+  /** The rest of that part. The debtor has not agreed to it. */
+  readonly unconfirmed: number;
+  readonly repaid: number;
+  /** What is left to pay. It includes what the debtor has received too much. */
+  readonly open: number;
+}
+
+interface PaidVersion extends Pick<RecordStatement, 'settlement'> {
+  readonly paidBy?: readonly { readonly enterpriseId: EnterpriseId; readonly amount: Money }[];
+  readonly parts: readonly (Pick<RecordShare, 'enterpriseId' | 'amount' | 'tax'> & AnsweredPart)[];
+}
+
+export const keyOfPair = ({ debtorId, creditorId }: Pair): string => `${debtorId}/${creditorId}`;
+
+const reverse = ({ debtorId, creditorId }: Pair): Pair => ({ debtorId: creditorId, creditorId: debtorId });
+
+/**
+ * An outlay settles its payer's own share first. The other shares go to the payers in the order of the rows. Answers
+ * play no part in that, so nobody's answer changes whom another member owes.
+ */
+function* assignToPayers({ paidBy = [], parts }: PaidVersion) {
+  const credits = new Map<EnterpriseId, number>();
+  const creditOf = (member: EnterpriseId) => credits.get(member) ?? 0;
+  const addCredit = (member: EnterpriseId, minor: number) => credits.set(member, creditOf(member) + minor);
+  for (const { enterpriseId, amount } of paidBy) addCredit(enterpriseId, amount.minor);
+  for (const { enterpriseId, amount, tax } of parts) addCredit(enterpriseId, -amount.minor - tax.minor);
+  for (const part of parts) {
+    const { enterpriseId: debtorId } = part;
+    for (const { enterpriseId: creditorId } of paidBy) {
+      const minor = Math.min(-creditOf(debtorId), creditOf(creditorId));
+      if (minor <= 0) continue;
+      addCredit(debtorId, minor);
+      addCredit(creditorId, -minor);
+      yield { debtorId, creditorId, minor, isConfirmed: isPartConfirmed(part) };
+    }
+  }
+}
+
+/** Lists the debts of one record. Repayments outlast every version, so an excess is a debt in the other direction. */
+export function listMemberDebts(version: PaidVersion | undefined, repayments: readonly Repayment[] = []): MemberDebt[] {
+  const debts = new Map<string, Pair & { share: number; unconfirmed: number; repaid: number }>();
+  const debtOf = (pair: Pair) => getOrAdd(debts, keyOfPair(pair), () => ({ ...pair, ...noDebt }));
+  for (const { total, ...pair } of repayments) {
+    debtOf(pair).repaid = total.minor;
+    debtOf(reverse(pair));
+  }
+  for (const { minor, isConfirmed, ...pair } of version?.settlement === 'OUTSIDE' ? assignToPayers(version) : []) {
+    const debt = debtOf(pair);
+    // An objection alone must not make the payer owe a repayment back.
+    const kept = Math.max(0, debt.repaid - debtOf(reverse(pair)).repaid);
+    debt.share = isConfirmed ? minor : Math.min(minor, kept);
+    debt.unconfirmed = minor - debt.share;
+  }
+  const restOf = (pair: Pair) => debtOf(pair).share - debtOf(pair).repaid;
+  return [...debts.values()]
+    .map((debt) => ({ ...debt, open: Math.max(0, restOf(debt) - restOf(reverse(debt))) }))
+    .filter(hasDebtAmounts);
+}
+
+export const noDebt = { share: 0, unconfirmed: 0, repaid: 0, open: 0 };
+
+export const hasDebtAmounts = ({ share, unconfirmed, repaid, open }: MemberDebt): boolean =>
+  share + unconfirmed + repaid + open > 0;
+
+export const findMemberDebt = (debts: readonly MemberDebt[], debtorId: EnterpriseId, creditorId: EnterpriseId) =>
+  debts.find((debt) => debt.debtorId === debtorId && debt.creditorId === creditorId) ?? noDebt;
+
+/** A mark replaces the earlier one of the same two members. */
+export function withRepayment(
+  repayments: readonly Repayment[] | undefined,
+  { debtorId, enterpriseId, total }: Omit<Repayment, 'creditorId'> & { readonly enterpriseId: EnterpriseId },
+): Repayment[] {
+  const marked = { debtorId, creditorId: enterpriseId, total };
+  const others = repayments?.filter((repayment) => keyOfPair(repayment) !== keyOfPair(marked)) ?? [];
+  return total.minor > 0 ? [...others, marked] : others;
+}
+
+/**
+ * Offsets what two members owe each other in several records, in the order given. Only the net sum stays open, so one
+ * payment and one mark settle both directions.
+ */
+export function offsetDebts<Debt extends MemberDebt>(debts: readonly Debt[]): (Debt & { readonly offset: number })[] {
+  const counterclaims = new Map<string, { rest: number }>();
+  const counterclaimOf = (pair: Pair) => getOrAdd(counterclaims, keyOfPair(pair), () => ({ rest: 0 }));
+  for (const debt of debts) counterclaimOf(reverse(debt)).rest += debt.open;
+  return debts.map((debt) => {
+    const offset = Math.min(debt.open, counterclaimOf(debt).rest);
+    counterclaimOf(debt).rest -= offset;
+    return { ...debt, offset, open: debt.open - offset };
+  });
+}

@@ -1,0 +1,171 @@
+import fc from 'fast-check';
+import { sumBy } from 'es-toolkit';
+import { coordinator, delegateOf, etb, memberId, paper, RecordStory } from '../../testing';
+import { ConfirmRecordedAction, ObjectToRecordedAction } from './answers';
+import { findMemberDebt, listMemberDebts, noDebt, offsetDebts } from './member-debts';
+import { WithdrawRecordedAction } from './recording';
+import { MarkRepaid } from './repaying';
+
+type Amounts = Readonly<Record<number, number>>;
+const byMember = (amounts: Amounts) =>
+  Object.entries(amounts).map(([member, amount]) => ({ enterpriseId: memberId(Number(member)), amount: etb(amount) }));
+
+/** Members 1 to 3 have equal shares in what these members paid. Six of it are tax. */
+const paidBy = (outlays: Amounts) => ({
+  amount: etb(sumBy(Object.values(outlays), Number) - 6),
+  tax: etb(6),
+  costs: undefined,
+  rows: [1, 2, 3].map((member) => ({ enterpriseId: memberId(member), quantity: '1' })),
+  paidBy: byMember(outlays),
+});
+
+class DebtStory extends RecordStory {
+  get debts() {
+    return listMemberDebts(this.record.current, this.record.repayments);
+  }
+
+  /** Such as "2>1 30" if member 2 owes member 1 that much. */
+  get open() {
+    const openDebts = this.debts.filter(({ open }) => open > 0);
+    return openDebts.map((debt) => `${debt.debtorId.at(-1)}>${debt.creditorId.at(-1)} ${debt.open / 100}`).sort();
+  }
+
+  confirms(...members: number[]): this {
+    for (const enterpriseId of members.map((member) => memberId(member)))
+      this.tries(ConfirmRecordedAction, { enterpriseId }, delegateOf(enterpriseId));
+    return this;
+  }
+
+  objects(member: number) {
+    this.tries(ObjectToRecordedAction, { enterpriseId: memberId(member), reason: 'No.' }, delegateOf(memberId(member)));
+  }
+
+  withdraws() {
+    if (!this.tries(WithdrawRecordedAction, { reason: 'Returned.' }).refusal) this.approves();
+  }
+
+  marks(creditor: number, totals: Amounts, actor = delegateOf(memberId(creditor)), seen = {}) {
+    const repayments = byMember(totals).map((mark) => ({ debtorId: mark.enterpriseId, total: mark.amount, ...seen }));
+    return this.tries(MarkRepaid, { enterpriseId: memberId(creditor), repayments, evidence: paper }, actor);
+  }
+}
+
+const begin = (outlays: Amounts = { 1: 90 }) => new DebtStory({ members: 4 }).records(paidBy(outlays));
+
+describe('Debts between members', () => {
+  it.each<[Amounts, string[]]>([
+    [{ 1: 90 }, ['2>1 30', '3>1 30']],
+    [{ 1: 90, 2: 30 }, ['2>1 10', '3>1 40']],
+    [{ 1: 70, 4: 20 }, ['2>1 30', '3>1 10', '3>4 20']],
+  ])('follow the rows once they are confirmed, if %j paid', (outlays, open) => {
+    const story = begin(outlays);
+    expect(story.open).toEqual([]);
+    expect(story.confirms(3, 2).open).toEqual(open);
+  });
+
+  it('are marked together, and undone', () => {
+    const story = begin().confirms(2, 3);
+    story.marks(1, { 2: 30, 3: 20 });
+    expect(story.open).toEqual(['3>1 10']);
+    story.marks(1, { 2: 0 });
+    expect(story.open).toEqual(['2>1 30', '3>1 10']);
+  });
+
+  it('refuse a mark that is too high or outdated', () => {
+    const story = begin().confirms(2);
+    expect(story.marks(1, { 2: 31 }).refusal?.code).toBe('ABOVE_OPEN');
+    expect(story.marks(1, { 3: 30 }).refusal?.code).toBe('ABOVE_OPEN');
+    expect(story.marks(1, { 2: 30 }, undefined, { earlierTotal: etb(25) }).refusal?.code).toBe('FIGURES_CHANGED');
+  });
+
+  it('are never lowered by their debtor', () => {
+    const story = begin().confirms(2, 3).owns(coordinator, 2);
+    expect(story.marks(1, { 2: 30 }, delegateOf(memberId(2))).refusal?.code).toBe('NO_MANDATE');
+    expect(story.marks(1, { 2: 30 }, coordinator).refusal?.code).toBe('OWN_MATTER');
+    story.marks(1, { 3: 30 }, coordinator);
+    story.withdraws();
+    expect(story.marks(1, { 3: 0 }).refusal?.code).toBe('OWN_MATTER');
+    expect(story.marks(1, { 3: 0 }, coordinator).refusal).toBeUndefined();
+  });
+
+  it.each<[string, (story: DebtStory) => unknown, string[]]>([
+    ['a lower total', (story) => story.corrects(paidBy({ 1: 75 })), ['1>2 5']],
+    ['a higher total', (story) => story.corrects(paidBy({ 1: 105 })), []],
+    ['its confirmation', (story) => story.corrects(paidBy({ 1: 105 })).confirms(2), ['2>1 5']],
+    ['another payer', (story) => story.corrects(paidBy({ 3: 90 })).confirms(2), ['1>2 30', '2>3 30']],
+    ['bills', (story) => story.corrects({ ...paidBy({ 1: 90 }), settlement: 'BILLED' }), ['1>2 30']],
+    ['a withdrawal', (story) => story.withdraws(), ['1>2 30']],
+    ['an objection', (story) => story.objects(2), []],
+  ])('keep a repayment after %s', (_name, change, open) => {
+    const story = begin().confirms(2);
+    story.marks(1, { 2: 30 });
+    change(story);
+    expect(story.open).toEqual(open);
+  });
+
+  it('are offset only between the same two members', () => {
+    const debt = (from: number, to: number, open: number) => ({
+      ...noDebt,
+      debtorId: memberId(from),
+      creditorId: memberId(to),
+      open,
+    });
+    const debts = offsetDebts([debt(1, 2, 10), debt(2, 1, 15), debt(1, 2, 40), debt(3, 1, 7)]);
+    expect(debts.map(({ open }) => open)).toEqual([0, 0, 35, 7]);
+  });
+});
+
+const members = [1, 2, 3, 4];
+const anyMember = fc.constantFrom(...members);
+const anyStep = fc.record({
+  move: fc.constantFrom(...(['correct', 'confirm', 'object', 'tick', 'tick', 'undo', 'withdraw'] as const)),
+  one: anyMember,
+  other: anyMember,
+  amount: fc.integer({ min: 10, max: 99 }),
+});
+
+/** Pays what is open, as the page would say it. `cash` has what really went from member to member. */
+function payAndTick(story: DebtStory, cash: Map<string, number>, creditor: number) {
+  for (const debtor of members) {
+    const { repaid, open } = findMemberDebt(story.debts, memberId(debtor), memberId(creditor));
+    if (open === 0) continue;
+    const logLength = story.world.log.length;
+    const totals = { [debtor]: (repaid + open) / 100 };
+    expect([story.marks(creditor, totals).refusal, story.marks(creditor, totals).refusal]).toEqual([
+      undefined,
+      undefined,
+    ]);
+    expect(story.world.log.slice(logLength).map(({ type }) => type)).toEqual(['RepaymentMarked']);
+    cash.set(`${debtor}>${creditor}`, (cash.get(`${debtor}>${creditor}`) ?? 0) + open);
+  }
+}
+
+test('After any history, paying what is open leaves each member with exactly its share', () => {
+  const property = fc.property(fc.array(anyStep, { minLength: 4, maxLength: 14 }), (steps) => {
+    const story = begin().confirms(2, 3);
+    const cash = new Map<string, number>();
+    payAndTick(story, cash, 1);
+    for (const { move, one, other, amount } of steps) {
+      if (move === 'correct') story.corrects(paidBy({ [other]: 20, [one]: amount }));
+      if (move === 'confirm') story.confirms(one, other);
+      if (move === 'object') story.objects(one);
+      if (move === 'tick') payAndTick(story, cash, one);
+      if (move === 'undo' && !story.marks(one, { [other]: 0 }).refusal) cash.delete(`${other}>${one}`);
+      if (move === 'withdraw') story.withdraws();
+    }
+    story.confirms(...members);
+    for (const member of members) payAndTick(story, cash, member);
+    expect(story.open).toEqual([]);
+    for (const member of members) {
+      const isOwn = ({ enterpriseId }: { readonly enterpriseId: string }) => enterpriseId === memberId(member);
+      const { paidBy: outlays = [], parts = [] } = story.record.current ?? {};
+      const sent = sumBy(
+        members,
+        (other) => (cash.get(`${member}>${other}`) ?? 0) - (cash.get(`${other}>${member}`) ?? 0),
+      );
+      const share = sumBy(parts.filter(isOwn), ({ amount, tax }) => amount.minor + tax.minor);
+      expect(sent + (outlays.find(isOwn)?.amount.minor ?? 0)).toBe(share);
+    }
+  });
+  fc.assert(property, { numRuns: 40 });
+});

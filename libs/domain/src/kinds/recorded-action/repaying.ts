@@ -1,0 +1,98 @@
+// A member marks what other members have repaid it. Nothing is posted, and nobody's reliability changes.
+import { uniq } from 'es-toolkit';
+import type { Static } from '@sinclair/typebox';
+import { accept, described, inputRefusal, money, named, optional } from '@jointly/kernel';
+import type { MemberLookups } from '../../authority';
+import { requireExisting } from '../../framework/existing';
+import { findFirstRefusal } from '../../framework/first-refusal';
+import type { ByEnterprise } from '../../framework/lookups';
+import { noSuch } from '../../framework/refusals';
+import { amountSchema, enterpriseIdSchema, nonEmptyListSchema, objectSchema } from '../../framework/schemas';
+import type { ActionRule } from '../../joint-action/commands-on';
+import { everMandated } from '../../party-states/enterprise/state';
+import { lookUpMembers } from './approvals';
+import { findMemberDebt, listMemberDebts } from './member-debts';
+import { memberRecordCommand } from './record-command';
+import { refusal } from './refusals';
+import type { RecordedAction } from './state';
+import { maxRecordRows } from './statement';
+
+const markSchema = named(
+  'RepaymentMark',
+  'What has arrived from one member for a record.',
+  objectSchema({
+    debtorId: described(enterpriseIdSchema, 'The member that paid it.'),
+    total: described(
+      amountSchema,
+      'All that has arrived so far. `repaid` plus `open` settles a debt, and zero undoes it.',
+    ),
+    earlierTotal: optional(amountSchema, 'The debt’s `repaid` as the sender saw it. An outdated mark is then refused.'),
+  }),
+);
+
+/** The marks are absent when the command is only tried, as for `viewerActions`. */
+type Marks = ByEnterprise & { readonly repayments?: readonly Static<typeof markSchema>[] };
+type Rule = ActionRule<RecordedAction, Marks, MemberLookups>;
+
+const listDebts = ({ current, repayments }: RecordedAction) => listMemberDebts(current, repayments);
+
+/** Pairs each mark that changes something with its debt, and with what the sender owes that member. */
+function listNewMarks(record: RecordedAction, { enterpriseId, repayments = [] }: Marks) {
+  const debts = listDebts(record);
+  const marks = repayments.map((mark, index) => ({
+    ...mark,
+    field: `repayments.${index}.total`,
+    debt: findMemberDebt(debts, mark.debtorId, enterpriseId),
+    ownDebt: findMemberDebt(debts, enterpriseId, mark.debtorId),
+  }));
+  return marks.filter(({ total, debt }) => total.minor !== debt.repaid);
+}
+
+const isCreditor: Rule = (record, { data }) =>
+  listDebts(record).some(({ creditorId }) => creditorId === data.enterpriseId)
+    ? undefined
+    : noSuch('participant', 'enterpriseId');
+
+const namesEachOnce: Rule = (_record, { data: { repayments = [] } }) =>
+  uniq(repayments.map(({ debtorId }) => debtorId)).length === repayments.length
+    ? undefined
+    : inputRefusal('repayments', 'must name each member only once');
+
+const fitsDebts: Rule = (record, { data }, { association }) => {
+  const { currency } = requireExisting(association.state);
+  return findFirstRefusal(listNewMarks(record, data), ({ total, earlierTotal, debt, field }) => {
+    if (total.currency !== currency) return refusal('WRONG_CURRENCY', { currency, field });
+    const most = money(debt.repaid + debt.open, currency);
+    if (earlierTotal && earlierTotal.minor !== debt.repaid) return refusal('FIGURES_CHANGED');
+    if (total.minor <= most.minor) return undefined;
+    return earlierTotal ? refusal('FIGURES_CHANGED') : refusal('ABOVE_OPEN', { open: most, field });
+  });
+};
+
+/** Nobody lowers a debt of their own firm: neither by a mark, nor by undoing one that has to be paid back. */
+const lowersNoOwnDebt: Rule = (record, { association, actor, data }, known) => {
+  const gainingIds = listNewMarks(record, data).flatMap(({ debtorId, total, debt, ownDebt }) => {
+    if (total.minor > debt.repaid) return [debtorId];
+    return ownDebt.open > 0 ? [data.enterpriseId] : [];
+  });
+  const members = Object.values(lookUpMembers(association, gainingIds, known));
+  return members.some(({ state }) => everMandated(state, actor)) ? refusal('OWN_MATTER') : undefined;
+};
+
+export const MarkRepaid = memberRecordCommand({
+  type: 'MarkRepaid',
+  description:
+    'A member marks what other members have repaid it for a record, or undoes that. Nothing is posted. One person is enough: it is the member’s own affair.',
+  fields: { repayments: described(nonEmptyListSchema(markSchema, maxRecordRows), 'One mark for each debtor.') },
+  mandate: 'COMMIT',
+  allowedWhenClosed: true,
+  rules: [isCreditor, namesEachOnce, fitsDebts, lowersNoOwnDebt],
+  decide({ data }, record) {
+    const { recordId, enterpriseId, consent } = data;
+    const events = listNewMarks(record, data).map(({ debtorId, total }) => ({
+      type: 'RepaymentMarked' as const,
+      data: { recordId, enterpriseId, consent, debtorId, total },
+    }));
+    return accept(...events);
+  },
+});

@@ -1,0 +1,102 @@
+import { caughtUp } from '../../support/harness/caught-up';
+import { proposals, verdict } from '../../support/harness/client';
+import { expectSoundLog } from '../../support/harness/command-line';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { flour, recordRows } from '../../support/scenes/flour';
+import { birr, found } from '../../support/scenes/village';
+import { choose, send, signIn, type Page } from '../driver';
+
+test('Members repay the one who paid', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 4, ['coordinator', 'treasurer']);
+  const { coordinator, treasurer } = village.by;
+  const member = (index: number) => village.members[index]!;
+  const [payer, debtor, officer] = await signIn(server, village, [member(0).by, member(1).by, coordinator]);
+
+  async function record(title: string, payerIndex: number, total: number): Promise<string> {
+    const paidBy = [{ enterpriseId: member(payerIndex).enterpriseId, amount: birr(total) }];
+    const figures = { amount: birr(total), costs: undefined, rows: recordRows(village, 1, 1, 1) };
+    const input = flour(village, { title, paidBy, ...figures, evidence: undefined, comparisonEvidence: undefined });
+    const entered = await coordinator.does('recordJointAction', input, `recordId ${proposals}`);
+    await treasurer.does('decide', verdict(entered));
+    return entered.recordId;
+  }
+  const confirm = (recordId: string, index: number) =>
+    member(index).by.does('confirmRecordedAction', { recordId, enterpriseId: member(index).enterpriseId });
+  async function read(page: Page, path: string): Promise<string> {
+    await caughtUp(server);
+    await page.goto(`${server.url}/village${path}`);
+    return (await page.locator('main').innerText()).replaceAll(/\s+/g, ' ').replaceAll('ETB ', '');
+  }
+  const boxes = await record('=Boxes', 0, 90);
+  const boxesPage = `/recorded/${boxes}`;
+
+  await step('the payer sees only a sum until the others confirm', async () => {
+    expect(await read(officer, boxesPage)).toContain('Presser 0 is owed 60.00.');
+    expect(await read(payer, boxesPage)).not.toMatch(/Presser [12]/);
+    expect(await read(payer, '/money')).toContain('You are owed 60.00 once');
+    expect(await read(debtor, boxesPage)).toContain('Once you confirm your part, you owe Presser 0 30.00');
+    expect(await read(debtor, '/money')).not.toContain('Presser 0');
+    await confirm(boxes, 1);
+    await confirm(boxes, 2);
+    expect(await read(debtor, '')).toContain('You owe other members 30.00.');
+  });
+
+  await step('no other member sees a debt', async () => {
+    const query = `{ recordedAction(id: "${boxes}") { memberDebts { debtor { name } } }
+      enterprise(id: "${member(0).enterpriseId}") { memberBalances { net { amount } } unconfirmedClaims { open { amount } } } }`;
+    expect((await member(3).by.ask(query)).recordedAction.memberDebts).toEqual([]);
+    expect(await member(1).by.ask(query)).toEqual({
+      recordedAction: { memberDebts: [{ debtor: { name: 'Presser 1' } }] },
+      enterprise: { memberBalances: null, unconfirmedClaims: null },
+    });
+  });
+
+  await step('one form settles several members and records, and debts in both directions', async () => {
+    await confirm(await record('Tape', 1, 36), 0);
+    await confirm(await record('Labels', 0, 15), 1);
+    expect(await read(debtor, '/money')).toContain('You owe Presser 0 23.00.');
+    await read(payer, '/money');
+    await payer.getByLabel(/Presser 1 paid me\D+23.00/).check();
+    await payer.getByLabel(/Presser 2 paid me\D+30.00/).check();
+    await send(payer, 'Mark as repaid');
+    expect(await read(payer, '/money')).not.toMatch(/owes you|You owe Presser/);
+    expect(await read(debtor, boxesPage)).toMatch(/nothing more for this. 18.00 repaid · 12.00 offset/);
+  });
+
+  await step('the payer undoes a mark, and an officer enters a part payment from paper', async () => {
+    await read(payer, boxesPage);
+    await choose(payer, 'Undo the repayment', payer.getByRole('row').filter({ hasText: 'Presser 2' }));
+    await send(payer, 'Undo the repayment');
+    await read(officer, boxesPage);
+    await choose(
+      officer,
+      'Enter the amount repaid',
+      officer.locator('#repayments tr').filter({ hasText: 'Presser 2' }),
+    );
+    await send(officer, 'Enter the amount repaid', { 'Total repaid': '10' });
+    expect(await read(payer, '/money')).toContain('Presser 2 owes you 20.00.');
+  });
+
+  await step('the approver of a withdrawal sees what will be owed back', async () => {
+    const entered = await treasurer.does('withdrawRecordedAction', { recordId: boxes, reason: 'Returned.' }, proposals);
+    expect(await read(officer, boxesPage)).toMatch(/Owed back after.*Presser 1 Presser 0 18.00 18.00/);
+    await coordinator.does('decide', verdict(entered));
+    await read(debtor, '/money');
+    await debtor.getByLabel(/Presser 0 paid me\D+30.00/).check();
+    await send(debtor, 'Mark as repaid');
+    expect(await read(payer, '')).toContain('You owe other members 10.00.');
+  });
+
+  await step('officers download all shares and payers', async () => {
+    await record('Van', 3, 21);
+    await caughtUp(server);
+    const file = await (await officer.request.get(`${server.url}/village/recorded?download=csv`)).text();
+    expect(file).toMatch(/'=Boxes,.*Withdrawn,.*Presser 0,1,kg,30.00,0.00,30.00,90.00,1.10,ETB/);
+    expect(file).toMatch(/Van,.*Presser 3,,,,,,21.00,,ETB/);
+  });
+
+  await expectSoundLog(server, 'village');
+});
