@@ -46,6 +46,7 @@ export const partyEntities: readonly Entity[] = [
       'seller',
       'related',
       'partyMember',
+      'payingMember',
       'supplierMember',
     ],
     query: enterprises,
