@@ -9,7 +9,7 @@ import { PaymentStep, Waiting } from '../../parts/tasks/due';
 import { joinWithDots } from '../../texts/join';
 import { isCoordinator, isStaff, useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 import { Bills, loadBills } from './bills';
-import { partColumns } from './figures';
+import { findOutlay, partColumns } from './figures';
 import { loadCorrected } from './form/correction';
 import { MemberDebts } from './member-debts';
 import { linkToCorrection, loadObjectionsCard, ObjectionFromPaper } from './objections';
@@ -75,8 +75,10 @@ async function describeRecord(visit: MemberVisit, record: ShownRecord, firm: Fir
 }
 
 function ForMember({ record, firm }: RecordProps & { readonly firm: Firm }) {
-  const { t } = useMemberVisit();
+  const { t, format } = useMemberVisit();
+  const outlay = findOutlay(record, firm.id);
   const part = record.parts.find(({ enterprise }) => enterprise?.id === firm.id);
+  if (!part && outlay) return <Notice>{t('recorded.payers.onlyPaid', { amount: format.money(outlay) })}</Notice>;
   if (!part) return <Notice>{t('recorded.page.noPart')}</Notice>;
   return (
     <>
@@ -107,13 +109,25 @@ async function forOfficers(visit: MemberVisit, record: ShownRecord) {
         menu={takesObjections && ((part) => <ObjectionFromPaper record={record} part={part} />)}
         empty={false}
       />
-      {['PURCHASE', 'SALE'].includes(record.kind) && isCoordinator(visit) && (
+      <Repeat record={record} />
+      {mayRecord(visit) && <CorrectOrWithdraw record={record} warning={warning} />}
+    </>
+  );
+}
+
+function Repeat({ record: { id, kind } }: RecordProps) {
+  const visit = useMemberVisit();
+  const { t, linkTo } = visit;
+  const linkToCopy = (folder: string) => withQuery(linkTo(folder, 'new'), { from: id });
+  return (
+    <>
+      {mayRecord(visit) && <MenuLink href={linkToCopy('recorded')} label={t('purchase.known.again')} />}
+      {['PURCHASE', 'SALE'].includes(kind) && isCoordinator(visit) && (
         <MenuLink
-          href={withQuery(visit.linkTo(record.kind === 'SALE' ? 'sales' : 'purchases', 'new'), { from: record.id })}
-          label={visit.t('purchase.known.again')}
+          href={linkToCopy(kind === 'SALE' ? 'sales' : 'purchases')}
+          label={t('recorded.page.startLike', { kind })}
         />
       )}
-      {mayRecord(visit) && <CorrectOrWithdraw record={record} warning={warning} />}
     </>
   );
 }
