@@ -6,6 +6,7 @@ import {
   recordAnswerFields,
   recordShareFields,
   recordStatementFields,
+  type Repayment,
   splitFields,
   splitStatementFields,
   type LinkedFirms,
@@ -137,6 +138,7 @@ export interface RecordedActionDocument extends ListedDocumentOf<typeof recorded
   readonly linkedFirms?: LinkedFirms;
   /** The ids of its items on accounts that are not settled yet. */
   readonly open?: readonly string[];
+  readonly repayments?: readonly Repayment[];
 }
 
 export const hasObjection = ({ phase, parts }: RecordedActionDocument): boolean =>

@@ -19,6 +19,7 @@ import { FirstSteps, loadFirstSteps } from './first-steps';
 import { loadStuckNotice } from './stuck';
 import { OwnTasks } from './own-tasks';
 import { tellOfRecordedParts } from './recorded-parts';
+import { tellOfMemberDebts } from '../../parts/member-debts/balances';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
 import { Credit, owedFields, OwedParts } from '../../parts/money/owed';
@@ -92,6 +93,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
         </Row>
       )}
       {await tellOfRecordedParts(visit, firm)}
+      {await tellOfMemberDebts(visit, firm)}
       <EnteredUses uses={enteredUses} />
       {await loadSuggestions(visit, firm)}
       <Owed {...props} waiting={waiting} />

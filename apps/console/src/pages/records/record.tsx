@@ -9,8 +9,9 @@ import { PaymentStep, Waiting } from '../../parts/tasks/due';
 import { joinWithDots } from '../../texts/join';
 import { isCoordinator, isStaff, useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 import { Bills, loadBills } from './bills';
-import { partColumns } from './figures';
+import { findOutlay, partColumns } from './figures';
 import { loadCorrected } from './form/correction';
+import { MemberDebts } from './member-debts';
 import { linkToCorrection, loadObjectionsCard, ObjectionFromPaper } from './objections';
 import { OwnPart } from './own-part';
 import { recordDocument, type Part, type RecordProps, type ShownRecord } from './query';
@@ -64,6 +65,7 @@ async function describeRecord(visit: MemberVisit, record: ShownRecord, firm: Fir
   return (
     <>
       {record.proposals.length === 0 && !firm && <PaymentStep of={record} />}
+      <MemberDebts debts={record.memberDebts ?? []} firm={firm} />
       {firm ? <ForMember record={record} firm={firm} /> : await forOfficers(visit, record)}
       <Bills of={bills} />
       {!firm && hasObjection(record) ? <FinishedStage {...details} outcome="" /> : <Card {...details} />}
@@ -73,8 +75,10 @@ async function describeRecord(visit: MemberVisit, record: ShownRecord, firm: Fir
 }
 
 function ForMember({ record, firm }: RecordProps & { readonly firm: Firm }) {
-  const { t } = useMemberVisit();
+  const { t, format } = useMemberVisit();
+  const outlay = findOutlay(record, firm.id);
   const part = record.parts.find(({ enterprise }) => enterprise?.id === firm.id);
+  if (!part && outlay) return <Notice>{t('recorded.payers.onlyPaid', { amount: format.money(outlay) })}</Notice>;
   if (!part) return <Notice>{t('recorded.page.noPart')}</Notice>;
   return (
     <>

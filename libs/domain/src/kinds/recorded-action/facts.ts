@@ -18,6 +18,7 @@ import { findPart, type RecordedAction, type RecordedActionState } from './state
 export const recordFacts: FactTable<RecordedActionState, RecordedActionEvent> = {
   ...onEachChange(stateFacts),
   RecordPartlyApproved: noFacts,
+  RepaymentMarked: noFacts,
 };
 
 type Version = RecordVersion | undefined;
