@@ -99,6 +99,9 @@ const valuesByField: Readonly<Record<string, Given>> = {
   recordShares: {
     figures: `{ kind: PURCHASE, happenedAt: ${someDay}, amount: ${someBirr}, rows: [{ enterpriseId: "enterprise_1", quantity: "1" }] }`,
   },
+  splitShares: {
+    figures: `{ enterpriseId: "enterprise_1", happenedAt: ${someDay}, paid: ${someBirr}, rows: [{ enterpriseId: "enterprise_1" }] }`,
+  },
   recordsBilledUntil: { datedAt: someDay },
   similarActions: { kind: 'PURCHASE', happenedAt: someDay, total: someBirr, amount: someBirr },
   tariffDifferences: { tariffId: '"tariff_1"', basis: 'HOUR', member: '"30"', nonMember: '"40"', minimumCharge: '"0"' },

@@ -15,7 +15,7 @@
   document.addEventListener('input', ({ target }) => {
     const { form, type } = target as HTMLInputElement;
     const rows = form?.querySelector('.shares');
-    if (!form || !rows || /checkbox|file|textarea/.test(type)) return;
+    if (!form || !rows || /file|textarea/.test(type)) return;
     rows.setAttribute('aria-busy', 'true');
     clearTimeout(timer);
     const ownTimer = setTimeout(async () => {

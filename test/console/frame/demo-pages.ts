@@ -13,7 +13,7 @@ const visits: readonly (readonly [association: string, role: string, areas: RegE
   ['medina', 'member-1', /^(rounds|marks|consortia)/],
   ['atuntaqui', 'coordinator', /^(equipment|campaigns|recorded|disputes)/],
   ['atuntaqui', 'treasurer', /^(equipment|campaigns|recorded)/],
-  ['atuntaqui', 'member-1', /^(equipment|campaigns|recorded)/],
+  ['atuntaqui', 'member-1', /^(equipment|campaigns|recorded|splits)/],
   ['bosawas', 'coordinator', /^sales/],
   ['bosawas', 'member-1', /^sales/],
   ['joiners', 'member-1', /^(consortia|meetings|sales)/],

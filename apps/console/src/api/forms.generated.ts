@@ -658,6 +658,11 @@ const LotPartPaymentInput: Fields = [
   { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
   { name: 'lotId', type: 'ID', isRequired: true },
 ];
+const SplitRowInput: Fields = [
+  { name: 'amount', type: 'MoneyInput', fields: MoneyInput },
+  { name: 'enterpriseId', type: 'ID', isRequired: true },
+  { name: 'quantity', type: 'Decimal' },
+];
 const SuggestionKind = ['FAIR', 'MACHINE', 'PURCHASE', 'SALE'];
 
 export const forms = {
@@ -2498,6 +2503,19 @@ export const forms = {
   skipRoundOrder: [
     { name: 'occurredAt', type: 'DateTime' },
     { name: 'roundId', type: 'ID', isRequired: true },
+  ] as Fields,
+  splitExpense: [
+    { name: 'corrects', type: 'ID' },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'happenedAt', type: 'DateTime' },
+    { name: 'paid', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'partyName', type: 'String' },
+    { name: 'payTo', type: 'String' },
+    { name: 'rows', type: 'SplitRowInput', isRequired: true, isList: true, fields: SplitRowInput },
+    { name: 'shopPrice', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'tax', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'title', type: 'String', isRequired: true },
   ] as Fields,
   stateConflictOfInterest: [
     { name: 'purchaseId', type: 'ID', isRequired: true },

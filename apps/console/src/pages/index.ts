@@ -33,6 +33,7 @@ import { rounds } from './order-round';
 import { clusters } from './programme';
 import { marks } from './quality-mark';
 import { recordedActions } from './records';
+import { splits } from './splits';
 import { results } from './results';
 import { associationPage } from './results/association-record';
 import { why } from './results/why';
@@ -51,6 +52,7 @@ import { moneyForms } from './money/forms';
 import { orderRoundForms } from './order-round/forms';
 import { programmeForms } from './programme/forms';
 import { qualityMarkForms } from './quality-mark/forms';
+import { splitForms } from './splits/forms';
 import { recordForms } from './records/forms';
 import { settingsForms } from './settings/forms';
 import { sharedAssetForms } from './shared-asset/forms';
@@ -103,6 +105,7 @@ export const pages: Readonly<Record<string, Page>> = {
   consortia: withPhoneOrders('consortia', consortia),
   campaigns: withPhoneOrders('campaigns', withEdit(campaign)),
   recorded: recordedActions,
+  splits,
   clusters,
   marks: withEdit(withCutOffNotice(marks)),
   money,
@@ -143,6 +146,7 @@ export const formRules = [
   ...programmeForms,
   ...qualityMarkForms,
   ...recordForms,
+  ...splitForms,
   ...settingsForms,
   ...sharedAssetForms,
   ...approvalForms,

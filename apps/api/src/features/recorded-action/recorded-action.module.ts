@@ -19,6 +19,7 @@ import * as similarFields from './repeats/similar.fields';
 import * as shareFields from './shares.fields';
 import { recordThirdPerson } from './third-person.fields';
 import { waitingResults } from './waiting-results.fields';
+import { splitShares } from './split/shares.fields';
 import { splitMutation } from './split/split.mutations';
 
 /** Two officers record a joint action that has happened. */

@@ -24,7 +24,7 @@ export const figuresSchema = named(
   }),
 );
 
-const shareShape = defineDocument(
+export const shareShape = defineDocument(
   'RecordShare',
   'A member’s part in an action, if it were recorded.',
   recordShareFields,

@@ -127,7 +127,7 @@ const entries: readonly Entry[] = [
   { page: 'campaigns', icon: 'campaign', group: 'actions' },
   { page: 'consortia', icon: 'building', group: 'actions', also: ['meetings'] },
   { page: 'marks', icon: 'audit', group: 'actions' },
-  { page: 'recorded', icon: 'clock', group: 'actions' },
+  { page: 'recorded', icon: 'clock', group: 'actions', also: ['splits'] },
   { page: 'money', icon: 'money', group: 'start', also: ['invoices'], isFor: getsMoneyEntry },
   { page: 'members', icon: 'people', group: 'association', isFor: hasRole },
   { page: 'disputes', icon: 'warning', group: 'association', isFor: isMediator },

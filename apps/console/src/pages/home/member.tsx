@@ -17,6 +17,8 @@ import { loadClusters } from './clusters';
 import { EnteredUses, loadEnteredUses } from './entered-uses';
 import { FirstSteps, loadFirstSteps } from './first-steps';
 import { loadStuckNotice } from './stuck';
+import { loadSplits } from './splits';
+import { loadStartButtons } from './start-together';
 import { OwnTasks } from './own-tasks';
 import { tellOfRecordedParts } from './recorded-parts';
 import { tellOfMemberDebts } from '../../parts/member-debts/balances';
@@ -84,6 +86,8 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
     <>
       {await loadStuckNotice(visit)}
       <FirstSteps steps={firstSteps} />
+      {await loadStartButtons(visit)}
+      {await loadSplits(visit)}
       <OwnTasks toDos={[...toDos, ...baskets.pickups, ...listGoodsToCollect(visit, props)]} />
       {baskets.count > 0 && (
         <Row>

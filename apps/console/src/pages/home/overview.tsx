@@ -18,6 +18,8 @@ import { loadAchievements } from './achievements';
 import { loadSuggestions } from './suggestions';
 import { loadClusters } from './clusters';
 import { FirstSteps, loadFirstSteps } from './first-steps';
+import { loadSplits } from './splits';
+import { loadStartButtons } from './start-together';
 import { OwnTasks } from './own-tasks';
 import { loadStuckNotice } from './stuck';
 import { loadUnreached } from './unreached';
@@ -89,6 +91,8 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
           <OwnTasks toDos={toDos} />
           <RunningNow actions={unlessWithheld(() => data.running?.nodes) ?? []} />
         </Columns>
+        {await loadStartButtons(visit)}
+        {await loadSplits(visit)}
         {await loadSuggestions(visit)}
         {rounds && <NextRounds all={rounds.next.slice(0, maxNextRounds)} />}
       </Stack>

@@ -9,6 +9,7 @@ const document = graphql(`
     recordedActions(first: 40) {
       nodes {
         phase
+        splitBy
         parts {
           enterprise {
             id
@@ -27,7 +28,7 @@ export async function tellOfRecordedParts(visit: MemberVisit, firm: Firm) {
   if (!uses(visit, 'recorded')) return null;
   const { recordedActions } = await visit.query(document);
   const mayObject = recordedActions?.nodes
-    .flatMap(({ phase, parts }) => (phase === 'RECORDED' ? parts : []))
+    .flatMap(({ phase, splitBy, parts }) => (phase === 'RECORDED' && !splitBy ? parts : []))
     .filter(({ enterprise, answer }) => enterprise?.id === firm.id && answer === 'NONE')
     .some(({ objectionEndsAt }) => objectionEndsAt && objectionEndsAt > format.now);
   if (!mayObject) return null;

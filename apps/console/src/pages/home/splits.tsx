@@ -24,7 +24,10 @@ export async function loadSplits(visit: MemberVisit) {
     <>
       {question && <ShareQuestion {...question} firm={firm} otherCount={others.length} />}
       {lines.length > 0 && (
-        <TaskCard title={t('split.home.own')} action={<a href={linkAs(firm.id, 'recorded')}>{t('navigation.to.recorded')}</a>}>
+        <TaskCard
+          title={t('split.home.own')}
+          action={<a href={linkAs(firm.id, 'recorded')}>{t('navigation.to.recorded')}</a>}
+        >
           {lines.slice(0, mostOwnSplits)}
         </TaskCard>
       )}
@@ -46,7 +49,7 @@ function ShareQuestion({ split, part, firm, otherCount }: QuestionProps) {
   const { t, format, linkAs } = useMemberVisit();
   const values = { recordId: split.id, enterpriseId: firm.id };
   const share = add(part.amount, part.tax);
-  const payers = split.payingMembers?.length ? split.payingMembers : [split.splitBy];
+  const payers = split.payingMembers ?? [];
   const words = { name: format.list(payers.map(format.name)), amount: format.money(share) };
   const href = linkAs(firm.id, 'recorded', split.id);
   return (
@@ -55,12 +58,19 @@ function ShareQuestion({ split, part, firm, otherCount }: QuestionProps) {
       note={format.day(split.happenedAt)}
       footer={otherCount > 0 && <a href={linkAs(firm.id, 'recorded')}>{t('split.home.more', { count: otherCount })}</a>}
     >
-      <p>{t('split.home.question', words)}</p>
+      <p>{payers.length > 0 ? t('split.home.question', words) : t('split.ownAnswers.NONE')}</p>
       <MutationForm mutation="confirmRecordedAction" values={values} then={href}>
         <RestsOn facts={[split.id, share, payers, split.happenedAt]} />
         <Row>
           <Button look="primary">{t('split.home.confirm', { amount: words.amount })}</Button>
-          <MenuForm title={t('recorded.page.object')} heading={split.title} note={t('split.objectHelp')} mutation="objectToRecordedAction" values={values} button="plain">
+          <MenuForm
+            title={t('recorded.page.object')}
+            heading={split.title}
+            note={t('split.objectHelp')}
+            mutation="objectToRecordedAction"
+            values={values}
+            button="plain"
+          >
             <Input name="reason" label={t('recorded.page.whatIsWrong')} />
           </MenuForm>
         </Row>

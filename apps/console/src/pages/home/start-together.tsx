@@ -6,8 +6,22 @@ import { isViewer, type MemberVisit } from '../../visit';
 
 const document = graphql(`
   query MayStart($firm: ID!) {
-    association { rules { membersMayStart } }
-    enterprise(id: $firm) { membership mandates { person { id } scopes end endedAt } }
+    association {
+      rules {
+        membersMayStart
+      }
+    }
+    enterprise(id: $firm) {
+      membership
+      mandates {
+        person {
+          id
+        }
+        scopes
+        end
+        endedAt
+      }
+    }
   }
 `);
 

@@ -82,7 +82,10 @@ export async function loadObjectionsCard(visit: MemberVisit, record: ShownRecord
     </>
   );
   return (
-    <NextStepCard title={t('step.recordJointAction.title')} note={t('recorded.page.answerHelp')}>
+    <NextStepCard
+      title={t('step.recordJointAction.title')}
+      note={t(record.splitBy ? 'split.answerHelp' : 'recorded.page.answerHelp')}
+    >
       {objections.map((objection) => (
         <p>{quote(objection)}</p>
       ))}
@@ -92,7 +95,7 @@ export async function loadObjectionsCard(visit: MemberVisit, record: ShownRecord
         </LinkButton>
         <MenuForm
           title={t('recorded.page.uphold')}
-          note={`${t('recorded.page.upholdHelp')} ${warning}`.trim()}
+          note={`${t(record.splitBy ? 'split.upholdHelp' : 'recorded.page.upholdHelp')} ${warning}`.trim()}
           mutation="recordJointAction"
           values={{ corrects: record.id }}
           unguarded="confirmsShown"

@@ -1,4 +1,5 @@
 // A member's own part in a record, which it can confirm or object to.
+import { omit } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { Button, Card, Facts, Input, MenuForm, MutationForm, Notice, RestsOn, Row } from '../../components';
 import { writeValue } from '../../components/table/columns';
@@ -17,7 +18,7 @@ export function OwnPart({ record, part }: PartProps) {
     <Card title={t('recorded.page.yourPart')}>
       <Facts
         of={[
-          [nameQuantity(visit, record), writeValue(getQuantity(record, part.quantity), format)],
+          !record.splitBy && [nameQuantity(visit, record), writeValue(getQuantity(record, part.quantity), format)],
           [t('common.date'), listUses(visit, record, part)],
           [t('recorded.page.cost', { kind: record.kind }), part.amount],
           [t('recorded.page.fee', { kind: record.kind }), part.fee],
@@ -32,22 +33,32 @@ export function OwnPart({ record, part }: PartProps) {
   );
 }
 
-function Answer({ record, part }: PartProps) {
+/** An officers' record counts unless the member objects. A split counts only if it confirms. */
+function AnswerSoFar({ record: { splitBy }, part, mayObject }: PartProps & { readonly mayObject: boolean }) {
   const { t, format } = useVisit();
-  const { answer, objection, objectionEndsAt, enterprise, ...figures } = part;
+  const { answer, objection, objectionEndsAt } = part;
+  if (answer === 'CONFIRMED') return <Notice tone="good">{t('recorded.ownAnswers.CONFIRMED')}</Notice>;
+  if (answer !== 'NONE')
+    return (
+      <Notice tone={answerTones[answer]}>
+        {splitBy ? t(`split.ownAnswers.${answer}`) : t(`recorded.ownAnswers.${answer}`)}{' '}
+        {objection && <q>{objection}</q>}
+      </Notice>
+    );
+  if (splitBy) return <p>{t('split.ownAnswers.NONE')}</p>;
+  if (!mayObject || !objectionEndsAt) return null;
+  return <p>{t('recorded.page.objectionEndsAt', { day: format.deadline(objectionEndsAt) })}</p>;
+}
+
+function Answer({ record, part }: PartProps) {
+  const { t } = useVisit();
+  const { answer, enterprise, ...figures } = omit(part, ['objection', 'objectionEndsAt']);
   const values = { recordId: record.id, enterpriseId: enterprise?.id };
   const mayObject = answer !== 'OBJECTED' && maySend(record, 'objectToRecordedAction');
   const isUnanswered = answer === 'NONE';
   return (
     <>
-      {isUnanswered ? (
-        mayObject &&
-        objectionEndsAt && <p>{t('recorded.page.objectionEndsAt', { day: format.deadline(objectionEndsAt) })}</p>
-      ) : (
-        <Notice tone={answerTones[answer]}>
-          {t(`recorded.ownAnswers.${answer}`)} {answer !== 'CONFIRMED' && objection && <q>{objection}</q>}
-        </Notice>
-      )}
+      <AnswerSoFar record={record} part={part} mayObject={mayObject} />
       <Row>
         {answer !== 'CONFIRMED' && maySend(record, 'confirmRecordedAction') && (
           <MutationForm mutation="confirmRecordedAction" values={values}>
@@ -60,7 +71,9 @@ function Answer({ record, part }: PartProps) {
         {mayObject && (
           <MenuForm
             title={t('recorded.page.object')}
-            note={t('recorded.page.objectHelp', { settlement: record.settlement })}
+            note={
+              record.splitBy ? t('split.objectHelp') : t('recorded.page.objectHelp', { settlement: record.settlement })
+            }
             mutation="objectToRecordedAction"
             values={values}
             button={isUnanswered ? 'plain' : undefined}

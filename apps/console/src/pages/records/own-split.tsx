@@ -4,7 +4,9 @@ import { MenuForm, MenuLink, Notice, Table } from '../../components';
 import { add } from '../../parts/money/amounts';
 import { useMemberVisit } from '../../visit';
 import { answerTones } from './figures';
+import { OwnPart } from './own-part';
 import type { Part, RecordProps } from './query';
+import { Saving } from './standing';
 
 /** The page of a new split shows its figures. A correction's are in its form. */
 export function WaitingSplit({ record: { phase, parts, proposals, correction } }: RecordProps) {
@@ -13,8 +15,16 @@ export function WaitingSplit({ record: { phase, parts, proposals, correction } }
   const needsTwo = String(parts.some(({ alone }) => alone));
   return (
     <>
-      {phase === 'WAITING' && <Notice tone="wait" title={t('recorded.status.WAITING')}>{t('split.waits', { needsTwo })}</Notice>}
-      {correction && <Notice tone="wait" title={t('recorded.waiting.correction')}>{t('recorded.page.countsUntil')}</Notice>}
+      {phase === 'WAITING' && (
+        <Notice tone="wait" title={t('recorded.status.WAITING')}>
+          {t('split.waits', { needsTwo })}
+        </Notice>
+      )}
+      {correction && (
+        <Notice tone="wait" title={t('recorded.waiting.correction')}>
+          {t('recorded.page.countsUntil')}
+        </Notice>
+      )}
       {request?.noApprover && <Notice tone="bad">{t('split.noApprover')}</Notice>}
       {request?.mayWithdraw && (
         <MenuForm
@@ -29,7 +39,7 @@ export function WaitingSplit({ record: { phase, parts, proposals, correction } }
   );
 }
 
-export function OwnSplit({ record }: RecordProps) {
+export function OwnSplit({ record, part }: RecordProps & { readonly part: Part | undefined }) {
   const { t, format, linkTo } = useMemberVisit();
   const { id, phase, parts } = record;
   const form = linkTo('splits', 'new');
@@ -37,6 +47,9 @@ export function OwnSplit({ record }: RecordProps) {
   const hasObjection = isApproved && parts.some(({ answer }) => answer === 'OBJECTED');
   return (
     <>
+      <Saving record={record} entered={part?.saved ?? null} />
+      {/* The officers may have changed the author's own share. */}
+      {isApproved && part && part.answer !== 'CONFIRMED' && <OwnPart record={record} part={part} />}
       {hasObjection && <Notice>{t('split.objected')}</Notice>}
       <Table<Part>
         title={t('split.form.shares')}
@@ -58,7 +71,10 @@ export function OwnSplit({ record }: RecordProps) {
         empty={false}
       />
       {phase !== 'WITHDRAWN' && (
-        <MenuLink href={withQuery(form, { corrects: id })} label={t(phase === 'REJECTED' ? 'ownEntries.again' : 'mend.correct')} />
+        <MenuLink
+          href={withQuery(form, { corrects: id })}
+          label={t(phase === 'REJECTED' ? 'ownEntries.again' : 'mend.correct')}
+        />
       )}
       <MenuLink href={withQuery(form, { from: id })} label={t('purchase.known.again')} />
     </>

@@ -25,7 +25,7 @@ const versionFields = `
 export const shownRecordFields = graphql(
   `
     fragment ShownRecordFields on RecordedAction {
-      id phase currency withdrawnAt withdrawalReason
+      id phase splitBy currency withdrawnAt withdrawalReason
       ${versionFields}
       resultsByMember { enterprise { id } saved { ...MoneyFields } softSaved { ...MoneyFields } }
       earlierVersions { ${versionFields} }
@@ -45,6 +45,9 @@ export const recordDocument = graphql(
           ...ActionSavingFields
         }
         rejectionReason
+        correction {
+          enteredAt
+        }
         memberDebts(enterpriseId: $firm) {
           ...MemberDebtFields
         }

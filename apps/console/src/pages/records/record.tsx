@@ -14,6 +14,7 @@ import { loadCorrected } from './form/correction';
 import { MemberDebts } from './member-debts';
 import { linkToCorrection, loadObjectionsCard, ObjectionFromPaper } from './objections';
 import { OwnPart } from './own-part';
+import { OwnSplit, WaitingSplit } from './own-split';
 import { recordDocument, type Part, type RecordProps, type ShownRecord } from './query';
 import { Ending, Saving, WaitingRequest } from './standing';
 import { warnOfThirdPerson } from './third-person';
@@ -32,7 +33,7 @@ export async function recordPage(visit: MemberVisit, id: string): Promise<PageCo
     back: [linkTo('recorded'), t('navigation.to.recorded')] as const,
     title: record.title,
     note: joinWithDots(t(`recorded.kinds.${record.kind}`), nameParty(visit, record), format.day(record.happenedAt)),
-    badge: <Badge>{t('recorded.badge')}</Badge>,
+    badge: <Badge>{t(record.splitBy ? 'split.badge' : 'recorded.badge')}</Badge>,
     isNarrow: Boolean(firm),
   };
   if (approvalCard && record.phase === 'WAITING') return withHeader(header, approvalCard);
@@ -44,7 +45,11 @@ export async function recordPage(visit: MemberVisit, id: string): Promise<PageCo
       <Ending record={record} />
       {approvalCard}
       {!firm && !request?.noApprover && <Waiting of={{ id, dueSteps }} />}
-      {request && !approvalCard && <WaitingRequest of={request} />}
+      {firm && record.splitBy === firm.id ? (
+        <WaitingSplit record={record} />
+      ) : (
+        request && !approvalCard && <WaitingRequest of={request} />
+      )}
       {approvalCard ? (
         <FinishedStage title={t('recorded.page.present')} outcome={t(`recorded.status.${record.phase}`)}>
           {body}
@@ -78,6 +83,7 @@ function ForMember({ record, firm }: RecordProps & { readonly firm: Firm }) {
   const { t, format } = useMemberVisit();
   const outlay = findOutlay(record, firm.id);
   const part = record.parts.find(({ enterprise }) => enterprise?.id === firm.id);
+  if (record.splitBy === firm.id) return <OwnSplit record={record} part={part} />;
   if (!part && outlay) return <Notice>{t('recorded.payers.onlyPaid', { amount: format.money(outlay) })}</Notice>;
   if (!part) return <Notice>{t('recorded.page.noPart')}</Notice>;
   return (
@@ -115,13 +121,16 @@ async function forOfficers(visit: MemberVisit, record: ShownRecord) {
   );
 }
 
-function Repeat({ record: { id, kind } }: RecordProps) {
+function Repeat({ record: { id, kind, splitBy } }: RecordProps) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const linkToCopy = (folder: string) => withQuery(linkTo(folder, 'new'), { from: id });
+  const isOwnSplit = splitBy === visit.firm?.id;
   return (
     <>
-      {mayRecord(visit) && <MenuLink href={linkToCopy('recorded')} label={t('purchase.known.again')} />}
+      {mayRecord(visit) && (
+        <MenuLink href={linkToCopy(isOwnSplit ? 'splits' : 'recorded')} label={t('purchase.known.again')} />
+      )}
       {['PURCHASE', 'SALE'].includes(kind) && isCoordinator(visit) && (
         <MenuLink
           href={linkToCopy(kind === 'SALE' ? 'sales' : 'purchases')}

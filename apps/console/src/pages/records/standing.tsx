@@ -21,6 +21,7 @@ export function WaitingRequest({ of: request }: { readonly of: ShownRecord['prop
   const visit = useMemberVisit();
   const { t, format } = visit;
   const sort = getRequestSort(request);
+  const isSplit = request.mutation === 'splitExpense';
   const byline = t('decision.from', {
     name: format.name(request.proposedBy),
     day: format.shortDay(request.proposedAt),
@@ -29,7 +30,8 @@ export function WaitingRequest({ of: request }: { readonly of: ShownRecord['prop
     <>
       {request.noApprover && (
         <Notice tone="bad">
-          {t('frame.noApprover')} {sort === 'entry' && t('frame.noApproverOfRecord')}
+          {t(isSplit ? 'split.noApprover' : 'frame.noApprover')}{' '}
+          {sort === 'entry' && !isSplit && t('frame.noApproverOfRecord')}
         </Notice>
       )}
       <ApprovalsSoFar of={request} />
@@ -75,16 +77,20 @@ export function Saving({ record, entered }: RecordProps & { readonly entered: Sh
   if (phase === 'REJECTED' || phase === 'WITHDRAWN') return null;
   const takesPapers = proof === 'LACKS_PAPERS' && mayRecord(visit) && record.proposals.length === 0;
   const exactProof = proof === 'LACKS_PAPERS' ? findMissingProof(visit, record) : proof;
-  const reason = (
-    <>
-      {t(`recorded.proof.${exactProof}`)}{' '}
-      {kind === 'SALE' && settlement === 'BILLED' && `${t('recorded.page.gainsByPayments')} `}
-      {takesPapers && <a href={`${linkToCorrection(visit, record.id)}#papers`}>{t('recorded.page.addPapers')}</a>}
-    </>
-  );
+  const reason =
+    record.splitBy && !isHard ? (
+      t('split.estimated')
+    ) : (
+      <>
+        {t(`recorded.proof.${exactProof}`)}{' '}
+        {kind === 'SALE' && settlement === 'BILLED' && `${t('recorded.page.gainsByPayments')} `}
+        {takesPapers && <a href={`${linkToCorrection(visit, record.id)}#papers`}>{t('recorded.page.addPapers')}</a>}
+      </>
+    );
   const counted = isHard ? results?.saved : results?.softSaved;
   const saved = entered && (phase === 'RECORDED' ? counted : entered);
-  if (!saved) return proof === 'NOT_COMPARED' ? <Notice>{t(`recorded.proof.${proof}`)}</Notice> : null;
+  if (!saved)
+    return proof === 'NOT_COMPARED' && !record.splitBy ? <Notice>{t(`recorded.proof.${proof}`)}</Notice> : null;
   const isSaved = phase === 'RECORDED' && isAboveZero(saved);
   const isUndisputed = record.proposals.length === 0 && record.parts.every(({ answer }) => answer !== 'OBJECTED');
   const offersResults = phase === 'RECORDED' && isUndisputed && mayRecord(visit);

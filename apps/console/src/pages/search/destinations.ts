@@ -147,6 +147,7 @@ const aboutJointActions: readonly Destination[] = [
   { name: 'recordCampaignCost', path: 'campaigns', users: bookkeepers, pick: 'campaign' },
   { name: 'pledge', path: 'campaigns', users: members, pick: 'campaign' },
   { name: 'recordJointAction', path: 'recorded/new', users: bookkeepers },
+  { name: 'splitExpense', path: 'splits/new', users: members },
   { name: 'importRecords', path: 'recorded/import', users: bookkeepers },
   { name: 'withdrawRecordedAction', path: 'recorded', users: bookkeepers, pick: 'record' },
   { name: 'objectToRecordedAction', path: 'recorded', users: members, pick: 'record' },

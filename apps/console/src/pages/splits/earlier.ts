@@ -10,12 +10,33 @@ const document = graphql(
     query EarlierSplit($id: ID!) {
       recordedAction(id: $id) {
         phase
-        splitBy { id }
+        splitBy
         splitEntry {
-          title partyName payTo happenedAt
-          paid { amount } tax { amount } shopPrice { amount }
-          rows { enterprise { id } quantity amount { amount } }
-          evidence { ...EarlierPaperFields }
+          title
+          partyName
+          payTo
+          happenedAt
+          paid {
+            amount
+          }
+          tax {
+            amount
+          }
+          shopPrice {
+            amount
+          }
+          rows {
+            enterprise {
+              id
+            }
+            quantity
+            amount {
+              amount
+            }
+          }
+          evidence {
+            ...EarlierPaperFields
+          }
         }
       }
     }
@@ -25,7 +46,9 @@ const document = graphql(
 
 export async function loadOwnSplit(visit: MemberVisit, firm: Firm, id: string) {
   const record = /^recorded_\w{1,60}$/.test(id) ? (await visit.query(document, { id })).recordedAction : null;
-  return record?.splitBy?.id === firm.id && record.splitEntry ? { ...record.splitEntry, id, phase: record.phase } : undefined;
+  return record?.splitBy === firm.id && record.splitEntry
+    ? { ...record.splitEntry, id, phase: record.phase }
+    : undefined;
 }
 export type OwnSplit = NonNullable<Awaited<ReturnType<typeof loadOwnSplit>>>;
 

@@ -6,6 +6,7 @@ import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { formPage } from '../../parts/page-content';
 import { loadMemberNames } from '../../parts/pickers/member-names';
 import { answerScript, askButton, AsTyped } from '../../parts/records/live-form';
+import { findOwnFirm } from '../../parts/suggestions/suggestion';
 import { useMemberVisit } from '../../visit';
 import { loadOwnSplit } from './earlier';
 import { RareFields, WhoShares, type SplitProps } from './rows';
@@ -13,8 +14,9 @@ import { loadOutputs } from './shares';
 import { beginForm, prepareForm } from './shown-form';
 
 const splitForm: Page = async (visit) => {
-  const { t, firm, linkTo } = visit;
-  if (!firm) return { title: '', body: null, movedTo: linkTo() };
+  const { t, linkTo } = visit;
+  const firm = findOwnFirm(visit);
+  if (!firm) return undefined;
   if (visit.form?.get('ask') === 'outputs') return answerScript(await loadOutputs(visit, visit.form));
   const correctedId = readParameter(visit, 'corrects');
   const id = correctedId || readParameter(visit, 'from');
@@ -41,7 +43,12 @@ function SplitForm(props: SplitProps) {
   const { firm, corrected } = props.setting;
   const currency = who.association?.currency ?? '';
   return (
-    <MutationForm class="form" mutation="splitExpense" values={{ enterpriseId: firm.id, corrects: corrected?.id }} then={linkAs(firm.id, 'recorded', '{id}')}>
+    <MutationForm
+      class="form"
+      mutation="splitExpense"
+      values={{ enterpriseId: firm.id, corrects: corrected?.id }}
+      then={linkAs(firm.id, 'recorded', '{id}')}
+    >
       {/* The Enter key presses the first button, which searches and calculates. */}
       <button {...askButton} value="update" class="hide" tabIndex={-1} aria-hidden />
       <Hidden values={{ 'notice.saysWhoApproves': 'true' }} />
@@ -58,7 +65,9 @@ function SplitForm(props: SplitProps) {
       <small>{t(corrected?.phase === 'RECORDED' ? 'split.form.afterCorrection' : 'split.form.next')}</small>
       <Row>
         <Button look="primary">{t(corrected ? 'common.sendForApproval' : 'split.form.send')}</Button>
-        <button {...askButton} value="update" class="without-script">{t('recorded.form.calculate')}</button>
+        <button {...askButton} value="update" class="without-script">
+          {t('recorded.form.calculate')}
+        </button>
       </Row>
     </MutationForm>
   );

@@ -26,14 +26,20 @@ export function WhoShares({ form, setting, outputs }: SplitProps) {
         <Hidden values={{ listed: readText(form, 'listed') }} />
         {rows.map(({ id }, index) => (
           <div class="sharer">
-            <Checkbox name={`rows.${index}.enterpriseId`} value={id}>{nameMember(visit, setting, id)}</Checkbox>
-            <output id={`share-${id}`} aria-live="off">{outputs[`share-${id}`]}</output>
+            <Checkbox name={`rows.${index}.enterpriseId`} value={id}>
+              {nameMember(visit, setting, id)}
+            </Checkbox>
+            <output id={`share-${id}`} aria-live="off">
+              {outputs[`share-${id}`]}
+            </output>
             <Hidden values={{ [`rows.${index}.about`]: nameMember(visit, setting, id) }} />
           </div>
         ))}
       </fieldset>
       {needsSearch(setting) && <MemberSearch isBack={form.has('ask')} />}
-      <output id="shares" class="saving">{outputs['shares']}</output>
+      <output id="shares" class="saving">
+        {outputs['shares']}
+      </output>
     </div>
   );
 }
@@ -43,8 +49,16 @@ function MemberSearch({ isBack }: { readonly isBack: boolean }) {
   const { t } = useVisit();
   return (
     <div class="inline">
-      <Field name="search" label={t('split.form.search')} hint={t('split.form.searchHint')} autocomplete="off" maxLength={300} />
-      <button {...askButton} value="update" id="find-members" autofocus={isBack}>{t('people.search.submit')}</button>
+      <Field
+        name="search"
+        label={t('split.form.search')}
+        hint={t('split.form.searchHint')}
+        autocomplete="off"
+        maxLength={300}
+      />
+      <button {...askButton} value="update" id="find-members" autofocus={isBack}>
+        {t('people.search.submit')}
+      </button>
     </div>
   );
 }
@@ -71,7 +85,12 @@ export function RareFields({ form, setting }: SplitProps) {
           ))}
         </div>
         <Input name="tax" currency={currency} label={t('split.form.tax', { currency })} />
-        <Input name="shopPrice" currency={currency} label={t('split.form.shopPrice', { currency })} hint={t('split.form.shopPriceHint')} />
+        <Input
+          name="shopPrice"
+          currency={currency}
+          label={t('split.form.shopPrice', { currency })}
+          hint={t('split.form.shopPriceHint')}
+        />
       </Stack>
     </details>
   );

@@ -13,9 +13,15 @@ const document = graphql(
   `
     query SplitShares($figures: SplitFiguresInput!) {
       splitShares(figures: $figures) {
-        enterprise { id }
-        amount { ...MoneyFields }
-        tax { ...MoneyFields }
+        enterprise {
+          id
+        }
+        amount {
+          ...MoneyFields
+        }
+        tax {
+          ...MoneyFields
+        }
       }
     }
   `,
@@ -28,10 +34,17 @@ function readFigures(visit: MemberVisit, form: FormData) {
   const paid = read.money(field('paid.amount'));
   const rows = readRows(form)
     .filter(({ isTicked }) => isTicked)
-    .map(({ id, quantity, amount }) => ({ enterpriseId: id, quantity: read.quantity(quantity), amount: read.money(amount) }));
+    .map(({ id, quantity, amount }) => ({
+      enterpriseId: id,
+      quantity: read.quantity(quantity),
+      amount: read.money(amount),
+    }));
   const happenedAt = read.day(field('happenedAt.start')) ?? visit.format.now;
   const tax = read.money(field('tax.amount'));
-  return { figures: paid && { enterpriseId: field('enterpriseId'), paid, tax, happenedAt, rows }, doubt: read.doubts[0] };
+  return {
+    figures: paid && { enterpriseId: field('enterpriseId'), paid, tax, happenedAt, rows },
+    doubt: read.doubts[0],
+  };
 }
 
 export async function loadOutputs(visit: MemberVisit, form: FormData): Promise<Outputs> {
@@ -40,7 +53,10 @@ export async function loadOutputs(visit: MemberVisit, form: FormData): Promise<O
   if (doubt) return visit.refused ? {} : { shares: format.refusal(doubt) };
   if (!figures?.rows.some(({ enterpriseId }) => enterpriseId !== figures.enterpriseId)) return {};
   const answer = await visit.query(document, { figures }).catch(ignoreRefusedQuery);
-  const shares = (answer?.splitShares ?? []).map(({ enterprise, amount, tax }) => ({ id: enterprise?.id, cost: add(amount, tax) }));
+  const shares = (answer?.splitShares ?? []).map(({ enterprise, amount, tax }) => ({
+    id: enterprise?.id,
+    cost: add(amount, tax),
+  }));
   const owed = sum(shares.filter(({ id }) => id !== figures.enterpriseId).map(({ cost }) => cost));
   if (!owed) return { shares: t('split.form.notCalculated') };
   return {

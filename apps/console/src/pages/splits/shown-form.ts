@@ -26,12 +26,16 @@ const withMembers = (rows: readonly TypedRow[], ids: readonly string[]): TypedRo
 
 function listPartners({ own, shared }: LatestSplits): string[] {
   const named = own.flatMap(({ parts }) => parts.map(({ enterprise }) => enterprise?.id));
-  const payers = shared.filter(({ part }) => part.answer === 'CONFIRMED').map(({ split }) => split.splitBy?.id);
+  const payers = shared.filter(({ part }) => part.answer === 'CONFIRMED').map(({ split }) => split.splitBy);
   return uniq(compact([...named, ...payers]));
 }
 
 /** A small group is listed whole. A larger one begins with the member's recent partners. */
-export async function beginForm(visit: MemberVisit, setting: Setting, earlier: OwnSplit | undefined): Promise<FormData> {
+export async function beginForm(
+  visit: MemberVisit,
+  setting: Setting,
+  earlier: OwnSplit | undefined,
+): Promise<FormData> {
   const { format } = visit;
   const { firm, presentIds, corrected } = setting;
   const latest = await loadLatestSplits(visit, firm);
@@ -43,7 +47,9 @@ export async function beginForm(visit: MemberVisit, setting: Setting, earlier: O
   const rows = earlier
     ? readRows(form).filter(({ id }) => corrected ?? presentIds.includes(id))
     : [{ ...toBlankRow(firm.id), isTicked: true }];
-  const offeredIds = needsSearch(setting) ? intersection(listPartners(latest), presentIds).slice(0, mostPartners) : presentIds;
+  const offeredIds = needsSearch(setting)
+    ? intersection(listPartners(latest), presentIds).slice(0, mostPartners)
+    : presentIds;
   return withRows(form, withMembers(rows, [firm.id, ...offeredIds]));
 }
 
@@ -53,7 +59,11 @@ const findMembers = ({ members, presentIds }: Setting, name: string): string[] =
 
 /** The matches replace the unticked rows. Only the names that nobody has stay in the search field. */
 function search(typed: FormData, setting: Setting): FormData {
-  const names = compact(readText(typed, 'search').split(/[,;]/, mostSearchedNames).map((name) => name.trim()));
+  const names = compact(
+    readText(typed, 'search')
+      .split(/[,;]/, mostSearchedNames)
+      .map((name) => name.trim()),
+  );
   if (names.length === 0) return typed;
   const keptRows = readRows(typed).filter((row) => row.isTicked || hasFigure(row) || row.id === setting.firm.id);
   const matches = names.map((name) => findMembers(setting, name));

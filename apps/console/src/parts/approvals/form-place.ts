@@ -52,9 +52,11 @@ const formsOfAssociation: Readonly<Record<string, readonly string[]>> = {
  * Returns undefined if the form is not listed above. It does so for a correction too, because the ordinary form would
  * add a second record. A correction is entered again on the row of the record that it corrects.
  */
-export function linkToForm({ linkTo }: MemberVisit, entry: Entry): string | undefined {
+export function linkToForm({ linkTo, linkAs }: MemberVisit, entry: Entry): string | undefined {
   if (entry.mutation === 'recordJointAction' && entry.recordedAction?.phase !== 'RECORDED')
     return withQuery(linkTo('recorded', 'new'), { corrects: entry.recordedAction?.id ?? '' });
+  if (entry.mutation === 'splitExpense' && entry.recordedAction?.splitBy)
+    return withQuery(linkAs(entry.recordedAction.splitBy, 'splits', 'new'), { corrects: entry.recordedAction.id });
   if (entry.isCorrection) return undefined;
   const mutation = entry.mutation ?? '';
   const actionPath = getDecisionPath(entry);

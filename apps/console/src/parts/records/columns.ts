@@ -7,14 +7,18 @@ import { nameParty, type ListedRecord } from './listed';
 
 const statusTones = {
   WAITING: 'wait',
+  UNCONFIRMED: 'wait',
   RECORDED: 'good',
   OBJECTED: 'bad',
   REJECTED: undefined,
   WITHDRAWN: undefined,
 } as const;
 
-export const getStatus = ({ phase, answers }: ListedRecord): keyof typeof statusTones =>
-  phase === 'RECORDED' && answers?.some(({ answer }) => answer === 'OBJECTED') ? 'OBJECTED' : phase;
+export function getStatus({ phase, splitBy, answers }: ListedRecord): keyof typeof statusTones {
+  if (phase !== 'RECORDED') return phase;
+  if (answers?.some(({ answer }) => answer === 'OBJECTED')) return 'OBJECTED';
+  return splitBy && answers?.some(({ answer }) => answer !== 'CONFIRMED') ? 'UNCONFIRMED' : phase;
+}
 
 /** An officer who may not see the total gets only the results of their own firm, which are not the record's. */
 function findSaving({ total, results }: ListedRecord) {
@@ -29,7 +33,8 @@ export function recordColumns(visit: MemberVisit, records: readonly ListedRecord
       label: t('common.title'),
       value: 'title',
       href: ({ id }) => linkTo('recorded', id),
-      note: ({ kind, reference }) => joinWithDots(t(`recorded.kinds.${kind}`), reference),
+      note: ({ kind, splitBy, reference }) =>
+        joinWithDots(t(splitBy ? 'split.badge' : `recorded.kinds.${kind}`), reference),
     },
     day: {
       label: t('common.date'),

@@ -28,6 +28,7 @@ const document = graphql(
           kind
           title
           phase
+          splitBy
           happenedAt
           reference
           partyName
@@ -84,7 +85,8 @@ type Kind = ListedRecord['kind'];
 /** Gives the record a member's own figures in place of the totals. Returns nothing if it neither took part nor paid. */
 function keepOwnPart(record: ListedRecord, firmId: string): ListedRecord[] {
   const part = record.parts?.find(({ enterprise }) => enterprise?.id === firmId);
-  if (record.phase === 'WAITING' || record.phase === 'REJECTED') return [];
+  const isUnapproved = record.phase === 'WAITING' || record.phase === 'REJECTED';
+  if (isUnapproved && record.splitBy !== firmId) return [];
   if (part) return [{ ...record, total: add(part.amount, part.tax), answers: [part] }];
   const outlay = record.paidBy?.find(({ enterprise }) => enterprise?.id === firmId);
   return outlay ? [{ ...record, total: outlay.amount, answers: [] }] : [];

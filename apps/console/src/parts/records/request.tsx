@@ -29,6 +29,9 @@ export const recordRequestFields = graphql(
         id
         title
         phase
+        payingMembers {
+          name
+        }
         parts {
           answer
           objection
@@ -50,7 +53,7 @@ export const recordRequestFields = graphql(
 export type RecordRequest = ResultOf<typeof recordRequestFields>;
 interface WithRecord {
   readonly mutation: string | null;
-  readonly recordedAction: Omit<NonNullable<RecordRequest['recordedAction']>, 'parts'> | null;
+  readonly recordedAction: Omit<NonNullable<RecordRequest['recordedAction']>, 'parts' | 'payingMembers'> | null;
 }
 type RequestProps = { readonly of: RecordRequest };
 
@@ -59,8 +62,10 @@ export function getRequestSort({ mutation, recordedAction }: WithRecord) {
   return recordedAction?.phase === 'RECORDED' ? 'correction' : 'entry';
 }
 
-export function askAboutRecord({ t }: Visit, request: RecordRequest): string {
+export function askAboutRecord({ t, format }: Visit, request: RecordRequest): string {
   const title = request.recordedAction?.title ?? getNewValue(request.changes ?? [], 'title')[0]?.text ?? '';
+  if (request.mutation === 'splitExpense' && getRequestSort(request) === 'entry')
+    return t('split.ask', { title, name: format.name(request.recordedAction?.payingMembers?.[0]) });
   return t(`recorded.ask.${getRequestSort(request)}`, { title });
 }
 
@@ -121,6 +126,7 @@ export function RecordApprovalCard({ of: request }: RequestProps) {
       doubt={listSimilarActions(request).length > 0 && <SimilarActions of={request} />}
       aside={
         <>
+          {request.mutation === 'splitExpense' && <Checks of={[{ text: t('split.effect') }]} />}
           <ApprovalsSoFar of={request} />
           <Objections of={request} />
         </>

@@ -9,10 +9,30 @@ const document = graphql(
     query LatestSplits {
       recordedActions(first: 40, kind: PURCHASE) {
         nodes {
-          id title phase happenedAt enteredAt payTo
-          splitBy { id name }
-          payingMembers { id name }
-          parts { enterprise { id } answer objectionEndsAt amount { ...MoneyFields } tax { ...MoneyFields } }
+          id
+          title
+          phase
+          happenedAt
+          enteredAt
+          payTo
+          splitBy
+          payingMembers {
+            id
+            name
+          }
+          parts {
+            enterprise {
+              id
+            }
+            answer
+            objectionEndsAt
+            amount {
+              ...MoneyFields
+            }
+            tax {
+              ...MoneyFields
+            }
+          }
         }
       }
     }
@@ -23,9 +43,9 @@ export type LatestSplit = ResultRow<typeof document, 'recordedActions'>;
 
 export async function loadLatestSplits(visit: MemberVisit, firm: Firm) {
   const records = uses(visit, 'recorded') ? ((await visit.query(document)).recordedActions?.nodes ?? []) : [];
-  const own = records.filter(({ splitBy }) => splitBy?.id === firm.id);
+  const own = records.filter(({ splitBy }) => splitBy === firm.id);
   const shared = records.flatMap((split) => {
-    const isOfOtherMember = split.splitBy && split.splitBy.id !== firm.id && split.phase === 'RECORDED';
+    const isOfOtherMember = split.splitBy && split.splitBy !== firm.id && split.phase === 'RECORDED';
     const part = isOfOtherMember && split.parts.find(({ enterprise }) => enterprise?.id === firm.id);
     return part ? [{ split, part }] : [];
   });

@@ -76,6 +76,7 @@ export const proposalTaskFields = graphql(`
       id
       title
       phase
+      splitBy
     }
     mark {
       __typename

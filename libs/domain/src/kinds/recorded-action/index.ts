@@ -27,6 +27,7 @@ export { SplitExpense } from './split/command';
 export * from './split/counting';
 export * from './split/entry';
 export { findFreeSplitNumber, mostWaitingSplits } from './split/limits';
+export { splitFiguresRefusal } from './split/rules';
 export * from './statement';
 export { calculateRecordTotal } from './totals';
 export { listTransferChanges } from './transfers';

@@ -1,20 +1,20 @@
 // "Record what happened": one form for a purchase, a sale, a fair or a month of a machine, and for its correction.
 import { readChoice, readParameter } from '../../../address/parameters';
-import { Button, Hidden, MutationForm, Row, type WithChildren } from '../../../components';
+import { Button, Hidden, MutationForm, Row } from '../../../components';
 import { readText } from '../../../forms/form-text';
 import { toForm } from '../../../forms/requests';
-import type { PageContent } from '../../../frame';
 import type { Page } from '../../../page';
 import { formPage } from '../../../parts/page-content';
-import { keepsBooks, useMemberVisit, useVisit, VisitContext, type MemberVisit } from '../../../visit';
+import { answerScript, askButton, AsTyped, type Outputs } from '../../../parts/records/live-form';
+import { keepsBooks, useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
 import { toRepeatedForm } from './again';
 import { loadChoices, type Choices } from './choices';
 import { loadCorrected, toTypedForm, type Corrected } from './correction';
 import { AgentsHelp, MoneyChoice, Objections, Papers, RareFields, WhatHappened, type PartProps } from './fields';
 import type { Names } from '../../../parts/pickers/names';
 import { Payers } from './payers';
-import { askButton, MemberRows } from './rows';
-import { loadOutputs, type Outputs } from './shares';
+import { MemberRows } from './rows';
+import { loadOutputs } from './shares';
 import { prepareForm, withFirstRows } from './shown-form';
 import { presetTerms } from './terms';
 import { kinds, readKind } from './typed';
@@ -42,13 +42,6 @@ export const recordForm: Page = async (visit) => {
   );
 };
 
-/** While the person types, browser/rows.ts asks only for the calculated texts. */
-const answerScript = (outputs: Outputs): PageContent => ({
-  title: '',
-  body: null,
-  file: { name: 'outputs', extension: 'json', content: [JSON.stringify(outputs)] },
-});
-
 function beginForm(visit: MemberVisit, choices: Choices, earlier: Corrected | undefined): FormData {
   const kind = readChoice(visit, 'kind', kinds) ?? 'PURCHASE';
   const corrected = readParameter(visit, 'corrects') ? earlier : undefined;
@@ -58,11 +51,6 @@ function beginForm(visit: MemberVisit, choices: Choices, earlier: Corrected | un
   presetTerms(visit, form, choices.usualRates, corrected);
   return withFirstRows(form, choices);
 }
-
-/** Fields show the texts of a refused form. So the prepared form is given to them as one, also without reasons. */
-const AsTyped = ({ refused, children }: WithChildren & Pick<MemberVisit, 'refused'>) => (
-  <VisitContext.Provider value={{ ...useVisit(), refused }}>{children}</VisitContext.Provider>
-);
 
 function RecordForm({ outputs, ...parts }: PartProps & { readonly outputs: Outputs }) {
   const { t, linkTo } = useMemberVisit();

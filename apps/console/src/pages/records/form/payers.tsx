@@ -2,9 +2,9 @@
 import { range } from 'es-toolkit';
 import { Field, Hidden, Stack } from '../../../components';
 import { readText } from '../../../forms/form-text';
+import { askButton } from '../../../parts/records/live-form';
 import { useVisit } from '../../../visit';
 import type { PartProps } from './fields';
-import { askButton } from './rows';
 import { mostPayers, readPayers } from './typed-payers';
 
 const spareRows = 2;

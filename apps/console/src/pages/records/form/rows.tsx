@@ -1,13 +1,10 @@
 // The part of the form that says who took part, with each member's cost and saving.
 import { Checkbox, Field, Hidden, Row, Stack, showsNextRow } from '../../../components';
 import { readText } from '../../../forms/form-text';
+import { askButton, type Outputs } from '../../../parts/records/live-form';
 import { useVisit } from '../../../visit';
 import type { Names } from '../../../parts/pickers/names';
-import type { Outputs } from './shares';
 import { readKind, readRows, readUnit, type Kind, type TypedRow } from './typed';
-
-/** A button that shows the form again and saves nothing. */
-export const askButton = { name: 'ask', formNoValidate: true } as const;
 
 interface RowsProps {
   readonly form: FormData;

@@ -1,6 +1,5 @@
 // Asks the API what the typed figures come to for each member.
 import { Decimal } from 'decimal.js';
-import type { Unclear } from '@jointly/console-contract';
 import { graphql } from '../../../api/graphql';
 import type { Ask } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
@@ -9,7 +8,8 @@ import { toForm } from '../../../forms/requests';
 import { askAboutGaps } from '../../../parts/prices-alone/gaps';
 import { countDecimals } from '../../../texts/decimals';
 import type { Money } from '../../../texts/formatter';
-import { QueryFailed, type MemberVisit } from '../../../visit';
+import { createFigureReader, ignoreRefusedQuery, type Outputs } from '../../../parts/records/live-form';
+import type { MemberVisit } from '../../../visit';
 import { warnOfThirdPerson } from '../third-person';
 import {
   hasFigures,
@@ -58,27 +58,14 @@ const document = graphql(`
   }
 `);
 
-/** Reads the fields as they will be read when the form is sent. `doubts` are the texts that are unclear. */
-function readFigures({ format, who }: MemberVisit, form: FormData, rows: readonly TypedRow[]) {
+function readFigures(visit: MemberVisit, form: FormData, rows: readonly TypedRow[]) {
   const kind = readKind(form);
   const unit = readUnit(form);
-  const currency = who.association?.currency ?? '';
-  const doubts: Unclear[] = [];
-  const ifClear = (reading: string | Unclear): string | null => {
-    if (typeof reading === 'string') return reading || null;
-    doubts.push(reading);
-    return null;
-  };
-  const day = (text: string) => ifClear(text && format.moment(text, 'start'));
-  const rate = (text: string) => ifClear(text && format.read(text, { isPercent: true }));
-  const money = (text: string, isPrice = false) => {
-    const amount = ifClear(text && format.read(text, { currency, isPrice }));
-    return amount ? { amount, currency } : null;
-  };
+  const { doubts, day, rate, money, quantity } = createFigureReader(visit);
   const field = (name: string) => (listUnsentFields(form).includes(name) ? '' : readText(form, name).trim());
   const figures = {
     kind,
-    happenedAt: day(field('happenedAt.start')) ?? format.now,
+    happenedAt: day(field('happenedAt.start')) ?? visit.format.now,
     amount: money(field('amount.amount')),
     costs: money(field('costs.amount')),
     tax: money(field('tax.amount')),
@@ -91,7 +78,7 @@ function readFigures({ format, who }: MemberVisit, form: FormData, rows: readonl
     rows: rows.filter(hasFigures).map((row) => ({
       enterpriseId: row.enterpriseId,
       usedAt: day(row.day),
-      quantity: ifClear(row.quantity && format.read(row.quantity, unit ? { unit } : {})),
+      quantity: quantity(row.quantity, unit),
       amount: money(row.amount),
       alone: money(row.alone),
       taxRate: rate(row.taxRate),
@@ -108,13 +95,8 @@ async function loadShares(visit: MemberVisit, form: FormData, paidBy: Outlays = 
   const rows = hasNewNames ? withMemberIds(sentRows, (await loadMemberNames(visit)).members) : sentRows;
   const { figures, doubts } = readFigures(visit, form, rows);
   if (doubts.length > 0 || figures.rows.length === 0) return { rows, doubts, shares: [] };
-  // The API refuses the whole query for a figure or a year that is out of range. Sending the form names that field.
   const answer = await visit.query(document, { figures: { ...figures, paidBy } }).catch(ignoreRefusedQuery);
   return { rows, doubts, shares: answer?.recordShares ?? [] };
-}
-
-function ignoreRefusedQuery(error: unknown): undefined {
-  if (!(error instanceof QueryFailed)) throw error;
 }
 
 const sumAmounts = (amounts: readonly (Money | null)[]) =>
@@ -142,9 +124,6 @@ async function loadOutlays(visit: MemberVisit, form: FormData) {
     return enterpriseId && typeof amount === 'string' ? { enterpriseId, amount: { amount, currency } } : [];
   });
 }
-
-/** The texts of the form's `output` elements, by their ids. */
-export type Outputs = Readonly<Record<string, string>>;
 
 export async function loadOutputs(visit: MemberVisit, form: FormData): Promise<Outputs> {
   const paidBy = await loadOutlays(visit, form);

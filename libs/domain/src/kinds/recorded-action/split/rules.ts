@@ -73,13 +73,16 @@ function amountsRefusal({ paid, tax, shopPrice, rows }: SplitInput, currency: Cu
   return addsUp ? undefined : refusal('SHARES_DO_NOT_FIT', { sum: money(sum, currency) });
 }
 
+export const splitFiguresRefusal = (split: SplitInput, currency: Currency): Refusal | undefined =>
+  amountsRefusal(split, currency) ?? recordFiguresRefusal(toSplitStatement(split), currency);
+
 const hasValidFigures: SplitPolicy = ({ data, actor, now }, _state, { association, enterprise }) => {
   const { currency } = requireExisting(association.state);
   const { costLimit: limit } = getRules(association);
   const most = mandateFor(requireExisting(enterprise.state), actor, 'COMMIT', now)?.most;
   if (data.paid.minor > limit.minor) return refusal('TOO_LARGE_TO_SPLIT', { limit });
   if (most && data.paid.minor > most.minor) return refusal('ABOVE_MANDATE', { most });
-  return amountsRefusal(data, currency) ?? recordFiguresRefusal(toSplitStatement(data), currency);
+  return splitFiguresRefusal(data, currency);
 };
 
 const isRecent: SplitPolicy = ({ data, now }, state, { association }) => {
