@@ -1,3 +1,4 @@
+import { Listener } from '../../api/live/listener';
 import { caughtUp } from '../../support/harness/caught-up';
 import { proposals, verdict } from '../../support/harness/client';
 import { expectSoundLog } from '../../support/harness/command-line';
@@ -6,6 +7,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { flour, recordRows } from '../../support/scenes/flour';
 import { birr, found } from '../../support/scenes/village';
 import { choose, send, signIn, type Page } from '../driver';
+import type { HttpPage } from '../driver/http-page';
 
 test('Members repay the one who paid', async () => {
   const server = await SpawnedServer.here();
@@ -26,9 +28,8 @@ test('Members repay the one who paid', async () => {
   const confirm = (recordId: string, index: number) =>
     member(index).by.does('confirmRecordedAction', { recordId, enterpriseId: member(index).enterpriseId });
   async function read(page: Page, path: string): Promise<string> {
-    await caughtUp(server);
     await page.goto(`${server.url}/village${path}`);
-    return (await page.locator('main').innerText()).replaceAll(/\s+/g, ' ').replaceAll('ETB ', '');
+    return (await page.locator('main').innerText()).replaceAll(/\s+/g, ' ').replaceAll(' ETB', '');
   }
   const boxes = await record('=Boxes', 0, 90);
   const boxesPage = `/recorded/${boxes}`;
@@ -90,12 +91,52 @@ test('Members repay the one who paid', async () => {
     expect(await read(payer, '')).toContain('You owe other members 10.00.');
   });
 
+  await step('a payer without a row follows its claim live, and can tick after it has left', async () => {
+    const { by, enterpriseId } = member(3);
+    const listener = new Listener(server.url, await server.token('delegate3@village'), 'village');
+    afterTest(() => listener.close());
+    const heard = listener.subscribe(
+      `subscription { enterpriseChanged(id: "${enterpriseId}") { memberBalances { net { amount } } } }`,
+    );
+    const recordId = await record('Van', 3, 21);
+    await confirm(recordId, 1);
+    await heard.message(({ memberBalances }) => memberBalances[0]?.net.amount === '7.00');
+    await coordinator.doesApproved('endMembership', { enterpriseId, reason: 'Closed.' });
+    const repayments = [{ debtorId: member(1).enterpriseId, total: birr(2) }];
+    const marked = await by.does(
+      'markRepaid',
+      { recordId, enterpriseId, repayments },
+      'recordedAction { memberDebts { open { amount } } }',
+    );
+    expect(marked.recordedAction.memberDebts[0].open.amount).toBe('5.00');
+  });
+
   await step('officers download all shares and payers', async () => {
-    await record('Van', 3, 21);
     await caughtUp(server);
-    const file = await (await officer.request.get(`${server.url}/village/recorded?download=csv`)).text();
+    const file = await (
+      await (officer as HttpPage).fetch(new URL(`${server.url}/village/recorded?download=csv`))
+    ).text();
     expect(file).toMatch(/'=Boxes,.*Withdrawn,.*Presser 0,1,kg,30.00,0.00,30.00,90.00,1.10,ETB/);
     expect(file).toMatch(/Van,.*Presser 3,,,,,,21.00,,ETB/);
+  });
+
+  await step('nothing is owed to an erased member', async () => {
+    expect(await read(debtor, '')).toContain('You owe other members 5.00.');
+    await coordinator.does('eraseEntry', { id: member(3).enterpriseId, reason: 'NO_LONGER_NEEDED' });
+    expect(await read(debtor, '')).not.toContain('You owe other members');
+  });
+
+  await step('the debtor of a split sees where to pay', async () => {
+    await coordinator.doesApproved('changeRules', { membersMayStart: true });
+    const { by, enterpriseId } = member(0);
+    const split = { enterpriseId, title: 'Ice', paid: birr(8), payTo: '<b>0911', rows: recordRows(village, 1, 1) };
+    const { recordId } = await by.does('splitExpense', split, 'recordId');
+    await caughtUp(server);
+    const { recordedAction } = await treasurer.ask(`{ recordedAction(id: "${recordId}") { ${proposals} } }`);
+    await treasurer.does('decide', verdict(recordedAction));
+    await confirm(recordId, 1);
+    for (const path of ['/money', `/recorded/${recordId}`])
+      expect(await read(debtor, path)).toContain('You owe Presser 0 4.00. Pay Presser 0 at: <b>0911');
   });
 
   await expectSoundLog(server, 'village');

@@ -73,12 +73,13 @@ export async function findLeaving(ownEnterprises: readonly EnterpriseId[], model
   return leavingTimes.every((at) => at !== undefined) ? leavingTimes.reduce(latest) : undefined;
 }
 
-/** Whether an approved version of the recorded action has a row of one of these enterprises. */
+/** Whether an approved version of the recorded action has a row or an outlay of one of these enterprises. */
 async function isInRecord(enterprises: readonly EnterpriseId[], id: string, models: ReadModels): Promise<boolean> {
   await requireLatest([recordedActions], models);
   const [record] = await models.recordedActions.recordsById([id]);
   const versions = record?.approvedAt ? [record, ...record.earlierVersions] : [];
-  return versions.some(({ parts }) => parts.some(({ enterpriseId }) => enterprises.includes(enterpriseId)));
+  const named = versions.flatMap(({ parts, paidBy = [] }) => [...parts, ...paidBy]);
+  return named.some(({ enterpriseId }) => enterprises.includes(enterpriseId));
 }
 
 /**

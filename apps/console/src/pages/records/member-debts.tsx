@@ -1,7 +1,7 @@
 // Who has to repay whom for a record, and the forms that mark it.
 import { flattenObject, groupBy, partition } from 'es-toolkit';
-import { Card, Hidden, Input, MenuForm, Table } from '../../components';
-import { explainDebt, isOpen, type Debt } from '../../parts/member-debts/debt';
+import { Card, Hidden, Input, MenuForm, RestsOn, Table } from '../../components';
+import { explainDebt, isOpen, sayWhereToPay, type Debt } from '../../parts/member-debts/debt';
 import { RepaidTicks, typeMoney } from '../../parts/member-debts/ticks';
 import { add, isAboveZero, sum } from '../../parts/money/amounts';
 import { isCoordinator, useMemberVisit, type Firm, type Visit } from '../../visit';
@@ -41,6 +41,7 @@ function describeOwnDebt(visit: Visit, debt: Debt): string[] {
     isOpen(debt) && t('memberDebts.youOwe', { name, amount: format.money(debt.open) }),
     isUnconfirmed && t('memberDebts.youWillOwe', { name, amount: format.money(debt.unconfirmed) }),
     !isOpen(debt) && !isUnconfirmed && t('memberDebts.youOweNothing', { name }),
+    sayWhereToPay(visit, debt),
     explainDebt(visit, { ...debt, unconfirmed: { ...debt.unconfirmed, amount: '0' } }),
   ];
   return sentences.flatMap((sentence) => sentence || []);
@@ -94,6 +95,7 @@ function MarkForms({ debt }: { readonly debt: Debt }) {
   return (
     <>
       <MenuForm title={t('memberDebts.enterAmount')} mutation="markRepaid" values={values}>
+        <RestsOn facts={repaid} />
         <Input
           name="repayments.0.total"
           label={t('memberDebts.total')}

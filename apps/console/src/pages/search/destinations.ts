@@ -147,6 +147,7 @@ const aboutJointActions: readonly Destination[] = [
   { name: 'recordJointAction', path: 'recorded/new', users: bookkeepers },
   { name: 'importRecords', path: 'recorded/import', users: bookkeepers },
   { name: 'withdrawRecordedAction', path: 'recorded', users: bookkeepers, pick: 'record' },
+  { name: 'markRepaid', path: 'money', users: members },
   { name: 'objectToRecordedAction', path: 'recorded', users: members, pick: 'record' },
   { name: 'proposeConsortium', path: 'consortia/new', users: proposers },
   { name: 'callMeeting', path: 'consortia', users: coordinators, pick: 'consortium' },

@@ -7,7 +7,7 @@ import { joinWithDots } from '../../texts/join';
 import { useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 import { moneyFields } from '../joint-actions/summary';
 import { isAboveZero, isBelowZero, isZero, sum, withoutSign } from '../money/amounts';
-import { debtFields, explainDebt, isOpen, type Debt } from './debt';
+import { debtFields, explainDebt, isOpen, sayWhereToPay, type Debt } from './debt';
 import { RepaidTicks } from './ticks';
 
 const document = graphql(
@@ -53,9 +53,13 @@ interface SumProps {
   readonly debts: readonly Debt[];
 }
 
+const mostUnfoldedParts = 6;
+
 function SumWithParts({ firm, title, debts }: SumProps) {
   const visit = useMemberVisit();
-  const { format, linkAs } = visit;
+  const { t, format, linkAs } = visit;
+  const ownDebts = debts.filter(({ debtor }) => debtor?.id === firm.id);
+  const whereToPay = ownDebts.map((debt) => sayWhereToPay(visit, debt)).find(Boolean);
   const parts = debts.map((debt) => {
     const { recordedAction: record, open } = debt;
     const day = record && format.shortDay(record.happenedAt);
@@ -69,7 +73,15 @@ function SumWithParts({ firm, title, debts }: SumProps) {
   return (
     <Stack isTight>
       <b>{title}</b>
-      {parts}
+      {whereToPay && <p>{whereToPay}</p>}
+      {parts.length > mostUnfoldedParts ? (
+        <details>
+          <summary>{t('common.details')}</summary>
+          {parts}
+        </details>
+      ) : (
+        parts
+      )}
     </Stack>
   );
 }

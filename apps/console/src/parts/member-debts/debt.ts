@@ -13,6 +13,8 @@ export const debtFields = graphql(
         id
         title
         happenedAt
+        splitBy
+        payTo
       }
       debtor {
         id
@@ -45,6 +47,13 @@ export const debtFields = graphql(
 export type Debt = ResultOf<typeof debtFields>;
 
 export const isOpen = ({ open }: Debt): boolean => isAboveZero(open);
+
+/** Says where to pay an open debt to the author of a split. */
+export function sayWhereToPay({ t, format }: Visit, debt: Debt): string | undefined {
+  const { splitBy, payTo } = debt.recordedAction ?? {};
+  if (!payTo || splitBy !== debt.creditor?.id || !isOpen(debt)) return undefined;
+  return t('memberDebts.payTo', { name: format.name(debt.creditor), payTo });
+}
 
 /** Says why the open amount differs from the share. */
 export const explainDebt = ({ t, format }: Visit, { share, unconfirmed, repaid, offset, open }: Debt): string =>

@@ -25,7 +25,7 @@ const toMark = (visit: Visit, { recordedAction, debtor, repaid, open }: Debt) =>
 export function RepaidTicks({ firm, debts }: { readonly firm: Firm; readonly debts: readonly Debt[] }) {
   const visit = useVisit();
   const { t, format } = visit;
-  const claims = debts.filter((debt) => isOpen(debt) && debt.creditor?.id === firm.id);
+  const claims = debts.filter((debt) => isOpen(debt) && debt.debtor && debt.creditor?.id === firm.id);
   if (claims.length === 0) return null;
   const ticks = Object.values(groupBy(claims, ({ debtor }) => debtor?.id ?? '')).map((ofDebtor) => {
     const total = sum(ofDebtor.map(({ open }) => open));
