@@ -12,6 +12,7 @@ import { History } from '../history';
 import { Causes } from './causes';
 import { fault, harmless, type Check, type Remark } from './check';
 import { invariants } from './invariants';
+import { suggestionRemarks } from './suggestions';
 import { lenderRecordRemarks } from './lender-records';
 import { recordedAsApproved } from './recorded-actions';
 import { repaymentRemarks } from './repayments';
@@ -46,6 +47,7 @@ export function rules(hasServerFigures: boolean): Check {
       remarks.push(...readOrderFaults(currentEvent, history), ...causes.check(currentEvent));
       remarks.push(...lenderRecordRemarks(currentEvent, history), ...checkRecordedAction(currentEvent));
       remarks.push(...repaymentRemarks(currentEvent, history));
+      remarks.push(...suggestionRemarks(currentEvent, history));
       const { before, after } = history.add(currentEvent);
       if (hasServerFigures) {
         const associationFigures = getOrAdd(figures, place.association, () => new Figures());
