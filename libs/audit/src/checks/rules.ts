@@ -15,6 +15,7 @@ import { invariants } from './invariants';
 import { suggestionRemarks } from './suggestions';
 import { lenderRecordRemarks } from './lender-records';
 import { recordedAsApproved } from './recorded-actions';
+import { repaymentRemarks } from './repayments';
 import { Rights } from './rights';
 
 /**
@@ -45,6 +46,7 @@ export function rules(hasServerFigures: boolean): Check {
       rights.take(entry.sequence, currentEvent);
       remarks.push(...readOrderFaults(currentEvent, history), ...causes.check(currentEvent));
       remarks.push(...lenderRecordRemarks(currentEvent, history), ...checkRecordedAction(currentEvent));
+      remarks.push(...repaymentRemarks(currentEvent, history));
       remarks.push(...suggestionRemarks(currentEvent, history));
       const { before, after } = history.add(currentEvent);
       if (hasServerFigures) {

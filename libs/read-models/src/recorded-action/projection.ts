@@ -8,6 +8,7 @@ import {
   listPayers,
   readRecordCurrency,
   recordedAction,
+  withRepayment,
   listCountedParts,
   readProposedStatement,
   SplitExpense,
@@ -25,6 +26,7 @@ import {
   type RecordedActionDocument as Document,
   type RecordVersionDocument as Version,
 } from './documents';
+import { memberDebtTable, storeMemberDebts } from './member-debts';
 import { withKeptSplit, withRejection, withRequest, withTypedTexts, type SealedSplit } from './splits';
 
 type Event = RecordedActionEvent | ChangeEvent;
@@ -73,6 +75,7 @@ const toVersion = (record: Document): Version =>
     'withdrawnAt',
     'withdrawalReason',
     'open',
+    'repayments',
     ...fieldsOfSplit,
   ]);
 
@@ -80,7 +83,8 @@ const toVersion = (record: Document): Version =>
 function withVersion(record: Document, version: Version, phase: Document['phase']): Document {
   const { id, currency, openedAt, since, open = [] } = record;
   const earlierVersions = [...record.earlierVersions, ...(record.approvedAt ? [toVersion(record)] : [])];
-  return { ...version, ...pick(record, fieldsOfSplit), id, phase, currency, openedAt, since, open, earlierVersions };
+  const kept = pick(record, [...fieldsOfSplit, 'repayments']);
+  return { ...version, ...kept, id, phase, currency, openedAt, since, open, earlierVersions };
 }
 
 function afterProposal(record: Document | undefined, event: Proposed): Document {
@@ -155,6 +159,8 @@ function afterEvent(record: Document, event: Recorded<Event>): Document {
       const parts = withChangesWhere(record.parts, { enterpriseId }, { answer: 'CONFIRMED' });
       return withParts({ ...record, ...ifSet({ linkedFirms }) }, parts, linkedFirms);
     }
+    case 'RepaymentMarked':
+      return { ...record, repayments: withRepayment(record.repayments, event.data) };
     case 'ChangeProposed':
       return withRequest(omit(record, ['rejectionReason']));
     case 'ChangeApproved':
@@ -188,6 +194,7 @@ export const recordedActions = defineProjection({
   foldVersion: 4,
   categories: [recordedAction.category, account.category],
   tables: {
+    memberDebts: memberDebtTable,
     records: listed<Document, 'kind' | 'cluster' | 'awaits' | 'decidedAt' | 'author'>(
       {
         kind: 'kind',
@@ -199,11 +206,12 @@ export const recordedActions = defineProjection({
       [[], ['cluster'], ['awaits'], ['decidedAt'], ['author']],
     ),
   },
-  fold(event: Recorded<Event | AccountEvent>, { records }) {
+  fold(event: Recorded<Event | AccountEvent>, { records, memberDebts }) {
     if (isOfAccount(event)) return noteOpenItems(event, records);
     const { id } = parseStreamId(event.stream);
     const record = records.get(id);
     const proposesVersion = event.type === 'ChangeProposed' && 'rows' in event.data.said;
     records.put(id, proposesVersion ? afterProposal(record, event) : afterEvent(orThrow(record, 'the record'), event));
+    storeMemberDebts(record, records.getOrThrow(id), memberDebts);
   },
 });

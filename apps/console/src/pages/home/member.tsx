@@ -17,8 +17,11 @@ import { loadClusters } from './clusters';
 import { EnteredUses, loadEnteredUses } from './entered-uses';
 import { FirstSteps, loadFirstSteps } from './first-steps';
 import { loadStuckNotice } from './stuck';
+import { loadSplits } from './splits';
+import { loadStartButtons } from './start-together';
 import { OwnTasks } from './own-tasks';
 import { tellOfRecordedParts } from './recorded-parts';
+import { tellOfMemberDebts } from '../../parts/member-debts/balances';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
 import { Credit, owedFields, OwedParts } from '../../parts/money/owed';
@@ -87,6 +90,8 @@ export async function memberHome(visit: MemberVisit, firm: Firm, forms: Suggeste
       {await loadStuckNotice(visit)}
       {opened.cards}
       <FirstSteps steps={firstSteps} />
+      {await loadStartButtons(visit)}
+      {await loadSplits(visit)}
       <OwnTasks toDos={[...toDos, ...baskets.pickups, ...listGoodsToCollect(visit, props)]} />
       {baskets.count > 0 && (
         <Row>
@@ -96,6 +101,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm, forms: Suggeste
         </Row>
       )}
       {await tellOfRecordedParts(visit, firm)}
+      {await tellOfMemberDebts(visit, firm)}
       <EnteredUses uses={enteredUses} />
       {await loadSuggestions(visit, firm)}
       <Owed {...props} waiting={waiting} />

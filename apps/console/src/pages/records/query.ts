@@ -1,6 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { moneyFields } from '../../parts/joint-actions/summary';
+import { debtFields } from '../../parts/member-debts/debt';
 import { recordRequestFields } from '../../parts/records/request';
 import { actionSavingFields } from '../../parts/results/action-savings';
 import { dueFields } from '../../parts/tasks/due';
@@ -24,7 +25,7 @@ const versionFields = `
 export const shownRecordFields = graphql(
   `
     fragment ShownRecordFields on RecordedAction {
-      id phase currency withdrawnAt withdrawalReason
+      id phase splitBy currency withdrawnAt withdrawalReason
       ${versionFields}
       resultsByMember { enterprise { id } saved { ...MoneyFields } softSaved { ...MoneyFields } }
       earlierVersions { ${versionFields} }
@@ -44,6 +45,12 @@ export const recordDocument = graphql(
           ...ActionSavingFields
         }
         rejectionReason
+        correction {
+          enteredAt
+        }
+        memberDebts(enterpriseId: $firm) {
+          ...MemberDebtFields
+        }
         viewerActions(enterpriseId: $firm) {
           command
           refusal {
@@ -62,7 +69,7 @@ export const recordDocument = graphql(
       }
     }
   `,
-  [shownRecordFields, dueFields, recordRequestFields, actionSavingFields],
+  [shownRecordFields, dueFields, recordRequestFields, actionSavingFields, debtFields],
 );
 
 export type ShownRecord = NonNullable<ResultOf<typeof recordDocument>['recordedAction']>;
