@@ -4,7 +4,7 @@ import { graphql } from '../../api/graphql';
 import type { Firm, MemberVisit, Visit } from '../../visit';
 
 export const suggestionFields = graphql(`
-  fragment SuggestionFields on Suggestion @_unmask {
+  fragment SuggestionFields on Suggestion {
     id
     kind
     text
