@@ -51,7 +51,9 @@ test('A suggestion shows each person only what they need', async () => {
       treasurer,
       rival.by,
     ]);
-    answers.get(rival.by)!.push(...(await pagesFor(await signedIn(server, rival.by), ['/village'])));
+    const pages = await pagesFor(await signedIn(server, rival.by), ['/village']);
+    expect(pages).toContainEqual([expect.stringContaining(suggestionId), expect.stringContaining('needs sugar')]);
+    answers.get(rival.by)!.push(...pages);
     const secrets = ['7319', '4421', '11740'];
     const findSecrets = (reader: Client) =>
       secrets.filter((secret) => answers.get(reader)!.some(([, text]) => patternOf(secret).test(text)));

@@ -12,6 +12,7 @@ export const parts = `
 /* Page header and tabs */
 .head { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: flex-end; gap: .75rem 1rem }
 .head > :first-child { flex: 1 1 16rem; min-inline-size: 0 }
+.head h1, .task .title { min-inline-size: 0 }
 .head p { margin-block-start: .25rem; color: var(--soft); font-size: .875rem }
 .back { display: inline-flex; align-items: center; gap: .125rem; min-block-size: 2rem; margin-block-start: -.5rem; color: var(--soft); font-size: .875rem; text-decoration: none }
 .actions { display: flex; flex-wrap: wrap; gap: .5rem }

@@ -31,7 +31,11 @@ function Entry({ suggestion, firm }: { readonly suggestion: Suggestion; readonly
   return (
     <Task
       title={<a href={href}>{question}</a>}
-      note={joinWithDots(interest, t('suggestion.noOrder', { kind: suggestion.kind }))}
+      note={joinWithDots(
+        interest,
+        t('suggestion.noOrder', { kind: suggestion.kind }),
+        suggestion.disclosure === 'OPEN' && t('suggestion.whoSees.OPEN'),
+      )}
     >
       <Answer suggestion={suggestion} firm={firm} />
     </Task>

@@ -1,6 +1,6 @@
 // The page of one suggestion. The text for the group's chat links to it.
 import { graphql, type ResultField } from '../../api/graphql';
-import { Button, Card, Hidden, MenuForm, Notice } from '../../components';
+import { Button, Card, Hidden, MenuForm, Notice, Row } from '../../components';
 import type { Page } from '../../page';
 import { Send } from '../../parts/members/send';
 import { TextToCopy } from '../../parts/members/text-to-copy';
@@ -17,7 +17,6 @@ const document = graphql(
       suggestion(id: $id) {
         ...SuggestionFields
         status
-        disclosure
         expiresAt
         totalQuantity
         viewerMayClose
@@ -41,7 +40,9 @@ function OwnAnswer({ suggestion }: Props) {
   if (!firm) return null;
   return (
     <Card title={t('suggestion.answerOf', { name: firm.name })}>
-      <Answer suggestion={suggestion} firm={firm} />
+      <Row>
+        <Answer suggestion={suggestion} firm={firm} />
+      </Row>
       <small>
         {t('suggestion.noOrder', { kind: suggestion.kind })} {t('suggestion.whatFollows')}{' '}
         {t(`suggestion.whoSees.${suggestion.disclosure}`)}
@@ -58,16 +59,17 @@ function TellOthers({ suggestion, maySendNotice }: Props & { readonly maySendNot
   const text = t('suggestion.groupMessage', { question, link: address.origin + address.pathname });
   return (
     <Card title={t('people.groupMessage.title')} note={t('suggestion.noMessages')}>
-      <TextToCopy label={t('people.groupMessage.textLabel')} text={text} />
-      <Send to={null} text={text} subject={question} />
-      {maySendNotice && (
-        <form method="post" encType="multipart/form-data" action={linkAs(undefined, 'notice')}>
-          <Hidden values={{ text: t('suggestion.notice', { question }) }} />
-          <Button name="ask" value="change">
-            {t('notices.write')}
-          </Button>
-        </form>
-      )}
+      <TextToCopy label={t('people.groupMessage.textLabel')} text={text}>
+        <Send to={null} text={text} subject={question} />
+        {maySendNotice && (
+          <form method="post" encType="multipart/form-data" action={linkAs(undefined, 'notice')}>
+            <Hidden values={{ text: t('suggestion.notice', { question }) }} />
+            <Button name="ask" value="change">
+              {t('notices.write')}
+            </Button>
+          </form>
+        )}
+      </TextToCopy>
     </Card>
   );
 }
@@ -92,7 +94,7 @@ export const suggestionPage: Page = async (visit, id) => {
   const { suggestion, noticeBoard } = await visit.query(document, { id, firm, keepsBooks: keepsBooks(visit) });
   if (!suggestion) return undefined;
   const { status, answerCount, expiresAt, totalQuantity, viewerMayClose } = suggestion;
-  const deadline = status === 'OPEN' && t('suggestion.openUntil', { day: format.lastDay(expiresAt) });
+  const deadline = status === 'OPEN' && t('suggestion.openUntil', { day: format.deadline(expiresAt) });
   const note = joinWithDots(t('suggestion.interested', { count: answerCount }), deadline);
   return withHeader(
     { title: writeQuestion(visit, suggestion), note, back: [linkTo(), t('navigation.to.home')], isNarrow: true },

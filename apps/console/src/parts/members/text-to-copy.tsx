@@ -1,8 +1,13 @@
-import { Row } from '../../components';
+import { Row, type WithChildren } from '../../components';
 import { useVisit } from '../../visit';
 
-/** A text with a button that copies it. */
-export const TextToCopy = ({ label, text }: { readonly label: string; readonly text: string }) => (
+interface Props extends WithChildren {
+  readonly label: string;
+  readonly text: string;
+}
+
+/** A text with a button that copies it. The children are further buttons. */
+export const TextToCopy = ({ label, text, children }: Props) => (
   <>
     <label class="field">
       {label}
@@ -14,6 +19,7 @@ export const TextToCopy = ({ label, text }: { readonly label: string; readonly t
       <button type="button" data-copy={text}>
         {useVisit().t('people.groupMessage.copy')}
       </button>
+      {children}
     </Row>
   </>
 );

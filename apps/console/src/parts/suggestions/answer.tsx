@@ -1,4 +1,4 @@
-import { Badge, Button, Hidden, Input, MenuForm, MutationForm, Row, RowMenu } from '../../components';
+import { Badge, Button, Hidden, Input, MenuForm, MutationForm, RowMenu } from '../../components';
 import { useVisit, type Firm } from '../../visit';
 import { writeOwnAnswer, writeQuestion, type Suggestion } from './suggestion';
 
@@ -28,7 +28,7 @@ function GivenAnswer({ suggestion, firm }: Props) {
   const question = writeQuestion(visit, suggestion);
   const toEntry = (title: string) => ({ title, heading: title, note: question });
   return (
-    <Row>
+    <>
       <Badge tone="good">{writeOwnAnswer(visit, suggestion)}</Badge>
       <RowMenu about={question}>
         {suggestion.unit && (
@@ -44,7 +44,7 @@ function GivenAnswer({ suggestion, firm }: Props) {
           isDangerous
         />
       </RowMenu>
-    </Row>
+    </>
   );
 }
 

@@ -7,6 +7,7 @@ export const suggestionFields = graphql(`
   fragment SuggestionFields on Suggestion {
     id
     kind
+    disclosure
     text
     unit
     answerCount
