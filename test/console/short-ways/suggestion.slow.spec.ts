@@ -35,11 +35,9 @@ describeInBrowser('A member asks who else needs sugar', () => {
     await submit(member, 'Me too');
 
     await read(coordinator, home);
-    await coordinator.screenshot({ path: '/tmp/w6/open-0.png', fullPage: true });
     await coordinator.getByRole('link', { name: 'Open this' }).click();
     await fill(coordinator, { 'Price per unit': '8', 'Tax on goods': '0', 'At least': '50', 'At most': '500' });
     await fill(coordinator, { 'Members’ max': '8.80' });
-    await coordinator.screenshot({ path: '/tmp/w6/open-1.png', fullPage: true });
     await coordinator.getByLabel('Offer or price list').setInputFiles(paper);
     await submit(coordinator, 'Send for approval');
     const address = coordinator.url();
@@ -50,7 +48,6 @@ describeInBrowser('A member asks who else needs sugar', () => {
     expect(await read(pages[0], home)).toMatch(/Order 50\skg, at most \D*440\.00/);
     expect(await flawsOf(pages[0])).toEqual([]);
     const invitation = await read(member, home);
-    await member.screenshot({ path: '/tmp/w6/open-2.png', fullPage: true });
     expect(invitation).toMatch(/never pay more than 8\.80[^]*Order 30\skg, at most \D*264\.00/);
     expect(invitation.match(/Sugar/g)).toHaveLength(1);
     await submit(member, 'Order 30');

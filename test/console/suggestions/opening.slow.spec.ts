@@ -2,7 +2,6 @@ import { caughtUp } from '../../support/harness/caught-up';
 import { proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { birr, evidence, kg, opening, type Village } from '../../support/scenes/village';
-import { lookAt } from '../browser/browser';
 import { paper, signIn, type Page } from '../driver';
 import { fill } from '../records/record-form';
 import { foundWithTwoOfficers, read, submit } from '../short-ways/sugar';
@@ -75,9 +74,7 @@ test('The answers outlast cancelled purchases, and are offered only where they f
   // 30 × 8.00, with 5% of fee and 15% of tax, is 289.80.
   const purchaseId = await buy(suggestionId, 'KG', { taxRate: '0.15' });
   expect(await read(member, home)).toMatch(/Order 30\sKG, at most \D*290\.00/);
-  expect(await read(coordinator, `${home}/purchases/${purchaseId}/repeat`)).not.toContain(
-    'suggestion',
-  );
+  expect(await read(coordinator, `${home}/purchases/${purchaseId}/repeat`)).not.toContain('suggestion');
   const query = '{ openedSuggestions { command quantity { value } maximumTotal { amount } } }';
   expect((await members[3]!.by.ask(query)).openedSuggestions).toEqual([
     { command: 'makeCommitment', quantity: { value: '30' }, maximumTotal: { amount: '290.00' } },
@@ -126,7 +123,6 @@ test('One tap promises goods at the buyer’s price, and the target reveals no a
   await coordinator.getByLabel('Paper with the buyer’s').setInputFiles(paper);
   await submit(coordinator, 'Create sale');
   await read(member, home);
-  await lookAt(member, (p) => p.screenshot({ path: '/tmp/w6/open-3.png', fullPage: true }));
   await submit(member, 'Promise 30');
   expect(await read(member, home)).not.toContain('Cocoa');
   await read(member, coordinator.url());
@@ -149,7 +145,6 @@ test('A fair offers an equal share, and a machine asks for the amount', async ()
     await by.coordinator.does('openFunding', { actionId, target: birr(900), closesAt });
   }
   expect(await read(member, home)).toMatch(/Pledge at most \D*450\.00/);
-  await lookAt(member, (p) => p.screenshot({ path: '/tmp/w6/open-4.png', fullPage: true }));
   await submit(member, 'Pledge at most');
   await fill(member, { Amount: '200' });
   await submit(member, 'Pledge for');
@@ -191,7 +186,5 @@ test('Progress counts the splits and suggestions of authors without a role', asy
     };
     await by.treasurer.does('inspectDelivery', { deliveryId, accepted: kg(60), rejected: kg(0), invoice });
   }
-  expect(await read(coordinator, `${home}/clusters/${clusterId}/cycle`)).toMatch(
-    /started by members\s+2 of 4/,
-  );
+  expect(await read(coordinator, `${home}/clusters/${clusterId}/cycle`)).toMatch(/started by members\s+2 of 4/);
 });

@@ -92,7 +92,10 @@ export async function memberHome(visit: MemberVisit, firm: Firm, forms: Suggeste
       <FirstSteps steps={firstSteps} />
       {await loadStartButtons(visit)}
       {await loadSplits(visit)}
-      <OwnTasks toDos={[...toDos, ...baskets.pickups, ...listGoodsToCollect(visit, props)]} />
+      <OwnTasks
+        hasTaskAbove={opened.hasInvitation}
+        toDos={[...toDos, ...baskets.pickups, ...listGoodsToCollect(visit, props)]}
+      />
       {baskets.count > 0 && (
         <Row>
           <LinkButton href={visit.linkAs(firm.id, 'rounds', 'baskets')} icon="basket">

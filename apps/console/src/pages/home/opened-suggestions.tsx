@@ -27,17 +27,21 @@ export async function loadOpenedSuggestions(visit: MemberVisit, forms: Suggested
       </TaskCard>
     </>
   );
-  return { cards, keepsTask: (task: Waiting) => !ready.some((opened) => isInvitationTo(opened, task)) };
+  return {
+    cards,
+    hasInvitation: ready.length > 0,
+    keepsTask: (task: Waiting) => !ready.some((opened) => isInvitationTo(opened, task)),
+  };
 }
 
 const isInvitationTo = ({ action, enterprise, command }: Opened, task: Waiting): boolean =>
   task.command === command && task.subject?.id === action?.id && task.enterprise?.id === enterprise?.id;
 
 async function buildCard(visit: MemberVisit, forms: SuggestedForms, opened: Opened) {
-  const { t, linkAs, who } = visit;
+  const { t, linkAs, format } = visit;
   const { action, enterprise, suggestion } = opened;
-  const firm = who.me?.enterprises.find(({ id }) => id === enterprise?.id);
-  if (!action || !firm) return null;
+  if (!action || !enterprise) return null;
+  const firm = { id: enterprise.id, name: format.name(enterprise) };
   // A purchase is declined on its own page, which asks for the reason.
   const isPurchase = action.__typename === 'BulkPurchase';
   const link = (
@@ -67,7 +71,7 @@ function WaitingAction({ action, status, suggestion, enterprise }: Opened) {
   if (!action || !suggestion) return null;
   const note = t(status === 'PREPARING' ? 'suggestion.opened.preparing' : 'suggestion.opened.calledOff');
   return (
-    <Task title={action.title} note={note} href={linkTo('suggestions', suggestion.id)}>
+    <Task title={<a href={linkTo('suggestions', suggestion.id)}>{action.title}</a>} note={note}>
       {!enterprise && <OpenThis of={suggestion} />}
     </Task>
   );

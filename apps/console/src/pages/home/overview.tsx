@@ -92,7 +92,7 @@ export async function overview(visit: MemberVisit, forms: SuggestedForms): Promi
       <Stack>
         {hasTasks && achievements}
         <Columns leadsOnPhone>
-          <OwnTasks toDos={toDos} />
+          <OwnTasks hasTaskAbove={opened.hasInvitation} toDos={toDos} />
           <RunningNow actions={unlessWithheld(() => data.running?.nodes) ?? []} />
         </Columns>
         {await loadStartButtons(visit)}

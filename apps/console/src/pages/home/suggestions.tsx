@@ -30,7 +30,7 @@ function Entry({ suggestion, firm }: { readonly suggestion: Suggestion; readonly
   const interest = t('suggestion.interested', { count: suggestion.answerCount });
   if (!firm)
     return (
-      <Task title={question} href={href} note={interest}>
+      <Task title={<a href={href}>{question}</a>} note={interest}>
         {suggestion.viewerMayOpen && <OpenThis of={suggestion} />}
       </Task>
     );

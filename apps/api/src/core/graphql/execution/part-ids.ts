@@ -39,6 +39,7 @@ const keysInList = [
   'plot',
   'role',
   'saidAt',
+  'suggestion',
   'supplier',
   'version',
   'writtenAt',
