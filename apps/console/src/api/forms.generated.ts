@@ -398,6 +398,11 @@ const SelectionMarkInput: Fields = [
   { name: 'source', type: 'String', isRequired: true },
 ];
 const ActivityStatus = ['DONE', 'DROPPED', 'OPEN'];
+const RepaymentMarkInput: Fields = [
+  { name: 'debtorId', type: 'ID', isRequired: true },
+  { name: 'earlierTotal', type: 'MoneyInput', fields: MoneyInput },
+  { name: 'total', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+];
 const GradePriceInput: Fields = [
   { name: 'grade', type: 'String', isRequired: true },
   { name: 'unitPrice', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
@@ -653,6 +658,12 @@ const LotPartPaymentInput: Fields = [
   { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
   { name: 'lotId', type: 'ID', isRequired: true },
 ];
+const SplitRowInput: Fields = [
+  { name: 'amount', type: 'MoneyInput', fields: MoneyInput },
+  { name: 'enterpriseId', type: 'ID', isRequired: true },
+  { name: 'quantity', type: 'Decimal' },
+];
+const SuggestionKind = ['FAIR', 'MACHINE', 'PURCHASE', 'SALE'];
 
 export const forms = {
   absorbExcessCost: [
@@ -758,6 +769,11 @@ export const forms = {
     { name: 'keepsPromise', type: 'Boolean', isRequired: true },
     { name: 'saleId', type: 'ID', isRequired: true },
   ] as Fields,
+  answerSuggestion: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'quantity', type: 'Decimal' },
+    { name: 'suggestionId', type: 'ID', isRequired: true },
+  ] as Fields,
   applyForMark: [
     { name: 'criteriaVersion', type: 'Int', isRequired: true },
     { name: 'enterpriseId', type: 'ID', isRequired: true },
@@ -812,6 +828,7 @@ export const forms = {
     { name: 'prepayment', type: 'PrepaymentTermsInput', fields: PrepaymentTermsInput },
     { name: 'priceAlone', type: 'UnitPriceInput', fields: UnitPriceInput },
     { name: 'purchaseId', type: 'ID' },
+    { name: 'suggestionId', type: 'ID' },
     { name: 'supplierId', type: 'ID', isRequired: true },
     { name: 'supplierMemberId', type: 'ID' },
     { name: 'taxRate', type: 'Decimal', isShare: true },
@@ -967,6 +984,9 @@ export const forms = {
   ] as Fields,
   closeSaleDeliveries: [
     { name: 'saleId', type: 'ID', isRequired: true },
+  ] as Fields,
+  closeSuggestion: [
+    { name: 'suggestionId', type: 'ID', isRequired: true },
   ] as Fields,
   closeYear: [
     { name: 'book', type: 'ID' },
@@ -1524,6 +1544,12 @@ export const forms = {
     { name: 'happenedAt', type: 'DateTime' },
     { name: 'status', type: 'ActivityStatus', isRequired: true, codes: ActivityStatus },
   ] as Fields,
+  markRepaid: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'recordId', type: 'ID', isRequired: true },
+    { name: 'repayments', type: 'RepaymentMarkInput', isRequired: true, isList: true, fields: RepaymentMarkInput },
+  ] as Fields,
   moveBidDeadline: [
     { name: 'closesAt', type: 'DateTime', isRequired: true },
     { name: 'purchaseId', type: 'ID', isRequired: true },
@@ -1608,6 +1634,7 @@ export const forms = {
     { name: 'book', type: 'ID' },
     { name: 'clusterId', type: 'ID' },
     { name: 'item', type: 'ItemInput', isRequired: true, fields: ItemInput },
+    { name: 'suggestionId', type: 'ID' },
     { name: 'terms', type: 'TermsInput', isRequired: true, fields: TermsInput },
     { name: 'title', type: 'String', isRequired: true },
   ] as Fields,
@@ -1623,6 +1650,7 @@ export const forms = {
     { name: 'clusterId', type: 'ID' },
     { name: 'purpose', type: 'String', isRequired: true },
     { name: 'salesRule', type: 'String', isRequired: true },
+    { name: 'suggestionId', type: 'ID' },
     { name: 'title', type: 'String', isRequired: true },
   ] as Fields,
   openDispute: [
@@ -1643,6 +1671,7 @@ export const forms = {
     { name: 'clusterId', type: 'ID' },
     { name: 'item', type: 'ItemInput', isRequired: true, fields: ItemInput },
     { name: 'knownBuyer', type: 'KnownBuyerInput', fields: KnownBuyerInput },
+    { name: 'suggestionId', type: 'ID' },
     { name: 'terms', type: 'SaleTermsInput', isRequired: true, fields: SaleTermsInput },
     { name: 'title', type: 'String', isRequired: true },
   ] as Fields,
@@ -2131,6 +2160,7 @@ export const forms = {
     { name: 'reading', type: 'Decimal' },
     { name: 'rules', type: 'AccessRulesInput', isRequired: true, fields: AccessRulesInput },
     { name: 'shareCapital', type: 'ShareCapitalInput', fields: ShareCapitalInput },
+    { name: 'suggestionId', type: 'ID' },
     { name: 'tariff', type: 'SetUpTariffInput', fields: SetUpTariffInput },
     { name: 'timeZone', type: 'String' },
     { name: 'title', type: 'String', isRequired: true },
@@ -2479,6 +2509,19 @@ export const forms = {
     { name: 'occurredAt', type: 'DateTime' },
     { name: 'roundId', type: 'ID', isRequired: true },
   ] as Fields,
+  splitExpense: [
+    { name: 'corrects', type: 'ID' },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'happenedAt', type: 'DateTime' },
+    { name: 'paid', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'partyName', type: 'String' },
+    { name: 'payTo', type: 'String' },
+    { name: 'rows', type: 'SplitRowInput', isRequired: true, isList: true, fields: SplitRowInput },
+    { name: 'shopPrice', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'tax', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'title', type: 'String', isRequired: true },
+  ] as Fields,
   stateConflictOfInterest: [
     { name: 'purchaseId', type: 'ID', isRequired: true },
     { name: 'reason', type: 'String', isRequired: true },
@@ -2495,6 +2538,12 @@ export const forms = {
   ] as Fields,
   stopRepeatingRounds: [
     { name: 'agreementId', type: 'ID', isRequired: true },
+  ] as Fields,
+  suggestJointAction: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'kind', type: 'SuggestionKind', isRequired: true, codes: SuggestionKind },
+    { name: 'quantity', type: 'QuantityInput', fields: QuantityInput },
+    { name: 'text', type: 'String', isRequired: true },
   ] as Fields,
   takeNewerPrices: [
     { name: 'roundId', type: 'ID', isRequired: true },

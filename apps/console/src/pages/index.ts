@@ -25,12 +25,15 @@ import { books } from './money/books';
 import { dispute } from './money/disputes';
 import { invoices } from './money/invoices';
 import { receipt } from './money/items/receipt';
+import { suggestions } from './suggestions';
+import { suggestionForms } from './suggestions/forms';
 import { noticeForms } from './notices/forms';
 import { noticePage } from './notices/write';
 import { rounds } from './order-round';
 import { clusters } from './programme';
 import { marks } from './quality-mark';
 import { recordedActions } from './records';
+import { splits } from './splits';
 import { results } from './results';
 import { associationPage } from './results/association-record';
 import { why } from './results/why';
@@ -49,6 +52,7 @@ import { moneyForms } from './money/forms';
 import { orderRoundForms } from './order-round/forms';
 import { programmeForms } from './programme/forms';
 import { qualityMarkForms } from './quality-mark/forms';
+import { splitForms } from './splits/forms';
 import { recordForms } from './records/forms';
 import { settingsForms } from './settings/forms';
 import { sharedAssetForms } from './shared-asset/forms';
@@ -65,6 +69,9 @@ import { assetSummary } from './shared-asset/summary';
 import { withPhoneOrders } from './phone-orders';
 import { phoneOrderForms } from './phone-orders/forms';
 import { withCutOffNotice } from './audit/cut-off-notice';
+import { suggestedOrder } from './bulk-purchase/member/suggested';
+import { suggestedPromise } from './joint-sale/suggested';
+import { suggestedPledge } from '../parts/funding/suggested';
 
 /** The audit pages show a past joint action by its summary. Each key is the prefix of the ids of one kind. */
 const audit = auditPages({
@@ -78,6 +85,13 @@ const audit = auditPages({
   mark: markSummary,
 });
 
+const suggestedForms = {
+  BulkPurchase: suggestedOrder,
+  JointSale: suggestedPromise,
+  SharedAsset: suggestedPledge,
+  Campaign: suggestedPledge,
+};
+
 /** The books of a consortium, at `/consortia/<id>/money`, are shown by the money pages. */
 const consortia: Page = (visit, ...path) => {
   const [id, tab] = path;
@@ -87,10 +101,11 @@ const consortia: Page = (visit, ...path) => {
 
 /** All pages of an association, by the first part of their path. `withEdit` adds "Edit" and the list of edits. */
 export const pages: Readonly<Record<string, Page>> = {
-  home: (visit) => (isOnlyAuditor(visit) ? audit(visit) : home(visit)),
+  home: (visit) => (isOnlyAuditor(visit) ? audit(visit) : home(visit, suggestedForms)),
   actions, // redirects old links to the pages of joint actions
   tasks,
   notice: noticePage,
+  suggestions,
   edit: needsId(edit), // corrects the title and the other texts of anything
   rounds: withPhoneOrders('rounds', withEdit(rounds)),
   invoices,
@@ -100,6 +115,7 @@ export const pages: Readonly<Record<string, Page>> = {
   consortia: withPhoneOrders('consortia', consortia),
   campaigns: withPhoneOrders('campaigns', withEdit(campaign)),
   recorded: recordedActions,
+  splits,
   clusters,
   marks: withEdit(withCutOffNotice(marks)),
   money,
@@ -134,11 +150,13 @@ export const formRules = [
   ...memberForms,
   ...moneyForms,
   ...noticeForms,
+  ...suggestionForms,
   ...orderRoundForms,
   ...phoneOrderForms,
   ...programmeForms,
   ...qualityMarkForms,
   ...recordForms,
+  ...splitForms,
   ...settingsForms,
   ...sharedAssetForms,
   ...approvalForms,

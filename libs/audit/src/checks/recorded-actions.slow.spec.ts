@@ -9,6 +9,7 @@ import {
   price,
   RecordStory,
   secondTreasurer,
+  SplitStory,
   treasurer,
 } from '@jointly/domain/testing';
 import type { RecordedEvent } from '@jointly/kernel';
@@ -71,6 +72,18 @@ describe('The audit of recorded actions', () => {
     expect(await faultsIn(withChanged(recorded, changes))).toContainEqual(expect.stringContaining(`other ${name}`));
   });
 
+  it('accepts payers, and reports an outlay that is posted as a share or does not fit the total', async () => {
+    const paidBy = [{ enterpriseId: memberId(1), amount: etb(510) }];
+    const story = new RecordStory().records({ settlement: 'BILLED', paidBy });
+    const version = story.events.at(-1)!.data as RecordVersion;
+    story.corrects({ settlement: 'BILLED' });
+    expect(await faultsIn(story.world.log)).toEqual([]);
+    Reflect.deleteProperty(version.postings.at(-1)!, 'isOutlay');
+    expect(await faultsIn(story.world.log)).toContainEqual(expect.stringContaining('other postings'));
+    Object.assign(version, { paidBy: [{ ...paidBy[0], amount: etb(900) }] });
+    expect(await faultsIn(story.world.log)).toContainEqual(expect.stringContaining('other payers’ amounts'));
+  });
+
   it('reports an estimate that is stated as proven', async () => {
     const { world } = new RecordStory().records({ comparisonEvidence: undefined });
     Object.assign(world.log.at(-1)!.data, { isHard: true });
@@ -96,5 +109,33 @@ describe('The audit of recorded actions', () => {
     for (const { metadata } of events) Object.assign(metadata, { actor: treasurer });
     Object.assign(events.at(-1)!.data, { approvedBy: [treasurer] });
     expect(await faultsIn(story.world.log)).toEqual([expect.stringContaining('lacks an approval')]);
+  });
+});
+
+describe('The audit of splits', () => {
+  const story = new SplitStory().owns(delegateOf(memberId(1)), 2);
+  for (const splitNumber of [0, 3]) {
+    story.splits({ splitNumber, tax: etb(20), shopPrice: etb(150) });
+    story.approves();
+    story.approves(coordinator);
+  }
+  story.confirms(2);
+  story.splits({ corrects: story.id, paid: etb(90) });
+  story.approves();
+  const { log: splitLog } = story.corrects({}).world;
+
+  it('accepts their approvals, confirmations and corrections', async () => {
+    expect(await faultsIn(splitLog)).toEqual([]);
+  });
+
+  it.each([
+    ['RecordedActionConfirmed', { linkedFirms: [] }, 'common delegate'],
+    ['JointActionRecorded', { splitBy: memberId(4) }, 'other authors'],
+    ['JointActionRecorded', { approvedBy: [coordinator] }, 'other people'],
+  ])('reports %s with %j', async (type, data, words) => {
+    const forged = splitLog.map((event) =>
+      event.type === type ? { ...event, data: { ...event.data, ...data } } : event,
+    );
+    expect(await faultsIn(forged)).toContainEqual(expect.stringContaining(words));
   });
 });

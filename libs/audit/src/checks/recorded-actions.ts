@@ -4,6 +4,7 @@ import {
   associationStream,
   calculateRecordShares,
   calculateRecordTotal,
+  describeSplit,
   enterpriseStream,
   findFirmsIn,
   findMissingApprovals,
@@ -12,6 +13,7 @@ import {
   listConcernedMembers,
   listDebtChanges,
   listTransferChanges,
+  payersRefusal,
   recordStatementFields,
   toRecordPart,
   withRecordApproval,
@@ -23,6 +25,7 @@ import {
 import { canonicalJson, type JsonObject, type RecordedEvent, type StreamId } from '@jointly/kernel';
 import type { History } from '../history';
 import { fault, type Remark } from './check';
+import { checkSplitConfirmation } from './split-confirmations';
 
 const isOfRecord = ({ stream }: RecordedEvent): boolean => stream.startsWith('recordedAction-');
 
@@ -52,6 +55,8 @@ type Approval = NonNullable<ReturnType<typeof readApproval>>;
 const statementIn = (version: Partial<RecordVersion>) => ({
   ...pick(version, Object.keys(recordStatementFields) as (keyof RecordVersion)[]),
   ...mapValues(pick(version, ['evidence', 'comparisonEvidence']), (paper) => paper?.sha256),
+  ...pick(version, ['rowTaxes']),
+  ...(version.receipt && { evidence: version.receipt.sha256 }),
 });
 
 /** Pairs what the event states with what follows from the approval, under the words that name it in a fault. */
@@ -65,8 +70,8 @@ function pairWithApproved({ data, metadata, recordedAt }: RecordedEvent, approva
       [proposal.by, approvedBy, actor],
     ],
     postings: [
-      stated.postings.map(({ party, amount }) => [party, amount.minor]),
-      listDebtChanges(change).map(({ party, minor }) => [party, minor]),
+      stated.postings.map(({ party, amount, isOutlay = false }) => [party, amount.minor, isOutlay]),
+      listDebtChanges(change).map(({ party, minor, isOutlay = false }) => [party, minor, isOutlay]),
     ],
     'fees or taxes': [
       (stated.transfers ?? []).map((transfer) => omit(transfer, ['itemId'])),
@@ -79,6 +84,8 @@ function pairWithApproved({ data, metadata, recordedAt }: RecordedEvent, approva
   return {
     ...ofDecision,
     'members’ parts': [stated.parts, parts].map((list) => list.map((part) => omit(part, ['objectionEndsAt']))),
+    'payers’ amounts': [payersRefusal(stated, currency) === undefined, true],
+    authors: [pick(stated, ['splitBy', 'isCorrectedByOfficers']), describeSplit(record.current, after)],
     totals: [stated.total, calculateRecordTotal(after, currency)],
     proofs: [stated.isHard, stated.isHard && proof === 'PROVEN'],
   };
@@ -92,6 +99,7 @@ export function recordedAsApproved(history: History): (event: RecordedEvent) => 
     if (!isOfRecord(event) || history.isHidden(associationStream(association))) return [];
     const approval = approvals.get(stream);
     approvals.delete(stream);
+    if (type === 'RecordedActionConfirmed') return checkSplitConfirmation(event, history);
     if (type === 'ChangeApproved') approvals.set(stream, readApproval(event, history));
     if (type !== 'JointActionRecorded' && type !== 'RecordedActionWithdrawn') return [];
     if (!approval?.isComplete) return [fault('the record lacks an approval that it needs')];

@@ -1,4 +1,6 @@
 export * from './documents';
+export type { MemberDebtDocument } from './member-debts';
 export type { PartChange } from './part-changes';
 export { recordedActions } from './projection';
 export { RecordedActionQueries } from './queries';
+export { withOpenedTexts } from './splits';

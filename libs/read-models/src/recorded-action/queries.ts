@@ -1,8 +1,9 @@
-import { groupBy, sortBy } from 'es-toolkit';
+import { groupBy, sortBy, uniq } from 'es-toolkit';
 import { sql } from 'kysely';
+import { hasDebtAmounts, offsetDebts } from '@jointly/domain';
 import { idsOf, type EnterpriseId } from '@jointly/kernel';
 import type { Page, PageRequest } from '../paging';
-import type { Reader } from '../reader';
+import { jsonList, type Reader } from '../reader';
 import type { RecordedActionDocument } from './documents';
 import { listPartChanges, type PartChange } from './part-changes';
 import type { recordedActions } from './projection';
@@ -20,6 +21,18 @@ export class RecordedActionQueries {
     return this.reader.newestFirst('records', page, { kind, cluster });
   }
 
+  splitsBy(author: EnterpriseId): Promise<RecordedActionDocument[]> {
+    return this.reader.find('records', { author });
+  }
+
+  /** The approved splits whose latest version is from this day or later, such as "2026-11-01". */
+  splitsFrom(day: string): Promise<RecordedActionDocument[]> {
+    const isSplit = sql`AND "decidedAt" >= ${day} AND author IS NOT NULL ORDER BY since`;
+    return this.reader.cached(['splitsFrom', day], async () =>
+      (await this.reader.find('records', {}, isSplit)).filter(({ phase, splitBy }) => phase === 'RECORDED' && splitBy),
+    );
+  }
+
   withObjections(): Promise<RecordedActionDocument[]> {
     return this.reader.find('records', { awaits: 'ANSWER' });
   }
@@ -29,10 +42,10 @@ export class RecordedActionQueries {
     return idsOf(await this.reader.find('records', { awaits: 'FURTHER_APPROVAL' }));
   }
 
-  /** The new records that wait for approval, the oldest entry first, and what they will add to the results. */
+  /** The new records that wait for approval, the oldest entry first, and what they will add. A split adds nothing yet. */
   waiting({ currency, timeZone }: Locale) {
     return this.reader.cached(['waiting', currency, timeZone], async () => {
-      const isWaiting = sql`AND "decidedAt" IS NULL AND document ->> 'phase' = 'WAITING'`;
+      const isWaiting = sql`AND "decidedAt" IS NULL AND author IS NULL AND document ->> 'phase' = 'WAITING'`;
       const records = sortBy(await this.reader.find('records', {}, isWaiting), ['since']);
       return { records, figures: await addUpWaiting(records, { currency, timeZone }) };
     });
@@ -53,6 +66,30 @@ export class RecordedActionQueries {
     // SQLite returns true and false as the numbers 1 and 0.
     const hasAgentHelped = await this.reader.textByIds('records', 'hasAgentHelped', ids);
     return ids.filter((id) => hasAgentHelped(id));
+  }
+
+  /** Counts those of the records that began as the split of a member without a role. */
+  async countStartedByMembers(ids: readonly string[]): Promise<number> {
+    const isStartedByMember = await this.reader.textByIds('records', 'isStartedByMember', ids);
+    return ids.filter((id) => isStartedByMember(id)).length;
+  }
+
+  /** What a member owes other members, and is owed by them, the latest record first. */
+  async debtsOfMember(member: string) {
+    const ownDebts = await this.reader.find('memberDebts', { debtor: member });
+    const claims = await this.reader.find('memberDebts', { creditor: member });
+    return offsetDebts(sortBy([...ownDebts, ...claims].filter(hasDebtAmounts), ['since'])).reverse();
+  }
+
+  /** The open debts of other records are read too, since they may offset these. */
+  async debtsOfRecord(record: string) {
+    const debts = (await this.reader.find('memberDebts', { record }, sql`ORDER BY key`)).filter(hasDebtAmounts);
+    if (debts.length === 0) return [];
+    const members = jsonList(uniq(debts.flatMap(({ debtorId, creditorId }) => [debtorId, creditorId])));
+    const isAmongThem = sql`debtor IN ${members} AND creditor IN ${members}`;
+    const mayOffset = sql`AND ${isAmongThem} AND record != ${record} AND document ->> 'open' > 0`;
+    const others = await this.reader.find('memberDebts', {}, mayOffset);
+    return offsetDebts(sortBy([...debts, ...others], ['since'])).filter((debt) => debt.recordedActionId === record);
   }
 
   recordsById(ids: readonly string[]): Promise<RecordedActionDocument[]> {

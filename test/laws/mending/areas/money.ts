@@ -35,7 +35,9 @@ export const money: Area = {
   ProposeDisputeOutcome: sentAgain(),
 
   RecordJointAction: by('RecordJointAction.corrects', 'WithdrawRecordedAction'),
+  SplitExpense: by('SplitExpense.corrects', 'WithdrawRecordedAction'),
   WithdrawRecordedAction: by('RecordJointAction'),
   ObjectToRecordedAction: by('ConfirmRecordedAction', 'RecordJointAction.upholds'),
   ConfirmRecordedAction: by('ObjectToRecordedAction'),
+  MarkRepaid: sentAgain(),
 };

@@ -22,13 +22,14 @@ import { Decimal } from '@jointly/kernel';
 import type { ProposalDocument } from '@jointly/read-models';
 import { loadEnterprise, loadRecordedAction } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
+import { loadRepayments } from './record-repayments';
 
 /** Undefined unless the proposal is open and about a recorded action. */
 async function loadWaiting({ recordedActionId, status }: ProposalDocument, models: ReadModels) {
   if (!recordedActionId || status !== 'OPEN') return undefined;
   const { state: association } = await models.load<ActiveAssociation>(associationStream(models.association));
   const waiting = findWaitingRecord(await loadRecordedAction(recordedActionId, models), association);
-  return waiting && { ...waiting, association };
+  return waiting && { ...waiting, association, recordId: recordedActionId };
 }
 
 /** Returns the function that gives the state of each member in the change. */
@@ -56,6 +57,8 @@ export async function loadWaitingRecord(proposal: ProposalDocument, { person }: 
 /** Whether the viewer may see all rows and the bill. The award committee may while its approvals are needed. */
 export async function seesWholeRecord(proposal: ProposalDocument, viewer: Viewer, models: ReadModels) {
   if (viewer.seesMembers) return true;
+  // A split replaces only what its author typed too.
+  if (proposal.mutation === 'splitExpense') return proposal.proposedById === viewer.person;
   return viewer.holds('AWARD_COMMITTEE') && ((await loadWaiting(proposal, models))?.approvalsNeeded ?? 1) > 1;
 }
 
@@ -68,26 +71,39 @@ export async function showRecordChanges(
 ): Promise<FieldChange[]> {
   const waiting = await loadWaitingRecord(proposal, viewer, models);
   const proof = listChanges({}, { proof: waiting?.proof }, {});
-  if (await seesWholeRecord(proposal, viewer, models)) return [...changes, ...proof];
+  const repayments = waiting ? await loadRepayments(waiting.recordId, waiting.change, models) : [];
+  if (await seesWholeRecord(proposal, viewer, models)) return [...changes, ...proof, ...repayments];
   if (!waiting) return keepOpenChanges(changes, []);
   const officersFirms = [waiting.proposal.by, ...waiting.approvedBy].flatMap(waiting.firmsOf);
   const { before, after } = waiting.change;
   const price = listChanges(describePrice(before, officersFirms), describePrice(after, officersFirms), {});
-  return [...keepOpenChanges(changes, [...officersFirms, ...(await viewer.ownEnterprises())]), ...price, ...proof];
+  const hasRepayments = listChanges({}, { hasRepayments: repayments.length > 0 || undefined }, {});
+  return [
+    ...keepOpenChanges(changes, [...officersFirms, ...(await viewer.ownEnterprises())]),
+    ...price,
+    ...proof,
+    ...hasRepayments,
+  ];
 }
 
 /** The fields that say nothing about a member's quantity or amount. */
 const openFields = new Set(
   `command kind title clusterId happenedAt supplierId partyName partyMemberId machineId reference unit priceAlone
-  unitPriceAlone comparedAt hasAgentHelped settlement purchaseFee salesTax isTurnover isEstimate reason`.split(/\s+/),
+  unitPriceAlone comparedAt hasAgentHelped settlement purchaseFee salesTax isTurnover isEstimate reason payTo
+  defaultBorneBy`.split(/\s+/),
 );
 
-/** Keeps the open fields, and the rows of these firms. */
+const isName = ({ type }: TypedValue): boolean => type === 'REFERENCE';
+const isOutlay = ({ field }: TypedValue): boolean => field === 'outlayCredited' || field === 'outlayTakenBack';
+
+/** Keeps the open fields, and the rows of these firms. What a payer paid would reveal the total. */
 function keepOpenChanges(changes: readonly FieldChange[], firms: readonly string[]): FieldChange[] {
   const isShownFirm = ({ value }: TypedValue) => firms.includes(value as string);
   return changes.map((change) => {
     const { field, before, after } = change;
     if (openFields.has(field)) return change;
+    if (field === 'paidBy') return { field, before: before.filter(isName), after: after.filter(isName) };
+    if (after.some(isOutlay)) return { field, before: [], after: [] };
     if (field === 'upholds') return { ...change, after: after.filter(isShownFirm) };
     return { field, before: before.some(isShownFirm) ? before : [], after: after.some(isShownFirm) ? after : [] };
   });

@@ -10,6 +10,7 @@ import { RegisterKind } from '../joint-actions/kinds';
 import { importPastActions } from './import/import.mutations';
 import { pastActionList } from './import/preview.fields';
 import { recordedActionKind } from './kind';
+import * as memberDebtFields from './member-debts.fields';
 import * as proofFields from './proof.fields';
 import * as recordFields from './record.fields';
 import { recordMutation, returns } from './record.mutations';
@@ -18,16 +19,19 @@ import * as similarFields from './repeats/similar.fields';
 import * as shareFields from './shares.fields';
 import { recordThirdPerson } from './third-person.fields';
 import { waitingResults } from './waiting-results.fields';
+import { splitShares } from './split/shares.fields';
+import { splitMutation } from './split/split.mutations';
 
 /** Two officers record a joint action that has happened. */
 @Module({
   providers: [
     recordMutation,
+    splitMutation,
     importPastActions,
     pastActionList,
     recordThirdPerson,
     waitingResults,
-    ...collectFields(proofFields, recordFields, shareFields, openingFields, similarFields),
+    ...collectFields(memberDebtFields, proofFields, recordFields, shareFields, openingFields, similarFields),
   ],
 })
 @RegisterCommands(recordedAction, returns)

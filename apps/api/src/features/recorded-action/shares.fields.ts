@@ -20,11 +20,11 @@ export const figuresSchema = named(
   'The fields of `recordJointAction` from which the members’ shares follow.',
   Type.Object({
     ...pick(recordStatementFields, ['kind', 'happenedAt', 'amount', 'costs', 'tax', 'grant', 'priceAlone', 'rows']),
-    ...pick(recordStatementFields, ['purchaseFee', 'salesTax', 'commission', 'tieBreakAt']),
+    ...pick(recordStatementFields, ['purchaseFee', 'salesTax', 'commission', 'tieBreakAt', 'paidBy']),
   }),
 );
 
-const shareShape = defineDocument(
+export const shareShape = defineDocument(
   'RecordShare',
   'A member’s part in an action, if it were recorded.',
   recordShareFields,

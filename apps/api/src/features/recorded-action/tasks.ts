@@ -1,6 +1,13 @@
-// What officers have to do in recorded actions. Members have no task, since a record asks for no answer.
-import { recordedAction, RecordJointAction } from '@jointly/domain';
+// What officers have to do in recorded actions. Members are asked to answer only a split.
+import {
+  ConfirmRecordedAction,
+  daysToObjectToRecord,
+  recordedAction,
+  RecordJointAction,
+  SplitExpense,
+} from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
+import { daysBefore, localDay } from '@jointly/kernel';
 import { hasObjection, type RecordedActionDocument } from '@jointly/read-models';
 import { filterAsync } from '../../core/queries/filter-async';
 import type { CommandTarget, Steps } from '../joint-actions/kind';
@@ -12,7 +19,10 @@ export const recordCommands: CommandTarget = {
   // A correction is tried with the record as it is.
   async wholeInputs(id, models) {
     const records = await models.recordedActions.recordsById([id]);
-    return { [RecordJointAction.type]: records.map((record) => ({ ...record, corrects: id })) };
+    return {
+      [RecordJointAction.type]: records.map((record) => ({ ...record, corrects: id })),
+      [SplitExpense.type]: records.flatMap(({ splitEntry }) => (splitEntry ? { ...splitEntry, corrects: id } : [])),
+    };
   },
 };
 
@@ -33,4 +43,24 @@ export const findObjectionsToAnswer: FindTasks = async ({ viewer, models }) => {
     return waitingChanges.length === 0 && (await viewer.within(id)).isCoordinatorOrTreasurer;
   });
   return records.map(({ id }) => ({ command: 'recordJointAction', dueAt: null, subjectId: id }));
+};
+
+/** Asks a member about its share in a split, for as long as it can object. */
+export const findSplitsToConfirm: FindTasks = async ({ own, models }) => {
+  if (own.length === 0) return [];
+  const now = models.clock.now();
+  const splits = await models.recordedActions.splitsFrom(localDay(daysBefore(now, daysToObjectToRecord), 'UTC'));
+  return splits.flatMap(({ id: recordId, parts }) =>
+    parts
+      .filter(
+        ({ enterpriseId, answer, objectionEndsAt = now }) =>
+          own.includes(enterpriseId) && answer === 'NONE' && now < objectionEndsAt,
+      )
+      .map(({ enterpriseId }) => ({
+        definition: ConfirmRecordedAction,
+        input: { recordId, enterpriseId },
+        subjectId: recordId,
+        enterpriseId,
+      })),
+  );
 };

@@ -13,14 +13,20 @@ import { loadOwnTasks } from '../../parts/tasks/own';
 import type { ToDo } from '../../parts/tasks/to-do';
 import type { Waiting } from '../../parts/tasks/to-do.query';
 import { loadBaskets } from './baskets';
+import { loadSuggestions } from './suggestions';
 import { loadClusters } from './clusters';
 import { EnteredUses, loadEnteredUses } from './entered-uses';
 import { FirstSteps, loadFirstSteps } from './first-steps';
+import { loadSplits } from './splits';
+import { loadStartButtons } from './start-together';
 import { OwnTasks } from './own-tasks';
 import { tellOfRecordedParts } from './recorded-parts';
+import { tellOfMemberDebts } from '../../parts/member-debts/balances';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
 import { Credit, owedFields, OwedParts } from '../../parts/money/owed';
+import type { SuggestedForms } from '../../parts/suggestions/opened.query';
+import { loadOpenedSuggestions } from './opened-suggestions';
 
 const document = graphql(
   `
@@ -65,11 +71,12 @@ interface Props {
   readonly data: ResultOf<typeof document>;
 }
 
-export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageContent> {
+export async function memberHome(visit: MemberVisit, firm: Firm, forms: SuggestedForms): Promise<PageContent> {
   const { format } = visit;
+  const opened = await loadOpenedSuggestions(visit, forms, firm);
   const [data, { toDos, waiting }, firstSteps, record, enteredUses, baskets] = await Promise.all([
     visit.query(document, { firm: firm.id }),
-    loadOwnTasks(visit),
+    loadOwnTasks(visit, opened.keepsTask),
     loadFirstSteps(visit),
     loadRecord(visit, firm.id),
     loadEnteredUses(visit, firm),
@@ -81,8 +88,14 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
     { title: firm.name, note: format.weekday(format.now), isNarrow: !followsClusters(visit) },
     <>
       {await loadStuckNotice(visit)}
+      {opened.cards}
       <FirstSteps steps={firstSteps} />
-      <OwnTasks toDos={[...toDos, ...baskets.pickups, ...listGoodsToCollect(visit, props)]} />
+      {await loadStartButtons(visit)}
+      {await loadSplits(visit)}
+      <OwnTasks
+        hasTaskAbove={opened.hasInvitation}
+        toDos={[...toDos, ...baskets.pickups, ...listGoodsToCollect(visit, props)]}
+      />
       {baskets.count > 0 && (
         <Row>
           <LinkButton href={visit.linkAs(firm.id, 'rounds', 'baskets')} icon="basket">
@@ -91,7 +104,9 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
         </Row>
       )}
       {await tellOfRecordedParts(visit, firm)}
+      {await tellOfMemberDebts(visit, firm)}
       <EnteredUses uses={enteredUses} />
+      {await loadSuggestions(visit, firm)}
       <Owed {...props} waiting={waiting} />
       <Credit balance={data.latest?.nodes[0]?.balance} />
       {data.enterprise && (

@@ -16,12 +16,17 @@ import { loadOwnTasks } from '../../parts/tasks/own';
 import { loadProvisionalResults } from '../../parts/results/provisional';
 import { loadNextRounds, NextRounds } from '../../parts/rounds/next-rounds';
 import { loadAchievements } from './achievements';
+import { loadSuggestions } from './suggestions';
 import { loadClusters } from './clusters';
 import { FirstSteps, loadFirstSteps } from './first-steps';
+import { loadSplits } from './splits';
+import { loadStartButtons } from './start-together';
 import { OwnTasks } from './own-tasks';
 import { loadUnreached } from './unreached';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
+import type { SuggestedForms } from '../../parts/suggestions/opened.query';
+import { loadOpenedSuggestions } from './opened-suggestions';
 
 const document = graphql(
   `
@@ -51,12 +56,13 @@ type RunningAction = ResultRow<typeof document, 'running'>;
 /** The home page shows this many of the next rounds. The others are on the page "Order rounds". */
 const maxNextRounds = 3;
 
-export async function overview(visit: MemberVisit): Promise<PageContent> {
+export async function overview(visit: MemberVisit, forms: SuggestedForms): Promise<PageContent> {
   if (followsClusters(visit)) return agentsOverview(visit);
   const { t, format, who, linkTo } = visit;
+  const opened = await loadOpenedSuggestions(visit, forms);
   const [data, { toDos }, firstSteps, achievements, rounds, backup] = await Promise.all([
     visit.query(document, { keepsBooks: keepsBooks(visit) }),
-    loadOwnTasks(visit),
+    loadOwnTasks(visit, opened.keepsTask),
     loadFirstSteps(visit),
     keepsBooks(visit) && loadAchievements(visit),
     isCoordinator(visit) && loadNextRounds(visit),
@@ -79,15 +85,19 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
       {await loadStuckNotice(visit)}
       <BackupWarning of={backup} />
       {unreached}
+      {opened.cards}
       {await loadProvisionalResults(visit)}
       {!hasTasks && achievements}
       <FirstSteps steps={firstSteps} />
       <Stack>
         {hasTasks && achievements}
         <Columns leadsOnPhone>
-          <OwnTasks toDos={toDos} />
+          <OwnTasks hasTaskAbove={opened.hasInvitation} toDos={toDos} />
           <RunningNow actions={unlessWithheld(() => data.running?.nodes) ?? []} />
         </Columns>
+        {await loadStartButtons(visit)}
+        {await loadSplits(visit)}
+        {await loadSuggestions(visit)}
         {rounds && <NextRounds all={rounds.next.slice(0, maxNextRounds)} />}
       </Stack>
       {data.bookSummary && <Money of={data.bookSummary} />}
@@ -112,6 +122,7 @@ async function agentsOverview(visit: MemberVisit): Promise<PageContent> {
     <>
       {toDos.length > 0 && <OwnTasks toDos={toDos} />}
       {clusters}
+      {await loadSuggestions(visit)}
       {running.length > 0 && <RunningNow actions={running} />}
     </>,
   );

@@ -1,6 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { moneyFields } from '../../parts/joint-actions/summary';
+import { debtFields } from '../../parts/member-debts/debt';
 import { recordRequestFields } from '../../parts/records/request';
 import { actionSavingFields } from '../../parts/results/action-savings';
 import { dueFields } from '../../parts/tasks/due';
@@ -12,6 +13,7 @@ const versionFields = `
   costs { ...MoneyFields } tax { ...MoneyFields } grant { ...MoneyFields } total { ...MoneyFields }
   saved { ...MoneyFields } priceAlone { amount currency } evidence { path } comparisonEvidence { path }
   purchaseFee commission { ...MoneyFields }
+  payingMembers { id name } paidBy { enterprise { id } amount { ...MoneyFields } }
   rows { enterprise { id } usedAt quantity }
   parts {
     enterprise { id name } quantity answer objection objectionEndsAt
@@ -23,7 +25,7 @@ const versionFields = `
 export const shownRecordFields = graphql(
   `
     fragment ShownRecordFields on RecordedAction {
-      id phase currency withdrawnAt withdrawalReason
+      id phase splitBy currency withdrawnAt withdrawalReason
       ${versionFields}
       resultsByMember { enterprise { id } saved { ...MoneyFields } softSaved { ...MoneyFields } }
       earlierVersions { ${versionFields} }
@@ -43,6 +45,12 @@ export const recordDocument = graphql(
           ...ActionSavingFields
         }
         rejectionReason
+        correction {
+          enteredAt
+        }
+        memberDebts(enterpriseId: $firm) {
+          ...MemberDebtFields
+        }
         viewerActions(enterpriseId: $firm) {
           command
           refusal {
@@ -61,7 +69,7 @@ export const recordDocument = graphql(
       }
     }
   `,
-  [shownRecordFields, dueFields, recordRequestFields, actionSavingFields],
+  [shownRecordFields, dueFields, recordRequestFields, actionSavingFields, debtFields],
 );
 
 export type ShownRecord = NonNullable<ResultOf<typeof recordDocument>['recordedAction']>;

@@ -9,10 +9,12 @@ import { PaymentStep, Waiting } from '../../parts/tasks/due';
 import { joinWithDots } from '../../texts/join';
 import { isCoordinator, isStaff, useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 import { Bills, loadBills } from './bills';
-import { partColumns } from './figures';
+import { findOutlay, partColumns } from './figures';
 import { loadCorrected } from './form/correction';
+import { MemberDebts } from './member-debts';
 import { linkToCorrection, loadObjectionsCard, ObjectionFromPaper } from './objections';
 import { OwnPart } from './own-part';
+import { OwnSplit, WaitingSplit } from './own-split';
 import { recordDocument, type Part, type RecordProps, type ShownRecord } from './query';
 import { Ending, Saving, WaitingRequest } from './standing';
 import { warnOfThirdPerson } from './third-person';
@@ -31,7 +33,7 @@ export async function recordPage(visit: MemberVisit, id: string): Promise<PageCo
     back: [linkTo('recorded'), t('navigation.to.recorded')] as const,
     title: record.title,
     note: joinWithDots(t(`recorded.kinds.${record.kind}`), nameParty(visit, record), format.day(record.happenedAt)),
-    badge: <Badge>{t('recorded.badge')}</Badge>,
+    badge: <Badge>{t(record.splitBy ? 'split.badge' : 'recorded.badge')}</Badge>,
     isNarrow: Boolean(firm),
   };
   if (approvalCard && record.phase === 'WAITING') return withHeader(header, approvalCard);
@@ -43,7 +45,11 @@ export async function recordPage(visit: MemberVisit, id: string): Promise<PageCo
       <Ending record={record} />
       {approvalCard}
       {!firm && !request?.noApprover && <Waiting of={{ id, dueSteps }} />}
-      {request && !approvalCard && <WaitingRequest of={request} />}
+      {firm && record.splitBy === firm.id ? (
+        <WaitingSplit record={record} />
+      ) : (
+        request && !approvalCard && <WaitingRequest of={request} />
+      )}
       {approvalCard ? (
         <FinishedStage title={t('recorded.page.present')} outcome={t(`recorded.status.${record.phase}`)}>
           {body}
@@ -64,6 +70,7 @@ async function describeRecord(visit: MemberVisit, record: ShownRecord, firm: Fir
   return (
     <>
       {record.proposals.length === 0 && !firm && <PaymentStep of={record} />}
+      <MemberDebts debts={record.memberDebts ?? []} firm={firm} />
       {firm ? <ForMember record={record} firm={firm} /> : await forOfficers(visit, record)}
       <Bills of={bills} />
       {!firm && hasObjection(record) ? <FinishedStage {...details} outcome="" /> : <Card {...details} />}
@@ -73,8 +80,11 @@ async function describeRecord(visit: MemberVisit, record: ShownRecord, firm: Fir
 }
 
 function ForMember({ record, firm }: RecordProps & { readonly firm: Firm }) {
-  const { t } = useMemberVisit();
+  const { t, format } = useMemberVisit();
+  const outlay = findOutlay(record, firm.id);
   const part = record.parts.find(({ enterprise }) => enterprise?.id === firm.id);
+  if (record.splitBy === firm.id) return <OwnSplit record={record} part={part} />;
+  if (!part && outlay) return <Notice>{t('recorded.payers.onlyPaid', { amount: format.money(outlay) })}</Notice>;
   if (!part) return <Notice>{t('recorded.page.noPart')}</Notice>;
   return (
     <>
@@ -105,13 +115,28 @@ async function forOfficers(visit: MemberVisit, record: ShownRecord) {
         menu={takesObjections && ((part) => <ObjectionFromPaper record={record} part={part} />)}
         empty={false}
       />
-      {['PURCHASE', 'SALE'].includes(record.kind) && isCoordinator(visit) && (
+      <Repeat record={record} />
+      {mayRecord(visit) && <CorrectOrWithdraw record={record} warning={warning} />}
+    </>
+  );
+}
+
+function Repeat({ record: { id, kind, splitBy } }: RecordProps) {
+  const visit = useMemberVisit();
+  const { t, linkTo } = visit;
+  const linkToCopy = (folder: string) => withQuery(linkTo(folder, 'new'), { from: id });
+  const isOwnSplit = splitBy === visit.firm?.id;
+  return (
+    <>
+      {mayRecord(visit) && (
+        <MenuLink href={linkToCopy(isOwnSplit ? 'splits' : 'recorded')} label={t('purchase.known.again')} />
+      )}
+      {['PURCHASE', 'SALE'].includes(kind) && isCoordinator(visit) && (
         <MenuLink
-          href={withQuery(visit.linkTo(record.kind === 'SALE' ? 'sales' : 'purchases', 'new'), { from: record.id })}
-          label={visit.t('purchase.known.again')}
+          href={linkToCopy(kind === 'SALE' ? 'sales' : 'purchases')}
+          label={t('recorded.page.startLike', { kind })}
         />
       )}
-      {mayRecord(visit) && <CorrectOrWithdraw record={record} warning={warning} />}
     </>
   );
 }

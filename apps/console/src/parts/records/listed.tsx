@@ -28,6 +28,7 @@ const document = graphql(
           kind
           title
           phase
+          splitBy
           happenedAt
           reference
           partyName
@@ -45,6 +46,14 @@ const document = graphql(
               ...MoneyFields
             }
             softSaved {
+              ...MoneyFields
+            }
+          }
+          paidBy @include(if: $isForFirm) {
+            enterprise {
+              id
+            }
+            amount {
               ...MoneyFields
             }
           }
@@ -73,11 +82,14 @@ const document = graphql(
 export type ListedRecord = ResultRow<typeof document, 'recordedActions'>;
 type Kind = ListedRecord['kind'];
 
-/** Gives the record a member's own figures in place of the totals. Returns nothing if the member had no part. */
+/** Gives the record a member's own figures in place of the totals. Returns nothing if it neither took part nor paid. */
 function keepOwnPart(record: ListedRecord, firmId: string): ListedRecord[] {
   const part = record.parts?.find(({ enterprise }) => enterprise?.id === firmId);
-  if (!part || record.phase === 'WAITING' || record.phase === 'REJECTED') return [];
-  return [{ ...record, total: add(part.amount, part.tax), answers: [part] }];
+  const isUnapproved = record.phase === 'WAITING' || record.phase === 'REJECTED';
+  if (isUnapproved && record.splitBy !== firmId) return [];
+  if (part) return [{ ...record, total: add(part.amount, part.tax), answers: [part] }];
+  const outlay = record.paidBy?.find(({ enterprise }) => enterprise?.id === firmId);
+  return outlay ? [{ ...record, total: outlay.amount, answers: [] }] : [];
 }
 
 /** Loads the records by the day on which they happened, the latest first. A member gets those in which it took part. */

@@ -2,23 +2,37 @@ import type { Aggregate } from '@jointly/kernel';
 import { ConfirmRecordedAction, ObjectToRecordedAction } from './answers';
 import type { RecordedActionEvent } from './events';
 import { RecordJointAction, WithdrawRecordedAction } from './recording';
+import { MarkRepaid } from './repaying';
 import { evolveRecordedAction, type RecordedActionState } from './state';
 
 export { isPartConfirmed } from '../../joint-action/record-confirmation';
-export { ConfirmRecordedAction, ObjectToRecordedAction, toPart as toRecordPart } from './answers';
+export {
+  ConfirmRecordedAction,
+  daysToObject as daysToObjectToRecord,
+  ObjectToRecordedAction,
+  toPart as toRecordPart,
+} from './answers';
 export { listDebtChanges } from './billing';
 export { withWholeDays } from './dates';
 export * from './events';
 export { recordFiguresRefusal } from './figures';
 export { listConcernedMembers } from './interests';
+export * from './member-debts';
+export { listPayers, payersRefusal } from './payers';
 export { readRecordCurrency } from './proposals';
 export * from './proof';
 export * from './recording';
 export { refusal as recordRefusal } from './refusals';
+export { MarkRepaid } from './repaying';
 export { foreseeRecordResults } from './results';
 export { calculateRecordShares, recordShareFields, type RecordShare } from './shares';
 export { keepOddCents } from './sharing';
 export { withApproval as withRecordApproval, type RecordedAction, type RecordedActionState } from './state';
+export { SplitExpense } from './split/command';
+export * from './split/counting';
+export * from './split/entry';
+export { findFreeSplitNumber, mostWaitingSplits } from './split/limits';
+export { splitFiguresRefusal } from './split/rules';
 export * from './statement';
 export { calculateRecordTotal } from './totals';
 export { listTransferChanges } from './transfers';
@@ -29,11 +43,19 @@ export {
   findWaitingRecord,
   foreseesThirdPerson,
 } from './waiting';
+import { SplitExpense } from './split/command';
 
 /** A joint action that two officers recorded after it had happened. It contains no promise. */
 export const recordedAction: Aggregate<RecordedActionState, RecordedActionEvent> = {
   category: 'recordedAction',
   initial: { status: 'ABSENT' },
   evolve: evolveRecordedAction,
-  commands: [RecordJointAction, WithdrawRecordedAction, ObjectToRecordedAction, ConfirmRecordedAction],
+  commands: [
+    RecordJointAction,
+    SplitExpense,
+    WithdrawRecordedAction,
+    ObjectToRecordedAction,
+    ConfirmRecordedAction,
+    MarkRepaid,
+  ],
 };

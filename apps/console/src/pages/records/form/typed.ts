@@ -33,13 +33,14 @@ export function listUnusedFields(form: FormData): readonly string[] {
 /** A record that was settled outside has no terms of billing. */
 export const listUnsentFields = (form: FormData): string[] => [
   ...listUnusedFields(form),
-  ...(form.get('settlement') === 'OUTSIDE' ? [...rateFields, 'isTurnover'] : []),
+  ...(['OUTSIDE', 'REPAID'].includes(readText(form, 'settlement')) ? [...rateFields, 'isTurnover'] : []),
 ];
 
-/** A fair counts stands and a machine hours, unless the record that is corrected has another unit. */
+/** A fair counts stands and a machine hours, unless the record that is corrected or copied has another unit. */
 export function readUnit(form: FormData): string {
   const kind = readKind(form);
-  if (form.has('corrects') || !unusedFields[kind].includes('unit')) return readText(form, 'unit').trim();
+  const hasEarlierUnit = form.has('corrects') || form.get('copiedKind') === kind;
+  if (hasEarlierUnit || !unusedFields[kind].includes('unit')) return readText(form, 'unit').trim();
   return kind === 'MACHINE' ? 'h' : '';
 }
 

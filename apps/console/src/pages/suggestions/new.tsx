@@ -1,0 +1,47 @@
+import { graphql } from '../../api/graphql';
+import { Form, Input, Notice } from '../../components';
+import type { Page } from '../../page';
+import { formPage, withHeader } from '../../parts/page-content';
+import { findOwnFirm } from '../../parts/suggestions/suggestion';
+
+const document = graphql(`
+  query NewSuggestion {
+    association {
+      rules {
+        disclosure
+        membersMayStart
+      }
+    }
+  }
+`);
+
+const kinds = ['PURCHASE', 'SALE', 'MACHINE', 'FAIR'] as const;
+
+export const newSuggestion: Page = async (visit) => {
+  const { t, linkTo } = visit;
+  const firm = findOwnFirm(visit);
+  if (!firm) return undefined;
+  const { association } = await visit.query(document);
+  const header = { title: t('suggestion.start'), back: [linkTo(), t('navigation.to.home')] } as const;
+  if (!association?.rules.membersMayStart) return withHeader(header, <Notice>{t('suggestion.new.turnedOff')}</Notice>);
+  const options = Object.fromEntries(kinds.map((kind) => [kind, t(`suggestion.kind.${kind}`)]));
+  return formPage(
+    { ...header, note: t('suggestion.new.note', { name: firm.name }) },
+    <Form
+      mutation="suggestJointAction"
+      values={{ enterpriseId: firm.id }}
+      then={linkTo('suggestions', '{id}')}
+      submit={t('suggestion.new.submit')}
+    >
+      <Input name="kind" label={t('suggestion.new.kind')} options={options} />
+      <Input name="text" label={t('suggestion.new.text')} hint={t('suggestion.new.textHint')} maxLength={100} />
+      <div class="pair">
+        <Input name="quantity" label={t('suggestion.new.quantity')} />
+        <Input name="quantity.unit" label={t('suggestion.new.unit')} required={false} maxLength={20} />
+      </div>
+      <small>
+        {t('suggestion.new.quantityHint')} {t(`suggestion.whoSees.${association.rules.disclosure}`)}
+      </small>
+    </Form>,
+  );
+};

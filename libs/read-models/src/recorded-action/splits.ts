@@ -1,0 +1,67 @@
+// Keeps what a member typed for its split. Its texts stay sealed, so that they are erased with the member.
+import { isEqual, pick } from 'es-toolkit';
+import { findSplitAuthor, splitTitle, type SplitInput } from '@jointly/domain';
+import type { Instant, PersonId, SealedAt } from '@jointly/kernel';
+import type { RecordedActionDocument, RecordVersionDocument as Version, SplitEntryDocument } from './documents';
+
+export type SealedSplit = SplitEntryDocument & Pick<SplitInput, 'enterpriseId' | 'splitNumber'>;
+
+/** Notes on a split who sent its latest request. `entry` is undefined if an officer did. */
+export function withRequest(
+  record: RecordedActionDocument,
+  entry?: SealedSplit,
+  commandId?: string,
+): RecordedActionDocument {
+  if (!entry) return record.split ? { ...record, split: { ...record.split, isLastToAsk: false } } : record;
+  const firstRequest = { commandId, happenedAt: entry.happenedAt };
+  const split = {
+    by: entry.enterpriseId,
+    number: entry.splitNumber ?? 0,
+    firstRequest,
+    ...record.split,
+    isLastToAsk: true,
+  };
+  return { ...record, split, splitEntry: entry };
+}
+
+/** Notes when somebody else rejected what the author had sent. */
+export function withRejection(
+  record: RecordedActionDocument,
+  actor: PersonId,
+  rejectedAt: Instant,
+): RecordedActionDocument {
+  const isToBeTold = record.split?.isLastToAsk && actor !== (record.correction ?? record).enteredById;
+  return isToBeTold ? { ...record, split: { ...record.split, rejectedAt } } : record;
+}
+
+export const withTypedTexts = (version: Version, entry: SplitEntryDocument): Version => ({
+  ...version,
+  ...pick(entry, ['payTo']),
+  isAsTyped: true,
+  sealedTexts: pick(entry, ['title', 'partyName']),
+});
+
+/** The officers' correction of a split keeps the member's texts and receipt, unless it has its own. */
+export function withKeptSplit(version: Version, record: RecordedActionDocument | undefined): Version {
+  if (!record?.sealedTexts) return version;
+  const sealedTexts = {
+    ...(version.title === splitTitle && pick(record.sealedTexts, ['title'])),
+    ...(!version.partyName && !version.supplierId && pick(record.sealedTexts, ['partyName'])),
+  };
+  const splitBy = findSplitAuthor(record, version);
+  if (!splitBy) return { ...version, sealedTexts };
+  const payTo = isEqual(version.payingMemberIds, [splitBy]) && pick(record, ['payTo']);
+  const receipt = !version.comparisonEvidence && pick(record, ['evidence']);
+  return { ...receipt, ...payTo, ...version, splitBy, sealedTexts };
+}
+
+/** Puts a member's own title and shop into a version. After an erasure, the neutral title stays. */
+export function withOpenedTexts<Titled extends Pick<Version, 'title' | 'sealedTexts'>>(
+  version: Titled,
+  opener: { name(sealed: SealedAt | null): string | null },
+): Titled {
+  if (!version.sealedTexts) return version;
+  const title = opener.name(version.sealedTexts.title ?? null) ?? version.title;
+  const partyName = opener.name(version.sealedTexts.partyName ?? null);
+  return { ...version, title, ...(partyName && { partyName }) };
+}
