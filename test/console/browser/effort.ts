@@ -23,6 +23,13 @@ export class Effort {
     return phone;
   }
 
+  /** For a phone whose scripts are off. Every POST counts. */
+  watchWithoutScript(person: string, phone: Page): Page {
+    return phone.on('request', (request) => {
+      if (request.method() === 'POST') this.senders.push(person);
+    });
+  }
+
   /** Approvals, previews, confirming questions and refused forms all count. A hand-over is a change of who acts. */
   count() {
     return {

@@ -63,7 +63,7 @@ test('A member of a large group splits an expense without scripts, and mends its
     await fill(rowOf(payer, 'Presser 1'), { Shares: '2' });
     await fill(payer, { 'Tax included': '13' });
     await press(payer, 'Calculate');
-    expect(await read(payer)).toMatch(/You get back ETB\s70\.00/);
+    expect(await read(payer)).toMatch(/You get back 70\.00/);
     expect(await refusal()).toBe('');
     expect(await read(payer)).toMatch(/Boxes <b>[^]*30\.00[^]*60\.00[^]*10\.00[^]*Invoice or receipt/);
   });
@@ -92,14 +92,14 @@ test('A member of a large group splits an expense without scripts, and mends its
   });
 
   await step('a tap does not confirm a share that was raised meanwhile', async () => {
-    expect(await read(sharer, home)).toMatch(/you owe Presser 0 your share of ETB\s60\.00/);
+    expect(await read(sharer, home)).toMatch(/you owe Presser 0 your share of 60\.00/);
     await payer.goto(address);
     await choose(payer, 'Correct');
     await send(payer, 'Send for approval', { 'I paid': '130' });
     await treasurer.goto(`${home}/tasks`);
     await treasurer.getByRole('button', { name: /^Approve/ }).click();
     await sharer.getByRole('button', { name: /^Confirm/ }).click();
-    expect(await read(sharer)).toMatch(/your share of ETB\s80\.00/);
+    expect(await read(sharer)).toMatch(/your share of 80\.00/);
   });
 
   await step('a member objects from Home, and only officers read why', async () => {

@@ -27,6 +27,7 @@ import { splitMutation } from './split/split.mutations';
   providers: [
     recordMutation,
     splitMutation,
+    splitShares,
     importPastActions,
     pastActionList,
     recordThirdPerson,

@@ -8,21 +8,20 @@ import { useMemberVisit, type Firm, type MemberVisit, type Visit } from '../../v
 const mostOwnSplits = 3;
 const daysOnHome = 14;
 
-/** It asks about one split at a time, the oldest first, so that no member can fill another's Home. */
+/** It asks about one split at a time, the oldest first. The member's tasks list the others. */
 export async function loadSplits(visit: MemberVisit) {
   const { t, format, firm, linkAs } = visit;
   if (!firm) return null;
   const { own, shared } = await loadLatestSplits(visit, firm);
-  const [question, ...others] = shared
-    .filter(({ part }) => part.answer === 'NONE' && (part.objectionEndsAt ?? '') > format.now)
-    .toReversed();
+  const question = shared
+    .findLast(({ part }) => part.answer === 'NONE' && (part.objectionEndsAt ?? '') > format.now);
   const lines = own.flatMap((split) => {
     const note = describeOwnSplit(visit, split);
     return note ? [<Task title={split.title} href={linkAs(firm.id, 'recorded', split.id)} note={note} />] : [];
   });
   return (
     <>
-      {question && <ShareQuestion {...question} firm={firm} otherCount={others.length} />}
+      {question && <ShareQuestion {...question} firm={firm} />}
       {lines.length > 0 && (
         <TaskCard
           title={t('split.home.own')}
@@ -43,9 +42,9 @@ function describeOwnSplit({ t, format }: Visit, { phase, parts, enteredAt }: Lat
   return count > 0 ? t('split.home.unconfirmed', { count }) : undefined;
 }
 
-type QuestionProps = LatestSplits['shared'][number] & { readonly firm: Firm; readonly otherCount: number };
+type QuestionProps = LatestSplits['shared'][number] & { readonly firm: Firm };
 
-function ShareQuestion({ split, part, firm, otherCount }: QuestionProps) {
+function ShareQuestion({ split, part, firm }: QuestionProps) {
   const { t, format, linkAs } = useMemberVisit();
   const values = { recordId: split.id, enterpriseId: firm.id };
   const share = add(part.amount, part.tax);
@@ -56,7 +55,6 @@ function ShareQuestion({ split, part, firm, otherCount }: QuestionProps) {
     <Card
       title={<a href={href}>{split.title}</a>}
       note={format.day(split.happenedAt)}
-      footer={otherCount > 0 && <a href={linkAs(firm.id, 'recorded')}>{t('split.home.more', { count: otherCount })}</a>}
     >
       <p>{payers.length > 0 ? t('split.home.question', words) : t('split.ownAnswers.NONE')}</p>
       <MutationForm mutation="confirmRecordedAction" values={values} then={href}>

@@ -10,8 +10,8 @@ import { findMissingProof } from './missing-proof';
 /** The order in which one reads a bill. Other fields come last. */
 const fieldOrder =
   `reason upholds title kind happenedAt supplierId partyName partyMemberId machineId reference discount amount costs
-  tax grant total settlement defaultBorneBy paidBy purchaseFee fee commission salesTax taxOwed recovered isTurnover
-  unit priceOfOthers priceAlone unitPriceAlone comparedAt saved proof`.split(/\s+/);
+  tax grant total settlement defaultBorneBy paidBy payTo purchaseFee fee commission salesTax taxOwed recovered isTurnover
+  unit priceOfOthers shopPriceWithTax priceAlone unitPriceAlone comparedAt saved proof`.split(/\s+/);
 
 /** Gives the other party and the invoice's tax the labels that they have in the form. A withdrawal states no kind. */
 function withFormLabels({ t }: MemberVisit, changes: readonly Change[]): Change[] {

@@ -2,8 +2,8 @@
 import { Type } from '@sinclair/typebox';
 import { Value } from '@sinclair/typebox/value';
 import { pick } from 'es-toolkit';
-import { calculateRecordShares, splitFields, splitFiguresRefusal, splitTitle, toSplitStatement } from '@jointly/domain';
-import { named, startOfDay } from '@jointly/kernel';
+import { calculateRecordShares, splitFields, splitFiguresRefusal, splitTitle, toSplitStatement, withWholeDays } from '@jointly/domain';
+import { named } from '@jointly/kernel';
 import { directory } from '@jointly/read-models';
 import { Arg } from '../../../core/fields/arg-decorators';
 import { defineField } from '../../../core/fields/define-field';
@@ -35,11 +35,11 @@ export const splitShares = defineField('Query', 'splitShares', {
     const isEachNamedOnce = new Set(figures.rows.map((row) => row.enterpriseId)).size === figures.rows.length;
     const split = {
       ...figures,
-      happenedAt: startOfDay(figures.happenedAt, timeZone),
+      
       title: splitTitle,
       clusterId: '',
     };
     if (!isEachNamedOnce || splitFiguresRefusal(split, currency)) return [];
-    return calculateRecordShares(toSplitStatement(split), currency);
+    return calculateRecordShares(withWholeDays(toSplitStatement(split), timeZone), currency);
   },
 });
