@@ -1,6 +1,6 @@
 // Who has to repay whom for a record, and the forms that mark it.
 import { flattenObject, groupBy, partition } from 'es-toolkit';
-import { Card, Hidden, Input, MenuForm, RestsOn, Table } from '../../components';
+import { Card, Hidden, Input, MenuForm, Table } from '../../components';
 import { explainDebt, isOpen, sayWhereToPay, type Debt } from '../../parts/member-debts/debt';
 import { RepaidTicks, typeMoney } from '../../parts/member-debts/ticks';
 import { add, isAboveZero, sum } from '../../parts/money/amounts';
@@ -95,7 +95,6 @@ function MarkForms({ debt }: { readonly debt: Debt }) {
   return (
     <>
       <MenuForm title={t('memberDebts.enterAmount')} mutation="markRepaid" values={values}>
-        <RestsOn facts={repaid} />
         <Input
           name="repayments.0.total"
           label={t('memberDebts.total')}

@@ -161,7 +161,7 @@ test('After any history, paying what is open leaves each member with exactly its
       const { paidBy: outlays = [], parts = [] } = story.record.current ?? {};
       const sent = sumBy(
         members,
-        (other) => (cash.get(`${member}>${other}`) ?? 0) - (cash.get(`${other}>${member}`) ?? 0),
+        (partner) => (cash.get(`${member}>${partner}`) ?? 0) - (cash.get(`${partner}>${member}`) ?? 0),
       );
       const share = sumBy(parts.filter(isOwn), ({ amount, tax }) => amount.minor + tax.minor);
       expect(sent + (outlays.find(isOwn)?.amount.minor ?? 0)).toBe(share);
