@@ -6,6 +6,7 @@ import type { Absent } from '../../framework/existing';
 import { evolveByType } from '../../framework/fold-table';
 import { isAboutChange, type HasChanges } from '../../framework/proposed-changes';
 import type { RecordedActionEvent, RecordPart, RecordVersion } from './events';
+import { withRepayment, type Repayment } from './member-debts';
 import type { RecordShare } from './shares';
 import type { RecordRow, RecordStatement } from './statement';
 import type { LinkedFirms } from './split/counting';
@@ -21,6 +22,8 @@ export interface RecordedAction extends HasChanges {
   readonly billedParties: readonly Party[];
   /** The rows that were withdrawn or removed while their members objected. */
   readonly objectedRows?: readonly RecordRow[];
+  /** What members have repaid each other, under any version. */
+  readonly repayments?: readonly Repayment[];
   /** Who has approved the waiting change so far. */
   readonly approvedBy: readonly PersonId[];
   /** Set if the record began as a member's split. */
@@ -80,6 +83,7 @@ const evolveRecordEvents = evolveByType<RecordedActionState, RecordedActionEvent
   RecordedActionWithdrawn: (record) => withoutVersion(record),
   RecordPartlyApproved: (record, { metadata }) => withApproval(record, metadata.actor),
   RecordedActionObjectedTo: (record, { data }) => withAnswer(record, data.enterpriseId, 'OBJECTED'),
+  RepaymentMarked: (record, { data }) => ({ ...record, repayments: withRepayment(record.repayments, data) }),
   RecordedActionConfirmed: (record, { data: { enterpriseId, linkedFirms } }) => ({
     ...withAnswer(record, enterpriseId, 'CONFIRMED'),
     ...(linkedFirms && { linkedFirms: { ...record.linkedFirms, [enterpriseId]: linkedFirms } }),
