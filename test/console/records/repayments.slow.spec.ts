@@ -36,6 +36,7 @@ test('Members repay the one who paid', async () => {
 
   await step('the payer sees only a sum until the others confirm', async () => {
     expect(await read(officer, boxesPage)).toContain('Presser 0 is owed 60.00.');
+    expect(await read(payer, boxesPage)).toContain('You are owed 60.00.');
     expect(await read(payer, boxesPage)).not.toMatch(/Presser [12]/);
     expect(await read(payer, '/money')).toContain('You are owed 60.00 once');
     expect(await read(debtor, boxesPage)).toContain('Once you confirm your part, you owe Presser 0 30.00');

@@ -17,7 +17,10 @@ export function MemberDebts({ debts, firm }: Props) {
   const { t } = visit;
   if (debts.length === 0) return null;
   const [ownDebts, claims] = partition(debts, ({ debtor }) => firm !== undefined && debtor?.id === firm.id);
-  const sentences = [...ownDebts.flatMap((debt) => describeOwnDebt(visit, debt)), ...describeClaims(visit, claims)];
+  const sentences = [
+    ...ownDebts.flatMap((debt) => describeOwnDebt(visit, debt)),
+    ...describeClaims(visit, claims, Boolean(firm)),
+  ];
   // An officer ticks for their own firm without changing the view.
   const ownFirm = firm ?? visit.firm;
   return (
@@ -48,13 +51,13 @@ function describeOwnDebt(visit: Visit, debt: Debt): string[] {
 }
 
 /** Says for each creditor what it is still owed, and how much of that is not confirmed. */
-const describeClaims = ({ t, format }: Visit, claims: readonly Debt[]): string[] =>
+const describeClaims = ({ t, format }: Visit, claims: readonly Debt[], isOwn: boolean): string[] =>
   Object.values(groupBy(claims, ({ creditor }) => creditor?.id ?? '')).map((debts) => {
     const name = format.name(debts[0]?.creditor);
     const owed = sum(debts.flatMap(({ open, unconfirmed }) => [open, unconfirmed]).filter(isAboveZero));
     const awaited = sum(debts.map(({ unconfirmed }) => unconfirmed).filter(isAboveZero));
-    if (!owed) return t('memberDebts.isOwedNothing', { name });
-    const isOwed = t('memberDebts.isOwed', { name, amount: format.money(owed) });
+    if (!owed) return t('memberDebts.isOwedNothing', { name, isOwn: String(isOwn) });
+    const isOwed = t('memberDebts.isOwed', { name, isOwn: String(isOwn), amount: format.money(owed) });
     return awaited ? `${isOwed} ${t('memberDebts.partAwaited', { amount: format.money(awaited) })}` : isOwed;
   });
 
