@@ -161,6 +161,7 @@ describe('A second proposal', () => {
       RetireAsset: [],
       RevokeRole: ['personId', 'role'],
       SetTariff: ['corrects'],
+      SplitExpense: [],
       WithdrawMarkLicence: ['enterpriseId'],
       WithdrawRecordedAction: [],
     });
