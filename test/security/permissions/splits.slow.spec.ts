@@ -77,6 +77,8 @@ test('A split shows each person only what they need, and counts only once it is 
     );
     const [first, second, ...others] = sent.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
     expect(others).toEqual([]);
+    const reasons = sent.flatMap((result) => (result.status === 'rejected' ? String(result.reason) : []));
+    expect(reasons).toEqual(Array(2).fill(expect.stringContaining('TOO_MANY_SPLITS')));
     const decide = (answer: typeof entered, decision: object) => ({
       decisions: [{ proposalId: answer['proposals'][0].id, ...decision }],
     });

@@ -1,9 +1,15 @@
 // Completes what a member typed, and sends it as a split. A split that is sent twice is entered once.
 import { isEqual, omit, pick } from 'es-toolkit';
-import { findFreeSplitNumber, mostWaitingSplits, SplitExpense, type SplitInput } from '@jointly/domain';
+import {
+  findFreeSplitNumber,
+  mostWaitingSplits,
+  recordedActionStream,
+  SplitExpense,
+  type SplitInput,
+} from '@jointly/domain';
 import type { Outcome } from '@jointly/event-store';
 import type { ReadModels } from '@jointly/installation';
-import { indexBy, instantSchema, optional } from '@jointly/kernel';
+import { commandId, indexBy, instantSchema, optional } from '@jointly/kernel';
 import { directory, recordedActions, type RecordedActionDocument } from '@jointly/read-models';
 import { CommandRefused, unknownId, type MutationContext } from '../../../core/commands/handler';
 import { idOfStream, mutation } from '../../../core/commands/mutation';
@@ -13,9 +19,6 @@ import { returns } from '../record.mutations';
 import { daysAround, loadTimeZone } from '../repeats/days';
 
 type SentSplit = Omit<SplitInput, 'clusterId' | 'happenedAt'> & Partial<Pick<SplitInput, 'happenedAt'>>;
-
-/** The command's id is known from the second attempt on. */
-type Attempt = { readonly sent: SentSplit; readonly commandId?: string };
 
 /** A split with the same title, shop, day and amount is the same expense. */
 function compare(split: SplitInput, { splitEntry: entry, phase }: RecordedActionDocument, models: ReadModels) {
@@ -40,39 +43,50 @@ function withNumber(split: SplitInput, ownSplits: readonly RecordedActionDocumen
   return { ...split, splitNumber: findFreeSplitNumber(split.enterpriseId, isWaiting) };
 }
 
+interface Request {
+  readonly sent: SentSplit;
+  /** Returns the id that this request's command has on a record. */
+  readonly commandIdOn: (recordId: string) => string;
+}
+
 const completedSplit = defineQuery({
   waitsFor: [directory, recordedActions],
   latest: true,
-  async answer(_viewer, { sent, commandId }: Attempt, models): Promise<SplitInput> {
+  async answer(_viewer, { sent, commandIdOn }: Request, models): Promise<SplitInput> {
     const payer = await loadEnterprise(sent.enterpriseId, models);
     if (payer.status === 'ABSENT') throw unknownId('enterprise', 'enterpriseId');
     const ownSplits = await models.recordedActions.splitsBy(sent.enterpriseId);
     const corrected = ownSplits.find(({ id }) => id === sent.corrects);
-    const first = commandId
-      ? ownSplits.find(({ split }) => split?.firstRequest.commandId === commandId)?.split
-      : undefined;
-    const { from: happenedAt } = daysAround(
-      sent.happenedAt ?? first?.firstRequest.happenedAt ?? corrected?.happenedAt ?? models.clock.now(),
-      await loadTimeZone(models),
-    );
+    // A repeated request gets its first answer, also on a later day or after a rejection.
+    const repeated = ownSplits.find(({ id, split }) => split?.firstRequest.commandId === commandIdOn(id))?.split;
+    const day = sent.happenedAt ?? (repeated?.firstRequest ?? corrected)?.happenedAt ?? models.clock.now();
+    const happenedAt = daysAround(day, await loadTimeZone(models)).from;
     const split = { ...sent, happenedAt, clusterId: corrected?.clusterId ?? payer.clusterId };
-    if (first) return { ...omit(split, ['corrects']), splitNumber: first.number };
+    if (repeated) return { ...omit(split, ['corrects']), splitNumber: repeated.number };
     // A rejected split is sent again as a new one, since it counts among those that wait.
     const isNew = !sent.corrects || corrected?.phase === 'REJECTED';
     return isNew ? withNumber(omit(split, ['corrects']), ownSplits, models) : split;
   },
 });
 
-/** A concurrent request may have taken the number. Or this one is repeated, and its split has changed since. */
-const signsOfWrongNumber = ['ALREADY_RECORDED', 'TOO_MANY_SPLITS', 'IDEMPOTENCY_KEY_REUSED'];
-
-async function sendSplit(work: MutationContext, attempt: Attempt, retries = mostWaitingSplits): Promise<Outcome> {
+/** Tries again if a concurrent request took the number. */
+async function sendSplit(work: MutationContext, sent: SentSplit, retries = mostWaitingSplits): Promise<Outcome> {
+  const { keys, association, actor, idempotencyKey } = work;
+  const commandIdOn = (id: string) =>
+    commandId(
+      keys.secrets.hash,
+      association,
+      actor,
+      SplitExpense.type,
+      idempotencyKey,
+      recordedActionStream(association, id),
+    );
   try {
-    return await work.send(SplitExpense, await work.ask(completedSplit, attempt));
+    return await work.send(SplitExpense, await work.ask(completedSplit, { sent, commandIdOn }));
   } catch (error) {
-    const mayHelp = error instanceof CommandRefused && signsOfWrongNumber.includes(error.outcome.refusal?.code ?? '');
-    if (!mayHelp || retries === 0) throw error;
-    return sendSplit(work, { ...attempt, commandId: error.outcome.commandId }, retries - 1);
+    const isTaken = error instanceof CommandRefused && error.outcome.refusal?.code === 'ALREADY_RECORDED';
+    if (!isTaken || retries === 0) throw error;
+    return sendSplit(work, sent, retries - 1);
   }
 }
 
@@ -85,5 +99,5 @@ export const splitMutation = mutation(SplitExpense, {
       'The day of the purchase, within the last 90 days. Absent for today, or for the day of the corrected split.',
     ),
   },
-  handle: (work, data) => sendSplit(work, { sent: data as SentSplit }),
+  handle: (work, data) => sendSplit(work, data as SentSplit),
 });
