@@ -39,6 +39,7 @@ test('An officer records that one of three members paid 90 at the till', async (
   await step('takes two forms, and the payer is owed 60', async () => {
     await read(page, 'recorded/new');
     await fill(page, { 'What did': 'Boxes', Supplier: 'Market', 'Bought on': '2025-12-14', 'Paid by': 'presser 0' });
+    await page.getByText('Tax and more').click();
     await fill(page, { 'Cost of goods': '75', 'Tax on the': '15' });
     for (const index of [0, 1, 2]) await fill(rowOf(page, `Presser ${index}`), { Quantity: '1' });
     await page.getByLabel('Invoice or receipt').setInputFiles(paper);
@@ -60,6 +61,7 @@ test('An officer records that one of three members paid 90 at the till', async (
 
   await step('corrects it to two payers, and keeps what was typed', async () => {
     await read(page, `recorded/new?corrects=${recordId}`);
+    await page.getByText('Several members paid').click();
     await fill(page, { 'Payer 3': 'Presser 3', 'What payer 3': '20' });
     await expectRefusal('Enter what each of them paid');
     await fill(page, { 'What payer 1': '60' });

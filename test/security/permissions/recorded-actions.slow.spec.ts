@@ -91,7 +91,8 @@ test('A recorded action shows each person only what they need', async () => {
   await step('keeps a rival’s row, the total and the bill from that delegate, by every way', async () => {
     await rival.by.does('objectToRecordedAction', { recordId, enterpriseId: rival.enterpriseId, reason: 'Not 7319.' });
     await moveClock(server, '2026-01-08T00:00:00Z');
-    const correction = { ...purchase, corrects: recordId, title: 'Wheat flour', upholds: [rival.enterpriseId] };
+    const paidBy = [{ enterpriseId: ownRow!.enterpriseId, amount: birr('6195.20') }];
+    const correction = { ...purchase, paidBy, corrects: recordId, title: 'Wheat flour', upholds: [rival.enterpriseId] };
     const corrected = await coordinator.does('recordJointAction', correction, proposals);
     await treasurer.does('decide', verdict(corrected));
     const { changes } = await readTask(standIn);
@@ -99,6 +100,7 @@ test('A recorded action shows each person only what they need', async () => {
       true,
       false,
     ]);
+    expect(changes).toContain('paidBy:  > Presser 0');
     const ids = [recordId, rival.enterpriseId, entered['proposals'][0].id, corrected['proposals'][0].id];
     const id = JSON.stringify(recordId);
     const partyId = JSON.stringify(rival.enterpriseId);

@@ -43,7 +43,7 @@ const participantsByCategory: Readonly<Record<string, (action: never) => Enterpr
   qualityMark: ({ holders }: QualityMark) => [
     ...holders.filter(({ application, licences }) => application !== undefined || licences.length > 0).keys(),
   ],
-  recordedAction: ({ current }: RecordedAction) => membersOf(current?.parts ?? []),
+  recordedAction: ({ current }: RecordedAction) => membersOf([...(current?.parts ?? []), ...(current?.paidBy ?? [])]),
 };
 
 /** Lists who pledged in the newest funding, or in an earlier one that raised its money. */

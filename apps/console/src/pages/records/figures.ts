@@ -20,8 +20,8 @@ export const findOutlay = ({ paidBy }: Version, memberId: string | undefined) =>
 
 /** Each of several payers has its amount, if the viewer may see it. */
 function namePayers({ format }: Visit, version: Version): string | undefined {
-  const names = version.payingMembers?.map((payer, _index, all) => {
-    const outlay = all.length > 1 && findOutlay(version, payer.id);
+  const names = version.payingMembers?.map((payer, _index, { length: payerCount }) => {
+    const outlay = payerCount > 1 && findOutlay(version, payer.id);
     return outlay ? `${format.name(payer)} (${format.money(outlay)})` : format.name(payer);
   });
   return names?.length ? format.list(names) : undefined;

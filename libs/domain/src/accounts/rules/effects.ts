@@ -25,7 +25,8 @@ import { Draft } from './draft';
 import { releaseLaterSetOffs, setOffAgain, type FreedCredit } from './later-set-offs';
 import { doubleEntryLines } from './lines';
 import { undoMatches, matchWith, cancelInstalments, matchOpenItems } from './matching';
-import { matchUnnamedPayment, releaseLaterPayments, settleOwnShare } from './members-payments';
+import { matchUnnamedPayment, releaseLaterPayments } from './members-payments';
+import { settleOwnShare } from './outlays';
 import { returnUnneededCredit, settleAsBefore } from './taken-back';
 import { applyWriteOffs, returnPaymentsToDebt } from './write-offs';
 
@@ -59,7 +60,7 @@ export function computePosting(
   if (regains) settleAsBefore(draft, originalId ?? itemId, now);
   else if (undoes !== undefined && !isSwap) undoMatches(draft, undoes);
   if (newBill) returnUnneededCredit(draft, newBill);
-  if (isOutlay(item) && item.amount.minor < 0 && undoes === undefined) settleOwnShare(draft, itemId);
+  if (item.action && kind === 'OBLIGATION' && isOutlay(item) && !isSwap) settleOwnShare(draft, item.action);
   matchAsMeant(before, draft, item, settlesFirst);
   if (originalId !== undefined) cancelInstalments(draft, originalId);
   if (!isFollowed) {

@@ -10,7 +10,7 @@ import { firstBill } from '../state/continued-bills';
 import { findEndOfHold, isExcused, isOnHold } from '../state/disputed-bills';
 import { differenceId } from '../state/item-ids';
 import { findKnownDate } from '../state/items';
-import { isShareOfOutlay, isUnconfirmed } from '../state/records';
+import { isUnconfirmed } from '../state/records';
 import type { Draft } from './draft';
 
 /** Lists the open debts that the member's free credit can settle. */
@@ -18,12 +18,6 @@ export const listPayableDebts = ({ account }: Draft): Item[] =>
   openItems(account)
     .filter(({ kind, minor, bound, payer }) => minor > 0 && kind !== 'WRITE_OFF' && !bound && !payer)
     .filter((debt) => !isOnHold(account.items, debt));
-
-/** What a member paid at the till settles its own share before any older bill. */
-export function settleOwnShare(draft: Draft, outlayId: string): void {
-  for (const debt of listPayableDebts(draft))
-    if (isShareOfOutlay(debt, draft.item(outlayId))) draft.match(debt.itemId, outlayId);
-}
 
 /**
  * Lists the open debts that the member could know of when it paid, by their due dates. A bank gives only the day of a

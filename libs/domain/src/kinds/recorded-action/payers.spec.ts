@@ -108,7 +108,7 @@ test.each([
   [{ kind: 'SALE', tax: undefined }, 'INVALID_INPUT', 'paidBy'],
   [{ kind: 'CAMPAIGN', grant: etb(10), settlement: 'OUTSIDE' }, 'INVALID_INPUT', 'settlement'],
   [{ evidence: undefined }, 'EVIDENCE_NEEDED', 'evidence'],
-] as const)('Payers are refused with %j', (changes, code, field) => {
+] as const)('Payers are refused with %j', (changes: object, code, field) => {
   expect(new RecordStory().enters({ ...boxes, ...changes }).refusal).toMatchObject({ code, field });
 });
 

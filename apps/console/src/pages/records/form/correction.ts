@@ -86,9 +86,9 @@ export function toTypedForm({ format }: MemberVisit, record: Corrected, { member
     alone: figure(row.alone?.amount),
     taxRate: row.taxRate ? format.typedPercent(row.taxRate) : '',
   }));
-  const payers = (record.paidBy ?? []).map(({ enterprise, amount }, _index, all) => ({
+  const payers = (record.paidBy ?? []).map(({ enterprise, amount }, _index, { length: payerCount }) => ({
     name: members.findName(enterprise?.id) ?? format.name(null),
-    amount: all.length > 1 ? figure(amount.amount) : '',
+    amount: payerCount > 1 ? figure(amount.amount) : '',
   }));
   return withRows(withPayers(form, payers), rows);
 }
