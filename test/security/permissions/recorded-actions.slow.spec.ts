@@ -188,7 +188,12 @@ test('A recorded action shows each person only what they need', async () => {
       `recordId ${proposals}`,
     );
     await treasurer.does('decide', verdict(saltEntry));
-    await coordinator.doesApproved('withdrawRecordedAction', { recordId, reason: 'Twice.' });
+    const withdrawal = await coordinator.does('withdrawRecordedAction', { recordId, reason: 'Twice.' }, proposals);
+    await treasurer.does('decide', verdict(withdrawal));
+    // The coordinator's firm is the payer, so the delegate approves too.
+    expect((await readTask(standIn)).changes.join()).not.toContain('6195.20');
+    await standIn.does('decide', verdict(withdrawal));
+    await caughtUp(server);
     const { by, enterpriseId } = rival;
     await coordinator.doesApproved('endMembership', { enterpriseId, reason: 'Moved away.' });
     expect(await listed(by)).toEqual([{ title: 'Salt' }, { title: 'Wheat flour' }]);
