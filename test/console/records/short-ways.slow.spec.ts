@@ -106,7 +106,7 @@ describeInBrowser('Two officers record what six members did last month', () => {
       evidence: null,
       comparedAt: null,
     });
-    await village.by.coordinator.does('decide', verdict(await load(officer.url(), proposals), 'WITHDRAW'));
+    await village.by.treasurer.does('decide', verdict(await load(officer.url(), proposals), 'AGAINST', 'Only a trial'));
   });
 
   it('Billed purchase with seven payments: four forms and two hand-overs', async () => {

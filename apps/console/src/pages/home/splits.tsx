@@ -13,8 +13,7 @@ export async function loadSplits(visit: MemberVisit) {
   const { t, format, firm, linkAs } = visit;
   if (!firm) return null;
   const { own, shared } = await loadLatestSplits(visit, firm);
-  const question = shared
-    .findLast(({ part }) => part.answer === 'NONE' && (part.objectionEndsAt ?? '') > format.now);
+  const question = shared.findLast(({ part }) => part.answer === 'NONE' && (part.objectionEndsAt ?? '') > format.now);
   const lines = own.flatMap((split) => {
     const note = describeOwnSplit(visit, split);
     return note ? [<Task title={split.title} href={linkAs(firm.id, 'recorded', split.id)} note={note} />] : [];
@@ -52,10 +51,7 @@ function ShareQuestion({ split, part, firm }: QuestionProps) {
   const words = { name: format.list(payers.map(format.name)), amount: format.money(share) };
   const href = linkAs(firm.id, 'recorded', split.id);
   return (
-    <Card
-      title={<a href={href}>{split.title}</a>}
-      note={format.day(split.happenedAt)}
-    >
+    <Card title={<a href={href}>{split.title}</a>} note={format.day(split.happenedAt)}>
       <p>{payers.length > 0 ? t('split.home.question', words) : t('split.ownAnswers.NONE')}</p>
       <MutationForm mutation="confirmRecordedAction" values={values} then={href}>
         <RestsOn facts={[split.id, share, payers, split.happenedAt]} />

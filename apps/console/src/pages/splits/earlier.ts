@@ -58,7 +58,14 @@ export function toTypedForm({ format }: MemberVisit, split: OwnSplit): FormData 
   const form = toForm(texts);
   for (const name of ['paid', 'tax', 'shopPrice'] as const) form.set(`${name}.amount`, figure(split[name]?.amount));
   const rows = split.rows.flatMap(({ enterprise, quantity, amount }) =>
-    enterprise ? { id: enterprise.id, isTicked: true, quantity: figure(quantity), amount: figure(amount?.amount) } : [],
+    enterprise
+      ? {
+          id: enterprise.id,
+          isTicked: true,
+          quantity: quantity === '1' ? '' : figure(quantity),
+          amount: figure(amount?.amount),
+        }
+      : [],
   );
   return withRows(form, rows);
 }

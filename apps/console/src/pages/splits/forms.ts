@@ -1,6 +1,7 @@
 // The rules of this folder's form. forms/define-form.ts says which forms need a line here.
 import { defineForm, type Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
+import { toForm } from '../../forms/requests';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 import { unclear } from '../../texts/typed';
 import { askAboutShopPrice } from './shares';
@@ -22,10 +23,18 @@ const requireTicks: Check = (form) => {
   return ticked.some(({ id }) => id !== form.get('enterpriseId')) ? form : unclear('SPLIT_WITH_NOBODY', {});
 };
 
+/** A row without a figure would not be sent. Returns a copy, so that a refused form comes back as it was typed. */
+const fillEqualShares: Check = (form) => {
+  const request = toForm([...form]);
+  for (const [index, row] of readRows(form).entries())
+    if (row.isTicked && !hasFigure(row)) request.set(`rows.${index}.quantity`, '1');
+  return request;
+};
+
 export const splitForms = [
   defineForm('splitExpense', {
     unguarded: 'confirmsShown',
-    checks: [requireTicks, citeEarlierPaper],
+    checks: [requireTicks, fillEqualShares, citeEarlierPaper],
     questions: [askAboutShopPrice],
   }),
 ];

@@ -2,7 +2,14 @@
 import { Type } from '@sinclair/typebox';
 import { Value } from '@sinclair/typebox/value';
 import { pick } from 'es-toolkit';
-import { calculateRecordShares, splitFields, splitFiguresRefusal, splitTitle, toSplitStatement, withWholeDays } from '@jointly/domain';
+import {
+  calculateRecordShares,
+  splitFields,
+  splitFiguresRefusal,
+  splitTitle,
+  toSplitStatement,
+  withWholeDays,
+} from '@jointly/domain';
 import { named } from '@jointly/kernel';
 import { directory } from '@jointly/read-models';
 import { Arg } from '../../../core/fields/arg-decorators';
@@ -35,7 +42,7 @@ export const splitShares = defineField('Query', 'splitShares', {
     const isEachNamedOnce = new Set(figures.rows.map((row) => row.enterpriseId)).size === figures.rows.length;
     const split = {
       ...figures,
-      
+
       title: splitTitle,
       clusterId: '',
     };
