@@ -73,7 +73,7 @@ textarea { inline-size: 100%; padding-block: .5rem }
   .shares:has(.own:not(:placeholder-shown)) .choice:has([name=hasOwnAmounts]) { display: none }
   .shares:not(:has([name=hasDays]:checked)) .field:has([type=date]) { display: none }
 }
-.share.short > :first-child { flex-basis: 5rem }
+.share.short { display: grid; grid-template-columns: 1fr 3.75rem 6rem }
 .sharer { display: flex; align-items: center; gap: .5rem; border-block-end: 1px solid var(--line) }
 .sharer > label { flex: 1; word-break: break-word }
 .form output:empty { display: none }

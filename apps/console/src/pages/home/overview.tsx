@@ -82,6 +82,7 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
       {await loadStuckNotice(visit)}
       <BackupWarning of={backup} />
       {unreached}
+      {await loadStartButtons(visit)}
       {await loadProvisionalResults(visit)}
       {!hasTasks && achievements}
       <FirstSteps steps={firstSteps} />
@@ -91,7 +92,6 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
           <OwnTasks toDos={toDos} />
           <RunningNow actions={unlessWithheld(() => data.running?.nodes) ?? []} />
         </Columns>
-        {await loadStartButtons(visit)}
         {await loadSplits(visit)}
         {await loadSuggestions(visit)}
         {rounds && <NextRounds all={rounds.next.slice(0, maxNextRounds)} />}

@@ -53,7 +53,12 @@ function ShareQuestion({ split, part, firm }: QuestionProps) {
   return (
     <Card title={<a href={href}>{split.title}</a>} note={format.day(split.happenedAt)}>
       <p>{payers.length > 0 ? t('split.home.question', words) : t('split.ownAnswers.NONE')}</p>
-      <MutationForm mutation="confirmRecordedAction" values={values} then={href}>
+      <MutationForm
+        mutation="confirmRecordedAction"
+        values={values}
+        then={href}
+        done={t('recorded.ownAnswers.CONFIRMED')}
+      >
         <RestsOn facts={[split.id, share, payers, split.happenedAt]} />
         <Row>
           <Button look="primary">{t('split.home.confirm', { amount: words.amount })}</Button>
