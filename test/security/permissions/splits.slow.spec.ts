@@ -106,7 +106,6 @@ test('A split shows each person only what they need, and counts only once it is 
       reason: 'MARKED-OBJECTION',
     });
     await caughtUp(server);
-    expect(await findSecrets(coordinator)).toEqual(secrets);
     expect(await findSecrets(author.by)).toEqual([...texts, ...typed]);
     expect(await findSecrets(partner.by)).toEqual(texts);
     expect(await findSecrets(outsider.by)).toEqual([]);

@@ -64,6 +64,12 @@ function afterWithdrawal(example: Case) {
   return { world, ...withdraw(world, example, example.proposer) };
 }
 
+/** The server gives a split the next free number, once the first one is taken back. */
+const withNextNumber = ({ entry: [definition, command], ...example }: Case): Case => {
+  const number = definition.type === 'SplitExpense' && { splitNumber: 1 };
+  return { ...example, entry: [definition, { ...command, data: { ...command.data, ...number } }] };
+};
+
 const enterAgain = (world: Replay, { entry: [definition, { data, actor }] }: Case) =>
   world.send(definition, data, actor);
 
@@ -120,7 +126,7 @@ describe('Every kind of proposal', () => {
 
   it('can be entered again after it was withdrawn, with three listed exceptions', () => {
     const isFinal = (example: Case) =>
-      openedBy(enterAgain(afterWithdrawal(example).world, example).events).length === 0;
+      openedBy(enterAgain(afterWithdrawal(example).world, withNextNumber(example)).events).length === 0;
     // The first two follow from what somebody else entered. The cost of a completed run is entered as a correction.
     expect(where(isFinal)).toEqual(['BookingPromoted', 'InvoiceQuestioned', 'RunCostStated']);
   });
