@@ -83,7 +83,7 @@ function divide({ rows, paid, enterpriseId }: SplitInput, minor: number, weights
   return rows.map((row) => parts.get(row.enterpriseId)?.minor ?? 0);
 }
 
-/** The tax is taken out of each share, so that 120.00 among three is 40.00 each, whatever the tax. */
+/** A typed share includes tax. That tax is stated for each row, so that the share stays exact to the cent. */
 function toRows(split: SplitInput): Pick<RecordStatement, 'rows' | 'rowTaxes'> {
   const { paid, tax, shopPrice } = split;
   const quantities = split.rows.map(({ amount, quantity = '1' }) => (amount ? 0 : quantity));
@@ -92,14 +92,15 @@ function toRows(split: SplitInput): Pick<RecordStatement, 'rows' | 'rowTaxes'> {
   const taxes = divide(split, tax?.minor ?? 0, shares);
   const netShopPrice = Decimal.mul(shopPrice?.minor ?? 0, paid.minor - (tax?.minor ?? 0)).div(paid.minor);
   const amountsAlone = divide(split, netShopPrice.round().toNumber(), shares);
+  const statesTaxes = tax !== undefined && split.rows.some(({ amount }) => amount);
   const toMoney = (minor = 0) => money(minor, paid.currency);
   const rows = split.rows.map(({ enterpriseId, quantity = '1', amount }, index): RecordRow => ({
     enterpriseId,
     quantity,
-    ...((amount ?? tax) && { amount: toMoney((shares[index] ?? 0) - (taxes[index] ?? 0)) }),
+    ...((amount ?? statesTaxes) && { amount: toMoney((shares[index] ?? 0) - (taxes[index] ?? 0)) }),
     ...(shopPrice && { alone: toMoney(amountsAlone[index]) }),
   }));
-  return { rows, ...(tax && { rowTaxes: taxes.map((minor) => toMoney(minor)) }) };
+  return { rows, ...(statesTaxes && { rowTaxes: taxes.map((minor) => toMoney(minor)) }) };
 }
 
 type ProposedStatement = RecordStatement & { readonly evidence?: Evidence };
