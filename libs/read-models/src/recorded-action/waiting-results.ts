@@ -7,7 +7,7 @@ import type { RecordedActionDocument } from './documents';
 export type Locale = Parameters<typeof judgeRecordProof>[2];
 
 function foreseeLines(record: RecordedActionDocument, locale: Locale): ResultLine[] {
-  const statement = { ...record, rows: [...record.rows] };
+  const statement = { ...record, rows: [...record.rows], paidBy: [...(record.paidBy ?? [])] };
   const oneApproverWithoutFirm = [[]];
   const isHard = judgeRecordProof(statement, oneApproverWithoutFirm, locale) === 'PROVEN';
   const parts = record.parts.map((part) => ({ ...part, objectionEndsAt: record.enteredAt }));

@@ -11,7 +11,13 @@ const proofOfPapers = defineQuery({
     const record = orThrow((await models.recordedActions.recordsById([id]))[0], 'the record');
     const association = orThrow(await models.directory.association(), 'the association');
     const oneApproverWithoutFirm = [[]];
-    return { byPapers: judgeRecordProof({ ...record, rows: [...record.rows] }, oneApproverWithoutFirm, association) };
+    return {
+      byPapers: judgeRecordProof(
+        { ...record, rows: [...record.rows], paidBy: [...(record.paidBy ?? [])] },
+        oneApproverWithoutFirm,
+        association,
+      ),
+    };
   },
 });
 

@@ -36,7 +36,14 @@ export const similarToRecord = defineField(recordedActionShape, 'similarActions'
   async answer(viewer, { id }, models) {
     const [record] = await models.recordedActions.recordsById([id]);
     const version = record?.correction ?? record;
-    return version ? showSimilar(viewer, toTradeTerms({ ...version, rows: [...version.rows] }), models, id) : [];
+    return version
+      ? showSimilar(
+          viewer,
+          toTradeTerms({ ...version, rows: [...version.rows], paidBy: [...(version.paidBy ?? [])] }),
+          models,
+          id,
+        )
+      : [];
   },
 });
 
