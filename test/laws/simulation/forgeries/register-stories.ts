@@ -82,6 +82,14 @@ const suggestion = () =>
     'CloseSuggestion',
   );
 
+function openedSuggestion() {
+  const story = new Story({ rules: { membersMayStart: true } });
+  const { log } = playLines(story, ['SuggestJointAction', { ...member, kind: 'FAIR', text: 'the spring fair' }]);
+  const suggestionId = log.at(-1)?.data['suggestionId'];
+  const fair = { suggestionId, title: 'Spring fair', purpose: 'New buyers.', salesRule: 'Sales at the fair.' };
+  return playLines(story, ['OpenCampaign', fair], ['EndCampaign', { reason: 'A wrong day.' }], ['OpenCampaign', fair]);
+}
+
 const network = () =>
   playLines(
     withHawi(),
@@ -142,4 +150,14 @@ function programKey() {
   return playLines(story, 'ResumeProgramKey', 'RejectKeyResumption');
 }
 
-export const registerStories = { officers, people, firms, suggestion, network, cluster, twinning, programKey };
+export const registerStories = {
+  officers,
+  people,
+  firms,
+  suggestion,
+  openedSuggestion,
+  network,
+  cluster,
+  twinning,
+  programKey,
+};

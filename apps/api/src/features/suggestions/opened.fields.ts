@@ -23,7 +23,7 @@ import { proposeAnswer, type Interest } from './proposed-answer';
 import { seesSuggestions, suggestionModels } from './sight';
 
 const openedShape = defineDocument('OpenedSuggestion', 'A suggestion’s joint action, with the viewer’s next step.', {
-  suggestionId: described(idSchema, 'The suggestion.'),
+  suggestionId: described(idSchema, 'What a member asked. Null if it was closed, and is now hidden from the viewer.'),
   actionId: described(idSchema, 'The joint action, which has the terms.'),
   enterpriseId: optional(enterpriseIdSchema, 'The member that answered. Null if the viewer can open it again.'),
   status: enumSchema('OpenedSuggestionStatus', 'Whether a member can act on its answer.', {

@@ -37,7 +37,7 @@ export function Independence({
 }) {
   const visit = useVisit();
   const { t } = visit;
-  const label = t(`programme.cycle.${measure}`);
+  const label = t(measure === 'withoutAgent' ? 'programme.cycle.withoutAgent' : 'programme.cycle.startedByMembers');
   const by = quarters.length > mostQuarters ? 'year' : 'quarter';
   const periods = by === 'year' ? addUpYears(visit, quarters, measure) : nameQuarters(visit, quarters, measure);
   const latest = periods.findLast(({ n }) => n > 0);
