@@ -91,7 +91,8 @@ test('A recorded action shows each person only what they need', async () => {
   await step('keeps a rival’s row, the total and the bill from that delegate, by every way', async () => {
     await rival.by.does('objectToRecordedAction', { recordId, enterpriseId: rival.enterpriseId, reason: 'Not 7319.' });
     await moveClock(server, '2026-01-08T00:00:00Z');
-    const correction = { ...purchase, corrects: recordId, title: 'Wheat flour', upholds: [rival.enterpriseId] };
+    const paidBy = [{ enterpriseId: ownRow!.enterpriseId, amount: birr('6195.20') }];
+    const correction = { ...purchase, paidBy, corrects: recordId, title: 'Wheat flour', upholds: [rival.enterpriseId] };
     const corrected = await coordinator.does('recordJointAction', correction, proposals);
     await treasurer.does('decide', verdict(corrected));
     const { changes } = await readTask(standIn);
@@ -99,6 +100,7 @@ test('A recorded action shows each person only what they need', async () => {
       true,
       false,
     ]);
+    expect(changes).toContain('paidBy:  > Presser 0');
     const ids = [recordId, rival.enterpriseId, entered['proposals'][0].id, corrected['proposals'][0].id];
     const id = JSON.stringify(recordId);
     const partyId = JSON.stringify(rival.enterpriseId);
@@ -186,7 +188,12 @@ test('A recorded action shows each person only what they need', async () => {
       `recordId ${proposals}`,
     );
     await treasurer.does('decide', verdict(saltEntry));
-    await coordinator.doesApproved('withdrawRecordedAction', { recordId, reason: 'Twice.' });
+    const withdrawal = await coordinator.does('withdrawRecordedAction', { recordId, reason: 'Twice.' }, proposals);
+    await treasurer.does('decide', verdict(withdrawal));
+    // The coordinator's firm is the payer, so the delegate approves too.
+    expect((await readTask(standIn)).changes.join()).not.toContain('6195.20');
+    await standIn.does('decide', verdict(withdrawal));
+    await caughtUp(server);
     const { by, enterpriseId } = rival;
     await coordinator.doesApproved('endMembership', { enterpriseId, reason: 'Moved away.' });
     expect(await listed(by)).toEqual([{ title: 'Salt' }, { title: 'Wheat flour' }]);

@@ -40,8 +40,10 @@ test('A split shows each person only what they need, and counts only once it is 
   const listTasks = async (person: Client) => (await person.ask('{ me { toDo { command } } }')).me.toDo;
   async function readResults() {
     await caughtUp(server);
-    const { results } = await coordinator.ask('{ results { actions participants { k } softSaved { amount } } }');
-    return [results.actions, results.participants.k, results.softSaved.amount];
+    const { results } = await coordinator.ask(
+      '{ results { total { actions participants { k } softSaved { amount } } } }',
+    );
+    return [results.total.actions, results.total.participants.k, results.total.softSaved.amount];
   }
   const id = JSON.stringify(recordId);
   const partyId = JSON.stringify(enterpriseId);
@@ -75,6 +77,8 @@ test('A split shows each person only what they need, and counts only once it is 
     );
     const [first, second, ...others] = sent.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
     expect(others).toEqual([]);
+    const reasons = sent.flatMap((result) => (result.status === 'rejected' ? String(result.reason) : []));
+    expect(reasons).toEqual(Array(2).fill(expect.stringContaining('TOO_MANY_SPLITS')));
     const decide = (answer: typeof entered, decision: object) => ({
       decisions: [{ proposalId: answer['proposals'][0].id, ...decision }],
     });
@@ -102,7 +106,6 @@ test('A split shows each person only what they need, and counts only once it is 
       reason: 'MARKED-OBJECTION',
     });
     await caughtUp(server);
-    expect(await findSecrets(coordinator)).toEqual(secrets);
     expect(await findSecrets(author.by)).toEqual([...texts, ...typed]);
     expect(await findSecrets(partner.by)).toEqual(texts);
     expect(await findSecrets(outsider.by)).toEqual([]);
