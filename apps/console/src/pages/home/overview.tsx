@@ -86,6 +86,7 @@ export async function overview(visit: MemberVisit, forms: SuggestedForms): Promi
       <BackupWarning of={backup} />
       {unreached}
       {opened.cards}
+      {await loadStartButtons(visit)}
       {await loadProvisionalResults(visit)}
       {!hasTasks && achievements}
       <FirstSteps steps={firstSteps} />
@@ -95,7 +96,6 @@ export async function overview(visit: MemberVisit, forms: SuggestedForms): Promi
           <OwnTasks hasTaskAbove={opened.hasInvitation} toDos={toDos} />
           <RunningNow actions={unlessWithheld(() => data.running?.nodes) ?? []} />
         </Columns>
-        {await loadStartButtons(visit)}
         {await loadSplits(visit)}
         {await loadSuggestions(visit)}
         {rounds && <NextRounds all={rounds.next.slice(0, maxNextRounds)} />}
