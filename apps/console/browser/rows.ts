@@ -13,9 +13,10 @@
 
   // Only the outputs are replaced, so the cursor and the chosen files stay.
   document.addEventListener('input', ({ target }) => {
-    const { form, type } = target as HTMLInputElement;
+    const { form, type, name } = target as HTMLInputElement;
     const rows = form?.querySelector('.shares');
-    if (!form || !rows || /file|textarea/.test(type)) return;
+    const changesShares = !/checkbox|file|textarea/.test(type) || name.startsWith('rows.');
+    if (!form || !rows || !changesShares) return;
     rows.setAttribute('aria-busy', 'true');
     clearTimeout(timer);
     const ownTimer = setTimeout(async () => {

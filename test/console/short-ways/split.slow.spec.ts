@@ -105,6 +105,7 @@ describeInBrowser('One of six firms paid for three, and both officers own a firm
     await phone.getByRole('checkbox', { name: 'Presser 4' }).check();
     await phone.getByText(/You get back 80\.00/).waitFor();
     await phone.getByText('Unequal shares').click();
+    expect(await phone.getByRole('main').innerText()).not.toContain('third person');
     expect(await flawsOf(phone)).toEqual([]);
   });
 });

@@ -74,6 +74,7 @@ textarea { inline-size: 100%; padding-block: .5rem }
   .shares:not(:has([name=hasDays]:checked)) .field:has([type=date]) { display: none }
 }
 .share.short { display: grid; grid-template-columns: 1fr 3.75rem 6rem }
+@supports selector(:has(a)) { .share.short:has(.error) > * { grid-column: 1 / -1 } }
 .sharer { display: flex; align-items: center; gap: .5rem; border-block-end: 1px solid var(--line) }
 .sharer > label { flex: 1; word-break: break-word }
 .form output:empty { display: none }

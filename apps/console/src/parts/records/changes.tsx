@@ -10,14 +10,15 @@ import { findMissingProof } from './missing-proof';
 /** The order in which one reads a bill. Other fields come last. */
 const fieldOrder =
   `reason upholds title kind happenedAt supplierId partyName partyMemberId machineId reference discount amount costs
-  tax grant total settlement defaultBorneBy paidBy payTo purchaseFee fee commission salesTax taxOwed recovered isTurnover
+  tax grant total enterpriseId settlement defaultBorneBy paidBy payTo purchaseFee fee commission salesTax taxOwed recovered isTurnover
   unit priceOfOthers shopPriceWithTax priceAlone unitPriceAlone comparedAt saved proof`.split(/\s+/);
 
-/** Gives the other party and the invoice's tax the labels that they have in the form. A withdrawal states no kind. */
+/** Gives the other party, a split's payer and the invoice's tax the labels that they have in the form. A withdrawal states no kind. */
 function withFormLabels({ t }: MemberVisit, changes: readonly Change[]): Change[] {
   const kind = getNewValue(changes, 'kind')[0]?.text;
   const labels: Readonly<Record<string, string>> = {
     supplierId: kind ? t('recorded.form.party', { kind }) : t('recorded.page.party'),
+    enterpriseId: t('change.field.paidBy'),
     tax: t('recorded.form.amounts.tax'),
   };
   return changes.map((change) => {
