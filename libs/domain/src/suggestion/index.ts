@@ -1,4 +1,5 @@
 export * from './commands';
 export { suggestionKindSchema, type SuggestionEvent } from './events';
 export { determineSuggestionTerms, suggestionLimitRefusal } from './rules';
-export { isSuggestionOpen, type SuggestionsState } from './state';
+export { hasFallenThrough, type ActionEnd } from './opening';
+export { isSuggestionOpen, suggestionDays, type SuggestionsState } from './state';

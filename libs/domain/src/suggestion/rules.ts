@@ -4,7 +4,7 @@ import { requireExisting } from '../framework/existing';
 import type { ByEnterprise } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
 import { maxQuantityPerMember } from '../parts/item';
-import { isInForce } from '../party-states/association/roles';
+import { holdsAnyRole } from '../party-states/association/roles';
 import type { ActiveAssociation } from '../party-states/association/state';
 import { mandateFor, type EnterpriseState } from '../party-states/enterprise/state';
 import { isPlainText } from './plain-text';
@@ -43,7 +43,7 @@ export const isWithinLimit: Rule = ({ data, now }, state) => suggestionLimitRefu
 /** What is fixed when a suggestion is made. */
 export const determineSuggestionTerms = ({ rules, grants }: ActiveAssociation, { actor, now }: ActorAndTime) => ({
   disclosure: rules.disclosure,
-  authorHeldRole: grants.some((grant) => grant.personId === actor && isInForce(grant, now)),
+  authorHeldRole: holdsAnyRole(grants, actor, now),
   expiresAt: daysAfter(now, suggestionDays),
 });
 
@@ -64,8 +64,10 @@ export function contentRefusal({ kind, text, quantity }: Content): Refusal | und
   return isPlainUnit ? largeFigureRefusal(quantity.value) : refusal('NOT_PLAIN_TEXT', { field: 'quantity.unit' });
 }
 
-export const isOpen: Rule<AboutSuggestion> = ({ data, now }, { suggestions }) => {
+/** An answer can still be withdrawn after the joint action was opened. */
+export const isOpen: Rule<AboutSuggestion & { readonly quantity?: string }> = ({ data, now }, { suggestions }) => {
   const suggestion = suggestions.get(data.suggestionId);
+  if (suggestion?.actionIds && data.quantity === '0') return undefined;
   return suggestion && isSuggestionOpen(suggestion, now) ? undefined : noSuchSuggestion;
 };
 

@@ -142,6 +142,7 @@ export interface RecordedActionDocument extends ListedDocumentOf<typeof recorded
     readonly rejectedAt?: Instant;
     readonly firstRequest: { readonly commandId: string | undefined; readonly happenedAt: Instant };
   };
+  readonly isStartedByMember?: true;
   readonly linkedFirms?: LinkedFirms;
   /** The ids of its items on accounts that are not settled yet. */
   readonly open?: readonly string[];

@@ -68,6 +68,12 @@ export class RecordedActionQueries {
     return ids.filter((id) => hasAgentHelped(id));
   }
 
+  /** Counts those of the records that began as the split of a member without a role. */
+  async countStartedByMembers(ids: readonly string[]): Promise<number> {
+    const isStartedByMember = await this.reader.textByIds('records', 'isStartedByMember', ids);
+    return ids.filter((id) => isStartedByMember(id)).length;
+  }
+
   /** What a member owes other members, and is owed by them, the latest record first. */
   async debtsOfMember(member: string) {
     const ownDebts = await this.reader.find('memberDebts', { debtor: member });

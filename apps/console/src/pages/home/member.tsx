@@ -4,6 +4,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Card, Figure, LinkButton, Row } from '../../components';
 import type { PageContent } from '../../frame';
+import { loadStuckNotice } from '../../parts/approvals/stuck-requests';
 import { followsClusters, useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 import { cashierFields, PayTo } from '../../parts/money/pay-to';
 import { worthFields, WorthInBrief } from '../../parts/results/worth';
@@ -16,7 +17,6 @@ import { loadSuggestions } from './suggestions';
 import { loadClusters } from './clusters';
 import { EnteredUses, loadEnteredUses } from './entered-uses';
 import { FirstSteps, loadFirstSteps } from './first-steps';
-import { loadStuckNotice } from './stuck';
 import { loadSplits } from './splits';
 import { loadStartButtons } from './start-together';
 import { OwnTasks } from './own-tasks';
@@ -25,6 +25,8 @@ import { tellOfMemberDebts } from '../../parts/member-debts/balances';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
 import { Credit, owedFields, OwedParts } from '../../parts/money/owed';
+import type { SuggestedForms } from '../../parts/suggestions/opened.query';
+import { loadOpenedSuggestions } from './opened-suggestions';
 
 const document = graphql(
   `
@@ -69,11 +71,12 @@ interface Props {
   readonly data: ResultOf<typeof document>;
 }
 
-export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageContent> {
+export async function memberHome(visit: MemberVisit, firm: Firm, forms: SuggestedForms): Promise<PageContent> {
   const { format } = visit;
+  const opened = await loadOpenedSuggestions(visit, forms, firm);
   const [data, { toDos, waiting }, firstSteps, record, enteredUses, baskets] = await Promise.all([
     visit.query(document, { firm: firm.id }),
-    loadOwnTasks(visit),
+    loadOwnTasks(visit, opened.keepsTask),
     loadFirstSteps(visit),
     loadRecord(visit, firm.id),
     loadEnteredUses(visit, firm),
@@ -85,10 +88,14 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
     { title: firm.name, note: format.weekday(format.now), isNarrow: !followsClusters(visit) },
     <>
       {await loadStuckNotice(visit)}
+      {opened.cards}
       <FirstSteps steps={firstSteps} />
       {await loadStartButtons(visit)}
       {await loadSplits(visit)}
-      <OwnTasks toDos={[...toDos, ...baskets.pickups, ...listGoodsToCollect(visit, props)]} />
+      <OwnTasks
+        hasTaskAbove={opened.hasInvitation}
+        toDos={[...toDos, ...baskets.pickups, ...listGoodsToCollect(visit, props)]}
+      />
       {baskets.count > 0 && (
         <Row>
           <LinkButton href={visit.linkAs(firm.id, 'rounds', 'baskets')} icon="basket">

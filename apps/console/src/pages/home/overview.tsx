@@ -5,6 +5,7 @@ import { unlessWithheld } from '../../api/withheld';
 import { Badge, Card, Columns, EmptyState, Field, LinkButton, Stack, Stats, Task, TaskCard } from '../../components';
 import { uses } from '../../components/shell/sections';
 import type { PageContent } from '../../frame';
+import { loadStuckNotice } from '../../parts/approvals/stuck-requests';
 import { joinWithDots } from '../../texts/join';
 import { followsClusters, isCoordinator, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { BackupWarning, loadBackup } from '../../parts/backup';
@@ -21,10 +22,11 @@ import { FirstSteps, loadFirstSteps } from './first-steps';
 import { loadSplits } from './splits';
 import { loadStartButtons } from './start-together';
 import { OwnTasks } from './own-tasks';
-import { loadStuckNotice } from './stuck';
 import { loadUnreached } from './unreached';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
+import type { SuggestedForms } from '../../parts/suggestions/opened.query';
+import { loadOpenedSuggestions } from './opened-suggestions';
 
 const document = graphql(
   `
@@ -54,12 +56,13 @@ type RunningAction = ResultRow<typeof document, 'running'>;
 /** The home page shows this many of the next rounds. The others are on the page "Order rounds". */
 const maxNextRounds = 3;
 
-export async function overview(visit: MemberVisit): Promise<PageContent> {
+export async function overview(visit: MemberVisit, forms: SuggestedForms): Promise<PageContent> {
   if (followsClusters(visit)) return agentsOverview(visit);
   const { t, format, who, linkTo } = visit;
+  const opened = await loadOpenedSuggestions(visit, forms);
   const [data, { toDos }, firstSteps, achievements, rounds, backup] = await Promise.all([
     visit.query(document, { keepsBooks: keepsBooks(visit) }),
-    loadOwnTasks(visit),
+    loadOwnTasks(visit, opened.keepsTask),
     loadFirstSteps(visit),
     keepsBooks(visit) && loadAchievements(visit),
     isCoordinator(visit) && loadNextRounds(visit),
@@ -82,6 +85,7 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
       {await loadStuckNotice(visit)}
       <BackupWarning of={backup} />
       {unreached}
+      {opened.cards}
       {await loadStartButtons(visit)}
       {await loadProvisionalResults(visit)}
       {!hasTasks && achievements}
@@ -89,7 +93,7 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
       <Stack>
         {hasTasks && achievements}
         <Columns leadsOnPhone>
-          <OwnTasks toDos={toDos} />
+          <OwnTasks hasTaskAbove={opened.hasInvitation} toDos={toDos} />
           <RunningNow actions={unlessWithheld(() => data.running?.nodes) ?? []} />
         </Columns>
         {await loadSplits(visit)}

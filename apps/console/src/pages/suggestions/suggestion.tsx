@@ -1,6 +1,6 @@
 // The page of one suggestion. The text for the group's chat links to it.
 import { graphql, type ResultField } from '../../api/graphql';
-import { Button, Card, Hidden, MenuForm, Notice } from '../../components';
+import { Button, Card, Hidden, MenuForm, Notice, Row } from '../../components';
 import type { Page } from '../../page';
 import { Send } from '../../parts/members/send';
 import { TextToCopy } from '../../parts/members/text-to-copy';
@@ -10,6 +10,8 @@ import { findOwnFirm, suggestionFields, writeQuestion } from '../../parts/sugges
 import { joinWithDots } from '../../texts/join';
 import { keepsBooks, useMemberVisit } from '../../visit';
 import { loadAnswers } from './answers';
+import { OpenThis } from '../../parts/suggestions/opening';
+import { folders } from '../../parts/joint-actions/folders';
 
 const document = graphql(
   `
@@ -17,10 +19,14 @@ const document = graphql(
       suggestion(id: $id) {
         ...SuggestionFields
         status
-        disclosure
         expiresAt
         totalQuantity
         viewerMayClose
+        action {
+          __typename
+          id
+          title
+        }
       }
       noticeBoard @include(if: $keepsBooks) {
         mayWrite
@@ -41,7 +47,9 @@ function OwnAnswer({ suggestion }: Props) {
   if (!firm) return null;
   return (
     <Card title={t('suggestion.answerOf', { name: firm.name })}>
-      <Answer suggestion={suggestion} firm={firm} />
+      <Row>
+        <Answer suggestion={suggestion} firm={firm} />
+      </Row>
       <small>
         {t('suggestion.noOrder', { kind: suggestion.kind })} {t('suggestion.whatFollows')}{' '}
         {t(`suggestion.whoSees.${suggestion.disclosure}`)}
@@ -58,17 +66,30 @@ function TellOthers({ suggestion, maySendNotice }: Props & { readonly maySendNot
   const text = t('suggestion.groupMessage', { question, link: address.origin + address.pathname });
   return (
     <Card title={t('people.groupMessage.title')} note={t('suggestion.noMessages')}>
-      <TextToCopy label={t('people.groupMessage.textLabel')} text={text} />
-      <Send to={null} text={text} subject={question} />
-      {maySendNotice && (
-        <form method="post" encType="multipart/form-data" action={linkAs(undefined, 'notice')}>
-          <Hidden values={{ text: t('suggestion.notice', { question }) }} />
-          <Button name="ask" value="change">
-            {t('notices.write')}
-          </Button>
-        </form>
-      )}
+      <TextToCopy label={t('people.groupMessage.textLabel')} text={text}>
+        <Send to={null} text={text} subject={question} />
+        {maySendNotice && (
+          <form method="post" encType="multipart/form-data" action={linkAs(undefined, 'notice')}>
+            <Hidden values={{ text: t('suggestion.notice', { question }) }} />
+            <Button name="ask" value="change">
+              {t('notices.write')}
+            </Button>
+          </form>
+        )}
+      </TextToCopy>
     </Card>
+  );
+}
+
+function NextStep({ suggestion }: Props) {
+  const { linkTo } = useMemberVisit();
+  const { action, viewerMayOpen } = suggestion;
+  if (!action && !viewerMayOpen) return null;
+  return (
+    <Row>
+      {action && <a href={linkTo(folders[action.__typename], action.id)}>{action.title}</a>}
+      {viewerMayOpen && <OpenThis of={suggestion} />}
+    </Row>
   );
 }
 
@@ -92,13 +113,15 @@ export const suggestionPage: Page = async (visit, id) => {
   const { suggestion, noticeBoard } = await visit.query(document, { id, firm, keepsBooks: keepsBooks(visit) });
   if (!suggestion) return undefined;
   const { status, answerCount, expiresAt, totalQuantity, viewerMayClose } = suggestion;
-  const deadline = status === 'OPEN' && t('suggestion.openUntil', { day: format.lastDay(expiresAt) });
+  const deadline = status === 'OPEN' && t('suggestion.openUntil', { day: format.deadline(expiresAt) });
   const note = joinWithDots(t('suggestion.interested', { count: answerCount }), deadline);
   return withHeader(
     { title: writeQuestion(visit, suggestion), note, back: [linkTo(), t('navigation.to.home')], isNarrow: true },
     <>
       {status === 'OPEN' ? <OwnAnswer suggestion={suggestion} /> : <Notice>{t(`suggestion.ended.${status}`)}</Notice>}
+      <NextStep suggestion={suggestion} />
       {totalQuantity !== null && answerCount > 0 && (await loadAnswers(visit, suggestion, totalQuantity))}
+      {status === 'OPENED' && suggestion.viewerMayOpen && <Close suggestion={suggestion} />}
       {status === 'OPEN' && viewerMayClose && (
         <>
           <TellOthers suggestion={suggestion} maySendNotice={noticeBoard?.mayWrite ?? false} />

@@ -7,9 +7,11 @@ export const suggestionFields = graphql(`
   fragment SuggestionFields on Suggestion {
     id
     kind
+    disclosure
     text
     unit
     answerCount
+    viewerMayOpen
     enterprise {
       id
       name
