@@ -5,6 +5,7 @@ import { lookUp } from '../framework/proposals';
 import { approvalsIn, etb, hawi, kg, price, supplierId, tomorrow, type Approval } from '../testing';
 import { allCommands, allProposals } from './catalogue';
 import { stories } from './changes.fixture';
+import { splitTitle } from '../kinds/recorded-action';
 
 const approvals = Object.values(stories).flatMap((story) => approvalsIn(story().world));
 
@@ -47,6 +48,9 @@ const notListed = Object.values({
     ...['dueAt', 'version', 'parts.answer', 'parts.objectionEndsAt'].map((field) => `JointActionRecorded.${field}`),
     'RecordedActionWithdrawn.dueAt',
   ],
+  'It repeats the share or the receipt of a split’s author': ['parts.confirmed', 'receipt'].map(
+    (field) => `JointActionRecorded.${field}`,
+  ),
   'It names the proposer, or says that a deadline made the proposal': [
     'SalePriceCheckAsked.statedBy',
     'SaleLotSent.sentBy',
@@ -125,6 +129,12 @@ const isRecordId = (value: unknown): boolean =>
 /** These accounts are listed by the names of their amounts, `exchangeGain` and `exchangeLoss`. */
 const exchangeAccounts: readonly unknown[] = ['revenue:exchange', 'expense:exchange'];
 
+/** Whether it only fills the place of a sealed text, or of a grant that does not exist. */
+const isPlaceholder = (path: string, value: unknown): boolean =>
+  value === splitTitle ||
+  (path.startsWith('said.') && value === null) ||
+  (path === 'parts.subsidy' && comparable(value) === comparable(etb(0)));
+
 function unlisted({ opening, changes, effects }: Approval): string[] {
   const listed = new Set(
     changes.flatMap(({ before, after }) => [...before, ...after]).map(({ value }) => comparable(value)),
@@ -132,6 +142,7 @@ function unlisted({ opening, changes, effects }: Approval): string[] {
   const isMissing = ({ type }: RecordedEvent, [path, value]: [string, unknown]) =>
     !listed.has(comparable(value)) &&
     !isRecordId(value) &&
+    !isPlaceholder(path, value) &&
     !exchangeAccounts.includes(value) &&
     !aboutRecording.test(path) &&
     !notListed.some((field) => `${type}.${path}.`.startsWith(`${field}.`));
