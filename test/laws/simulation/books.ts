@@ -21,6 +21,9 @@ export const listDebts = (world: SimulatedWorld): AccountItem[] =>
 export const isMembersBill = ({ whose, kind, minor, undoes }: AccountItem): boolean =>
   whose.party.kind === 'MEMBER' && kind === 'OBLIGATION' && minor > 0 && undoes === undefined;
 
+/** Whether it credits what a member paid to a record's supplier, or takes that back. */
+export const isOutlay = ({ action }: { action?: { part?: string } }): boolean => action?.part === 'outlay';
+
 export const listPostings = ({ log }: World) =>
   (log as RecordedEvent<AccountEvent>[]).flatMap((event) => (event.type === 'ItemPosted' ? [event.data] : []));
 

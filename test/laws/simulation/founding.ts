@@ -37,6 +37,7 @@ export function found(dice: Dice, timeZone = chooseTimeZone(0)): SimulatedWorld 
     // Bills are small here, and three of them should make a good record.
     paymentReference: etb(100),
     reliability: { halfLifeDays: 365, minimumObservations: 1 },
+    membersMayStart: true,
     ...dice.maybe({ salesTax: '0.15' }),
     ...dice.maybe({ purchaseFee: '0.025' }),
     ...dice.maybe({ smallDifferenceLimit: etb(1) }),

@@ -11,6 +11,7 @@ import { consortium } from './moves/consortium';
 import { movesOf, type Detours, type Moves } from './moves/course';
 import { disputeMoves } from './moves/disputes';
 import { machine } from './moves/machine';
+import { payerMoves } from './moves/payers';
 import { paymentMoves } from './moves/payments';
 import { purchase } from './moves/purchase';
 import { knownPriceMoves } from './moves/purchase-known-price';
@@ -19,6 +20,8 @@ import { record } from './moves/record';
 import { round } from './moves/round';
 import { afterBilling } from './moves/round-settling';
 import { knownBuyerMoves, sale } from './moves/sale';
+import { splitMoves } from './moves/split';
+import { suggestionMoves } from './moves/suggestion';
 import { Play, type Manner } from './play';
 
 const movesByKind = {
@@ -32,10 +35,12 @@ const businessMoves = mapKeys(mapValues(omit(movesByKind, ['consortium']), inCon
   nameBusinessSubject(kind),
 );
 const commonMoves = { disputes: disputeMoves, payments: paymentMoves, association: associationMoves };
+const memberMoves = { payers: payerMoves, split: splitMoves, suggestion: suggestionMoves };
 const subjects: Readonly<Record<string, Moves>> = {
   ...movesByKind,
   ...businessMoves,
   ...commonMoves,
+  ...memberMoves,
   record: movesOf(record),
   // Each step takes six hours. A saved history may need those alone.
   clock: { 'six hours pass': () => undefined },
@@ -56,6 +61,9 @@ export interface History {
   readonly timeZone?: string;
   readonly steps: readonly Step[];
 }
+
+export const hasStepsOn = ({ steps }: History, ...wanted: string[]): boolean =>
+  steps.some(([subject]) => wanted.includes(subject));
 
 export function playStep(play: Play, [subject, name, seed, manner]: Step): void {
   const move = subjects[subject]?.[name];
@@ -102,8 +110,8 @@ const anySteps = (kinds: readonly string[], maxLength: number) =>
  */
 function anyCorrections(kind: string, corrections: Detours): fc.Arbitrary<Step[]> {
   const billMoves = Object.keys(corrections).map((name) => [kind, name] as const);
-  const memberMoves = [...listMoves('payments'), ['association', 'months pass'] as const];
-  const groups = [billMoves, billMoves, listMoves('disputes'), memberMoves];
+  const accountMoves = [...listMoves('payments'), ['association', 'months pass'] as const];
+  const groups = [billMoves, billMoves, listMoves('disputes'), accountMoves];
   const later = fc.array(anyStepFrom(groups), { minLength: 4, maxLength: 12, size: 'max' });
   return fc.tuple(anyStepFrom([listMoves(kind)]), later).map(([first, steps]) => [first, ...steps]);
 }
@@ -126,14 +134,15 @@ const anyBeginning: fc.Arbitrary<History> = fc.record({
 });
 
 /**
- * Half of the histories go on with records, mixed with some of their earlier moves. These steps have a random stream
- * of their own, so a new move of records changes no beginning.
+ * Half of the histories go on with records, splits and suggestions, mixed with some of their earlier moves. These steps
+ * have a random stream of their own, so a new move of records changes no beginning.
  */
 function addRecords({ seed, steps }: History): History {
   if (seed % 2 === 1) return { seed, steps };
   const earlierMoves = steps.map(([subject, move]) => [subject, move] as const);
-  const groups = ['record', 'record', 'record', 'record', ...Object.keys(commonMoves)].map(listMoves);
-  return { seed, steps: [...steps, ...fc.sample(anyStepFrom([...groups, earlierMoves]), { seed, numRuns: 25 })] };
+  const frequent = ['record', 'record', 'record', 'record', 'split'];
+  const groups = [...frequent, ...Object.keys(memberMoves), ...Object.keys(commonMoves)].map(listMoves);
+  return { seed, steps: [...steps, ...fc.sample(anyStepFrom([...groups, earlierMoves]), { seed, numRuns: 36 })] };
 }
 
 export const anyHistory = anyBeginning.map((beginning): History => ({
@@ -150,7 +159,7 @@ const buildTour = (moves: readonly (readonly [string, string])[], zoneNumber = 0
 /** A tour is a fixed history that plays each move once, with its plainest choices. So no command is played by luck. */
 export const tours: Readonly<Record<string, History>> = {
   ...mapValues(movesByKind, (_, kind) => buildTour(listMoves(kind), Object.keys(movesByKind).indexOf(kind) + 1)),
-  record: buildTour([...listMoves('record'), ['record', 'it is billed after all, or no longer']], 2),
+  record: buildTour([...listMoves('record'), ['record', 'it is billed after all, or no longer'], ...Object.keys(memberMoves).flatMap(listMoves)], 2),
   business: buildTour([...wholeCourses(Object.keys(businessMoves)), ['payments', 'most debts are paid']]),
   'all kinds': buildTour([...wholeCourses(Object.keys(movesByKind)), ...Object.keys(commonMoves).flatMap(listMoves)]),
 };

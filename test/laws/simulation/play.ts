@@ -197,7 +197,7 @@ export class Play {
   }
 
   /** Sends a command in the step's manner, unless an interception waits for its type and takes its place. */
-  private intercept<Data>({ type }: AnyCommandDefinition, data: Data, sendOnce: (data: Data) => Answer): Answer {
+  intercept<Data>({ type }: AnyCommandDefinition, data: Data, sendOnce: (data: Data) => Answer): Answer {
     const send: Send = (sent, manner) => this.inManner(() => sendOnce(sent as Data), manner);
     const { interception } = this;
     if (interception?.type !== type) return send(data);

@@ -12,7 +12,7 @@ import {
 import type { EnterpriseId } from '@jointly/kernel';
 import { listItems, sumPayable } from '../books';
 import type { SimulatedWorld } from '../simulated-world';
-import { keepLatest, listEvents, listStates, type Participation } from './records';
+import { isCounted, keepLatest, listEvents, listStates, type Participation } from './records';
 
 export const listParticipation = (world: SimulatedWorld): Participation[] => [
   ...listSharedPurchases(world).flatMap(listDeliveries),
@@ -148,12 +148,12 @@ function listBallots(world: SimulatedWorld): Participation[] {
   return ballots.map(({ data, occurredAt: at }) => ({ actionId: data.consortiumId, member: data.enterpriseId, at }));
 }
 
-/** Each row of a record counts on its day, unless its member objects. */
+/** Each row of a record counts on its day, if its member's part counts. */
 function listRows({ recordId: actionId, current }: RecordedAction): Participation[] {
   if (!current) return [];
-  const objectors = current.parts.filter(({ answer }) => answer === 'OBJECTED').map(({ enterpriseId }) => enterpriseId);
+  const counted = current.parts.filter((part) => isCounted(current, part)).map(({ enterpriseId }) => enterpriseId);
   return current.rows
-    .filter(({ enterpriseId }) => !objectors.includes(enterpriseId))
+    .filter(({ enterpriseId }) => counted.includes(enterpriseId))
     .map(({ enterpriseId: member, usedAt: at = current.happenedAt }) => ({ actionId, member, at }));
 }
 

@@ -26,6 +26,7 @@ type KnownEvent = RecordedEvent<
   | domain.RecordedActionEvent
   | domain.RoundEvent
   | domain.SharedAssetEvent
+  | domain.SuggestionEvent
 >;
 
 export function listEvents<Type extends KnownEvent['type']>({ log }: SimulatedWorld, ...types: Type[]) {
@@ -34,6 +35,20 @@ export function listEvents<Type extends KnownEvent['type']>({ log }: SimulatedWo
 
 export const listStates = <State>(world: SimulatedWorld, category: string): State[] =>
   [...world.streams].filter((stream) => stream.startsWith(`${category}-`)).map((stream) => world.state<State>(stream));
+
+/** Lists the records that began as a member's split. */
+export const listSplits = (world: SimulatedWorld) =>
+  listStates<domain.RecordedAction>(world, 'recordedAction').filter(({ split }) => split);
+
+/**
+ * A part of a record counts unless its member objects. That of a split counts once its member and another firm agree.
+ * No two firms of the simulation have a common delegate.
+ */
+export function isCounted({ splitBy, parts }: domain.RecordVersion, { answer }: domain.RecordPart): boolean {
+  if (!splitBy) return answer !== 'OBJECTED';
+  const hasAuthorRow = parts.some(({ enterpriseId }) => enterpriseId === splitBy);
+  return answer === 'CONFIRMED' && (!hasAuthorRow || parts.filter((part) => part.answer === 'CONFIRMED').length > 1);
+}
 
 /** Keeps only the last entry with each key. */
 export const keepLatest = <Entry>(entries: readonly Entry[], keyOf: (entry: Entry) => string): Entry[] => [

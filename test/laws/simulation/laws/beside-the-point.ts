@@ -44,7 +44,7 @@ function readFigures(play: Play, isCompared: (name: string) => boolean): Promise
   });
 }
 
-const isSavingOrDeed = (name: string): boolean => /(Alone|Together|subsidy|Saved|Association|deeds)$/.test(name);
+export const isSavingOrDeed = (name: string): boolean => /(Alone|Together|subsidy|Saved|Association|deeds)$/.test(name);
 
 export async function requireSameFigures(changed: Play, plain: Play, isCompared = allExcept([])): Promise<void> {
   const expected = await readFigures(plain, isCompared);

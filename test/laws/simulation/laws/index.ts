@@ -6,6 +6,7 @@ import { deedsAndDebts } from './deeds-and-debts';
 import { enteredAgain } from './entered-again';
 import { everyReader } from './every-reader';
 import { requireSame, type Law } from './law';
+import { membersWord } from './members-word';
 import { mendedMistake } from './mended-mistake';
 import { noDeadEnd } from './no-dead-end';
 import { ownFirm } from './own-firm';
@@ -17,6 +18,7 @@ import { explainedSavings, signedYear } from './signed-year';
 import { storedTotals } from './stored-totals';
 import { verdict } from './verdict';
 import { wasOffered } from './was-offered';
+import { whoPaid } from './who-paid';
 
 /** A backup has no checkpoints of processes, so a restored server handles the whole log again. */
 export const startingOver: Law = {
@@ -53,5 +55,7 @@ export const laws: readonly Law[] = [
   anyWayInHledger,
   wasOffered,
   anyDay,
+  whoPaid,
+  membersWord,
 ];
 export const quickLaws = laws.filter(({ isSlow }) => !isSlow);

@@ -8,8 +8,10 @@ import { addTo } from '@jointly/kernel';
 import { listDebts, listItems } from '../books';
 import { Dice } from '../dice';
 import { payDebts } from '../endings/ending';
+import { hasStepsOn } from '../history';
 import { mistakes, runningMistakes } from '../mistakes';
 import { Erring, listVariants, pauseAt, type Variant } from '../mistakes/erring';
+import { memberMistakes } from '../mistakes/members';
 import type { Episode, Mistakes } from '../mistakes/mistake';
 import { recordMistakes } from '../mistakes/records';
 import { deductPayments, readAllFigures } from '../mistakes/traces';
@@ -23,10 +25,11 @@ import { allExcept, requireSame, requireThat, type Law } from './law';
 
 export const mendedMistake: Law = {
   title: 'Law 4, a mended mistake leaves no trace',
-  async check({ history: { seed, steps }, play }) {
+  async check({ history, play }) {
+    const { seed } = history;
     const dice = new Dice(seed);
-    const hasRecords = steps.some(([subject]) => subject === 'record');
-    for (const group of hasRecords ? [runningMistakes, recordMistakes] : [runningMistakes]) {
+    const hasRecords = hasStepsOn(history, 'record', 'payers', 'split');
+    for (const group of hasRecords ? [runningMistakes, { ...recordMistakes, ...memberMistakes }] : [runningMistakes]) {
       const [name, mistake] = dice.pick(Object.entries(group));
       await requireNoTrace(play, name, dice.pick(listVariants(mistake)), seed);
     }

@@ -22,9 +22,9 @@ export const recordedAgain: Law = {
     // An opening list that came later can forbid billing that day again.
     const version = findVersion(changed, recordId);
     if (!version) return;
-    // The proceeds of a sale that is entered again are a new credit, so the rule for set-offs applies.
+    // Proceeds and outlays that are entered again are a new credit, so the rule for set-offs applies.
     const setOffs = exemptSetOffs(changed, plain);
-    await requireSameFigures(changed, plain, allExcept(version.kind === 'SALE' ? setOffs : []));
+    await requireSameFigures(changed, plain, allExcept(version.kind === 'SALE' || version.paidBy?.length ? setOffs : []));
   },
 };
 

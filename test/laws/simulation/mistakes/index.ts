@@ -1,5 +1,6 @@
 import { purchaseMistakes, roundMistakes } from './buying';
 import { campaignMistakes, machineMistakes } from './funded';
+import { memberMistakes } from './members';
 import type { Mistakes } from './mistake';
 import { moneyMistakes } from './money';
 import { priceAloneMistakes } from './prices-alone';
@@ -19,4 +20,4 @@ export const runningMistakes: Mistakes = {
   ...priceAloneMistakes,
 };
 
-export const mistakes: Mistakes = { ...runningMistakes, ...recordMistakes };
+export const mistakes: Mistakes = { ...runningMistakes, ...recordMistakes, ...memberMistakes };

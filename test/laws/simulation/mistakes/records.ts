@@ -3,6 +3,7 @@ import * as domain from '@jointly/domain';
 import { etb, paper, price } from '@jointly/domain/testing';
 import { daysBefore } from '@jointly/kernel';
 import { listActions } from '../moves/course';
+import { fitOutlays } from '../moves/outlays';
 import { correcting, moveFirstRow, otherParty, otherSettlement, record } from '../moves/record';
 import { moveToDay, scaleAmounts, withdrawRecord } from '../moves/record';
 import { corrects, courseOf, mistakeIn, wrongMember, type Episode, type Mistake, type Mistakes } from './mistake';
@@ -11,13 +12,16 @@ type Spoil = Mistake<domain.RecordInput>['spoil'];
 
 const withRecord = (detour?: string): Episode => ({ act: courseOf(record, detour) });
 
+/** The payers' amounts add up to the wrong total, or the record would be refused. */
+const withOutlays = (spoil: Spoil): Spoil => (right, factor) => fitOutlays({ ...right, ...spoil(right, factor) });
+
 const corrected = (spoil: Spoil, detour?: string) =>
-  mistakeIn(domain.RecordJointAction, { episode: withRecord(detour), spoil, correction: corrects('recordId') });
+  mistakeIn(domain.RecordJointAction, { episode: withRecord(detour), spoil: withOutlays(spoil), correction: corrects('recordId') });
 
 const enteredAgain = (spoil: Spoil) =>
   mistakeIn(domain.RecordJointAction, {
     episode: withRecord(),
-    spoil,
+    spoil: withOutlays(spoil),
     withdraw: ({ play, recorded }) => withdrawRecord(play, recorded('recordId')),
   });
 
@@ -30,7 +34,7 @@ const inCorrection = (spoil: Spoil, detour?: string) =>
       prepare: courseOf(record, detour),
       act: (play) => void addCosts(play, listActions(play, record.kind)[0] ?? ''),
     },
-    spoil,
+    spoil: withOutlays(spoil),
   });
 
 const wrongDay: Spoil = (right) => moveToDay(right, daysBefore(right.happenedAt, 40));

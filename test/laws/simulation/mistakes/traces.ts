@@ -1,19 +1,35 @@
 // The figures in which a mended mistake must leave no trace.
 import { uniq } from 'es-toolkit';
-import type { Posting } from '@jointly/domain';
+import type { Posting, RecordedAction } from '@jointly/domain';
 import { addTo } from '@jointly/kernel';
 import { AccountQueries, accounts, facts } from '@jointly/read-models';
 import { listItems } from '../books';
+import { listStates } from '../deeds/records';
 import { createFigureQueries, withReadModels, type Figures } from '../figures';
 import { members } from '../founding';
+import { findVersion } from '../moves/record';
+import { listOpenMemberDebts } from '../moves/repayments';
 import type { Play } from '../play';
 
-async function readResults({ results, indicators }: Figures): Promise<Map<string, number>> {
+/** A corrected split or run of dues keeps its id, and one that is entered again has a new one. */
+function nameAction(play: Play, id: string): string {
+  if (id.startsWith('batch_')) return 'dues';
+  return id.startsWith('recorded_') && findVersion(play, id)?.splitBy ? 'splits' : id;
+}
+
+function readMemberDebts(play: Play): Map<string, number> {
+  const figures = new Map<string, number>();
+  for (const { recordId } of listStates<RecordedAction>(play.world, 'recordedAction'))
+    for (const { debtorId, creditorId, open } of listOpenMemberDebts(play, recordId))
+      addTo(figures, `${debtorId} owes ${creditorId}`, open);
+  return figures;
+}
+
+async function readResults(play: Play, { results, indicators }: Figures): Promise<Map<string, number>> {
   const figures = new Map<string, number>();
   for (const { action, enterprise, amounts } of await results.lines()) {
     const { deeds, ...sums } = amounts;
-    // A corrected run of dues keeps its id, and one that is entered again has a new one.
-    const subject = `${action.id.startsWith('batch_') ? 'dues' : action.id} ${enterprise}`;
+    const subject = `${nameAction(play, action.id)} ${enterprise}`;
     for (const [name, amount] of Object.entries(sums)) addTo(figures, `${subject} ${name}`, amount);
     if (deeds) figures.set(`${subject} took part`, 1);
   }
@@ -44,12 +60,12 @@ async function readBooks({ world }: Play, queries: AccountQueries): Promise<Map<
   return figures;
 }
 
-/** Balances, money in and out, depreciation, results, participation and reliability. Zeros are left out. */
+/** Balances, money in and out, depreciation, members' debts, results, participation and reliability. Zeros are left out. */
 export const readAllFigures = (play: Play): Promise<[name: string, figure: number][]> =>
   withReadModels(play.world, [facts, accounts], async (open) => {
-    const results = await readResults(createFigureQueries(open(facts)));
+    const results = await readResults(play, createFigureQueries(open(facts)));
     const books = await readBooks(play, new AccountQueries(open(accounts)));
-    return [...books, ...readDepreciation(play), ...results].filter(([, figure]) => figure !== 0);
+    return [...books, ...readDepreciation(play), ...readMemberDebts(play), ...results].filter(([, figure]) => figure !== 0);
   });
 
 /**

@@ -1,6 +1,7 @@
 // What happens outside joint actions: time, membership, dues and the association's own books.
 import * as domain from '@jointly/domain';
 import { etb, oilCluster, paper } from '@jointly/domain/testing';
+import { listSplits } from '../deeds/records';
 import { foundedAt, members } from '../founding';
 import { created, type Play } from '../play';
 import { reason, type Moves } from './course';
@@ -38,6 +39,16 @@ export function closeYear(play: Play): void {
   const { yearEndsAt } = play.world;
   play.world.passTime(yearEndsAt);
   play.officer(domain.CloseYear, { yearEndsAt, cashCounted: etb(0), isBankCompared: true });
+}
+
+/** Splits have their own dice, so that the other decisions stay the same when law 15 leaves the splits out. */
+function decideOnWaiting(play: Play): void {
+  const changeIds = listSplits(play.world).flatMap(({ recordId }) => play.ids(recordId, 'changeId'));
+  const diceOfSplits = play.dice.aside();
+  for (const proposal of play.waiting.splice(0)) {
+    const dice = changeIds.includes(proposal.id) ? diceOfSplits : play.dice;
+    play.decide(proposal, dice.oneIn(4) ? 'reject' : 'approve');
+  }
 }
 
 export const associationMoves: Moves = {
@@ -112,9 +123,7 @@ export const associationMoves: Moves = {
     play.aside('a new title', () => play.officer(domain.CorrectEntry, { id, name: `Renamed at ${play.now}` }));
   },
   'a member leaves': leave,
-  'officers decide on what has waited': (play) => {
-    for (const proposal of play.waiting.splice(0)) play.decide(proposal, play.dice.oneIn(4) ? 'reject' : 'approve');
-  },
+  'officers decide on what has waited': decideOnWaiting,
   'days pass': (play) => play.wait(play.dice.pick([1, 5, 12])),
   'months pass': (play) => play.wait(play.dice.pick([40, 40, 130])),
   'the year is closed': closeYear,

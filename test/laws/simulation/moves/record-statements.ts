@@ -10,9 +10,11 @@ import {
 } from '@jointly/domain';
 import { etb, oilCluster, paper, price, supplierId, testAssociation } from '@jointly/domain/testing';
 import { daysBefore, earliest, ifSet, money, type Instant } from '@jointly/kernel';
+import { listSplits, listStates } from '../deeds/records';
 import type { Dice } from '../dice';
 import { buyerId, members } from '../founding';
 import type { Play } from '../play';
+import { withAnyPayers } from './outlays';
 
 export const receipt = { uri: 'file:receipt.jpg', sha256: 'c'.repeat(64) };
 
@@ -109,7 +111,7 @@ function anyTerms({ dice, world }: Play, { kind, settlement, tax, rows }: Record
 export function anyStatement(play: Play, kind: RecordKind): RecordInput {
   const { dice, world } = play;
   const happenedAt = anyPastDay(play);
-  const number = [...world.streams].filter((stream) => stream.startsWith('recordedAction-')).length + 1;
+  const number = listStates(world, 'recordedAction').length - listSplits(world).length + 1;
   const statement = {
     clusterId: oilCluster,
     kind,
@@ -122,5 +124,6 @@ export function anyStatement(play: Play, kind: RecordKind): RecordInput {
     ...anySettlement(dice, kind),
   };
   const isFromOldProgram = dice.oneIn(5);
-  return withWholeDays({ ...statement, ...(!isFromOldProgram && anyTerms(play, statement)) }, world.timeZone);
+  const whole = withWholeDays({ ...statement, ...(!isFromOldProgram && anyTerms(play, statement)) }, world.timeZone);
+  return kind !== 'SALE' && dice.oneIn(3) ? withAnyPayers(whole, dice) : whole;
 }

@@ -11,15 +11,19 @@ import type { Play } from '../play';
 import { closeYear } from './association';
 import { advance, ending, reason, type Course, type Detours } from './course';
 import { dispute, lowerBill } from './disputes';
+import { fitOutlays } from './outlays';
 import { pay, settleAction } from './payments';
 import { anyComparison, anyPastDay, anyStatement, recordKinds, type RecordKind } from './record-statements';
 import { findSalesTax } from './sale-tax';
 
 type Input = domain.RecordInput;
 
+export const recordOf = ({ world }: Play, recordId: string) =>
+  world.state<domain.RecordedAction>(domain.recordedActionStream(testAssociation, recordId));
+
 /** The version that counts, with the members' answers. */
-export const findVersion = ({ world }: Play, recordId: string): domain.RecordVersion | undefined =>
-  world.state<domain.RecordedAction>(domain.recordedActionStream(testAssociation, recordId)).current;
+export const findVersion = (play: Play, recordId: string): domain.RecordVersion | undefined =>
+  recordOf(play, recordId).current;
 
 /** Fills in the form from the last approved version. @throws NothingToDo if there is none */
 function readStatement({ world }: Play, recordId: string): Input {
@@ -39,7 +43,7 @@ function markEstimate(statement: Input): Input {
 
 /** @returns the id of the record */
 export function enterRecord(play: Play, statement: Input): string {
-  const [proposed] = play.officer(domain.RecordJointAction, markEstimate(statement)).events;
+  const [proposed] = play.officer(domain.RecordJointAction, markEstimate(fitOutlays(statement))).events;
   if (!proposed) throw new NothingToDo();
   return parseStreamId(proposed.stream).id;
 }
@@ -49,7 +53,7 @@ const recordNew = (play: Play, kind: RecordKind = play.dice.pick(recordKinds)): 
 
 export const correcting = (change: (statement: Input, play: Play) => Input) => (play: Play, recordId: string) => {
   const statement = domain.withWholeDays(change(readStatement(play, recordId), play), play.world.timeZone);
-  return play.officer(domain.RecordJointAction, { ...markEstimate(statement), corrects: recordId });
+  return play.officer(domain.RecordJointAction, { ...markEstimate(fitOutlays(statement)), corrects: recordId });
 };
 
 export const withdrawRecord = (play: Play, recordId: string) =>
@@ -63,7 +67,7 @@ export function scaleAmounts({ amount, rows }: Input, factor: number): Pick<Inpu
 }
 
 /** Gives the first row to a member that has none. */
-export function moveFirstRow({ rows }: Input): Pick<Input, 'rows'> {
+export function moveFirstRow({ rows }: Pick<Input, 'rows'>): Pick<Input, 'rows'> {
   const enterpriseId = members.find((id) => rows.every((row) => row.enterpriseId !== id));
   return { rows: rows.map((row, index) => (index === 0 && enterpriseId ? { ...row, enterpriseId } : row)) };
 }
@@ -81,7 +85,8 @@ export const otherParty = (statement: Input) => ({
   supplierId: statement.supplierId === buyerId ? supplierId : buyerId,
 });
 
-const corrections: Detours = {
+/** After these, a record is billed exactly if it was before. */
+export const corrections: Detours = {
   'its amount is corrected': correcting((old, { dice }) => ({ ...old, ...scaleAmounts(old, dice.pick([1.2, 0.3])) })),
   'its costs are corrected': correcting((old, { dice }) => ({ ...old, costs: etb(dice.pick([50, 7])) })),
   'its price alone is corrected': correcting((old) => ({ ...old, priceAlone: price('10.5') })),
@@ -94,6 +99,9 @@ const corrections: Detours = {
   'a row is removed': correcting((old, { dice }) => ({ ...old, rows: old.rows.toSpliced(dice.below(3), 1) })),
   'its day is corrected': correcting((old, play) => ({ ...old, ...moveToDay(old, anyPastDay(play)) })),
   'its supplier is corrected': correcting((old) => ({ ...omit(old, ['partyName']), ...otherParty(old) })),
+};
+
+const changesOfBilling: Detours = {
   'it is billed after all, or no longer': correcting((old) => ({ ...old, ...otherSettlement(old) })),
   'all of it is corrected': correcting(({ kind }, play) => anyStatement(play, kind)),
 };
@@ -109,7 +117,7 @@ function object(play: Play, recordId: string) {
   return part;
 }
 
-const answers: Detours = {
+export const answers: Detours = {
   'a member confirms': (play, recordId) => play.member(domain.ConfirmRecordedAction, anyPart(play, recordId)),
   'a member objects, and takes that back': (play, recordId) =>
     play.member(domain.ConfirmRecordedAction, object(play, recordId)),
@@ -165,5 +173,5 @@ const furtherRecords: Detours = {
 export const record: Course = {
   kind: 'recordedAction',
   open: (play) => recordNew(play),
-  stages: [[() => undefined, { ...answers, ...billDetours, ...corrections, ...withdrawals, ...furtherRecords }]],
+  stages: [[() => undefined, { ...answers, ...billDetours, ...corrections, ...changesOfBilling, ...withdrawals, ...furtherRecords }]],
 };

@@ -5,12 +5,13 @@ import { testAssociation } from '@jointly/domain/testing';
 import type { ResultLine } from '@jointly/indicators';
 import { sumAmounts, type RecordedEvent } from '@jointly/kernel';
 import { sumChargedItems, sumPayable } from '../../books';
+import { isCounted } from '../../deeds/records';
 import { saleOf } from '../../moves/sale-state';
 import { requireSame, requireThat } from '../law';
 import { sumOwedByBuyer } from './money-that-came';
 import { paperReaders, type Paper } from './papers';
 import { isRent, sumAmount, type MemberPocket, type Pocket } from './pocket';
-import { billOf, isObjected } from './record';
+import { billOf } from './record';
 
 export function checkComparisons(pocket: MemberPocket, whole: Pocket): void {
   const { kind } = pocket.action;
@@ -128,7 +129,7 @@ function checkSale(pocket: MemberPocket, whole: Pocket): void {
 function calculateRecordedAmounts(pocket: MemberPocket): ResultLine['amounts'] {
   const { record, member } = pocket;
   const part = record?.parts.find(({ enterpriseId }) => enterpriseId === member);
-  if (!record || !part?.alone || isObjected(part)) return {};
+  if (!record || !part?.alone || !isCounted(record, part)) return {};
   const bill = billOf(record, part);
   const { lost, reduced } = readChanges(pocket);
   if (record.kind === 'SALE') {

@@ -7,6 +7,7 @@ import { listEvents } from '../../deeds/records';
 import { Dice } from '../../dice';
 import { withFigures, type Figures } from '../../figures';
 import { members } from '../../founding';
+import { recordOf } from '../../moves/record';
 import type { Play } from '../../play';
 import { Breach, type Law } from '../law';
 import { checkComparisons } from './comparisons';
@@ -14,6 +15,7 @@ import { checkMember } from './member';
 import { checkMoneyThatCame } from './money-that-came';
 import { checkDays, checkOutsiders } from './outsiders';
 import { narrowToMember, readPocket } from './pocket';
+import { checkMemberDebts } from './record';
 import { playSequel } from './sequel';
 import { checkLeftovers, checkUncounted } from './uncounted';
 
@@ -48,4 +50,5 @@ async function checkPlay(play: Play, figures: Figures): Promise<void> {
     checkUncounted(whole);
   }
   checkLeftovers(pockets);
+  for (const { action } of records) checkMemberDebts(recordOf(play, action.id));
 }

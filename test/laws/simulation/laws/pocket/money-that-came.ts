@@ -2,9 +2,9 @@
 import { sumBy } from 'es-toolkit';
 import { kindOfAction } from '@jointly/indicators';
 import { sumChargedItems } from '../../books';
+import { isCounted } from '../../deeds/records';
 import { requireThat } from '../law';
 import { sumBalance, type Pocket } from './pocket';
-import { isObjected } from './record';
 
 function listBuyersBills({ action, debts }: Pocket) {
   if (kindOfAction(action) !== 'JOINT_SALE') return [];
@@ -29,7 +29,7 @@ export function checkMoneyThatCame(pocket: Pocket): void {
   const counted = sumBy(lines, ({ comparison }) => comparison?.together ?? 0);
   requireThat(counted <= price - unpaid + moved, `${name} counts proceeds of ${counted}, but ${price - unpaid} came.`);
 
-  if (!record?.parts.every((part) => part.alone && !isObjected(part))) return;
+  if (!record?.parts.every((part) => part.alone && isCounted(record, part))) return;
   const earned = sumBy(record.parts, ({ amount }) => amount.minor) - Math.ceil(unpaid);
   const hasGain = earned + (record.commission?.minor ?? 0) > sumBy(record.parts, ({ alone }) => alone?.minor ?? 0);
   const expected = hasGain ? earned : 0;

@@ -4,7 +4,7 @@
 //     = outsiders' bills + opening values + gifts − proceeds − reclaimable tax − value still held
 import { sumBy, uniq } from 'es-toolkit';
 import { groupBy, sumAmounts } from '@jointly/kernel';
-import { sumPayable } from '../../books';
+import { isOutlay, sumPayable } from '../../books';
 import { addUpResultLines } from '../../figures';
 import { members } from '../../founding';
 import { requireSame } from '../law';
@@ -17,7 +17,7 @@ export function sumUsedUp(pocket: Pocket): number {
   // Suppliers' bills count below zero on their accounts, and buyers' bills above.
   const billsLessProceeds =
     sumChargedOutside(pocket.record) -
-    sumPayable(debts.filter((debt) => debt.whose.party.kind !== 'MEMBER' || isRent(debt)));
+    sumPayable(debts.filter((debt) => debt.whose.party.kind !== 'MEMBER' || isRent(debt) || isOutlay(debt)));
   const rentToCome = sumBy(uninvoiced, ({ owner, replaces }) =>
     owner ? owner.amount.minor - (replaces?.ownersAmount.minor ?? 0) : 0,
   );

@@ -2,7 +2,7 @@
 import { clamp, sumBy } from 'es-toolkit';
 import type { ResultLine } from '@jointly/indicators';
 import { sumAmounts, sumMinor, type ActionRef, type EnterpriseId } from '@jointly/kernel';
-import { listInvoices, listItems, listPostings, type AccountItem } from '../../books';
+import { isOutlay, listInvoices, listItems, listPostings, type AccountItem } from '../../books';
 import { assetOf } from '../../moves/machine-bookings';
 import { purchaseOf } from '../../moves/purchase-settling';
 import { findVersion } from '../../moves/record';
@@ -41,10 +41,11 @@ export function readPocket(play: Play, { kind, id }: ActionRef, allLines: readon
 }
 export type Pocket = ReturnType<typeof readPocket>;
 
+/** An outlay is left out, since it takes the place of the supplier's invoice. */
 export function narrowToMember(whole: Pocket, member: EnterpriseId) {
   const { play, action } = whole;
-  const debts = whole.debts.filter(({ whose }) => whose.party.id === member);
-  const postings = whole.postings.filter(({ party }) => party.id === member);
+  const debts = whole.debts.filter((debt) => debt.whose.party.id === member && !isOutlay(debt));
+  const postings = whole.postings.filter((posting) => posting.party.id === member && !isOutlay(posting));
   const prepaid = action.kind === 'bulkPurchase' ? purchaseOf(play, action.id).prepayments.get(member, 0) : 0;
   const reduced = -sumAmounts(postings.filter(({ byDispute }) => byDispute));
   const writtenOff = sumBy(debts, ({ minor, lost }) => (minor > 0 ? lost : 0));
