@@ -6,9 +6,11 @@ import type { Instant, RecordedEvent, StreamId, StreamState } from '@jointly/ker
 /** Stands in for the read models that `viewerActions` asks. Building the real ones before each command is too slow. */
 export class FoldedModels {
   private readonly folded = new Map<StreamId, StreamState>();
+  private readonly splitEntries = new Map<string, unknown>();
 
   add(event: RecordedEvent): void {
-    const { stream, revision } = event;
+    const { stream, revision, type, data } = event;
+    if (type === 'ChangeProposed' && data['command'] === 'SplitExpense') this.splitEntries.set(parseStreamId(stream).id, data['said']);
     this.folded.set(stream, { stream, revision, state: aggregateOf(stream).evolve(this.load(stream).state, event) });
   }
 
@@ -24,7 +26,7 @@ export class FoldedModels {
       load: async (stream: StreamId) => this.load(stream),
       directory,
       recordedActions: {
-        recordsById: async (ids: string[]) => this.list('recordedAction').filter(({ id }) => ids.includes(id)),
+        recordsById: async (ids: string[]) => this.list('recordedAction').filter(({ id }) => ids.includes(id)).map((record) => ({ ...record, splitEntry: this.splitEntries.get(record.id) })),
       },
     } as unknown as ReadModels;
   }

@@ -1,4 +1,6 @@
 // Law 3. No figure moves if a record gets a new title, or is withdrawn and entered again.
+import { union } from 'es-toolkit';
+import { listSplits } from '../deeds/records';
 import { Dice } from '../dice';
 import { listActions } from '../moves/course';
 import { correcting, findVersion, record, withdrawRecord } from '../moves/record';
@@ -11,11 +13,13 @@ export const recordedAgain: Law = {
   title: 'Law 3, a record that is renamed or entered again',
   async check({ history: { seed }, play }) {
     const plain = play.fork().step('officers catch up, and days pass', catchUp, seed);
-    const recordIds = listActions(plain, record.kind).filter((id) => findVersion(plain, id));
+    const splitIds = listSplits(plain.world).map(({ recordId }) => recordId);
+    const recordIds = union(listActions(plain, record.kind), splitIds).filter((id) => findVersion(plain, id));
     if (recordIds.length === 0) return;
     const dice = new Dice(seed);
     const recordId = dice.pick(recordIds);
-    const [title, change] = dice.pick(Object.entries(changes));
+    // Officers can't enter a member's split again.
+    const [title, change] = dice.pick(Object.entries(splitIds.includes(recordId) ? renaming : changes));
     // An approver who sells nothing makes a sale's gain hard, so the same person approves again.
     plain.firstApprovers = findVersion(plain, recordId)?.approvedBy.toReversed() ?? [];
     const changed = plain.fork().step(title, (fork) => change(fork, recordId));
@@ -38,7 +42,8 @@ function enterAgain(play: Play, recordId: string): void {
   correcting((old) => old)(play, recordId);
 }
 
+const renaming = { 'the record gets a new title': correcting((old) => ({ ...old, title: 'Renamed' })) };
 const changes = {
   'the record is withdrawn and entered again': enterAgain,
-  'the record gets a new title': correcting((old) => ({ ...old, title: 'Renamed' })),
+  ...renaming,
 };
