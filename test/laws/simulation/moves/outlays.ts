@@ -8,12 +8,15 @@ import { members } from '../founding';
 /** Scales the payers' amounts, so that they add up to the total. */
 export function fitOutlays(statement: RecordInput): RecordInput {
   const { paidBy = [] } = statement;
-  if (paidBy.length === 0) return statement;
-  const total = calculateRecordTotal(statement, 'ETB').minor;
   const paid = sumBy(paidBy, ({ amount }) => amount.minor);
+  if (paid === 0) return statement;
+  const total = calculateRecordTotal(statement, 'ETB').minor;
   const others = paidBy.slice(1).map(({ amount }) => Math.floor((amount.minor * total) / paid));
   const amounts = [total - sum(others), ...others];
-  return { ...statement, paidBy: paidBy.map((outlay, index) => ({ ...outlay, amount: money(amounts[index]!, 'ETB') })) };
+  return {
+    ...statement,
+    paidBy: paidBy.map((outlay, index) => ({ ...outlay, amount: money(amounts[index]!, 'ETB') })),
+  };
 }
 
 /** Names up to three payers, if the record can have any. A payer may have no row, or pay less than its share. */
