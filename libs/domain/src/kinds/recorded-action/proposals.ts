@@ -47,6 +47,7 @@ function describeTerms(statement: RecordStatement, currency: Currency) {
     defaultBorneBy: statement.paidBy?.length ? bearersOfDefault[statement.settlement] : undefined,
     // The members' shares show who gets an odd cent.
     tieBreakAt: undefined,
+    rowTaxes: undefined,
   };
 }
 

@@ -42,7 +42,7 @@ import { judgeRecordProof } from './proof';
 import { recordCommand } from './record-command';
 import { refusal } from './refusals';
 import { calculateRecordShares } from './shares';
-import { keepOddCents } from './sharing';
+import { keepOddCents, keepRowTaxes } from './sharing';
 import { findCurrentVersion, findPart, newRecord, type RecordedAction, type RecordedActionState } from './state';
 import { deriveRecordId, maxRecordRows, recordStatementFields, type RecordStatement } from './statement';
 import { calculateRecordTotal } from './totals';
@@ -203,8 +203,11 @@ const proposeRecord = needsApprovals(
 /** The proposal itself says which odd cents it keeps, so that its approver sees the shares that take effect. */
 export const RecordJointAction: typeof proposeRecord = {
   ...proposeRecord,
-  decide: (command, state, known) =>
-    proposeRecord.decide({ ...command, data: keepOddCents(command.data, findCurrentVersion(state)) }, state, known),
+  decide(command, state, known) {
+    const before = findCurrentVersion(state);
+    const data = keepRowTaxes(keepOddCents(command.data, before), before);
+    return proposeRecord.decide({ ...command, data }, state, known);
+  },
 };
 
 export const WithdrawRecordedAction = needsApprovals(

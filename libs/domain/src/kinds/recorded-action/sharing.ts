@@ -1,4 +1,5 @@
 // Divides each amount of a record among its members, exact to the minor unit.
+import { isEqual, sortBy } from 'es-toolkit';
 import { allocate, Decimal, money, type Currency, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { RecordRow, RecordStatement } from './statement';
 import { createTaxWeigher, hasTaxRates, sumByRates } from './tax-rates';
@@ -16,6 +17,24 @@ const getTieBreakDay = ({ tieBreakAt, happenedAt }: Dated): Instant => tieBreakA
 export function keepOddCents<Statement extends RecordStatement>(after: Statement, before?: Dated): Statement {
   if (!before || getTieBreakDay(before) === getTieBreakDay(after)) return after;
   return { ...after, tieBreakAt: getTieBreakDay(before) };
+}
+
+const findRowTax = ({ rows, rowTaxes }: RecordStatement, member: EnterpriseId) =>
+  rowTaxes?.[rows.findIndex(({ enterpriseId }) => enterpriseId === member)];
+
+const describeTaxBasis = (statement: RecordStatement) => [
+  [amountToShare(statement), statement.costs?.minor ?? 0, statement.tax?.minor],
+  sortBy(statement.rows, ['enterpriseId']).map(({ enterpriseId, amount, taxRate }) => [
+    enterpriseId,
+    amount?.minor,
+    taxRate,
+  ]),
+];
+
+/** If officers correct or bill a split and leave its amounts alone, each member keeps the share that it confirmed. */
+export function keepRowTaxes<Statement extends RecordStatement>(after: Statement, before?: RecordStatement): Statement {
+  if (!before?.rowTaxes || !isEqual(describeTaxBasis(before), describeTaxBasis(after))) return after;
+  return { ...after, rowTaxes: after.rows.map(({ enterpriseId }) => findRowTax(before, enterpriseId)) };
 }
 
 function createSharer(statement: RecordStatement, members: readonly Member[], currency: Currency): Share {
@@ -47,8 +66,7 @@ function createEvenWeigher(statement: RecordStatement, netOf: PartOf) {
 
 /** Tax follows what it is charged on. Members pay none in a sale. */
 function shareTax(statement: RecordStatement, share: Share, goodsOf: PartOf, costsOf: PartOf): PartOf {
-  const { rowTaxes } = statement;
-  if (rowTaxes) return ({ id }) => rowTaxes[statement.rows.findIndex((row) => row.enterpriseId === id)]?.minor ?? 0;
+  if (statement.rowTaxes) return ({ id }) => findRowTax(statement, id)?.minor ?? 0;
   const tax = statement.kind === 'SALE' ? 0 : (statement.tax?.minor ?? 0);
   const netOf: PartOf = (member) => goodsOf(member) + costsOf(member);
   if (!hasTaxRates(statement))

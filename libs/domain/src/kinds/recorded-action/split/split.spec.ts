@@ -1,11 +1,13 @@
+import { pick } from 'es-toolkit';
 import { daysBefore } from '@jointly/kernel';
-import { ObjectToRecordedAction, type SplitInput } from '..';
+import { ObjectToRecordedAction, RecordJointAction, type SplitInput } from '..';
 import {
   committee,
   coordinator,
   delegateOf,
   etb,
   memberId,
+  paper,
   secondTreasurer,
   SplitStory,
   treasurer,
@@ -97,6 +99,31 @@ describe('A split', () => {
     expect(story.splits({ corrects: story.id }).refusal?.code).toBe('SPLIT_IS_FINAL');
     expect(listCounted(story.corrects({ settlement: 'BILLED' }))).toHaveLength(3);
     expect(story.splits({ corrects: story.id }).refusal?.code).toBe('SPLIT_IS_FINAL');
+  });
+
+  it('keeps each share to the cent when officers correct or bill it, unless they change an amount', () => {
+    const story = approved({ tax: etb(20) });
+    for (const member of [2, 3]) story.confirms(member);
+    const kept = pick(story.record.current!, [
+      'clusterId',
+      'title',
+      'kind',
+      'happenedAt',
+      'settlement',
+      'amount',
+      'tax',
+      'rows',
+      'paidBy',
+    ]);
+    const correct = (changes: object) => {
+      const { refusal } = story.world.ask(RecordJointAction, { ...kept, ...changes, corrects: story.id }, coordinator);
+      expect(refusal ?? story.approves().refusal).toBeUndefined();
+      return story.record.current!.parts.map(({ amount, tax }) => (amount.minor + tax.minor) / 100);
+    };
+    expect(correct({ rows: kept.rows.toReversed() })).toEqual([40, 40, 40]);
+    expect(listCounted(story)).toHaveLength(3);
+    expect(correct({ settlement: 'BILLED', evidence: paper })).toEqual([40, 40, 40]);
+    expect(correct({ tax: etb(30), paidBy: [] })).toContain(43.33);
   });
 
   it('is corrected only by its author, and five times at most', () => {
