@@ -4525,6 +4525,7 @@ export type introspection_types = {
       'signInProgress': { name: 'signInProgress'; type: { kind: 'OBJECT'; name: 'SignInProgress'; ofType: null; } };
       'signInSheets': { name: 'signInSheets'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SignInSheet'; ofType: null; }; }; } };
       'similarActions': { name: 'similarActions'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INTERFACE'; name: 'JointAction'; ofType: null; }; }; } };
+      'splitShares': { name: 'splitShares'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'RecordShare'; ofType: null; }; }; } };
       'stuck': { name: 'stuck'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ToDo'; ofType: null; }; }; } };
       'suggestion': { name: 'suggestion'; type: { kind: 'OBJECT'; name: 'Suggestion'; ofType: null; } };
       'suggestions': { name: 'suggestions'; type: { kind: 'OBJECT'; name: 'SuggestionConnection'; ofType: null; } };
@@ -5982,6 +5983,7 @@ export type introspection_types = {
       'recordId': { name: 'recordId'; type: { kind: 'SCALAR'; name: 'ID'; ofType: null; } };
       'recordedAction': { name: 'recordedAction'; type: { kind: 'OBJECT'; name: 'RecordedAction'; ofType: null; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
+    'SplitFiguresInput': { kind: 'INPUT_OBJECT'; name: 'SplitFiguresInput'; isOneOf: false; inputFields: [{ name: 'enterpriseId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'happenedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; }; defaultValue: null }, { name: 'paid'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'MoneyInput'; ofType: null; }; }; defaultValue: null }, { name: 'rows'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'SplitRowInput'; ofType: null; }; }; }; }; defaultValue: null }, { name: 'shopPrice'; type: { kind: 'INPUT_OBJECT'; name: 'MoneyInput'; ofType: null; }; defaultValue: null }, { name: 'tax'; type: { kind: 'INPUT_OBJECT'; name: 'MoneyInput'; ofType: null; }; defaultValue: null }]; };
     'SplitRow': { kind: 'OBJECT'; name: 'SplitRow'; fields: { 'amount': { name: 'amount'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
       'quantity': { name: 'quantity'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } }; }; };
@@ -6260,9 +6262,11 @@ export type introspection_types = {
     'ThirdPersonCase': { kind: 'OBJECT'; name: 'ThirdPersonCase'; fields: { 'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
       'hasNobody': { name: 'hasNobody'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'isNamed': { name: 'isNamed'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
+      'limit': { name: 'limit'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'person': { name: 'person'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
-      'rule': { name: 'rule'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ThirdPersonRule'; ofType: null; }; } }; }; };
-    'ThirdPersonRule': { name: 'ThirdPersonRule'; enumValues: 'FIRM' | 'FIRM_AT_TIMES' | 'OWN_PAYMENT' | 'PAYMENT' | 'ROLE'; };
+      'rule': { name: 'rule'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ThirdPersonRule'; ofType: null; }; } };
+      'tolerance': { name: 'tolerance'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } }; }; };
+    'ThirdPersonRule': { name: 'ThirdPersonRule'; enumValues: 'ABOVE_LIMIT' | 'COSTS' | 'FIRM' | 'FIRM_AT_TIMES' | 'GAIN' | 'INVOICE' | 'MANDATE' | 'OWN_PAYMENT' | 'PAYMENT' | 'ROLE' | 'SET_UP' | 'SUPPLIER'; };
     'ThresholdGap': { kind: 'OBJECT'; name: 'ThresholdGap'; fields: { 'membersGap': { name: 'membersGap'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'met': { name: 'met'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'quantityGap': { name: 'quantityGap'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; }; } }; }; };

@@ -4,6 +4,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Card, Figure, LinkButton, Row } from '../../components';
 import type { PageContent } from '../../frame';
+import { loadStuckNotice } from '../../parts/approvals/stuck-requests';
 import { followsClusters, useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 import { cashierFields, PayTo } from '../../parts/money/pay-to';
 import { worthFields, WorthInBrief } from '../../parts/results/worth';
@@ -16,7 +17,6 @@ import { loadSuggestions } from './suggestions';
 import { loadClusters } from './clusters';
 import { EnteredUses, loadEnteredUses } from './entered-uses';
 import { FirstSteps, loadFirstSteps } from './first-steps';
-import { loadStuckNotice } from './stuck';
 import { loadSplits } from './splits';
 import { loadStartButtons } from './start-together';
 import { OwnTasks } from './own-tasks';
@@ -92,7 +92,10 @@ export async function memberHome(visit: MemberVisit, firm: Firm, forms: Suggeste
       <FirstSteps steps={firstSteps} />
       {await loadStartButtons(visit)}
       {await loadSplits(visit)}
-      <OwnTasks toDos={[...toDos, ...baskets.pickups, ...listGoodsToCollect(visit, props)]} />
+      <OwnTasks
+        hasTaskAbove={opened.hasInvitation}
+        toDos={[...toDos, ...baskets.pickups, ...listGoodsToCollect(visit, props)]}
+      />
       {baskets.count > 0 && (
         <Row>
           <LinkButton href={visit.linkAs(firm.id, 'rounds', 'baskets')} icon="basket">

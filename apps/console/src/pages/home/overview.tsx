@@ -5,6 +5,7 @@ import { unlessWithheld } from '../../api/withheld';
 import { Badge, Card, Columns, EmptyState, Field, LinkButton, Stack, Stats, Task, TaskCard } from '../../components';
 import { uses } from '../../components/shell/sections';
 import type { PageContent } from '../../frame';
+import { loadStuckNotice } from '../../parts/approvals/stuck-requests';
 import { joinWithDots } from '../../texts/join';
 import { followsClusters, isCoordinator, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { BackupWarning, loadBackup } from '../../parts/backup';
@@ -21,7 +22,6 @@ import { FirstSteps, loadFirstSteps } from './first-steps';
 import { loadSplits } from './splits';
 import { loadStartButtons } from './start-together';
 import { OwnTasks } from './own-tasks';
-import { loadStuckNotice } from './stuck';
 import { loadUnreached } from './unreached';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
@@ -86,16 +86,16 @@ export async function overview(visit: MemberVisit, forms: SuggestedForms): Promi
       <BackupWarning of={backup} />
       {unreached}
       {opened.cards}
+      {await loadStartButtons(visit)}
       {await loadProvisionalResults(visit)}
       {!hasTasks && achievements}
       <FirstSteps steps={firstSteps} />
       <Stack>
         {hasTasks && achievements}
         <Columns leadsOnPhone>
-          <OwnTasks toDos={toDos} />
+          <OwnTasks hasTaskAbove={opened.hasInvitation} toDos={toDos} />
           <RunningNow actions={unlessWithheld(() => data.running?.nodes) ?? []} />
         </Columns>
-        {await loadStartButtons(visit)}
         {await loadSplits(visit)}
         {await loadSuggestions(visit)}
         {rounds && <NextRounds all={rounds.next.slice(0, maxNextRounds)} />}

@@ -30,14 +30,18 @@ function Entry({ suggestion, firm }: { readonly suggestion: Suggestion; readonly
   const interest = t('suggestion.interested', { count: suggestion.answerCount });
   if (!firm)
     return (
-      <Task title={question} href={href} note={interest}>
+      <Task title={<a href={href}>{question}</a>} note={interest}>
         {suggestion.viewerMayOpen && <OpenThis of={suggestion} />}
       </Task>
     );
   return (
     <Task
       title={<a href={href}>{question}</a>}
-      note={joinWithDots(interest, t('suggestion.noOrder', { kind: suggestion.kind }))}
+      note={joinWithDots(
+        interest,
+        t('suggestion.noOrder', { kind: suggestion.kind }),
+        suggestion.disclosure === 'OPEN' && t('suggestion.whoSees.OPEN'),
+      )}
     >
       <Answer suggestion={suggestion} firm={firm} />
     </Task>

@@ -19,7 +19,6 @@ const document = graphql(
       suggestion(id: $id) {
         ...SuggestionFields
         status
-        disclosure
         expiresAt
         totalQuantity
         viewerMayClose
@@ -48,7 +47,9 @@ function OwnAnswer({ suggestion }: Props) {
   if (!firm) return null;
   return (
     <Card title={t('suggestion.answerOf', { name: firm.name })}>
-      <Answer suggestion={suggestion} firm={firm} />
+      <Row>
+        <Answer suggestion={suggestion} firm={firm} />
+      </Row>
       <small>
         {t('suggestion.noOrder', { kind: suggestion.kind })} {t('suggestion.whatFollows')}{' '}
         {t(`suggestion.whoSees.${suggestion.disclosure}`)}
@@ -65,16 +66,17 @@ function TellOthers({ suggestion, maySendNotice }: Props & { readonly maySendNot
   const text = t('suggestion.groupMessage', { question, link: address.origin + address.pathname });
   return (
     <Card title={t('people.groupMessage.title')} note={t('suggestion.noMessages')}>
-      <TextToCopy label={t('people.groupMessage.textLabel')} text={text} />
-      <Send to={null} text={text} subject={question} />
-      {maySendNotice && (
-        <form method="post" encType="multipart/form-data" action={linkAs(undefined, 'notice')}>
-          <Hidden values={{ text: t('suggestion.notice', { question }) }} />
-          <Button name="ask" value="change">
-            {t('notices.write')}
-          </Button>
-        </form>
-      )}
+      <TextToCopy label={t('people.groupMessage.textLabel')} text={text}>
+        <Send to={null} text={text} subject={question} />
+        {maySendNotice && (
+          <form method="post" encType="multipart/form-data" action={linkAs(undefined, 'notice')}>
+            <Hidden values={{ text: t('suggestion.notice', { question }) }} />
+            <Button name="ask" value="change">
+              {t('notices.write')}
+            </Button>
+          </form>
+        )}
+      </TextToCopy>
     </Card>
   );
 }
@@ -111,7 +113,7 @@ export const suggestionPage: Page = async (visit, id) => {
   const { suggestion, noticeBoard } = await visit.query(document, { id, firm, keepsBooks: keepsBooks(visit) });
   if (!suggestion) return undefined;
   const { status, answerCount, expiresAt, totalQuantity, viewerMayClose } = suggestion;
-  const deadline = status === 'OPEN' && t('suggestion.openUntil', { day: format.lastDay(expiresAt) });
+  const deadline = status === 'OPEN' && t('suggestion.openUntil', { day: format.deadline(expiresAt) });
   const note = joinWithDots(t('suggestion.interested', { count: answerCount }), deadline);
   return withHeader(
     { title: writeQuestion(visit, suggestion), note, back: [linkTo(), t('navigation.to.home')], isNarrow: true },
