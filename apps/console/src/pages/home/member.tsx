@@ -16,7 +16,6 @@ import { loadSuggestions } from './suggestions';
 import { loadClusters } from './clusters';
 import { EnteredUses, loadEnteredUses } from './entered-uses';
 import { FirstSteps, loadFirstSteps } from './first-steps';
-import { loadStuckNotice } from './stuck';
 import { loadSplits } from './splits';
 import { loadStartButtons } from './start-together';
 import { OwnTasks } from './own-tasks';
