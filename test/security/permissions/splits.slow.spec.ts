@@ -40,8 +40,10 @@ test('A split shows each person only what they need, and counts only once it is 
   const listTasks = async (person: Client) => (await person.ask('{ me { toDo { command } } }')).me.toDo;
   async function readResults() {
     await caughtUp(server);
-    const { results } = await coordinator.ask('{ results { actions participants { k } softSaved { amount } } }');
-    return [results.actions, results.participants.k, results.softSaved.amount];
+    const { results } = await coordinator.ask(
+      '{ results { total { actions participants { k } softSaved { amount } } } }',
+    );
+    return [results.total.actions, results.total.participants.k, results.total.softSaved.amount];
   }
   const id = JSON.stringify(recordId);
   const partyId = JSON.stringify(enterpriseId);

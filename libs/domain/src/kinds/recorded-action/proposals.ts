@@ -119,6 +119,7 @@ const changesOfSplit = {
     const hasOtherPapers = current && current.receipt?.sha256 !== after.evidence?.sha256;
     return {
       ...describeFigures(after, [after, current]),
+      ...pick(after, ['kind', 'settlement', 'amount']),
       paid: undefined,
       splitNumber: undefined,
       shopPrice: undefined,
@@ -129,7 +130,7 @@ const changesOfSplit = {
   before: (input: JsonObject, { current }: RecordedAction) =>
     current
       ? {
-          ...pick(current, ['clusterId', 'happenedAt', 'tax']),
+          ...pick(current, ['clusterId', 'happenedAt', 'kind', 'settlement', 'amount', 'tax']),
           ...describeFigures(current, [toSplitStatement(input as SplitInput), current]),
         }
       : {},
