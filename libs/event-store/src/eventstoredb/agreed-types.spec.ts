@@ -27,7 +27,7 @@ class Stream implements TypesRecords {
 
 /** @param patience the milliseconds in which servers reject what they can't read */
 async function open(stream: Stream, patience: number): Promise<AgreedTypes> {
-  const types = new AgreedTypes(stream, patience);
+  const types = new AgreedTypes(stream, patience, ({ data }) => (data['note'] === 'new meaning' ? ['New.v1'] : []));
   await types.begin(['Old.v1']);
   return types;
 }
@@ -55,6 +55,11 @@ it('a server that can’t read an event type blocks writing that type, and no ot
   await expect(types.require([eventOf('New')])).rejects.toThrow(NotReadableYet);
   // Repeated commands do not ask again each time.
   expect(stream.records).toHaveLength(3);
+});
+
+it('an event of an old type is refused if it implies a type that a server can’t read', async () => {
+  const types = await open(new Stream(['New.v1']), 60_000);
+  await expect(types.require([eventOf('Old', 'new meaning')])).rejects.toThrow(NotReadableYet);
 });
 
 it('an append that would be compressed is refused while a server runs that can’t read it', async () => {

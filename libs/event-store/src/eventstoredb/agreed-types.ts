@@ -57,6 +57,7 @@ export class AgreedTypes {
   constructor(
     private readonly sharedRecords: TypesRecords,
     private readonly patience: number,
+    private readonly listImpliedTypes: (event: StoredEvent) => readonly string[],
   ) {}
 
   /** Reads the shared records. The first server on a log finds none, and records its own types as agreed. */
@@ -73,7 +74,7 @@ export class AgreedTypes {
    * @throws NotReadableYet
    */
   require(events: readonly StoredEvent[]): Promise<void> | undefined {
-    const names = events.map(({ type, schemaVersion }) => `${type}.v${schemaVersion}`);
+    const names = events.flatMap((event) => [`${event.type}.v${event.schemaVersion}`, ...this.listImpliedTypes(event)]);
     if (!this.agreed.has(compression) && needsCompression(events)) names.push(compression);
     return this.notYetAgreed(names).length === 0 ? undefined : this.propose(names);
   }

@@ -270,7 +270,8 @@ export async function openEventStoreDb(requestedOptions: EventStoreDbOptions): P
     const existingIdentity = restored ? await retryCall(options, () => client.ask('markRestored')) : storedIdentity;
     const identity = existingIdentity ?? orThrow(await identify(clock), 'the identity of the new log');
     if (clock && identity.clock !== clock) throw new ClockMismatch(redactUrl(url), identity.clock, clock);
-    const types = eventTypes && new AgreedTypes(typesRecords(client, options), options.typesPatience);
+    const types =
+      eventTypes && new AgreedTypes(typesRecords(client, options), options.typesPatience, options.listImpliedTypes);
     if (eventTypes) await types?.begin(eventTypes);
     await options.beforeCopy({
       identity,

@@ -1,5 +1,5 @@
 // The settings for a log in EventStoreDB.
-import type { ClockKind, KeyRecord, KeyRecords } from '@jointly/kernel';
+import type { ClockKind, KeyRecord, KeyRecords, StoredEvent } from '@jointly/kernel';
 import type { EventFeed } from '../port';
 import type { LogStatus } from '../status';
 
@@ -46,6 +46,8 @@ export interface EventStoreDbOptions {
    * type.
    */
   readonly eventTypes?: readonly string[] | undefined;
+  /** Lists the further event types that a server must know to understand this event. */
+  readonly listImpliedTypes?: (event: StoredEvent) => readonly string[];
   /**
    * The milliseconds for which a new event type is only proposed. It is not written if a running server that can't read
    * it rejects it in this time.
@@ -73,6 +75,7 @@ export const defaults = {
   accessPatience: 45_000,
   quiet: 10_000,
   eventTypes: undefined,
+  listImpliedTypes: (): readonly string[] => [],
   typesPatience: 10_000,
   restored: false,
   mustExist: false,

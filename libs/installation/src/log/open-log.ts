@@ -11,6 +11,7 @@ import type { Logger } from 'pino';
 import { embeddedLog, type InstallationSettings } from '../settings';
 import { registry } from '../catalogue';
 import type { FirstData } from './first-data';
+import { listImpliedTypes } from './implied-types';
 import { openSharedLog } from './shared-log';
 import { statusLogger } from './status-logger';
 
@@ -65,7 +66,7 @@ export async function openLog(
     }
   };
   const sharedLog = await openSharedLog(
-    { url, directory, onMended, onDenied, eventTypes, beforeCopy, ...options },
+    { url, directory, onMended, onDenied, eventTypes, listImpliedTypes, beforeCopy, ...options },
     keyPlace,
   );
   return { ...sharedLog, directory };

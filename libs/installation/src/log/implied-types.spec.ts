@@ -1,0 +1,18 @@
+import { etb, memberId, RecordStory, SplitStory } from '@jointly/domain/testing';
+import { listImpliedTypes } from './implied-types';
+
+function listForRecord(changes: Parameters<RecordStory['enters']>[0]): string[] {
+  const { events } = new RecordStory().enters({ amount: etb(90), costs: undefined, ...changes });
+  expect(events).toHaveLength(1);
+  return events.flatMap(listImpliedTypes);
+}
+
+it('A split and a record with payers wait until no server of 0.6 runs', () => {
+  expect(new SplitStory().splits().events.flatMap(listImpliedTypes)).toEqual(['RepaymentMarked.v1']);
+  expect(listForRecord({ paidBy: [{ enterpriseId: memberId(1), amount: etb(90) }] })).toEqual(['RepaymentMarked.v1']);
+});
+
+it('A record without payers does not wait', () => {
+  expect(listForRecord({})).toEqual([]);
+  expect(listForRecord({ paidBy: [] })).toEqual([]);
+});
