@@ -9,7 +9,16 @@ import { eventsAfter, restoredCopy } from '../support/harness/starting-over';
 import { clutterOf } from '../console/driver/clutter';
 import { compileAtSecondUse, expectSameAnswersCompiled, recordQueries } from './compiled-queries';
 import type { Ready } from './demo-process';
-import { chooseSamples, faultsOf, findLongPages, findPages, visitWith, type Found, type Visitor } from './every-page';
+import {
+  chooseSamples,
+  faultsOf,
+  findLongPages,
+  findPages,
+  withoutIds,
+  visitWith,
+  type Found,
+  type Visitor,
+} from './every-page';
 import { figuresAt } from './figures';
 import { expectSameFigures, furtherPages } from './same-figures';
 import { tryWrongAddresses } from './wrong-addresses';
@@ -92,6 +101,13 @@ export function checkRestoredCopy(demo: () => Ready, visitors: ReadonlyMap<strin
   it('every link leads to a page or a download', () => {
     expect(found.brokenLinks).toEqual([]);
     expect(found.downloads).toContainEqual(expect.stringContaining('/audit/history'));
+  });
+
+  it('links lead to splits and suggestions, and the first member answers one on Home', () => {
+    const places = found.pages.map(({ place }) => withoutIds(place.split('?')[0]!));
+    for (const path of ['splits/new', 'suggestions/new', 'suggestions/suggestion', 'recorded/recorded'])
+      expect(places).toContain(`/reop/${path}`);
+    expect(found.pages[0]!.html).toMatch(/caustic soda.*Me too/s);
   });
 
   it('no page has too many buttons or tabs, and rare steps are in menus', async () => {

@@ -62,6 +62,17 @@ export function checkYearOfOilPressers(demo: () => Ready, coordinator: () => Vis
     expect(cloth.received / cloth.quantity).toBeCloseTo(0.98);
   });
 
+  it('has a split with one share repaid, one confirmed and one unanswered', async () => {
+    const debts = 'memberDebts { repaid { amount } open { amount } unconfirmed { amount } }';
+    const data = await ask(`{ recordedActions(first: 1) { nodes { ${debts} } } }`);
+    const share = { amount: '1200.00' };
+    expect(data['recordedActions'].nodes[0].memberDebts).toMatchObject([
+      { repaid: share },
+      { open: share },
+      { unconfirmed: share },
+    ]);
+  });
+
   it('has papers that open', async () => {
     const query = 'query ($id: ID!) { bulkPurchase(id: $id) { baselines { evidence { path } } } }';
     const data = await ask(query, { id: demo().variables.settledId });

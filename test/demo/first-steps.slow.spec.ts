@@ -1,14 +1,17 @@
 // What a developer does first. It changes the figures, so it has a copy of the demo of its own.
 import { readFileSync } from 'node:fs';
 import { decodeHTML } from 'entities';
+import { partition } from 'es-toolkit';
 import { print } from 'graphql';
 import type { Page } from 'playwright-core';
 import { readJobs } from '../../apps/api/src/core/http/jobs';
+import { Listener } from '../api/live/listener';
 import { browser, describeInBrowser } from '../console/browser/browser';
 import { newPhone } from '../console/browser/chromium';
 import { caughtUp } from '../support/harness/caught-up';
+import { eventually } from '../support/harness/client';
 import { SpawnedServer } from '../support/harness/spawned-server';
-import { step } from '../support/harness/story';
+import { afterTest, step } from '../support/harness/story';
 import { expectSameAnswerCompiled } from './compiled-queries';
 import type { Ready } from './demo-process';
 import { startOwnDemo } from './own-demo';
@@ -21,15 +24,21 @@ const operations = readJobs().flatMap((job) =>
   job.operations.map((operation) => ({ file: job.file, name: operation.name!.value, query: print(operation) })),
 );
 
+interface Tab {
+  readonly token: string;
+  readonly variables: Record<string, unknown>;
+}
+
 let ready: Ready;
 let startPage: string;
 let link: string;
-let tabs: Record<string, { token: string; variables: object }>;
+let tabs: Record<string, Tab>;
 let firstFigures: unknown;
 
 /** Sends a query with the token and the variables of a job's tab. */
-async function sendIn(file: string, query: string) {
-  const { token, variables } = tabs[file]!;
+async function sendIn(file: string, query: string, changes: Partial<Tab> = {}) {
+  const { token } = { ...tabs[file]!, ...changes };
+  const variables = { ...tabs[file]!.variables, ...changes.variables };
   await caughtUp(ready);
   const response = await fetch(`${ready.url}/graphql`, {
     method: 'POST',
@@ -37,6 +46,36 @@ async function sendIn(file: string, query: string) {
     body: JSON.stringify({ query, variables }),
   });
   return JSON.parse(await response.text());
+}
+
+const findOperation = (wanted: string) => operations.find(({ name }) => name === wanted)!;
+
+/** Runs an operation of a job. Returns its first field. */
+async function run(name: string, changes?: Partial<Tab>) {
+  const { file, query } = findOperation(name);
+  const { data } = await sendIn(file, query, changes);
+  const answer = data[Object.keys(data)[0]!];
+  expect(answer.userErrors ?? []).toEqual([]);
+  return answer;
+}
+
+function approve({ proposals: [{ id }] }: { proposals: [{ id: string }] }, office = 'treasurer') {
+  return run('Approve', { token: ready.tokens['reop']![office]!, variables: { key: id, proposalId: id } });
+}
+
+/** Starts a subscription of a job, and waits for its first message. Returns a function that awaits a new value. */
+async function watch(name: string, changes: Tab['variables'] = {}) {
+  const { file, query } = findOperation(name);
+  const { token, variables } = tabs[file]!;
+  const listener = new Listener(ready.url, token);
+  afterTest(() => listener.close());
+  await caughtUp(ready);
+  const heard = listener.subscribe(query, { ...variables, ...changes });
+  await heard.message();
+  return (pattern: RegExp) => {
+    expect(JSON.stringify(heard.messages[0])).not.toMatch(pattern);
+    return heard.message((data) => pattern.test(JSON.stringify(data)));
+  };
 }
 
 const readFigures = () => sendIn('03-results.graphql', readmeQuery!);
@@ -47,7 +86,7 @@ beforeAll(async () => {
   tabs = JSON.parse(new URLSearchParams(new URL(link).hash).get('tabs')!);
   // The README's steps come before all tests, since those change the figures.
   await sendIn('01-record.graphql', readmeMutation);
-  await sendIn('02-approve.graphql', operations.find(({ name }) => name === 'Approve')!.query);
+  await run('Approve');
   firstFigures = await readFigures();
 });
 
@@ -55,9 +94,55 @@ it('The README’s steps give the figures that it shows, although a visitor sign
   expect(firstFigures).toEqual(JSON.parse(readmeAnswer!));
 });
 
+it('The jobs record who paid, and the payer’s claims update live', async () => {
+  const hear = await watch('WatchBalances');
+  const record = await run('WhoPaid');
+  await approve(record);
+  await hear(/"Tape"},"unconfirmed":{"amount":"60.00"/);
+  await run('Confirm', { variables: { key: 'confirm-tape', recordId: record.recordId } });
+  await hear(/"net":{"amount":"30.00"/);
+});
+
+it('The jobs split a receipt until it is repaid, and both sides follow it live', async () => {
+  const debtorHears = await watch('WatchShares');
+  const split = await run('Split');
+  const { recordId } = split;
+  const payerHears = await watch('WatchSplit', { recordId });
+  await approve(split);
+  await debtorHears(/"confirmRecordedAction"[^}]*"Boxes"[^}]*},"unconfirmed":{"amount":"40.00"/);
+  const { recordedAction } = await run('Confirm', { variables: { key: 'confirm-boxes', recordId } });
+  expect(recordedAction.payTo).toBe('Cash, at my shop');
+  const { memberDebts } = await payerHears(/"open":{"amount":"40.00"/);
+  const [{ debtor, open: total }] = memberDebts;
+  await run('Repaid', { variables: { markKey: 'repaid-boxes', recordId, debtorId: debtor.id, total } });
+  await payerHears(/"repaid":{"amount":"40.00"/);
+});
+
+/** Repeating this changes nothing, since the keys stay the same. */
+async function openSuggestion(): Promise<void> {
+  await run('MeToo');
+  await approve(await run('Open'), 'approver');
+}
+
+it('The jobs lead from a suggestion to the figures of an order', async () => {
+  const hear = await watch('WatchSuggestions');
+  await run('MeToo');
+  await hear(/"answerCount":6,"myAnswer":{"quantity":"30"/);
+  await openSuggestion();
+  const [{ action, quantity, maximumLandedUnitPrice }] = await eventually(
+    () => run('Opened'),
+    ([opened]) => opened?.status === 'READY',
+  );
+  const order = { purchaseId: action.id, termsVersion: action.termsVersion, quantity, maximumLandedUnitPrice };
+  expect(tabs['18-order.graphql']!.variables['input']).toMatchObject(order);
+});
+
 it('Every operation of every job runs with the token and variables of its tab', async () => {
   expect(Object.keys(tabs).sort()).toEqual(readJobs().map(({ file }) => file));
-  for (const { file, name, query } of operations)
+  await openSuggestion();
+  const [subscriptions, requests] = partition(operations, ({ query }) => query.startsWith('subscription'));
+  for (const { name } of subscriptions) await watch(name);
+  for (const { file, name, query } of requests)
     await step(name, async () => {
       const { data, errors, extensions } = await sendIn(file, query);
       expect({ errors, withheld: extensions?.withheld }).toEqual({});
@@ -124,6 +209,23 @@ describeInBrowser('GraphiQL', () => {
     expect(await runTab(page, 'Record')).toEqual(tabs['01-record.graphql']);
     expect(await runTab(page, 'Approve')).toEqual(tabs['02-approve.graphql']);
     expect(await page.evaluate('JSON.stringify(localStorage)')).not.toContain('Bearer');
+  });
+
+  it('runs a subscription with the token of its tab', async () => {
+    const page = await openLaptop();
+    await page.goto(link);
+    await page.locator('.graphiql-query-editor .view-line').first().waitFor();
+    for (const [tab, name, field] of [
+      ['Split', 'WatchSplit', 'jointActionChanged'],
+      ['Confirm', 'WatchShares', 'myTasksChanged'],
+    ] as const) {
+      await page.getByRole('button', { name: tab, exact: true }).click();
+      const sent = page.waitForEvent('websocket').then((socket) => socket.waitForEvent('framesent'));
+      await page.locator('.graphiql-execute-button[aria-haspopup]').click();
+      await page.getByRole('menuitem', { name }).click();
+      expect((await sent).payload).toContain(tabs[findOperation(name).file]!.token);
+      await page.locator('.graphiql-response').getByText(field).waitFor();
+    }
   });
 
   it('has the same tabs without the demo’s link, with one token and empty variables', async () => {

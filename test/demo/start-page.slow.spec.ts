@@ -43,9 +43,20 @@ describe('After all stories, the start page', () => {
   it('leads to each kind of joint action, and to a consortium that has bought and sold', () => {
     const { sights } = demo.late;
     const kinds = sights.map(({ path }) => path.split('/')[2]);
-    expect(kinds).toEqual(['purchases', 'equipment', 'sales', 'campaigns', 'recorded', 'consortia']);
+    expect(kinds).toEqual([
+      'purchases',
+      'equipment',
+      'sales',
+      'campaigns',
+      'recorded',
+      'consortia',
+      'suggestions',
+      'recorded',
+    ]);
     expect(listFailures(sights)).toEqual([]);
-    expect(sights.at(-1)?.text).toMatch(/New purchase[^]*Stools for Hamburg[^]*?Complete[^]*?Varnish[^]*?Complete/);
+    expect(sights[kinds.indexOf('consortia')]?.text).toMatch(
+      /New purchase[^]*Stools for Hamburg[^]*?Complete[^]*?Varnish[^]*?Complete/,
+    );
   });
 
   it('gives a code for an app', () => {

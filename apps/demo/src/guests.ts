@@ -6,6 +6,7 @@ import type { Consortia } from './play/consortium/story';
 import type { SharedEquipment } from './play/equipment/story';
 import type { ExportCompany } from './play/export-company/company';
 import type { Mark } from './play/mark';
+import type { Split } from './play/started-by-members';
 import type { Story } from './play/story';
 import type { Weavers } from './play/weavers';
 import { auditor as auditorPlan } from './story/habits';
@@ -35,6 +36,10 @@ export interface Played {
   readonly mark: Mark;
   /** The ids of the oil pressers' purchases. */
   readonly story: Story;
+  /** The receipt that an oil presser has split. */
+  readonly split: Split;
+  /** An oil presser's open suggestion. */
+  readonly suggestionId: string;
   readonly operatorToken: string;
   /** The time of the controlled clock at the end of the story. */
   readonly now: Instant;

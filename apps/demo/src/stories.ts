@@ -4,7 +4,7 @@ import { openLocalIssuer } from '@jointly/privacy';
 import { isCaughtUp, type Progress } from '@jointly/terminal';
 import { ServerClock } from './clock';
 import { createActorFactory, foundAssociation, createScenePlayer } from './founding';
-import type { Played } from './guests';
+import { findUndecidedMember, type Played } from './guests';
 import { eventually } from './play/questions';
 import { foundCompany, foundOtherConsortia } from './play/consortium/story';
 import { shareEquipment } from './play/equipment/story';
@@ -16,6 +16,7 @@ import { electLeader, inviteAuditor } from './play/people';
 import { planAhead, prepareRefinery, revisePlan } from './play/programme';
 import { orderSupplies } from './play/rounds';
 import { sellCocoa } from './play/sale';
+import { splitReceipt, suggestPurchase } from './play/started-by-members';
 import { playOilPressersYear } from './play/story';
 import { foundWeavers } from './play/weavers';
 import { listCocoaSights, listCompanySights, type Sight } from './start-page/sights';
@@ -75,6 +76,8 @@ export async function playAllStories(
   const auditor = await inviteAuditor(cast, clock, createActor);
   await orderSupplies(consortia.guarantees.cast, clock, progress);
   await recordPastActions(equipment.cuttingTable.cast, clock);
+  const split = await splitReceipt(cast, clock, findUndecidedMember(cast));
+  const suggestionId = await suggestPurchase(cast);
 
   await waitForReadModels(url);
   return {
@@ -92,6 +95,8 @@ export async function playAllStories(
     mark,
     operatorToken,
     story,
+    split,
+    suggestionId,
     now: clock.now,
   };
 }

@@ -6,10 +6,13 @@ import { buildExampleVariables } from '../announcement';
 import { requireMember, type Cast } from '../founding';
 import { findUndecidedMember, type Played } from '../guests';
 import type { Money } from '../play/questions';
+import { truck } from '../story/started-by-members';
 
 /** The record and proposal that the first tab will make. Every run of the demo derives the same ids. */
 const recordId = 'recorded_purchase_1373d48d8f9651c4867788e8a572a15f';
 const proposalOfRecord = 'proposal_change_f7eea35f81735d89b9824117c3bf07b4';
+/** The purchase that a later tab will open from the suggestion. */
+const suggestedPurchaseId = 'purchase_x';
 
 const tab = ({ token }: Actor, variables: object = {}) => ({ token, variables });
 
@@ -21,6 +24,8 @@ export async function buildGraphiqlLink(played: Played): Promise<string> {
   const tabs = {
     ...buildOfficerTabs(played),
     ...buildMemberTabs(played),
+    ...buildSplitTabs(played),
+    ...buildSuggestionTabs(played),
     ...(await buildRoundTab(shoemakers)),
     ...(await buildPaymentTabs(shoemakers, played.now)),
   };
@@ -53,6 +58,38 @@ function buildMemberTabs(played: Played) {
     '06-home.graphql': tab(garmentMaker.by),
     '07-purchase.graphql': tab(oilPresser.by, { key: 'commit-1', purchaseId: underwayId, enterpriseId }),
     '09-machines.graphql': tab(garmentMaker.by, { key: 'book-1', ...booking }),
+  };
+}
+
+function buildSplitTabs({ cast, split, now }: Played) {
+  const { payer, debtor } = split;
+  const silent = findUndecidedMember(cast);
+  const rows = [payer, debtor, silent].map(({ enterpriseId }) => ({ enterpriseId, quantity: '1' }));
+  const expense = { payerId: payer.enterpriseId, rows };
+  const repayment = { recordId: split.recordId, debtorId: debtor.enterpriseId, total: truck.share };
+  const share = { recordId: split.recordId, enterpriseId: silent.enterpriseId };
+  return {
+    '13-who-paid.graphql': tab(cast.by.coordinator, { key: 'who-paid-1', day: later(now, days(-1)), ...expense }),
+    '14-split.graphql': tab(payer.by, { key: 'split-1', ...expense, markKey: 'repaid-1', ...repayment }),
+    '15-confirm.graphql': tab(silent.by, { key: 'confirm-1', ...share }),
+  };
+}
+
+function buildSuggestionTabs({ cast, suggestionId, now }: Played) {
+  const { by, enterpriseId } = findUndecidedMember(cast);
+  const offer = { supplierId: cast.suppliers.gojam, closesAt: later(now, days(7)), offer: cite('soda-offer') };
+  const input = {
+    idempotencyKey: 'order-2',
+    purchaseId: suggestedPurchaseId,
+    termsVersion: 1,
+    enterpriseId,
+    quantity: { value: '30', unit: 'kg' },
+    maximumLandedUnitPrice: { amount: '88', currency: 'ETB' },
+  };
+  return {
+    '16-suggest.graphql': tab(by, { key: 'suggest-1', enterpriseId, answerKey: 'me-too-1', suggestionId }),
+    '17-open.graphql': tab(cast.by.coordinator, { key: 'open-1', suggestionId, ...offer }),
+    '18-order.graphql': tab(by, { input }),
   };
 }
 

@@ -2,7 +2,7 @@
 import type { Actor } from '../actor';
 import { buildExampleVariables } from '../announcement';
 import { requireMember, type Cast } from '../founding';
-import { member, officer, type Played } from '../guests';
+import { findUndecidedMember, member, officer, type Played } from '../guests';
 import type { Founded } from '../play/consortium/story';
 import type { Sharing } from '../play/equipment/asset';
 
@@ -56,6 +56,23 @@ const describeSale = (cocoaFamilies: Cast, saleId: string): Sight => ({
   path: `/sales/${saleId}`,
 });
 
+const listMembersSights = ({ cast, split, suggestionId }: Played): Sight[] => [
+  {
+    name: 'suggestion',
+    title: 'Ask who else needs it',
+    about: 'An oil presser needs caustic soda, and four others have answered. Add your own quantity.',
+    ...member('member', findUndecidedMember(cast)),
+    path: `/suggestions/${suggestionId}`,
+  },
+  {
+    name: 'split',
+    title: 'Split a receipt',
+    about: 'An oil presser paid for a truck that four members used. See who has confirmed, and tick who has repaid.',
+    ...member('member', split.payer),
+    path: `/recorded/${split.recordId}`,
+  },
+];
+
 /** The examples that are shown once all stories have ended. */
 export function listSights(played: Played): Sight[] {
   const { cast, equipment, exporters } = played;
@@ -98,5 +115,6 @@ export function listSights(played: Played): Sight[] {
       ...member('chair of an export company', exporters.chair),
       path: `/consortia/${exporters.consortiumId}`,
     },
+    ...listMembersSights(played),
   ];
 }

@@ -61,6 +61,7 @@ export const rules = (currency: string, { directAwardLimit }: { readonly directA
   graceDays: 30,
   // Members see only in coarse steps how much all of them have asked for together.
   disclosure: 'BANDED',
+  membersMayStart: true,
   reliabilityHalfLifeDays: 365,
   reliabilityMinimumObservations: 3,
   reliabilityMinimumMonths: 3,

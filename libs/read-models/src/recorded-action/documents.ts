@@ -88,7 +88,7 @@ const versionFields = {
   paidBy: perEnterprise(recordStatementFields.paidBy, 'What each of the `payingMembers` paid to the supplier.'),
   payingMemberIds: optional(
     Type.Array(idSchema),
-    'The members that paid the supplier for the others. Null if none did, and for a member without a part in it.',
+    'The members that paid the supplier for the others. Empty if none did, and for a member without a part in it.',
   ),
   parts: perEnterprise(Type.Array(part), 'Each member’s cost or proceeds, and its saving.'),
   isHard: nullable(Type.Boolean(), 'Whether papers prove the saving. If not, it is an estimate. Null while it waits.'),

@@ -37,6 +37,7 @@ function startEditor(root, options) {
   else options.defaultTabs[0].query = ${JSON.stringify(tokenHint)} + options.defaultTabs[0].query;
   if (link.has('tabs')) fillTabs(options, JSON.parse(link.get('tabs')));
   prepareFirstVisit(options);
+  subscribeByWebSocket(options, link.get('token'));
   addEventListener('hashchange', () => location.reload());
   YogaGraphiQL.renderYogaGraphiQL(root, options);
 }
@@ -45,6 +46,16 @@ function startEditor(root, options) {
 function prepareFirstVisit({ storage = localStorage, defaultTabs: [firstTab] }) {
   if (storage.getItem('graphiql:tabState')) return;
   for (const part of ['query', 'variables', 'headers']) storage.setItem('graphiql:' + part, firstTab[part] ?? '');
+}
+
+// A WebSocket has no headers, so those of the open tab become its parameters. GraphiQL keeps them in the storage.
+function subscribeByWebSocket(options, token) {
+  const { storage = localStorage } = options;
+  options.subscriptionsProtocol = 'WS';
+  options.connectionParams = () => {
+    const headers = new Headers(JSON.parse(storage.getItem('graphiql:headers') || '{}'));
+    return { authorization: 'Bearer ' + token, ...Object.fromEntries(headers) };
+  };
 }
 
 function sendByDefault(token) {

@@ -21,6 +21,7 @@ import { loadStartButtons } from './start-together';
 import { OwnTasks } from './own-tasks';
 import { tellOfRecordedParts } from './recorded-parts';
 import { tellOfMemberDebts } from '../../parts/member-debts/balances';
+import { loadStuckNotice } from '../../parts/approvals/stuck-requests';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
 import { Credit, owedFields, OwedParts } from '../../parts/money/owed';
