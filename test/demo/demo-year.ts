@@ -65,7 +65,7 @@ export function checkYearOfOilPressers(demo: () => Ready, coordinator: () => Vis
   it('has a split with one share repaid, one confirmed and one unanswered', async () => {
     const debts = 'memberDebts { repaid { amount } open { amount } unconfirmed { amount } }';
     const data = await ask(`{ recordedActions(first: 1) { nodes { ${debts} } } }`);
-    const share = { amount: '1200.00' };
+    const share = { amount: '240.00' };
     expect(data['recordedActions'].nodes[0].memberDebts).toMatchObject([
       { repaid: share },
       { open: share },

@@ -4,8 +4,8 @@
 export const truck = {
   title: 'Truck to the feed market',
   partyName: 'Sheger Transport',
-  paid: { amount: '4800', currency: 'ETB' },
-  share: { amount: '1200', currency: 'ETB' },
+  paid: { amount: '960', currency: 'ETB' },
+  share: { amount: '240', currency: 'ETB' },
   payTo: 'Cooperative Bank 1000 7788 1234',
 };
 
