@@ -67,9 +67,9 @@ export function checkYearOfOilPressers(demo: () => Ready, coordinator: () => Vis
     const data = await ask(`{ recordedActions(first: 1) { nodes { ${debts} } } }`);
     const share = { amount: '240.00' };
     expect(data['recordedActions'].nodes[0].memberDebts).toMatchObject([
-      { repaid: share },
-      { open: share },
       { unconfirmed: share },
+      { open: share },
+      { repaid: share },
     ]);
   });
 

@@ -12,7 +12,7 @@ import { truck } from '../story/started-by-members';
 const recordId = 'recorded_purchase_1373d48d8f9651c4867788e8a572a15f';
 const proposalOfRecord = 'proposal_change_f7eea35f81735d89b9824117c3bf07b4';
 /** The purchase that a later tab will open from the suggestion. */
-const suggestedPurchaseId = 'purchase_x';
+const suggestedPurchaseId = 'purchase_53d70cc11eaa5bfd9b606e37f5495524';
 
 const tab = ({ token }: Actor, variables: object = {}) => ({ token, variables });
 
@@ -84,7 +84,7 @@ function buildSuggestionTabs({ cast, suggestionId, now }: Played) {
     termsVersion: 1,
     enterpriseId,
     quantity: { value: '30', unit: 'kg' },
-    maximumLandedUnitPrice: { amount: '88', currency: 'ETB' },
+    maximumLandedUnitPrice: { amount: '80', currency: 'ETB' },
   };
   return {
     '16-suggest.graphql': tab(by, { key: 'suggest-1', enterpriseId, answerKey: 'me-too-1', suggestionId }),
