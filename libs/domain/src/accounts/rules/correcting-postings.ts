@@ -19,7 +19,7 @@ import { billsOfDispute, withDisputeScope } from '../state/disputed-bills';
 import { billsAfterIncrease } from '../state/increases';
 import { findDecisionId, numberedId, toObligationId } from '../state/item-ids';
 import { itemsOfDecisions } from '../state/items';
-import { isPayoutOfRecord, isShareOfOutlay } from '../state/records';
+import { isShareOfOutlay, outlastsCorrection } from '../state/records';
 import { listItemsToReduce, reductionsToTakeBack } from './corrections';
 import {
   decisionsOnBill,
@@ -49,7 +49,7 @@ const nextReversal = (postings: Postings, obligation: Obligation, reversedId: st
 function calculateCreditToTakeBack({ account }: Postings, creditId: string, now: Instant): number {
   const credit = getOrThrow(account.items, creditId);
   if (!isOfRecord(credit)) return calculateRestorableAmount(account, creditId, now);
-  return credit.left - sumMinor(getMatches(account, creditId).filter((match) => isPayoutOfRecord(account, match)));
+  return credit.left - sumMinor(getMatches(account, creditId).filter((match) => outlastsCorrection(account, match)));
 }
 
 /** The share that the outlay had settled gets a new term. Other bills reopen with their old due dates. */

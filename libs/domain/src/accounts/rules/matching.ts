@@ -11,7 +11,7 @@ import { freeCredit, openItems } from '../state/balances';
 import { isOnHold } from '../state/disputed-bills';
 import { loanSettlementId, followsFrom } from '../state/item-ids';
 import { allItems } from '../state/items';
-import { isPayoutOfRecord, isShareOfOutlay } from '../state/records';
+import { isShareOfOutlay, outlastsCorrection } from '../state/records';
 import { Draft } from './draft';
 import { findWriteOff } from './lines';
 import { replaceWriteOffs } from './write-offs';
@@ -26,11 +26,11 @@ export function undoMatches(draft: Draft, reversedId: string): void {
   const excess = (): number => -draft.item(originalId).open;
   const latestFirst = draft.getMatches(originalId).toReversed();
   const writeOffs = latestFirst.filter((match) => findWriteOff(draft, match));
-  const [payouts, otherMatches] = partition(latestFirst, (match) => isPayoutOfRecord(draft.account, match));
+  const [lasting, otherMatches] = partition(latestFirst, (match) => outlastsCorrection(draft.account, match));
   const [ownShares, setOffs] = partition(otherMatches, ({ debit }) =>
     isShareOfOutlay(draft.item(debit), draft.item(originalId)),
   );
-  for (const match of [...writeOffs, ...setOffs, ...ownShares, ...payouts]) draft.reduce(match, excess());
+  for (const match of [...writeOffs, ...setOffs, ...ownShares, ...lasting]) draft.reduce(match, excess());
 }
 
 /** Matches a new item with one that it names. A payment also replaces a write-off of that item. */

@@ -13,10 +13,20 @@ export const isShareOfOutlay = (bill: Item, credit: Pick<Item, 'action'>): boole
   isOutlay(credit) && bill.kind === 'OBLIGATION' && bill.minor > 0 && bill.action?.id === credit.action?.id;
 
 /** Whether the match pays a member its outlay or proceeds of a record. An older payment was a debt, and is only set off. */
-export function isPayoutOfRecord({ items, whose }: OpenAccount, match: Match): boolean {
+function isPayoutOfRecord({ items, whose }: OpenAccount, match: Match): boolean {
   const proceeds = getOrThrow(items, match.credit);
   if (whose.party.kind !== 'MEMBER' || proceeds.kind !== 'OBLIGATION' || !isOfRecord(proceeds)) return false;
   const { kind, nth, postedAt = '' } = getOrThrow(items, match.debit);
   const firstProceeds = getOrThrow(items, findDebtId(items, proceeds));
   return kind === 'PAYMENT' && nth > firstProceeds.nth && postedAt >= (proceeds.countsFrom ?? '');
+}
+
+/**
+ * Whether a match stays when a record lowers its credit. The member then gets a new bill with the usual term. A share
+ * that is partly open keeps its due date, so it must not grow.
+ */
+export function outlastsCorrection(account: OpenAccount, match: Match): boolean {
+  const bill = getOrThrow(account.items, match.debit);
+  const isOpenShare = bill.open > 0 && isShareOfOutlay(bill, getOrThrow(account.items, match.credit));
+  return isOpenShare || isPayoutOfRecord(account, match);
 }

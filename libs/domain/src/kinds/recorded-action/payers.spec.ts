@@ -84,6 +84,32 @@ describe('A billed record with payers', () => {
     ]);
   });
 
+  it.each([
+    [[paid(1, 5), paid(2, 115)], 25],
+    [[paid(2, 120)], 30],
+  ])('gives a new term only to what a lowered outlay adds to an open share: %j', (paidBy, added) => {
+    const story = new RecordStory().records({ ...untaxed, paidBy: [paid(1, 30), paid(2, 90)] });
+    const overdue = listOpen(story);
+    passDays(story, 60);
+    story.corrects({ ...untaxed, paidBy });
+    expect(listOpen(story)).toEqual([...overdue, [added, daysAfter(story.world.now, 30)]]);
+    story.corrects({ ...untaxed, paidBy: [paid(1, 30), paid(2, 90)] });
+    expect(listOpen(story)).toEqual(overdue);
+    story.corrects({ ...untaxed, paidBy }).does(WithdrawRecordedAction, { reason: 'Wrong.' });
+    story.approves();
+    expect(listOpen(story)).toEqual([]);
+  });
+
+  it('asks a refund back with the usual term after a withdrawal', () => {
+    const story = new RecordStory().saves(100_00).records(untaxed);
+    story.pay(member, 50_00, { direction: 'OUT' });
+    passDays(story, 60);
+    story.does(WithdrawRecordedAction, { reason: 'Wrong.' });
+    story.approves();
+    expect(listOpen(story)).toEqual([[50, daysAfter(story.world.now, 30)]]);
+    expect(story.balance(/^(action|cost|income|loss|tax)/)).toBe(0);
+  });
+
   it('bills only the differences of each correction', () => {
     const story = new RecordStory().records({ ...untaxed, paidBy: undefined });
     const postedBy = (changes: object) =>
