@@ -5,7 +5,7 @@ import { expectSoundLog } from '../../support/harness/command-line';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { flour, recordRows } from '../../support/scenes/flour';
-import { birr, found } from '../../support/scenes/village';
+import { birr, found, giveRole } from '../../support/scenes/village';
 import { choose, send, signIn, type Page } from '../driver';
 import type { HttpPage } from '../driver/http-page';
 
@@ -38,9 +38,11 @@ test('Members repay the one who paid', async () => {
     expect(await read(officer, boxesPage)).toContain('Presser 0 is owed 60.00.');
     expect(await read(payer, boxesPage)).toContain('You are owed 60.00.');
     expect(await read(payer, boxesPage)).not.toMatch(/Presser [12]/);
-    expect(await read(payer, '/money')).toContain('You are owed 60.00 once');
+    expect(await read(payer, '/money')).toContain('You are owed 60.00 for these once');
     expect(await read(debtor, boxesPage)).toContain('Once you confirm your part, you owe Presser 0 30.00');
     expect(await read(debtor, '/money')).not.toContain('Presser 0');
+    expect(await read(debtor, boxesPage)).not.toContain('don’t have to answer');
+    expect(await read(debtor, '')).toContain('Presser 0 paid for “=Boxes”.');
     await confirm(boxes, 1);
     await confirm(boxes, 2);
     expect(await read(debtor, '')).toContain('You owe other members 30.00.');
@@ -66,6 +68,25 @@ test('Members repay the one who paid', async () => {
     await send(payer, 'Mark as repaid');
     expect(await read(payer, '/money')).not.toMatch(/owes you|You owe Presser/);
     expect(await read(debtor, boxesPage)).toMatch(/nothing more for this. 18.00 repaid · 12.00 offset/);
+  });
+
+  await step('the auditor of one record sees that its debts are settled, but no other record', async () => {
+    const permit = { role: 'AUDITOR', scope: { purpose: 'Grant', actions: [boxes] }, end: '2026-12-01T00:00:00Z' };
+    const auditor = await giveRole(server, village, 'auditor', permit);
+    const { recordedAction } = await auditor.ask(`{ recordedAction(id: "${boxes}") { memberDebts {
+      open { amount } creditor { memberBalances { net { amount } } unconfirmedClaims { open { amount } } } } } }`);
+    const debt = { open: { amount: '0.00' }, creditor: { memberBalances: null, unconfirmedClaims: null } };
+    expect(recordedAction.memberDebts).toEqual([debt, debt]);
+  });
+
+  await step('a coordinator marks the repayment of a member that never confirms', async () => {
+    const page = `/recorded/${await record('String', 0, 6)}`;
+    expect(await read(payer, page)).toContain('ask a coordinator');
+    await read(officer, page);
+    const row = officer.locator('#repayments tr').filter({ hasText: 'Presser 2' });
+    await choose(officer, 'Enter the amount repaid', row);
+    await send(officer, 'Enter the amount repaid');
+    expect(await read(payer, page)).toContain('You are owed 2.00.');
   });
 
   await step('the payer undoes a mark, and an officer enters a part payment from paper', async () => {
@@ -117,7 +138,7 @@ test('Members repay the one who paid', async () => {
     const file = await (
       await (officer as HttpPage).fetch(new URL(`${server.url}/village/recorded?download=csv`))
     ).text();
-    expect(file).toMatch(/'=Boxes,.*Withdrawn,.*Presser 0,1,kg,30.00,0.00,30.00,90.00,1.10,ETB/);
+    expect(file).toMatch(/'=Boxes,.*Withdrawn,Members repay the payer,Presser 0,1,kg,30.00,0.00,30.00,90.00,1.10,ETB/);
     expect(file).toMatch(/Van,.*Presser 3,,,,,,21.00,,ETB/);
   });
 

@@ -9,6 +9,7 @@ export function repaymentRemarks(event: RecordedEvent, history: History): Remark
   const { type, data, stream } = event as RecordedEvent<RecordedActionEvent>;
   if (type !== 'RepaymentMarked') return [];
   const { current, repayments } = history.at(stream).state as RecordedAction;
-  const { repaid, open } = findMemberDebt(listMemberDebts(current, repayments), data.debtorId, data.enterpriseId);
-  return data.total.minor > repaid + open ? [fault('more is marked as repaid than the member was owed')] : [];
+  const debt = findMemberDebt(listMemberDebts(current, repayments), data.debtorId, data.enterpriseId);
+  const owed = debt.repaid + debt.open + debt.unconfirmed;
+  return data.total.minor > owed ? [fault('more is marked as repaid than the member was owed')] : [];
 }

@@ -85,8 +85,9 @@ export class RecordedActionQueries {
   async debtsOfRecord(record: string) {
     const debts = (await this.reader.find('memberDebts', { record }, sql`ORDER BY key`)).filter(hasDebtAmounts);
     if (debts.length === 0) return [];
-    const members = jsonList(uniq(debts.flatMap(({ debtorId, creditorId }) => [debtorId, creditorId])));
-    const isAmongThem = sql`debtor IN ${members} AND creditor IN ${members}`;
+    const payers = jsonList(uniq(debts.map(({ creditorId }) => creditorId)));
+    const debtors = jsonList(uniq(debts.map(({ debtorId }) => debtorId)));
+    const isAmongThem = sql`(debtor IN ${debtors} AND creditor IN ${payers} OR debtor IN ${payers} AND creditor IN ${debtors})`;
     const mayOffset = sql`AND ${isAmongThem} AND record != ${record} AND document ->> 'open' > 0`;
     const others = await this.reader.find('memberDebts', {}, mayOffset);
     return offsetDebts(sortBy([...debts, ...others], ['since'])).filter((debt) => debt.recordedActionId === record);

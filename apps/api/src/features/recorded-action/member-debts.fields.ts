@@ -28,13 +28,17 @@ const debtShape = defineDocument('MemberDebt', 'What a member owes another for o
   open: described(moneySchema, 'What is left to pay. It includes repayments that are owed back after a correction.'),
 });
 
+const openDebtsShown = 100;
+const settledDebtsShown = 5;
+
 const balanceShape = defineDocument('MemberBalance', 'What two members owe each other in all records.', {
   enterpriseId: described(enterpriseIdSchema, 'The other member.'),
   net: described(moneySchema, 'What the other member owes. It is negative if that member is owed.'),
-  debts: described(Type.Array(debtShape), 'The open debts, and then the five latest settled ones.'),
+  debts: described(
+    Type.Array(debtShape),
+    `The latest ${openDebtsShown} open debts, and then the latest ${settledDebtsShown} settled ones. \`net\` counts all.`,
+  ),
 });
-
-const settledDebtsShown = 5;
 
 type Debt = MemberDebtDocument & { readonly offset: number };
 
@@ -83,7 +87,7 @@ function toBalance(enterpriseId: string, debts: readonly Debt[]) {
   return {
     enterpriseId,
     net: money(net, orThrow(debts[0], 'a debt').currency),
-    debts: [...openDebts, ...settled.slice(0, settledDebtsShown)].map(withMoney),
+    debts: [...openDebts.slice(0, openDebtsShown), ...settled.slice(0, settledDebtsShown)].map(withMoney),
   };
 }
 
@@ -105,6 +109,7 @@ export const memberBalances = defineField(enterpriseShape, 'memberBalances', {
 export const unconfirmedClaims = defineField(enterpriseShape, 'unconfirmedClaims', {
   description: `For each record, what it is owed once the others confirm their parts, the latest first. ${forOwnPeople}`,
   type: [debtShape],
+  pageSize: openDebtsShown,
   nullable: true,
   waitsFor: [recordedActions],
   async answer(viewer, { id }, models) {

@@ -8,7 +8,14 @@ const document = graphql(`
   query LatestRecordedParts {
     recordedActions(first: 40) {
       nodes {
+        id
+        title
         phase
+        settlement
+        payingMembers {
+          id
+          name
+        }
         splitBy
         parts {
           enterprise {
@@ -27,11 +34,26 @@ export async function tellOfRecordedParts(visit: MemberVisit, firm: Firm) {
   const { t, format, linkAs } = visit;
   if (!uses(visit, 'recorded')) return null;
   const { recordedActions } = await visit.query(document);
-  const mayObject = recordedActions?.nodes
-    .flatMap(({ phase, splitBy, parts }) => (phase === 'RECORDED' && !splitBy ? parts : []))
-    .filter(({ enterprise, answer }) => enterprise?.id === firm.id && answer === 'NONE')
-    .some(({ objectionEndsAt }) => objectionEndsAt && objectionEndsAt > format.now);
-  if (!mayObject) return null;
+  const unanswered = (recordedActions?.nodes ?? [])
+    .filter(({ phase, splitBy }) => phase === 'RECORDED' && !splitBy)
+    .filter(({ parts }) => {
+      const part = parts.find(({ enterprise }) => enterprise?.id === firm.id);
+      return part?.answer === 'NONE' && part.objectionEndsAt && part.objectionEndsAt > format.now;
+    });
+  if (unanswered.length === 0) return null;
+  const paidByOthers = unanswered.find(
+    ({ settlement, payingMembers }) => settlement === 'OUTSIDE' && payingMembers?.some(({ id }) => id !== firm.id),
+  );
+  if (paidByOthers) {
+    const { id, title, payingMembers } = paidByOthers;
+    const names = format.list(payingMembers?.map(format.name) ?? []);
+    const request = t('memberDebts.payerWaits', { names, title });
+    return (
+      <Notice>
+        <a href={linkAs(firm.id, 'recorded', id)}>{request}</a>
+      </Notice>
+    );
+  }
   return (
     <Notice>{t.rich('home.recordedParts', { a: (text) => <a href={linkAs(firm.id, 'recorded')}>{text}</a> })}</Notice>
   );

@@ -10,6 +10,7 @@ import { moneyFields } from '../../parts/joint-actions/summary';
 import { add } from '../../parts/money/amounts';
 import { nameParty } from '../../parts/records/listed';
 import type { MemberVisit } from '../../visit';
+import { nameSettlement } from './figures';
 
 const document = graphql(
   `
@@ -80,7 +81,7 @@ function listRows(visit: MemberVisit, record: RecordWithShares): SheetRow[] {
     nameParty(visit, record),
     record.reference,
     t(`recorded.status.${record.phase}`),
-    t(`recorded.page.settlement.${record.settlement}`),
+    nameSettlement(visit, { ...record, payingMembers: paidBy }),
   ];
   return uniqBy([...parts, ...(paidBy ?? [])], ({ enterprise }) => enterprise?.id).map(({ enterprise: member }) => {
     const part = parts.find(({ enterprise }) => enterprise?.id === member?.id);

@@ -27,11 +27,18 @@ function namePayers({ format }: Visit, version: Version): string | undefined {
   return names?.length ? format.list(names) : undefined;
 }
 
+type Settled = Pick<Version, 'settlement'> & { readonly payingMembers: readonly unknown[] | null };
+
+export const isRepaidToPayer = ({ settlement, payingMembers }: Settled): boolean =>
+  settlement === 'OUTSIDE' && Boolean(payingMembers?.length);
+
+export const nameSettlement = ({ t }: Visit, version: Settled): string =>
+  isRepaidToPayer(version) ? t('code.REPAID_TO_PAYER') : t(`recorded.page.settlement.${version.settlement}`);
+
 export function listRecordFigures(visit: Visit, version: Version): SummaryFigure[] {
   const { t, format } = visit;
   const { kind, priceAlone, comparedAt, approvedAt } = version;
   const fee = version.settlement === 'BILLED' && version.purchaseFee;
-  const isRepaid = version.settlement === 'OUTSIDE' && Boolean(version.payingMembers?.length);
   const approvers = format.list(version.approvers.map(format.name));
   return present<SummaryFigure>([
     [t('recorded.page.happenedAt'), format.dayAndYear(version.happenedAt)],
@@ -48,10 +55,7 @@ export function listRecordFigures(visit: Visit, version: Version): SummaryFigure
     priceAlone && [t('recorded.form.amounts.priceAlone', { kind: getKindOfUnit(version) }), format.money(priceAlone)],
     comparedAt && [t('recorded.page.comparedAt'), format.dayAndYear(comparedAt)],
     [t('change.field.paidBy'), namePayers(visit, version)],
-    [
-      t('navigation.to.money'),
-      isRepaid ? t('code.REPAID_TO_PAYER') : t(`recorded.page.settlement.${version.settlement}`),
-    ],
+    [t('navigation.to.money'), nameSettlement(visit, version)],
     version.hasAgentHelped === true && [t('recorded.page.helpedBy'), t('recorded.page.agent')],
     [t('recorded.page.enteredBy'), joinWithCommas(format.name(version.enteredBy), format.day(version.enteredAt))],
     approvedAt && [t('common.approvedBy'), joinWithCommas(approvers, format.day(approvedAt))],

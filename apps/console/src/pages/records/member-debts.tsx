@@ -58,7 +58,8 @@ const describeClaims = ({ t, format }: Visit, claims: readonly Debt[], isOwn: bo
     const awaited = sum(debts.map(({ unconfirmed }) => unconfirmed).filter(isAboveZero));
     if (!owed) return t('memberDebts.isOwedNothing', { name, isOwn: String(isOwn) });
     const isOwed = t('memberDebts.isOwed', { name, isOwn: String(isOwn), amount: format.money(owed) });
-    return awaited ? `${isOwed} ${t('memberDebts.partAwaited', { amount: format.money(awaited) })}` : isOwed;
+    if (!awaited) return isOwed;
+    return `${isOwed} ${t('memberDebts.partAwaited', { amount: format.money(awaited), isOwn: String(isOwn) })}`;
   });
 
 function Repayments({ debts, firm }: Props) {
@@ -89,9 +90,10 @@ function Repayments({ debts, firm }: Props) {
 function MarkForms({ debt }: { readonly debt: Debt }) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const { recordedAction, debtor, creditor, repaid, open } = debt;
+  const { recordedAction, debtor, creditor, repaid, open, unconfirmed } = debt;
+  const owed = add(repaid, isCoordinator(visit) ? add(open, unconfirmed) : open);
   const isOwn = creditor?.id === visit.firm?.id;
-  if (!(isOwn || isCoordinator(visit)) || !isAboveZero(add(repaid, open))) return null;
+  if (!(isOwn || isCoordinator(visit)) || !isAboveZero(owed)) return null;
   const values = { recordId: recordedAction?.id, enterpriseId: creditor?.id, 'repayments.0.debtorId': debtor?.id };
   const paper = !isOwn && <Input name="evidence" label={t('memberDebts.paper')} required />;
   const undoing = { total: { currency: repaid.currency }, earlierTotal: typeMoney(visit, repaid) };
@@ -102,7 +104,7 @@ function MarkForms({ debt }: { readonly debt: Debt }) {
           name="repayments.0.total"
           label={t('memberDebts.total')}
           currency={repaid.currency}
-          value={add(repaid, open)}
+          value={owed}
           expected={null}
           required
         />

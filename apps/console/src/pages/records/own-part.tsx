@@ -6,7 +6,7 @@ import { writeValue } from '../../components/table/columns';
 import { isAboveZero } from '../../parts/money/amounts';
 import { listUses } from '../../parts/records/uses';
 import { useVisit } from '../../visit';
-import { answerTones, findOutlay, getQuantity, nameQuantity } from './figures';
+import { answerTones, findOutlay, getQuantity, isRepaidToPayer, nameQuantity } from './figures';
 import type { Part, RecordProps } from './query';
 
 type PartProps = RecordProps & { readonly part: Part };
@@ -34,8 +34,9 @@ export function OwnPart({ record, part }: PartProps) {
 }
 
 /** An officers' record counts unless the member objects. A split counts only if it confirms. */
-function AnswerSoFar({ record: { splitBy }, part, mayObject }: PartProps & { readonly mayObject: boolean }) {
+function AnswerSoFar({ record, part, mayObject }: PartProps & { readonly mayObject: boolean }) {
   const { t, format } = useVisit();
+  const { splitBy } = record;
   const { answer, objection, objectionEndsAt } = part;
   if (answer === 'CONFIRMED') return <Notice tone="good">{t('recorded.ownAnswers.CONFIRMED')}</Notice>;
   if (answer !== 'NONE')
@@ -47,7 +48,8 @@ function AnswerSoFar({ record: { splitBy }, part, mayObject }: PartProps & { rea
     );
   if (splitBy) return <p>{t('split.ownAnswers.NONE')}</p>;
   if (!mayObject || !objectionEndsAt) return null;
-  return <p>{t('recorded.page.objectionEndsAt', { day: format.deadline(objectionEndsAt) })}</p>;
+  const request = isRepaidToPayer(record) ? 'memberDebts.pleaseConfirm' : 'recorded.page.objectionEndsAt';
+  return <p>{t(request, { day: format.deadline(objectionEndsAt) })}</p>;
 }
 
 function Answer({ record, part }: PartProps) {

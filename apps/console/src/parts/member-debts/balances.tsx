@@ -25,7 +25,7 @@ const document = graphql(
             ...MemberDebtFields
           }
         }
-        unconfirmedClaims {
+        unconfirmedClaims @include(if: $hasParts) {
           ...MemberDebtFields
         }
       }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { sumBy } from 'es-toolkit';
-import { coordinator, delegateOf, etb, memberId, paper, RecordStory } from '../../testing';
+import { coordinator, delegateOf, etb, memberId, paper, RecordStory, SplitStory } from '../../testing';
 import { ConfirmRecordedAction, ObjectToRecordedAction } from './answers';
 import { findMemberDebt, listMemberDebts, noDebt, offsetDebts } from './member-debts';
 import { WithdrawRecordedAction } from './recording';
@@ -74,8 +74,30 @@ describe('Debts between members', () => {
   it('refuse a mark that is too high or outdated', () => {
     const story = begin().confirms(2);
     expect(story.marks(1, { 2: 31 }).refusal?.code).toBe('ABOVE_OPEN');
-    expect(story.marks(1, { 3: 30 }).refusal?.code).toBe('ABOVE_OPEN');
-    expect(story.marks(1, { 2: 30 }, undefined, { earlierTotal: etb(25) }).refusal?.code).toBe('FIGURES_CHANGED');
+    expect(story.marks(1, { 2: 30 }, undefined, { earlierTotal: etb(25) }).refusal).toMatchObject({
+      code: 'FIGURES_CHANGED',
+      field: 'repayments',
+    });
+  });
+
+  it('can’t be found out by trying marks', () => {
+    const story = begin();
+    const { refusal: withoutRow } = story.marks(1, { 4: 30 });
+    for (const guess of [1, 30, 31]) expect(story.marks(1, { 3: guess }).refusal).toEqual(withoutRow);
+    const split = new SplitStory();
+    split.splits();
+    const mark = { enterpriseId: memberId(4), repayments: [{ debtorId: memberId(2), total: etb(1) }] };
+    const tryOn = (recordId: string) => split.world.ask(MarkRepaid, { ...mark, recordId }, delegateOf(memberId(4)));
+    expect(tryOn(split.id).refusal).toEqual(tryOn('recorded_purchase_none').refusal);
+  });
+
+  it.each([1, 4])('of a silent member are marked by a coordinator, who owns firm %i', (firm) => {
+    const story = begin().owns(coordinator, firm);
+    expect(story.marks(1, { 2: 31 }, coordinator).refusal?.code).toBe('ABOVE_OPEN');
+    story.marks(1, { 2: 30, 3: 10 }, coordinator);
+    expect(story.debts.map(({ unconfirmed }) => unconfirmed)).toEqual([0, 20_00]);
+    expect(story.open).toEqual([]);
+    expect(story.confirms(2, 3).open).toEqual(['3>1 20']);
   });
 
   it('are never lowered by their debtor', () => {

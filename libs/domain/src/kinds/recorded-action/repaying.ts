@@ -2,7 +2,7 @@
 import { uniq } from 'es-toolkit';
 import type { Static } from '@sinclair/typebox';
 import { accept, described, inputRefusal, money, named, optional } from '@jointly/kernel';
-import type { MemberLookups } from '../../authority';
+import { requiresRole, type MemberLookups } from '../../authority';
 import { requireExisting } from '../../framework/existing';
 import { findFirstRefusal } from '../../framework/first-refusal';
 import type { ByEnterprise } from '../../framework/lookups';
@@ -48,24 +48,28 @@ function listNewMarks(record: RecordedAction, { enterpriseId, repayments = [] }:
   return marks.filter(({ total, debt }) => total.minor !== debt.repaid);
 }
 
+/** Others don't learn that a split or a waiting record exists. */
 const isCreditor: Rule = (record, { data }) =>
   listDebts(record).some(({ creditorId }) => creditorId === data.enterpriseId)
     ? undefined
-    : noSuch('participant', 'enterpriseId');
+    : noSuch('record', 'recordId');
 
 const namesEachOnce: Rule = (_record, { data: { repayments = [] } }) =>
   uniq(repayments.map(({ debtorId }) => debtorId)).length === repayments.length
     ? undefined
     : inputRefusal('repayments', 'must name each member only once');
 
-const fitsDebts: Rule = (record, { data }, { association }) => {
-  const { currency } = requireExisting(association.state);
-  return findFirstRefusal(listNewMarks(record, data), ({ total, earlierTotal, debt, field }) => {
+/** Only a coordinator can mark what is not confirmed. A payer could find out a rival's share by trying amounts. */
+const fitsDebts: Rule = (record, command, known) => {
+  const { currency } = requireExisting(known.association.state);
+  const isCoordinator = requiresRole('COORDINATOR')(command, record, known) === undefined;
+  const outdated = refusal('FIGURES_CHANGED', { field: 'repayments' });
+  return findFirstRefusal(listNewMarks(record, command.data), ({ total, earlierTotal, debt, field }) => {
     if (total.currency !== currency) return refusal('WRONG_CURRENCY', { currency, field });
-    const most = money(debt.repaid + debt.open, currency);
-    if (earlierTotal && earlierTotal.minor !== debt.repaid) return refusal('FIGURES_CHANGED');
+    const most = money(debt.repaid + debt.open + (isCoordinator ? debt.unconfirmed : 0), currency);
+    if (earlierTotal && earlierTotal.minor !== debt.repaid) return outdated;
     if (total.minor <= most.minor) return undefined;
-    return earlierTotal ? refusal('FIGURES_CHANGED') : refusal('ABOVE_OPEN', { open: most, field });
+    return earlierTotal ? outdated : refusal('ABOVE_OPEN', { open: most, field });
   });
 };
 

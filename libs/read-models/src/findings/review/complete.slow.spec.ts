@@ -11,6 +11,7 @@ import {
   memberId,
   paper,
   PurchaseStory,
+  RecordStory,
   RoundStory,
   secondTreasurer,
   Story,
@@ -62,6 +63,16 @@ describe('In the audit review, money that goes out', () => {
       'TRANSFER_OUT 200 out 200 NO_PAPER',
       'MOVED 100',
     ]);
+  });
+
+  it('has no mark if it refunds a payer, whose credit stays listed as far as it was refunded', async () => {
+    const paidBy = [{ enterpriseId: member, amount: etb(510) }];
+    const story = new RecordStory().saves(1_000_00).records({ settlement: 'BILLED', paidBy });
+    story.pay(member, 100_00, { direction: 'OUT' });
+    expect(await linesOf(story)).toEqual(['CREDIT 510 given up 510', 'PAY_OUT 100 out 100']);
+    story.does(domain.WithdrawRecordedAction, { reason: 'Wrong.' });
+    story.approves();
+    expect(await linesOf(story)).toEqual(expect.arrayContaining(['CREDIT 510 given up 100', 'PAY_OUT 100 out 100']));
   });
 
   it('counts as routine if it pays an approved bill, until the bill is voided', async () => {
