@@ -92,8 +92,10 @@ test('A member asks who else needs sugar, and another answers on Home', async ()
   });
 
   await step('the author closes one, which hides it', async () => {
+    const linkInChat = author.url().split('?')[0];
     await choose(author, 'Close the suggestion');
     await send(author, 'Close the suggestion');
     expect(await read(other)).not.toContain('spring fair');
+    expect(await read(other, linkInChat)).toContain('This suggestion was closed');
   });
 });

@@ -2,7 +2,7 @@ import { caughtUp } from '../../support/harness/caught-up';
 import { proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { birr, evidence, kg, opening, type Village } from '../../support/scenes/village';
-import { paper, signIn, type Page } from '../driver';
+import { choose, paper, signIn, type Page } from '../driver';
 import { fill } from '../records/record-form';
 import { foundWithTwoOfficers, read, submit } from '../short-ways/sugar';
 
@@ -39,7 +39,7 @@ async function openThis(): Promise<void> {
 const closesAt = '2026-01-20T00:00:00Z';
 const readActionId = () => /(purchase|sale|asset|campaign)_\w+/.exec(coordinator.url())![0];
 
-async function buy(suggestionId: string, unit: string, terms = {}): Promise<string> {
+async function buy(suggestionId: string | undefined, unit: string, terms = {}): Promise<string> {
   const { by, supplierId } = village;
   const goods = { item: { name: 'Sugar', unit, unitDecimals: 0 }, tiers: [{ from: '0', unitPrice: birr(8) }] };
   const bounds = { minimumQuantity: { value: '50', unit }, maximumQuantity: { value: '500', unit } };
@@ -68,11 +68,14 @@ test('The answers outlast cancelled purchases, and are offered only where they f
     expect(await member.getByRole('main').innerText()).toContain('Order 25');
     await by.coordinator.doesApproved('cancelBulkPurchase', { purchaseId, reason: 'A wrong figure.' });
     expect(await read(member, home)).toContain('The answers are kept');
-    expect(await read(coordinator, home)).toContain('Open this');
+    await read(coordinator, home);
+    await coordinator.locator(`a[href$="${suggestionId}"]`).click();
+    expect(await coordinator.getByRole('main').innerText()).toContain('Open this');
   }
 
   // 30 × 8.00, with 5% of fee and 15% of tax, is 289.80.
   const purchaseId = await buy(suggestionId, 'KG', { taxRate: '0.15' });
+  expect(await read(member, `${home}/purchases/${purchaseId}?quantity=30`)).toMatch(/at most\D*290\b/i);
   expect(await read(member, home)).toMatch(/Order 30\sKG, at most \D*290\.00/);
   expect(await read(coordinator, `${home}/purchases/${purchaseId}/repeat`)).not.toContain('suggestion');
   const query = '{ openedSuggestions { command quantity { value } maximumTotal { amount } } }';
@@ -86,6 +89,55 @@ test('The answers outlast cancelled purchases, and are offered only where they f
     reason: 'COST',
   });
   expect(await read(member, home)).not.toContain('Sugar');
+});
+
+test('One tap never orders above the ceiling that it showed, and says if the price has risen', async () => {
+  const purchaseId = await buy(await suggest('PURCHASE', 'Sugar'), 'kg');
+  const readOrder = async () => {
+    const query = `{ bulkPurchase(id: "${purchaseId}") { part { commitment { maximumLandedUnitPrice { amount } } } } }`;
+    return (await village.members[3]!.by.ask(query)).bulkPurchase.part.commitment;
+  };
+  expect(await read(member, home)).toMatch(/at most \D*240\.00/);
+  await buy(undefined, 'kg', { purchaseId, tiers: [{ from: '0', unitPrice: birr(9) }] });
+  await submit(member, 'Order 30');
+  expect(await readOrder()).toEqual({ maximumLandedUnitPrice: { amount: '8' } });
+  expect(await member.getByRole('main').innerText()).toMatch(/so your order does not count unless the price falls/);
+  expect(await read(member, home)).not.toContain('Order 30');
+});
+
+test('A member renews its request on the purchase’s page, which keeps its highest price', async () => {
+  const { by, members } = village;
+  const { enterpriseId } = members[3]!;
+  const input = { ...opening(village), suggestionId: await suggest('PURCHASE', 'Seed') };
+  const { purchaseId } = await by.coordinator.does('openBulkPurchase', input, 'purchaseId');
+  await by.coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds: [enterpriseId] });
+  const version = { purchaseId, termsVersion: 1 };
+  await members[3]!.by.does('registerDemand', {
+    ...version,
+    enterpriseId,
+    quantity: kg(30),
+    maximumUnitPrice: birr(7),
+  });
+  await by.coordinator.does('changeTerms', { ...version, terms: { ...input.terms, deliveryTolerance: '0.1' } });
+  const shown = await read(member, home);
+  expect(shown).toContain(input.title);
+  expect(shown).not.toContain('Request 30');
+});
+
+test('Suggestions add two buttons to Home at most', async () => {
+  const countButtons = async (page: Page) => {
+    await read(page, home);
+    return page.locator('main button, main .btn').count();
+  };
+  const countAll = async () => [await countButtons(member), await countButtons(coordinator)];
+  const limits = (await countAll()).map((count) => count + 2);
+  for (const { by, enterpriseId } of village.members.slice(4))
+    for (const text of ['a mill', 'a press', 'a van'])
+      await by.does('suggestJointAction', { enterpriseId, kind: 'MACHINE', text });
+  for (const text of ['Sugar', 'Salt', 'Oil']) {
+    await buy(await suggest('PURCHASE', text), 'kg');
+    expect(await countAll()).toEqual(limits);
+  }
 });
 
 test('A form keeps its suggestion on the other way and after a refusal', async () => {
@@ -117,6 +169,7 @@ test('One tap promises goods at the buyer’s price, and the target reveals no a
     by.coordinator.isRefused('openBulkPurchase', { ...opening(village), suggestionId: id });
   expect([await refuse(suggestionId), await refuse('suggestion_0')]).toEqual(['INVALID_INPUT', 'NOT_FOUND']);
   await openThis();
+  expect(await coordinator.getByRole('main').innerText()).toContain('leave out personal details');
   expect(await coordinator.getByLabel('Target').inputValue()).toBe('');
   await fill(coordinator, { Target: '100', 'Buyer pays': '10', 'Traders pay': '8' });
   await fill(coordinator, { 'Last day for promises': '2026-01-10', 'Last day for deliveries': '2026-01-20' });
@@ -152,7 +205,8 @@ test('A fair offers an equal share, and a machine asks for the amount', async ()
 
   const [author] = await signIn(server, village, [village.members[2]!.by]);
   await read(author, home);
-  await author.getByRole('button', { name: 'Not this time' }).first().click();
+  await choose(author, 'Not this time');
+  await submit(author, 'Not this time');
   expect(await read(author, home)).not.toContain('Pledge for Presser');
 });
 

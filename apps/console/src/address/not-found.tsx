@@ -26,10 +26,10 @@ function WaysOn() {
   );
 }
 
-export function notFoundPage(member: MemberVisit): PageContent {
+export function notFoundPage(member: MemberVisit, title?: string): PageContent {
   const { t } = member;
   if (!takesPart(member)) return { title: t('frame.noRole'), body: <h1>{t('frame.noRole')}</h1>, status: 403 };
-  return withWaysOn(member, <WaysOn />);
+  return withWaysOn(member, <WaysOn />, title);
 }
 
 /** The page for a name that no association can have, such as "village.". It does not tell which associations exist. */
@@ -46,8 +46,7 @@ export function noAssociationPage(visit: Visit, name: string): PageContent {
   );
 }
 
-function withWaysOn({ t }: Visit, waysOn: ComponentChildren): PageContent {
-  const title = t('frame.notFound');
+function withWaysOn({ t }: Visit, waysOn: ComponentChildren, title = t('frame.notFound')): PageContent {
   const body = (
     <>
       <h1>{title}</h1>

@@ -12,6 +12,7 @@ export const frame = graphql(`
       timeZone
       rules {
         salesTax
+        membersMayStart
       }
       paymentAccount {
         provider

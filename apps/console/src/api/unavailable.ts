@@ -34,6 +34,12 @@ export class Incomplete extends Unavailable {
   }
 }
 
+/** For a query that a page can do without, as while its read model is rebuilt. @throws any other error again */
+export function nullIfUnavailable(error: unknown): null {
+  if (error instanceof Unavailable) return null;
+  throw error;
+}
+
 /** Files and papers are passed on without the page's notice, so none is made from incomplete answers. */
 export function requireComplete(answers: { readonly areIncomplete: boolean } | undefined): void {
   if (answers?.areIncomplete) throw new Incomplete();

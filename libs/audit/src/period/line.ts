@@ -11,7 +11,7 @@ import { stateForm, type Opening } from './opening';
 export const periodFigure = 'period';
 
 /** These versions of snapshots changed no figure of a period, so earlier exports are still compared. */
-const compatibleSnapshots = ['orderRound 9', 'orderRound 10'];
+const compatibleSnapshots = ['orderRound 9', 'orderRound 10', 'suggestions 1'];
 
 /**
  * The version of the line. A reader compares the figures only if it has the same version. Opening values hold the

@@ -2,6 +2,7 @@
 import type { Aggregate } from '@jointly/kernel';
 import { withoutFacts } from '../framework/fact-table';
 import type { Kind } from '../framework/kind';
+import { plainSnapshot } from '../framework/snapshot';
 import { AnswerSuggestion, CloseSuggestion, SuggestJointAction } from './commands';
 import * as events from './events';
 import { suggestionRefusals } from './refusals';
@@ -12,6 +13,7 @@ const suggestions: Aggregate<SuggestionsState, events.SuggestionEvent> = {
   category: 'suggestions',
   initial: noSuggestions,
   evolve: evolveSuggestions,
+  snapshot: plainSnapshot(1),
   commands: [SuggestJointAction, AnswerSuggestion, CloseSuggestion, MarkSuggestionOpened],
 };
 

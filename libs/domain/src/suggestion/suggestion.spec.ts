@@ -1,6 +1,7 @@
 import { daysAfter, later } from '@jointly/kernel';
 import { coordinator, delegateOf, memberId, Story, treasurer } from '../testing';
 import { AnswerSuggestion, CloseSuggestion, SuggestJointAction } from './commands';
+import { suggestionKind } from './kind';
 
 const author = memberId(1);
 const rival = memberId(2);
@@ -86,6 +87,19 @@ it.each([delegateOf(author), coordinator, treasurer])('%s closes a suggestion, w
   expect(close(delegateOf(rival), rival).refusal?.code).toBe('NOT_FOUND');
   expect([close(actor).events.length, close(actor).events.length]).toEqual([1, 0]);
   expect(answer('30').refusal?.code).toBe('NOT_FOUND');
+});
+
+it('Neither changed answers nor the years make the snapshot grow', () => {
+  const { story, events, suggest, answer } = begin();
+  const { toJson } = suggestionKind.aggregates[0]!.snapshot!;
+  const measure = () => JSON.stringify(toJson(story.world.state(events[0]!.stream))).length;
+  answer('1');
+  const firstSize = measure();
+  for (const quantity of ['2', '0', '3']) answer(quantity);
+  expect(measure()).toBe(firstSize);
+  story.world.now = daysAfter(story.world.now, 60);
+  suggest();
+  expect(measure()).toBeLessThan(firstSize);
 });
 
 const links = ['https://shop', 'see shop.example', 'WWW.1', 'a@b.example', 'tel:123', '192.0.2.1/a', 'пример.рф'];

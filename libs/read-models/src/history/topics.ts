@@ -3,7 +3,7 @@ import type { Static } from '@sinclair/typebox';
 import { enumSchema, parseStreamId, type RecordedEvent, type StreamId } from '@jointly/kernel';
 
 export const eventTopicSchema = enumSchema('EventTopic', 'The kind of an event, by the stream that it is in.', {
-  BUYING: 'Purchases, order rounds, supply agreements and price lists.',
+  BUYING: 'Purchases, order rounds, supply agreements, price lists and members’ suggestions.',
   EQUIPMENT: 'Shared assets.',
   SELLING: 'Joint sales, campaigns and quality marks.',
   CONSORTIA: 'Consortia and their meetings.',
@@ -19,7 +19,7 @@ export const eventTopicSchema = enumSchema('EventTopic', 'The kind of an event, 
 export type EventTopic = Static<typeof eventTopicSchema>;
 
 const categories: Readonly<Record<Exclude<EventTopic, 'OTHER'>, readonly string[]>> = {
-  BUYING: ['bulkPurchase', 'orderRound', 'supplyAgreement', 'priceList'],
+  BUYING: ['bulkPurchase', 'orderRound', 'supplyAgreement', 'priceList', 'suggestions'],
   EQUIPMENT: ['sharedAsset'],
   SELLING: ['jointSale', 'campaign', 'qualityMark'],
   CONSORTIA: ['consortium'],
@@ -34,7 +34,7 @@ const categories: Readonly<Record<Exclude<EventTopic, 'OTHER'>, readonly string[
     'sharingOut',
   ],
   DISPUTES: ['dispute'],
-  PEOPLE: ['enterprise', 'person', 'network', 'supplier', 'legalIdentity', 'notices', 'suggestions'],
+  PEOPLE: ['enterprise', 'person', 'network', 'supplier', 'legalIdentity', 'notices'],
   RULES: ['association', 'rulePack', 'programKeys'],
   PLAN: ['cluster', 'programme', 'firmReport'],
   LOOKS: ['auditPermit', 'feedReader'],

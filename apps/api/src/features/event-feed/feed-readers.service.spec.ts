@@ -21,3 +21,7 @@ it('A program key’s feed includes changes to a person’s details, but no sign
   for (const type of ['SessionEnded', 'SignedOutEverywhere', 'LoginConfirmed', 'LostPhoneReported', 'SomethingNew'])
     expect(scopesOf('person', type)).toEqual([]);
 });
+
+it('Answers to suggestions need the same scope as orders', () => {
+  expect(scopesOf('suggestions', 'SuggestionAnswered')).toEqual(['JOINT_ACTIONS']);
+});

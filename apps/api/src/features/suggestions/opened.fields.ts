@@ -62,6 +62,13 @@ async function isInPreparation({ actionId, suggestion: { kind } }: Interest, mod
   return !commissionedAt && !ended && (await models.fundings.ofAction(actionId)).length === 0;
 }
 
+/** A member that is asked again has to see what changed. One tap would also drop the limits of its request. */
+async function isAskedAgain({ actionId, suggestion, answer }: Interest, command: string, models: ReadModels) {
+  if (suggestion.kind !== 'PURCHASE') return false;
+  const { demands, commitments } = requireExisting(await loadPurchase(actionId, models));
+  return (command === 'registerDemand' ? demands : commitments).has(answer.enterpriseId);
+}
+
 async function describeInterest(
   interest: Interest,
   tasks: readonly ToDo[],
@@ -76,6 +83,7 @@ async function describeInterest(
   const ids = { suggestionId: suggestion.id, actionId, enterpriseId };
   const ownTasks = tasks.filter((task) => task.subjectId === actionId && task.enterpriseId === enterpriseId);
   const command = answerCommands.find((name) => ownTasks.some((task) => task.command === name));
+  if (command && (await isAskedAgain(interest, command, models))) return [];
   if (command) return [{ ...ids, status: 'READY', command, ...(await proposeAnswer(interest, viewer, models)) }];
   if (suggestion.status === 'CLOSED' || suggestion.expiresAt <= models.clock.now()) return [];
   if (hasFallenThrough(await loadEnd(actionId, models))) return [{ ...ids, status: 'CALLED_OFF' }];

@@ -67,7 +67,7 @@ async function priceOrder(
 async function proposeOrder(interest: Interest, viewer: Viewer, models: ReadModels) {
   const { enterpriseId } = interest.answer;
   const purchase = requireExisting(await loadPurchase(interest.actionId, models));
-  const statedQuantity = (purchase.commitments.get(enterpriseId) ?? purchase.demands.get(enterpriseId))?.quantity;
+  const statedQuantity = purchase.demands.get(enterpriseId)?.quantity;
   const quantity = statedQuantity ?? findQuantity(interest, purchase.item, models);
   if (!quantity || quoteRefusal(purchase, quantity)) return {};
   return { quantity, ...(await priceOrder(purchase, enterpriseId, quantity, viewer, models)) };

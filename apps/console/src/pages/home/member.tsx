@@ -93,7 +93,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm, forms: Suggeste
       {await loadStartButtons(visit)}
       {await loadSplits(visit)}
       <OwnTasks
-        hasTaskAbove={opened.hasInvitation}
+        hasTaskAbove={opened.invitationCount > 0}
         toDos={[...toDos, ...baskets.pickups, ...listGoodsToCollect(visit, props)]}
       />
       {baskets.count > 0 && (
@@ -106,7 +106,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm, forms: Suggeste
       {await tellOfRecordedParts(visit, firm)}
       {await tellOfMemberDebts(visit, firm)}
       <EnteredUses uses={enteredUses} />
-      {await loadSuggestions(visit, firm)}
+      {await loadSuggestions(visit, opened.invitationCount, firm)}
       <Owed {...props} waiting={waiting} />
       <Credit balance={data.latest?.nodes[0]?.balance} />
       {data.enterprise && (

@@ -1,21 +1,20 @@
 // The joint actions that came of suggestions. Those who answered can take part without leaving Home.
-import { Card, Form, Task, TaskCard } from '../../components';
+import { nullIfUnavailable } from '../../api/unavailable';
+import { unlessWithheld } from '../../api/withheld';
+import { Card, MenuForm, RowMenu, Task, TaskCard } from '../../components';
 import { folders } from '../../parts/joint-actions/folders';
 import { openedDocument, type Opened, type SuggestedForms } from '../../parts/suggestions/opened.query';
-import { OpenThis } from '../../parts/suggestions/opening';
 import type { Waiting } from '../../parts/tasks/to-do.query';
 import { useMemberVisit, type Firm, type MemberVisit } from '../../visit';
-import { unlessWithheld } from '../../api/withheld';
-
-/** Further invitations stay among the tasks. */
-const mostCards = 2;
+import { mayMembersStart } from './start-together';
+import { mostSuggestionButtons } from './suggestions';
 
 /** `keepsTask` leaves out the invitations that have a card. Officers get the cards of all their firms. */
 export async function loadOpenedSuggestions(visit: MemberVisit, forms: SuggestedForms, firm?: Firm) {
-  const data = await visit.query(openedDocument, {});
-  const all = unlessWithheld(() => data.openedSuggestions) ?? [];
+  const data = mayMembersStart(visit) ? await visit.query(openedDocument, {}).catch(nullIfUnavailable) : null;
+  const all = unlessWithheld(() => data?.openedSuggestions) ?? [];
   const shown = all.filter(({ enterprise }) => !firm || enterprise?.id === firm.id);
-  const ready = shown.filter(({ status }) => status === 'READY').slice(0, mostCards);
+  const ready = shown.filter(({ status }) => status === 'READY').slice(0, mostSuggestionButtons);
   const waiting = shown.filter(({ status }) => status !== 'READY');
   const cards = (
     <>
@@ -29,7 +28,7 @@ export async function loadOpenedSuggestions(visit: MemberVisit, forms: Suggested
   );
   return {
     cards,
-    hasInvitation: ready.length > 0,
+    invitationCount: ready.length,
     keepsTask: (task: Waiting) => !ready.some((opened) => isInvitationTo(opened, task)),
   };
 }
@@ -49,30 +48,26 @@ async function buildCard(visit: MemberVisit, forms: SuggestedForms, opened: Open
       {t(isPurchase ? 'suggestion.opened.changeOrDecline' : 'suggestion.opened.change')}
     </a>
   );
+  const menu = suggestion && !isPurchase && (
+    <RowMenu about={action.title}>
+      <MenuForm
+        title={t('purchase.answer.decline')}
+        mutation="answerSuggestion"
+        values={{ suggestionId: suggestion.id, enterpriseId: firm.id, quantity: '0' }}
+        done={t('suggestion.opened.declined')}
+      />
+    </RowMenu>
+  );
   return (
-    <Card title={action.title} note={t('suggestion.opened.ready', { firm: firm.name })} footer={link}>
+    <Card title={action.title} note={t('suggestion.opened.ready', { firm: firm.name })} action={menu} footer={link}>
       {await forms[action.__typename]?.(visit, firm, action.id, opened)}
-      {suggestion && !isPurchase && (
-        <Form
-          mutation="answerSuggestion"
-          values={{ suggestionId: suggestion.id, enterpriseId: firm.id, quantity: '0' }}
-
-          submit={t('purchase.answer.decline')}
-          done={t('suggestion.opened.declined')}
-          look="plain"
-        />
-      )}
     </Card>
   );
 }
 
-function WaitingAction({ action, status, suggestion, enterprise }: Opened) {
+function WaitingAction({ action, status, suggestion }: Opened) {
   const { t, linkTo } = useMemberVisit();
   if (!action || !suggestion) return null;
   const note = t(status === 'PREPARING' ? 'suggestion.opened.preparing' : 'suggestion.opened.calledOff');
-  return (
-    <Task title={<a href={linkTo('suggestions', suggestion.id)}>{action.title}</a>} note={note}>
-      {!enterprise && <OpenThis of={suggestion} />}
-    </Task>
-  );
+  return <Task title={action.title} href={linkTo('suggestions', suggestion.id)} note={note} />;
 }

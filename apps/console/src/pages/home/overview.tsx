@@ -93,11 +93,11 @@ export async function overview(visit: MemberVisit, forms: SuggestedForms): Promi
       <Stack>
         {hasTasks && achievements}
         <Columns leadsOnPhone>
-          <OwnTasks hasTaskAbove={opened.hasInvitation} toDos={toDos} />
+          <OwnTasks hasTaskAbove={opened.invitationCount > 0} toDos={toDos} />
           <RunningNow actions={unlessWithheld(() => data.running?.nodes) ?? []} />
         </Columns>
         {await loadSplits(visit)}
-        {await loadSuggestions(visit)}
+        {await loadSuggestions(visit, opened.invitationCount)}
         {rounds && <NextRounds all={rounds.next.slice(0, maxNextRounds)} />}
       </Stack>
       {data.bookSummary && <Money of={data.bookSummary} />}

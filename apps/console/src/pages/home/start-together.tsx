@@ -6,11 +6,6 @@ import { isViewer, type MemberVisit } from '../../visit';
 
 const document = graphql(`
   query MayStart($firm: ID!) {
-    association {
-      rules {
-        membersMayStart
-      }
-    }
     enterprise(id: $firm) {
       membership
       mandates {
@@ -25,13 +20,15 @@ const document = graphql(`
   }
 `);
 
+export const mayMembersStart = ({ who }: MemberVisit): boolean => Boolean(who.association?.rules?.membersMayStart);
+
 /** The two ways in which a member starts a joint action. They need the rule, and a mandate to commit. */
 export async function loadStartButtons(visit: MemberVisit) {
   const { t, who, linkAs } = visit;
   const firm = findOwnFirm(visit);
-  if (!firm) return null;
-  const { association, enterprise } = await visit.query(document, { firm: firm.id });
-  if (!association?.rules.membersMayStart || enterprise?.membership !== 'MEMBER') return null;
+  if (!firm || !mayMembersStart(visit)) return null;
+  const { enterprise } = await visit.query(document, { firm: firm.id });
+  if (enterprise?.membership !== 'MEMBER') return null;
   const ownMandates = currentMandates(visit, enterprise).filter(({ person }) => isViewer(who, person));
   if (!ownMandates.some(({ scopes }) => scopes.includes('COMMIT'))) return null;
   return (

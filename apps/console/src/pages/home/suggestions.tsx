@@ -1,5 +1,6 @@
 // Suggestions send no messages, so Home is where members and officers notice them.
 import { graphql } from '../../api/graphql';
+import { nullIfUnavailable } from '../../api/unavailable';
 import { unlessWithheld } from '../../api/withheld';
 import { Task, TaskCard } from '../../components';
 import { Answer } from '../../parts/suggestions/answer';
@@ -7,6 +8,7 @@ import { suggestionFields, writeQuestion, type Suggestion } from '../../parts/su
 import { joinWithDots } from '../../texts/join';
 import { useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 import { OpenThis } from '../../parts/suggestions/opening';
+import { mayMembersStart } from './start-together';
 
 const document = graphql(
   `
@@ -22,12 +24,22 @@ const document = graphql(
   [suggestionFields],
 );
 
-function Entry({ suggestion, firm }: { readonly suggestion: Suggestion; readonly firm: Firm | undefined }) {
+/** The rest of Home can have six of a page's eight buttons. Invitations from opened suggestions get theirs first. */
+export const mostSuggestionButtons = 2;
+
+interface EntryProps {
+  readonly suggestion: Suggestion;
+  readonly firm: Firm | undefined;
+  readonly isOnlyLink: boolean;
+}
+
+function Entry({ suggestion, firm, isOnlyLink }: EntryProps) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const question = writeQuestion(visit, suggestion);
   const href = linkTo('suggestions', suggestion.id);
   const interest = t('suggestion.interested', { count: suggestion.answerCount });
+  if (isOnlyLink) return <Task title={question} href={href} note={interest} />;
   if (!firm)
     return (
       <Task title={<a href={href}>{question}</a>} note={interest}>
@@ -49,11 +61,14 @@ function Entry({ suggestion, firm }: { readonly suggestion: Suggestion; readonly
 }
 
 /** The newest suggestions. With a firm, they can be answered in place. */
-export async function loadSuggestions(visit: MemberVisit, firm?: Firm) {
+export async function loadSuggestions(visit: MemberVisit, invitationCount = 0, firm?: Firm) {
   const { t, linkTo } = visit;
-  const data = await visit.query(document, { firm: firm?.id ?? null });
-  const list = unlessWithheld(() => data.suggestions);
+  if (!mayMembersStart(visit)) return null;
+  const data = await visit.query(document, { firm: firm?.id ?? null }).catch(nullIfUnavailable);
+  const list = unlessWithheld(() => data?.suggestions);
   if (!list?.nodes.length) return null;
+  const needingButton = list.nodes.filter(({ myAnswer, viewerMayOpen }) => (firm ? !myAnswer : viewerMayOpen));
+  const onlyLinked = needingButton.slice(mostSuggestionButtons - invitationCount);
   const count = list.totalCount ?? 0;
   const linkToAll = count > list.nodes.length && (
     <a href={linkTo('suggestions')}>{t('suggestion.seeAll', { count })}</a>
@@ -61,7 +76,7 @@ export async function loadSuggestions(visit: MemberVisit, firm?: Firm) {
   return (
     <TaskCard title={t('suggestion.title')} footer={linkToAll}>
       {list.nodes.map((suggestion) => (
-        <Entry suggestion={suggestion} firm={firm} />
+        <Entry suggestion={suggestion} firm={firm} isOnlyLink={onlyLinked.includes(suggestion)} />
       ))}
     </TaskCard>
   );

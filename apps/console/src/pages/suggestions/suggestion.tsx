@@ -1,4 +1,5 @@
 // The page of one suggestion. The text for the group's chat links to it.
+import { notFoundPage } from '../../address/not-found';
 import { graphql, type ResultField } from '../../api/graphql';
 import { Button, Card, Hidden, MenuForm, Notice, Row } from '../../components';
 import type { Page } from '../../page';
@@ -111,7 +112,7 @@ export const suggestionPage: Page = async (visit, id) => {
   const { t, format, linkTo } = visit;
   const firm = findOwnFirm(visit)?.id ?? null;
   const { suggestion, noticeBoard } = await visit.query(document, { id, firm, keepsBooks: keepsBooks(visit) });
-  if (!suggestion) return undefined;
+  if (!suggestion) return notFoundPage(visit, t('suggestion.notFound'));
   const { status, answerCount, expiresAt, totalQuantity, viewerMayClose } = suggestion;
   const deadline = status === 'OPEN' && t('suggestion.openUntil', { day: format.deadline(expiresAt) });
   const note = joinWithDots(t('suggestion.interested', { count: answerCount }), deadline);
@@ -121,13 +122,10 @@ export const suggestionPage: Page = async (visit, id) => {
       {status === 'OPEN' ? <OwnAnswer suggestion={suggestion} /> : <Notice>{t(`suggestion.ended.${status}`)}</Notice>}
       <NextStep suggestion={suggestion} />
       {totalQuantity !== null && answerCount > 0 && (await loadAnswers(visit, suggestion, totalQuantity))}
-      {status === 'OPENED' && suggestion.viewerMayOpen && <Close suggestion={suggestion} />}
       {status === 'OPEN' && viewerMayClose && (
-        <>
-          <TellOthers suggestion={suggestion} maySendNotice={noticeBoard?.mayWrite ?? false} />
-          <Close suggestion={suggestion} />
-        </>
+        <TellOthers suggestion={suggestion} maySendNotice={noticeBoard?.mayWrite ?? false} />
       )}
+      {viewerMayClose && <Close suggestion={suggestion} />}
     </>,
   );
 };

@@ -63,7 +63,7 @@ function Answers({ of: { answerCount, totalQuantity: value, unit, disclosure } }
   return (
     <Notice>
       {t('suggestion.open.answers', { count: answerCount })} {total && t('suggestion.open.total', { total })}{' '}
-      {total && disclosure !== 'OPEN' && t('suggestion.open.secretTotal')}
+      {total && disclosure !== 'OPEN' && t('suggestion.open.secretTotal')} {t('suggestion.open.copiedText')}
     </Notice>
   );
 }

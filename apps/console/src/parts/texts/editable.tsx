@@ -1,7 +1,7 @@
 // People can edit texts of a joint action afterwards, such as its title. This file puts the link "Edit" into the
 // menu of a page, and lists the earlier edits below the title.
 import { graphql, type ResultField } from '../../api/graphql';
-import { Unavailable } from '../../api/unavailable';
+import { nullIfUnavailable } from '../../api/unavailable';
 import { MenuLink } from '../../components';
 import { TitleExtras } from '../../components/layout';
 import type { Page } from '../../page';
@@ -66,15 +66,6 @@ export function Edits({ of: { edits } }: { readonly of: Texts }) {
       ))}
     </details>
   );
-}
-
-/**
- * Returns null if the server can't answer the query for the texts, as while it prepares the history. The page is then
- * shown without the link "Edit" and without the edits. Any other error is thrown again.
- */
-function nullIfUnavailable(error: unknown): null {
-  if (error instanceof Unavailable) return null;
-  throw error;
 }
 
 export const mayEditTexts = async (visit: MemberVisit, id: string): Promise<boolean> =>

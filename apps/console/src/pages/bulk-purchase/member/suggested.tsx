@@ -6,6 +6,7 @@ import { buildHiddenValues, findAnswerMutation } from './answer';
 import { loadPurchase, Terms } from './member';
 import type { Parts } from './member.query';
 
+/** The form leads to the purchase's page, which says whether the order counts, and what to pay in advance. */
 export const suggestedOrder: SuggestedForm = async (visit, firm, id, opened) => {
   const pageData = (await loadPurchase(visit, firm, id, opened.quantity?.value))?.parts;
   const mutation = pageData && findAnswerMutation(pageData.purchase);
@@ -18,6 +19,7 @@ export const suggestedOrder: SuggestedForm = async (visit, firm, id, opened) => 
       mutation={mutation}
       values={{ purchaseId: id, enterpriseId: firm.id }}
       unguarded="confirmsShown"
+      then={visit.linkAs(firm.id, 'purchases', id)}
       submit={submit}
       look="plain"
     >
