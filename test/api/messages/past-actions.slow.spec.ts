@@ -88,4 +88,20 @@ test('Each member is told its own part in a record and each change of it, and an
     }
     await expectTold(importList, { 0: '12 past actions', 1: '12 past actions', 2: '12 past actions' });
   });
+
+  await step('an officer hears once a day of a firm’s splits', async () => {
+    const { me } = await by.coordinator.ask('{ me { person { id } } }');
+    await isReachedBy(village, me.person.id, { phone: phoneOf(3) });
+    const shares = members.map(({ enterpriseId }) => ({ enterpriseId }));
+    async function splitAt(hour: number, member: number, title: string) {
+      await moveClock(server, `2026-01-${day}T${String(hour).padStart(2, '0')}:00:00.000Z`);
+      await members[member]!.by.does('splitExpense', { ...shares[member], title, paid: birr(30), rows: shares });
+      await caughtUp(server);
+    }
+    await splitAt(6, 0, 'Tape');
+    await receivers.told(phoneOf(3), 'Tape');
+    await splitAt(9, 0, 'Glue');
+    await expectTold(() => splitAt(21, 1, 'Rope'), { 3: 'Rope' });
+    expect(receivers.posts.filter(({ text }) => text.includes('Glue'))).toEqual([]);
+  });
 });

@@ -61,6 +61,8 @@ test('A member of a large group splits an expense without scripts, and mends its
     expect(await rowOf(payer, 'Mill 12').innerText()).toContain('above zero');
     await fill(rowOf(payer, 'Mill 12'), { Amount: '10' });
     await fill(rowOf(payer, 'Presser 1'), { Shares: '2' });
+    await fill(payer, { 'Tax included': '100' });
+    expect(await refusal()).toContain('The tax has to be less');
     await fill(payer, { 'Tax included': '13' });
     await press(payer, 'Calculate');
     expect(await read(payer)).toMatch(/You get back 70\.00/);
@@ -71,7 +73,10 @@ test('A member of a large group splits an expense without scripts, and mends its
   await step('the author finds it again, takes it back, and sends it anew', async () => {
     await payer.goto(`${home}/recorded?for=${members[0]!.enterpriseId}`);
     await payer.getByRole('link', { name: 'Boxes' }).click();
+    expect(await payer.locator('a[href*="corrects="]').count()).toBe(1);
     await send(payer, 'Withdraw');
+    expect(await read(treasurer, payer.url().split('?')[0])).toContain('Boxes');
+    expect(await treasurer.locator('a[href*="corrects="]').count()).toBe(0);
     await choose(payer, /^Enter/);
     await send(payer, 'Send for approval');
     address = payer.url();
@@ -108,6 +113,10 @@ test('A member of a large group splits an expense without scripts, and mends its
     expect(await read(sharer)).not.toMatch(/Mill 12|130\.00/);
     expect(await read(payer, address)).not.toContain('I took none');
     expect(await read(treasurer, address.split('?')[0])).toContain('I took none');
+    expect(await treasurer.locator('[name=upholds]').count()).toBe(0);
+    await treasurer.getByRole('link', { name: 'Correct the record' }).click();
+    expect(await read(treasurer)).toContain('I took none');
+    expect(await treasurer.locator('[name=upholds]').count()).toBe(0);
   });
 
   await step('the next split begins with the same partners and account', async () => {
@@ -116,5 +125,13 @@ test('A member of a large group splits an expense without scripts, and mends its
     await payer.goto(`${home}/splits/new?for=${members[0]!.enterpriseId}`);
     expect(await tick('Mill 12').isChecked()).toBe(false);
     expect(await payer.getByLabel('Pay me at').inputValue()).toBe('Telebirr 0911');
+  });
+
+  await step('after the officers’ correction, the author is offered none', async () => {
+    await send(treasurer, 'Send for approval');
+    const waiting = await by.coordinator.ask('{ proposals(first: 1) { id } }');
+    await by.coordinator.does('decide', verdict(waiting));
+    expect(await read(payer, address)).toContain('Boxes <b>');
+    expect(await payer.locator('a[href*="corrects="]').count()).toBe(0);
   });
 });

@@ -1,8 +1,9 @@
+import { Listener } from '../../api/live/listener';
 import { caughtUp } from '../../support/harness/caught-up';
 import { proposals, verdict, type Client } from '../../support/harness/client';
 import { jointly } from '../../support/harness/command-line';
-import { step } from '../../support/harness/story';
-import { birr, found } from '../../support/scenes/village';
+import { afterTest, step } from '../../support/harness/story';
+import { birr, found, giveRole } from '../../support/scenes/village';
 import { answersTo, everyQuestion, filesIn, serverForLongQuestions } from './reading';
 import { patternOf, upload } from './secrets';
 
@@ -13,8 +14,8 @@ const secrets = [...texts, ...typed, 'MARKED-OBJECTION'];
 
 test('A split shows each person only what they need, and counts only once it is confirmed', async () => {
   const server = await serverForLongQuestions();
-  const village = await found(server, 'village', 4, ['coordinator', 'treasurer']);
-  const { coordinator, treasurer } = village.by;
+  const village = await found(server, 'village', 4, ['coordinator', 'treasurer', 'agent']);
+  const { coordinator, treasurer, agent } = village.by;
   const author = village.members[0]!;
   const partner = village.members[1]!;
   const rival = village.members[2]!;
@@ -69,6 +70,16 @@ test('A split shows each person only what they need, and counts only once it is 
     expect(texts.filter((text) => !shown.includes(text))).toEqual([]);
   });
 
+  await step('is open to an auditor while it waits', async () => {
+    const permit = { role: 'AUDITOR', scope: { purpose: 'Grant', actions: [recordId] }, end: '2026-12-01T00:00:00Z' };
+    const auditor = await giveRole(server, village, 'auditor', permit);
+    expect(await look(auditor, 'title')).toEqual({ title: texts[0] });
+    const { logEntries } = await auditor.ask(
+      `{ logEntries(first: 1, aboutId: ${id}, type: "ChangeProposed") { nodes { within { name } } } }`,
+    );
+    expect(logEntries.nodes).toEqual([{ within: { name: 'Shared expense' } }]);
+  });
+
   await step('lets only three wait, also if they come at once', async () => {
     const sent = await Promise.allSettled(
       ['A', 'B', 'C', 'D'].map((title) =>
@@ -93,7 +104,14 @@ test('A split shows each person only what they need, and counts only once it is 
     for (const officer of [treasurer, coordinator]) await officer.does('decide', verdict(entered));
     expect(await readResults()).toEqual([0, 0, '0.00']);
     expect(await listTasks(partner.by)).toEqual([{ command: 'confirmRecordedAction' }]);
+    const listener = new Listener(server.url, await server.token(author.login.subject), 'village');
+    afterTest(() => listener.close());
+    const heard = listener.subscribe(
+      `subscription { jointActionChanged(id: ${id}) { ... on RecordedAction { parts { answer } } } }`,
+    );
+    await heard.message(({ parts }) => parts[1].answer === 'NONE');
     await partner.by.does('confirmRecordedAction', { recordId, enterpriseId: partner.enterpriseId });
+    await heard.message(({ parts }) => parts[1].answer === 'CONFIRMED');
     expect(await readResults()).toEqual([1, 2, '142.00']);
     const { viewerActions } = await look(author.by, 'viewerActions { command refusal { code } }');
     expect(viewerActions).toContainEqual({ command: 'splitExpense', refusal: null });
@@ -109,6 +127,7 @@ test('A split shows each person only what they need, and counts only once it is 
     expect(await findSecrets(author.by)).toEqual([...texts, ...typed]);
     expect(await findSecrets(partner.by)).toEqual(texts);
     expect(await findSecrets(outsider.by)).toEqual([]);
+    expect(await findSecrets(agent)).toEqual(['MARKED-TITLE', 'MARKED-SHOP', '873.19']);
   });
 
   await step('hides the officers’ figures from its author', async () => {
@@ -126,8 +145,10 @@ test('A split shows each person only what they need, and counts only once it is 
   });
 
   await step('loses its texts with its author, and passes the audit', async () => {
+    const proposalId = (await send({ title: 'Left waiting' }))['proposals'][0].id;
     await coordinator.doesApproved('endMembership', { enterpriseId, reason: 'Closed.' });
     await coordinator.does('eraseEntry', { id: enterpriseId, reason: 'NO_LONGER_NEEDED' });
+    await treasurer.does('decide', { decisions: [{ proposalId, verdict: 'AGAINST', reason: 'It has left.' }] });
     await caughtUp(server);
     expect(await findSecrets(coordinator)).toEqual(['873.19', '731.19', 'MARKED-OBJECTION']);
     const { out } = await jointly(server.directory, ['audit', 'verify', server.directory, '--json']);

@@ -1,5 +1,5 @@
 // What happens to a form between the browser and the API.
-import { isEqual, unionWith } from 'es-toolkit';
+import { identity, isEqual, unionWith } from 'es-toolkit';
 import { unclear } from '../texts/typed';
 import { keepOthersChanges, type Compared, type RenderPage } from './changed-meanwhile';
 import type { FormDeclaration } from './define-form';
@@ -81,5 +81,5 @@ async function mergeAndSend(
     declaration,
   );
   const cookie = outcome.hasCreated ? writeSentCookie(member, [...earlierSendings, sending]) : undefined;
-  return { ...comparison, ...outcome, cookie };
+  return { ...comparison, ...outcome, reasons: outcome.reasons.map(declaration.reword ?? identity), cookie };
 }

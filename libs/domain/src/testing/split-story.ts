@@ -5,8 +5,8 @@ import { delegateOf, etb, memberId } from './cast';
 
 /** The first member paid 120 for boxes, and splits that with the second and the third. */
 export class SplitStory extends RecordStory {
-  constructor(membersMayStart = true) {
-    super({ members: 4, rules: { membersMayStart, costLimit: etb(1_000) } });
+  constructor(rules = {}) {
+    super({ members: 4, rules: { membersMayStart: true, costLimit: etb(1_000), ...rules } });
   }
 
   readonly boxes: SplitInput = {

@@ -1,5 +1,5 @@
 import { CloseYear, ConfirmYearChange, WithdrawRecordedAction } from '@jointly/domain';
-import { coordinator, etb, idIn, price, RecordStory, treasurer } from '@jointly/domain/testing';
+import { coordinator, etb, idIn, memberId, price, RecordStory, SplitStory, treasurer } from '@jointly/domain/testing';
 import { daysBefore, instant } from '@jointly/kernel';
 import { awarded, foundBy, newPaper } from './findings.fixture';
 
@@ -44,6 +44,24 @@ describe('Among recorded actions, the findings show', () => {
     const rows = story.members.map((enterpriseId) => ({ enterpriseId, amount: etb(160), alone: etb(500) }));
     story.records({ title: 'Tools', priceAlone: undefined, unit: undefined, rows });
     expect(await foundBy('HIGH_BASELINE', story)).toMatchObject([{ subject: 'Tools' }, { subject: 'Flour' }]);
+  });
+
+  it('a high shop price in a member’s split, whose goods and shares compare with nothing else', async () => {
+    const story = new SplitStory({ sealedBidsAbove: etb(1_000) });
+    const rows = [{ enterpriseId: memberId(1), amount: etb(880) }, ...story.boxes.rows.slice(1)];
+    const splits = [
+      { shopPrice: etb(130) },
+      { paid: etb(900), shopPrice: etb(950), rows },
+      { paid: etb(10), shopPrice: etb(90) },
+    ];
+    for (const [splitNumber, split] of splits.entries()) {
+      story.splits({ ...split, splitNumber });
+      for (const officer of [treasurer, coordinator]) story.approves(officer);
+    }
+    expect([await foundBy('SPLIT_PURCHASES', story), await foundBy('HIGH_BASELINE', story)]).toMatchObject([
+      [],
+      [{ price: price('90'), usualPrice: price('10') }],
+    ]);
   });
 
   it('one bill in two records, but not in a correction or after a withdrawal', async () => {

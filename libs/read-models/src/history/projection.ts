@@ -1,4 +1,4 @@
-import { listDecisionSteps, actingCategories, associationStream, titledStream } from '@jointly/domain';
+import { listDecisionSteps, actingCategories, associationStream, splitTitle, titledStream } from '@jointly/domain';
 import { parseStreamId, type JsonObject, type JsonValue } from '@jointly/kernel';
 import {
   defineProjection,
@@ -92,8 +92,10 @@ function noteTitle(event: Recorded, titled: Documents<TitledDocument>): void {
   const isFirstEvent = revision === 0;
   const setsTitle = isFirstEvent || type === 'TitleCorrected' || type === 'JointActionRecorded';
   if (!setsTitle) return;
-  // The stream of a recorded action begins with its proposal, which has the title in `said`.
-  const title = data['title'] ?? data['name'] ?? (data['said'] as JsonObject | undefined)?.['title'];
+  // The stream of a recorded action begins with its proposal, which has the title in `said`. That of a split is sealed.
+  const proposedTitle =
+    data['command'] === 'SplitExpense' ? splitTitle : (data['said'] as JsonObject | undefined)?.['title'];
+  const title = data['title'] ?? data['name'] ?? proposedTitle;
   if (typeof title !== 'string') return;
   const { id } = parseStreamId(stream);
   // `titledStream` returns a stream only for the kinds of thing that have titles. Names of people are not stored.

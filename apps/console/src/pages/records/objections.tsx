@@ -93,23 +93,25 @@ export async function loadObjectionsCard(visit: MemberVisit, record: ShownRecord
         <LinkButton href={linkToCorrection(visit, record.id)} look="primary">
           {t('recorded.page.correct')}
         </LinkButton>
-        <MenuForm
-          title={t('recorded.page.uphold')}
-          note={`${t(record.splitBy ? 'split.upholdHelp' : 'recorded.page.upholdHelp')} ${warning}`.trim()}
-          mutation="recordJointAction"
-          values={{ corrects: record.id }}
-          unguarded="confirmsShown"
-          submit={t('common.sendForApproval')}
-          done={t('frame.saved')}
-          button="plain"
-        >
-          <Hidden values={restate(visit, statement, record.currency)} />
-          {objections.map((objection) => (
-            <Checkbox name="upholds" value={objection.enterprise?.id ?? ''} checked>
-              {quote(objection)}
-            </Checkbox>
-          ))}
-        </MenuForm>
+        {!record.splitBy && (
+          <MenuForm
+            title={t('recorded.page.uphold')}
+            note={`${t('recorded.page.upholdHelp')} ${warning}`.trim()}
+            mutation="recordJointAction"
+            values={{ corrects: record.id }}
+            unguarded="confirmsShown"
+            submit={t('common.sendForApproval')}
+            done={t('frame.saved')}
+            button="plain"
+          >
+            <Hidden values={restate(visit, statement, record.currency)} />
+            {objections.map((objection) => (
+              <Checkbox name="upholds" value={objection.enterprise?.id ?? ''} checked>
+                {quote(objection)}
+              </Checkbox>
+            ))}
+          </MenuForm>
+        )}
       </Row>
     </NextStepCard>
   );

@@ -41,7 +41,7 @@ function AnswerSoFar({ record: { splitBy }, part, mayObject }: PartProps & { rea
   if (answer !== 'NONE')
     return (
       <Notice tone={answerTones[answer]}>
-        {splitBy ? t(`split.ownAnswers.${answer}`) : t(`recorded.ownAnswers.${answer}`)}{' '}
+        {splitBy ? t('split.ownAnswers.OBJECTED') : t(`recorded.ownAnswers.${answer}`)}{' '}
         {objection && <q>{objection}</q>}
       </Notice>
     );

@@ -5,7 +5,7 @@ import { add } from '../../parts/money/amounts';
 import { useMemberVisit } from '../../visit';
 import { answerTones } from './figures';
 import { OwnPart } from './own-part';
-import type { Part, RecordProps } from './query';
+import type { Part, RecordProps, ShownRecord } from './query';
 import { Saving } from './standing';
 
 /** The page of a new split shows its figures. A correction's are in its form. */
@@ -39,6 +39,13 @@ export function WaitingSplit({ record: { phase, parts, proposals, correction } }
   );
 }
 
+/** The form can mend what other refusals are about. */
+const mayCorrect = ({ viewerActions }: ShownRecord): boolean =>
+  viewerActions.some(
+    ({ command, refusal }) =>
+      command === 'splitExpense' && !['NOT_PERMITTED', 'CORRECTION_WAITS'].includes(refusal?.code ?? ''),
+  );
+
 export function OwnSplit({ record, part }: RecordProps & { readonly part: Part | undefined }) {
   const { t, format, linkTo } = useMemberVisit();
   const { id, phase, parts } = record;
@@ -70,7 +77,7 @@ export function OwnSplit({ record, part }: RecordProps & { readonly part: Part |
         }}
         empty={false}
       />
-      {phase !== 'WITHDRAWN' && (
+      {(phase === 'REJECTED' || mayCorrect(record)) && (
         <MenuLink
           href={withQuery(form, { corrects: id })}
           label={t(phase === 'REJECTED' ? 'ownEntries.again' : 'mend.correct')}

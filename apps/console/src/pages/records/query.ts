@@ -45,6 +45,9 @@ export const recordDocument = graphql(
           ...ActionSavingFields
         }
         rejectionReason
+        splitEntry {
+          happenedAt
+        }
         correction {
           enteredAt
         }

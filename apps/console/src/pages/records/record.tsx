@@ -148,6 +148,8 @@ function CorrectOrWithdraw({ record, warning }: RecordProps & { readonly warning
   // Only one change waits at a time, and only its sender can replace it.
   const mayCorrect = proposals.every(({ mayWithdraw, mutation }) => mayWithdraw && mutation === 'recordJointAction');
   const hasEnded = phase === 'REJECTED' || phase === 'WITHDRAWN';
+  // Officers can't revive a member's split. They record it anew.
+  if (hasEnded && record.splitEntry) return null;
   return (
     <>
       {mayCorrect && (

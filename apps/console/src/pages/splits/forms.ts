@@ -1,4 +1,6 @@
 // The rules of this folder's form. forms/define-form.ts says which forms need a line here.
+import type { Refusal } from '@jointly/console-contract';
+import type { NameIn } from '@jointly/languages';
 import { defineForm, type Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { toForm } from '../../forms/requests';
@@ -31,10 +33,23 @@ const fillEqualShares: Check = (form) => {
   return request;
 };
 
+const errorsByField: Readonly<Record<string, NameIn<'formError'>>> = {
+  happenedAt: 'SPLIT_TOO_OLD',
+  rows: 'SPLIT_SUM',
+  shopPrice: 'SPLIT_SHOP_PRICE',
+  tax: 'SPLIT_TAX',
+};
+
+function reword(refusal: Refusal): Refusal {
+  const error = refusal.code === 'INVALID_INPUT' && errorsByField[refusal.path ?? ''];
+  return error ? { ...refusal, ...unclear(error, {}) } : refusal;
+}
+
 export const splitForms = [
   defineForm('splitExpense', {
     unguarded: 'confirmsShown',
     checks: [requireTicks, fillEqualShares, citeEarlierPaper],
     questions: [askAboutShopPrice],
+    reword,
   }),
 ];

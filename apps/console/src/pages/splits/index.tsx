@@ -11,7 +11,7 @@ import { useMemberVisit } from '../../visit';
 import { loadOwnSplit } from './earlier';
 import { RareFields, WhoShares, type SplitProps } from './rows';
 import { loadOutputs } from './shares';
-import { beginForm, prepareForm } from './shown-form';
+import { beginForm, findReplacedId, prepareForm } from './shown-form';
 
 const splitForm: Page = async (visit) => {
   const { t, linkTo } = visit;
@@ -46,7 +46,7 @@ function SplitForm(props: SplitProps) {
     <MutationForm
       class="form"
       mutation="splitExpense"
-      values={{ enterpriseId: firm.id, corrects: corrected?.id }}
+      values={{ enterpriseId: firm.id, corrects: findReplacedId(props.setting) }}
       then={linkAs(firm.id, 'recorded', '{id}')}
     >
       {/* The Enter key presses the first button, which searches and calculates. */}

@@ -21,6 +21,9 @@ const mostSearchedNames = 30;
 
 export const needsSearch = ({ presentIds }: Setting): boolean => presentIds.length > mostListedMembers;
 
+/** A rejected split is sent again as a new one. */
+export const findReplacedId = ({ corrected }: Setting) => (corrected?.phase === 'REJECTED' ? undefined : corrected?.id);
+
 const withMembers = (rows: readonly TypedRow[], ids: readonly string[]): TypedRow[] =>
   uniqBy([...rows, ...ids.map(toBlankRow)], ({ id }) => id).slice(0, mostRowsInForm);
 
@@ -43,7 +46,8 @@ export async function beginForm(
   form.set('do', 'splitExpense');
   form.set('enterpriseId', firm.id);
   form.set('happenedAt.start', format.field(corrected?.happenedAt ?? format.now));
-  if (corrected) form.set('corrects', corrected.id);
+  const replacedId = findReplacedId(setting);
+  if (replacedId) form.set('corrects', replacedId);
   const rows = earlier
     ? readRows(form).filter(({ id }) => corrected ?? presentIds.includes(id))
     : [{ ...toBlankRow(firm.id), isTicked: true }];

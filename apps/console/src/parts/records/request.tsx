@@ -29,9 +29,6 @@ export const recordRequestFields = graphql(
         id
         title
         phase
-        payingMembers {
-          name
-        }
         parts {
           answer
           objection
@@ -53,7 +50,7 @@ export const recordRequestFields = graphql(
 export type RecordRequest = ResultOf<typeof recordRequestFields>;
 interface WithRecord {
   readonly mutation: string | null;
-  readonly recordedAction: Omit<NonNullable<RecordRequest['recordedAction']>, 'parts' | 'payingMembers'> | null;
+  readonly recordedAction: Omit<NonNullable<RecordRequest['recordedAction']>, 'parts'> | null;
 }
 type RequestProps = { readonly of: RecordRequest };
 
@@ -65,7 +62,7 @@ export function getRequestSort({ mutation, recordedAction }: WithRecord) {
 export function askAboutRecord({ t, format }: Visit, request: RecordRequest): string {
   const title = request.recordedAction?.title ?? getNewValue(request.changes ?? [], 'title')[0]?.text ?? '';
   if (request.mutation === 'splitExpense' && getRequestSort(request) === 'entry')
-    return t('split.ask', { title, name: format.name(request.recordedAction?.payingMembers?.[0]) });
+    return t('split.ask', { title, name: format.name(request.enterprise) });
   return t(`recorded.ask.${getRequestSort(request)}`, { title });
 }
 

@@ -3,6 +3,7 @@ import { ConfirmRecordedAction, ObjectToRecordedAction } from './answers';
 import type { RecordedActionEvent } from './events';
 import { RecordJointAction, WithdrawRecordedAction } from './recording';
 import { MarkRepaid } from './repaying';
+import { SplitExpense } from './split/command';
 import { evolveRecordedAction, type RecordedActionState } from './state';
 
 export { isPartConfirmed } from '../../joint-action/record-confirmation';
@@ -13,6 +14,7 @@ export {
   toPart as toRecordPart,
 } from './answers';
 export { listDebtChanges } from './billing';
+export { findCountedVersion } from './counted-parts';
 export { withWholeDays } from './dates';
 export * from './events';
 export { recordFiguresRefusal } from './figures';
@@ -31,7 +33,7 @@ export { withApproval as withRecordApproval, type RecordedAction, type RecordedA
 export { SplitExpense } from './split/command';
 export * from './split/counting';
 export * from './split/entry';
-export { findFreeSplitNumber, mostWaitingSplits } from './split/limits';
+export { findFreeSplitNumber } from './split/limits';
 export { splitFiguresRefusal } from './split/rules';
 export * from './statement';
 export { calculateRecordTotal } from './totals';
@@ -43,7 +45,6 @@ export {
   findWaitingRecord,
   foreseesThirdPerson,
 } from './waiting';
-import { SplitExpense } from './split/command';
 
 /** A joint action that two officers recorded after it had happened. It contains no promise. */
 export const recordedAction: Aggregate<RecordedActionState, RecordedActionEvent> = {

@@ -46,8 +46,6 @@ export const recordRefusals = {
   ],
   TOO_MANY_SPLITS: ['You have {most} splits that wait for an officer. Wait for a decision, or take one back.', 'WAIT'],
   TOO_LARGE_TO_SPLIT: ['Members can split up to {limit}. Ask an officer to record this expense.', 'paid'],
-  SHARES_DO_NOT_FIT: ['The shares add up to {sum}, which does not fit what you paid. Check the amounts.', 'rows'],
-  SPLIT_IS_FINAL: ['You can no longer correct this split. Ask an officer.', 'ASK_SOMEBODY'],
   USE_COUNTED: [
     'This member’s use on that day is in the machine’s log or in a record already. A row without a day stands for the whole month. Leave the use out, or give each row its day.',
     'rows',

@@ -1,5 +1,13 @@
 import * as domain from '@jointly/domain';
-import { AssetStory, Bookkeepers, CampaignStory, PurchaseStory, SaleStory, Story } from '@jointly/domain/testing';
+import {
+  AssetStory,
+  Bookkeepers,
+  CampaignStory,
+  PurchaseStory,
+  SaleStory,
+  SplitStory,
+  Story,
+} from '@jointly/domain/testing';
 import { article, billAccepting, price, RoundStory, takeExtra } from '@jointly/domain/testing';
 import {
   delegateOf,
@@ -265,4 +273,11 @@ describe('The comparison of a round', () => {
   it('marks a price alone of three times the price', async () => {
     expect(await marksOf(billedRound('30'))).toEqual(['GOODS baseline 1960']);
   });
+});
+
+it('An officer’s small share in a split is no better price', async () => {
+  const story = new SplitStory();
+  story.splits({ rows: [{ enterpriseId: memberId(1), amount: etb(10) }, ...story.boxes.rows.slice(1)] });
+  expect(story.approves().refusal ?? story.confirms(2).refusal).toBeUndefined();
+  expect(await marksOf(story)).toEqual([]);
 });

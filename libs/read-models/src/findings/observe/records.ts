@@ -1,6 +1,12 @@
 // Stores what the rules need to know of recorded actions. Only the version that counts is compared.
 import { compact, maxBy, sumBy } from 'es-toolkit';
-import { pricePerUnit, type RecordedActionEvent, type RecordPart, type RecordVersion } from '@jointly/domain';
+import {
+  pricePerUnit,
+  splitTitle,
+  type RecordedActionEvent,
+  type RecordPart,
+  type RecordVersion,
+} from '@jointly/domain';
 import { Decimal, localMonth, type Instant } from '@jointly/kernel';
 import { wholeAssociation, type Recorded } from '@jointly/projections';
 import { toStep, withStep, type PaperUse, type PastAction } from '../observed';
@@ -49,9 +55,9 @@ function describeRecord(version: RecordVersion, tables: Tables) {
   return { id, title, happenedAt, value, papers, bought: version.kind === 'SALE' ? undefined : bought };
 }
 
-/** The highest price alone of any member, and the average price paid. Mixed goods count as one unit of their own. */
-function describePrices({ recordId, unit = '', parts, total }: RecordVersion) {
-  const isMixed = parts.every(({ quantity }) => quantity === undefined);
+/** The highest price alone of any member, and the average price paid. Mixed goods and a split are one unit of their own. */
+function describePrices({ recordId, title, unit = '', parts, total }: RecordVersion) {
+  const isMixed = title === splitTitle || parts.every(({ quantity }) => quantity === undefined);
   function priceOf(group: readonly RecordPart[], minorOf: (part: RecordPart) => number) {
     const quantity = isMixed ? new Decimal(1) : Decimal.sum(0, ...group.map((part) => part.quantity ?? 0));
     const minor = sumBy(group, minorOf);

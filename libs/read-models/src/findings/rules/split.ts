@@ -2,6 +2,7 @@
 // If sealed bids are needed above 1,000, two purchases of fertiliser for 600 each within three weeks are a finding.
 import { groupBy, orThrow, type Money } from '@jointly/kernel';
 import { compact, maxBy } from 'es-toolkit';
+import { splitTitle } from '@jointly/domain';
 import type { Found, Observed, Step } from '../observed';
 import { toLikeGoodsKey } from './goods';
 import { listRecordedPurchases } from './records';
@@ -66,8 +67,9 @@ function findSplits(observed: Observed, toKey: (piece: Piece) => string): Found[
   return [...groups.values()].flatMap((pieces) => findInPeriods(pieces, withinDays, findSplitPurchase));
 }
 
+/** The goods of a member's split are sealed, so they are like no others. */
 export const splitPurchases = (observed: Observed): Found[] =>
-  findSplits(observed, ({ goods }) => toLikeGoodsKey(goods));
+  findSplits(observed, ({ id, goods }) => (goods === splitTitle ? id : toLikeGoodsKey(goods)));
 
 /** The review also adds up what was bought from one supplier, whatever the goods are called. */
 export const splitBySupplier = (observed: Observed): Found[] =>

@@ -1,7 +1,7 @@
 // Compares an action in a list with the record that was entered for it before.
 import type { Static } from '@sinclair/typebox';
 import { compact, isEqual, pick } from 'es-toolkit';
-import { calculateRecordShares, keepOddCents, type RecordInput, type RecordShare } from '@jointly/domain';
+import { calculateRecordShares, keepOddCents, splitTitle, type RecordInput, type RecordShare } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { enumSchema } from '@jointly/kernel';
 import { wholeList, type RecordedActionDocument, type RecordVersionDocument } from '@jointly/read-models';
@@ -28,7 +28,9 @@ const isRemoved = ({ phase, correction }: RecordedActionDocument): boolean =>
  */
 export async function loadRecordFinder(models: ReadModels) {
   const { identify } = await loadPartyNames(models);
-  const { entries } = await models.recordedActions.records(wholeList);
+  const all = await models.recordedActions.records(wholeList);
+  // The neutral title of a member's split identifies nothing.
+  const entries = all.entries.filter(({ split, title }) => !split || title !== splitTitle);
   // Of two records with one identity, the later entry in the map wins.
   const records = [...entries.filter(isRemoved), ...entries.filter((record) => !isRemoved(record))];
   const byIdentity = new Map(

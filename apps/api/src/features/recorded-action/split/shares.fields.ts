@@ -40,12 +40,7 @@ export const splitShares = defineField('Query', 'splitShares', {
     if (!association || !Value.Check(figuresSchema, figures)) return [];
     const { currency, timeZone } = association;
     const isEachNamedOnce = new Set(figures.rows.map((row) => row.enterpriseId)).size === figures.rows.length;
-    const split = {
-      ...figures,
-
-      title: splitTitle,
-      clusterId: '',
-    };
+    const split = { ...figures, title: splitTitle, clusterId: '' };
     if (!isEachNamedOnce || splitFiguresRefusal(split, currency)) return [];
     return calculateRecordShares(withWholeDays(toSplitStatement(split), timeZone), currency);
   },

@@ -1,12 +1,6 @@
 // Completes what a member typed, and sends it as a split. A split that is sent twice is entered once.
-import { isEqual, omit, pick } from 'es-toolkit';
-import {
-  findFreeSplitNumber,
-  mostWaitingSplits,
-  recordedActionStream,
-  SplitExpense,
-  type SplitInput,
-} from '@jointly/domain';
+import { delay, isEqual, omit, pick } from 'es-toolkit';
+import { findFreeSplitNumber, recordedActionStream, SplitExpense, type SplitInput } from '@jointly/domain';
 import type { Outcome } from '@jointly/event-store';
 import type { ReadModels } from '@jointly/installation';
 import { commandId, indexBy, instantSchema, optional } from '@jointly/kernel';
@@ -20,6 +14,11 @@ import { daysAround, loadTimeZone } from '../repeats/days';
 
 type SentSplit = Omit<SplitInput, 'clusterId' | 'happenedAt'> & Partial<Pick<SplitInput, 'happenedAt'>>;
 
+type CompletedSplit = SplitInput & { readonly seemsFree?: true };
+
+const mostRetries = 40;
+const retryPauseMs = 50;
+
 /** A split with the same title, shop, day and amount is the same expense. */
 function compare(split: SplitInput, { splitEntry: entry, phase }: RecordedActionDocument, models: ReadModels) {
   if (!entry || phase === 'REJECTED' || phase === 'WITHDRAWN') return 'OTHER';
@@ -32,7 +31,11 @@ function compare(split: SplitInput, { splitEntry: entry, phase }: RecordedAction
   return hasSame('rows', 'tax', 'shopPrice') && hasSameText('payTo') && hasSameReceipt ? 'REPEAT' : 'SAME_EXPENSE';
 }
 
-function withNumber(split: SplitInput, ownSplits: readonly RecordedActionDocument[], models: ReadModels): SplitInput {
+function withNumber(
+  split: SplitInput,
+  ownSplits: readonly RecordedActionDocument[],
+  models: ReadModels,
+): CompletedSplit {
   const twin = ownSplits.find((record) => compare(split, record, models) !== 'OTHER');
   if (twin?.split) {
     const isRepeat = compare(split, twin, models) === 'REPEAT';
@@ -40,7 +43,7 @@ function withNumber(split: SplitInput, ownSplits: readonly RecordedActionDocumen
   }
   const splitsById = indexBy(ownSplits, 'id');
   const isWaiting = (id: string) => (splitsById.has(id) ? splitsById.get(id)?.phase === 'WAITING' : undefined);
-  return { ...split, splitNumber: findFreeSplitNumber(split.enterpriseId, isWaiting) };
+  return { ...split, splitNumber: findFreeSplitNumber(split.enterpriseId, isWaiting), seemsFree: true };
 }
 
 interface Request {
@@ -52,7 +55,7 @@ interface Request {
 const completedSplit = defineQuery({
   waitsFor: [directory, recordedActions],
   latest: true,
-  async answer(_viewer, { sent, commandIdOn }: Request, models): Promise<SplitInput> {
+  async answer(_viewer, { sent, commandIdOn }: Request, models): Promise<CompletedSplit> {
     const payer = await loadEnterprise(sent.enterpriseId, models);
     if (payer.status === 'ABSENT') throw unknownId('enterprise', 'enterpriseId');
     const ownSplits = await models.recordedActions.splitsBy(sent.enterpriseId);
@@ -69,8 +72,8 @@ const completedSplit = defineQuery({
   },
 });
 
-/** Tries again if a concurrent request took the number. */
-async function sendSplit(work: MutationContext, sent: SentSplit, retries = mostWaitingSplits): Promise<Outcome> {
+/** Tries again if a concurrent request took the number. Queries see that request only once it is on disk. */
+async function sendSplit(work: MutationContext, sent: SentSplit, retries = mostRetries): Promise<Outcome> {
   const { keys, association, actor, idempotencyKey } = work;
   const commandIdOn = (id: string) =>
     commandId(
@@ -81,11 +84,13 @@ async function sendSplit(work: MutationContext, sent: SentSplit, retries = mostW
       idempotencyKey,
       recordedActionStream(association, id),
     );
+  const { seemsFree, ...split } = await work.ask(completedSplit, { sent, commandIdOn });
   try {
-    return await work.send(SplitExpense, await work.ask(completedSplit, { sent, commandIdOn }));
+    return await work.send(SplitExpense, split);
   } catch (error) {
     const isTaken = error instanceof CommandRefused && error.outcome.refusal?.code === 'ALREADY_RECORDED';
-    if (!isTaken || retries === 0) throw error;
+    if (!isTaken || !seemsFree || retries === 0) throw error;
+    await delay(retryPauseMs);
     return sendSplit(work, sent, retries - 1);
   }
 }

@@ -29,7 +29,7 @@ const source = `
     recordedAction(id: $id) {
       ${statementFields}
       correction { ${statementFields} }
-      phase
+      phase splitBy
       proposals { changes { field after { subject { id } } } }
       parts { enterprise { id name } answer objection }
     }
@@ -41,7 +41,7 @@ const document = graphql(source, [earlierPaperFields]);
 export async function loadCorrected(visit: MemberVisit, id: string) {
   const { recordedAction } = await visit.query(document, { id });
   if (!recordedAction) return undefined;
-  const { correction, phase, parts, proposals, ...ownStatement } = recordedAction;
+  const { correction, phase, splitBy, parts, proposals, ...ownStatement } = recordedAction;
   const statement = correction ?? ownStatement;
   const objections = phase === 'RECORDED' ? parts.filter(({ answer }) => answer === 'OBJECTED') : [];
   const version = hash('sha256', JSON.stringify([statement, objections, phase === 'WITHDRAWN']), 'hex').slice(0, 12);
@@ -49,7 +49,7 @@ export async function loadCorrected(visit: MemberVisit, id: string) {
     .flatMap(({ changes }) => changes ?? [])
     .filter(({ field }) => field === 'upholds')
     .flatMap(({ after }) => after.flatMap(({ subject }) => subject?.id ?? []));
-  return { ...statement, id, objections, upheldIds, version };
+  return { ...statement, id, splitBy, objections, upheldIds, version };
 }
 export type Corrected = NonNullable<Awaited<ReturnType<typeof loadCorrected>>>;
 

@@ -1,5 +1,5 @@
 // The parts of the form outside of its rows. Each kind has its own words for them.
-import { Checkbox, Field, Hidden, Input, Stack } from '../../../components';
+import { Checkbox, Field, Hidden, Input, Notice, Stack } from '../../../components';
 import { readText } from '../../../forms/form-text';
 import { EarlierPaper } from '../../../parts/corrections/earlier-paper';
 import { Cluster } from '../../../parts/pickers/clusters';
@@ -157,6 +157,11 @@ export function MoneyChoice({ kind }: PartProps) {
 export function Objections({ corrected }: PartProps) {
   const { t, format } = useVisit();
   if (!corrected?.objections.length) return null;
+  // Officers can't uphold a share in a split.
+  if (corrected.splitBy)
+    return corrected.objections.map(({ enterprise, objection }) => (
+      <Notice title={t('recorded.page.objects', { name: format.name(enterprise) })}>{objection}</Notice>
+    ));
   return (
     <fieldset>
       <legend>{t('recorded.form.objections')}</legend>

@@ -6,6 +6,7 @@ import { requireExisting } from '../../../framework/existing';
 import { enterpriseOfCommand, withEnterprise } from '../../../framework/lookups';
 import { objectSchema } from '../../../framework/schemas';
 import { recordedActionStream } from '../../../framework/streams';
+import { holdsAnyRole } from '../../../party-states/association/roles';
 import { waitingForApprovals } from '../approvals';
 import type { RecordedActionEvent } from '../events';
 import { describeVersion } from '../recording';
@@ -15,7 +16,6 @@ import { findWaitingRecord } from '../waiting';
 import { deriveSplitId, splitFields, toSplitStatement, type SplitInput } from './entry';
 import { isWithinLimits, mayStartSplit, type SplitPolicy } from './limits';
 import { hasOfficersForShopPrice, isPayersDelegate, splitRules } from './rules';
-import { holdsAnyRole } from '../../../party-states/association/roles';
 
 const getId = ({ corrects, enterpriseId, splitNumber }: SplitInput) =>
   corrects ?? deriveSplitId(enterpriseId, splitNumber);

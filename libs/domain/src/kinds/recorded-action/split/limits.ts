@@ -2,6 +2,7 @@
 //
 // A firm's splits are numbered, and number n can be used only once number n - 3 is decided. Each number is a stream that
 // starts once, and never waits for a first approval again. So even concurrent requests can't make four splits wait.
+// Numbers can be skipped: while split 0 waits, the firm goes on with 1, 4, 7 and so on.
 import { lookUpFurther, type EnterpriseId, type Policy } from '@jointly/kernel';
 import { getRules, type MemberLookups } from '../../../authority';
 import { recordedActionStream } from '../../../framework/streams';
@@ -11,10 +12,13 @@ import { deriveSplitId, type SplitInput } from './entry';
 
 export type SplitPolicy = Policy<SplitInput, RecordedActionState, MemberLookups>;
 
-export const mostWaitingSplits = 3;
+const mostWaitingSplits = 3;
 
 /** A waiting correction holds up those of the officers, so a member can't send them without end. */
 const mostCorrections = 5;
+
+export const onlyOfficersCorrect = () =>
+  refusal('NOT_PERMITTED', { who: 'somebody with the role coordinator or treasurer' });
 
 /**
  * Finds the number for a firm's next split. If three wait, the command will refuse that number.
@@ -41,7 +45,7 @@ export const isWithinLimits: SplitPolicy = (command, state, known) => {
   const { corrects, isRepeat } = command.data;
   if (state.status === 'ABSENT') return hasFreeNumber(command, state, known);
   if (!corrects) return isRepeat ? undefined : refusal('ALREADY_RECORDED');
-  return (state.split?.requestCount ?? 0) > mostCorrections ? refusal('SPLIT_IS_FINAL') : undefined;
+  return (state.split?.requestCount ?? 0) > mostCorrections ? onlyOfficersCorrect() : undefined;
 };
 
 export const mayStartSplit: SplitPolicy = (_command, state, { association }) =>

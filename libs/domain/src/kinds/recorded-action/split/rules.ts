@@ -1,5 +1,5 @@
 // The rules that a split must pass when it is sent, and again when it is approved.
-import { inputRefusal, money, type Currency, type Refusal } from '@jointly/kernel';
+import { inputRefusal, type Currency, type Refusal } from '@jointly/kernel';
 import { getRules, isClusterAgent, listOfficers } from '../../../authority';
 import { requireExisting } from '../../../framework/existing';
 import { findFirstRefusal } from '../../../framework/first-refusal';
@@ -16,7 +16,7 @@ import { findCurrentVersion, findPart, isWaitingForFirstApproval } from '../stat
 import { sumOwnAmounts } from '../totals';
 import { keepsBooksOf } from '../waiting';
 import { toSplitStatement, type SplitInput } from './entry';
-import type { SplitPolicy } from './limits';
+import { onlyOfficersCorrect, type SplitPolicy } from './limits';
 
 const oldestDays = 90;
 
@@ -34,7 +34,7 @@ const correctsOwnSplit: SplitPolicy = ({ data, actor }, state) => {
   if (state.status === 'ABSENT' || state.split?.by !== data.enterpriseId) return noSuch('record', 'corrects');
   const { current, changes = {} } = state;
   const isAsTyped = current ? current.splitBy && !current.isCorrectedByOfficers : isWaitingForFirstApproval(state);
-  if (!isAsTyped) return refusal('SPLIT_IS_FINAL');
+  if (!isAsTyped) return onlyOfficersCorrect();
   const isOwnChange = Object.values(changes).every(({ command, by }) => command === 'SplitExpense' && by === actor);
   return isOwnChange ? undefined : refusal('CORRECTION_WAITS');
 };
@@ -55,7 +55,7 @@ const namesMembers: SplitPolicy = ({ association, data }, state, known) => {
 
 function amountsRefusal({ paid, tax, shopPrice, rows }: SplitInput, currency: Currency): Refusal | undefined {
   const positiveRefusal = (amount: SplitInput['tax'], field: string) =>
-    amount?.minor === 0 ? inputRefusal(field, 'must be above zero') : moneyRefusal({ currency }, amount, field);
+    amount?.minor === 0 ? refusal('AMOUNT_NOT_POSITIVE', { field }) : moneyRefusal({ currency }, amount, field);
   const rowRefusal = findFirstRefusal(rows, ({ amount, quantity }, index) =>
     Number(quantity) === 0
       ? refusal('QUANTITY_NOT_POSITIVE', { field: `rows.${index}.quantity` })
@@ -70,7 +70,9 @@ function amountsRefusal({ paid, tax, shopPrice, rows }: SplitInput, currency: Cu
   if (tax && tax.minor >= paid.minor) return inputRefusal('tax', 'must be less than what was paid');
   const sum = sumOwnAmounts(rows);
   const addsUp = rows.every(({ amount }) => amount) ? sum === paid.minor : sum < paid.minor;
-  return addsUp ? undefined : refusal('SHARES_DO_NOT_FIT', { sum: money(sum, currency) });
+  return addsUp
+    ? undefined
+    : inputRefusal('rows', 'must add up to what was paid, with a rest for those without an amount');
 }
 
 export const splitFiguresRefusal = (split: SplitInput, currency: Currency): Refusal | undefined =>

@@ -1,5 +1,5 @@
-import { daysBefore } from '@jointly/kernel';
-import { ObjectToRecordedAction, type SplitInput } from '..';
+import { daysAfter, daysBefore } from '@jointly/kernel';
+import { findFreeSplitNumber, ObjectToRecordedAction, type SplitInput } from '..';
 import {
   committee,
   coordinator,
@@ -47,7 +47,7 @@ describe('A split', () => {
   });
 
   it('needs the rule, and the payer’s own delegate', () => {
-    expect(new SplitStory(false).splits().refusal?.code).toBe('NOT_PERMITTED');
+    expect(new SplitStory({ membersMayStart: false }).splits().refusal?.code).toBe('NOT_PERMITTED');
     expect(new SplitStory().splits({}, coordinator).refusal?.code).toBe('NO_MANDATE');
   });
 
@@ -73,6 +73,14 @@ describe('A split', () => {
     expect(story.record.versionCount).toBe(1);
   });
 
+  it('lets no delegate stand in for a shop price after the second officer has left', () => {
+    const story = new SplitStory().dismisses(secondTreasurer).owns(coordinator, 1);
+    story.splits({ shopPrice }, coordinator);
+    story.world.now = daysAfter(story.world.now, 1);
+    const answer = story.dismisses(treasurer).approves(delegateOf(memberId(4)), { memberId: memberId(4) });
+    expect(answer.refusal?.field).toBe('shopPrice');
+  });
+
   it('goes to another member’s delegate if all officers act for the payer', () => {
     const story = new SplitStory().dismisses(secondTreasurer).owns(coordinator, 1).owns(treasurer, 1);
     story.splits();
@@ -94,9 +102,9 @@ describe('A split', () => {
     const story = approved();
     expect(story.enters({ corrects: story.id, upholds: [memberId(2)] }).refusal?.field).toBe('upholds');
     expect(listCounted(story.corrects({}))).toEqual([]);
-    expect(story.splits({ corrects: story.id }).refusal?.code).toBe('SPLIT_IS_FINAL');
+    expect(story.splits({ corrects: story.id }).refusal?.code).toBe('NOT_PERMITTED');
     expect(listCounted(story.corrects({ settlement: 'BILLED' }))).toHaveLength(3);
-    expect(story.splits({ corrects: story.id }).refusal?.code).toBe('SPLIT_IS_FINAL');
+    expect(story.splits({ corrects: story.id }).refusal?.code).toBe('NOT_PERMITTED');
   });
 
   it('is corrected only by its author, and five times at most', () => {
@@ -106,7 +114,19 @@ describe('A split', () => {
     const correctAsRival = (corrects: string) => story.splits({ ...row(2), corrects }).refusal;
     expect([id, officersRecord].map(correctAsRival)).toEqual(Array(2).fill(correctAsRival('recorded_purchase_0')));
     const answers = [1, 2, 3, 4, 5, 6].map((paid) => story.splits({ corrects: id, paid: etb(paid) }).refusal?.code);
-    expect(answers.indexOf('SPLIT_IS_FINAL')).toBe(5);
+    expect(answers.indexOf('NOT_PERMITTED')).toBe(5);
+  });
+
+  it('is not held up by two old ones that wait', () => {
+    const story = new SplitStory();
+    const waitsById = new Map<string, boolean>();
+    const send = () => story.splits({ splitNumber: findFreeSplitNumber(memberId(1), (id) => waitsById.get(id)) });
+    for (const staysWaiting of [true, false, false, false, true, false, false, false, true]) {
+      expect(send().refusal).toBeUndefined();
+      waitsById.set(story.id, staysWaiting);
+      if (!staysWaiting) story.approves();
+    }
+    expect(send().refusal?.code).toBe('TOO_MANY_SPLITS');
   });
 
   it('waits with two others at most, whichever number it takes', () => {

@@ -1,5 +1,5 @@
 // Notes members' parts in sales, in recorded actions and in runs of dues.
-import { associationBook, creditedTo } from '@jointly/domain';
+import { associationBook, creditedTo, findCountedVersion } from '@jointly/domain';
 import type { Batches, BatchEvent, RecordedAction, Sale } from '@jointly/domain';
 import { latest, type EnterpriseId } from '@jointly/kernel';
 import type { DuesRun, Note, Supply } from './note';
@@ -19,13 +19,14 @@ export function noteProceeds(sale: Sale, enterprise: EnterpriseId): Note<Supply>
 
 const recordKinds = { PURCHASE: 'GOODS', SALE: 'SALE', CAMPAIGN: 'STAND', MACHINE: 'USE' } as const;
 
-export function noteRecordPart({ current }: RecordedAction, enterprise: EnterpriseId): Note<Supply>[] {
+export function noteRecordPart(record: RecordedAction, enterprise: EnterpriseId): Note<Supply>[] {
+  const current = findCountedVersion(record);
   const part = current?.parts.find(({ enterpriseId }) => enterpriseId === enterprise);
   if (!current || !part) return [{ id: enterprise, isWithdrawn: true }];
   const kind = recordKinds[current.kind];
   const { minor } = part.amount;
-  // Mixed goods have no quantity, and so no price for a unit.
-  const quantity = Number(part.quantity ?? (kind === 'STAND' ? 1 : 0));
+  // Mixed goods and the shares of a split have no quantity, and so no price for a unit.
+  const quantity = record.split && !current.unit ? 0 : Number(part.quantity ?? (kind === 'STAND' ? 1 : 0));
   const lines = [{ quantity, unit: current.unit, minor }];
   const amounts = { worth: minor, billed: minor, isOpen: minor === 0 && part.subsidy.minor === 0 };
   return [{ id: enterprise, kind, enterprise, at: current.happenedAt, ...amounts, lines, isWithdrawn: false }];
