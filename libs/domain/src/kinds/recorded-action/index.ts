@@ -33,7 +33,7 @@ export { withApproval as withRecordApproval, type RecordedAction, type RecordedA
 export { SplitExpense } from './split/command';
 export * from './split/counting';
 export * from './split/entry';
-export { findFreeSplitNumber } from './split/limits';
+export { findFreeSplitNumber, mostWaitingSplits } from './split/limits';
 export { splitFiguresRefusal } from './split/rules';
 export * from './statement';
 export { calculateRecordTotal } from './totals';

@@ -1,6 +1,12 @@
 // Completes what a member typed, and sends it as a split. A split that is sent twice is entered once.
-import { delay, isEqual, omit, pick } from 'es-toolkit';
-import { findFreeSplitNumber, recordedActionStream, SplitExpense, type SplitInput } from '@jointly/domain';
+import { isEqual, omit, pick } from 'es-toolkit';
+import {
+  findFreeSplitNumber,
+  mostWaitingSplits,
+  recordedActionStream,
+  SplitExpense,
+  type SplitInput,
+} from '@jointly/domain';
 import type { Outcome } from '@jointly/event-store';
 import type { ReadModels } from '@jointly/installation';
 import { commandId, indexBy, instantSchema, optional } from '@jointly/kernel';
@@ -14,11 +20,6 @@ import { daysAround, loadTimeZone } from '../repeats/days';
 
 type SentSplit = Omit<SplitInput, 'clusterId' | 'happenedAt'> & Partial<Pick<SplitInput, 'happenedAt'>>;
 
-type CompletedSplit = SplitInput & { readonly seemsFree?: true };
-
-const mostRetries = 40;
-const retryPauseMs = 50;
-
 /** A split with the same title, shop, day and amount is the same expense. */
 function compare(split: SplitInput, { splitEntry: entry, phase }: RecordedActionDocument, models: ReadModels) {
   if (!entry || phase === 'REJECTED' || phase === 'WITHDRAWN') return 'OTHER';
@@ -31,11 +32,7 @@ function compare(split: SplitInput, { splitEntry: entry, phase }: RecordedAction
   return hasSame('rows', 'tax', 'shopPrice') && hasSameText('payTo') && hasSameReceipt ? 'REPEAT' : 'SAME_EXPENSE';
 }
 
-function withNumber(
-  split: SplitInput,
-  ownSplits: readonly RecordedActionDocument[],
-  models: ReadModels,
-): CompletedSplit {
+function withNumber(split: SplitInput, ownSplits: readonly RecordedActionDocument[], models: ReadModels): SplitInput {
   const twin = ownSplits.find((record) => compare(split, record, models) !== 'OTHER');
   if (twin?.split) {
     const isRepeat = compare(split, twin, models) === 'REPEAT';
@@ -43,11 +40,13 @@ function withNumber(
   }
   const splitsById = indexBy(ownSplits, 'id');
   const isWaiting = (id: string) => (splitsById.has(id) ? splitsById.get(id)?.phase === 'WAITING' : undefined);
-  return { ...split, splitNumber: findFreeSplitNumber(split.enterpriseId, isWaiting), seemsFree: true };
+  return { ...split, splitNumber: findFreeSplitNumber(split.enterpriseId, isWaiting) };
 }
 
 interface Request {
   readonly sent: SentSplit;
+  /** Makes each try a new question, since equal ones are answered once in a request. */
+  readonly retries: number;
   /** Returns the id that this request's command has on a record. */
   readonly commandIdOn: (recordId: string) => string;
 }
@@ -55,7 +54,7 @@ interface Request {
 const completedSplit = defineQuery({
   waitsFor: [directory, recordedActions],
   latest: true,
-  async answer(_viewer, { sent, commandIdOn }: Request, models): Promise<CompletedSplit> {
+  async answer(_viewer, { sent, commandIdOn }: Request, models): Promise<SplitInput> {
     const payer = await loadEnterprise(sent.enterpriseId, models);
     if (payer.status === 'ABSENT') throw unknownId('enterprise', 'enterpriseId');
     const ownSplits = await models.recordedActions.splitsBy(sent.enterpriseId);
@@ -72,8 +71,8 @@ const completedSplit = defineQuery({
   },
 });
 
-/** Tries again if a concurrent request took the number. Queries see that request only once it is on disk. */
-async function sendSplit(work: MutationContext, sent: SentSplit, retries = mostRetries): Promise<Outcome> {
+/** Tries again if a concurrent request took the number. */
+async function sendSplit(work: MutationContext, sent: SentSplit, retries = mostWaitingSplits): Promise<Outcome> {
   const { keys, association, actor, idempotencyKey } = work;
   const commandIdOn = (id: string) =>
     commandId(
@@ -84,13 +83,11 @@ async function sendSplit(work: MutationContext, sent: SentSplit, retries = mostR
       idempotencyKey,
       recordedActionStream(association, id),
     );
-  const { seemsFree, ...split } = await work.ask(completedSplit, { sent, commandIdOn });
   try {
-    return await work.send(SplitExpense, split);
+    return await work.send(SplitExpense, await work.ask(completedSplit, { sent, commandIdOn, retries }));
   } catch (error) {
     const isTaken = error instanceof CommandRefused && error.outcome.refusal?.code === 'ALREADY_RECORDED';
-    if (!isTaken || !seemsFree || retries === 0) throw error;
-    await delay(retryPauseMs);
+    if (!isTaken || retries === 0) throw error;
     return sendSplit(work, sent, retries - 1);
   }
 }

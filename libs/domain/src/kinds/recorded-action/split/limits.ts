@@ -12,7 +12,7 @@ import { deriveSplitId, type SplitInput } from './entry';
 
 export type SplitPolicy = Policy<SplitInput, RecordedActionState, MemberLookups>;
 
-const mostWaitingSplits = 3;
+export const mostWaitingSplits = 3;
 
 /** A waiting correction holds up those of the officers, so a member can't send them without end. */
 const mostCorrections = 5;
