@@ -45,6 +45,8 @@ function withNumber(split: SplitInput, ownSplits: readonly RecordedActionDocumen
 
 interface Request {
   readonly sent: SentSplit;
+  /** Makes each try a new question, since equal ones are answered once in a request. */
+  readonly retries: number;
   /** Returns the id that this request's command has on a record. */
   readonly commandIdOn: (recordId: string) => string;
 }
@@ -82,7 +84,7 @@ async function sendSplit(work: MutationContext, sent: SentSplit, retries = mostW
       recordedActionStream(association, id),
     );
   try {
-    return await work.send(SplitExpense, await work.ask(completedSplit, { sent, commandIdOn }));
+    return await work.send(SplitExpense, await work.ask(completedSplit, { sent, commandIdOn, retries }));
   } catch (error) {
     const isTaken = error instanceof CommandRefused && error.outcome.refusal?.code === 'ALREADY_RECORDED';
     if (!isTaken || retries === 0) throw error;
