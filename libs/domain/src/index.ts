@@ -117,6 +117,7 @@ export { systemOnly } from './framework/system-only';
 export * from './parties/supplier/commands';
 export * from './party-states/supplier/state';
 export * from './framework/who-may-ask';
+export * from './catalogue/taking-part';
 export * from './catalogue/third-person';
 export {
   isAboutChange,

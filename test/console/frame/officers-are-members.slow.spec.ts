@@ -4,7 +4,7 @@ import { jointly } from '../../support/harness/command-line';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { contractCocoa, openCocoa } from '../../support/scenes/cocoa';
-import { birr, evidence, found, kg } from '../../support/scenes/village';
+import { birr, evidence, found, kg, opening } from '../../support/scenes/village';
 import { hourly, press } from '../../support/scenes/workshop';
 import { openTask, send, signIn } from '../driver';
 
@@ -90,11 +90,16 @@ test('Officers whose firms are members approve their own dues with a receipt, an
     const saleId = await openCocoa(village);
     const promised = [{ grade: 'ordinary', quantity: kg(100) }];
     await his!.by.does('promiseToSell', { saleId, enterpriseId: his!.enterpriseId, promised });
+    // Only his firm sells.
+    const cancelling = `sales/${saleId}?form=cancelJointSale`;
+    expect((await notesAt(hisPage, cancelling)).join()).not.toContain('If this favours');
+    await hers!.by.does('promiseToSell', { saleId, enterpriseId: hers!.enterpriseId, promised });
+    expect((await notesAt(hisPage, cancelling)).join()).toContain('If this favours Presser 1');
     await contractCocoa({ ...village, by: { ...village.by, verifier: treasurer, approver: treasurer } }, saleId);
     await coordinator.does('recordSaleCost', { saleId, what: 'Truck', amount: birr(15), borneBy: 'ALL', evidence });
     expect(await casesOf(coordinator, 'recordSaleCost', saleId)).toEqual([]);
     expect(await notesAt(herPage, `sales/${saleId}?form=recordSaleCost`)).toContainEqual(
-      expect.stringMatching(/each record costs above .*1,000/),
+      expect.stringMatching(/each record costs above .*1,000.*add a coordinator or treasurer/),
     );
   });
 
@@ -107,6 +112,22 @@ test('Officers whose firms are members approve their own dues with a receipt, an
     expect(await notesAt(hisPage, 'purchases/new')).toEqual([
       expect.stringContaining('Buying from Presser 1'),
       expect.stringMatching(/Above .*500.*too few officers/),
+    ]);
+    const rows = `[{ enterpriseId: "${other!.enterpriseId}", amount: { amount: "600", currency: "ETB" } }]`;
+    const record = `figures: { kind: PURCHASE, happenedAt: "2026-01-04", rows: ${rows} }, settlement: BILLED`;
+    const { recordThirdPerson } = await coordinator.ask(`{ recordThirdPerson(${record}) { need hasNobody } }`);
+    expect(recordThirdPerson).toEqual({ need: 'ABOVE_LIMIT', hasNobody: true });
+  });
+
+  await step('read that a step of one person can need three, once both their firms take part', async () => {
+    const { purchaseId } = await coordinator.does('openBulkPurchase', opening(village), 'purchaseId');
+    await coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds: [his!.enterpriseId, hers!.enterpriseId] });
+    const demand = { purchaseId, quantity: kg(100), termsVersion: 1 };
+    await hers!.by.does('registerDemand', { ...demand, enterpriseId: hers!.enterpriseId });
+    expect(await casesOf(coordinator, 'leaveOutUnpaid', purchaseId)).toEqual([]);
+    await his!.by.does('registerDemand', { ...demand, enterpriseId: his!.enterpriseId });
+    expect(await casesOf(coordinator, 'leaveOutUnpaid', purchaseId)).toMatchObject([
+      { rule: 'BOTH_GAIN', isNamed: true },
     ]);
   });
 
@@ -167,6 +188,29 @@ test('Officers whose firms are members approve their own dues with a receipt, an
     await herPage.goto(`${server.url}/village`);
     await herPage.getByRole('link', { name: 'See what to do' }).click();
     await herPage.getByText(/Nobody can approve this now.*a contact person.*bank statement/).waitFor();
+  });
+
+  await step('are warned once both act for one firm, and so is that firm before a split', async () => {
+    const { enterpriseId, by: owner } = hers!;
+    await coordinator.doesApproved('changeRules', { membersMayStart: true });
+    const [ownersPage] = await signIn(server, village, [owner]);
+    expect(await notesAt(ownersPage, 'splits/new')).toEqual([]);
+    const mandate = { enterpriseId, personId: await idOf(coordinator), scopes: ['COMMIT'], evidence };
+    await treasurer.does('decide', verdict(await coordinator.does('appointDelegate', mandate, proposals)));
+    expect(await notesAt(ownersPage, 'splits/new')).toEqual([expect.stringMatching(/Presser 1.*Ask a coordinator/)]);
+
+    const saleId = await openCocoa(village);
+    const promise = (weight: number) => ({
+      saleId,
+      enterpriseId,
+      promised: [{ grade: 'ordinary', quantity: kg(weight) }],
+    });
+    await coordinator.does('promiseToSell', promise(100));
+    expect(await casesOf(coordinator, 'proposeSaleContract', saleId)).toEqual([]);
+    await treasurer.does('promiseToSell', promise(200));
+    const rules = { proposeSaleContract: 'SAME_FIRM', sendSaleLot: 'NEXT_STEP', recordSaleDeliveries: 'SHEET' };
+    for (const [mutation, rule] of Object.entries(rules))
+      expect(await casesOf(coordinator, mutation, saleId)).toContainEqual(expect.objectContaining({ rule }));
   });
 
   await step('are asked to sign members in while the group is new, although its machine runs', async () => {

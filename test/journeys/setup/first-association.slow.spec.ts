@@ -100,6 +100,8 @@ test('A volunteer creates the first association in a browser', async () => {
     expect(await textOf(winner)).not.toContain('runs the server');
     await winner.goto(`${publicUrl}/health_1/people/me`);
     expect(await winner.getByRole('textbox', { name: 'Phone' }).inputValue()).toBe('+251911223344');
+    await winner.goto(`${publicUrl}/health_1/people/settings`);
+    expect(await winner.getByLabel('Members may suggest joint actions').inputValue()).toBe('true');
   });
 
   await step('The treasurer signs in with her own link, and has her e-mail address', async () => {

@@ -6266,7 +6266,7 @@ export type introspection_types = {
       'person': { name: 'person'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
       'rule': { name: 'rule'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ThirdPersonRule'; ofType: null; }; } };
       'tolerance': { name: 'tolerance'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } }; }; };
-    'ThirdPersonRule': { name: 'ThirdPersonRule'; enumValues: 'ABOVE_LIMIT' | 'COSTS' | 'FIRM' | 'FIRM_AT_TIMES' | 'GAIN' | 'INVOICE' | 'MANDATE' | 'OWN_PAYMENT' | 'PAYMENT' | 'ROLE' | 'SET_UP' | 'SUPPLIER'; };
+    'ThirdPersonRule': { name: 'ThirdPersonRule'; enumValues: 'ABOVE_LIMIT' | 'BOTH_GAIN' | 'COSTS' | 'FIRM' | 'FIRM_AT_TIMES' | 'GAIN' | 'INVOICE' | 'MANDATE' | 'NEXT_STEP' | 'OWN_PAYMENT' | 'PAYMENT' | 'ROLE' | 'SAME_FIRM' | 'SET_UP' | 'SHEET' | 'SPLIT' | 'SUPPLIER'; };
     'ThresholdGap': { kind: 'OBJECT'; name: 'ThresholdGap'; fields: { 'membersGap': { name: 'membersGap'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'met': { name: 'met'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'quantityGap': { name: 'quantityGap'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; }; } }; }; };

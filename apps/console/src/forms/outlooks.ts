@@ -87,14 +87,13 @@ function keepPossible(cases: readonly Case[], { mutation, ids }: Draft, html: st
   const forms = html.match(/<form .*?<\/form>/gs)?.filter((form) => marks.every((mark) => form.includes(mark))) ?? [];
   // Links name the viewer's own firm in `for`.
   const content = forms.join().replace(/\bfor=\w+/g, '');
-  return cases.filter(({ rule, isNamed, enterprise, person }) => {
+  return cases.filter(({ isNamed, enterprise, person }) => {
     const party = enterprise ?? person;
-    // A firm can gain without being on the form.
-    return forms.length > 0 && (isNamed || (party && (rule === 'GAIN' || content.includes(party.id))));
+    return forms.length > 0 && (isNamed || (party && content.includes(party.id)));
   });
 }
 
-const rulesWithOwnRemedy = ['OWN_PAYMENT', 'MANDATE', 'COSTS', 'ABOVE_LIMIT'];
+const rulesWithOwnRemedy = ['OWN_PAYMENT', 'MANDATE', 'COSTS', 'ABOVE_LIMIT', 'NEXT_STEP', 'SPLIT'];
 
 function describeCases({ t, format }: MemberVisit, cases: readonly Case[]): string[] {
   return [...groupBy(cases, ({ rule }) => rule)].map(([rule, casesOfRule]) => {
@@ -103,6 +102,7 @@ function describeCases({ t, format }: MemberVisit, cases: readonly Case[]): stri
     const limit = amount ? format.money(amount) : format.percent(tolerance ?? 0);
     const hasNobody = casesOfRule.some((thirdPersonCase) => thirdPersonCase.hasNobody);
     const reason = t(`frame.thirdPerson.${rule}`, { names, limit, hasNobody: String(hasNobody) });
+    if (rule === 'ABOVE_LIMIT' && hasNobody) return `${reason} ${t('frame.tooFewApprovers')}`;
     if (rulesWithOwnRemedy.includes(rule)) return reason;
     return `${reason} ${t(hasNobody ? 'frame.thirdPersonIsMissing' : 'frame.thirdPersonIsAsked')}`;
   });

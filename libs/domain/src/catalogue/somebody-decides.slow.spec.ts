@@ -4,6 +4,7 @@ import { memoize, uniq } from 'es-toolkit';
 import type { DomainEvent, EnterpriseId, PersonId, StreamId } from '@jointly/kernel';
 import { lookUp } from '../framework/proposals';
 import { associationStream, enterpriseStream } from '../framework/streams';
+import { SplitExpense } from '../kinds/recorded-action/split/command';
 import type { Role } from '../party-states/association/roles';
 import {
   approvalsIn,
@@ -150,6 +151,14 @@ describe('A form says beforehand that it can need a third person', () => {
     );
   });
 
+  it('if both officers acted for the member that splits an expense', () => {
+    const split = cases.find(({ command }) => command === SplitExpense.type)!;
+    const decidersWith = (firms: number[]) => findDeciders(split, { roles: ['COORDINATOR', 'TREASURER'], firms });
+    expect(decidersWith([1, 2])).toEqual({ officers: ['person_officer1'], isOpenToDelegate: false });
+    expect(decidersWith([1, 1])).toEqual({ officers: [], isOpenToDelegate: true });
+    expect(listThirdPersonRules(SplitExpense, {})).toEqual(['SPLIT']);
+  });
+
   it('unless there is a reason why it need not, also for commands that no story has', () => {
     // An officer may confirm what their own firm has said.
     const isMembersAnswer = /unless the \w+’s own delegate does it/;
@@ -172,10 +181,10 @@ const reasonsForSilence = {
     RecordAssetCost RecordCampaignCost VoidAssetCost VoidCampaignCost`,
   'Its approver may act for any member': `ChangeAccessRules ChangeClusterStage ChangeOwnContacts ChangeRules CloseYear
     CorrectCluster CorrectEntry CorrectFoundersPayee CreateProgramKey EditMarkRequirements ElectLeader InviteSuppliers
-    MoveBidDeadline PrepareSignInSheet ProposeCampaignBudget ProposeDues ProposeOpeningList ProposePaymentAccount
-    ProposeSaleContract RecordOffer ReopenYear ReportVotes ResumeProgramKey`,
-  'It is one of two steps by different people': `AbsorbExcessCost AcceptRoundFigures AgreeOnSharing BillRound BridgeGrant
-    CallGuarantee ConfirmFirstContacts ConfirmRoundHandOuts InspectDelivery OpenBids RecordDelivery RecordGrant
-    RecordRoundExtra RecordRoundHandOut RecordSaleLotResult SendSaleLot`,
+    MoveBidDeadline PrepareSignInSheet ProposeDues ProposeOpeningList ProposePaymentAccount
+    RecordOffer ReopenYear ReportVotes ResumeProgramKey`,
+  'It is one of two steps by different people': `AgreeOnSharing BridgeGrant
+    CallGuarantee ConfirmFirstContacts ConfirmRoundHandOuts InspectDelivery OpenBids RecordGrant
+    RecordRoundExtra RecordRoundHandOut RecordSaleLotResult`,
   'Only the system sends it': 'ContinuePurchase',
 };

@@ -16,6 +16,11 @@ export const thirdPersonRuleSchema = enumSchema('ThirdPersonRule', 'Why an entry
   MANDATE: 'A paper makes the only other officer a delegate of the sender’s firm.',
   COSTS: 'If both officers record costs above `limit`, neither can share the sale’s proceeds.',
   ABOVE_LIMIT: 'An award above `limit` needs several approvals.',
+  BOTH_GAIN: 'Like GAIN, but only if it favours the sender’s firm too. Otherwise it needs no approval.',
+  SAME_FIRM: 'All coordinators and treasurers have acted for the same firm in this joint action.',
+  NEXT_STEP: 'Like SAME_FIRM, but the third person takes the next step, and needs a role for it.',
+  SHEET: 'All coordinators and treasurers act, or once acted, for a firm on the weighing sheet.',
+  SPLIT: 'All coordinators and treasurers act, or once acted, for the firm that splits an expense.',
 });
 export type ThirdPersonRule = Static<typeof thirdPersonRuleSchema>;
 
@@ -29,12 +34,18 @@ const commandsByRule: readonly (readonly [ThirdPersonRule, readonly string[]])[]
   ['FIRM_AT_TIMES', ['ExcuseSalePromise', 'ProposeCharges', 'RecordHandOut', 'RecordMarkAudit', 'RecordSaleDelivery']],
   ['FIRM_AT_TIMES', ['SetTariff']],
   ['GAIN', ['CompleteRun', 'CorrectRunCost', 'ProposeDistribution', 'RecordInvoice', 'RecordRoundInvoice']],
+  ['GAIN', ['RecordSaleDeliveries']],
   ['SUPPLIER', ['BuyAtKnownPrice']],
   ['INVOICE', ['RecordInvoice']],
   ['SET_UP', ['CommissionAsset', 'RegisterAsset']],
   ['MANDATE', ['AppointDelegate']],
   ['COSTS', ['RecordSaleCost']],
   ['ABOVE_LIMIT', ['AwardDirectly', 'BuyAtKnownPrice', 'ProposeSupplyTerms']],
+  ['BOTH_GAIN', ['AbsorbExcessCost', 'AcceptRoundFigures', 'BillRound', 'LeaveOutUnpaid', 'WithdrawInspection']],
+  ['SAME_FIRM', ['AwardDirectly', 'ProposeCampaignBudget', 'ProposeSaleContract', 'RecordHandOut', 'RecordMarkAudit']],
+  ['NEXT_STEP', ['RecordDelivery', 'SendSaleLot']],
+  ['SHEET', ['RecordSaleDeliveries']],
+  ['SPLIT', ['SplitExpense']],
 ];
 
 const favouringNoMember = [
@@ -70,6 +81,7 @@ interface Stake {
 /** Returns the rule that applies if this sender's command concerns the firm. Undefined if two officers are enough. */
 export function applyToFirm(rule: ThirdPersonRule, sender: PersonId, stake: Stake): ThirdPersonRule | undefined {
   const { impartial, helpers } = stake;
+  if (rule === 'SHEET') return impartial.length === 0 ? rule : undefined;
   if (rule !== 'PAYMENT') return impartial.some((officer) => officer !== sender) ? undefined : rule;
   if (impartial.length >= 2) return impartial.includes(sender) ? undefined : 'OWN_PAYMENT';
   return impartial.length === 1 && helpers.length === 0 ? 'PAYMENT' : 'FIRM';

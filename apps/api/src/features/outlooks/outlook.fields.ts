@@ -27,7 +27,10 @@ const thirdPersonShape = defineDocument('ThirdPersonCase', 'A case in which two 
   personId: optional(personIdSchema, 'The officer whom the entry would have to concern.'),
   limit: optional(moneySchema, 'The amount above which the rule applies.'),
   tolerance: optional(shareSchema, 'The share by which an invoice may exceed the agreed sum.'),
-  isNamed: described(Type.Boolean(), 'Whether the known ids already point to this firm or officer.'),
+  isNamed: described(
+    Type.Boolean(),
+    'Whether the known ids already point to this firm or officer, or to an action in which it may gain.',
+  ),
   hasNobody: described(Type.Boolean(), 'Whether nobody could be the third person at present.'),
 });
 
@@ -35,7 +38,7 @@ const outlookShape = defineDocument('Outlook', 'What is known about a mutation b
   refusal: nullable(userErrorShape, 'Why the viewer has no right to send it. Null if some input may be accepted.'),
   thirdPersonCases: described(
     Type.Array(thirdPersonShape),
-    'When it would need a third person. Empty unless the viewer keeps the book, and for recorded actions.',
+    'When it would need a third person. Empty unless the viewer keeps the book or splits an expense. For officers’ records, see `recordThirdPerson`.',
   ),
 });
 

@@ -22,7 +22,7 @@ import { forbidden } from '../../core/http/fault';
 import { loadRecordedAction, requireAssociation } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
 import { loadConcernedMembers } from '../proposals/record-changes';
-import { hasStandIn } from '../proposals/stand-ins';
+import { lacksAwardApprovers, lacksStandIn } from '../proposals/stand-ins';
 import { completeRecord } from './record.mutations';
 import { figuresSchema } from './shares.fields';
 
@@ -104,7 +104,7 @@ export const recordThirdPerson = defineField('Query', 'recordThirdPerson', {
     'Whether the viewer’s `recordJointAction` or `withdrawRecordedAction` would need a third person. It saves nothing. For coordinators and treasurers.',
   type: defineDocument('RecordThirdPerson', 'Who would have to approve a planned record.', {
     need: described(needSchema, 'Whether two officers are enough, or why not.'),
-    hasNobody: described(Type.Boolean(), 'Whether the officers’ stake calls for a third person, and there is none.'),
+    hasNobody: described(Type.Boolean(), 'Whether a third person is called for, and there is none.'),
   }),
   args: PlannedRecordArgs,
   cost: 100,
@@ -112,7 +112,8 @@ export const recordThirdPerson = defineField('Query', 'recordThirdPerson', {
   async answer(viewer, args, models) {
     if (!viewer.isCoordinatorOrTreasurer) throw forbidden('Only coordinators and treasurers can record past actions.');
     const need = await findNeed(args, viewer, models);
-    const needsStandIn = need !== 'NOT_NEEDED' && need !== 'ABOVE_LIMIT' && viewer.bookkeepers.length <= 2;
-    return { need, hasNobody: needsStandIn && !(await hasStandIn(viewer, models)) };
+    if (need === 'ABOVE_LIMIT') return { need, hasNobody: lacksAwardApprovers(viewer) };
+    const needsStandIn = need !== 'NOT_NEEDED' && viewer.bookkeepers.length <= 2;
+    return { need, hasNobody: needsStandIn && (await lacksStandIn(viewer, models)) };
   },
 });

@@ -63,6 +63,14 @@ it('The page of a sale lists a delivery that was entered from a paper slip and r
   expect(page).toContain('Mill, delivered</span><small>February 2, The slip says &lt;b>48 kg.</small>');
 });
 
+it.each([
+  ['SAME_PERSON', true],
+  ['NOTHING_TO_SHARE', false],
+])('The page of a joint sale says who can share the proceeds if the viewer gets %s: %s', async (code, isSaid) => {
+  const page = await pageOf({ viewerActions: [{ command: 'shareSaleProceeds', refusal: { code } }] });
+  expect(page.includes('If none of them can, add one under Settings')).toBe(isSaid);
+});
+
 describe('The form to correct a cost of a joint sale', () => {
   const amount = { amount: '1250.00', currency: 'ETB' };
   const costs = [{ id: 'cost_1', what: 'Transport', borneBy: 'SHORT', amount, supplier: { id: 'supplier_1' } }];

@@ -1,7 +1,7 @@
 // Chooses the steps that an officer is offered in a joint sale, and where each of them stands on the page.
 import { union } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
-import { Form, MenuForm, Row } from '../../components';
+import { Form, MenuForm, Notice, Row } from '../../components';
 import { bookValue } from '../../parts/joint-actions/book';
 import { WithSupplierSearch } from '../../parts/pickers/find-supplier';
 import { ownSteps } from '../../parts/tasks/due';
@@ -45,6 +45,9 @@ export function listDueSteps(visit: MemberVisit, sale: StaffSale): Step[] {
     step === 'recordSaleOffer' && !mayTake(step) ? 'registerSupplier' : step;
   return ownSteps(visit, sale, fields).map(replaceImpossibleOffer).filter(mayTake);
 }
+
+const needsOtherSharer = ({ viewerActions }: StaffSale): boolean =>
+  viewerActions.some(({ command, refusal }) => command === 'shareSaleProceeds' && refusal?.code === 'SAME_PERSON');
 
 /** Whether officers repeat this step often in the present stage, even when it is not due. */
 function isFrequent({ contract, promisesDueAt, unconfirmedSheet }: StaffSale, step: Step): boolean {
@@ -108,6 +111,7 @@ export function Steps({ approvesFirst, ...data }: StaffData & { readonly approve
   };
   return (
     <WithSupplierSearch of={data.suppliers} forms={['recordSaleOffer', 'recordSaleCost', 'recordSaleDeliveries']}>
+      {needsOtherSharer(sale) && <Notice tone="wait">{visit.t('sale.needsOtherSharer')}</Notice>}
       {next && (
         <NextStepCard {...next.heading}>
           <Form {...next.form} />

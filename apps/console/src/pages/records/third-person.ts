@@ -32,5 +32,6 @@ export async function warnOfThirdPerson(visit: MemberVisit, change: VariablesOf<
   const { need, hasNobody } = unlessWithheld(() => data.recordThirdPerson) ?? {};
   if (!need || need === 'NOT_NEEDED') return '';
   const reason = visit.t(`recorded.thirdPerson.${need}`);
-  return hasNobody ? `${reason} ${visit.t('frame.thirdPersonIsMissing')}` : reason;
+  const remedy = visit.t(need === 'ABOVE_LIMIT' ? 'frame.tooFewApprovers' : 'frame.thirdPersonIsMissing');
+  return hasNobody ? `${reason} ${remedy}` : reason;
 }

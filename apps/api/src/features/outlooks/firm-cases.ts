@@ -1,0 +1,104 @@
+// Finds the officers' firms to which a third-person rule applies.
+import { difference, flatMapAsync, uniq } from 'es-toolkit';
+import {
+  applyToFirm,
+  associationBook,
+  bookOf,
+  bookkeepingRoles,
+  consortiumStream,
+  enterpriseStream,
+  everMandated,
+  haveAllActedFor,
+  mayTakePart,
+  ownsBook,
+  type AnyAction,
+  type ConsortiumState,
+  type EnterpriseState,
+  type ThirdPersonRule,
+} from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import type { JsonObject } from '@jointly/kernel';
+import { findIdsOfWhole } from '../../core/commands/parts';
+import { actionStream } from '../../core/rights/permit';
+import type { Viewer } from '../../core/rights/viewer';
+import { lacksStandIn } from '../proposals/stand-ins';
+import type { Draft } from './draft';
+
+type Stakes = Awaited<ReturnType<typeof loadStakes>>;
+
+export async function listFirmCases(rule: ThirdPersonRule, draft: Draft, viewer: Viewer, models: ReadModels) {
+  const { definition, ids, about } = draft;
+  const input: JsonObject = { ...ids, ...(await findIdsOfWhole(definition.type, ids, viewer, models)) };
+  const book = bookOf((input['book'] as string | null | undefined) ?? about);
+  const stakes = await viewer.once(loadStakes, book, () => loadStakes(book, viewer, models));
+  if (stakes.length === 0) return [];
+  const action = await loadAction(input, viewer, models);
+  if (rule === 'SAME_FIRM' || rule === 'NEXT_STEP') return listSameFirmCases(rule, stakes, action, viewer, models);
+  if (rule === 'BOTH_GAIN' && !mayFavourSender(stakes, action, viewer)) return [];
+  const namedIds = [...Object.values(input), (input['party'] as JsonObject | undefined)?.['id']];
+  const terms = rule === 'INVOICE' && { tolerance: viewer.rules.invoiceTolerance };
+  return flatMapAsync(stakes, async ({ enterpriseId, ...stake }) => {
+    const appliedRule = applyToFirm(rule, viewer.person, stake);
+    if (!appliedRule) return [];
+    const hasOfficer = appliedRule === 'OWN_PAYMENT' || stake.helpers.length > 0;
+    const hasNobody = !hasOfficer && (await lacksStandIn(viewer, models));
+    const mayGain = (rule === 'GAIN' || rule === 'BOTH_GAIN') && mayTakePart(action, enterpriseId);
+    const isNamed = mayGain || namedIds.includes(enterpriseId);
+    return [{ rule: appliedRule, enterpriseId, isNamed, hasNobody, ...terms }];
+  });
+}
+
+function mayFavourSender(stakes: Stakes, action: AnyAction | undefined, { person }: Viewer): boolean {
+  // A round's first bills lower nobody's debt.
+  if (action && 'baskets' in action && action.bills.isEmpty()) return false;
+  return stakes.some(({ enterpriseId, impartial }) => !impartial.includes(person) && mayTakePart(action, enterpriseId));
+}
+
+function listSameFirmCases(
+  rule: ThirdPersonRule,
+  stakes: Stakes,
+  action: AnyAction | undefined,
+  viewer: Viewer,
+  models: ReadModels,
+) {
+  return flatMapAsync(stakes, async ({ enterpriseId, keepers, helpers }) => {
+    if (!haveAllActedFor(action, enterpriseId, keepers)) return [];
+    const hasNobody =
+      rule === 'NEXT_STEP'
+        ? difference(viewer.officersAs(['INSPECTOR']), keepers).length === 0
+        : helpers.length === 0 && (await lacksStandIn(viewer, models));
+    return [{ rule, enterpriseId, isNamed: true, hasNobody }];
+  });
+}
+
+/** The joint action that the input names, if the viewer keeps its books. */
+async function loadAction(input: JsonObject, viewer: Viewer, models: ReadModels) {
+  const { purchaseId, roundId, saleId, assetId, campaignId, markId } = input;
+  const id = purchaseId ?? roundId ?? saleId ?? assetId ?? campaignId ?? markId;
+  if (typeof id !== 'string') return undefined;
+  return viewer.once(loadAction, id, async () => {
+    const stream = actionStream(viewer.association, id);
+    if (!stream || !(await viewer.withRightsIn(id)).holds(...bookkeepingRoles)) return undefined;
+    return (await models.load<AnyAction>(stream)).state;
+  });
+}
+
+/** The firms for which the book's coordinators and treasurers ever acted, except the consortium that owns the book. */
+async function loadStakes(book: string, viewer: Viewer, models: ReadModels) {
+  const viewerInBook = await viewer.withRightsIn(book);
+  const keepers = viewerInBook.officersAs(bookkeepingRoles);
+  if (!keepers.includes(viewer.person)) return [];
+  const mandates = await flatMapAsync(keepers, async (keeper) => [
+    ...(await models.directory.mandatesOfPerson(keeper)),
+  ]);
+  const owner =
+    book !== associationBook && (await models.load<ConsortiumState>(consortiumStream(viewer.association, book)));
+  const firmIds = uniq(mandates.map(({ enterpriseId }) => enterpriseId));
+  return flatMapAsync(firmIds, async (enterpriseId) => {
+    const { state } = await models.load<EnterpriseState>(enterpriseStream(viewer.association, enterpriseId));
+    const impartial = keepers.filter((keeper) => !everMandated(state, keeper));
+    if (impartial.length === keepers.length || (owner && ownsBook({ owner }, enterpriseId))) return [];
+    const helpers = difference(viewer.bookkeepers, keepers).filter((helper) => !everMandated(state, helper));
+    return [{ enterpriseId, keepers, impartial, helpers }];
+  });
+}
