@@ -4,7 +4,7 @@ import { jointly } from '../../support/harness/command-line';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { contractCocoa, openCocoa } from '../../support/scenes/cocoa';
-import { birr, evidence, found, kg, opening } from '../../support/scenes/village';
+import { birr, evidence, found, giveRole, kg, opening } from '../../support/scenes/village';
 import { hourly, press } from '../../support/scenes/workshop';
 import { openTask, send, signIn } from '../driver';
 
@@ -225,6 +225,14 @@ test('Officers whose firms are members approve their own dues with a receipt, an
     await laterPage.goto(`${server.url}/village`);
     await laterPage.getByRole('link', { name: 'See what to do' }).waitFor();
     expect(await laterPage.content()).not.toContain('Not signed in yet');
+  });
+
+  await step('add a coordinator of one cluster, who is not offered to sort or filter members by figures', async () => {
+    const local = await giveRole(server, village, 'local', { role: 'COORDINATOR', clusterIds: [village.clusterId] });
+    const [localPage, page] = await signIn(server, village, [local, coordinator]);
+    for (const viewer of [localPage, page]) await viewer.goto(`${server.url}/village/members`);
+    expect(await page.content()).toMatch(/Owe money[^]*Owes ↓/);
+    expect(await localPage.content()).not.toMatch(/Owe money|Owes ↓/);
   });
 
   await step('leave a log that verifies, in which an auditor finds these decisions', async () => {

@@ -132,7 +132,9 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
     });
     return enterprises && { ...enterprises, nodes: enterprises.nodes.map(withVisibleFigures) };
   });
-  const filters = t.labels('people.members.filters', ['ALL', ...offeredSelections, 'FORMER']);
+  // A limited role lacks figures, and the API does not let it sort or filter by them.
+  const lacksFigures = rows.nodes.some(({ results }) => !results);
+  const filters = t.labels('people.members.filters', ['ALL', ...(lacksFigures ? [] : offeredSelections), 'FORMER']);
   const isUnfiltered = address.search === '';
   const hasNoMembersYet = isUnfiltered && rows.nodes.length === 0;
   const isWholeList = isUnfiltered && rows.nodes.length === rows.totalCount;
@@ -159,7 +161,7 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
       download="members"
       {...(!hasNoMembersYet && { filters })}
       sort="name"
-      sortable={sortableColumns}
+      sortable={lacksFigures ? ['name'] : sortableColumns}
       fileCells={fileCells(visit)}
       columns={{ ...contactColumns(visit), ...(seesFigures && shownFigures) }}
       empty={<EmptyState icon="people" title={t('people.members.empty')} />}
