@@ -10,6 +10,6 @@ const requireUnit: Check = (form) => {
 
 export const suggestionForms = [
   defineForm('suggestJointAction', { unguarded: 'addsEntry', checks: [requireUnit] }),
-  defineForm('answerSuggestion', { unguarded: 'statesChoice' }),
+  defineForm('answerSuggestion'),
   defineForm('closeSuggestion', { unguarded: 'takesStep' }),
 ];

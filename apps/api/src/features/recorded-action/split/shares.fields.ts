@@ -24,7 +24,7 @@ const figuresSchema = named(
 );
 
 class SplitFiguresArgs {
-  @Arg(nestedInputType(figuresSchema, 'figures'), 'The figures of the split.')
+  @Arg(nestedInputType(figuresSchema, 'figures'), 'What was paid, and who shares it.')
   figures!: object;
 }
 
