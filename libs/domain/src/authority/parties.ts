@@ -78,3 +78,10 @@ export const supplierIsActive: PolicyOn<SupplierLookups> = (_command, _state, { 
   if (supplier.state.status === 'ABSENT') return noSuch('supplier', 'supplierId');
   return supplier.state.status === 'ACTIVE' ? undefined : refusal('SUPPLIER_INACTIVE');
 };
+
+export const membersMayStart: Policy<unknown, unknown, AssociationLookups> = (_command, _state, { association }) =>
+  getRules(association).membersMayStart
+    ? undefined
+    : refusal('NOT_PERMITTED', {
+        who: 'an officer, until a coordinator lets members start joint actions in the settings',
+      });

@@ -9,7 +9,13 @@ import {
   refuse,
   type StreamState,
 } from '@jointly/kernel';
-import { determineConsent, isNotClusterAgent, requiresMembership, type MemberLookups } from '../authority';
+import {
+  determineConsent,
+  isNotClusterAgent,
+  membersMayStart,
+  requiresMembership,
+  type MemberLookups,
+} from '../authority';
 import { commandsIn } from '../framework/commands-in';
 import { requireExisting } from '../framework/existing';
 import { getOrThrow } from '../framework/get-or-throw';
@@ -27,7 +33,6 @@ import {
   isOwnDelegate,
   isWithinLimit,
   largeFigureRefusal,
-  membersMayStart,
   noSuchSuggestion,
 } from './rules';
 import { suggestionsStream, type SuggestionsState } from './state';

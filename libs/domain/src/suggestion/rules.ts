@@ -1,5 +1,5 @@
 import { daysAfter, type EnterpriseId, type Instant, type Policy, type Quantity, type Refusal } from '@jointly/kernel';
-import { enterpriseRefusal, getRules, roleRefusal, type ActorAndTime, type MemberLookups } from '../authority';
+import { enterpriseRefusal, roleRefusal, type ActorAndTime, type MemberLookups } from '../authority';
 import { requireExisting } from '../framework/existing';
 import type { ByEnterprise } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
@@ -22,13 +22,6 @@ export const noSuchSuggestion = noSuch('suggestion', 'suggestionId');
 export const isOwnDelegate: Rule = ({ actor, now }, _state, { enterprise: { state } }) =>
   enterpriseRefusal(state) ??
   (mandateFor(requireExisting(state), actor, 'COMMIT', now) ? undefined : refusal('NO_MANDATE', { scope: 'commit' }));
-
-export const membersMayStart: Rule = (_command, _state, { association }) =>
-  getRules(association).membersMayStart
-    ? undefined
-    : refusal('NOT_PERMITTED', {
-        who: 'an officer, until a coordinator lets members start joint actions in the settings',
-      });
 
 /** Closed suggestions count, since the others have seen them. */
 export function suggestionLimitRefusal({ suggestions }: SuggestionsState, author: EnterpriseId, now: Instant) {

@@ -4,7 +4,7 @@
 // starts once, and never waits for a first approval again. So even concurrent requests can't make four splits wait.
 // Numbers can be skipped: while split 0 waits, the firm goes on with 1, 4, 7 and so on.
 import { lookUpFurther, type EnterpriseId, type Policy } from '@jointly/kernel';
-import { getRules, type MemberLookups } from '../../../authority';
+import { membersMayStart, type MemberLookups } from '../../../authority';
 import { recordedActionStream } from '../../../framework/streams';
 import { refusal } from '../refusals';
 import { isWaitingForFirstApproval, type RecordedActionState } from '../state';
@@ -48,9 +48,5 @@ export const isWithinLimits: SplitPolicy = (command, state, known) => {
   return (state.split?.requestCount ?? 0) > mostCorrections ? onlyOfficersCorrect() : undefined;
 };
 
-export const mayStartSplit: SplitPolicy = (_command, state, { association }) =>
-  state.status !== 'ABSENT' || getRules(association).membersMayStart
-    ? undefined
-    : refusal('NOT_PERMITTED', {
-        who: 'an officer, until a coordinator lets members start joint actions in the settings',
-      });
+export const mayStartSplit: SplitPolicy = (command, state, known) =>
+  state.status === 'ABSENT' ? membersMayStart(command, state, known) : undefined;
