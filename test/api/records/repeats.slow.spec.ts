@@ -80,6 +80,13 @@ describe('A spreadsheet', () => {
   });
 });
 
+test('Two records without a party are alike only if their members are', async () => {
+  const unnamed = { supplierId: undefined, evidence: undefined, happenedAt: '2025-09-10T09:00:00Z' };
+  const { recordId: id } = await enter({ ...unnamed, title: 'Tape' });
+  expect(await warningsOf({ ...unnamed, title: 'Van', rows: recordRows(village, 3, 2) })).toEqual([]);
+  expect(await warningsOf({ ...unnamed, title: 'Glue' })).toEqual([{ id }]);
+});
+
 test('An invoice on the opening list can be recorded, but not billed', async () => {
   const party = { kind: 'SUPPLIER', id: village.supplierId };
   const lines = [{ kind: 'PAYABLE', party, amount: birr(510), document: 'INV-0077' }];

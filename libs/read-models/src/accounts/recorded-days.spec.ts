@@ -1,5 +1,6 @@
+import { sumBy } from 'es-toolkit';
 import { WithdrawRecordedAction } from '@jointly/domain';
-import { memberId, RecordStory, supplierId } from '@jointly/domain/testing';
+import { etb, memberId, RecordStory, supplierId } from '@jointly/domain/testing';
 import { daysBefore } from '@jointly/kernel';
 import { lookAt } from '../testing/look-at';
 
@@ -45,4 +46,29 @@ describe.each([
     expect(expected.flat()).not.toEqual([]);
     expect(await listOpenByDay(story)).toEqual(expected);
   });
+});
+
+const paidBy = (...amounts: number[]) => ({
+  paidBy: amounts.map((amount, index) => ({ enterpriseId: memberId(index + 1), amount: etb(amount) })),
+});
+const soldFor = (amount: number) => ({ kind: 'SALE' as const, amount: etb(amount), costs: undefined });
+
+it.each([
+  ['an outlay', paidBy(455, 55), paidBy(55, 455), -200_00],
+  ['proceeds', soldFor(400), soldFor(100), 50_00],
+])('leaves only the balance open before the payout, if a record lowers %s', async (_title, wrong, right, credit) => {
+  const story = new RecordStory().saves(1_000_00).records({ ...billedAgo(50), ...wrong });
+  const sumSides = () =>
+    lookAt(story, async ({ accounts }) => {
+      const items = await accounts.yearsOfBook().openBefore(daysBefore(now, 10), 100);
+      const own = items.filter(({ partyId }) => partyId === memberId(1));
+      return ['PARTY', 'ASSOCIATION'].map((side) => sumBy(own, (item) => (item.inFavourOf === side ? item.open.minor : 0)));
+    });
+  story.pay(memberId(1), 200_00, { direction: 'OUT' });
+  story.corrects({ ...billedAgo(50), ...right });
+  expect(await sumSides()).toEqual([Math.max(0, credit), Math.max(0, -credit)]);
+  story.does(WithdrawRecordedAction, { reason: 'Wrong.' });
+  story.approves();
+  story.pay(memberId(1), 200_00);
+  expect(await sumSides()).toEqual([0, 0]);
 });

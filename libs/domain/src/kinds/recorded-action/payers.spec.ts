@@ -1,4 +1,4 @@
-import { daysAfter, daysBefore } from '@jointly/kernel';
+import { daysAfter, daysBefore, sumMinor } from '@jointly/kernel';
 import { ConfirmRecordedAction, WithdrawRecordedAction } from '.';
 import { currentDueDate } from '../../accounts/state/account';
 import { openItems } from '../../accounts/state/balances';
@@ -98,6 +98,15 @@ describe('A billed record with payers', () => {
     story.corrects({ ...untaxed, paidBy }).does(WithdrawRecordedAction, { reason: 'Wrong.' });
     story.approves();
     expect(listOpen(story)).toEqual([]);
+  });
+
+  it('has the fee and the tax of the same record without payers', () => {
+    const [withPayers, without] = [boxes.paidBy, undefined].map((paidBy) => {
+      const story = new RecordStory().records({ ...boxes, paidBy, purchaseFee: '0.05', salesTax: '0.2' });
+      const { parts } = story.record.current!;
+      return [parts.map(({ amount, fee }) => [amount, fee]), sumMinor(parts.map(({ tax }) => tax))];
+    });
+    expect(withPayers).toEqual(without);
   });
 
   it('asks a refund back with the usual term after a withdrawal', () => {

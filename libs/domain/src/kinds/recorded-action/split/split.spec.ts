@@ -67,6 +67,17 @@ describe('A split', () => {
     expect(story.record.current).toMatchObject({ isHard: false, parts: Array(3).fill({ saved: etb(10) }) });
   });
 
+  it.each([
+    [50, 80, 10],
+    [100, 130, 10],
+    [20, 50, 10],
+    [50, 200, 50],
+  ])('gives equal shares of %i equal savings against %i', (paid, price, saved) => {
+    const story = approved({ paid: etb(paid), shopPrice: etb(price) });
+    story.approves(coordinator);
+    expect(story.record.current?.parts).toMatchObject(Array(3).fill({ saved: etb(saved) }));
+  });
+
   it('counts an author who is an officer, and waits for no officer who does not exist', () => {
     const story = new SplitStory().dismisses(secondTreasurer).owns(coordinator, 1);
     expect(story.splits({ shopPrice }).refusal?.field).toBe('shopPrice');
