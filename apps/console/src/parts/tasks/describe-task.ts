@@ -2,6 +2,7 @@
 // does it, and its `subject` is what it is about. It has an `enterprise` if the viewer does it for a member.
 import { orThrow } from '@jointly/kernel';
 import { fingerprint } from '../../components/form-identity';
+import { joinWithDots } from '../../texts/join';
 import { isStaff, type MemberVisit } from '../../visit';
 import { askAboutEntry } from '../approvals/entry-question';
 import { getQuestion } from '../approvals/proposal';
@@ -159,7 +160,8 @@ function describeItem(visit: MemberVisit, command: string | null, item: Item): D
   const isMembersBill = command !== 'enterPayments';
   if (isMembersBill) {
     const actionOrPurpose = item.action?.title ?? item.purpose ?? undefined;
-    const about = item.booking ? billFor(visit, item) : actionOrPurpose;
+    const subject = item.booking ? billFor(visit, item) : actionOrPurpose;
+    const about = item.isOutlay ? joinWithDots(subject, t('money.outlayCorrected')) : subject;
     return { title: t('task.pay', { amount }), go: t('task.howToPay'), about, path: ['money'] };
   }
   const path = ['money', 'items', item.id];

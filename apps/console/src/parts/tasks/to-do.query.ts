@@ -165,6 +165,7 @@ export const toDoFields = graphql(
             currency
           }
           purpose
+          isOutlay
           paymentNotice {
             status
           }

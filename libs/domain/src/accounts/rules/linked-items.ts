@@ -2,13 +2,23 @@
 import { sortBy } from 'es-toolkit';
 import { latest, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
+import { isOfRecord } from '../chart';
 import { mostRevisedItems } from '../events';
 import type { Item, OpenAccount, Posting } from '../state/account';
 import { getMatches } from '../state/balances';
 import { getAccountingDate } from '../state/dates';
 import { allItems, reversalsOfPayments, signedAmountLeft } from '../state/items';
+import { originalsForSameThing } from '../state/same-thing';
 
-const isCorrected = ({ left, minor }: Item): boolean => left !== Math.abs(minor);
+/** A record lowers a credit that was paid out by a new bill. Until the payout, only their balance was owed. */
+function listOpposites({ items }: OpenAccount, item: Item): Item[] {
+  const { action, kind, minor, undoes } = item;
+  if (!action || undoes || kind !== 'OBLIGATION' || !isOfRecord(item)) return [];
+  return originalsForSameThing(items, { ...item, action }).filter((other) => other.minor * minor < 0);
+}
+
+const isCorrected = (account: OpenAccount, item: Item): boolean =>
+  item.left !== Math.abs(item.minor) || listOpposites(account, item).length > 0;
 
 /** Whether a bill was entered or paid after the posting with this number, or is still open. */
 function wasOpenAfter(account: OpenAccount, { itemId, open }: Item, nth: number): boolean {
@@ -35,13 +45,15 @@ function listBouncedItems(account: OpenAccount, changedItems: readonly Item[], f
 /** Follows present and former matches from these items. A match of two older items ends the search, unless one was corrected. */
 export function listLinkedItems(account: OpenAccount, firstIds: readonly string[], from: Instant): Item[] {
   const getItem = (id: string) => getOrThrow(account.items, id);
-  const mayChange = (item: Item) => (item.datedAt ?? from) >= from || isCorrected(item);
+  const mayChange = (item: Item) => (item.datedAt ?? from) >= from || isCorrected(account, item);
   const bouncedIds = listBouncedItems(account, firstIds.map(getItem), from).map(({ itemId }) => itemId);
   const ids = new Set([...firstIds, ...bouncedIds].slice(0, mostRevisedItems));
   // The loop also visits the ids that it adds.
-  for (const id of ids)
+  for (const id of ids) {
+    for (const { itemId } of listOpposites(account, getItem(id))) if (ids.size < mostRevisedItems) ids.add(itemId);
     for (const { debit, credit } of getMatches(account, id))
       if (ids.size < mostRevisedItems && [debit, credit].map(getItem).some(mayChange)) ids.add(debit).add(credit);
+  }
   return [...ids].map(getItem).filter(({ kind, undoes }) => kind !== 'WRITE_OFF' && undoes === undefined);
 }
 
@@ -60,5 +72,7 @@ export function withRevisedItems(accountAfter: OpenAccount, posting: Posting, no
   if (date >= now) return posting;
   const changedIds = posting.standing.map(({ itemId }) => itemId);
   const items = listLinkedItems(accountAfter, changedIds, date);
-  return posting.undoes || items.some(isCorrected) ? { ...posting, ...describeRevision(items) } : posting;
+  return posting.undoes || items.some((item) => isCorrected(accountAfter, item))
+    ? { ...posting, ...describeRevision(items) }
+    : posting;
 }
