@@ -59,6 +59,11 @@ test('An officer records that one of three members paid 90 at the till', async (
     expect(JSON.stringify(await members[3]!.by.ask(query))).not.toContain('Presser');
   });
 
+  await step('keeps the payer for "Do this again"', async () => {
+    await read(page, `recorded/new?from=${recordId}`);
+    expect(await page.locator('[name="paidBy.0.name"]').inputValue()).toBe('Presser 0');
+  });
+
   await step('corrects it to two payers, and keeps what was typed', async () => {
     await read(page, `recorded/new?corrects=${recordId}`);
     await page.getByText('Several members paid').click();

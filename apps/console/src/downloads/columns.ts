@@ -108,6 +108,12 @@ export const downloadColumns = {
     'alone',
     'currency',
     'answer',
+    'counts',
+    'fee',
+    'grant',
+    'repaid',
+    'offset',
+    'open',
     'record',
   ],
   report: [

@@ -50,3 +50,6 @@ export function writeSentCookie({ address }: MemberVisit, sendings: readonly Sen
   const path = address.pathname.split('/')[1];
   return `sent=${value.join('.')}; Path=/${path}; Max-Age=${secondsRemembered}; HttpOnly; SameSite=Lax`;
 }
+
+export const wantsSecondOne = (form: FormData): boolean =>
+  form.getAll('agreed').some((answer) => typeof answer === 'string' && answer.startsWith('REPEATED_FORM '));

@@ -70,7 +70,8 @@ export async function showRecordChanges(
   models: ReadModels,
 ): Promise<FieldChange[]> {
   const waiting = await loadWaitingRecord(proposal, viewer, models);
-  const proof = listChanges({}, { proof: waiting?.proof }, {});
+  const isPlainSplit = waiting?.proof === 'NOT_COMPARED' && waiting.change.after?.splitBy;
+  const proof = isPlainSplit ? [] : listChanges({}, { proof: waiting?.proof }, {});
   const repayments = waiting ? await loadRepayments(waiting.recordId, waiting.change, models) : [];
   if (await seesWholeRecord(proposal, viewer, models)) return [...changes, ...proof, ...repayments];
   if (!waiting) return keepOpenChanges(changes, []);

@@ -1,19 +1,24 @@
 // Calculates the members' shares for a form that is still being filled in.
+import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { Value } from '@sinclair/typebox/value';
 import { pick } from 'es-toolkit';
 import {
   calculateRecordShares,
+  keepOddCents,
+  keepRowTaxes,
   recordFiguresRefusal,
   recordShareFields,
   recordStatementFields,
   withWholeDays,
 } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
 import { named } from '@jointly/kernel';
-import { defineDocument, directory } from '@jointly/read-models';
-import { Arg } from '../../core/fields/arg-decorators';
+import { defineDocument, directory, recordedActions } from '@jointly/read-models';
+import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { domainData, nestedInputType } from '../../core/graphql/types/input';
+import { loadRecordedAction } from '../../core/queries/states';
 
 export const figuresSchema = named(
   'RecordFigures',
@@ -33,6 +38,15 @@ export const shareShape = defineDocument(
 class FiguresArgs {
   @Arg(nestedInputType(figuresSchema, 'figures'), 'The figures of the action.')
   figures!: object;
+
+  @OptionalArg(ID, 'The record that a coordinator or treasurer corrects. Its members keep their odd cents.')
+  corrects?: string | null;
+}
+
+export async function loadVersion(id: string | null | undefined, models: ReadModels) {
+  const [record] = id ? await models.recordedActions.recordsById([id]) : [];
+  const state = record && (await loadRecordedAction(record.id, models));
+  return state?.status === 'ENTERED' ? state.current : undefined;
 }
 
 export const recordShares = defineField('Query', 'recordShares', {
@@ -40,7 +54,7 @@ export const recordShares = defineField('Query', 'recordShares', {
     'What `recordJointAction` would calculate for each member of a billed record. For any other, leave out `purchaseFee`. It saves nothing. Empty if the figures would be refused. Null if the viewer may not see all members’ figures.',
   type: [shareShape],
   args: FiguresArgs,
-  waitsFor: [directory],
+  waitsFor: [directory, recordedActions],
   async answer(viewer, args, models) {
     const association = await models.directory.association();
     const figures: unknown = domainData(figuresSchema, args.figures);
@@ -48,6 +62,8 @@ export const recordShares = defineField('Query', 'recordShares', {
     if (!Value.Check(figuresSchema, figures)) return [];
     const { currency, timeZone } = association;
     const statement = withWholeDays({ ...figures, settlement: 'BILLED' as const }, timeZone);
-    return recordFiguresRefusal(statement, currency) ? [] : calculateRecordShares(statement, currency);
+    if (recordFiguresRefusal(statement, currency)) return [];
+    const before = viewer.isCoordinatorOrTreasurer ? await loadVersion(args.corrects, models) : undefined;
+    return calculateRecordShares(keepRowTaxes(keepOddCents(statement, before), before), currency);
   },
 });

@@ -19,12 +19,12 @@ import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { domainData, nestedInputType } from '../../core/graphql/types/input';
 import { forbidden } from '../../core/http/fault';
-import { loadRecordedAction, requireAssociation } from '../../core/queries/states';
+import { requireAssociation } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
 import { loadConcernedMembers } from '../proposals/record-changes';
 import { hasStandIn } from '../proposals/stand-ins';
 import { completeRecord } from './record.mutations';
-import { figuresSchema } from './shares.fields';
+import { figuresSchema, loadVersion } from './shares.fields';
 
 const needSchema = enumSchema('RecordThirdPersonNeed', 'Whether a record needs more people than two officers.', {
   NOT_NEEDED: 'One other officer is enough.',
@@ -52,12 +52,6 @@ class PlannedRecordArgs {
 
   @OptionalArg(ID, 'In place of all other arguments: the record that would be withdrawn.')
   withdraws?: string | null;
-}
-
-async function loadVersion(id: string | null | undefined, models: ReadModels) {
-  const [record] = id ? await models.recordedActions.recordsById([id]) : [];
-  const state = record && (await loadRecordedAction(record.id, models));
-  return state?.status === 'ENTERED' ? state.current : undefined;
 }
 
 /** Undefined while the figures would be refused. */

@@ -1,109 +1,103 @@
 // All records as a file, with one row for each member that has a share or paid.
-import { uniqBy } from 'es-toolkit';
-import { beginList, mapBatches } from '../../api/all';
+import { sortBy, uniqBy } from 'es-toolkit';
+import { beginList, mapBatches, readBatches, type LongList } from '../../api/all';
 import { graphql, type ResultRow } from '../../api/graphql';
 import { Download, DownloadMenu } from '../../components';
 import { listHeadings } from '../../downloads/columns';
 import { findFormat } from '../../downloads/download';
-import type { Sheet, SheetRow } from '../../downloads/sheet';
+import type { Batches, Sheet, SheetRow } from '../../downloads/sheet';
 import { moneyFields } from '../../parts/joint-actions/summary';
 import { add } from '../../parts/money/amounts';
 import { nameParty } from '../../parts/records/listed';
 import type { MemberVisit } from '../../visit';
 import { nameSettlement } from './figures';
 
+const recordFields = `
+  id kind splitBy title phase happenedAt reference partyName unit settlement currency
+  supplier { name } partyMember { name } results { participants { k } }
+  paidBy { enterprise { id name } amount { ...MoneyFields } }
+  memberDebts { debtor { id name } repaid { ...MoneyFields } offset { ...MoneyFields } open { ...MoneyFields } }
+  parts {
+    enterprise { id name } quantity answer amount { ...MoneyFields } tax { ...MoneyFields }
+    fee { ...MoneyFields } subsidy { ...MoneyFields } alone { ...MoneyFields }
+  }
+`;
+
 const document = graphql(
   `
     query RecordShares($after: String) {
       recordedActions(first: 20, after: $after) {
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
-        nodes {
-          id
-          kind
-          title
-          phase
-          happenedAt
-          reference
-          partyName
-          unit
-          settlement
-          currency
-          supplier {
-            name
-          }
-          partyMember {
-            name
-          }
-          paidBy {
-            enterprise {
-              id
-              name
-            }
-            amount {
-              ...MoneyFields
-            }
-          }
-          parts {
-            enterprise {
-              id
-              name
-            }
-            quantity
-            answer
-            amount {
-              ...MoneyFields
-            }
-            tax {
-              ...MoneyFields
-            }
-            alone {
-              ...MoneyFields
-            }
-          }
-        }
+        pageInfo { hasNextPage endCursor }
+        nodes { ${recordFields} }
       }
     }
-  `,
+  ` as const,
   [moneyFields],
 );
 type RecordWithShares = ResultRow<typeof document, 'recordedActions'>;
+
+/** A split has no participants until two independent firms agree. */
+function isCounted({ phase, splitBy, results }: RecordWithShares, answer: string): boolean {
+  if (phase !== 'RECORDED') return false;
+  return splitBy ? answer === 'CONFIRMED' && Boolean(results?.participants?.k) : answer !== 'OBJECTED';
+}
+
+function listMemberCells({ t }: MemberVisit, record: RecordWithShares, memberId: string | undefined) {
+  const part = record.parts.find(({ enterprise }) => enterprise?.id === memberId);
+  const outlay = record.paidBy?.find(({ enterprise }) => enterprise?.id === memberId);
+  const debts = record.memberDebts.filter(({ debtor }) => debtor?.id === memberId);
+  const quantity = part?.quantity ? [{ amount: part.quantity }, record.unit] : [null, null];
+  const amounts = [part?.amount, part?.tax, part && add(part.amount, part.tax), outlay?.amount, part?.alone];
+  const answer = part && t(`recorded.answers.${part.answer}`);
+  const counts = part && t(isCounted(record, part.answer) ? 'code.true' : 'code.false');
+  const repayment = (['repaid', 'offset', 'open'] as const).map((field) =>
+    debts.length > 0 ? debts.map((debt) => debt[field]).reduce((sum, amount) => add(sum, amount)) : null,
+  );
+  return [...quantity, ...amounts, record.currency, answer, counts, part?.fee, part?.subsidy, ...repayment, record.id];
+}
 
 function listRows(visit: MemberVisit, record: RecordWithShares): SheetRow[] {
   const { t, format } = visit;
   const { parts, paidBy } = record;
   const about = [
     { day: format.field(record.happenedAt) },
-    t(`recorded.kinds.${record.kind}`),
+    t(record.splitBy ? 'split.badge' : `recorded.kinds.${record.kind}`),
     record.title,
     nameParty(visit, record),
     record.reference,
     t(`recorded.status.${record.phase}`),
     nameSettlement(visit, { ...record, payingMembers: paidBy }),
   ];
-  return uniqBy([...parts, ...(paidBy ?? [])], ({ enterprise }) => enterprise?.id).map(({ enterprise: member }) => {
-    const part = parts.find(({ enterprise }) => enterprise?.id === member?.id);
-    const outlay = paidBy?.find(({ enterprise }) => enterprise?.id === member?.id);
-    const quantity = part?.quantity ? [{ amount: part.quantity }, record.unit] : [null, null];
-    const amounts = [part?.amount, part?.tax, part && add(part.amount, part.tax), outlay?.amount, part?.alone];
-    const answer = part && t(`recorded.answers.${part.answer}`);
-    return [...about, format.name(member), ...quantity, ...amounts, record.currency, answer, record.id];
-  });
+  const debtors = record.memberDebts.flatMap(({ debtor }) => debtor ?? []);
+  const members = [...parts, ...(paidBy ?? [])].map(({ enterprise }) => enterprise);
+  return uniqBy([...members, ...debtors], (member) => member?.id).map((member) => [
+    ...about,
+    format.name(member),
+    ...listMemberCells(visit, record, member?.id),
+  ]);
+}
+
+/** The API lists records in the order of their entry. An empty batch lets the download end if the browser has gone. */
+async function* readByDate(list: LongList<RecordWithShares>): Batches<RecordWithShares> {
+  const records: RecordWithShares[] = [];
+  for await (const batch of readBatches(list)) {
+    records.push(...batch);
+    yield [];
+  }
+  for (const record of sortBy(records.reverse(), ['happenedAt'])) yield [record];
 }
 
 /** Returns the download menu. The shares are loaded only if the address asks for the file. */
 export async function offerDownload(visit: MemberVisit) {
   const { t, address } = visit;
   if (!findFormat(address)) return <DownloadMenu />;
-  const { nodes, later } = await beginList(async (after) => (await visit.query(document, { after })).recordedActions);
+  const list = await beginList(async (after) => (await visit.query(document, { after })).recordedActions);
   const toRows = (records: readonly RecordWithShares[]) => records.flatMap((record) => listRows(visit, record));
   const sheet = (): Sheet => ({
     name: t('navigation.to.recorded'),
     head: listHeadings(t, 'recordShares'),
-    rows: toRows(nodes),
-    later: later && mapBatches(later, toRows),
+    rows: [],
+    later: mapBatches(readByDate(list), toRows),
   });
   return <Download sheet={sheet} isBare />;
 }

@@ -41,7 +41,7 @@ export function WaitingSplit({ record: { phase, parts, proposals, correction } }
 
 export function OwnSplit({ record, part }: RecordProps & { readonly part: Part | undefined }) {
   const { t, format, linkTo } = useMemberVisit();
-  const { id, phase, parts } = record;
+  const { id, phase, parts, payTo } = record;
   const form = linkTo('splits', 'new');
   const isApproved = phase === 'RECORDED';
   const hasObjection = isApproved && parts.some(({ answer }) => answer === 'OBJECTED');
@@ -51,6 +51,7 @@ export function OwnSplit({ record, part }: RecordProps & { readonly part: Part |
       {/* The officers may have changed the author's own share. */}
       {isApproved && part && part.answer !== 'CONFIRMED' && <OwnPart record={record} part={part} />}
       {hasObjection && <Notice>{t('split.objected')}</Notice>}
+      {payTo && <p>{t('split.ownPayTo', { payTo })}</p>}
       <Table<Part>
         title={t('split.form.shares')}
         note={isApproved && t('split.counts')}

@@ -41,6 +41,7 @@ export const recordDocument = graphql(
         ...ShownRecordFields
         ...DueFields
         proof
+        payTo
         results(enterpriseId: $firm) {
           ...ActionSavingFields
         }

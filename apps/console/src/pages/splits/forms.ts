@@ -2,6 +2,7 @@
 import { defineForm, type Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { toForm } from '../../forms/requests';
+import { wantsSecondOne } from '../../forms/sent-before';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 import { unclear } from '../../texts/typed';
 import { askAboutShopPrice } from './shares';
@@ -23,6 +24,9 @@ const requireTicks: Check = (form) => {
   return ticked.some(({ id }) => id !== form.get('enterpriseId')) ? form : unclear('SPLIT_WITH_NOBODY', {});
 };
 
+/** Without this field, the API would answer a repeat as if it had been saved. */
+const stateDuplicate: Check = (form) => toForm([...form, ['allowsDuplicate', String(wantsSecondOne(form))]]);
+
 /** A row without a figure would not be sent. Returns a copy, so that a refused form comes back as it was typed. */
 const fillEqualShares: Check = (form) => {
   const request = toForm([...form]);
@@ -34,7 +38,7 @@ const fillEqualShares: Check = (form) => {
 export const splitForms = [
   defineForm('splitExpense', {
     unguarded: 'confirmsShown',
-    checks: [requireTicks, fillEqualShares, citeEarlierPaper],
+    checks: [requireTicks, fillEqualShares, stateDuplicate, citeEarlierPaper],
     questions: [askAboutShopPrice],
   }),
 ];

@@ -89,6 +89,9 @@ export const waitingRecordsDocument = graphql(
             __typename
             id
             title
+            ... on RecordedAction {
+              happenedAt
+            }
           }
         }
       }

@@ -43,6 +43,9 @@ export const recordRequestFields = graphql(
           __typename
           id
           title
+          ... on RecordedAction {
+            happenedAt
+          }
         }
       }
     }
@@ -73,15 +76,16 @@ export const listSimilarActions = (request: WithRecord) =>
   getRequestSort(request) === 'withdrawal' ? [] : (request.recordedAction?.similarActions ?? []);
 
 export function SimilarActions({ of: request }: { readonly of: WithRecord }) {
-  const { t, linkTo } = useMemberVisit();
+  const { t, format, linkTo } = useMemberVisit();
   const actions = listSimilarActions(request);
   if (actions.length === 0) return null;
   return (
     <Notice tone="bad" title={t('recorded.page.similar')}>
       {t('recorded.page.similarHelp')}{' '}
-      {actions.map(({ __typename, id, title }, index) => [
+      {actions.map((action, index) => [
         index > 0 && ', ',
-        <a href={linkTo(folders[__typename], id)}>{title}</a>,
+        <a href={linkTo(folders[action.__typename], action.id)}>{action.title}</a>,
+        action.__typename === 'RecordedAction' && ` (${format.dayAndYear(action.happenedAt, 'short')})`,
       ])}
     </Notice>
   );

@@ -26,7 +26,7 @@ export { refusal as recordRefusal } from './refusals';
 export { MarkRepaid } from './repaying';
 export { foreseeRecordResults } from './results';
 export { calculateRecordShares, recordShareFields, type RecordShare } from './shares';
-export { keepOddCents } from './sharing';
+export { keepOddCents, keepRowTaxes } from './sharing';
 export { withApproval as withRecordApproval, type RecordedAction, type RecordedActionState } from './state';
 export { SplitExpense } from './split/command';
 export * from './split/counting';

@@ -1,4 +1,5 @@
 // Completes what a member typed, and sends it as a split. A split that is sent twice is entered once.
+import { Type } from '@sinclair/typebox';
 import { isEqual, omit, pick } from 'es-toolkit';
 import {
   findFreeSplitNumber,
@@ -18,7 +19,8 @@ import { loadEnterprise } from '../../../core/queries/states';
 import { returns } from '../record.mutations';
 import { daysAround, loadTimeZone } from '../repeats/days';
 
-type SentSplit = Omit<SplitInput, 'clusterId' | 'happenedAt'> & Partial<Pick<SplitInput, 'happenedAt'>>;
+type SentSplit = Omit<SplitInput, 'clusterId' | 'happenedAt'> &
+  Partial<Pick<SplitInput, 'happenedAt'>> & { readonly allowsDuplicate?: boolean };
 
 /** A split with the same title, shop, day and amount is the same expense. */
 function compare(split: SplitInput, { splitEntry: entry, phase }: RecordedActionDocument, models: ReadModels) {
@@ -32,10 +34,15 @@ function compare(split: SplitInput, { splitEntry: entry, phase }: RecordedAction
   return hasSame('rows', 'tax', 'shopPrice') && hasSameText('payTo') && hasSameReceipt ? 'REPEAT' : 'SAME_EXPENSE';
 }
 
-function withNumber(split: SplitInput, ownSplits: readonly RecordedActionDocument[], models: ReadModels): SplitInput {
-  const twin = ownSplits.find((record) => compare(split, record, models) !== 'OTHER');
+function withNumber(
+  split: SplitInput,
+  ownSplits: readonly RecordedActionDocument[],
+  models: ReadModels,
+  { allowsDuplicate }: SentSplit,
+): SplitInput {
+  const twin = allowsDuplicate ? undefined : ownSplits.find((record) => compare(split, record, models) !== 'OTHER');
   if (twin?.split) {
-    const isRepeat = compare(split, twin, models) === 'REPEAT';
+    const isRepeat = allowsDuplicate === undefined && compare(split, twin, models) === 'REPEAT';
     return { ...split, splitNumber: twin.split.number, ...(isRepeat && { isRepeat }) };
   }
   const splitsById = indexBy(ownSplits, 'id');
@@ -61,11 +68,15 @@ const completedSplit = defineQuery({
     const repeated = ownSplits.find(({ id, split }) => split?.firstRequest.commandId === commandIdOn(id))?.split;
     const day = sent.happenedAt ?? (repeated?.firstRequest ?? corrected)?.happenedAt ?? models.clock.now();
     const happenedAt = daysAround(day, await loadTimeZone(models)).from;
-    const split = { ...sent, happenedAt, clusterId: corrected?.clusterId ?? payer.clusterId };
+    const split = {
+      ...omit(sent, ['allowsDuplicate']),
+      happenedAt,
+      clusterId: corrected?.clusterId ?? payer.clusterId,
+    };
     if (repeated) return { ...omit(split, ['corrects']), splitNumber: repeated.number };
     // A rejected split is sent again as a new one, since it counts among those that wait.
     const isNew = !sent.corrects || corrected?.phase === 'REJECTED';
-    return isNew ? withNumber(omit(split, ['corrects']), ownSplits, models) : split;
+    return isNew ? withNumber(omit(split, ['corrects']), ownSplits, models, sent) : split;
   },
 });
 
@@ -94,6 +105,10 @@ export const splitMutation = mutation(SplitExpense, {
   returns,
   creates: ['recordId', idOfStream],
   add: {
+    allowsDuplicate: optional(
+      Type.Boolean(),
+      'What happens if the same split exists. True saves a second one, and false refuses it. If absent, the first one is returned.',
+    ),
     happenedAt: optional(
       instantSchema,
       'The day of the purchase, within the last 90 days. Absent for today, or for the day of the corrected split.',

@@ -3,11 +3,10 @@ import type { MemberVisit } from '../../../visit';
 import type { Choices } from './choices';
 import { toTypedForm, type Corrected } from './correction';
 import { readRows, withRows } from './typed';
-import { withPayers } from './typed-payers';
 
 const fieldsOfOneOccasion = ['corrects', 'seenVersion', 'tieBreakAt', 'upholds', 'reference', 'comparedAt.start'];
 
-/** It has today's date, and leaves out the papers, the payers, the days of use and the members that have left. */
+/** It has today's date, and leaves out the papers, the days of use and the members that have left. */
 export function toRepeatedForm(visit: MemberVisit, earlier: Corrected, choices: Choices): FormData {
   const form = toTypedForm(visit, earlier, choices);
   for (const name of fieldsOfOneOccasion) form.delete(name);
@@ -17,5 +16,5 @@ export function toRepeatedForm(visit: MemberVisit, earlier: Corrected, choices: 
   const rows = readRows(form)
     .filter(({ enterpriseId }) => choices.presentIds.includes(enterpriseId))
     .map((row) => ({ ...row, day: '' }));
-  return withRows(withPayers(form, []), rows);
+  return withRows(form, rows);
 }

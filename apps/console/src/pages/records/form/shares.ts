@@ -25,8 +25,8 @@ import { loadMemberNames } from '../../../parts/pickers/member-names';
 import { readSentPayers, type TypedPayer } from './typed-payers';
 
 const document = graphql(`
-  query RecordShares($figures: RecordFiguresInput!) {
-    recordShares(figures: $figures) {
+  query RecordShares($figures: RecordFiguresInput!, $corrects: ID) {
+    recordShares(figures: $figures, corrects: $corrects) {
       enterprise {
         id
       }
@@ -95,7 +95,8 @@ async function loadShares(visit: MemberVisit, form: FormData, paidBy: Outlays = 
   const rows = hasNewNames ? withMemberIds(sentRows, (await loadMemberNames(visit)).members) : sentRows;
   const { figures, doubts } = readFigures(visit, form, rows);
   if (doubts.length > 0 || figures.rows.length === 0) return { rows, doubts, shares: [] };
-  const answer = await visit.query(document, { figures: { ...figures, paidBy } }).catch(ignoreRefusedQuery);
+  const corrects = readText(form, 'corrects') || null;
+  const answer = await visit.query(document, { figures: { ...figures, paidBy }, corrects }).catch(ignoreRefusedQuery);
   return { rows, doubts, shares: answer?.recordShares ?? [] };
 }
 

@@ -29,6 +29,7 @@ import {
   type FieldValues,
 } from '../../../framework/schemas';
 import { evidenceSchema, type Evidence } from '../../../parts/evidence';
+import { shareAmounts } from '../sharing';
 import type { RecordRow, RecordStatement } from '../statement';
 import { sumOwnAmounts } from '../totals';
 
@@ -85,22 +86,36 @@ function divide({ rows, paid, enterpriseId }: SplitInput, minor: number, weights
 
 /** A typed share includes tax. That tax is stated for each row, so that the share stays exact to the cent. */
 function toRows(split: SplitInput): Pick<RecordStatement, 'rows' | 'rowTaxes'> {
-  const { paid, tax, shopPrice } = split;
+  const { paid, tax } = split;
   const quantities = split.rows.map(({ amount, quantity = '1' }) => (amount ? 0 : quantity));
   const rests = divide(split, paid.minor - sumOwnAmounts(split.rows), quantities);
   const shares = split.rows.map(({ amount }, index) => amount?.minor ?? rests[index] ?? 0);
   const taxes = divide(split, tax?.minor ?? 0, shares);
-  const netShopPrice = Decimal.mul(shopPrice?.minor ?? 0, paid.minor - (tax?.minor ?? 0)).div(paid.minor);
-  const amountsAlone = divide(split, netShopPrice.round().toNumber(), shares);
   const statesTaxes = tax !== undefined && split.rows.some(({ amount }) => amount);
   const toMoney = (minor = 0) => money(minor, paid.currency);
   const rows = split.rows.map(({ enterpriseId, quantity = '1', amount }, index): RecordRow => ({
     enterpriseId,
     quantity,
     ...((amount ?? statesTaxes) && { amount: toMoney((shares[index] ?? 0) - (taxes[index] ?? 0)) }),
-    ...(shopPrice && { alone: toMoney(amountsAlone[index]) }),
   }));
   return { rows, ...(statesTaxes && { rowTaxes: taxes.map((minor) => toMoney(minor)) }) };
+}
+
+/** The saving is divided rather than the shop price, so that an odd cent of the cost does not change it. */
+function addAmountsAlone(split: SplitInput, statement: RecordStatement): RecordStatement['rows'] {
+  const { paid, tax, shopPrice } = split;
+  const { rows } = statement;
+  if (!shopPrice) return rows;
+  const members = rows.map((row) => ({ id: row.enterpriseId, rows: [row] }));
+  const costs = members.map(shareAmounts(statement, members, paid.currency).goodsOf);
+  const net = paid.minor - (tax?.minor ?? 0);
+  const saving = Decimal.mul(shopPrice.minor, net).div(paid.minor).round().toNumber() - net;
+  const isByQuantity = saving > 0 && rows.every(({ amount }) => !amount);
+  const savings = divide(split, saving, isByQuantity ? rows.map(({ quantity = '1' }) => quantity) : costs);
+  return rows.map((row, index) => ({
+    ...row,
+    alone: money((costs[index] ?? 0) + (savings[index] ?? 0), paid.currency),
+  }));
 }
 
 type ProposedStatement = RecordStatement & { readonly evidence?: Evidence };
@@ -108,7 +123,7 @@ type ProposedStatement = RecordStatement & { readonly evidence?: Evidence };
 /** The statement has none of the member's texts. They stay sealed in the proposal. */
 export function toSplitStatement(split: SplitInput): ProposedStatement {
   const { enterpriseId, paid, tax, evidence } = split;
-  return {
+  const statement: ProposedStatement = {
     ...pick(split, ['clusterId', 'happenedAt']),
     title: splitTitle,
     kind: 'PURCHASE',
@@ -119,6 +134,7 @@ export function toSplitStatement(split: SplitInput): ProposedStatement {
     paidBy: [{ enterpriseId, amount: paid }],
     splitBy: enterpriseId,
   };
+  return { ...statement, rows: addAmountsAlone(split, statement) };
 }
 
 /** Reads the input of a command that proposes a version of a record, be it an officer's or a member's. */

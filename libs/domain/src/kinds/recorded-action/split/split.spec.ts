@@ -72,8 +72,10 @@ describe('A split', () => {
     [100, 130, 10],
     [20, 50, 10],
     [50, 200, 50],
+    [50, 20, -10],
   ])('gives equal shares of %i equal savings against %i', (paid, price, saved) => {
-    const story = approved({ paid: etb(paid), shopPrice: etb(price) });
+    const { happenedAt } = approved().record.current!;
+    const story = approved({ happenedAt, paid: etb(paid), shopPrice: etb(price) });
     story.approves(coordinator);
     expect(story.record.current?.parts).toMatchObject(Array(3).fill({ saved: etb(saved) }));
   });
