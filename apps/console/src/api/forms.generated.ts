@@ -2510,6 +2510,7 @@ export const forms = {
     { name: 'roundId', type: 'ID', isRequired: true },
   ] as Fields,
   splitExpense: [
+    { name: 'allowsDuplicate', type: 'Boolean' },
     { name: 'corrects', type: 'ID' },
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },

@@ -102,7 +102,7 @@ describe('A billed record with payers', () => {
 
   it('has the fee and the tax of the same record without payers', () => {
     const [withPayers, without] = [boxes.paidBy, undefined].map((paidBy) => {
-      const story = new RecordStory().records({ ...boxes, paidBy, purchaseFee: '0.05', salesTax: '0.2' });
+      const story = new RecordStory().records({ ...boxes, paidBy, purchaseFee: '0.05' });
       const { parts } = story.record.current!;
       return [parts.map(({ amount, fee }) => [amount, fee]), sumMinor(parts.map(({ tax }) => tax))];
     });

@@ -51,24 +51,15 @@ function describeTerms(statement: RecordStatement, currency: Currency) {
   };
 }
 
-/** The quantity 1 then only stands for a tick. */
-const isEqualSplit = ({ splitBy, rows }: RecordStatement): boolean =>
-  splitBy !== undefined && rows.every(({ quantity }) => quantity === '1');
-
 /** The figures of one version. Old and new rows are paired by their place, so both versions list the same members. */
 function describeFigures(statement: RecordStatement, versions: readonly (RecordStatement | undefined)[]) {
   const currency = readRecordCurrency(statement);
   const shares = calculateRecordShares(statement, currency);
   const sharesById = indexBy(shares, 'enterpriseId');
   const savings = compact(shares.map(({ saved }) => saved));
-  const hasEqualShares = compact(versions).every(isEqualSplit);
   const members = uniq(versions.flatMap((version) => listMembers(version))).map((enterpriseId) => {
     const share = sharesById.get(enterpriseId);
-    return {
-      enterpriseId,
-      ...(share && describeShare(share, statement)),
-      ...(hasEqualShares && { quantity: undefined }),
-    };
+    return { enterpriseId, ...(share && describeShare(share, statement)) };
   });
   return {
     // In a joint sale's proposal, `priceAlone` names the source of that price.
