@@ -42,7 +42,7 @@ function AnswerSoFar({ record, part, mayObject }: PartProps & { readonly mayObje
   if (answer !== 'NONE')
     return (
       <Notice tone={answerTones[answer]}>
-        {splitBy ? t(`split.ownAnswers.${answer}`) : t(`recorded.ownAnswers.${answer}`)}{' '}
+        {splitBy ? t('split.ownAnswers.OBJECTED') : t(`recorded.ownAnswers.${answer}`)}{' '}
         {objection && <q>{objection}</q>}
       </Notice>
     );

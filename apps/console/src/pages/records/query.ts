@@ -46,6 +46,9 @@ export const recordDocument = graphql(
           ...ActionSavingFields
         }
         rejectionReason
+        splitEntry {
+          happenedAt
+        }
         correction {
           enteredAt
         }
