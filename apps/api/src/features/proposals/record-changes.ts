@@ -62,6 +62,14 @@ export async function seesWholeRecord(proposal: ProposalDocument, viewer: Viewer
   return viewer.holds('AWARD_COMMITTEE') && ((await loadWaiting(proposal, models))?.approvalsNeeded ?? 1) > 1;
 }
 
+/** If every row of a split has the quantity 1, that only stands for a tick. */
+function withoutEqualShares(changes: readonly FieldChange[]): readonly FieldChange[] {
+  const values = changes.flatMap(({ before, after }) => [...before, ...after]);
+  if (values.some(({ field, value }) => field === 'quantity' && value !== '1')) return changes;
+  const keepOthers = (row: readonly TypedValue[]) => row.filter(({ field }) => field !== 'quantity');
+  return changes.map((change) => ({ ...change, before: keepOthers(change.before), after: keepOthers(change.after) }));
+}
+
 /** Adds the proof to the changes of a record, and removes what the viewer may not see. */
 export async function showRecordChanges(
   changes: readonly FieldChange[],
@@ -70,10 +78,11 @@ export async function showRecordChanges(
   models: ReadModels,
 ): Promise<FieldChange[]> {
   const waiting = await loadWaitingRecord(proposal, viewer, models);
-  const isPlainSplit = waiting?.proof === 'NOT_COMPARED' && waiting.change.after?.splitBy;
-  const proof = isPlainSplit ? [] : listChanges({}, { proof: waiting?.proof }, {});
+  const isSplit = waiting?.change.after?.splitBy !== undefined;
+  const proof = isSplit && waiting.proof === 'NOT_COMPARED' ? [] : listChanges({}, { proof: waiting?.proof }, {});
   const repayments = waiting ? await loadRepayments(waiting.recordId, waiting.change, models) : [];
-  if (await seesWholeRecord(proposal, viewer, models)) return [...changes, ...proof, ...repayments];
+  if (await seesWholeRecord(proposal, viewer, models))
+    return [...(isSplit ? withoutEqualShares(changes) : changes), ...proof, ...repayments];
   if (!waiting) return keepOpenChanges(changes, []);
   const officersFirms = [waiting.proposal.by, ...waiting.approvedBy].flatMap(waiting.firmsOf);
   const { before, after } = waiting.change;

@@ -14,7 +14,7 @@ import { originalsForSameThing } from '../state/same-thing';
 function listOpposites({ items }: OpenAccount, item: Item): Item[] {
   const { action, kind, minor, undoes } = item;
   if (!action || undoes || kind !== 'OBLIGATION' || !isOfRecord(item)) return [];
-  return originalsForSameThing(items, { ...item, action }).filter((other) => other.minor * minor < 0);
+  return originalsForSameThing(items, { ...item, action }).filter((original) => original.minor * minor < 0);
 }
 
 const isCorrected = (account: OpenAccount, item: Item): boolean =>
