@@ -48,7 +48,7 @@ const mayCorrect = ({ viewerActions }: ShownRecord): boolean =>
 
 export function OwnSplit({ record, part }: RecordProps & { readonly part: Part | undefined }) {
   const { t, format, linkTo } = useMemberVisit();
-  const { id, phase, parts } = record;
+  const { id, phase, parts, payTo } = record;
   const form = linkTo('splits', 'new');
   const isApproved = phase === 'RECORDED';
   const hasObjection = isApproved && parts.some(({ answer }) => answer === 'OBJECTED');
@@ -58,6 +58,7 @@ export function OwnSplit({ record, part }: RecordProps & { readonly part: Part |
       {/* The officers may have changed the author's own share. */}
       {isApproved && part && part.answer !== 'CONFIRMED' && <OwnPart record={record} part={part} />}
       {hasObjection && <Notice>{t('split.objected')}</Notice>}
+      {payTo && <p>{t('split.ownPayTo', { payTo })}</p>}
       <Table<Part>
         title={t('split.form.shares')}
         note={isApproved && t('split.counts')}
