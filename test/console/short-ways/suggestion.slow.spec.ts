@@ -51,7 +51,7 @@ describeInBrowser('A member asks who else needs sugar', () => {
     expect(invitation).toMatch(/never pay more than 8\.80[^]*Order 30\skg, at most \D*264\.00/);
     expect(invitation.match(/Sugar/g)).toHaveLength(1);
     await submit(member, 'Order 30');
-    expect(await read(member, home)).not.toContain('Sugar');
+    expect(await read(member, home)).toMatch(/Sugar\s+You ordered 30\skg/);
     expect(await read(member, address)).toMatch(/You ordered 30\skg[^]*You pay at most\s*264/);
     expect(effort.count()).toEqual({ forms: 3, handOvers: 4 });
   });

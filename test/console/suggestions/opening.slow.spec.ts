@@ -4,7 +4,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { birr, evidence, kg, opening, type Village } from '../../support/scenes/village';
 import { choose, paper, signIn, type Page } from '../driver';
 import { fill } from '../records/record-form';
-import { foundWithTwoOfficers, read, submit } from '../short-ways/sugar';
+import { fillInSugar, foundWithTwoOfficers, read, submit } from '../short-ways/sugar';
 
 let server: SpawnedServer;
 let villageCount = 0;
@@ -70,13 +70,13 @@ test('The answers outlast cancelled purchases, and are offered only where they f
     expect(await read(member, home)).toContain('The answers are kept');
     await read(coordinator, home);
     await coordinator.locator(`a[href$="${suggestionId}"]`).click();
-    expect(await coordinator.getByRole('main').innerText()).toContain('Open this');
+    expect(await coordinator.getByRole('main').innerText()).toMatch(/did not go ahead[^]*Open this/);
   }
 
   // 30 × 8.00, with 5% of fee and 15% of tax, is 289.80.
   const purchaseId = await buy(suggestionId, 'KG', { taxRate: '0.15' });
   expect(await read(member, `${home}/purchases/${purchaseId}?quantity=30`)).toMatch(/at most\D*290\b/i);
-  expect(await read(member, home)).toMatch(/Order 30\sKG, at most \D*290\.00/);
+  expect(await read(member, home)).toMatch(/rounded up[^]*Order 30\sKG, at most \D*290\.00/);
   expect(await read(coordinator, `${home}/purchases/${purchaseId}/repeat`)).not.toContain('suggestion');
   const query = '{ openedSuggestions { command quantity { value } maximumTotal { amount } } }';
   expect((await members[3]!.by.ask(query)).openedSuggestions).toEqual([
@@ -91,6 +91,21 @@ test('The answers outlast cancelled purchases, and are offered only where they f
   expect(await read(member, home)).not.toContain('Sugar');
 });
 
+test('Home shows the deal, passes the quantity on, and then shows the order', async () => {
+  await suggest('PURCHASE', 'Sugar');
+  expect(await read(coordinator, home)).toMatch(/Members’ suggestions[^]*Your tasks/);
+  await openThis();
+  await fillInSugar(coordinator);
+  await submit(coordinator, 'Send for approval');
+  const [treasurer] = await signIn(server, village, [village.by.treasurer]);
+  await read(treasurer, coordinator.url());
+  await submit(treasurer, 'Approve');
+  expect(await read(member, home)).toMatch(/Supplier\s+\w[^]*Shop price\D*10\.00[^]*if the orders reach 100/);
+  await member.getByRole('link', { name: 'Change the quantity' }).click();
+  await submit(member, 'Order 30');
+  expect(await read(member, home)).toMatch(/Sugar\s+You ordered 30\skg/);
+});
+
 test('One tap never orders above the ceiling that it showed, and says if the price has risen', async () => {
   const purchaseId = await buy(await suggest('PURCHASE', 'Sugar'), 'kg');
   const readOrder = async () => {
@@ -102,7 +117,7 @@ test('One tap never orders above the ceiling that it showed, and says if the pri
   await submit(member, 'Order 30');
   expect(await readOrder()).toEqual({ maximumLandedUnitPrice: { amount: '8' } });
   expect(await member.getByRole('main').innerText()).toMatch(/so your order does not count unless the price falls/);
-  expect(await read(member, home)).not.toContain('Order 30');
+  expect(await read(member, home)).not.toMatch(/Order 30|You ordered/);
 });
 
 test('A member renews its request on the purchase’s page, which keeps its highest price', async () => {
@@ -158,7 +173,7 @@ test('A form keeps its suggestion on the other way and after a refusal', async (
   await village.by.coordinator.does('inviteEnterprises', { purchaseId: readActionId(), enterpriseIds });
   await read(member, home);
   await submit(member, 'Request 30');
-  expect(await read(member, coordinator.url())).toContain('You requested 30');
+  expect(await read(member, home)).toContain('You requested 30');
 });
 
 test('One tap promises goods at the buyer’s price, and the target reveals no answers', async () => {
@@ -176,8 +191,11 @@ test('One tap promises goods at the buyer’s price, and the target reveals no a
   await coordinator.getByLabel('Paper with the buyer’s').setInputFiles(paper);
   await submit(coordinator, 'Create sale');
   await read(member, home);
+  await member.getByRole('link', { name: 'change the figure' }).click();
+  expect(await member.getByLabel('Quantity').inputValue()).toBe('30');
+  await read(member, home);
   await submit(member, 'Promise 30');
-  expect(await read(member, home)).not.toContain('Cocoa');
+  expect(await read(member, home)).toMatch(/Cocoa\s+You promised 30/);
   await read(member, coordinator.url());
   expect(Number(await member.getByLabel('Lowest price').inputValue())).toBe(10);
 });
@@ -201,7 +219,7 @@ test('A fair offers an equal share, and a machine asks for the amount', async ()
   await submit(member, 'Pledge at most');
   await fill(member, { Amount: '200' });
   await submit(member, 'Pledge for');
-  expect(await read(member, home)).not.toMatch(/Spring fair|Mill/);
+  expect(await read(member, home)).toMatch(/Mill\s+You pledged \D*200\.00/);
 
   const [author] = await signIn(server, village, [village.members[2]!.by]);
   await read(author, home);

@@ -3764,7 +3764,7 @@ export type introspection_types = {
       'quantity': { name: 'quantity'; type: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; } };
       'status': { name: 'status'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'OpenedSuggestionStatus'; ofType: null; }; } };
       'suggestion': { name: 'suggestion'; type: { kind: 'OBJECT'; name: 'Suggestion'; ofType: null; } }; }; };
-    'OpenedSuggestionStatus': { name: 'OpenedSuggestionStatus'; enumValues: 'CALLED_OFF' | 'PREPARING' | 'READY'; };
+    'OpenedSuggestionStatus': { name: 'OpenedSuggestionStatus'; enumValues: 'CALLED_OFF' | 'PREPARING' | 'READY' | 'SENT'; };
     'Opening': { kind: 'OBJECT'; name: 'Opening'; fields: { 'end': { name: 'end'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'LocalTime'; ofType: null; }; } };
       'start': { name: 'start'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'LocalTime'; ofType: null; }; } };
       'weekday': { name: 'weekday'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'Weekday'; ofType: null; }; } }; }; };
@@ -6075,7 +6075,8 @@ export type introspection_types = {
       'totalQuantity': { name: 'totalQuantity'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
       'unit': { name: 'unit'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'viewerMayClose': { name: 'viewerMayClose'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
-      'viewerMayOpen': { name: 'viewerMayOpen'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } }; }; };
+      'viewerMayOpen': { name: 'viewerMayOpen'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
+      'wasCalledOff': { name: 'wasCalledOff'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } }; }; };
     'SuggestionAnswer': { kind: 'OBJECT'; name: 'SuggestionAnswer'; fields: { 'answeredAt': { name: 'answeredAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
       'quantity': { name: 'quantity'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } }; }; };

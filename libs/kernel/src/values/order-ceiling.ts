@@ -39,6 +39,7 @@ export function getTaxFactors({ purchase, quote }: QuotedOrder, maximum: Amount)
 /** The bill at the member's maximum price, with and without tax. Both are rounded up to whole units of the currency. */
 export function calculateOrderCeiling(order: QuotedOrder, maximum: Amount, quantity: string) {
   const { withTax, withoutTax } = getTaxFactors(order, maximum);
-  const totalAt = (factor: Decimal) => factor.times(maximum.amount).times(quantity).toDecimalPlaces(6).ceil();
-  return { maximumTotal: totalAt(withTax), netTotal: totalAt(withoutTax) };
+  const totalAt = (factor: Decimal) => factor.times(maximum.amount).times(quantity).toDecimalPlaces(6);
+  const total = totalAt(withTax);
+  return { maximumTotal: total.ceil(), netTotal: totalAt(withoutTax).ceil(), isRounded: !total.isInteger() };
 }

@@ -19,6 +19,7 @@ import { loadPurchase } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
 import type { ToDo } from '../joint-actions/tasks';
 import { toDo } from '../joint-actions/to-do.queries';
+import { findGivenAnswer } from './given-answer';
 import { proposeAnswer, type Interest } from './proposed-answer';
 import { seesSuggestions, suggestionModels } from './sight';
 
@@ -29,6 +30,7 @@ const openedShape = defineDocument('OpenedSuggestion', 'A suggestion’s joint a
   status: enumSchema('OpenedSuggestionStatus', 'Whether a member can act on its answer.', {
     PREPARING: 'Officers still have to complete or approve the terms.',
     READY: 'The member can send `command`.',
+    SENT: 'The member has sent `command`, with `quantity` or, for a pledge, `maximumTotal`.',
     CALLED_OFF: 'The joint action failed or was cancelled. The answers are kept for another one.',
   }),
   command: optional(Type.String(), '"registerDemand", "makeCommitment", "promiseToSell" or "pledge".'),
@@ -85,14 +87,17 @@ async function describeInterest(
   const command = answerCommands.find((name) => ownTasks.some((task) => task.command === name));
   if (command && (await isAskedAgain(interest, command, models))) return [];
   if (command) return [{ ...ids, status: 'READY', command, ...(await proposeAnswer(interest, viewer, models)) }];
+  const isCalledOff = hasFallenThrough(await loadEnd(actionId, models));
+  const given = !isCalledOff && (await findGivenAnswer(interest, models));
+  if (given) return [{ ...ids, status: 'SENT', ...given }];
   if (suggestion.status === 'CLOSED' || suggestion.expiresAt <= models.clock.now()) return [];
-  if (hasFallenThrough(await loadEnd(actionId, models))) return [{ ...ids, status: 'CALLED_OFF' }];
+  if (isCalledOff) return [{ ...ids, status: 'CALLED_OFF' }];
   return (await isInPreparation(interest, models)) ? [{ ...ids, status: 'PREPARING' }] : [];
 }
 
 export const openedSuggestions = defineField('Query', 'openedSuggestions', {
   description:
-    'The opened suggestions of the last 60 days that the viewer’s enterprises answered, until they order or decline. Coordinators also get those that they can open again.',
+    'The opened suggestions of the last 60 days that the viewer’s enterprises answered, until they decline or the action is carried out. Coordinators also get those that they can open again.',
   type: [openedShape],
   cost: 1_000,
   waitsFor: [...suggestionModels, ...toDo.waitsFor],
@@ -110,6 +115,16 @@ export const openedSuggestions = defineField('Query', 'openedSuggestions', {
         describeInterest({ actionId, suggestion, answer }, await loadTasks(), viewer, models),
       );
     });
+  },
+});
+
+export const wasCalledOff = defineField(suggestionShape, 'wasCalledOff', {
+  description: 'Whether its latest joint action failed or was cancelled.',
+  type: Type.Boolean(),
+  waitsFor: suggestionModels,
+  async answer(_viewer, { id }, models) {
+    const { actionId } = orThrow((await models.suggestions.byIds([id]))[0], 'the suggestion');
+    return actionId ? hasFallenThrough(await loadEnd(actionId, models)) : false;
   },
 });
 

@@ -73,7 +73,7 @@ async function proposeOrder(interest: Interest, viewer: Viewer, models: ReadMode
   return { quantity, ...(await priceOrder(purchase, enterpriseId, quantity, viewer, models)) };
 }
 
-const loadSale = stateLoader<Sale>(jointSaleStream);
+export const loadSale = stateLoader<Sale>(jointSaleStream);
 
 async function proposePromise(interest: Interest, models: ReadModels) {
   const sale = await loadSale(interest.actionId, models);

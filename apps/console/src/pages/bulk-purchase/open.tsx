@@ -41,7 +41,7 @@ function withWays(visit: MemberVisit, way: 'price' | 'offers', form: ComponentCh
   const { t, linkTo } = visit;
   const title = t('jointActions.start.purchases');
   const suggestion = readParameter(visit, 'suggestion');
-  const href = withQuery(linkTo('purchases', 'new'), { suggestion });
+  const href = withQuery(linkTo('purchases', 'new'), { suggestion, from: readParameter(visit, 'from') });
   const tabs = [
     { href, label: t('purchase.known.title'), isCurrent: way === 'price' },
     {

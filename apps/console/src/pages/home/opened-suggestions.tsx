@@ -1,4 +1,5 @@
 // The joint actions that came of suggestions. Those who answered can take part without leaving Home.
+import { withQuery } from '../../address/with-query';
 import { nullIfUnavailable } from '../../api/unavailable';
 import { unlessWithheld } from '../../api/withheld';
 import { Card, MenuForm, RowMenu, Task, TaskCard } from '../../components';
@@ -20,9 +21,9 @@ export async function loadOpenedSuggestions(visit: MemberVisit, forms: Suggested
     <>
       {await Promise.all(ready.map((opened) => buildCard(visit, forms, opened)))}
       <TaskCard title={visit.t('suggestion.opened.title')} empty={false}>
-        {waiting.map((opened) => (
-          <WaitingAction {...opened} />
-        ))}
+        {waiting.map((opened) =>
+          opened.status === 'SENT' ? <SentAnswer {...opened} /> : <WaitingAction {...opened} />,
+        )}
       </TaskCard>
     </>
   );
@@ -43,8 +44,9 @@ async function buildCard(visit: MemberVisit, forms: SuggestedForms, opened: Open
   const firm = { id: enterprise.id, name: format.name(enterprise) };
   // A purchase is declined on its own page, which asks for the reason.
   const isPurchase = action.__typename === 'BulkPurchase';
+  const quantity = opened.quantity ? format.typed(opened.quantity.value) : undefined;
   const link = (
-    <a href={linkAs(firm.id, folders[action.__typename], action.id)}>
+    <a href={withQuery(linkAs(firm.id, folders[action.__typename], action.id), { quantity })}>
       {t(isPurchase ? 'suggestion.opened.changeOrDecline' : 'suggestion.opened.change')}
     </a>
   );
@@ -63,6 +65,21 @@ async function buildCard(visit: MemberVisit, forms: SuggestedForms, opened: Open
       {await forms[action.__typename]?.(visit, firm, action.id, opened)}
     </Card>
   );
+}
+
+const sentTexts = {
+  registerDemand: 'purchase.answer.currentDemand',
+  makeCommitment: 'purchase.answer.currentOrder',
+  promiseToSell: 'suggestion.opened.promised',
+  pledge: 'suggestion.opened.pledged',
+} as const;
+
+function SentAnswer({ action, enterprise, command, quantity, maximumTotal }: Opened) {
+  const { t, format, linkAs } = useMemberVisit();
+  const amount = quantity ? format.quantity(quantity) : maximumTotal && format.money(maximumTotal);
+  if (!action || !amount) return null;
+  const note = t(sentTexts[command as keyof typeof sentTexts], { amount });
+  return <Task title={action.title} href={linkAs(enterprise?.id, folders[action.__typename], action.id)} note={note} />;
 }
 
 function WaitingAction({ action, status, suggestion }: Opened) {

@@ -86,6 +86,7 @@ export async function overview(visit: MemberVisit, forms: SuggestedForms): Promi
       <BackupWarning of={backup} />
       {unreached}
       {opened.cards}
+      {await loadSuggestions(visit, opened.invitationCount)}
       {await loadStartButtons(visit)}
       {await loadProvisionalResults(visit)}
       {!hasTasks && achievements}
@@ -97,7 +98,6 @@ export async function overview(visit: MemberVisit, forms: SuggestedForms): Promi
           <RunningNow actions={unlessWithheld(() => data.running?.nodes) ?? []} />
         </Columns>
         {await loadSplits(visit)}
-        {await loadSuggestions(visit, opened.invitationCount)}
         {rounds && <NextRounds all={rounds.next.slice(0, maxNextRounds)} />}
       </Stack>
       {data.bookSummary && <Money of={data.bookSummary} />}

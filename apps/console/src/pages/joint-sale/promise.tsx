@@ -1,9 +1,10 @@
 // A member's forms in a joint sale. With the first, the member promises to deliver goods. With the second, it answers
 // when the last day for deliveries was moved.
+import { readParameter } from '../../address/parameters';
 import { maySend } from '../../api/mutations';
 import { Card, FieldGroup, Form, Hidden, Input, MenuForm, Notice, Row } from '../../components';
 import type { GivenFigure } from '../../components/expected';
-import { useVisit, type Firm } from '../../visit';
+import { useVisit, type Firm, type Visit } from '../../visit';
 import type { Sale } from './query';
 import { findForGrade } from './grades';
 import { describePrices } from './price-fields';
@@ -68,9 +69,18 @@ export function KnownOffer({ sale: { promisesDueAt, offers, item } }: Pick<Promi
   ));
 }
 
+/** Home's link passes on the quantity with which the member answered a suggestion. */
+function readSuggestedPromise(visit: Visit, { terms, item: { unit } }: Sale) {
+  const text = readParameter(visit, 'quantity');
+  const value = text ? visit.format.read(text) : undefined;
+  if (typeof value !== 'string') return undefined;
+  return [{ grade: terms.grades[0] ?? '', quantity: { value, unit }, leastPrice: undefined }];
+}
+
 /** The form for the member's promise. A new promise replaces the earlier one, and an empty promise withdraws it. */
 export function MyPromise({ firm, sale }: PromiseProps) {
-  const { t } = useVisit();
+  const visit = useVisit();
+  const { t } = visit;
   const hasPromised = (sale.part?.promised.length ?? 0) > 0;
   const values = { saleId: sale.id, enterpriseId: firm.id };
   return (
@@ -81,7 +91,7 @@ export function MyPromise({ firm, sale }: PromiseProps) {
         submit={t(hasPromised ? 'sale.promise.submitChange' : 'sale.promise.submit', { firm: firm.name })}
       >
         <KnownOffer sale={sale} />
-        <PromiseFields sale={sale} promised={sale.part?.promised} />
+        <PromiseFields sale={sale} promised={hasPromised ? sale.part?.promised : readSuggestedPromise(visit, sale)} />
       </Form>
       {hasPromised && (
         <MenuForm

@@ -23,6 +23,7 @@ const document = graphql(
         expiresAt
         totalQuantity
         viewerMayClose
+        wasCalledOff
         action {
           __typename
           id
@@ -57,6 +58,14 @@ function OwnAnswer({ suggestion }: Props) {
       </small>
     </Card>
   );
+}
+
+function AnswerOrOutcome({ suggestion }: Props) {
+  const { t } = useMemberVisit();
+  const { status, wasCalledOff } = suggestion;
+  if (status === 'OPEN') return <OwnAnswer suggestion={suggestion} />;
+  if (status === 'OPENED' && wasCalledOff) return <Notice tone="wait">{t('suggestion.opened.calledOff')}</Notice>;
+  return <Notice>{t(`suggestion.ended.${status}`)}</Notice>;
 }
 
 /** These texts name no quantity, since all members read them. */
@@ -119,7 +128,7 @@ export const suggestionPage: Page = async (visit, id) => {
   return withHeader(
     { title: writeQuestion(visit, suggestion), note, back: [linkTo(), t('navigation.to.home')], isNarrow: true },
     <>
-      {status === 'OPEN' ? <OwnAnswer suggestion={suggestion} /> : <Notice>{t(`suggestion.ended.${status}`)}</Notice>}
+      <AnswerOrOutcome suggestion={suggestion} />
       <NextStep suggestion={suggestion} />
       {totalQuantity !== null && answerCount > 0 && (await loadAnswers(visit, suggestion, totalQuantity))}
       {status === 'OPEN' && viewerMayClose && (

@@ -69,15 +69,16 @@ function AddSupplier({ isFirst = false }) {
   const title = t('people.suppliers.add');
   const name = <Input name="name" label={t('common.supplier')} />;
   const form = { mutation: 'registerSupplier', values: bookValue(visit), submit: title, children: name } as const;
+  const nextPage = linkWithAddedSupplier(visit);
   if (!isFirst)
     return (
       <Row>
-        <MenuForm title={title} {...form} then={linkWithAddedSupplier(visit)} button="plain" />
+        <MenuForm title={title} {...form} then={nextPage} button="plain" />
       </Row>
     );
   return (
     <Card title={t('purchase.known.firstSupplier')}>
-      <Form {...form} />
+      <Form {...form} then={nextPage} />
     </Card>
   );
 }

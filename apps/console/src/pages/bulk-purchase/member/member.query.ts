@@ -22,6 +22,12 @@ export const memberDocument = graphql(
         answersCountFrom
         currency
         salesTax
+        award {
+          supplier {
+            id
+            name
+          }
+        }
         knownPrice {
           maximumQuantity {
             value

@@ -1,4 +1,4 @@
-import { orThrow, getTaxFactors } from '@jointly/kernel';
+import { calculateOrderCeiling, orThrow, getTaxFactors } from '@jointly/kernel';
 import { maySend } from '../../../api/mutations';
 import { Card, Checks, Input, MenuForm, MenuFormWithReason, Notice, Row } from '../../../components';
 import type { PageContent } from '../../../frame';
@@ -142,6 +142,7 @@ export function Terms({ isBare, ...pageData }: Parts & { readonly isBare?: boole
   const maximumPrice = orThrow(getHighestPrice(visit, pageData), 'the highest price of a quoted order');
   const { withTax } = getTaxFactors(pageData, maximumPrice);
   const priceWithTax = { ...maximumPrice, amount: withTax.times(maximumPrice.amount).toDecimalPlaces(6).toFixed() };
+  const { isRounded } = calculateOrderCeiling(pageData, maximumPrice, quote.quantity.value);
   const sentences = [
     t('purchase.terms.threshold', {
       threshold: format.quantity(threshold.quantity),
@@ -149,6 +150,7 @@ export function Terms({ isBare, ...pageData }: Parts & { readonly isBare?: boole
       mine: format.quantity(quote.quantity),
     }),
     t('purchase.terms.price', { price: `${format.price(priceWithTax)} ${currency}`, unit: item.unit }),
+    isRounded && t('purchase.terms.rounded'),
     t('purchase.terms.payment', { days: rules?.paymentDueDays ?? 0 }),
     t('purchase.terms.shortfall'),
     t('purchase.terms.binding', { until: format.lastDay(commitmentsCloseAt) }),

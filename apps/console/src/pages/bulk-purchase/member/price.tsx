@@ -6,6 +6,12 @@ import { isProvenBasis } from '../../../parts/prices-alone/proof';
 import { useMemberVisit } from '../../../visit';
 import { calculateOrderCeiling } from '@jointly/kernel';
 
+/** A baseline is the price of buying alone. Members are shown only a verified and proven one. */
+export function findPriceAlone({ purchase, quote }: Parts) {
+  const isProven = purchase.baselines.some(({ status, basis }) => status === 'VERIFIED' && isProvenBasis(basis));
+  return isProven ? quote?.alone : undefined;
+}
+
 /**
  * Shows the most that the member can be charged, and the least that it saves, in whole units of the currency. Savings
  * compare prices without tax, here as in the results.
@@ -22,9 +28,7 @@ export function Price(pageData: Parts) {
   const { maximumTotal, netTotal } = calculateOrderCeiling(pageData, maximumUnitPrice, quantity.value);
   // After a short delivery, the quote is for more than the member gets. No saving is shown then.
   const isSameQuantity = Number(quote.quantity.value) === Number(quantity.value);
-  // A baseline is the price of buying alone. A saving is promised only against a verified and proven one.
-  const isProven = purchase.baselines.some(({ status, basis }) => status === 'VERIFIED' && isProvenBasis(basis));
-  const costAlone = isSameQuantity && isProven ? quote.alone?.total : undefined;
+  const costAlone = isSameQuantity ? findPriceAlone(pageData)?.total : undefined;
   // Without a cost to compare with, the saving is zero.
   const comparedCost = costAlone ? new Decimal(costAlone.amount).floor() : netTotal;
   const saving = comparedCost.minus(netTotal);

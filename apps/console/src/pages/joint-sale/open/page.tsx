@@ -48,7 +48,7 @@ export async function openSale(visit: MemberVisit): Promise<PageContent | undefi
 /** Stands above the form, so that nobody has typed anything when they find that their buyer is missing. */
 function NewBuyer({ suppliers }: Opening) {
   const visit = useMemberVisit();
-  const { t } = visit;
+  const { t, address } = visit;
   const title = t('sale.step.registerSupplier.title');
   const form = {
     mutation: 'registerSupplier',
@@ -60,7 +60,7 @@ function NewBuyer({ suppliers }: Opening) {
   if (listsAll && onlyActive(suppliers?.nodes).length === 0)
     return (
       <Card title={title} note={t('sale.step.registerSupplier.help')}>
-        <Form {...form} />
+        <Form {...form} then={address.pathname + address.search} />
       </Card>
     );
   return (
