@@ -72,7 +72,7 @@ export function KnownOffer({ sale: { promisesDueAt, offers, item } }: Pick<Promi
 /** Home's link passes on the quantity with which the member answered a suggestion. */
 function readSuggestedPromise(visit: Visit, { terms, item: { unit } }: Sale) {
   const text = readParameter(visit, 'quantity');
-  const value = text ? visit.format.read(text) : undefined;
+  const value = text ? visit.format.read(text, { unit }) : undefined;
   if (typeof value !== 'string') return undefined;
   return [{ grade: terms.grades[0] ?? '', quantity: { value, unit }, leastPrice: undefined }];
 }
