@@ -82,6 +82,12 @@ test('Each member is told its own part in a record and each change of it, and an
     await expectTold(() => by.treasurer.does('decide', { decisions }), { 0: 'rejected' });
   });
 
+  await step('a record whose payer is repaid asks its debtors to confirm', async () => {
+    const paidBy = [{ enterpriseId: members[0]!.enterpriseId, amount: birr(510) }];
+    const record = () => decide('recordJointAction', flour(village, { title: 'Salt', paidBy }));
+    await expectTold(record, { 0: '255.00', 1: 'only if you confirm', 2: 'only if you confirm' });
+  });
+
   await step('an import', async () => {
     async function importList() {
       for (const number of range(12)) await decide('recordJointAction', importedFlour(village, number));

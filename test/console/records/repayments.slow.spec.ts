@@ -35,17 +35,21 @@ test('Members repay the one who paid', async () => {
   const boxesPage = `/recorded/${boxes}`;
 
   await step('the payer sees only a sum until the others confirm', async () => {
-    expect(await read(officer, boxesPage)).toContain('Presser 0 is owed 60.00.');
-    expect(await read(payer, boxesPage)).toContain('You are owed 60.00.');
+    expect(await read(officer, boxesPage)).toContain('Presser 0 is owed 60.00 once the others confirm.');
+    expect(await read(payer, boxesPage)).toContain('You are owed 60.00 once the others confirm.');
     expect(await read(payer, boxesPage)).not.toMatch(/Presser [12]/);
     expect(await read(payer, '/money')).toContain('You are owed 60.00 for these once');
-    expect(await read(debtor, boxesPage)).toContain('Once you confirm your part, you owe Presser 0 30.00');
-    expect(await read(debtor, '/money')).not.toContain('Presser 0');
-    expect(await read(debtor, boxesPage)).not.toContain('don’t have to answer');
-    expect(await read(debtor, '')).toContain('Presser 0 paid for “=Boxes”.');
+    for (const path of ['', '/money', boxesPage]) {
+      const text = await read(debtor, path);
+      expect(text).toContain('If you confirm, you owe Presser 0 30.00. Presser 0 then sees');
+      expect(text).not.toMatch(/Nothing to (do|pay)|don’t have to answer|Check your share/);
+    }
+    expect(await read(debtor, '/tasks')).toContain('Check your share');
+    expect(await read(payer, '/tasks')).not.toContain('Check your share');
     await confirm(boxes, 1);
     await confirm(boxes, 2);
     expect(await read(debtor, '')).toContain('You owe other members 30.00.');
+    expect(await read(debtor, '')).not.toContain('Nothing to do');
   });
 
   await step('no other member sees a debt', async () => {
@@ -68,6 +72,8 @@ test('Members repay the one who paid', async () => {
     await send(payer, 'Mark as repaid');
     expect(await read(payer, '/money')).not.toMatch(/owes you|You owe Presser/);
     expect(await read(debtor, boxesPage)).toMatch(/nothing more for this. 18.00 repaid · 12.00 offset/);
+    expect(await read(debtor, '/money')).toContain('Settled between members');
+    expect(await debtor.locator('main').textContent()).toContain('You repaid 18.00');
   });
 
   await step('the auditor of one record sees that its debts are settled, but no other record', async () => {
@@ -86,12 +92,12 @@ test('Members repay the one who paid', async () => {
     const row = officer.locator('#repayments tr').filter({ hasText: 'Presser 2' });
     await choose(officer, 'Enter the amount repaid', row);
     await send(officer, 'Enter the amount repaid');
-    expect(await read(payer, page)).toContain('You are owed 2.00.');
+    expect(await read(payer, page)).toContain('You are owed 2.00 once');
   });
 
   await step('the payer undoes a mark, and an officer enters a part payment from paper', async () => {
     await read(payer, boxesPage);
-    await choose(payer, 'Undo the repayment', payer.getByRole('row').filter({ hasText: 'Presser 2' }));
+    await choose(payer, 'Undo the repayment', payer.locator('#repayments tr').filter({ hasText: 'Presser 2' }));
     await send(payer, 'Undo the repayment');
     await read(officer, boxesPage);
     await choose(
@@ -107,6 +113,8 @@ test('Members repay the one who paid', async () => {
     const entered = await treasurer.does('withdrawRecordedAction', { recordId: boxes, reason: 'Returned.' }, proposals);
     expect(await read(officer, boxesPage)).toMatch(/Owed back after.*Presser 1 Presser 0 18.00 18.00/);
     await coordinator.does('decide', verdict(entered));
+    expect(await read(payer, boxesPage)).toContain('ask a coordinator');
+    expect(await payer.locator('body').textContent()).not.toContain('Undo the repayment');
     await read(debtor, '/money');
     await debtor.getByLabel(/Presser 0 paid me\D+30.00/).check();
     await send(debtor, 'Mark as repaid');
@@ -148,7 +156,7 @@ test('Members repay the one who paid', async () => {
     expect(await read(debtor, '')).not.toContain('You owe other members');
   });
 
-  await step('the debtor of a split sees where to pay', async () => {
+  await step('the debtor of a split sees where to pay, and is asked only for a rise', async () => {
     await coordinator.doesApproved('changeRules', { membersMayStart: true });
     const { by, enterpriseId } = member(0);
     const split = { enterpriseId, title: 'Ice', paid: birr(8), payTo: '<b>0911', rows: recordRows(village, 1, 1) };
@@ -159,6 +167,20 @@ test('Members repay the one who paid', async () => {
     await confirm(recordId, 1);
     for (const path of ['/money', `/recorded/${recordId}`])
       expect(await read(debtor, path)).toContain('You owe Presser 0 4.00. Pay Presser 0 at: <b>0911');
+    const raised = { ...split, corrects: recordId, paid: birr(15), rows: recordRows(village, 1, 1, 1) };
+    await treasurer.does('decide', verdict(await by.does('splitExpense', raised, proposals)));
+    expect(await read(debtor, '')).toMatch(/you owe Presser 0 1.00 more. Confirm 1.00.*You owe other members 4.00/);
+    await confirm(recordId, 1);
+    const objection = { recordId, enterpriseId: member(1).enterpriseId, reason: 'No.' };
+    await member(1).by.does('objectToRecordedAction', objection);
+    expect(await read(debtor, '/money')).toContain('You owe Presser 0 5.00.');
+    await read(payer, `/recorded/${recordId}`);
+  });
+
+  await step('the author of a split ticks the cash of a member that never confirms', async () => {
+    await payer.getByLabel(/Presser 2 paid me\D+5.00/).check();
+    await send(payer, 'Mark as repaid');
+    expect(await payer.getByLabel(/Presser 2 paid me/).count()).toBe(0);
   });
 
   await expectSoundLog(server, 'village');

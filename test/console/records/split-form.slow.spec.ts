@@ -92,14 +92,14 @@ test('A member of a large group splits an expense without scripts, and mends its
   });
 
   await step('a tap does not confirm a share that was raised meanwhile', async () => {
-    expect(await read(sharer, home)).toMatch(/you owe Presser 0 your share of 60\.00/);
+    expect(await read(sharer, home)).toMatch(/you owe Presser 0 60\.00/);
     await payer.goto(address);
     await choose(payer, 'Correct');
     await send(payer, 'Send for approval', { 'I paid': '130' });
     await treasurer.goto(`${home}/tasks`);
     await treasurer.getByRole('button', { name: /^Approve/ }).click();
     await sharer.getByRole('button', { name: /^Confirm/ }).click();
-    expect(await read(sharer)).toMatch(/your share of 80\.00/);
+    expect(await read(sharer)).toMatch(/you owe Presser 0 80\.00/);
   });
 
   await step('a member objects from Home, and only officers read why', async () => {

@@ -6,6 +6,7 @@ import {
   recordAnswerFields,
   recordShareFields,
   recordStatementFields,
+  type AgreedDebts,
   type Repayment,
   splitFields,
   splitStatementFields,
@@ -131,7 +132,7 @@ export const recordedActionShape = defineDocument(
     withdrawalReason: managersOnly(optional(sealedText), 'Why it was withdrawn.'),
   },
 );
-export interface RecordedActionDocument extends ListedDocumentOf<typeof recordedActionShape>, SplitTexts {
+export interface RecordedActionDocument extends ListedDocumentOf<typeof recordedActionShape>, SplitTexts, AgreedDebts {
   readonly correction?: RecordVersionDocument;
   readonly earlierVersions: readonly RecordVersionDocument[];
   /** Set if it began as a split. `isLastToAsk` says whether the latest request was its author's. */

@@ -21,7 +21,7 @@ export const memberDebtTable = documents<MemberDebtDocument, 'record' | 'debtor'
 });
 
 const listDebts = (record: RecordedActionDocument | undefined) =>
-  listMemberDebts(record?.phase === 'RECORDED' && record.paidBy ? record : undefined, record?.repayments);
+  listMemberDebts(record?.phase === 'RECORDED' ? record : undefined, record?.repayments);
 
 /** A debt that has ended stays in the table, without amounts. */
 export function storeMemberDebts(

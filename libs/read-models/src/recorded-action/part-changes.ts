@@ -1,6 +1,6 @@
 // Finds what each decision on a record meant for each member, so that only those concerned are told.
 import { differenceBy, isEqual, omit, pick } from 'es-toolkit';
-import { recordShareFields } from '@jointly/domain';
+import { listAskedMembers, recordShareFields } from '@jointly/domain';
 import type { EnterpriseId, Instant } from '@jointly/kernel';
 import type { RecordedActionDocument, RecordVersionDocument as Version } from './documents';
 
@@ -14,6 +14,7 @@ export interface PartChange extends Pick<
   readonly change: 'ENTERED' | 'CORRECTED' | 'UPHELD' | 'REMOVED';
   readonly at: Instant;
   readonly part: Part;
+  readonly isAskedToConfirm: boolean;
 }
 
 const figuresOf = (part: Part) => pick(part, Object.keys(recordShareFields) as (keyof Part)[]);
@@ -51,8 +52,11 @@ export function listPartChanges(record: RecordedActionDocument): PartChange[] {
     const subject = pick(version, ['title', 'kind', 'happenedAt', 'unit', 'splitBy', 'sealedTexts']);
     const isTold = ({ enterpriseId }: Part) =>
       !version.splitBy || isToldOfSplit(enterpriseId, version, versions.slice(0, index));
-    const describe = (part: Part, change: PartChange['change'] | undefined): PartChange[] =>
-      change && isTold(part) ? [{ recordId: record.id, ...subject, change, at, part }] : [];
+    const asked = listAskedMembers(version);
+    const describe = (part: Part, change: PartChange['change'] | undefined): PartChange[] => {
+      const isAskedToConfirm = asked.includes(part.enterpriseId);
+      return change && isTold(part) ? [{ recordId: record.id, ...subject, change, at, part, isAskedToConfirm }] : [];
+    };
     const removedParts = differenceBy(earlierParts, parts, ({ enterpriseId }) => enterpriseId);
     return [
       ...parts.flatMap((part) => describe(part, compareParts(earlierByMember.get(part.enterpriseId), part))),

@@ -5,6 +5,7 @@ import {
   calculateRecordShares,
   calculateRecordTotal,
   joinInput,
+  keepAgreedDebts,
   listPayers,
   readRecordCurrency,
   recordedAction,
@@ -76,6 +77,7 @@ const toVersion = (record: Document): Version =>
     'withdrawalReason',
     'open',
     'repayments',
+    'agreedDebts',
     ...fieldsOfSplit,
   ]);
 
@@ -116,7 +118,8 @@ function afterApproval(record: Document, event: RecordedOfType<Event, 'JointActi
     part.answer === 'NONE' ? part : { ...part, ...ifSet({ objection: objections.get(part.enterpriseId) }) },
   );
   const version = { ...(record.correction ?? toVersion(record)), isHard, approverIds, approvedAt: event.recordedAt };
-  return withVersion(record, withParts(version, parts, record.linkedFirms), 'RECORDED');
+  const approved = withVersion(record, withParts(version, parts, record.linkedFirms), 'RECORDED');
+  return record.phase === 'RECORDED' ? { ...approved, ...keepAgreedDebts(record) } : approved;
 }
 
 function afterPartApproval(record: Document, { metadata }: Recorded<Event>): Document {
@@ -148,7 +151,7 @@ function afterEvent(record: Document, event: Recorded<Event>): Document {
     case 'RecordedActionObjectedTo': {
       const { enterpriseId, reason: objection } = dataWithSealPlaces(event);
       return withParts(
-        record,
+        { ...record, ...keepAgreedDebts(record) },
         withChangesWhere(record.parts, { enterpriseId }, { answer: 'OBJECTED', objection }),
         record.linkedFirms,
       );

@@ -1,6 +1,6 @@
 import { groupBy, sortBy, uniq } from 'es-toolkit';
 import { sql } from 'kysely';
-import { hasDebtAmounts, offsetDebts } from '@jointly/domain';
+import { hasDebtAmounts, listAskedMembers, offsetDebts } from '@jointly/domain';
 import { idsOf, type EnterpriseId } from '@jointly/kernel';
 import type { Page, PageRequest } from '../paging';
 import { jsonList, type Reader } from '../reader';
@@ -25,11 +25,16 @@ export class RecordedActionQueries {
     return this.reader.find('records', { author });
   }
 
-  /** The approved splits whose latest version is from this day or later, such as "2026-11-01". */
-  splitsFrom(day: string): Promise<RecordedActionDocument[]> {
-    const isSplit = sql`AND "decidedAt" >= ${day} AND author IS NOT NULL ORDER BY since`;
-    return this.reader.cached(['splitsFrom', day], async () =>
-      (await this.reader.find('records', {}, isSplit)).filter(({ phase, splitBy }) => phase === 'RECORDED' && splitBy),
+  /** The unanswered parts whose members are asked to confirm, in versions from this day on, such as "2026-11-01". */
+  partsToConfirmFrom(day: string) {
+    const hasPayers = sql`(author IS NOT NULL OR document ->> 'paidBy' IS NOT NULL)`;
+    const mayAsk = sql`AND "decidedAt" >= ${day} AND ${hasPayers} AND document ->> 'phase' = 'RECORDED' ORDER BY since`;
+    return this.reader.cached(['partsToConfirmFrom', day], async () =>
+      (await this.reader.find('records', {}, mayAsk)).flatMap((record) => {
+        const asked = listAskedMembers(record);
+        const parts = record.parts.filter((part) => part.answer === 'NONE' && asked.includes(part.enterpriseId));
+        return parts.map((part) => ({ ...part, recordId: record.id }));
+      }),
     );
   }
 

@@ -38,6 +38,6 @@ export const money: Area = {
   SplitExpense: by('SplitExpense.corrects', 'WithdrawRecordedAction'),
   WithdrawRecordedAction: by('RecordJointAction'),
   ObjectToRecordedAction: by('ConfirmRecordedAction', 'RecordJointAction.upholds'),
-  ConfirmRecordedAction: by('ObjectToRecordedAction'),
+  ConfirmRecordedAction: by('ObjectToRecordedAction', 'RecordJointAction.corrects'),
   MarkRepaid: sentAgain(),
 };

@@ -2,7 +2,7 @@
 import type { RecordedActionDocument, RecordedActionPhase } from '@jointly/read-models';
 import type { ActionStage, Kind } from '../joint-actions/kind';
 import { recordList } from './record.fields';
-import { findObjectionsToAnswer, findSplitsToConfirm, hasOpenItems, listRecordSteps, recordCommands } from './tasks';
+import { findObjectionsToAnswer, findSharesToConfirm, hasOpenItems, listRecordSteps, recordCommands } from './tasks';
 
 const stages: Readonly<Record<RecordedActionPhase, ActionStage>> = {
   WAITING: 'PREPARING',
@@ -19,5 +19,5 @@ export const recordedActionKind: Kind = {
   supplierOf: async ({ supplierId }: RecordedActionDocument) => supplierId,
   isSettling: hasOpenItems,
   steps: listRecordSteps,
-  tasks: [findObjectionsToAnswer, findSplitsToConfirm],
+  tasks: [findObjectionsToAnswer, findSharesToConfirm],
 };

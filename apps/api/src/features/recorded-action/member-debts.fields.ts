@@ -22,7 +22,10 @@ const debtShape = defineDocument('MemberDebt', 'What a member owes another for o
   debtorId: nullable(enterpriseIdSchema, 'Who owes it. Null for the sum of those who have not confirmed.'),
   creditorId: described(enterpriseIdSchema, 'Who is owed it, and may send `markRepaid`.'),
   share: described(moneySchema, 'What the creditor paid for the debtor, as far as that is confirmed or repaid.'),
-  unconfirmed: described(moneySchema, 'What is added once the debtor confirms. The creditor sees only the sum.'),
+  unconfirmed: described(
+    moneySchema,
+    'What is added once the debtor confirms. The creditor sees only the sum, unless it typed the shares.',
+  ),
   repaid: described(moneySchema, 'What the creditor has marked as received.'),
   offset: described(moneySchema, 'What is settled by the creditor’s own debts to the debtor in other records.'),
   open: described(moneySchema, 'What is left to pay. It includes repayments that are owed back after a correction.'),
@@ -77,6 +80,9 @@ export const debtsOfRecord = defineField(recordedActionShape, 'memberDebts', {
     const own: readonly string[] = enterpriseId ? [enterpriseId] : await viewer.ownEnterprises();
     const [ownDebts, others] = partition(debts, ({ debtorId }) => own.includes(debtorId));
     const claims = others.filter(({ creditorId }) => own.includes(creditorId));
+    const [record] = claims.length > 0 ? await models.recordedActions.recordsById([id]) : [];
+    const hasTypedShares = record?.isAsTyped && own.includes(record.splitBy ?? '');
+    if (hasTypedShares) return [...ownDebts, ...claims].map(withMoney);
     return [...[...ownDebts, ...keepConfirmed(claims)].map(withMoney), ...sumUnconfirmed(claims)];
   },
 });

@@ -1,4 +1,4 @@
-// What officers have to do in recorded actions. Members are asked to answer only a split.
+// What officers have to do in recorded actions. Members are asked to answer only if another member paid for them.
 import {
   ConfirmRecordedAction,
   daysToObjectToRecord,
@@ -45,22 +45,17 @@ export const findObjectionsToAnswer: FindTasks = async ({ viewer, models }) => {
   return records.map(({ id }) => ({ command: 'recordJointAction', dueAt: null, subjectId: id }));
 };
 
-/** Asks a member about its share in a split, for as long as it can object. */
-export const findSplitsToConfirm: FindTasks = async ({ own, models }) => {
+/** Asks a member about its share of what a member paid, for as long as it can object. */
+export const findSharesToConfirm: FindTasks = async ({ own, models }) => {
   if (own.length === 0) return [];
   const now = models.clock.now();
-  const splits = await models.recordedActions.splitsFrom(localDay(daysBefore(now, daysToObjectToRecord), 'UTC'));
-  return splits.flatMap(({ id: recordId, parts }) =>
-    parts
-      .filter(
-        ({ enterpriseId, answer, objectionEndsAt = now }) =>
-          own.includes(enterpriseId) && answer === 'NONE' && now < objectionEndsAt,
-      )
-      .map(({ enterpriseId }) => ({
-        definition: ConfirmRecordedAction,
-        input: { recordId, enterpriseId },
-        subjectId: recordId,
-        enterpriseId,
-      })),
-  );
+  const firstDay = localDay(daysBefore(now, daysToObjectToRecord), 'UTC');
+  return (await models.recordedActions.partsToConfirmFrom(firstDay))
+    .filter(({ enterpriseId, objectionEndsAt = now }) => own.includes(enterpriseId) && now < objectionEndsAt)
+    .map(({ recordId, enterpriseId }) => ({
+      definition: ConfirmRecordedAction,
+      input: { recordId, enterpriseId },
+      subjectId: recordId,
+      enterpriseId,
+    }));
 };

@@ -17,11 +17,11 @@ import { loadSuggestions } from './suggestions';
 import { loadClusters } from './clusters';
 import { EnteredUses, loadEnteredUses } from './entered-uses';
 import { FirstSteps, loadFirstSteps } from './first-steps';
+import { loadShares } from './shares';
 import { loadSplits } from './splits';
 import { loadStartButtons } from './start-together';
 import { OwnTasks } from './own-tasks';
 import { tellOfRecordedParts } from './recorded-parts';
-import { tellOfMemberDebts } from '../../parts/member-debts/balances';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
 import { Credit, owedFields, OwedParts } from '../../parts/money/owed';
@@ -74,9 +74,10 @@ interface Props {
 export async function memberHome(visit: MemberVisit, firm: Firm, forms: SuggestedForms): Promise<PageContent> {
   const { format } = visit;
   const opened = await loadOpenedSuggestions(visit, forms, firm);
+  const shares = await loadShares(visit, firm);
   const [data, { toDos, waiting }, firstSteps, record, enteredUses, baskets] = await Promise.all([
     visit.query(document, { firm: firm.id }),
-    loadOwnTasks(visit, opened.keepsTask),
+    loadOwnTasks(visit, (task) => opened.keepsTask(task) && shares.keepsTask(task)),
     loadFirstSteps(visit),
     loadRecord(visit, firm.id),
     loadEnteredUses(visit, firm),
@@ -89,11 +90,12 @@ export async function memberHome(visit: MemberVisit, firm: Firm, forms: Suggeste
     <>
       {await loadStuckNotice(visit)}
       {opened.cards}
+      {shares.cards}
       <FirstSteps steps={firstSteps} />
       {await loadStartButtons(visit)}
       {await loadSplits(visit)}
       <OwnTasks
-        hasTaskAbove={opened.hasInvitation}
+        hasTaskAbove={opened.hasInvitation || shares.hasTask}
         toDos={[...toDos, ...baskets.pickups, ...listGoodsToCollect(visit, props)]}
       />
       {baskets.count > 0 && (
@@ -103,8 +105,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm, forms: Suggeste
           </LinkButton>
         </Row>
       )}
-      {await tellOfRecordedParts(visit, firm)}
-      {await tellOfMemberDebts(visit, firm)}
+      {await tellOfRecordedParts(visit, firm, waiting)}
       <EnteredUses uses={enteredUses} />
       {await loadSuggestions(visit, firm)}
       <Owed {...props} waiting={waiting} />

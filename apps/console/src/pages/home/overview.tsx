@@ -19,6 +19,7 @@ import { loadAchievements } from './achievements';
 import { loadSuggestions } from './suggestions';
 import { loadClusters } from './clusters';
 import { FirstSteps, loadFirstSteps } from './first-steps';
+import { loadShares } from './shares';
 import { loadSplits } from './splits';
 import { loadStartButtons } from './start-together';
 import { OwnTasks } from './own-tasks';
@@ -60,9 +61,10 @@ export async function overview(visit: MemberVisit, forms: SuggestedForms): Promi
   if (followsClusters(visit)) return agentsOverview(visit);
   const { t, format, who, linkTo } = visit;
   const opened = await loadOpenedSuggestions(visit, forms);
+  const shares = await loadShares(visit, visit.firm);
   const [data, { toDos }, firstSteps, achievements, rounds, backup] = await Promise.all([
     visit.query(document, { keepsBooks: keepsBooks(visit) }),
-    loadOwnTasks(visit, opened.keepsTask),
+    loadOwnTasks(visit, (task) => opened.keepsTask(task) && shares.keepsTask(task)),
     loadFirstSteps(visit),
     keepsBooks(visit) && loadAchievements(visit),
     isCoordinator(visit) && loadNextRounds(visit),
@@ -86,6 +88,7 @@ export async function overview(visit: MemberVisit, forms: SuggestedForms): Promi
       <BackupWarning of={backup} />
       {unreached}
       {opened.cards}
+      {shares.cards}
       {await loadStartButtons(visit)}
       {await loadProvisionalResults(visit)}
       {!hasTasks && achievements}
@@ -93,7 +96,7 @@ export async function overview(visit: MemberVisit, forms: SuggestedForms): Promi
       <Stack>
         {hasTasks && achievements}
         <Columns leadsOnPhone>
-          <OwnTasks hasTaskAbove={opened.hasInvitation} toDos={toDos} />
+          <OwnTasks hasTaskAbove={opened.hasInvitation || shares.hasTask} toDos={toDos} />
           <RunningNow actions={unlessWithheld(() => data.running?.nodes) ?? []} />
         </Columns>
         {await loadSplits(visit)}

@@ -2,6 +2,7 @@
 import { graphql } from '../../api/graphql';
 import { Notice } from '../../components';
 import { uses } from '../../components/shell/sections';
+import type { Waiting } from '../../parts/tasks/to-do.query';
 import type { Firm, MemberVisit } from '../../visit';
 
 const document = graphql(`
@@ -9,13 +10,7 @@ const document = graphql(`
     recordedActions(first: 40) {
       nodes {
         id
-        title
         phase
-        settlement
-        payingMembers {
-          id
-          name
-        }
         splitBy
         parts {
           enterprise {
@@ -30,30 +25,18 @@ const document = graphql(`
 `);
 
 /** One line, while the member can still object to an unanswered part in one of the latest records. */
-export async function tellOfRecordedParts(visit: MemberVisit, firm: Firm) {
+export async function tellOfRecordedParts(visit: MemberVisit, firm: Firm, tasks: readonly Waiting[]) {
   const { t, format, linkAs } = visit;
   if (!uses(visit, 'recorded')) return null;
   const { recordedActions } = await visit.query(document);
   const unanswered = (recordedActions?.nodes ?? [])
     .filter(({ phase, splitBy }) => phase === 'RECORDED' && !splitBy)
+    .filter(({ id }) => !tasks.some(({ subject }) => subject?.id === id))
     .filter(({ parts }) => {
       const part = parts.find(({ enterprise }) => enterprise?.id === firm.id);
       return part?.answer === 'NONE' && part.objectionEndsAt && part.objectionEndsAt > format.now;
     });
   if (unanswered.length === 0) return null;
-  const paidByOthers = unanswered.find(
-    ({ settlement, payingMembers }) => settlement === 'OUTSIDE' && payingMembers?.some(({ id }) => id !== firm.id),
-  );
-  if (paidByOthers) {
-    const { id, title, payingMembers } = paidByOthers;
-    const names = format.list(payingMembers?.map(format.name) ?? []);
-    const request = t('memberDebts.payerWaits', { names, title });
-    return (
-      <Notice>
-        <a href={linkAs(firm.id, 'recorded', id)}>{request}</a>
-      </Notice>
-    );
-  }
   return (
     <Notice>{t.rich('home.recordedParts', { a: (text) => <a href={linkAs(firm.id, 'recorded')}>{text}</a> })}</Notice>
   );

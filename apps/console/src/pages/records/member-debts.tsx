@@ -1,9 +1,18 @@
 // Who has to repay whom for a record, and the forms that mark it.
-import { flattenObject, groupBy, partition } from 'es-toolkit';
+import { compact, flattenObject, groupBy, partition, uniqBy } from 'es-toolkit';
+import type { ComponentChildren } from 'preact';
 import { Card, Hidden, Input, MenuForm, Table } from '../../components';
-import { explainDebt, isOpen, sayWhereToPay, type Debt } from '../../parts/member-debts/debt';
+import {
+  explainDebt,
+  isOpen,
+  isUnconfirmed,
+  sayWhatConfirmingAdds,
+  sayWhereToPay,
+  type Debt,
+} from '../../parts/member-debts/debt';
 import { RepaidTicks, typeMoney } from '../../parts/member-debts/ticks';
 import { add, isAboveZero, sum } from '../../parts/money/amounts';
+import { joinWithDots } from '../../texts/join';
 import { isCoordinator, useMemberVisit, type Firm, type Visit } from '../../visit';
 
 interface Props {
@@ -23,53 +32,81 @@ export function MemberDebts({ debts, firm }: Props) {
   ];
   // An officer ticks for their own firm without changing the view.
   const ownFirm = firm ?? visit.firm;
+  const lockedMarks = claims.filter((claim) => isOwedBack(claim, debts, ownFirm));
+  // A member learns who has not confirmed only if it typed the shares. It may then mark them, like a coordinator.
+  const marksUnconfirmed = firm !== undefined || isCoordinator(visit);
+  const toTick = claims.map((debt) => (marksUnconfirmed && !isOpen(debt) ? { ...debt, open: debt.unconfirmed } : debt));
   return (
     <>
       <Card title={t('memberDebts.title')} note={t('memberDebts.note')}>
         {sentences.map((sentence) => (
           <p>{sentence}</p>
         ))}
-        {ownFirm && <RepaidTicks firm={ownFirm} debts={claims} />}
+        {lockedMarks.length > 0 && <small>{t('memberDebts.whoUndoes')}</small>}
+        {ownFirm && <RepaidTicks firm={ownFirm} debts={toTick} />}
       </Card>
-      <Repayments debts={claims.filter(({ debtor }) => debtor)} firm={firm} />
+      <Repayments
+        debts={claims.filter(({ debtor }) => debtor)}
+        firm={firm}
+        menu={(debt) => !lockedMarks.includes(debt) && <MarkForms debt={debt} marksUnconfirmed={marksUnconfirmed} />}
+      />
     </>
   );
+}
+
+/** Undoing such a mark would lower the firm's own debt. */
+function isOwedBack(claim: Debt, debts: readonly Debt[], firm: Firm | undefined): boolean {
+  if (!firm || claim.creditor?.id !== firm.id) return false;
+  const back = debts.find(({ debtor, creditor }) => debtor?.id === firm.id && creditor?.id === claim.debtor?.id);
+  return back !== undefined && isAboveZero(add(back.open, back.offset));
 }
 
 function describeOwnDebt(visit: Visit, debt: Debt): string[] {
   const { t, format } = visit;
   const name = format.name(debt.creditor);
-  const isUnconfirmed = isAboveZero(debt.unconfirmed);
   const sentences = [
     isOpen(debt) && t('memberDebts.youOwe', { name, amount: format.money(debt.open) }),
-    isUnconfirmed && t('memberDebts.youWillOwe', { name, amount: format.money(debt.unconfirmed) }),
-    !isOpen(debt) && !isUnconfirmed && t('memberDebts.youOweNothing', { name }),
+    isUnconfirmed(debt) && sayWhatConfirmingAdds(visit, debt),
+    !isOpen(debt) && !isUnconfirmed(debt) && t('memberDebts.youOweNothing', { name }),
     sayWhereToPay(visit, debt),
     explainDebt(visit, { ...debt, unconfirmed: { ...debt.unconfirmed, amount: '0' } }),
   ];
   return sentences.flatMap((sentence) => sentence || []);
 }
 
-/** Says for each creditor what it is still owed, and how much of that is not confirmed. */
+/** Says for each creditor what it is owed, and what confirmations will add. */
 const describeClaims = ({ t, format }: Visit, claims: readonly Debt[], isOwn: boolean): string[] =>
   Object.values(groupBy(claims, ({ creditor }) => creditor?.id ?? '')).map((debts) => {
-    const name = format.name(debts[0]?.creditor);
-    const owed = sum(debts.flatMap(({ open, unconfirmed }) => [open, unconfirmed]).filter(isAboveZero));
+    const who = { name: format.name(debts[0]?.creditor), isOwn: String(isOwn) };
+    const owed = sum(debts.map(({ open }) => open).filter(isAboveZero));
     const awaited = sum(debts.map(({ unconfirmed }) => unconfirmed).filter(isAboveZero));
-    if (!owed) return t('memberDebts.isOwedNothing', { name, isOwn: String(isOwn) });
-    const isOwed = t('memberDebts.isOwed', { name, isOwn: String(isOwn), amount: format.money(owed) });
-    if (!awaited) return isOwed;
-    return `${isOwed} ${t('memberDebts.partAwaited', { amount: format.money(awaited), isOwn: String(isOwn) })}`;
+    if (!owed && !awaited) return t('memberDebts.isOwedNothing', who);
+    return compact([
+      owed && t('memberDebts.isOwed', { ...who, amount: format.money(owed) }),
+      awaited &&
+        t(owed ? 'memberDebts.partAwaited' : 'memberDebts.allAwaited', { ...who, amount: format.money(awaited) }),
+      debts.some(({ debtor }) => !debtor) && t('memberDebts.whoMarks'),
+    ]).join(' ');
   });
 
-function Repayments({ debts, firm }: Props) {
+function countDebts({ t }: Visit, debts: readonly Debt[]): string {
+  const unpaid = debts.filter(isOpen).length;
+  const silent = uniqBy(debts.filter(isUnconfirmed), ({ debtor }) => debtor?.id).length;
+  const counts = joinWithDots(
+    unpaid > 0 && t('memberDebts.openCount', { count: unpaid }),
+    silent > 0 && t('split.home.unconfirmed', { count: silent }),
+  );
+  return counts || t('memberDebts.settled');
+}
+
+function Repayments({ debts, firm, menu }: Props & { readonly menu: (debt: Debt) => ComponentChildren }) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   return (
     <Table<Debt>
       id="repayments"
       title={t('change.field.repayments')}
-      outcome={!firm && t('memberDebts.openCount', { count: debts.filter(isOpen).length })}
+      outcome={countDebts(visit, debts)}
       rows={debts}
       columns={{
         debtor: {
@@ -80,20 +117,21 @@ function Repayments({ debts, firm }: Props) {
         creditor: !firm && { label: t('change.field.creditorId'), value: ({ creditor }) => format.name(creditor) },
         open: { label: t('money.columns.open'), value: 'open', place: 'key' },
       }}
-      menu={(debt) => <MarkForms debt={debt} />}
+      menu={menu}
       empty={false}
     />
   );
 }
 
 /** Marks a part payment, or undoes a mark. A coordinator needs the creditor's signed paper. */
-function MarkForms({ debt }: { readonly debt: Debt }) {
+function MarkForms({ debt, marksUnconfirmed }: { readonly debt: Debt; readonly marksUnconfirmed: boolean }) {
   const visit = useMemberVisit();
   const { t } = visit;
   const { recordedAction, debtor, creditor, repaid, open, unconfirmed } = debt;
-  const owed = add(repaid, isCoordinator(visit) ? add(open, unconfirmed) : open);
+  const owed = add(repaid, marksUnconfirmed ? add(open, unconfirmed) : open);
   const isOwn = creditor?.id === visit.firm?.id;
-  if (!(isOwn || isCoordinator(visit)) || !isAboveZero(owed)) return null;
+  const mayMark = isOwn || (isCoordinator(visit) && debtor?.id !== visit.firm?.id);
+  if (!mayMark || !isAboveZero(owed)) return null;
   const values = { recordId: recordedAction?.id, enterpriseId: creditor?.id, 'repayments.0.debtorId': debtor?.id };
   const paper = !isOwn && <Input name="evidence" label={t('memberDebts.paper')} required />;
   const undoing = { total: { currency: repaid.currency }, earlierTotal: typeMoney(visit, repaid) };

@@ -48,7 +48,8 @@ function AnswerSoFar({ record, part, mayObject }: PartProps & { readonly mayObje
     );
   if (splitBy) return <p>{t('split.ownAnswers.NONE')}</p>;
   if (!mayObject || !objectionEndsAt) return null;
-  const request = isRepaidToPayer(record) ? 'memberDebts.pleaseConfirm' : 'recorded.page.objectionEndsAt';
+  const isDebtor = record.memberDebts?.some(({ debtor }) => debtor?.id === part.enterprise?.id);
+  const request = isRepaidToPayer(record) && isDebtor ? 'memberDebts.pleaseConfirm' : 'recorded.page.objectionEndsAt';
   return <p>{t(request, { day: format.deadline(objectionEndsAt) })}</p>;
 }
 
@@ -58,9 +59,13 @@ function Answer({ record, part }: PartProps) {
   const values = { recordId: record.id, enterpriseId: enterprise?.id };
   const mayObject = answer !== 'OBJECTED' && maySend(record, 'objectToRecordedAction');
   const isUnanswered = answer === 'NONE';
+  const hasAgreedDebt = record.memberDebts?.some(
+    ({ debtor, share }) => debtor?.id === enterprise?.id && isAboveZero(share),
+  );
   return (
     <>
       <AnswerSoFar record={record} part={part} mayObject={mayObject} />
+      {hasAgreedDebt && answer === 'OBJECTED' && <p>{t('memberDebts.staysOwed')}</p>}
       <Row>
         {answer !== 'CONFIRMED' && maySend(record, 'confirmRecordedAction') && (
           <MutationForm mutation="confirmRecordedAction" values={values}>

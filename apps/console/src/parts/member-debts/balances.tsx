@@ -1,13 +1,14 @@
 // What a member and the other members owe each other. It stands apart from the member's account with the association.
-import { compact, partition } from 'es-toolkit';
+import { compact, difference } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
-import { Card, FinishedStage, Notice, Stack } from '../../components';
+import { Card, FinishedStage, Stack } from '../../components';
 import { uses } from '../../components/shell/sections';
 import { joinWithDots } from '../../texts/join';
 import { useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 import { moneyFields } from '../joint-actions/summary';
 import { isAboveZero, isBelowZero, isZero, sum, withoutSign } from '../money/amounts';
 import { debtFields, explainDebt, isOpen, sayWhereToPay, type Debt } from './debt';
+import { loadShareQuestion } from './question';
 import { RepaidTicks } from './ticks';
 
 const document = graphql(
@@ -42,10 +43,12 @@ type Balance = Awaited<ReturnType<typeof loadBalances>>['balances'][number];
 
 function nameBalance({ t, format }: MemberVisit, { enterprise, net }: Balance): string {
   const name = format.name(enterprise);
-  if (isZero(net)) return name;
   const amount = format.money(withoutSign(net));
   return t(isAboveZero(net) ? 'memberDebts.owesYou' : 'memberDebts.youOwe', { name, amount });
 }
+
+const listPartsOfNet = ({ net, debts = [] }: Balance) =>
+  isZero(net) ? [] : debts.filter((debt) => isOpen(debt) || isAboveZero(debt.offset));
 
 interface SumProps {
   readonly firm: Firm;
@@ -66,7 +69,7 @@ function SumWithParts({ firm, title, debts }: SumProps) {
     return (
       <p>
         {record && <a href={linkAs(firm.id, 'recorded', record.id)}>{record.title}</a>}{' '}
-        <small>{joinWithDots(day, isOpen(debt) && format.money(open), explainDebt(visit, debt))}</small>
+        <small>{joinWithDots(day, isOpen(debt) && format.money(open), explainDebt(visit, debt, firm))}</small>
       </p>
     );
   });
@@ -90,13 +93,19 @@ function SumWithParts({ firm, title, debts }: SumProps) {
 export async function loadMemberDebts(visit: MemberVisit, firm: Firm) {
   const { t, format } = visit;
   const { balances, awaited } = await loadBalances(visit, firm, true);
-  const [settled, open] = partition(balances, ({ net }) => isZero(net));
+  const question = await loadShareQuestion(visit, firm);
+  const open = balances.filter(({ net }) => !isZero(net));
+  const settled = balances.flatMap((balance) => {
+    const debts = difference(balance.debts ?? [], listPartsOfNet(balance));
+    return debts.length > 0 ? [<SumWithParts firm={firm} title={format.name(balance.enterprise)} debts={debts} />] : [];
+  });
   const unconfirmed = sum(awaited.map((debt) => debt.unconfirmed));
   const show = (balance: Balance) => (
-    <SumWithParts firm={firm} title={nameBalance(visit, balance)} debts={balance.debts ?? []} />
+    <SumWithParts firm={firm} title={nameBalance(visit, balance)} debts={listPartsOfNet(balance)} />
   );
   const cards = (
     <>
+      {question?.card}
       {(open.length > 0 || unconfirmed) && (
         <Card id="members" title={t('memberDebts.title')} note={t('memberDebts.note')}>
           {open.map(show)}
@@ -112,15 +121,15 @@ export async function loadMemberDebts(visit: MemberVisit, firm: Firm) {
       )}
       {settled.length > 0 && (
         <FinishedStage title={t('memberDebts.settled')} outcome="">
-          {settled.map(show)}
+          {settled}
         </FinishedStage>
       )}
     </>
   );
-  return { cards, owesMembers: open.some(({ net }) => isBelowZero(net)) };
+  return { cards, owesMembers: question !== undefined || open.some(({ net }) => isBelowZero(net)) };
 }
 
-/** One line for Home. */
+/** The sums for Home. */
 export async function tellOfMemberDebts(visit: MemberVisit, firm: Firm) {
   const { t, format, linkAs } = visit;
   const { balances } = await loadBalances(visit, firm, false);
@@ -131,10 +140,10 @@ export async function tellOfMemberDebts(visit: MemberVisit, firm: Firm) {
     toPay && t('memberDebts.youOweOthers', { amount: format.money(toPay) }),
     toReceive && t('memberDebts.othersOweYou', { amount: format.money(toReceive) }),
   ]);
-  if (sentences.length === 0) return null;
-  return (
-    <Notice>
+  const card = sentences.length > 0 && (
+    <Card title={t('memberDebts.title')}>
       <a href={`${linkAs(firm.id, 'money')}#members`}>{sentences.join(' ')}</a>
-    </Notice>
+    </Card>
   );
+  return { card, toPay };
 }

@@ -2,7 +2,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { joinWithDots } from '../../texts/join';
-import type { Visit } from '../../visit';
+import type { Firm, Visit } from '../../visit';
 import { moneyFields } from '../joint-actions/summary';
 import { isAboveZero } from '../money/amounts';
 
@@ -48,6 +48,15 @@ export type Debt = ResultOf<typeof debtFields>;
 
 export const isOpen = ({ open }: Debt): boolean => isAboveZero(open);
 
+export const isUnconfirmed = ({ unconfirmed }: Debt): boolean => isAboveZero(unconfirmed);
+
+export function sayWhatConfirmingAdds({ t, format }: Visit, { recordedAction, creditor, share, unconfirmed }: Debt) {
+  const name = format.name(creditor);
+  const isMore = String(isAboveZero(share));
+  const sentence = t('memberDebts.youWillOwe', { name, amount: format.money(unconfirmed), isMore });
+  return recordedAction?.splitBy === creditor?.id ? sentence : `${sentence} ${t('memberDebts.payerSees', { name })}`;
+}
+
 /** Says where to pay an open debt to the author of a split. */
 export function sayWhereToPay({ t, format }: Visit, debt: Debt): string | undefined {
   const { splitBy, payTo } = debt.recordedAction ?? {};
@@ -55,11 +64,14 @@ export function sayWhereToPay({ t, format }: Visit, debt: Debt): string | undefi
   return t('memberDebts.payTo', { name: format.name(debt.creditor), payTo });
 }
 
-/** Says why the open amount differs from the share. */
-export const explainDebt = ({ t, format }: Visit, { share, unconfirmed, repaid, offset, open }: Debt): string =>
-  joinWithDots(
+/** Says why the open amount differs from the share. With `firm`, it also says which way a repayment went. */
+export function explainDebt({ t, format }: Visit, debt: Debt, firm?: Firm): string {
+  const { debtor, share, unconfirmed, repaid, offset, open } = debt;
+  const ownWords = debtor?.id === firm?.id ? 'memberDebts.youRepaid' : 'memberDebts.repaidToYou';
+  return joinWithDots(
     Number(open.amount) > Number(share.amount) && t('memberDebts.owedBack'),
-    isAboveZero(repaid) && t('memberDebts.repaid', { amount: format.money(repaid) }),
+    isAboveZero(repaid) && t(firm ? ownWords : 'memberDebts.repaid', { amount: format.money(repaid) }),
     isAboveZero(offset) && t('memberDebts.offset', { amount: format.money(offset) }),
     isAboveZero(unconfirmed) && t('memberDebts.unconfirmed', { amount: format.money(unconfirmed) }),
   );
+}

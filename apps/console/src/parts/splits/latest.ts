@@ -2,43 +2,27 @@
 import { graphql, type ResultRow } from '../../api/graphql';
 import { uses } from '../../components/shell/sections';
 import type { Firm, MemberVisit } from '../../visit';
-import { moneyFields } from '../joint-actions/summary';
 
-const document = graphql(
-  `
-    query LatestSplits {
-      recordedActions(first: 40, kind: PURCHASE) {
-        nodes {
-          id
-          title
-          phase
-          happenedAt
-          enteredAt
-          payTo
-          splitBy
-          payingMembers {
+const document = graphql(`
+  query LatestSplits {
+    recordedActions(first: 40, kind: PURCHASE) {
+      nodes {
+        id
+        title
+        phase
+        enteredAt
+        payTo
+        splitBy
+        parts {
+          enterprise {
             id
-            name
           }
-          parts {
-            enterprise {
-              id
-            }
-            answer
-            objectionEndsAt
-            amount {
-              ...MoneyFields
-            }
-            tax {
-              ...MoneyFields
-            }
-          }
+          answer
         }
       }
     }
-  `,
-  [moneyFields],
-);
+  }
+`);
 export type LatestSplit = ResultRow<typeof document, 'recordedActions'>;
 
 export async function loadLatestSplits(visit: MemberVisit, firm: Firm) {

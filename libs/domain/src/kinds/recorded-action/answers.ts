@@ -7,6 +7,7 @@ import { noSuch } from '../../framework/refusals';
 import { objectionSchema } from '../../framework/schemas';
 import { actsFor, noEnterprise } from '../../party-states/enterprise/state';
 import type { RecordPart } from './events';
+import { listAskedMembers } from './member-debts';
 import { hasSamePayers } from './payers';
 import { memberRecordCommand, type RecordRule } from './record-command';
 import { refusal } from './refusals';
@@ -25,10 +26,11 @@ const hasPart: RecordRule<ByEnterprise> = ({ current, split }, { data }) => {
   return split ? noSuch('record', 'recordId') : noSuch('participant', 'enterpriseId');
 };
 
-/** Confirming a split is what makes the member owe its share. */
-function calculateSplitDebt({ enterpriseId }: ByEnterprise, { current }: RecordedAction): Decimal {
+/** If a payer is repaid, confirming is what makes the member owe its share. */
+function calculateCommitment({ enterpriseId }: ByEnterprise, { current }: RecordedAction): Decimal {
   const part = findPart(current, enterpriseId);
-  return new Decimal(part && current?.splitBy ? describeBurden(current, part).cost : 0);
+  const isAsked = part && current && listAskedMembers(current).includes(enterpriseId);
+  return new Decimal(isAsked ? describeBurden(current, part).cost : 0);
 }
 
 const mayStillObject: RecordRule<ByEnterprise> = ({ current }, { data, now }) => {
@@ -60,7 +62,7 @@ export const ConfirmRecordedAction = memberRecordCommand({
     (_record, { actor, now }, { enterprise }) =>
       actsFor(enterprise.state, actor, now) ? undefined : refusal('NO_MANDATE', { scope: 'commit' }),
     hasPart,
-    isWithinMandate('COMMIT', calculateSplitDebt),
+    isWithinMandate('COMMIT', calculateCommitment),
   ],
   decide({ association, actor, data }, { current }, known) {
     if (findPart(current, data.enterpriseId)?.answer === 'CONFIRMED') return accept();

@@ -24,7 +24,12 @@ export interface MemberDebt extends Pair {
   readonly open: number;
 }
 
-interface PaidVersion extends Pick<RecordStatement, 'settlement'> {
+export interface AgreedDebts {
+  /** What was confirmed before the last correction or objection, by `keyOfPair`. */
+  readonly agreedDebts?: Readonly<Record<string, number>>;
+}
+
+interface PaidVersion extends Pick<RecordStatement, 'settlement' | 'splitBy'>, AgreedDebts {
   readonly paidBy?: readonly { readonly enterpriseId: EnterpriseId; readonly amount: Money }[];
   readonly parts: readonly (Pick<RecordShare, 'enterpriseId' | 'amount' | 'tax'> & AnsweredPart)[];
 }
@@ -37,7 +42,9 @@ const reverse = ({ debtorId, creditorId }: Pair): Pair => ({ debtorId: creditorI
  * An outlay settles its payer's own share first. The other shares go to the payers in the order of the rows. Answers
  * play no part in that, so nobody's answer changes whom another member owes.
  */
-function* assignToPayers({ paidBy = [], parts }: PaidVersion) {
+function* assignToPayers(version: PaidVersion | undefined) {
+  if (version?.settlement !== 'OUTSIDE' || !version.paidBy) return;
+  const { paidBy, parts, agreedDebts } = version;
   const credits = new Map<EnterpriseId, number>();
   const creditOf = (member: EnterpriseId) => credits.get(member) ?? 0;
   const addCredit = (member: EnterpriseId, minor: number) => credits.set(member, creditOf(member) + minor);
@@ -50,10 +57,23 @@ function* assignToPayers({ paidBy = [], parts }: PaidVersion) {
       if (minor <= 0) continue;
       addCredit(debtorId, minor);
       addCredit(creditorId, -minor);
-      yield { debtorId, creditorId, minor, isConfirmed: isPartConfirmed(part) };
+      const agreed = isPartConfirmed(part) ? minor : (agreedDebts?.[keyOfPair({ debtorId, creditorId })] ?? 0);
+      yield { debtorId, creditorId, minor, agreed: Math.min(minor, agreed) };
     }
   }
 }
+
+/** A confirmed debt may have offset another. So its debtor can't end it alone, by objecting or by ignoring a rise. */
+export function keepAgreedDebts(version: PaidVersion | undefined): AgreedDebts {
+  const entries = [...assignToPayers(version)].map((debt) => [keyOfPair(debt), debt.agreed] as const);
+  return entries.length > 0 ? { agreedDebts: Object.fromEntries(entries) } : {};
+}
+
+/** Who is asked to confirm: everybody in a split, and otherwise those who have to repay a payer. */
+export const listAskedMembers = (version: PaidVersion): EnterpriseId[] =>
+  version.splitBy
+    ? version.parts.map(({ enterpriseId }) => enterpriseId)
+    : [...assignToPayers(version)].map(({ debtorId }) => debtorId);
 
 /** Lists the debts of one record. Repayments outlast every version, so an excess is a debt in the other direction. */
 export function listMemberDebts(version: PaidVersion | undefined, repayments: readonly Repayment[] = []): MemberDebt[] {
@@ -63,11 +83,11 @@ export function listMemberDebts(version: PaidVersion | undefined, repayments: re
     debtOf(pair).repaid = total.minor;
     debtOf(reverse(pair));
   }
-  for (const { minor, isConfirmed, ...pair } of version?.settlement === 'OUTSIDE' ? assignToPayers(version) : []) {
+  for (const { minor, agreed, ...pair } of assignToPayers(version)) {
     const debt = debtOf(pair);
-    // An objection alone must not make the payer owe a repayment back.
+    // A missing confirmation must not make the payer owe a repayment back.
     const kept = Math.max(0, debt.repaid - debtOf(reverse(pair)).repaid);
-    debt.share = isConfirmed ? minor : Math.min(minor, kept);
+    debt.share = Math.max(agreed, Math.min(minor, kept));
     debt.unconfirmed = minor - debt.share;
   }
   const restOf = (pair: Pair) => debtOf(pair).share - debtOf(pair).repaid;

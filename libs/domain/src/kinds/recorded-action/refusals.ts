@@ -7,6 +7,10 @@ export const recordRefusals = {
     'An action with this day, title, party and invoice number was entered already. Open it to correct it. If this is another action, change the title.',
     'title',
   ],
+  ABOVE_MEMBER_DEBT: [
+    'You can mark up to {most} as repaid by this member. If it has yet to confirm its share, ask it to, or ask a coordinator.',
+    'repayments',
+  ],
   COSTS_ABOVE_SALE: ['The costs are higher than what the buyer paid. Check both amounts.', 'costs'],
   MEMBER_IN_TWO_ROWS: [
     'This member has a row already. Put its figures into one row. For a machine, it can have one row for each day.',

@@ -73,7 +73,7 @@ describe('Debts between members', () => {
 
   it('refuse a mark that is too high or outdated', () => {
     const story = begin().confirms(2);
-    expect(story.marks(1, { 2: 31 }).refusal?.code).toBe('ABOVE_OPEN');
+    expect(story.marks(1, { 2: 31 }).refusal?.code).toBe('ABOVE_MEMBER_DEBT');
     expect(story.marks(1, { 2: 30 }, undefined, { earlierTotal: etb(25) }).refusal).toMatchObject({
       code: 'FIGURES_CHANGED',
       field: 'repayments',
@@ -93,7 +93,7 @@ describe('Debts between members', () => {
 
   it.each([1, 4])('of a silent member are marked by a coordinator, who owns firm %i', (firm) => {
     const story = begin().owns(coordinator, firm);
-    expect(story.marks(1, { 2: 31 }, coordinator).refusal?.code).toBe('ABOVE_OPEN');
+    expect(story.marks(1, { 2: 31 }, coordinator).refusal?.code).toBe('ABOVE_MEMBER_DEBT');
     story.marks(1, { 2: 30, 3: 10 }, coordinator);
     expect(story.debts.map(({ unconfirmed }) => unconfirmed)).toEqual([0, 20_00]);
     expect(story.open).toEqual([]);
@@ -121,6 +121,18 @@ describe('Debts between members', () => {
   ])('keep a repayment after %s', (_name, change, open) => {
     const story = begin().confirms(2);
     story.marks(1, { 2: 30 });
+    change(story);
+    expect(story.open).toEqual(open);
+  });
+
+  it.each<[string, (story: DebtStory) => unknown, string[]]>([
+    ['two rises', (story) => story.corrects(paidBy({ 1: 105 })).corrects(paidBy({ 1: 120 })), ['2>1 30']],
+    ['a second payer', (story) => story.corrects(paidBy({ 1: 60, 4: 60 })), ['2>1 20']],
+    ['another payer', (story) => story.corrects(paidBy({ 3: 90 })), []],
+    ['an objection', (story) => story.objects(2), ['2>1 30']],
+    ['an objection to a rise', (story) => story.corrects(paidBy({ 1: 105 })).objects(2), ['2>1 30']],
+  ])('keep only what was confirmed to that payer after %s', (_name, change, open) => {
+    const story = begin().confirms(2);
     change(story);
     expect(story.open).toEqual(open);
   });

@@ -59,17 +59,18 @@ const namesEachOnce: Rule = (_record, { data: { repayments = [] } }) =>
     ? undefined
     : inputRefusal('repayments', 'must name each member only once');
 
-/** Only a coordinator can mark what is not confirmed. A payer could find out a rival's share by trying amounts. */
+/** Only those who know the shares can mark an unconfirmed one. Other payers could find it out by trying amounts. */
 const fitsDebts: Rule = (record, command, known) => {
   const { currency } = requireExisting(known.association.state);
   const isCoordinator = requiresRole('COORDINATOR')(command, record, known) === undefined;
+  const hasTypedShares = record.current?.splitBy === command.data.enterpriseId && !record.current.isCorrectedByOfficers;
   const outdated = refusal('FIGURES_CHANGED', { field: 'repayments' });
   return findFirstRefusal(listNewMarks(record, command.data), ({ total, earlierTotal, debt, field }) => {
     if (total.currency !== currency) return refusal('WRONG_CURRENCY', { currency, field });
-    const most = money(debt.repaid + debt.open + (isCoordinator ? debt.unconfirmed : 0), currency);
+    const most = money(debt.repaid + debt.open + (isCoordinator || hasTypedShares ? debt.unconfirmed : 0), currency);
     if (earlierTotal && earlierTotal.minor !== debt.repaid) return outdated;
     if (total.minor <= most.minor) return undefined;
-    return earlierTotal ? outdated : refusal('ABOVE_OPEN', { open: most, field });
+    return earlierTotal ? outdated : refusal('ABOVE_MEMBER_DEBT', { most, field });
   });
 };
 

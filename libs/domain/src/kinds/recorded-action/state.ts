@@ -6,7 +6,7 @@ import type { Absent } from '../../framework/existing';
 import { evolveByType } from '../../framework/fold-table';
 import { isAboutChange, type HasChanges } from '../../framework/proposed-changes';
 import type { RecordedActionEvent, RecordPart, RecordVersion } from './events';
-import { withRepayment, type Repayment } from './member-debts';
+import { keepAgreedDebts, withRepayment, type AgreedDebts, type Repayment } from './member-debts';
 import type { RecordShare } from './shares';
 import type { RecordRow, RecordStatement } from './statement';
 import type { LinkedFirms } from './split/counting';
@@ -16,7 +16,7 @@ export interface RecordedAction extends HasChanges {
   readonly recordId: string;
   readonly clusterId: string;
   /** The version that counts, with the members' answers. Absent before the first approval and after a withdrawal. */
-  readonly current?: RecordVersion;
+  readonly current?: RecordVersion & AgreedDebts;
   readonly versionCount: number;
   /** The parties to whose accounts any version has posted. */
   readonly billedParties: readonly Party[];
@@ -69,14 +69,14 @@ function withAnswer(record: RecordedAction, member: EnterpriseId, answer: Record
     if (part.enterpriseId !== member) return part;
     return { ...part, answer, ...(answer === 'CONFIRMED' && { confirmed: describeBurden(current, part) }) };
   });
-  return { ...record, current: { ...current, parts } };
+  return { ...record, current: { ...current, ...keepAgreedDebts(current), parts } };
 }
 
 const evolveRecordEvents = evolveByType<RecordedActionState, RecordedActionEvent>({
   JointActionRecorded: (record, { data }) => ({
     ...withoutVersion(record, data),
     clusterId: data.clusterId,
-    current: data,
+    current: { ...data, ...keepAgreedDebts(record.current) },
     versionCount: data.version,
     billedParties: uniqBy([...record.billedParties, ...data.postings.map(({ party }) => party)], ({ id }) => id),
   }),

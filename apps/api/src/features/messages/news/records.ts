@@ -25,8 +25,8 @@ const describePart = ({
   ...(quantity && !splitBy && { quantity: { value: quantity, unit } }),
 });
 
-function nameChange({ change, splitBy }: PartChange): FoundNews['became'] {
-  return splitBy && (change === 'ENTERED' || change === 'CORRECTED') ? `SPLIT_${change}` : `RECORD_${change}`;
+function nameChange({ change, isAskedToConfirm }: PartChange): FoundNews['became'] {
+  return isAskedToConfirm && (change === 'ENTERED' || change === 'CORRECTED') ? `SPLIT_${change}` : `RECORD_${change}`;
 }
 
 function toNews(changes: readonly PartChange[], latest: PartChange): FoundNews {
@@ -52,7 +52,7 @@ export const newsOfRecords: FindNews = async (member, models) => {
   const { timeZone } = await requireAssociation(models);
   const [entries, laterChanges] = partition(
     changes.map((change) => withOpenedTexts(change, models)),
-    ({ change, splitBy }) => change === 'ENTERED' && !splitBy,
+    ({ change, isAskedToConfirm }) => change === 'ENTERED' && !isAskedToConfirm,
   );
   const entriesByDay = Object.values(groupBy(entries, ({ at }) => localDay(at, timeZone)));
   return [...entriesByDay, ...laterChanges.map((change) => [change])].flatMap((group) => {
