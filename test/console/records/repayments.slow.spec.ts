@@ -93,6 +93,8 @@ test('Members repay the one who paid', async () => {
     await choose(officer, 'Enter the amount repaid', row);
     await send(officer, 'Enter the amount repaid');
     expect(await read(payer, page)).toContain('You are owed 2.00 once');
+    await read(debtor, '/money');
+    await send(debtor, 'Object', { 'What is wrong?': 'We took none.' });
   });
 
   await step('the payer undoes a mark, and an officer enters a part payment from paper', async () => {
