@@ -19,12 +19,12 @@ import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { domainData, nestedInputType } from '../../core/graphql/types/input';
 import { forbidden } from '../../core/http/fault';
-import { loadRecordedAction, requireAssociation } from '../../core/queries/states';
+import { requireAssociation } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
 import { loadConcernedMembers } from '../proposals/record-changes';
-import { hasStandIn } from '../proposals/stand-ins';
+import { lacksAwardApprovers, lacksStandIn } from '../proposals/stand-ins';
 import { completeRecord } from './record.mutations';
-import { figuresSchema } from './shares.fields';
+import { figuresSchema, loadVersion } from './shares.fields';
 
 const needSchema = enumSchema('RecordThirdPersonNeed', 'Whether a record needs more people than two officers.', {
   NOT_NEEDED: 'One other officer is enough.',
@@ -52,12 +52,6 @@ class PlannedRecordArgs {
 
   @OptionalArg(ID, 'In place of all other arguments: the record that would be withdrawn.')
   withdraws?: string | null;
-}
-
-async function loadVersion(id: string | null | undefined, models: ReadModels) {
-  const [record] = id ? await models.recordedActions.recordsById([id]) : [];
-  const state = record && (await loadRecordedAction(record.id, models));
-  return state?.status === 'ENTERED' ? state.current : undefined;
 }
 
 /** Undefined while the figures would be refused. */
@@ -104,7 +98,7 @@ export const recordThirdPerson = defineField('Query', 'recordThirdPerson', {
     'Whether the viewer’s `recordJointAction` or `withdrawRecordedAction` would need a third person. It saves nothing. For coordinators and treasurers.',
   type: defineDocument('RecordThirdPerson', 'Who would have to approve a planned record.', {
     need: described(needSchema, 'Whether two officers are enough, or why not.'),
-    hasNobody: described(Type.Boolean(), 'Whether the officers’ stake calls for a third person, and there is none.'),
+    hasNobody: described(Type.Boolean(), 'Whether a third person is called for, and there is none.'),
   }),
   args: PlannedRecordArgs,
   cost: 100,
@@ -112,7 +106,8 @@ export const recordThirdPerson = defineField('Query', 'recordThirdPerson', {
   async answer(viewer, args, models) {
     if (!viewer.isCoordinatorOrTreasurer) throw forbidden('Only coordinators and treasurers can record past actions.');
     const need = await findNeed(args, viewer, models);
-    const needsStandIn = need !== 'NOT_NEEDED' && need !== 'ABOVE_LIMIT' && viewer.bookkeepers.length <= 2;
-    return { need, hasNobody: needsStandIn && !(await hasStandIn(viewer, models)) };
+    if (need === 'ABOVE_LIMIT') return { need, hasNobody: lacksAwardApprovers(viewer) };
+    const needsStandIn = need !== 'NOT_NEEDED' && viewer.bookkeepers.length <= 2;
+    return { need, hasNobody: needsStandIn && (await lacksStandIn(viewer, models)) };
   },
 });

@@ -4,7 +4,6 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Card, Figure, LinkButton, Row } from '../../components';
 import type { PageContent } from '../../frame';
-import { loadStuckNotice } from '../../parts/approvals/stuck-requests';
 import { followsClusters, useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 import { cashierFields, PayTo } from '../../parts/money/pay-to';
 import { worthFields, WorthInBrief } from '../../parts/results/worth';
@@ -22,6 +21,7 @@ import { loadSplits } from './splits';
 import { loadStartButtons } from './start-together';
 import { OwnTasks } from './own-tasks';
 import { tellOfRecordedParts } from './recorded-parts';
+import { loadStuckNotice } from '../../parts/approvals/stuck-requests';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
 import { Credit, owedFields, OwedParts } from '../../parts/money/owed';
@@ -95,7 +95,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm, forms: Suggeste
       {await loadStartButtons(visit)}
       {await loadSplits(visit)}
       <OwnTasks
-        hasTaskAbove={opened.hasInvitation || shares.hasTask}
+        hasTaskAbove={opened.invitationCount > 0 || shares.hasTask}
         toDos={[...toDos, ...baskets.pickups, ...listGoodsToCollect(visit, props)]}
       />
       {baskets.count > 0 && (
@@ -107,7 +107,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm, forms: Suggeste
       )}
       {await tellOfRecordedParts(visit, firm, waiting)}
       <EnteredUses uses={enteredUses} />
-      {await loadSuggestions(visit, firm)}
+      {await loadSuggestions(visit, opened.invitationCount, firm)}
       <Owed {...props} waiting={waiting} />
       <Credit balance={data.latest?.nodes[0]?.balance} />
       {data.enterprise && (
