@@ -102,6 +102,7 @@ const notListed = Object.values({
   ],
   'It says when depreciation is posted, and is set for every new purchase': ['AssetAcquired.isDepreciatedMonthly'],
   'The kind of the proposal says it': ['BasketSet.byPhone'],
+  'It follows from the roles of a split’s author': ['JointActionRecorded.isStartedByMember'],
   'It says which of the listed fields waits': ['CorrectionProposed.detail', 'CorrectionConfirmed.detail'],
 }).flat();
 
