@@ -77,6 +77,17 @@ test('Each member is told its own part in a record and each change of it, and an
     await members[1]!.by.does('confirmRecordedAction', { ...shares[1], recordId: entered['recordId'] });
     const corrected = await send({ paid: birr(150), corrects: entered['recordId'] });
     await expectTold(() => by.treasurer.does('decide', verdict(corrected)), { 1: '50.00' });
+    const moved = await send({ paid: birr(150), payTo: 'Account 2', corrects: entered['recordId'] });
+    await expectTold(() => by.treasurer.does('decide', verdict(moved)), { 1: 'where to pay' });
+    await members[1]!.by.does('confirmRecordedAction', { ...shares[1], recordId: entered['recordId'] });
+    const mark = (total: number) =>
+      members[0]!.by.does('markRepaid', {
+        ...shares[0],
+        recordId: entered['recordId'],
+        repayments: [{ debtorId: members[1]!.enterpriseId, total: birr(total) }],
+      });
+    await mark(30);
+    await expectTold(() => mark(0), { 1: 'was lowered' });
     const proposalId = (await send({ paid: birr(9) }))['proposals'][0].id;
     const decisions = [{ proposalId, verdict: 'AGAINST', reason: 'No receipt.' }];
     await expectTold(() => by.treasurer.does('decide', { decisions }), { 0: 'rejected' });
@@ -99,9 +110,10 @@ test('Each member is told its own part in a record and each change of it, and an
       await caughtUp(server);
     }
     await splitAt(6, 0, 'Tape');
-    await receivers.told(phoneOf(3), 'Tape');
+    await receivers.told(phoneOf(3), 'Presser 0 wants to split');
     await splitAt(9, 0, 'Glue');
-    await expectTold(() => splitAt(21, 1, 'Rope'), { 3: 'Rope' });
-    expect(receivers.posts.filter(({ text }) => text.includes('Glue'))).toEqual([]);
+    await expectTold(() => splitAt(21, 1, 'Rope'), { 3: 'Presser 1 wants to split' });
+    expect(receivers.posts.filter(({ text }) => text.includes('Presser 0 wants'))).toHaveLength(1);
+    expect(receivers.posts.filter(({ text }) => /Tape|Glue|Rope/.test(text))).toEqual([]);
   });
 });

@@ -93,7 +93,7 @@ test('Members repay the one who paid', async () => {
     await read(payer, boxesPage);
     await choose(payer, 'Undo the repayment', payer.getByRole('row').filter({ hasText: 'Presser 2' }));
     await send(payer, 'Undo the repayment');
-    await read(officer, boxesPage);
+    expect(await read(officer, boxesPage)).toMatch(/marked as repaid on .*, undone on /);
     await choose(
       officer,
       'Enter the amount repaid',

@@ -100,8 +100,9 @@ test('A member of a large group splits an expense without scripts, and mends its
     expect(await read(sharer, home)).toMatch(/you owe Presser 0 your share of 60\.00/);
     await payer.goto(address);
     await choose(payer, 'Correct');
-    await send(payer, 'Send for approval', { 'I paid': '130' });
-    await treasurer.goto(`${home}/tasks`);
+    await send(payer, 'Send for approval', { 'I paid': '130', 'Pay me at': 'Telebirr 0922' });
+    const card = await read(treasurer, `${home}/tasks`);
+    for (const text of ['0911', '0922', 'This changes where the others pay']) expect(card).toContain(text);
     await treasurer.getByRole('button', { name: /^Approve/ }).click();
     await sharer.getByRole('button', { name: /^Confirm/ }).click();
     expect(await read(sharer)).toMatch(/your share of 80\.00/);
@@ -124,7 +125,7 @@ test('A member of a large group splits an expense without scripts, and mends its
     expect(await tick('Mill 12').isChecked()).toBe(true);
     await payer.goto(`${home}/splits/new?for=${members[0]!.enterpriseId}`);
     expect(await tick('Mill 12').isChecked()).toBe(false);
-    expect(await payer.getByLabel('Pay me at').inputValue()).toBe('Telebirr 0911');
+    expect(await payer.getByLabel('Pay me at').inputValue()).toBe('Telebirr 0922');
   });
 
   await step('after the officers’ correction, the author is offered none', async () => {

@@ -32,7 +32,10 @@ export function tasksInWords(visit: MemberVisit, waitingTasks: readonly Waiting[
     const waitingTask = findWaiting(waitingTasks, task);
     if (!waitingTask) continue;
     const paragraph =
-      writeBill(visit, waitingTask, input) ?? writeRequest(visit, waitingTask) ?? writeStep(visit, waitingTask);
+      writeBill(visit, waitingTask, input) ??
+      writeRequest(visit, waitingTask) ??
+      writeStep(visit, waitingTask) ??
+      writeSplit(visit, waitingTask, task);
     if (paragraph) {
       const finalParagraph = task.isRepeated ? withPrefix(visit.t('message.reminder'), paragraph) : paragraph;
       paragraphs.push({ ...finalParagraph, enterpriseId: task.enterpriseId });
@@ -126,6 +129,15 @@ function writeStep(visit: MemberVisit, waitingTask: Waiting): Paragraph | undefi
   const paragraph = writeAsOnPage(visit, { ...requireToDo(visit, waitingTask), due: null }, { standsIn: false });
   const deadline = day && dueBy(visit, day);
   return { ...paragraph, sentences: [text, deadline], brief: [...paragraph.brief, deadline], hasFigures: Boolean(day) };
+}
+
+/** Names the member that asks, and leaves out the split's title, which nobody has checked yet. */
+function writeSplit(visit: MemberVisit, waitingTask: Waiting, task: NamedTask): Paragraph | undefined {
+  const { subject } = waitingTask;
+  if (subject?.__typename !== 'Proposal' || subject.terms[0]?.value !== 'SplitExpense') return undefined;
+  const { href, approvalHref } = requireToDo(visit, waitingTask);
+  const title = visit.t('message.task.split', { name: visit.format.name(subject.member) });
+  return writeAsOnPage(visit, { title, href, approvalHref }, task);
 }
 
 const longestTask = 80;

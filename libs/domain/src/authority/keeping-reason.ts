@@ -1,16 +1,26 @@
 import { optional, type AnyCommandDefinition, type Command, type JsonObject } from '@jointly/kernel';
+import { requireWaitingChange, type HasChanges } from '../framework/proposed-changes';
 import { objectSchema, reasonSchema } from '../framework/schemas';
-import type { AssociationLookups } from './parties';
+import type { AssociationLookups, MemberLookups } from './parties';
+
+type Lookups = AssociationLookups & Partial<MemberLookups>;
+
+/** Finds the member that takes back its own request. Its reason is erased with it. */
+function findWithdrawingMember({ actor, data }: Command, action: HasChanges, { enterprise }: Lookups) {
+  const { by, said } = requireWaitingChange(action, data['changeId'] as string);
+  return by === actor && enterprise?.state.status === 'REGISTERED' ? said['enterpriseId'] : undefined;
+}
 
 /**
  * Lets the rejection of a change say what is wrong, so that the proposer can correct it.
- * @param idField names the id of the joint action in its state. The reason is sealed with that action's key.
+ * @param idField names the id of the joint action in its state. An officer's reason is sealed with that action's key.
  */
 export const keepingReason = (reject: AnyCommandDefinition, idField: string): AnyCommandDefinition => ({
   ...reject,
   input: objectSchema({ ...reject.input.properties, reason: optional(reasonSchema, 'What is wrong.') }),
-  decide({ data, ...command }: Command, action: JsonObject, known: AssociationLookups) {
-    const subject = 'reason' in data && { subjectId: action[idField] };
+  decide(command: Command, action: JsonObject, known: Lookups) {
+    const { data } = command;
+    const subject = 'reason' in data && { subjectId: findWithdrawingMember(command, action, known) ?? action[idField] };
     return reject.decide({ ...command, data: { ...data, ...subject } }, action, known);
   },
 });

@@ -108,7 +108,7 @@ export const changeEvents = [
   defineEvent('ChangeApproved', 'Another person approved a change. The next events carry it out.', changeFields),
   defineEvent('ChangeRejected', 'A proposed change was rejected or taken back. It never took effect.', {
     ...changeFields,
-    /** Only some rejections keep their reason; see `keepingReason`. The joint action is its subject. */
+    /** Only some rejections keep their reason; see `keepingReason`. */
     subjectId: optional(idSchema),
     reason: personalFields.reason,
   }),

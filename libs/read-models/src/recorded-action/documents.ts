@@ -149,5 +149,6 @@ export interface RecordedActionDocument extends ListedDocumentOf<typeof recorded
   readonly repayments?: readonly Repayment[];
 }
 
-export const hasObjection = ({ phase, parts }: RecordedActionDocument): boolean =>
-  phase === 'RECORDED' && parts.some(({ answer }) => answer === 'OBJECTED');
+/** Officers need not answer an objection to a split, since that share simply does not count. */
+export const hasObjectionToAnswer = ({ phase, parts, splitBy }: RecordedActionDocument): boolean =>
+  phase === 'RECORDED' && !splitBy && parts.some(({ answer }) => answer === 'OBJECTED');

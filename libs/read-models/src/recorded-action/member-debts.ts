@@ -1,14 +1,22 @@
 // Stores what members owe each other, so that a member's debts are found without reading every record.
-import { isEqual } from 'es-toolkit';
-import { keyOfPair, listMemberDebts, noDebt, type MemberDebt } from '@jointly/domain';
-import type { Currency } from '@jointly/kernel';
-import { documents, type Documents } from '@jointly/projections';
+import { isEqual, omit } from 'es-toolkit';
+import { keyOfPair, listMemberDebts, noDebt, type MemberDebt, type RecordedActionEvent } from '@jointly/domain';
+import type { Currency, Instant, Money } from '@jointly/kernel';
+import { documents, type Documents, type RecordedOfType } from '@jointly/projections';
 import type { Listed } from '../documents';
 import type { RecordedActionDocument } from './documents';
+
+interface Mark {
+  readonly total: Money;
+  readonly markedAt: Instant;
+}
 
 export interface MemberDebtDocument extends MemberDebt, Listed {
   readonly recordedActionId: string;
   readonly currency: Currency;
+  readonly highestMark?: Mark;
+  /** The highest mark, while the creditor says that less has arrived. */
+  readonly undone?: Mark & { readonly undoneAt: Instant };
 }
 
 export const memberDebtTable = documents<MemberDebtDocument, 'record' | 'debtor' | 'creditor'>({
@@ -30,12 +38,29 @@ export function storeMemberDebts(
   table: Documents<MemberDebtDocument>,
 ): void {
   const { id: recordedActionId, currency, since } = after;
-  const store = (debt: MemberDebt) =>
-    table.put(`${recordedActionId}/${keyOfPair(debt)}`, { ...debt, recordedActionId, currency, since });
+  const store = (debt: MemberDebt) => {
+    const key = `${recordedActionId}/${keyOfPair(debt)}`;
+    table.put(key, { ...table.get(key), ...debt, recordedActionId, currency, since });
+  };
   const earlierDebts = new Map(listDebts(before).map((debt) => [keyOfPair(debt), debt]));
   for (const debt of listDebts(after)) {
     if (!isEqual(debt, earlierDebts.get(keyOfPair(debt)))) store(debt);
     earlierDebts.delete(keyOfPair(debt));
   }
   for (const debt of earlierDebts.values()) store({ ...debt, ...noDebt });
+}
+
+/** Keeps the highest mark, so that a creditor can't reopen a debt without a trace. */
+export function noteMark(
+  { data, recordedAt }: RecordedOfType<RecordedActionEvent, 'RepaymentMarked'>,
+  table: Documents<MemberDebtDocument>,
+): void {
+  const { recordId, debtorId, enterpriseId: creditorId, total } = data;
+  const key = `${recordId}/${keyOfPair({ debtorId, creditorId })}`;
+  const debt = table.get(key);
+  if (!debt) return;
+  const { highestMark, undone } = debt;
+  if (!highestMark || total.minor >= highestMark.total.minor)
+    table.put(key, { ...omit(debt, ['undone']), highestMark: { total, markedAt: recordedAt } });
+  else if (!undone) table.put(key, { ...debt, undone: { ...highestMark, undoneAt: recordedAt } });
 }

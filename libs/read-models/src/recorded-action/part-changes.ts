@@ -26,7 +26,7 @@ function compareParts(before: Part | undefined, after: Part): PartChange['change
   return isAskedAgain || !isEqual(figuresOf(before), figuresOf(after)) ? 'CORRECTED' : undefined;
 }
 
-/** A member is told of a split once. It hears of a change only if it had confirmed, so corrections can't pester it. */
+/** A member is told of a split once. It hears of a change only if it ever confirmed, so corrections can't pester it. */
 function isToldOfSplit(
   member: EnterpriseId,
   { splitBy, isAsTyped }: Version,
@@ -34,7 +34,7 @@ function isToldOfSplit(
 ): boolean {
   if (member === splitBy) return !isAsTyped;
   const earlierParts = earlierVersions.map(({ parts }) => parts.find(({ enterpriseId }) => enterpriseId === member));
-  return earlierParts.at(-1)?.answer === 'CONFIRMED' || earlierParts.every((part) => !part);
+  return earlierParts.some((part) => part?.answer === 'CONFIRMED') || earlierParts.every((part) => !part);
 }
 
 /** Returns the changes of all versions, the oldest first. A withdrawal counts as a version without parts. */

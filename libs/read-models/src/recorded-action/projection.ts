@@ -22,11 +22,11 @@ import { ifSet, orThrow, parseStreamId, sumMoney } from '@jointly/kernel';
 import { defineProjection, type Documents, type Recorded, type RecordedOfType } from '@jointly/projections';
 import { dataWithSealPlaces, listed, withChangesWhere, withSealPlaces } from '../documents';
 import {
-  hasObjection,
+  hasObjectionToAnswer,
   type RecordedActionDocument as Document,
   type RecordVersionDocument as Version,
 } from './documents';
-import { memberDebtTable, storeMemberDebts } from './member-debts';
+import { memberDebtTable, noteMark, storeMemberDebts } from './member-debts';
 import { withKeptSplit, withRejection, withRequest, withTypedTexts, type SealedSplit } from './splits';
 
 type Event = RecordedActionEvent | ChangeEvent;
@@ -184,7 +184,7 @@ const isOfAccount = (event: Recorded<Event | AccountEvent>): event is Recorded<A
 
 /** What a record waits for, apart from its first approval. */
 function findAwaited(record: Document): 'ANSWER' | 'FURTHER_APPROVAL' | null {
-  if (hasObjection(record)) return 'ANSWER';
+  if (hasObjectionToAnswer(record)) return 'ANSWER';
   const waiting = record.phase === 'WAITING' ? record : record.correction;
   return waiting?.approverIds.length ? 'FURTHER_APPROVAL' : null;
 }
@@ -213,5 +213,6 @@ export const recordedActions = defineProjection({
     const proposesVersion = event.type === 'ChangeProposed' && 'rows' in event.data.said;
     records.put(id, proposesVersion ? afterProposal(record, event) : afterEvent(orThrow(record, 'the record'), event));
     storeMemberDebts(record, records.getOrThrow(id), memberDebts);
+    if (event.type === 'RepaymentMarked') noteMark(event, memberDebts);
   },
 });

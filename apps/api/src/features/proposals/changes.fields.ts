@@ -42,6 +42,7 @@ import { findFormerValues } from './former-values';
 import { waitsFor } from './proposal.fields';
 import { mayDecide, withRightsFor } from './rights';
 import { showRecordChanges } from './record-changes';
+import { withReplacedTexts } from './split-texts';
 import { findInterestedFirms } from './who-may-decide.fields';
 
 const registry = new EventRegistry(allEvents);
@@ -59,7 +60,7 @@ const changesShown = defineQuery({
         ? await listOpenChanges(proposal, event, models)
         : await listDecidedChanges(proposal, event, models);
     const visibleChanges = proposal.recordedActionId
-      ? await showRecordChanges(changes, proposal, viewer, models)
+      ? await showRecordChanges(await withReplacedTexts(changes, proposal, models), proposal, viewer, models)
       : await hideOthersDetails(changes, viewer, () => findInterestedFirms(proposal, viewer, models));
     const shown = showChanges(visibleChanges, await createFormatter(visibleChanges, event, viewer, models));
     const salesTax = proposal.purchaseId && (await loadPurchaseTax(proposal.purchaseId, models));

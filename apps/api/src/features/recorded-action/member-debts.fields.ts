@@ -3,7 +3,7 @@ import { Type } from '@sinclair/typebox';
 import { groupBy, mapValues, partition, pick, sumBy } from 'es-toolkit';
 import { enterpriseIdSchema, hasDebtAmounts, idSchema, noDebt } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { described, money, moneySchema, nullable, orThrow } from '@jointly/kernel';
+import { described, instantSchema, money, moneySchema, nullable, optional, orThrow } from '@jointly/kernel';
 import {
   defineDocument,
   directory,
@@ -17,6 +17,16 @@ import { MemberArgs } from '../../core/fields/general.args';
 import { filterAsync } from '../../core/queries/filter-async';
 import { loadEnterprise } from '../../core/queries/states';
 
+const undoneShape = defineDocument(
+  'UndoneRepayment',
+  'A repayment that its creditor marked, and then lowered or undid.',
+  {
+    total: described(moneySchema, 'The highest amount that was marked as received.'),
+    markedAt: described(instantSchema, 'When it was marked.'),
+    undoneAt: described(instantSchema, 'When it was lowered or undone.'),
+  },
+);
+
 const debtShape = defineDocument('MemberDebt', 'What a member owes another for one record, outside the books.', {
   recordedActionId: described(idSchema, 'The record that it comes from.'),
   debtorId: nullable(enterpriseIdSchema, 'Who owes it. Null for the sum of those who have not confirmed.'),
@@ -26,6 +36,7 @@ const debtShape = defineDocument('MemberDebt', 'What a member owes another for o
   repaid: described(moneySchema, 'What the creditor has marked as received.'),
   offset: described(moneySchema, 'What is settled by the creditor’s own debts to the debtor in other records.'),
   open: described(moneySchema, 'What is left to pay. It includes repayments that are owed back after a correction.'),
+  undone: optional(undoneShape, 'An earlier mark that was higher than `repaid`. Null if there is none.'),
 });
 
 const openDebtsShown = 100;
@@ -61,7 +72,11 @@ function sumUnconfirmed(debts: readonly Debt[]) {
   const awaited = debts.filter(({ unconfirmed }) => unconfirmed > 0);
   return Object.values(groupBy(awaited, (debt) => `${debt.recordedActionId}/${debt.creditorId}`)).map((group) => {
     const unconfirmed = sumBy(group, (debt) => debt.unconfirmed);
-    return { ...withMoney({ ...orThrow(group[0], 'a debt'), ...noDebt, offset: 0, unconfirmed }), debtorId: null };
+    return {
+      ...withMoney({ ...orThrow(group[0], 'a debt'), ...noDebt, offset: 0, unconfirmed }),
+      debtorId: null,
+      undone: undefined,
+    };
   });
 }
 

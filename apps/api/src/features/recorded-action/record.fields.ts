@@ -17,7 +17,7 @@ import { matchingPage } from '../../core/lists/search';
 import { filterAsync } from '../../core/queries/filter-async';
 import type { Viewer } from '../../core/rights/viewer';
 import { visiblePart } from '../../core/rights/visibility';
-import { concernsMember, showSplit } from './split/visibility';
+import { concernsMember, isTakenBackByOther, showSplit } from './split/visibility';
 
 /** Members learn of a record only once two officers have stated it. */
 async function maySee(viewer: Viewer, record: RecordedActionDocument): Promise<boolean> {
@@ -75,9 +75,12 @@ export const recordList = defineField('Query', 'recordedActions', {
       pageToConnection(
         await models.recordedActions.records(pageRequest(request), args.kind ?? undefined, args.clusterId),
       );
-    const page = viewer.seesTotals
-      ? await list(args)
-      : await matchingPage(list, args, (record) => maySee(viewer, record));
+    const own = await viewer.ownEnterprises();
+    const isListed = (record: RecordedActionDocument) => !isTakenBackByOther(record, own);
+    const wholePage = viewer.seesTotals ? await list(args) : undefined;
+    const page = wholePage?.nodes.every(isListed)
+      ? wholePage
+      : await matchingPage(list, args, (record) => isListed(record) && (viewer.seesTotals || maySee(viewer, record)));
     return withNodes(page, await visibleTo(viewer, page.nodes, models));
   },
 });

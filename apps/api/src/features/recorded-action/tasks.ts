@@ -8,7 +8,7 @@ import {
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { daysBefore, localDay } from '@jointly/kernel';
-import { hasObjection, type RecordedActionDocument } from '@jointly/read-models';
+import { hasObjectionToAnswer, type RecordedActionDocument } from '@jointly/read-models';
 import { filterAsync } from '../../core/queries/filter-async';
 import type { CommandTarget, Steps } from '../joint-actions/kind';
 import type { FindTasks } from '../joint-actions/tasks';
@@ -31,7 +31,7 @@ export const hasOpenItems = ({ open = [] }: RecordedActionDocument): boolean => 
 /** An objection is answered with `recordJointAction`, which corrects the record or upholds it. */
 export const listRecordSteps = (_id: string, _models: ReadModels, record: RecordedActionDocument): Steps => [
   record.phase === 'WAITING' && 'decide',
-  hasObjection(record) && 'recordJointAction',
+  hasObjectionToAnswer(record) && 'recordJointAction',
   hasOpenItems(record) && 'enterPayments',
 ];
 

@@ -1,7 +1,7 @@
 // Officers enter a member's objection from paper, and answer objections by correcting or upholding the record.
 import { flattenObject, pickBy } from 'es-toolkit';
 import { withQuery } from '../../address/with-query';
-import { Checkbox, Hidden, Input, LinkButton, MenuForm, Row } from '../../components';
+import { Checkbox, Hidden, Input, LinkButton, MenuForm, Notice, Row } from '../../components';
 import { NextStepCard } from '../../parts/tasks/next-steps';
 import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import type { Corrected } from './form/correction';
@@ -14,6 +14,7 @@ export const linkToCorrection = ({ linkTo }: MemberVisit, id: string): string =>
 export function ObjectionFromPaper({ record, part }: RecordProps & { readonly part: Part }) {
   const { t, format } = useMemberVisit();
   const { answer, objectionEndsAt, enterprise } = part;
+  if (enterprise?.id === record.splitBy && answer === 'CONFIRMED') return null;
   if (answer === 'OBJECTED' || answer === 'UPHELD' || !objectionEndsAt || objectionEndsAt < format.now) return null;
   return (
     <MenuForm
@@ -81,11 +82,14 @@ export async function loadObjectionsCard(visit: MemberVisit, record: ShownRecord
       <b>{format.name(enterprise)}</b> {objection && <q>{objection}</q>}
     </>
   );
+  if (record.splitBy)
+    return objections.map((objection) => (
+      <Notice>
+        {quote(objection)} {t('split.answerHelp')}
+      </Notice>
+    ));
   return (
-    <NextStepCard
-      title={t('step.recordJointAction.title')}
-      note={t(record.splitBy ? 'split.answerHelp' : 'recorded.page.answerHelp')}
-    >
+    <NextStepCard title={t('step.recordJointAction.title')} note={t('recorded.page.answerHelp')}>
       {objections.map((objection) => (
         <p>{quote(objection)}</p>
       ))}
@@ -93,25 +97,23 @@ export async function loadObjectionsCard(visit: MemberVisit, record: ShownRecord
         <LinkButton href={linkToCorrection(visit, record.id)} look="primary">
           {t('recorded.page.correct')}
         </LinkButton>
-        {!record.splitBy && (
-          <MenuForm
-            title={t('recorded.page.uphold')}
-            note={`${t('recorded.page.upholdHelp')} ${warning}`.trim()}
-            mutation="recordJointAction"
-            values={{ corrects: record.id }}
-            unguarded="confirmsShown"
-            submit={t('common.sendForApproval')}
-            done={t('frame.saved')}
-            button="plain"
-          >
-            <Hidden values={restate(visit, statement, record.currency)} />
-            {objections.map((objection) => (
-              <Checkbox name="upholds" value={objection.enterprise?.id ?? ''} checked>
-                {quote(objection)}
-              </Checkbox>
-            ))}
-          </MenuForm>
-        )}
+        <MenuForm
+          title={t('recorded.page.uphold')}
+          note={`${t('recorded.page.upholdHelp')} ${warning}`.trim()}
+          mutation="recordJointAction"
+          values={{ corrects: record.id }}
+          unguarded="confirmsShown"
+          submit={t('common.sendForApproval')}
+          done={t('frame.saved')}
+          button="plain"
+        >
+          <Hidden values={restate(visit, statement, record.currency)} />
+          {objections.map((objection) => (
+            <Checkbox name="upholds" value={objection.enterprise?.id ?? ''} checked>
+              {quote(objection)}
+            </Checkbox>
+          ))}
+        </MenuForm>
       </Row>
     </NextStepCard>
   );

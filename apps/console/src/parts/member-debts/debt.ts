@@ -33,6 +33,13 @@ export const debtFields = graphql(
       repaid {
         ...MoneyFields
       }
+      undone {
+        total {
+          ...MoneyFields
+        }
+        markedAt
+        undoneAt
+      }
       offset {
         ...MoneyFields
       }
@@ -62,4 +69,10 @@ export const explainDebt = ({ t, format }: Visit, { share, unconfirmed, repaid, 
     isAboveZero(repaid) && t('memberDebts.repaid', { amount: format.money(repaid) }),
     isAboveZero(offset) && t('memberDebts.offset', { amount: format.money(offset) }),
     isAboveZero(unconfirmed) && t('memberDebts.unconfirmed', { amount: format.money(unconfirmed) }),
+    debt.undone &&
+      t('memberDebts.undone', {
+        amount: format.money(debt.undone.total),
+        markedDay: format.day(debt.undone.markedAt),
+        undoneDay: format.day(debt.undone.undoneAt),
+      }),
   );

@@ -7,6 +7,7 @@ import { ApprovalCard } from '../approvals/approval-card';
 import { getNewValue, proposalFields } from '../approvals/proposal';
 import { folders } from '../joint-actions/folders';
 import { arrangeChanges } from './changes';
+import { listSplitDoubts } from './split-doubts';
 
 /** `recordedAction` is null for a delegate who stands in on a new record. */
 export const recordRequestFields = graphql(
@@ -114,13 +115,15 @@ function Objections({ of: { recordedAction } }: RequestProps) {
 export function RecordApprovalCard({ of: request }: RequestProps) {
   const visit = useMemberVisit();
   const { t } = visit;
+  const doubts = listSplitDoubts(visit, request.changes ?? []).map((doubt) => <Notice tone="bad">{doubt}</Notice>);
+  if (listSimilarActions(request).length > 0) doubts.push(<SimilarActions of={request} />);
   return (
     <ApprovalCard
       {...arrangeChanges(visit, request)}
       action={request.recordedAction}
       title={askAboutRecord(visit, request)}
       paper={t('recorded.page.bill')}
-      doubt={listSimilarActions(request).length > 0 && <SimilarActions of={request} />}
+      doubt={doubts.length > 0 && doubts}
       aside={
         <>
           {request.mutation === 'splitExpense' && <Checks of={[{ text: t('split.effect') }]} />}

@@ -5,6 +5,9 @@ import { graphql } from '../../api/graphql';
 export const proposalTaskFields = graphql(`
   fragment ProposalTaskFields on Proposal {
     kind
+    member: enterprise {
+      name
+    }
     supplier {
       name
     }

@@ -1,6 +1,6 @@
 // A record claims no consent. Each member may confirm its own part, or object to it.
 import { isEqual, omit } from 'es-toolkit';
-import { accept, daysAfter, Decimal, recordAs, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { accept, daysAfter, Decimal, inputRefusal, recordAs, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { isWithinMandate } from '../../authority';
 import type { ByEnterprise } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
@@ -37,13 +37,19 @@ const mayStillObject: RecordRule<ByEnterprise> = ({ current }, { data, now }) =>
   return now >= until ? refusal('TOO_LATE_TO_OBJECT', { until }) : undefined;
 };
 
+/** The author could otherwise take its split out of the results, and still be owed the shares. */
+const isNotOwnWord: RecordRule<ByEnterprise> = ({ current }, { data }) =>
+  current?.splitBy === data.enterpriseId && !current.isCorrectedByOfficers
+    ? inputRefusal('enterpriseId', 'must not be the author of the split. Correct it, or ask an officer to withdraw it')
+    : undefined;
+
 export const ObjectToRecordedAction = memberRecordCommand({
   type: 'ObjectToRecordedAction',
   description:
     'A member objects to its part in a record, within 90 days. That part is left out of the results until two officers correct or uphold it. A bill stays, and can be disputed. One person is enough: it is the member’s own affair.',
   fields: { reason: objectionSchema },
   mandate: 'COMMIT',
-  rules: [hasPart, mayStillObject],
+  rules: [hasPart, isNotOwnWord, mayStillObject],
   decide: recordAs('RecordedActionObjectedTo'),
 });
 
@@ -95,8 +101,9 @@ function toChangedPart(
 export function toPart(share: RecordShare, record: RecordedAction, after: Correction, now: Instant): RecordPart {
   const { current: before, objectedRows = [] } = record;
   const earlier = findPart(before, share.enterpriseId);
-  const keepsPayers = before !== undefined && hasSamePayers(before, after);
-  const changed = toChangedPart(share, keepsPayers ? earlier : undefined, after, now);
+  // Rules can't compare a split's sealed texts, so each correction by its author asks the others again.
+  const mayKeepAnswer = before !== undefined && !after.splitBy && hasSamePayers(before, after);
+  const changed = toChangedPart(share, mayKeepAnswer ? earlier : undefined, after, now);
   const isTypedByMember = after.splitBy === share.enterpriseId;
   if (isTypedByMember) return { ...changed, answer: 'CONFIRMED', confirmed: describeBurden(after, share) };
   const ownRows = (rows: readonly RecordRow[]) => rows.filter((row) => row.enterpriseId === share.enterpriseId);
@@ -105,7 +112,8 @@ export function toPart(share: RecordShare, record: RecordedAction, after: Correc
   if (!keepsRows(before.rows)) return changed;
   const isObjected = earlier.answer === 'OBJECTED';
   if (isObjected && !after.upholds?.includes(share.enterpriseId)) return { ...changed, answer: 'OBJECTED' };
-  const hasSameTerms = keepsPayers && before.settlement === after.settlement && before.happenedAt === after.happenedAt;
+  const hasSameTerms =
+    mayKeepAnswer && before.settlement === after.settlement && before.happenedAt === after.happenedAt;
   if (!hasSameTerms || !isEqual(omit(earlier, ['answer', 'objectionEndsAt', 'confirmed']), share)) return changed;
   // The time to object ends too. Otherwise the member could confirm its part, and then object again.
   return isObjected ? { ...earlier, answer: 'UPHELD', objectionEndsAt: now } : earlier;

@@ -113,7 +113,7 @@ const changesOfRecord = {
     current ? { ...pick(current, statementFields), ...describeFigures(current, [input as RecordInput, current]) } : {},
 };
 
-/** The member's texts are sealed, so only the new ones are shown. */
+/** The member's texts are sealed, so the API adds the old ones. */
 const changesOfSplit = {
   effects(input: JsonObject, { current }: RecordedAction) {
     const after = toSplitStatement(input as SplitInput);

@@ -5,7 +5,7 @@ import { startOfNews, type FindNews } from '../../joint-actions/news';
 import { newsOfPurchaseQuality, newsOfSaleQuality, newsOfSalesRules } from './edited-terms';
 import { newsOfMarks } from './marks';
 import { newsOfPlaces } from './places';
-import { newsOfRecords, newsOfRejectedSplits } from './records';
+import { newsOfRecords, newsOfRejectedSplits, newsOfUndoneRepayments } from './records';
 import { newsOfRoundPrices } from './round-prices';
 import { newsOfPhoneOrders } from './phone-orders';
 import { newsOfDismissedNotices, newsOfInvoices, newsOfPayments } from './money';
@@ -92,6 +92,7 @@ const newsFinders: readonly (readonly [FindNews, Subjects?])[] = [
   [newsOfMarks, 'marks'],
   [newsOfRecords, 'records'],
   [newsOfRejectedSplits, 'records'],
+  [newsOfUndoneRepayments, 'records'],
 ];
 
 /** Leaves out the finders that have nothing to search. It is asked once for a group of people. */

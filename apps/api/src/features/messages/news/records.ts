@@ -1,6 +1,6 @@
 // Tells a member its own part in a recorded action. The new records of one day are one piece of news, so that an
 // imported list costs one message.
-import { groupBy, partition } from 'es-toolkit';
+import { flatMapAsync, groupBy, partition } from 'es-toolkit';
 import { addMoney, daysBefore, formatMoney, localDay } from '@jointly/kernel';
 import { withOpenedTexts, type PartChange } from '@jointly/read-models';
 import { requireAssociation } from '../../../core/queries/states';
@@ -65,5 +65,17 @@ export const newsOfRejectedSplits: FindNews = async (member, models) =>
   (await models.recordedActions.splitsBy(member)).flatMap((record): FoundNews[] => {
     const version = record.split?.rejectedAt;
     if (!version || !isRecent(version, models)) return [];
-    return [{ subjectId: record.id, title: withOpenedTexts(record, models).title, became: 'SPLIT_REJECTED', version }];
+    return [{ subjectId: record.id, title: record.title, became: 'SPLIT_REJECTED', version }];
+  });
+
+/** A debtor is told once a day at most that a repayment is no longer marked. */
+export const newsOfUndoneRepayments: FindNews = async (member, models) =>
+  flatMapAsync(await models.recordedActions.debtsOfMember(member), async ({ debtorId, recordedActionId, undone }) => {
+    if (debtorId !== member || !undone || !isRecent(undone.undoneAt, models)) return [];
+    return (await models.recordedActions.recordsById([recordedActionId])).map((record): FoundNews => ({
+      subjectId: record.id,
+      title: withOpenedTexts(record, models).title,
+      became: 'REPAYMENT_UNDONE',
+      version: localDay(undone.undoneAt, 'UTC'),
+    }));
   });

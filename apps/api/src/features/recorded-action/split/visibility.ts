@@ -15,6 +15,10 @@ export const concernsMember = (record: Document, own: Own): boolean =>
   isAuthor(record, own) ||
   (record.approvedAt !== null && [record, ...record.earlierVersions].some((version) => isNamedIn(version, own)));
 
+/** A split that was taken back before any decision is listed only for its author. */
+export const isTakenBackByOther = (record: Document, own: Own): boolean =>
+  record.phase === 'REJECTED' && record.split !== undefined && !record.split.rejectedAt && !isAuthor(record, own);
+
 /** The receipt counts as a list of several members, which its author may open. */
 const withOwnReceipt = <Cited extends Pick<Version, 'evidence'>>(cited: Cited): Cited =>
   cited.evidence ? { ...cited, evidence: { ...cited.evidence, seesLists: true } } : cited;

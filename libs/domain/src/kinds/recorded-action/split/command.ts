@@ -1,6 +1,6 @@
 // "I paid, split it": a member proposes a record that posts nothing, an officer checks it, and the others confirm it.
 import { omit } from 'es-toolkit';
-import { accept, defineCommand, ifSet, type Command } from '@jointly/kernel';
+import { accept, defineCommand, ifSet, refuse, type Command } from '@jointly/kernel';
 import { isNotClusterAgent, requiresBookkeeperRole, type MemberLookups } from '../../../authority';
 import { requireExisting } from '../../../framework/existing';
 import { enterpriseOfCommand, withEnterprise } from '../../../framework/lookups';
@@ -16,6 +16,7 @@ import { findWaitingRecord } from '../waiting';
 import { deriveSplitId, splitFields, toSplitStatement, type SplitInput } from './entry';
 import { isWithinLimits, mayStartSplit, type SplitPolicy } from './limits';
 import { hasOfficersForShopPrice, isPayersDelegate, splitRules } from './rules';
+import { splitTextsRefusal } from './texts';
 
 const getId = ({ corrects, enterpriseId, splitNumber }: SplitInput) =>
   corrects ?? deriveSplitId(enterpriseId, splitNumber);
@@ -65,5 +66,9 @@ const proposeSplit = waitingForApprovals(
 export const SplitExpense: typeof proposeSplit = {
   ...proposeSplit,
   policies: [isPayersDelegate, mayStartSplit, ...splitRules, isWithinLimits],
-  decide: (command, state, known) => (command.data.isRepeat ? accept() : proposeSplit.decide(command, state, known)),
+  decide(command, state, known) {
+    const textRefusal = splitTextsRefusal(command.data);
+    if (textRefusal) return refuse(textRefusal);
+    return command.data.isRepeat ? accept() : proposeSplit.decide(command, state, known);
+  },
 };

@@ -22,6 +22,7 @@ const oldestDays = 90;
 
 /** No officer can enter a split from a paper. Officers have `RecordJointAction`. */
 export const isPayersDelegate: SplitPolicy = (command, _state, { association, enterprise: { state: payer } }) => {
+  if (payer.status === 'ERASED') return refusal('ENTERPRISE_ERASED');
   const hasMandate = payer.status === 'REGISTERED' && mandateFor(payer, command.actor, 'COMMIT', command.now);
   if (!hasMandate) return refusal('NO_MANDATE', { scope: 'commit' });
   if (isClusterAgent(association.state, command)) return refusal('CDA_IS_IMPARTIAL');

@@ -1,0 +1,20 @@
+import type { FieldChange } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import type { ProposalDocument } from '@jointly/read-models';
+
+/** Adds the texts that the correction of a split replaces. They are sealed, so the record's state lacks them. */
+export async function withReplacedTexts(
+  changes: readonly FieldChange[],
+  { mutation, status, recordedActionId }: ProposalDocument,
+  models: ReadModels,
+): Promise<readonly FieldChange[]> {
+  if (mutation !== 'splitExpense' || status !== 'OPEN' || !recordedActionId) return changes;
+  const [record] = await models.recordedActions.recordsById([recordedActionId]);
+  if (record?.phase !== 'RECORDED') return changes;
+  const replaced = Object.entries({ ...record.sealedTexts, payTo: record.payTo }).flatMap(([field, sealed]) => {
+    const value = models.name(sealed ?? null);
+    const after = changes.find((change) => change.field === field)?.after ?? [];
+    return value ? [{ field, before: [{ field, type: 'TEXT' as const, value }], after }] : [];
+  });
+  return [...changes.filter((change) => !replaced.some(({ field }) => field === change.field)), ...replaced];
+}
