@@ -33,7 +33,7 @@ export class RecordedActionQueries {
       (await this.reader.find('records', {}, mayAsk)).flatMap((record) => {
         const asked = listAskedMembers(record);
         const parts = record.parts.filter((part) => part.answer === 'NONE' && asked.includes(part.enterpriseId));
-        return parts.map((part) => ({ ...part, recordId: record.id }));
+        return parts.map((part) => ({ ...part, recordId: record.id, payerIds: record.payingMemberIds }));
       }),
     );
   }

@@ -10,6 +10,7 @@ import type { ReadModels } from '@jointly/installation';
 import { daysBefore, localDay } from '@jointly/kernel';
 import { hasObjectionToAnswer, type RecordedActionDocument } from '@jointly/read-models';
 import { filterAsync } from '../../core/queries/filter-async';
+import { loadEnterprise } from '../../core/queries/states';
 import type { CommandTarget, Steps } from '../joint-actions/kind';
 import type { FindTasks } from '../joint-actions/tasks';
 
@@ -45,17 +46,26 @@ export const findObjectionsToAnswer: FindTasks = async ({ viewer, models }) => {
   return records.map(({ id }) => ({ command: 'recordJointAction', dueAt: null, subjectId: id }));
 };
 
+/** Nothing is owed to an erased payer. */
+async function areAllErased(payerIds: readonly string[] | undefined, models: ReadModels): Promise<boolean> {
+  const payers = await Promise.all((payerIds ?? []).map((id) => loadEnterprise(id, models)));
+  return payers.length > 0 && payers.every(({ status }) => status === 'ERASED');
+}
+
 /** Asks a member about its share of what a member paid, for as long as it can object. */
 export const findSharesToConfirm: FindTasks = async ({ own, models }) => {
   if (own.length === 0) return [];
   const now = models.clock.now();
   const firstDay = localDay(daysBefore(now, daysToObjectToRecord), 'UTC');
-  return (await models.recordedActions.partsToConfirmFrom(firstDay))
-    .filter(({ enterpriseId, objectionEndsAt = now }) => own.includes(enterpriseId) && now < objectionEndsAt)
-    .map(({ recordId, enterpriseId }) => ({
+  const parts = (await models.recordedActions.partsToConfirmFrom(firstDay)).filter(
+    ({ enterpriseId, objectionEndsAt = now }) => own.includes(enterpriseId) && now < objectionEndsAt,
+  );
+  return (await filterAsync(parts, async ({ payerIds }) => !(await areAllErased(payerIds, models)))).map(
+    ({ recordId, enterpriseId }) => ({
       definition: ConfirmRecordedAction,
       input: { recordId, enterpriseId },
       subjectId: recordId,
       enterpriseId,
-    }));
+    }),
+  );
 };

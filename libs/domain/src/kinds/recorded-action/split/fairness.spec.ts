@@ -30,7 +30,7 @@ describe('The author of a split', () => {
   it('can object only to the officers’ version', () => {
     const story = confirmedSplit();
     const objection = { enterpriseId: memberId(1), reason: 'Not us.' };
-    const object = () => story.does(ObjectToRecordedAction, objection, delegateOf(memberId(1)));
+    const object = () => story.tries(ObjectToRecordedAction, objection, delegateOf(memberId(1)));
     expect(object().refusal?.field).toBe('enterpriseId');
     story.corrects({});
     expect(object().refusal).toBeUndefined();
