@@ -18,7 +18,9 @@ test('A split leaves no work for others after a withdrawal, an objection or an e
     return JSON.stringify(await person.ask(query));
   }
   const tasks = '{ me { toDo { command } } }';
-  const [boxes, tape, glue] = [await split('Boxes'), await split('Tape'), await split('Glue')];
+  const boxes = await split('Boxes');
+  const tape = await split('Tape');
+  const glue = await split('Glue');
   const reason = `{ recordedAction(id: "${tape['recordId']}") { rejectionReason } }`;
 
   await step('only its author lists a split that it took back', async () => {
