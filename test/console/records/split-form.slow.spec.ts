@@ -115,7 +115,7 @@ test('A member of a large group splits an expense without scripts, and mends its
     expect(await read(payer, address)).not.toContain('I took none');
     expect(await read(treasurer, address.split('?')[0])).toContain('I took none');
     expect(await treasurer.locator('[name=upholds]').count()).toBe(0);
-    await treasurer.getByRole('link', { name: 'Correct the record' }).click();
+    await choose(treasurer, 'Correct');
     expect(await read(treasurer)).toContain('I took none');
     expect(await treasurer.locator('[name=upholds]').count()).toBe(0);
   });

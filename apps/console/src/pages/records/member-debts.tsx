@@ -106,7 +106,7 @@ function Repayments({ debts, firm, menu }: Props & { readonly menu: (debt: Debt)
     <Table<Debt>
       id="repayments"
       title={t('change.field.repayments')}
-      outcome={countDebts(visit, debts)}
+      {...(!debts.some(({ undone }) => undone) && { outcome: countDebts(visit, debts) })}
       rows={debts}
       columns={{
         debtor: {

@@ -1,7 +1,7 @@
 // Officers enter a member's objection from paper, and answer objections by correcting or upholding the record.
 import { flattenObject, pickBy } from 'es-toolkit';
 import { withQuery } from '../../address/with-query';
-import { Checkbox, Hidden, Input, LinkButton, MenuForm, Notice, Row } from '../../components';
+import { Checkbox, Hidden, Input, LinkButton, MenuForm, Row } from '../../components';
 import { NextStepCard } from '../../parts/tasks/next-steps';
 import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import type { Corrected } from './form/correction';
@@ -82,12 +82,6 @@ export async function loadObjectionsCard(visit: MemberVisit, record: ShownRecord
       <b>{format.name(enterprise)}</b> {objection && <q>{objection}</q>}
     </>
   );
-  if (record.splitBy)
-    return objections.map((objection) => (
-      <Notice>
-        {quote(objection)} {t('split.answerHelp')}
-      </Notice>
-    ));
   return (
     <NextStepCard title={t('step.recordJointAction.title')} note={t('recorded.page.answerHelp')}>
       {objections.map((objection) => (
