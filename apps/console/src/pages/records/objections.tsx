@@ -14,6 +14,7 @@ export const linkToCorrection = ({ linkTo }: MemberVisit, id: string): string =>
 export function ObjectionFromPaper({ record, part }: RecordProps & { readonly part: Part }) {
   const { t, format } = useMemberVisit();
   const { answer, objectionEndsAt, enterprise } = part;
+  if (enterprise?.id === record.splitBy && answer === 'CONFIRMED') return null;
   if (answer === 'OBJECTED' || answer === 'UPHELD' || !objectionEndsAt || objectionEndsAt < format.now) return null;
   return (
     <MenuForm
@@ -82,10 +83,7 @@ export async function loadObjectionsCard(visit: MemberVisit, record: ShownRecord
     </>
   );
   return (
-    <NextStepCard
-      title={t('step.recordJointAction.title')}
-      note={t(record.splitBy ? 'split.answerHelp' : 'recorded.page.answerHelp')}
-    >
+    <NextStepCard title={t('step.recordJointAction.title')} note={t('recorded.page.answerHelp')}>
       {objections.map((objection) => (
         <p>{quote(objection)}</p>
       ))}
@@ -93,25 +91,23 @@ export async function loadObjectionsCard(visit: MemberVisit, record: ShownRecord
         <LinkButton href={linkToCorrection(visit, record.id)} look="primary">
           {t('recorded.page.correct')}
         </LinkButton>
-        {!record.splitBy && (
-          <MenuForm
-            title={t('recorded.page.uphold')}
-            note={`${t('recorded.page.upholdHelp')} ${warning}`.trim()}
-            mutation="recordJointAction"
-            values={{ corrects: record.id }}
-            unguarded="confirmsShown"
-            submit={t('common.sendForApproval')}
-            done={t('frame.saved')}
-            button="plain"
-          >
-            <Hidden values={restate(visit, statement, record.currency)} />
-            {objections.map((objection) => (
-              <Checkbox name="upholds" value={objection.enterprise?.id ?? ''} checked>
-                {quote(objection)}
-              </Checkbox>
-            ))}
-          </MenuForm>
-        )}
+        <MenuForm
+          title={t('recorded.page.uphold')}
+          note={`${t('recorded.page.upholdHelp')} ${warning}`.trim()}
+          mutation="recordJointAction"
+          values={{ corrects: record.id }}
+          unguarded="confirmsShown"
+          submit={t('common.sendForApproval')}
+          done={t('frame.saved')}
+          button="plain"
+        >
+          <Hidden values={restate(visit, statement, record.currency)} />
+          {objections.map((objection) => (
+            <Checkbox name="upholds" value={objection.enterprise?.id ?? ''} checked>
+              {quote(objection)}
+            </Checkbox>
+          ))}
+        </MenuForm>
       </Row>
     </NextStepCard>
   );
