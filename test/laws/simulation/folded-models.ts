@@ -10,7 +10,8 @@ export class FoldedModels {
 
   add(event: RecordedEvent): void {
     const { stream, revision, type, data } = event;
-    if (type === 'ChangeProposed' && data['command'] === 'SplitExpense') this.splitEntries.set(parseStreamId(stream).id, data['said']);
+    if (type === 'ChangeProposed' && data['command'] === 'SplitExpense')
+      this.splitEntries.set(parseStreamId(stream).id, data['said']);
     this.folded.set(stream, { stream, revision, state: aggregateOf(stream).evolve(this.load(stream).state, event) });
   }
 
@@ -26,7 +27,10 @@ export class FoldedModels {
       load: async (stream: StreamId) => this.load(stream),
       directory,
       recordedActions: {
-        recordsById: async (ids: string[]) => this.list('recordedAction').filter(({ id }) => ids.includes(id)).map((record) => ({ ...record, splitEntry: this.splitEntries.get(record.id) })),
+        recordsById: async (ids: string[]) =>
+          this.list('recordedAction')
+            .filter(({ id }) => ids.includes(id))
+            .map((record) => ({ ...record, splitEntry: this.splitEntries.get(record.id) })),
       },
     } as unknown as ReadModels;
   }

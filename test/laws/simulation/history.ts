@@ -159,7 +159,14 @@ const buildTour = (moves: readonly (readonly [string, string])[], zoneNumber = 0
 /** A tour is a fixed history that plays each move once, with its plainest choices. So no command is played by luck. */
 export const tours: Readonly<Record<string, History>> = {
   ...mapValues(movesByKind, (_, kind) => buildTour(listMoves(kind), Object.keys(movesByKind).indexOf(kind) + 1)),
-  record: buildTour([...listMoves('record'), ['record', 'it is billed after all, or no longer'], ...Object.keys(memberMoves).flatMap(listMoves)], 2),
+  record: buildTour(
+    [
+      ...listMoves('record'),
+      ['record', 'it is billed after all, or no longer'],
+      ...Object.keys(memberMoves).flatMap(listMoves),
+    ],
+    2,
+  ),
   business: buildTour([...wholeCourses(Object.keys(businessMoves)), ['payments', 'most debts are paid']]),
   'all kinds': buildTour([...wholeCourses(Object.keys(movesByKind)), ...Object.keys(commonMoves).flatMap(listMoves)]),
 };

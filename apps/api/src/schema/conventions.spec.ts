@@ -60,7 +60,9 @@ describe('the conventions of the API', () => {
     // The ids of editable texts are input for `correctEntry`, and can name things of many types.
     // So can a proposal's record, and some of those types are no entities.
     const exceptions = ['BookSummary.advances', 'EditableTexts.entry', 'EditableTexts.part', 'Proposal.recordId'];
-    expect(bare.filter((field) => !within.test(field))).toEqual(exceptions);
+    // `splitBy` marks a split in long lists. `payingMembers` has the member itself.
+    const marks = ['RecordedAction.splitBy', 'RecordedVersion.splitBy'];
+    expect(bare.filter((field) => !within.test(field))).toEqual([...exceptions, ...marks]);
   });
 
   it('an input that names something inside a joint action by its id does not also require the joint action’s id', () => {

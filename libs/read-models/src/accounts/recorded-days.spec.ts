@@ -62,7 +62,9 @@ it.each([
     lookAt(story, async ({ accounts }) => {
       const items = await accounts.yearsOfBook().openBefore(daysBefore(now, 10), 100);
       const own = items.filter(({ partyId }) => partyId === memberId(1));
-      return ['PARTY', 'ASSOCIATION'].map((side) => sumBy(own, (item) => (item.inFavourOf === side ? item.open.minor : 0)));
+      return ['PARTY', 'ASSOCIATION'].map((side) =>
+        sumBy(own, (item) => (item.inFavourOf === side ? item.open.minor : 0)),
+      );
     });
   story.pay(memberId(1), 200_00, { direction: 'OUT' });
   story.corrects({ ...billedAgo(50), ...right });

@@ -38,5 +38,8 @@ function playWithoutMembersWord(history: History): Play {
 
 const readAccounts = ({ world }: Play): object =>
   Object.fromEntries(
-    listItems(world).map(({ whose, itemId, left, open, dues }) => [`${whose.party.id} ${itemId}`, { left, open, dues }]),
+    listItems(world).map(({ whose, itemId, left, open, dues }) => [
+      `${whose.party.id} ${itemId}`,
+      { left, open, dues },
+    ]),
   );

@@ -28,7 +28,11 @@ export const recordedAgain: Law = {
     if (!version) return;
     // Proceeds and outlays that are entered again are a new credit, so the rule for set-offs applies.
     const setOffs = exemptSetOffs(changed, plain);
-    await requireSameFigures(changed, plain, allExcept(version.kind === 'SALE' || version.paidBy?.length ? setOffs : []));
+    await requireSameFigures(
+      changed,
+      plain,
+      allExcept(version.kind === 'SALE' || version.paidBy?.length ? setOffs : []),
+    );
   },
 };
 

@@ -13,10 +13,17 @@ type Spoil = Mistake<domain.RecordInput>['spoil'];
 const withRecord = (detour?: string): Episode => ({ act: courseOf(record, detour) });
 
 /** The payers' amounts add up to the wrong total, or the record would be refused. */
-const withOutlays = (spoil: Spoil): Spoil => (right, factor) => fitOutlays({ ...right, ...spoil(right, factor) });
+const withOutlays =
+  (spoil: Spoil): Spoil =>
+  (right, factor) =>
+    fitOutlays({ ...right, ...spoil(right, factor) });
 
 const corrected = (spoil: Spoil, detour?: string) =>
-  mistakeIn(domain.RecordJointAction, { episode: withRecord(detour), spoil: withOutlays(spoil), correction: corrects('recordId') });
+  mistakeIn(domain.RecordJointAction, {
+    episode: withRecord(detour),
+    spoil: withOutlays(spoil),
+    correction: corrects('recordId'),
+  });
 
 const enteredAgain = (spoil: Spoil) =>
   mistakeIn(domain.RecordJointAction, {

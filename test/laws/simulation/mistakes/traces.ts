@@ -65,7 +65,9 @@ export const readAllFigures = (play: Play): Promise<[name: string, figure: numbe
   withReadModels(play.world, [facts, accounts], async (open) => {
     const results = await readResults(play, createFigureQueries(open(facts)));
     const books = await readBooks(play, new AccountQueries(open(accounts)));
-    return [...books, ...readDepreciation(play), ...readMemberDebts(play), ...results].filter(([, figure]) => figure !== 0);
+    return [...books, ...readDepreciation(play), ...readMemberDebts(play), ...results].filter(
+      ([, figure]) => figure !== 0,
+    );
   });
 
 /**

@@ -51,7 +51,10 @@ export const payerMoves: Moves = {
   }),
   ...onRecords(['BILLED', 'OUTSIDE'], {
     'others have paid': correctPayers,
-    'they paid another amount': correcting((old, { dice }) => ({ ...old, ...scaleAmounts(old, dice.pick([0.3, 1.2])) })),
+    'they paid another amount': correcting((old, { dice }) => ({
+      ...old,
+      ...scaleAmounts(old, dice.pick([0.3, 1.2])),
+    })),
     'no member has paid': correcting((old) => ({ ...old, paidBy: [] })),
     'they are repaid in the other way': correcting((old) => ({ ...old, ...otherSettlement(old), evidence: paper })),
   }),

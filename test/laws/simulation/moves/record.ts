@@ -173,5 +173,10 @@ const furtherRecords: Detours = {
 export const record: Course = {
   kind: 'recordedAction',
   open: (play) => recordNew(play),
-  stages: [[() => undefined, { ...answers, ...billDetours, ...corrections, ...changesOfBilling, ...withdrawals, ...furtherRecords }]],
+  stages: [
+    [
+      () => undefined,
+      { ...answers, ...billDetours, ...corrections, ...changesOfBilling, ...withdrawals, ...furtherRecords },
+    ],
+  ],
 };

@@ -29,7 +29,16 @@ it('Every step that a kind of joint action names has a title for its task', () =
   const steps = [...declaredForms.keys()].filter((command) => source.includes(`'${command}'`));
   expect(steps).toEqual(expect.arrayContaining(['recordSaleDeliveries', 'billRound', 'confirmPurchase']));
   // Approvals, members' answers and tasks about a bill are named after their subjects.
-  const namedBySubject = ['decide', 'promiseToSell', 'castBallot', 'setBasket', 'openDispute', 'reverseBatch', 'confirmRecordedAction', 'splitExpense'];
+  const namedBySubject = [
+    'decide',
+    'promiseToSell',
+    'castBallot',
+    'setBasket',
+    'openDispute',
+    'reverseBatch',
+    'confirmRecordedAction',
+    'splitExpense',
+  ];
   const { t } = visitBy([]);
   expect(steps.filter((step) => !namedBySubject.includes(step) && !t.optional(`step.${step}.title`))).toEqual([]);
 });

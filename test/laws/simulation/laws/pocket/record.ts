@@ -32,7 +32,9 @@ export function checkMemberDebts({ recordId, current, repayments }: RecordedActi
     const sumAs = (side: 'debtorId' | 'creditorId') =>
       sumBy(debts, (debt) => (debt[side] === member ? debt.repaid + debt.open + debt.unconfirmed : 0));
     const outlay = paidBy.find(({ enterpriseId }) => enterpriseId === member)?.amount.minor ?? 0;
-    const share = sumBy(parts, ({ enterpriseId, amount, tax }) => (enterpriseId === member ? amount.minor + tax.minor : 0));
+    const share = sumBy(parts, ({ enterpriseId, amount, tax }) =>
+      enterpriseId === member ? amount.minor + tax.minor : 0,
+    );
     const paid = outlay + sumAs('debtorId') - sumAs('creditorId');
     requireSame(`The debts of ${member} in ${recordId}`, { paid }, { paid: share });
   }
