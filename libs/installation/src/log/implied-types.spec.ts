@@ -1,4 +1,5 @@
-import { etb, memberId, RecordStory, SplitStory } from '@jointly/domain/testing';
+import { ChangeRules } from '@jointly/domain';
+import { coordinator, etb, memberId, RecordStory, SplitStory } from '@jointly/domain/testing';
 import { listImpliedTypes } from './implied-types';
 
 function listForRecord(changes: Parameters<RecordStory['enters']>[0]): string[] {
@@ -15,4 +16,13 @@ it('A split and a record with payers wait until no server of 0.6 runs', () => {
 it('A record without payers does not wait', () => {
   expect(listForRecord({})).toEqual([]);
   expect(listForRecord({ paidBy: [] })).toEqual([]);
+});
+
+it.each([
+  [true, ['RepaymentMarked.v1']],
+  [false, []],
+])('A change of the rules waits only if it turns membersMayStart on: %s', (membersMayStart, types) => {
+  const { events } = new RecordStory().world.ask(ChangeRules, { membersMayStart }, coordinator);
+  expect(events).toHaveLength(1);
+  expect(events.flatMap(listImpliedTypes)).toEqual(types);
 });

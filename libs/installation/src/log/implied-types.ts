@@ -1,12 +1,13 @@
 import type { JsonObject, StoredEvent } from '@jointly/kernel';
 
 /**
- * Splits and payers use event types of 0.6. A server of that version would fail on a split, and post a payer's outlay as
- * its share. So their proposals also wait for an event type that came with them.
+ * Splits, payers and the rule `membersMayStart` use event types of 0.6. A server of that version would fail on a split
+ * or the rule, and post a payer's outlay as its share. So they also wait for an event type that came with them.
  */
 export function listImpliedTypes({ type, data }: Pick<StoredEvent, 'type' | 'data'>): string[] {
-  if (type !== 'ChangeProposed') return [];
-  const { paidBy } = data['said'] as JsonObject;
-  const hasPayers = Array.isArray(paidBy) && paidBy.length > 0;
-  return hasPayers || data['command'] === 'SplitExpense' ? ['RepaymentMarked.v1'] : [];
+  const { said, command, rules } = data as { said?: JsonObject; command?: string; rules?: JsonObject };
+  const payers = said?.['paidBy'];
+  const hasPayers = command === 'SplitExpense' || (Array.isArray(payers) && payers.length > 0);
+  const isNew = type === 'ChangeProposed' ? hasPayers : rules?.['membersMayStart'] !== undefined;
+  return isNew ? ['RepaymentMarked.v1'] : [];
 }

@@ -1,6 +1,6 @@
 // Changes of an association's rules. Somebody who could loosen a rule alone could act under it and tighten it again, so
 // a change needs a second person unless it is stricter or declared harmless here.
-import { pick } from 'es-toolkit';
+import { omit, pick } from 'es-toolkit';
 import {
   accept,
   canonicalJson,
@@ -89,7 +89,10 @@ function rulesChangedEvent(
   data: SomeRules,
   { confirmed }: { readonly confirmed?: true } = {},
 ): AssociationEvent {
-  const rules = { ...withRules(formerRules, data), version: formerRules.version + 1 };
+  // The form sends every rule. This one stays absent until it is turned on, since a server of 0.6 would fail on it.
+  const staysOff = !formerRules.membersMayStart && !data.membersMayStart;
+  const changes = staysOff ? omit(data, ['membersMayStart']) : data;
+  const rules = { ...withRules(formerRules, changes), version: formerRules.version + 1 };
   return { type: 'RulesChanged', data: { rules, ...ifSet({ confirmed }) } };
 }
 
