@@ -63,6 +63,7 @@ const places: Named = {
   AuditAccess: 'auditAccess { * }',
   Cluster: 'clusters(first: 1) { nodes { * } }',
   Consortium: 'consortia(first: 1) { nodes { * } }',
+  Enterprise: 'enterprises(first: 1) { nodes { * } }',
   SharedAsset: 'sharedAssets(first: 1) { nodes { * } }',
   Booking: 'sharedAssets(first: 1) { nodes { bookings(first: 2) { nodes { * } } } }',
 };

@@ -48,6 +48,8 @@ const alsoNeeded: ReadonlySet<string> = new Set(['GrantRoleInput.personId', 'Pho
 const wholeInputs: Readonly<Record<string, object>> = {
   ImportPastActionsInput: { text: 'Date,Kind,Title,Member,Amount\n2025-11-14,Purchase,Salt,Presser 0,10' },
   SetBankAccountInput: { idempotencyKey: 'something', account: 'bank:savings', name: 'Savings' },
+  // A split needs another member than its payer.
+  SplitRowInput: { enterpriseId: 'enterprise_other' },
 };
 
 /** Builds a valid value for a field. An input object gets its required fields, and `evidence` if it takes that. */

@@ -75,7 +75,7 @@ export async function overview(visit: MemberVisit, forms: SuggestedForms): Promi
   // The button appears once the association is set up, and has begun to use bulk purchases.
   const canStartPurchase = isCoordinator(visit) && firstSteps.length === 0 && uses(visit, 'purchases');
   const startButton = canStartPurchase && (
-    <LinkButton href={linkTo('purchases', 'new')} look="primary" icon="add">
+    <LinkButton href={linkTo('purchases', 'new')} {...(!shares.hasTask && { look: 'primary' })} icon="add">
       {t('jointActions.start.purchases')}
     </LinkButton>
   );
