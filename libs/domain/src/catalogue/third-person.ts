@@ -64,8 +64,6 @@ export function listThirdPersonRules(
 ): ThirdPersonRule[] {
   // A use by another officer's firm waits only if it replaces a use or that firm's booking, or if a member owns the machine.
   if (type === 'RecordPastUse' && !['corrects', 'enterpriseId', 'ownerId'].some((id) => id in knownIds)) return [];
-  // No officer's stake makes a split need a third person.
-  if (type === 'SplitExpense') return [];
   const listedRules = commandsByRule.filter(([, types]) => types.includes(type)).map(([rule]) => rule);
   if (listedRules.length > 0 || !waitsIf) return listedRules;
   if ('enterpriseId' in input.properties || 'party' in input.properties) return ['FIRM_AT_TIMES'];

@@ -22,7 +22,7 @@ const undoneShape = defineDocument(
   'A repayment that its creditor marked, and then lowered or undid.',
   {
     total: described(moneySchema, 'The highest amount that was marked as received.'),
-    markedAt: described(instantSchema, 'When it was marked.'),
+    markedAt: described(instantSchema, 'When the creditor had said that the money arrived.'),
     undoneAt: described(instantSchema, 'When it was lowered or undone.'),
   },
 );

@@ -9,7 +9,7 @@ import type { Viewer } from '../../core/rights/viewer';
 export const suggestionModels = [suggestions, directory];
 
 /** A coordinator whose role is limited manages only the suggestions from its clusters. */
-export const managesSuggestion = (viewer: Viewer, { clusterId }: SuggestionDocument): boolean =>
+const managesSuggestion = (viewer: Viewer, { clusterId }: SuggestionDocument): boolean =>
   viewer.officersAs(['COORDINATOR', 'TREASURER'], [clusterId]).includes(viewer.person);
 
 async function actsForMember(viewer: Viewer, models: ReadModels): Promise<boolean> {

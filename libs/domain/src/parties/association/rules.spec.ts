@@ -44,6 +44,7 @@ const looser: Required<Omit<SomeRules, 'paymentReference'>> = {
   minimumMembershipShare: '1',
   financialYearStartMonth: 7,
   networkNames: 'AGENTS_TOO',
+  membersMayStart: true,
 };
 
 describe('When a coordinator changes the association’s rules,', () => {
