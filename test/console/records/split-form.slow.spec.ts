@@ -45,6 +45,7 @@ test('A member of a large group splits an expense without scripts, and mends its
   });
 
   await step('searches and refusals keep the texts, the ticks and the receipt', async () => {
+    expect(await read(payer)).toMatch(/You can split up to 1,000[^]*first 8 matches/);
     await fill(payer, { 'What did you buy': 'Boxes <b>', 'I paid': 'ETB 100', 'Pay me at': 'Telebirr 0911' });
     await payer.getByLabel('Receipt (optional)').setInputFiles(receipt);
     expect(await refusal()).toContain('Tick at least one other member');

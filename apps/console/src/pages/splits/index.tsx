@@ -1,5 +1,6 @@
 // `/splits/new`: "I paid, split it". Once it is sent, a split is a record and has that page.
 import { readParameter } from '../../address/parameters';
+import { graphql } from '../../api/graphql';
 import { Button, Hidden, Input, MutationForm, Row } from '../../components';
 import { route, type Page } from '../../page';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
@@ -13,6 +14,19 @@ import { RareFields, WhoShares, type SplitProps } from './rows';
 import { loadOutputs } from './shares';
 import { beginForm, findReplacedId, prepareForm } from './shown-form';
 
+const limitDocument = graphql(`
+  query SplitLimit {
+    association {
+      rules {
+        costLimit {
+          amount
+          currency
+        }
+      }
+    }
+  }
+`);
+
 const splitForm: Page = async (visit) => {
   const { t, linkTo } = visit;
   const firm = findOwnFirm(visit);
@@ -24,10 +38,12 @@ const splitForm: Page = async (visit) => {
   if (id && !earlier) return undefined;
   const setting = { ...(await loadMemberNames(visit)), firm, corrected: correctedId ? earlier : undefined };
   const { form, reasons } = prepareForm(visit, visit.form ?? (await beginForm(visit, setting, earlier)), setting);
+  const { association } = await visit.query(limitDocument);
+  const note = association && t('split.form.limit', { limit: visit.format.money(association.rules.costLimit) });
   return formPage(
     correctedId
       ? { title: t('split.form.correct'), back: [linkTo('recorded', id), earlier?.title ?? t('split.badge')] }
-      : { title: t('split.start'), back: [linkTo(), t('navigation.to.home')] },
+      : { title: t('split.start'), note, back: [linkTo(), t('navigation.to.home')] },
     <AsTyped refused={{ form, reasons }}>
       <SplitForm form={form} setting={setting} outputs={await loadOutputs(visit, form)} />
     </AsTyped>,

@@ -5,6 +5,7 @@ import { askButton, type Outputs } from '../../parts/records/live-form';
 import { useMemberVisit, useVisit, type Visit } from '../../visit';
 import { needsSearch, type Setting } from './shown-form';
 import { hasFigure, readRows } from './typed';
+import { mostSuggestions } from '../../parts/pickers/names';
 
 export interface SplitProps {
   readonly form: FormData;
@@ -52,7 +53,7 @@ function MemberSearch({ isBack }: { readonly isBack: boolean }) {
       <Field
         name="search"
         label={t('split.form.search')}
-        hint={t('split.form.searchHint')}
+        hint={t('split.form.searchHint', { most: mostSuggestions })}
         autocomplete="off"
         maxLength={300}
       />

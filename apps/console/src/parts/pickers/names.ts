@@ -1,4 +1,5 @@
 // Members and suppliers are typed by name. A name counts only if it fits exactly one of them.
+import { deburr } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import { memberNumberFinder, wordsOf } from '@jointly/tables';
 
@@ -10,7 +11,7 @@ export interface Choice {
 /** `detail` tells namesakes apart, such as a member's number or village. */
 type Entry = Choice & { readonly detail?: string | null; readonly memberNumber?: string | null };
 
-const mostSuggestions = 8;
+export const mostSuggestions = 8;
 
 const withoutSpelling = (name: string): string => wordsOf(name).replaceAll(' ', '') || name;
 
@@ -28,12 +29,14 @@ export class Names {
   private readonly choicesByName;
   private readonly entriesByName;
   private readonly findByNumber;
+  private readonly searchedNames;
 
   constructor(entries: readonly Entry[]) {
     this.entriesByName = groupBy(entries, ({ name }) => withoutSpelling(name));
     this.findByNumber = memberNumberFinder(entries);
     this.choices = [...this.entriesByName.values()].flatMap(tellApart);
     this.choicesByName = groupBy(this.choices, ({ name }) => withoutSpelling(name));
+    this.searchedNames = [...this.choicesByName].map(([name, choices]) => ({ name: deburr(name), choices }));
   }
 
   /** Ignores case, accents, blanks and punctuation. A member's number counts as its name. */
@@ -50,13 +53,18 @@ export class Names {
     return (this.entriesByName.get(withoutSpelling(typed))?.length ?? 0) > 1;
   }
 
-  /** Lists the names that contain the typed one or, failing that, begin like it. */
+  /** Lists the first names that contain all typed words or, failing that, begin like them. "oeuf" finds "Œuf". */
   suggest(typed: string): Choice[] {
-    const text = withoutSpelling(typed);
+    const text = deburr(withoutSpelling(typed));
+    const words = deburr(wordsOf(typed) || typed).split(' ');
     const listWhere = (fits: (name: string) => boolean) =>
-      [...this.choicesByName].flatMap(([name, choices]) => (text && fits(name) ? choices : []));
-    const containing = listWhere((name) => name.includes(text));
-    const similar = containing.length > 0 ? containing : listWhere((name) => name.startsWith(text.slice(0, 3)));
-    return similar.slice(0, mostSuggestions);
+      this.searchedNames.flatMap(({ name, choices }) => (text && fits(name) ? choices : []));
+    const ways = [
+      (name: string) => name.includes(text),
+      (name: string) => words.every((word) => name.includes(word)),
+      (name: string) => name.startsWith(text.slice(0, 3)),
+    ];
+    const matches = ways.map(listWhere).find(({ length }) => length > 0) ?? [];
+    return matches.slice(0, mostSuggestions);
   }
 }
