@@ -84,10 +84,11 @@ test('Each member is told its own part in a record and each change of it, and an
       members[0]!.by.does('markRepaid', {
         ...shares[0],
         recordId: entered['recordId'],
-        repayments: [{ debtorId: members[1]!.enterpriseId, total: birr(total) }],
+        repayments: shares.slice(1).map(({ enterpriseId: debtorId }) => ({ debtorId, total: birr(total) })),
       });
     await mark(30);
-    await expectTold(() => mark(0), { 1: 'was lowered' });
+    // The silent member owes nothing either way.
+    for (const total of [29, 0]) await expectTold(() => mark(total), { 1: 'was lowered' });
     const proposalId = (await send({ paid: birr(9) }))['proposals'][0].id;
     const decisions = [{ proposalId, verdict: 'AGAINST', reason: 'No receipt.' }];
     await expectTold(() => by.treasurer.does('decide', { decisions }), { 0: 'rejected' });

@@ -39,6 +39,12 @@ test('A split leaves no work for others after a withdrawal, an objection or an e
     expect(await ask(members[2]!.by, tasks)).toContain('confirmRecordedAction');
   });
 
+  await step('a split of the same amount among other members is no repeat', async () => {
+    const rope = { ...rows[1], title: 'Rope', paid: birr(90), rows: rows.slice(1) };
+    const { recordId } = await members[1]!.by.does('splitExpense', rope, 'recordId');
+    expect(await ask(by.treasurer, `{ recordedAction(id: "${recordId}") { similarActions { id } } }`)).toContain('[]');
+  });
+
   await step('the author is erased', async () => {
     await by.coordinator.doesApproved('endMembership', { enterpriseId, reason: 'Closed.' });
     await by.coordinator.does('eraseEntry', { id: enterpriseId, reason: 'NO_LONGER_NEEDED' });

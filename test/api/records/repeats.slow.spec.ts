@@ -60,6 +60,21 @@ describe('A purchase of flour', () => {
   });
 });
 
+describe('A record without a party', () => {
+  const plain = { title: 'Shared expense', supplierId: undefined, happenedAt: '2025-08-20T09:00:00Z' };
+  let id: string;
+  beforeAll(async () => {
+    id = (await enter({ ...plain, evidence: undefined }))['recordId'];
+  });
+
+  it.each([
+    ['its amount', { title: 'Rope' }],
+    ['its title, even that of splits', { amount: birr(77), partyName: 'Corner shop' }],
+  ])('is recognised by %s', async (_sign, changes) =>
+    expect(await warningsOf({ ...plain, ...changes, rows: recordRows(village, 3, 2) })).toEqual([{ id }]),
+  );
+});
+
 describe('A spreadsheet', () => {
   const toList = (rows: string[]) =>
     ['Kind;Supplier;Date;Title;Invoice;Presser 0 ETB;Presser 1 ETB', ...rows].join('\nPurchase;North Mill;');
@@ -78,13 +93,6 @@ describe('A spreadsheet', () => {
     const { pastActionList } = await ask(`{ pastActionList(text: ${text}) { actions { similarActions { title } } } }`);
     expect(pastActionList.actions).toEqual(['Oil', 'Salt'].map((title) => ({ similarActions: [{ title }] })));
   });
-});
-
-test('Two records without a party are alike only if their members are', async () => {
-  const unnamed = { supplierId: undefined, evidence: undefined, happenedAt: '2025-09-10T09:00:00Z' };
-  const { recordId: id } = await enter({ ...unnamed, title: 'Tape' });
-  expect(await warningsOf({ ...unnamed, title: 'Van', rows: recordRows(village, 3, 2) })).toEqual([]);
-  expect(await warningsOf({ ...unnamed, title: 'Glue' })).toEqual([{ id }]);
 });
 
 test('An invoice on the opening list can be recorded, but not billed', async () => {

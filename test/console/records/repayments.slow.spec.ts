@@ -185,5 +185,42 @@ test('Members repay the one who paid', async () => {
     expect(await payer.getByLabel(/Presser 2 paid me/).count()).toBe(0);
   });
 
+  const splitOf = async (author: number, changes: object): Promise<string> => {
+    const { by, enterpriseId } = member(author);
+    const rows = [0, 2].map((index) => ({ enterpriseId: member(index).enterpriseId }));
+    const entered = await by.does('splitExpense', { enterpriseId, rows, ...changes }, `recordId ${proposals}`);
+    await treasurer.does('decide', verdict(entered));
+    return entered.recordId;
+  };
+
+  await step('an unconfirmed rise of an offset debt has no tick', async () => {
+    const corrects = await splitOf(0, { title: 'Nails', paid: birr(60) });
+    await confirm(corrects, 2);
+    await confirm(await splitOf(2, { title: 'Glue', paid: birr(60) }), 0);
+    await splitOf(0, { title: 'Nails', paid: birr(70), corrects });
+    expect(await read(payer, `/recorded/${corrects}`)).toContain('You are owed 5.00 once');
+    expect(await payer.locator('body').textContent()).not.toMatch(/paid me|Enter the amount repaid/);
+  });
+
+  await step('officers uphold a debt only if it was confirmed', async () => {
+    const rows = recordRows(village, 1, 1, 1);
+    const recordId = await splitOf(2, { title: 'Wire', paid: birr(100), tax: birr(13), rows });
+    const page = `/recorded/${recordId}`;
+    const repayments = [{ debtorId: member(0).enterpriseId, total: birr(30) }];
+    await member(2).by.does('markRepaid', { recordId, enterpriseId: member(2).enterpriseId, repayments });
+    await confirm(recordId, 1);
+    for (const { by, enterpriseId } of [member(0), member(1)])
+      await by.does('objectToRecordedAction', { recordId, enterpriseId, reason: 'Not ours.' });
+    expect(await read(payer, page)).not.toContain('A debt that you confirmed');
+    expect(await read(debtor, page)).toContain('A debt that you confirmed');
+    expect(await read(officer, page)).toContain('Answer an objection');
+    await officer.getByRole('link', { name: /^Uphold/ }).click();
+    await send(officer, 'Send for approval');
+    await caughtUp(server);
+    await treasurer.does('decide', verdict(await treasurer.ask('{ proposals(first: 1) { id } }')));
+    expect(await read(debtor, page)).toMatch(/Wire.*You owe Presser 2 33.3.*upheld the debt/);
+    expect(await read(officer, page)).not.toContain('Answer an objection');
+  });
+
   await expectSoundLog(server, 'village');
 });

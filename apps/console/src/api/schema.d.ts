@@ -4976,6 +4976,7 @@ export type introspection_types = {
       'answer': { name: 'answer'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'RecordAnswer'; ofType: null; }; } };
       'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
       'fee': { name: 'fee'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
+      'hasConfirmedDebt': { name: 'hasConfirmedDebt'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
       'objection': { name: 'objection'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'objectionEndsAt': { name: 'objectionEndsAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'quantity': { name: 'quantity'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };

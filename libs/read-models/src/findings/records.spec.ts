@@ -1,4 +1,4 @@
-import { CloseYear, ConfirmYearChange, WithdrawRecordedAction } from '@jointly/domain';
+import { CloseYear, ConfirmYearChange, splitTitle, WithdrawRecordedAction } from '@jointly/domain';
 import { coordinator, etb, idIn, memberId, price, RecordStory, SplitStory, treasurer } from '@jointly/domain/testing';
 import { daysBefore, instant } from '@jointly/kernel';
 import { awarded, foundBy, newPaper } from './findings.fixture';
@@ -62,6 +62,21 @@ describe('Among recorded actions, the findings show', () => {
       [],
       [{ price: price('90'), usualPrice: price('10') }],
     ]);
+  });
+
+  it('the same for records with the title of splits, unless they began as splits', async () => {
+    const story = withLimit(1_000);
+    for (const count of [30, 31]) story.records({ title: splitTitle, ...daysAgo(story, count) });
+    expect(await foundBy('SPLIT_PURCHASES', story)).toMatchObject([{ count: 2 }]);
+    story.records({ title: splitTitle, priceAlone: price('2') });
+    expect(await foundBy('HIGH_BASELINE', story)).toMatchObject([{ price: price('2') }]);
+    const billed = new SplitStory({ sealedBidsAbove: etb(1_000) });
+    for (const splitNumber of [0, 1]) {
+      billed.splits({ splitNumber });
+      billed.approves();
+      billed.corrects({ title: splitTitle, settlement: 'BILLED' });
+    }
+    expect(await foundBy('SPLIT_PURCHASES', billed)).toEqual([]);
   });
 
   it('one bill in two records, but not in a correction or after a withdrawal', async () => {

@@ -49,6 +49,10 @@ const part = defineDocument('RecordedPart', 'What a recorded action cost or earn
   answer: recordAnswerFields.answer,
   objectionEndsAt: optional(instantSchema, 'Until when it may object. Null before the approval.'),
   objection: optional(sealedText, 'Why it objected. Null if it did not, or if that was erased.'),
+  hasConfirmedDebt: optional(
+    Type.Boolean(),
+    'True if it confirmed a debt to a payer, in this version or before. That debt outlasts an objection. Null otherwise.',
+  ),
 });
 
 const optionalTotal = (sentence: string) => memberTotal(optional(moneySchema), sentence);
@@ -106,8 +110,13 @@ const versionFields = {
   approvedAt: nullable(instantSchema, 'When it took effect. Null while it waits.'),
 };
 
+interface Repaid {
+  /** An earlier version has those that were marked when it was replaced. */
+  readonly repayments?: readonly Repayment[];
+}
+
 const version = defineDocument('RecordedVersion', 'One version of a recorded action.', versionFields);
-export type RecordVersionDocument = DocumentOf<typeof version> & SplitTexts;
+export type RecordVersionDocument = DocumentOf<typeof version> & SplitTexts & Repaid;
 
 export const recordedActionShape = defineDocument(
   'RecordedAction',
@@ -132,7 +141,8 @@ export const recordedActionShape = defineDocument(
     withdrawalReason: managersOnly(optional(sealedText), 'Why it was withdrawn.'),
   },
 );
-export interface RecordedActionDocument extends ListedDocumentOf<typeof recordedActionShape>, SplitTexts, AgreedDebts {
+export interface RecordedActionDocument
+  extends ListedDocumentOf<typeof recordedActionShape>, SplitTexts, AgreedDebts, Repaid {
   readonly correction?: RecordVersionDocument;
   readonly earlierVersions: readonly RecordVersionDocument[];
   /** Set if it began as a split. `isLastToAsk` says whether the latest request was its author's. */
@@ -147,9 +157,9 @@ export interface RecordedActionDocument extends ListedDocumentOf<typeof recorded
   readonly linkedFirms?: LinkedFirms;
   /** The ids of its items on accounts that are not settled yet. */
   readonly open?: readonly string[];
-  readonly repayments?: readonly Repayment[];
 }
 
-/** Officers need not answer an objection to a split, since that share simply does not count. */
+/** In a split, officers answer only an objection to a debt that stays owed. Other shares simply don't count. */
 export const hasObjectionToAnswer = ({ phase, parts, splitBy }: RecordedActionDocument): boolean =>
-  phase === 'RECORDED' && !splitBy && parts.some(({ answer }) => answer === 'OBJECTED');
+  phase === 'RECORDED' &&
+  parts.some(({ answer, hasConfirmedDebt }) => answer === 'OBJECTED' && (!splitBy || hasConfirmedDebt));

@@ -1,6 +1,14 @@
 // Stores what members owe each other, so that a member's debts are found without reading every record.
 import { isEqual, omit } from 'es-toolkit';
-import { keyOfPair, listMemberDebts, noDebt, type MemberDebt, type RecordedActionEvent } from '@jointly/domain';
+import {
+  findMemberDebt,
+  keyOfPair,
+  listConfirmedDebtors,
+  listMemberDebts,
+  noDebt,
+  type MemberDebt,
+  type RecordedActionEvent,
+} from '@jointly/domain';
 import type { Currency, Instant, Money } from '@jointly/kernel';
 import { documents, type Documents, type RecordedOfType } from '@jointly/projections';
 import type { Listed } from '../documents';
@@ -16,7 +24,11 @@ export interface MemberDebtDocument extends MemberDebt, Listed {
   readonly currency: Currency;
   readonly highestMark?: Mark;
   /** The highest mark, while the creditor says that less has arrived. */
-  readonly undone?: Mark & { readonly undoneAt: Instant };
+  readonly undone?: Mark & {
+    readonly undoneAt: Instant;
+    /** When a lowering last made the debtor owe more, or be owed less. */
+    readonly reopenedAt?: Instant;
+  };
 }
 
 export const memberDebtTable = documents<MemberDebtDocument, 'record' | 'debtor' | 'creditor'>({
@@ -30,6 +42,14 @@ export const memberDebtTable = documents<MemberDebtDocument, 'record' | 'debtor'
 
 const listDebts = (record: RecordedActionDocument | undefined) =>
   listMemberDebts(record?.phase === 'RECORDED' ? record : undefined, record?.repayments);
+
+export function withConfirmedDebts(record: RecordedActionDocument): RecordedActionDocument {
+  const debtors = new Set(listConfirmedDebtors(record));
+  const parts = record.parts.map((part) =>
+    debtors.has(part.enterpriseId) ? { ...part, hasConfirmedDebt: true } : part,
+  );
+  return { ...record, parts };
+}
 
 /** A debt that has ended stays in the table, without amounts. */
 export function storeMemberDebts(
@@ -53,6 +73,7 @@ export function storeMemberDebts(
 /** Keeps the highest mark, so that a creditor can't reopen a debt without a trace. */
 export function noteMark(
   { data, recordedAt }: RecordedOfType<RecordedActionEvent, 'RepaymentMarked'>,
+  before: RecordedActionDocument | undefined,
   table: Documents<MemberDebtDocument>,
 ): void {
   const { recordId, debtorId, enterpriseId: creditorId, total } = data;
@@ -61,6 +82,10 @@ export function noteMark(
   if (!debt) return;
   const { highestMark, undone } = debt;
   if (!highestMark || total.minor >= highestMark.total.minor)
-    table.put(key, { ...omit(debt, ['undone']), highestMark: { total, markedAt: recordedAt } });
-  else if (!undone) table.put(key, { ...debt, undone: { ...highestMark, undoneAt: recordedAt } });
+    return table.put(key, { ...omit(debt, ['undone']), highestMark: { total, markedAt: recordedAt } });
+  const earlierDebts = listDebts(before);
+  if (total.minor > findMemberDebt(earlierDebts, debtorId, creditorId).repaid) return;
+  const wasOwedBack = findMemberDebt(earlierDebts, creditorId, debtorId).open > 0;
+  const reopening = (debt.open > 0 || wasOwedBack) && { reopenedAt: recordedAt };
+  table.put(key, { ...debt, undone: { ...undone, ...highestMark, undoneAt: recordedAt, ...reopening } });
 }

@@ -1,7 +1,7 @@
 // Finds what each decision on a record meant for each member, so that only those concerned are told.
 import { differenceBy, isEqual, omit, pick } from 'es-toolkit';
 import { listAskedMembers, recordShareFields } from '@jointly/domain';
-import type { EnterpriseId, Instant } from '@jointly/kernel';
+import type { Instant } from '@jointly/kernel';
 import type { RecordedActionDocument, RecordVersionDocument as Version } from './documents';
 
 type Part = Version['parts'][number];
@@ -19,23 +19,33 @@ export interface PartChange extends Pick<
 
 const figuresOf = (part: Part) => pick(part, Object.keys(recordShareFields) as (keyof Part)[]);
 
-function compareParts(before: Part | undefined, after: Part): PartChange['change'] | undefined {
+function compareParts(before: Part | undefined, after: Part, { splitBy }: Version): PartChange['change'] | undefined {
   if (!before) return 'ENTERED';
   if (before.answer === 'OBJECTED' && after.answer === 'UPHELD') return 'UPHELD';
   // A member is asked again after a change of the day or of the billing too.
-  const isAskedAgain = after.answer !== 'OBJECTED' && before.objectionEndsAt !== after.objectionEndsAt;
+  // An objector to a split may still owe, and has to know where to pay.
+  const isAskedAgain =
+    (splitBy !== undefined || after.answer !== 'OBJECTED') && before.objectionEndsAt !== after.objectionEndsAt;
   return isAskedAgain || !isEqual(figuresOf(before), figuresOf(after)) ? 'CORRECTED' : undefined;
 }
 
-/** A member is told of a split once. It hears of a change only if it ever confirmed, so corrections can't pester it. */
+/**
+ * A member is told of a split once, so corrections can't pester it. It hears of a change only if it ever confirmed, if
+ * it has repaid, or if the change ends its objection.
+ */
 function isToldOfSplit(
-  member: EnterpriseId,
+  { enterpriseId: member, answer }: Part,
   { splitBy, isAsTyped }: Version,
   earlierVersions: readonly Version[],
 ): boolean {
   if (member === splitBy) return !isAsTyped;
-  const earlierParts = earlierVersions.map(({ parts }) => parts.find(({ enterpriseId }) => enterpriseId === member));
-  return earlierParts.some((part) => part?.answer === 'CONFIRMED') || earlierParts.every((part) => !part);
+  const earlierParts = earlierVersions.flatMap(({ parts }) =>
+    parts.filter(({ enterpriseId }) => enterpriseId === member),
+  );
+  const hasConfirmed = earlierParts.some((part) => part.answer === 'CONFIRMED' || part.hasConfirmedDebt);
+  const hasRepaid = (earlierVersions.at(-1)?.repayments ?? []).some(({ debtorId }) => debtorId === member);
+  const endsObjection = earlierParts.at(-1)?.answer === 'OBJECTED' && answer === 'NONE';
+  return earlierParts.length === 0 || hasConfirmed || hasRepaid || endsObjection;
 }
 
 /** Returns the changes of all versions, the oldest first. A withdrawal counts as a version without parts. */
@@ -50,8 +60,7 @@ export function listPartChanges(record: RecordedActionDocument): PartChange[] {
     const earlierParts = versions[index - 1]?.parts ?? [];
     const earlierByMember = new Map(earlierParts.map((part) => [part.enterpriseId, part]));
     const subject = pick(version, ['title', 'kind', 'happenedAt', 'unit', 'splitBy', 'sealedTexts']);
-    const isTold = ({ enterpriseId }: Part) =>
-      !version.splitBy || isToldOfSplit(enterpriseId, version, versions.slice(0, index));
+    const isTold = (part: Part) => !version.splitBy || isToldOfSplit(part, version, versions.slice(0, index));
     const asked = listAskedMembers(version);
     const describe = (part: Part, change: PartChange['change'] | undefined): PartChange[] => {
       const isAskedToConfirm = asked.includes(part.enterpriseId);
@@ -59,7 +68,7 @@ export function listPartChanges(record: RecordedActionDocument): PartChange[] {
     };
     const removedParts = differenceBy(earlierParts, parts, ({ enterpriseId }) => enterpriseId);
     return [
-      ...parts.flatMap((part) => describe(part, compareParts(earlierByMember.get(part.enterpriseId), part))),
+      ...parts.flatMap((part) => describe(part, compareParts(earlierByMember.get(part.enterpriseId), part, version))),
       ...removedParts.flatMap((part) => describe(part, 'REMOVED')),
     ];
   });

@@ -27,7 +27,7 @@ import {
   type RecordedActionDocument as Document,
   type RecordVersionDocument as Version,
 } from './documents';
-import { memberDebtTable, noteMark, storeMemberDebts } from './member-debts';
+import { memberDebtTable, noteMark, storeMemberDebts, withConfirmedDebts } from './member-debts';
 import { withKeptSplit, withRejection, withRequest, withTypedTexts, type SealedSplit } from './splits';
 
 type Event = RecordedActionEvent | ChangeEvent;
@@ -76,7 +76,6 @@ const toVersion = (record: Document): Version =>
     'withdrawnAt',
     'withdrawalReason',
     'open',
-    'repayments',
     'agreedDebts',
     ...fieldsOfSplit,
   ]);
@@ -119,7 +118,7 @@ function afterApproval(record: Document, event: RecordedOfType<Event, 'JointActi
   );
   const version = { ...(record.correction ?? toVersion(record)), isHard, approverIds, approvedAt: event.recordedAt };
   const approved = withVersion(record, withParts(version, parts, record.linkedFirms), 'RECORDED');
-  return record.phase === 'RECORDED' ? { ...approved, ...keepAgreedDebts(record) } : approved;
+  return record.phase === 'RECORDED' ? withConfirmedDebts({ ...approved, ...keepAgreedDebts(record) }) : approved;
 }
 
 function afterPartApproval(record: Document, { metadata }: Recorded<Event>): Document {
@@ -160,7 +159,7 @@ function afterEvent(record: Document, event: Recorded<Event>): Document {
       const { enterpriseId, linkedFirms: firms } = event.data;
       const linkedFirms = firms && { ...record.linkedFirms, [enterpriseId]: firms };
       const parts = withChangesWhere(record.parts, { enterpriseId }, { answer: 'CONFIRMED' });
-      return withParts({ ...record, ...ifSet({ linkedFirms }) }, parts, linkedFirms);
+      return withConfirmedDebts(withParts({ ...record, ...ifSet({ linkedFirms }) }, parts, linkedFirms));
     }
     case 'RepaymentMarked':
       return { ...record, repayments: withRepayment(record.repayments, event.data) };
@@ -216,6 +215,6 @@ export const recordedActions = defineProjection({
     const proposesVersion = event.type === 'ChangeProposed' && 'rows' in event.data.said;
     records.put(id, proposesVersion ? afterProposal(record, event) : afterEvent(orThrow(record, 'the record'), event));
     storeMemberDebts(record, records.getOrThrow(id), memberDebts);
-    if (event.type === 'RepaymentMarked') noteMark(event, memberDebts);
+    if (event.type === 'RepaymentMarked') noteMark(event, record, memberDebts);
   },
 });

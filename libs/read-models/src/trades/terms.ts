@@ -9,7 +9,7 @@ const comparedFields = ['kind', 'happenedAt', 'supplierId', 'partyName', 'refere
 export interface TradeTerms
   extends
     Pick<RecordStatement, (typeof comparedFields)[number]>,
-    Partial<Pick<RecordStatement, 'title' | 'rows' | 'settlement'>> {
+    Partial<Pick<RecordStatement, 'title' | 'rows' | 'settlement' | 'splitBy'>> {
   /** The total, in minor units. */
   readonly minor: number;
   /** The amount without costs and tax, in minor units. Where it is absent, the total stands for it. */
@@ -23,9 +23,9 @@ export function toTradeTerms(
 ): TradeTerms {
   const currency = readRecordCurrency(record);
   return {
-    ...pick(record, [...comparedFields, 'rows', 'settlement']),
+    ...pick(record, [...comparedFields, 'rows', 'settlement', 'splitBy']),
     // All splits have the same neutral title.
-    ...(record.title !== splitTitle && { title: record.title }),
+    ...((!record.splitBy || record.title !== splitTitle) && { title: record.title }),
     minor: calculateRecordTotal(record, currency).minor,
     goods: calculateRecordTotal(omit(record, ['costs', 'tax']), currency).minor,
     ...ifSet({ paper: record.evidence?.sha256 }),

@@ -23,7 +23,7 @@ const undoneShape = defineDocument(
   {
     total: described(moneySchema, 'The highest amount that was marked as received.'),
     markedAt: described(instantSchema, 'When the creditor had said that the money arrived.'),
-    undoneAt: described(instantSchema, 'When it was lowered or undone.'),
+    undoneAt: described(instantSchema, 'When it was last lowered or undone.'),
   },
 );
 

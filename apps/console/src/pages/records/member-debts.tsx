@@ -35,7 +35,7 @@ export function MemberDebts({ debts, firm }: Props) {
   const lockedMarks = claims.filter((claim) => isOwedBack(claim, debts, ownFirm));
   // A member learns who has not confirmed only if it typed the shares. It may then mark them, like a coordinator.
   const marksUnconfirmed = firm !== undefined || isCoordinator(visit);
-  const toTick = claims.map((debt) => (marksUnconfirmed && !isOpen(debt) ? { ...debt, open: debt.unconfirmed } : debt));
+  const toTick = claims.map((debt) => (marksUnconfirmed && !isOpen(debt) ? withUnconfirmed(debt) : debt));
   return (
     <>
       <Card title={t('memberDebts.title')} note={t('memberDebts.note')}>
@@ -53,6 +53,10 @@ export function MemberDebts({ debts, firm }: Props) {
     </>
   );
 }
+
+/** A mark settles what is confirmed first. If that is offset, marking the rest would reopen the debt the other way. */
+const withUnconfirmed = (debt: Debt): Debt =>
+  isAboveZero(debt.offset) ? debt : { ...debt, open: add(debt.open, debt.unconfirmed) };
 
 /** Undoing such a mark would lower the firm's own debt. */
 function isOwedBack(claim: Debt, debts: readonly Debt[], firm: Firm | undefined): boolean {
@@ -127,8 +131,8 @@ function Repayments({ debts, firm, menu }: Props & { readonly menu: (debt: Debt)
 function MarkForms({ debt, marksUnconfirmed }: { readonly debt: Debt; readonly marksUnconfirmed: boolean }) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const { recordedAction, debtor, creditor, repaid, open, unconfirmed } = debt;
-  const owed = add(repaid, marksUnconfirmed ? add(open, unconfirmed) : open);
+  const { recordedAction, debtor, creditor, repaid, open } = marksUnconfirmed ? withUnconfirmed(debt) : debt;
+  const owed = add(repaid, open);
   const isOwn = creditor?.id === visit.firm?.id;
   const mayMark = isOwn || (isCoordinator(visit) && debtor?.id !== visit.firm?.id);
   if (!mayMark || !isAboveZero(owed)) return null;

@@ -74,16 +74,20 @@ function restate({ format }: Visit, record: Corrected, currency: string): Record
 }
 
 export async function loadObjectionsCard(visit: MemberVisit, record: ShownRecord, statement: Corrected) {
+  const { upholdable: objections, splitBy } = statement;
+  if (objections.length === 0) return null;
   const warning = isEstimate(statement) ? '' : await warnOfThirdPerson(visit, { corrects: record.id });
   const { t, format } = visit;
-  const { objections } = statement;
   const quote = ({ enterprise, objection }: (typeof objections)[number]) => (
     <>
       <b>{format.name(enterprise)}</b> {objection && <q>{objection}</q>}
     </>
   );
   return (
-    <NextStepCard title={t('step.recordJointAction.title')} note={t('recorded.page.answerHelp')}>
+    <NextStepCard
+      title={t('step.recordJointAction.title')}
+      note={t(splitBy ? 'split.answerHelp' : 'recorded.page.answerHelp')}
+    >
       {objections.map((objection) => (
         <p>{quote(objection)}</p>
       ))}
@@ -93,7 +97,7 @@ export async function loadObjectionsCard(visit: MemberVisit, record: ShownRecord
         </LinkButton>
         <MenuForm
           title={t('recorded.page.uphold')}
-          note={`${t('recorded.page.upholdHelp')} ${warning}`.trim()}
+          note={`${t(splitBy ? 'split.upholdHelp' : 'recorded.page.upholdHelp')} ${warning}`.trim()}
           mutation="recordJointAction"
           values={{ corrects: record.id }}
           unguarded="confirmsShown"

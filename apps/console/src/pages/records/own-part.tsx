@@ -42,7 +42,7 @@ function AnswerSoFar({ record, part, mayObject }: PartProps & { readonly mayObje
   if (answer !== 'NONE')
     return (
       <Notice tone={answerTones[answer]}>
-        {splitBy ? t('split.ownAnswers.OBJECTED') : t(`recorded.ownAnswers.${answer}`)}{' '}
+        {splitBy ? t(`split.ownAnswers.${answer}`) : t(`recorded.ownAnswers.${answer}`)}{' '}
         {objection && <q>{objection}</q>}
       </Notice>
     );
@@ -55,17 +55,15 @@ function AnswerSoFar({ record, part, mayObject }: PartProps & { readonly mayObje
 
 function Answer({ record, part }: PartProps) {
   const { t } = useVisit();
-  const { answer, enterprise, ...figures } = omit(part, ['objection', 'objectionEndsAt']);
+  const { answer, enterprise, hasConfirmedDebt, ...figures } = omit(part, ['objection', 'objectionEndsAt']);
   const values = { recordId: record.id, enterpriseId: enterprise?.id };
   const mayObject = answer !== 'OBJECTED' && maySend(record, 'objectToRecordedAction');
   const isUnanswered = answer === 'NONE';
-  const hasAgreedDebt = record.memberDebts?.some(
-    ({ debtor, share }) => debtor?.id === enterprise?.id && isAboveZero(share),
-  );
+  const staysOwed = hasConfirmedDebt && record.memberDebts?.some(({ debtor }) => debtor?.id === enterprise?.id);
   return (
     <>
       <AnswerSoFar record={record} part={part} mayObject={mayObject} />
-      {hasAgreedDebt && answer === 'OBJECTED' && <p>{t('memberDebts.staysOwed')}</p>}
+      {staysOwed && answer === 'OBJECTED' && <p>{t('memberDebts.staysOwed')}</p>}
       <Row>
         {answer !== 'CONFIRMED' && maySend(record, 'confirmRecordedAction') && (
           <MutationForm mutation="confirmRecordedAction" values={values}>

@@ -16,7 +16,7 @@ const versionFields = `
   payingMembers { id name } paidBy { enterprise { id } amount { ...MoneyFields } }
   rows { enterprise { id } usedAt quantity }
   parts {
-    enterprise { id name } quantity answer objection objectionEndsAt
+    enterprise { id name } quantity answer objection objectionEndsAt hasConfirmedDebt
     amount { ...MoneyFields } tax { ...MoneyFields } subsidy { ...MoneyFields }
     fee { ...MoneyFields } alone { ...MoneyFields } saved { ...MoneyFields }
   }

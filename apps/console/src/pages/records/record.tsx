@@ -100,7 +100,7 @@ const longestShortTable = 20;
 async function forOfficers(visit: MemberVisit, record: ShownRecord) {
   const { phase, parts, proposals } = record;
   const takesObjections = mayRecord(visit) && phase === 'RECORDED';
-  const needsAnswer = takesObjections && !record.splitBy && proposals.length === 0 && hasObjection(record);
+  const needsAnswer = takesObjections && proposals.length === 0 && hasObjection(record);
   const statement = needsAnswer && (await loadCorrected(visit, record.id));
   const warning = takesObjections ? await warnOfThirdPerson(visit, { withdraws: record.id }) : '';
   return (

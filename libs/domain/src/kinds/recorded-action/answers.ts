@@ -15,7 +15,7 @@ import type { RecordShare } from './shares';
 import { describeBurden, findPart, type RecordedAction } from './state';
 import type { RecordRow, RecordStatement } from './statement';
 import { lookUpMembers } from './approvals';
-import { listLinkedFirms, listSplitFirms } from './split/counting';
+import { findSplitAuthor, listLinkedFirms, listSplitFirms } from './split/counting';
 import { enterpriseStream } from '../../framework/streams';
 
 export const daysToObject = 90;
@@ -98,11 +98,15 @@ function toChangedPart(
 
 /**
  * Adds the member's answer to its share in a new version. An objection ends only if the officers change the member's
- * own rows, or say that they uphold its part. It returns with rows that were taken out and are entered again.
+ * own rows, or say that they uphold its part. It returns with rows that were taken out and are entered again. In a split,
+ * a changed cost or a returning row asks the member again.
  */
 export function toPart(share: RecordShare, record: RecordedAction, after: Correction, now: Instant): RecordPart {
   const { current: before, objectedRows = [] } = record;
-  const earlier = findPart(before, share.enterpriseId);
+  const isSplit = findSplitAuthor(before, after) !== undefined;
+  const found = findPart(before, share.enterpriseId);
+  // In a split, only the member can renew a confirmation after its objection. Its debt stays in `agreedDebts`.
+  const earlier: RecordPart | undefined = isSplit && found?.answer === 'OBJECTED' ? omit(found, ['confirmed']) : found;
   // Rules can't compare a split's sealed texts, so each correction by its author asks the others again.
   const mayKeepAnswer = before !== undefined && !after.splitBy && hasSamePayers(before, after);
   const changed = toChangedPart(share, mayKeepAnswer ? earlier : undefined, after, now);
@@ -110,8 +114,9 @@ export function toPart(share: RecordShare, record: RecordedAction, after: Correc
   if (isTypedByMember) return { ...changed, answer: 'CONFIRMED', confirmed: describeBurden(after, share) };
   const ownRows = (rows: readonly RecordRow[]) => rows.filter((row) => row.enterpriseId === share.enterpriseId);
   const keepsRows = (rows: readonly RecordRow[]) => isEqual(ownRows(rows), ownRows(after.rows));
-  if (!before || !earlier) return keepsRows(objectedRows) ? { ...changed, answer: 'OBJECTED' } : changed;
-  if (!keepsRows(before.rows)) return changed;
+  if (!before || !earlier) return !isSplit && keepsRows(objectedRows) ? { ...changed, answer: 'OBJECTED' } : changed;
+  const keepsCost = describeBurden(before, earlier).cost === describeBurden(after, share).cost;
+  if (!keepsRows(before.rows) || (isSplit && !keepsCost)) return changed;
   const isObjected = earlier.answer === 'OBJECTED';
   if (isObjected && !after.upholds?.includes(share.enterpriseId)) return { ...changed, answer: 'OBJECTED' };
   const hasSameTerms =

@@ -69,6 +69,10 @@ export function keepAgreedDebts(version: PaidVersion | undefined): AgreedDebts {
   return entries.length > 0 ? { agreedDebts: Object.fromEntries(entries) } : {};
 }
 
+/** Who has confirmed a debt that still stands, be it repaid or not. */
+export const listConfirmedDebtors = (version: PaidVersion): EnterpriseId[] =>
+  [...assignToPayers(version)].filter(({ agreed }) => agreed > 0).map(({ debtorId }) => debtorId);
+
 /** Who is asked to confirm: everybody in a split, and otherwise those who have to repay a payer. */
 export const listAskedMembers = (version: PaidVersion): EnterpriseId[] =>
   version.splitBy

@@ -1,6 +1,6 @@
 // Records a joint action that has happened, corrects the record, or withdraws it. Only one change waits at a time, so
 // the approver sees the differences that will be posted.
-import { isEqual, omit, pick } from 'es-toolkit';
+import { difference, isEqual, omit, pick } from 'es-toolkit';
 import {
   accept,
   daysAfter,
@@ -37,6 +37,7 @@ import type { RecordedActionEvent, RecordVersion } from './events';
 import { estimateRefusal } from './estimates';
 import { recordFiguresRefusal } from './figures';
 import { listConcernedMembers } from './interests';
+import { listConfirmedDebtors } from './member-debts';
 import { listPayers } from './payers';
 import { judgeRecordProof } from './proof';
 import { recordCommand } from './record-command';
@@ -87,8 +88,12 @@ const isNewOrCorrection: RecordPolicy = ({ data, actor }, state) => {
 const respectsSplit: RecordPolicy = ({ data }, state) => {
   if (state.status === 'ABSENT' || !state.split) return undefined;
   if (!state.current) return noSuch('record', 'corrects');
-  return data.upholds?.length && findSplitAuthor(state.current, data)
-    ? inputRefusal('upholds', 'must be left out for a split. Correct or remove the member’s row')
+  const unbound = difference(data.upholds ?? [], listConfirmedDebtors(state.current));
+  return unbound.length > 0 && findSplitAuthor(state.current, data)
+    ? inputRefusal(
+        'upholds',
+        'must name only members that confirmed a debt in this split. Correct or remove the other rows',
+      )
     : undefined;
 };
 

@@ -27,7 +27,7 @@ export function observeRecord(event: Recorded<RecordedActionEvent>, tables: Tabl
   const { known: earlier, put } = observation(tables, 'record', event.data.recordId);
   const described =
     event.type === 'JointActionRecorded'
-      ? describeRecord(event.data, tables)
+      ? describeRecord(event.data, earlier, tables)
       : earlier && { ...earlier, bought: undefined, papers: [] };
   if (!described) return;
   const closedUntil = tables.closings.get(wholeAssociation)?.yearEnds.at(-1) ?? '';
@@ -42,7 +42,7 @@ export function observeRecord(event: Recorded<RecordedActionEvent>, tables: Tabl
   replacePaperUses(record, earlier?.papers ?? [], tables);
 }
 
-function describeRecord(version: RecordVersion, tables: Tables) {
+function describeRecord(version: RecordVersion, earlier: PastAction | undefined, tables: Tables) {
   const { recordId: id, title, happenedAt, total: value, evidence = version.receipt, comparisonEvidence } = version;
   const papers = compact([
     evidence && ({ as: 'BILL', sha256: evidence.sha256 } as const),
@@ -51,13 +51,27 @@ function describeRecord(version: RecordVersion, tables: Tables) {
   const rules = readRules(tables);
   const limits = findLimitsKept(value, rules);
   const needsSealedBids = Boolean(rules.sealedBidsAbove?.minor) && !limits.SEALED_BIDS;
-  const bought = { supplierId: version.supplierId, limits, needsSealedBids, ...describePrices(version) };
-  return { id, title, happenedAt, value, papers, bought: version.kind === 'SALE' ? undefined : bought };
+  const hasSealedGoods = Boolean(version.splitBy ?? earlier?.hasSealedGoods) && title === splitTitle;
+  const bought = {
+    supplierId: version.supplierId,
+    limits,
+    needsSealedBids,
+    ...describePrices(version, hasSealedGoods),
+  };
+  return {
+    id,
+    title,
+    happenedAt,
+    value,
+    papers,
+    bought: version.kind === 'SALE' ? undefined : bought,
+    ...(hasSealedGoods && { hasSealedGoods }),
+  };
 }
 
 /** The highest price alone of any member, and the average price paid. Mixed goods and a split are one unit of their own. */
-function describePrices({ recordId, title, unit = '', parts, total }: RecordVersion) {
-  const isMixed = title === splitTitle || parts.every(({ quantity }) => quantity === undefined);
+function describePrices({ recordId, unit = '', parts, total }: RecordVersion, hasSealedGoods: boolean) {
+  const isMixed = hasSealedGoods || parts.every(({ quantity }) => quantity === undefined);
   function priceOf(group: readonly RecordPart[], minorOf: (part: RecordPart) => number) {
     const quantity = isMixed ? new Decimal(1) : Decimal.sum(0, ...group.map((part) => part.quantity ?? 0));
     const minor = sumBy(group, minorOf);

@@ -2,7 +2,6 @@
 // If sealed bids are needed above 1,000, two purchases of fertiliser for 600 each within three weeks are a finding.
 import { groupBy, orThrow, type Money } from '@jointly/kernel';
 import { compact, maxBy } from 'es-toolkit';
-import { splitTitle } from '@jointly/domain';
 import type { Found, Observed, Step } from '../observed';
 import { toLikeGoodsKey } from './goods';
 import { listRecordedPurchases } from './records';
@@ -15,6 +14,7 @@ const withinDays = 21;
 type Piece = Step &
   Pick<ReturnType<typeof listAwards>[number], 'id' | 'title' | 'goods' | 'value' | 'limits'> & {
     readonly supplierId: string | undefined;
+    readonly hasSealedGoods?: true;
   };
 
 function listPieces(observed: Observed): Piece[] {
@@ -69,7 +69,7 @@ function findSplits(observed: Observed, toKey: (piece: Piece) => string): Found[
 
 /** The goods of a member's split are sealed, so they are like no others. */
 export const splitPurchases = (observed: Observed): Found[] =>
-  findSplits(observed, ({ id, goods }) => (goods === splitTitle ? id : toLikeGoodsKey(goods)));
+  findSplits(observed, ({ id, goods, hasSealedGoods }) => (hasSealedGoods ? id : toLikeGoodsKey(goods)));
 
 /** The review also adds up what was bought from one supplier, whatever the goods are called. */
 export const splitBySupplier = (observed: Observed): Found[] =>

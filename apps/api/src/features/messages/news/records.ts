@@ -68,14 +68,15 @@ export const newsOfRejectedSplits: FindNews = async (member, models) =>
     return [{ subjectId: record.id, title: record.title, became: 'SPLIT_REJECTED', version }];
   });
 
-/** A debtor is told once a day at most that a repayment is no longer marked. */
+/** A debtor is told once a day at most that a lowered mark has reopened its debt. */
 export const newsOfUndoneRepayments: FindNews = async (member, models) =>
   flatMapAsync(await models.recordedActions.debtsOfMember(member), async ({ debtorId, recordedActionId, undone }) => {
-    if (debtorId !== member || !undone || !isRecent(undone.undoneAt, models)) return [];
+    const reopenedAt = undone?.reopenedAt;
+    if (debtorId !== member || !reopenedAt || !isRecent(reopenedAt, models)) return [];
     return (await models.recordedActions.recordsById([recordedActionId])).map((record): FoundNews => ({
       subjectId: record.id,
       title: withOpenedTexts(record, models).title,
       became: 'REPAYMENT_UNDONE',
-      version: localDay(undone.undoneAt, 'UTC'),
+      version: localDay(reopenedAt, 'UTC'),
     }));
   });

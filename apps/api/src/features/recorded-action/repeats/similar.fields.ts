@@ -36,14 +36,11 @@ export const similarToRecord = defineField(recordedActionShape, 'similarActions'
   async answer(viewer, { id }, models) {
     const [record] = await models.recordedActions.recordsById([id]);
     const version = record?.correction ?? record;
-    return version
-      ? showSimilar(
-          viewer,
-          toTradeTerms({ ...version, rows: [...version.rows], paidBy: [...(version.paidBy ?? [])] }),
-          models,
-          id,
-        )
-      : [];
+    if (!version) return [];
+    // A split's texts stay sealed when officers bill it.
+    const author = ifSet({ splitBy: record?.split?.by });
+    const terms = toTradeTerms({ ...version, ...author, rows: [...version.rows], paidBy: [...(version.paidBy ?? [])] });
+    return showSimilar(viewer, terms, models, id);
   },
 });
 

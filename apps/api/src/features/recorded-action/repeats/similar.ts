@@ -17,15 +17,17 @@ const goodsOf = ({ minor, goods = minor }: TradeTerms): number => goods;
 /** Allows for a typo in the name, unless both parties are registered. */
 async function hasLikeParty(terms: TradeTerms, trade: Trade, models: ReadModels): Promise<boolean> {
   const { keyOf } = await loadPartyNames(models);
-  if (!keyOf(terms) || !keyOf(trade)) return false;
+  // The shop of a split is sealed.
+  if ([terms, trade].some((side) => side.splitBy && !keyOf(side))) return false;
   return terms.supplierId && trade.supplierId ? keyOf(terms) === keyOf(trade) : isAlike(keyOf(terms), keyOf(trade));
 }
 
 /** The same invoice number, with the same amount or party. */
 async function findByNumber(terms: TradeTerms, models: ReadModels): Promise<Trade[]> {
+  const hasParty = Boolean(terms.supplierId ?? terms.partyName);
   return filterAsync(await models.trades.withNumber(terms.reference), async (trade) => {
     const hasSameAmount = trade.minor === terms.minor || goodsOf(trade) === goodsOf(terms);
-    return hasSameAmount || hasLikeParty(terms, trade, models);
+    return hasSameAmount || (hasParty && hasLikeParty(terms, trade, models));
   });
 }
 

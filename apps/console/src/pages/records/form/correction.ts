@@ -31,7 +31,7 @@ const source = `
       correction { ${statementFields} }
       phase splitBy
       proposals { changes { field after { subject { id } } } }
-      parts { enterprise { id name } answer objection }
+      parts { enterprise { id name } answer objection hasConfirmedDebt }
     }
   }
 ` as const;
@@ -49,7 +49,8 @@ export async function loadCorrected(visit: MemberVisit, id: string) {
     .flatMap(({ changes }) => changes ?? [])
     .filter(({ field }) => field === 'upholds')
     .flatMap(({ after }) => after.flatMap(({ subject }) => subject?.id ?? []));
-  return { ...statement, id, splitBy, objections, upheldIds, version };
+  const upholdable = objections.filter(({ hasConfirmedDebt }) => !splitBy || hasConfirmedDebt);
+  return { ...statement, id, splitBy, objections, upholdable, upheldIds, version };
 }
 export type Corrected = NonNullable<Awaited<ReturnType<typeof loadCorrected>>>;
 

@@ -157,20 +157,25 @@ export function MoneyChoice({ kind }: PartProps) {
 export function Objections({ corrected }: PartProps) {
   const { t, format } = useVisit();
   if (!corrected?.objections.length) return null;
-  // Officers can't uphold a share in a split.
-  if (corrected.splitBy)
-    return corrected.objections.map(({ enterprise, objection }) => (
-      <Notice title={t('recorded.page.objects', { name: format.name(enterprise) })}>{objection}</Notice>
-    ));
+  const { objections, upholdable, splitBy } = corrected;
   return (
-    <fieldset>
-      <legend>{t('recorded.form.objections')}</legend>
-      <small>{t('recorded.form.objectionsHint')}</small>
-      {corrected.objections.map(({ enterprise, objection }) => (
-        <Checkbox name="upholds" value={enterprise?.id ?? ''}>
-          {t('recorded.form.uphold', { name: format.name(enterprise) })} {objection && <q>{objection}</q>}
-        </Checkbox>
-      ))}
-    </fieldset>
+    <>
+      {objections
+        .filter((part) => !upholdable.includes(part))
+        .map(({ enterprise, objection }) => (
+          <Notice title={t('recorded.page.objects', { name: format.name(enterprise) })}>{objection}</Notice>
+        ))}
+      {upholdable.length > 0 && (
+        <fieldset>
+          <legend>{t('recorded.form.objections')}</legend>
+          <small>{t(splitBy ? 'split.answerHelp' : 'recorded.form.objectionsHint')}</small>
+          {upholdable.map(({ enterprise, objection }) => (
+            <Checkbox name="upholds" value={enterprise?.id ?? ''}>
+              {t('recorded.form.uphold', { name: format.name(enterprise) })} {objection && <q>{objection}</q>}
+            </Checkbox>
+          ))}
+        </fieldset>
+      )}
+    </>
   );
 }
