@@ -36,7 +36,7 @@ export const newSuggestion: Page = async (visit) => {
       <Input name="kind" label={t('suggestion.new.kind')} options={options} />
       <Input name="text" label={t('suggestion.new.text')} hint={t('suggestion.new.textHint')} maxLength={100} />
       <div class="pair">
-        <Input name="quantity" label={t('suggestion.new.quantity')} />
+        <Input name="quantity" unitFrom="quantity.unit" label={t('suggestion.new.quantity')} />
         <Input name="quantity.unit" label={t('suggestion.new.unit')} required={false} maxLength={20} />
       </div>
       <small>
