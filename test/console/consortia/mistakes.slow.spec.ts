@@ -59,9 +59,7 @@ test('People correct a consortium’s signatures, registration, meeting date and
     expect(await mend(coordinator, main, 'Correct the registration', { 'Registration number': 'MT-71' })).toEqual([]);
     expect(await text(coordinator)).toContain('Number MT-71');
     const row = rowOf(await at(coordinator, '/shareholders'), 'Shareholders', /^\s*Presser 0/);
-    expect(await mend(coordinator, row, 'Related to another firm?', { 'Related to': { label: 'Presser 1' } })).toEqual(
-      [],
-    );
+    expect(await mend(coordinator, row, 'Link to another firm', { 'Related to': { label: 'Presser 1' } })).toEqual([]);
     expect(await mend(coordinator, row, 'Correct relation', { 'Kind of outside': { label: 'Investor' } })).toEqual([]);
     expect(await row.innerText()).toContain('Related to Presser 1, Investor');
   });

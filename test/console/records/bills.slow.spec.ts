@@ -38,6 +38,7 @@ test('The bills of a past purchase are paid with two forms, and are kept out of 
     expect(await read(member, 'money')).toContain('Flour');
     await read(member, `recorded/${recordId}`);
     expect(await member.getByRole('table', { name: 'Open bills' }).getByRole('link').count()).toBe(1);
+    expect(await member.getByRole('table', { name: 'Open bills' }).innerText()).toContain('You owe');
   });
 
   await step('enters seven payments with their days, and keeps a refused row as it was typed', async () => {

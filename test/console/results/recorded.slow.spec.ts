@@ -52,7 +52,7 @@ test('A new group sees the results of what it did before it was founded', async 
       expect(await shows(viewer, home + path, estimate)).not.toMatch(emptyFigures);
     await shows(page, `${home}/members/${members[0]!.enterpriseId}`, /Estimated saving\s+75\.00/);
     await member.getByRole('link', { name: 'Flour' }).click();
-    await shows(member, member.url(), /Recorded afterwards[^]*75\.00[^]*Paid outside these books\s+255\.00/);
+    await shows(member, member.url(), /Recorded afterwards[^]*75\.00[^]*Paid directly\s+255\.00/);
   });
 
   await step('Results has last year, with estimates by action, member, kind and month', async () => {
@@ -79,7 +79,7 @@ test('A new group sees the results of what it did before it was founded', async 
   await step('a member sees only its own figures', async () => {
     const list = await shows(member, `${home}/benefits`, /75\.00\sETB better off[^]*Flour[^]*Flour[^]*Oil/);
     await member.getByRole('link', { name: 'Oil', exact: true }).click();
-    const sale = await shows(member, member.url(), /Earned outside these books\s+255\.00/);
+    const sale = await shows(member, member.url(), /Received directly\s+255\.00/);
     expect(list + sale).not.toMatch(/170\.00|510\.00/);
     const own = await members[5]!.by.ask(
       '{ jointActions(first: 9) { nodes { results { actions } savings { basis } } } }',

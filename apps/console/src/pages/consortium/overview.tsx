@@ -113,7 +113,7 @@ function Figures({ of }: SectionProps) {
         <Stat
           label={t('consortium.shares.heldBy', { firm: firm.name })}
           value={sharesOfFirm}
-          unit={t('consortium.shares.ofTotal', { all: format.number(shares) })}
+          unit={t('consortium.shares.ofTotal', { held: sharesOfFirm, all: format.number(shares) })}
         />
       ) : (
         <Stat label={t('common.shares')} value={shares} />

@@ -14,6 +14,7 @@ type Props = { readonly of: Awaited<ReturnType<typeof loadBills>> };
 export function Bills({ of: debts }: Props) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
+  const isOfficer = keepsBooks(visit);
   return (
     <Table
       id="bills"
@@ -23,10 +24,10 @@ export function Bills({ of: debts }: Props) {
       empty={false}
       columns={{
         party: {
-          label: t('money.columns.party'),
+          label: t(isOfficer ? 'money.columns.party' : 'common.member'),
           value: (debt) => nameDebtor(visit, debt),
-          note: ({ direction }) => t(`recorded.bills.side.${direction}`),
-          href: ({ id }) => (keepsBooks(visit) ? linkTo('money', 'items', id) : linkTo('money')),
+          note: ({ direction }) => t(`recorded.bills.${isOfficer ? 'side' : 'ownSide'}.${direction}`),
+          href: ({ id }) => (isOfficer ? linkTo('money', 'items', id) : linkTo('money')),
         },
         due: { label: t('dues.dueOn'), value: ({ dueAt }) => dueAt && format.lastDay(dueAt), place: 'brief' },
         status: debts.some(({ waits }) => waits) && {

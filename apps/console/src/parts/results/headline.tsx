@@ -106,7 +106,7 @@ function ParticipationStat({ of: results, periodName, before, isUnfinished, href
       label={t('home.participation')}
       href={href}
       value={n ? k : '–'}
-      unit={n > 0 && t('home.tookPart', { all: n })}
+      unit={n > 0 && t('home.tookPart', { k, n })}
       note={periodName}
     >
       {before && <Before figure={describeRatio(visit, before.participants)} />}
