@@ -4,6 +4,7 @@ export * from './button';
 export { BarChart } from './bar-chart';
 export { GoalChart, LineChart } from './chart';
 export * from './choices';
+export * from './deal';
 export { Download, DownloadMenu } from './download';
 export { Expected, type GivenFigure } from './expected';
 export * from './fields';
