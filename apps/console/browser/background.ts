@@ -57,6 +57,18 @@
     shownAddress = address;
   };
 
+  /** Replaces all but the card `#live` while the person types in it, so that the cursor and a phone's keyboard stay. */
+  const replaceAroundField = (nextMain: Element): boolean => {
+    const card = document.querySelector('#live input:focus')?.closest('main > *');
+    const parts = [...nextMain.children];
+    const index = parts.findIndex(({ id }) => id === 'live');
+    if (!card || index < 0 || nextMain.querySelector('#done, #why')) return false;
+    for (const part of document.querySelectorAll('main > :not(#live)')) part.remove();
+    card.before(...parts.slice(0, index));
+    card.after(...parts.slice(index + 1));
+    return true;
+  };
+
   /** Puts the page of a response in place of the one that is shown. */
   const showPage = async (response: Response, isWanted = () => true): Promise<void> => {
     const text = await response.text();
@@ -80,6 +92,7 @@
     if (!shownMain || !nextMain || hasOnlyOneShell) return location.assign(response.url);
     updateStyleSheet(page);
     if (shell && nextShell) shell.replaceWith(nextShell);
+    if (response.url === shownAddress && replaceAroundField(nextMain)) return;
     const focusedId = document.activeElement?.id;
     if (shownMain.outerHTML !== nextMain.outerHTML) shownMain.replaceWith(nextMain);
     document.title = page.title;
@@ -224,17 +237,19 @@
   });
 
   // A changed field presses the button that its `data-now` names. If the person presses another button first, this does
-  // not happen.
-  document.addEventListener('input', () => ++latestNumber);
-  document.addEventListener('change', (event) => {
-    const { form, dataset } = event.target as HTMLInputElement;
+  // not happen. In the card `#live`, a pause in typing is enough.
+  const pressSoon = ({ target, type }: Event): void => {
+    const { form, dataset } = target as HTMLInputElement;
     const ownNumber = ++latestNumber;
+    if (type === 'input' && !(target as Element).closest('#live')) return;
     const buttonId = dataset['now'];
     if (!form || !buttonId) return;
     setTimeout(() => {
       if (ownNumber === latestNumber && form.isConnected) document.getElementById(buttonId)?.click();
     }, 250);
-  });
+  };
+  document.addEventListener('input', pressSoon);
+  document.addEventListener('change', pressSoon);
 
   // The server keeps an unsaved basket as it last saw it. What was typed since is sent when the person leaves the page.
   for (const type of ['input', 'change'])

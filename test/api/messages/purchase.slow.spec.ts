@@ -87,7 +87,7 @@ test('A purchase sends each of 15 members the messages that concern it, from the
     );
     const award = await coordinator.does('awardDirectly', { offerId, reason: 'The only offer.' }, proposals);
     await approver.does('decide', verdict(award));
-    await areTold(all, 'There is a price', '2026-01-20T05:00:00.000Z');
+    await areTold(all, 'Order by', '2026-01-20T05:00:00.000Z');
     for (const phone of online) await phones.get(phone)!.takes('40');
     await enter('makeCommitment', { maximumLandedUnitPrice: birr('11') });
   });

@@ -109,16 +109,15 @@ test('A bulk purchase goes from its opening to its savings, using only the conso
   });
 
   await step('does not record an order if the field was changed after the button showed its quantity', async () => {
-    for (const page of [await withScript(members[0]!), members[0]!]) {
-      await at(page);
-      const field = page.getByLabel('Quantity (kg)');
-      expect(await field.inputValue()).toBe('100');
-      await field.fill('2000');
-      await page.getByRole('button', { name: 'Order 100 kg for Presser 0' }).click();
-      await page.getByRole('alert').getByText('Nothing was sent').waitFor();
-      expect(await field.inputValue()).toBe('2,000');
-      expect(await page.getByRole('button', { name: 'Order 2,000 kg for Presser 0' }).count()).toBe(1);
-    }
+    const page = members[0]!;
+    await at(page);
+    const field = page.getByLabel('Quantity (kg)');
+    expect(await field.inputValue()).toBe('100');
+    await field.fill('2000');
+    await page.getByRole('button', { name: 'Order 100 kg for Presser 0' }).click();
+    await page.getByRole('alert').getByText('Nothing was sent').waitFor();
+    expect(await field.inputValue()).toBe('2,000');
+    expect(await page.getByRole('button', { name: 'Order 2,000 kg for Presser 0' }).count()).toBe(1);
     const { bulkPurchases } = await village.by.coordinator.ask(
       '{ bulkPurchases(first: 1) { nodes { committed { members } } } }',
     );

@@ -65,7 +65,7 @@ test('A coordinator and a treasurer run a whole purchase without any other offic
     await coordinator.getByRole('link', { name: 'Tell the members’ group' }).click();
     // No codes, no names, no quantities: everybody in the group reads it.
     expect(await coordinator.getByLabel('For the group').textContent()).toBe(
-      `Seed: tell us by 20 January how much you need.\n${purchase}\nSign in and enter your quantity. This is not an order yet.`,
+      `Niger seed.\nThere is no price yet. Tell us how much you need. This is not an order.\nAnswer by 20 January.\n${purchase}`,
     );
     await openTask(member, 'Seed');
     await member.getByLabel('Quantity (kg)').fill('300');

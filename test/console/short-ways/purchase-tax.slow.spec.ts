@@ -41,7 +41,10 @@ it.each([
   await by.treasurer.does('decide', verdict(call, 'AGAINST', 'Misheard.'));
 
   for (const buyer of buyers) {
-    expect(await read(buyer, `${address}?quantity=10`)).toMatch(new RegExp(`at most\\s*${bill}[^]*You save 40`));
+    expect(await read(buyer, `${address}?quantity=10`)).toMatch(
+      new RegExp(`at most\\s*${bill}[^]*You save at least 40`),
+    );
+    expect(await buyer.locator('#deal').innerText()).toContain(`${(Number(bill) / 10).toFixed(2)} ETB per kg`);
     await buyer.getByRole('button', { name: 'Order 10' }).click();
   }
   await read(coordinator, address);

@@ -11,7 +11,7 @@ const ofResults = /^(ResultRow|TracedSaving|ActionResult|AnnualStatement|Consort
 
 /** Each of these is another figure, and pages say so. */
 const otherFigures = {
-  forecasts: ['Basket', 'BasketDraft', 'Quote', 'RoundBilling', 'RoundOrder', 'StageSaving'],
+  forecasts: ['Basket', 'BasketDraft', 'RoundBilling', 'RoundOrder', 'StageSaving'],
   asEntered: ['ListedAction', 'RecordShare', 'RecordedAction', 'RecordedPart', 'RecordedVersion'],
   byBaseline: ['BaselineCheck', 'MemberSavings', 'SavingPart', 'SavingTotal'],
 };

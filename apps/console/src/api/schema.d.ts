@@ -874,6 +874,7 @@ export type introspection_types = {
       'confirmation': { name: 'confirmation'; type: { kind: 'OBJECT'; name: 'Confirmation'; ofType: null; } };
       'conflictsOfInterest': { name: 'conflictsOfInterest'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ConflictOfInterest'; ofType: null; }; }; }; } };
       'currency': { name: 'currency'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
+      'deal': { name: 'deal'; type: { kind: 'OBJECT'; name: 'PurchaseDeal'; ofType: null; } };
       'deliveries': { name: 'deliveries'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Delivery'; ofType: null; }; }; } };
       'deliveryAt': { name: 'deliveryAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'demandClosesAt': { name: 'demandClosesAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
@@ -4359,6 +4360,12 @@ export type introspection_types = {
       'proposals': { name: 'proposals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
+    'PurchaseDeal': { kind: 'OBJECT'; name: 'PurchaseDeal'; fields: { 'alone': { name: 'alone'; type: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; } };
+      'hasTax': { name: 'hasTax'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
+      'highest': { name: 'highest'; type: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'price': { name: 'price'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; }; } };
+      'quantity': { name: 'quantity'; type: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; } }; }; };
     'PutAside': { kind: 'OBJECT'; name: 'PutAside'; fields: { 'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'reserve': { name: 'reserve'; type: { kind: 'SCALAR'; name: 'ID'; ofType: null; } }; }; };
     'QualityMark': { kind: 'OBJECT'; name: 'QualityMark'; fields: { 'calledOffAt': { name: 'calledOffAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };

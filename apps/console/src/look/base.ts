@@ -62,7 +62,7 @@ main.narrow { max-inline-size: 42rem }
 
 .lines { white-space: pre-line }
 html:not(.stale) .stale-note, .stale [method=post] button, .stale .checkout { display: none }
-[data-scripted] .without-script, html:not([data-scripted]) [data-print], html:not([data-scripted]) [data-copy] { display: none }
+[data-scripted] .without-script, html:not([data-scripted]) .with-script, html:not([data-scripted]) [data-print], html:not([data-scripted]) [data-copy] { display: none }
 @media screen and (min-width: 64rem) {
   main { padding: 1.75rem 2rem 3rem }
   .cols { grid-template-columns: repeat(2, minmax(0, 1fr)) }

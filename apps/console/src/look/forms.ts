@@ -114,6 +114,7 @@ textarea { inline-size: 100%; padding-block: .5rem }
 .chosen .stepper { border-color: var(--main); background: var(--good-bg) }
 .checkout { position: sticky; inset-block-end: 0; z-index: 2; display: grid; gap: .5rem; margin: 0 -1rem; padding: .625rem 1rem .75rem; border-block-start: 1px solid var(--line); background: var(--card); box-shadow: var(--float) }
 .checkout :is(button, .btn) { min-block-size: 3rem; font-size: 1rem }
+.checkout > :empty { display: none }
 .checkout .figure { font-size: 1.5rem }
 .saving { padding: .375rem .75rem; border-radius: .5rem; background: var(--gold-bg); color: var(--gold-ink); font-size: .875rem }
 .saving b { color: var(--ink); font-size: 1.125rem }

@@ -9,6 +9,7 @@ import { listToDos, toToDo, type ToDo } from '../parts/tasks/to-do';
 import type { Waiting } from '../parts/tasks/to-do.query';
 import type { MemberVisit } from '../visit';
 import { withFullStop, withPrefix, type Paragraph } from './letter';
+import { dealInWords, findDeal } from '../parts/deals/deal';
 
 /** A task that the message is about. */
 type NamedTask = MessageInput['tasks'][number];
@@ -33,7 +34,7 @@ export function tasksInWords(visit: MemberVisit, waitingTasks: readonly Waiting[
     if (!waitingTask) continue;
     const paragraph =
       writeBill(visit, waitingTask, input) ??
-      writeRequest(visit, waitingTask) ??
+      writeRequest(visit, waitingTask, input) ??
       writeStep(visit, waitingTask) ??
       writeSplit(visit, waitingTask, task);
     if (paragraph) {
@@ -85,7 +86,7 @@ function writeBill(visit: MemberVisit, waitingTask: Waiting, { withAmounts }: Me
 }
 
 /** Writes what a member is asked to do. Returns undefined unless the text `request.<mutation>.subject` exists. */
-function writeRequest(visit: MemberVisit, waitingTask: Waiting): Paragraph | undefined {
+function writeRequest(visit: MemberVisit, waitingTask: Waiting, { withAmounts }: MessageInput): Paragraph | undefined {
   const { t, format } = visit;
   const { command, dueAt, enterprise } = waitingTask;
   const values = { title: nameSubject(waitingTask) ?? '', time: dueAt ? format.dayAndTime(dueAt) : '' };
@@ -97,12 +98,20 @@ function writeRequest(visit: MemberVisit, waitingTask: Waiting): Paragraph | und
   const day = deadline && format.deadline(deadline);
   const withDeadline = (words: string) => (day ? t('message.withDeadline', { headline: words, day }) : words);
   const briefHeadline = t.optional(`request.${command}.subject`, { ...values, title: shorten(values.title) });
-  return {
+  const paragraph = {
     headline: withDeadline(headline),
     brief: [withFullStop(withDeadline(briefHeadline ?? headline))],
     hasFigures: Boolean(dueAt),
     sentences: [t.optional(`request.${command}.text`, values), day && withFullStop(t('message.answerBy', { day }))],
     href: requireToDo(visit, waitingTask).href,
+  };
+  const deal = withAmounts && findDeal(visit, waitingTask);
+  if (!deal) return paragraph;
+  return {
+    ...paragraph,
+    sentences: [dealInWords(visit, deal), deal.note, deal.deadline],
+    brief: [dealInWords(visit, { ...deal, offer: shorten(deal.offer, 50) }), deal.deadline],
+    hasFigures: true,
   };
 }
 

@@ -5,6 +5,8 @@ import {
   accountStream,
   bookOf,
   bulkPurchaseStream,
+  calculateDeal,
+  dealShape,
   commitmentCounts,
   calculatePurchasePrepayment,
   quote,
@@ -18,17 +20,16 @@ import {
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { getOrAdd, oncePerState, ifSet, money, type EnterpriseId, type Money, type Quantity } from '@jointly/kernel';
-import { bulkPurchases, commitmentShape } from '@jointly/read-models';
+import { bulkPurchases, bulkPurchaseShape, commitmentShape, type ActionDocument } from '@jointly/read-models';
 import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
 import { DecimalText } from '../../core/graphql/types/scalars';
 import { badInput, notFound } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
-import { loadPurchase } from '../../core/queries/states';
+import { loadPurchase, loadPurchaseTax, requireAssociation } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
 import { visiblePart } from '../../core/rights/visibility';
 import { seesTotals } from './purchase.fields';
-import { requireAssociation } from '../../core/queries/states';
 
 class QuoteArgs {
   @Arg(ID, 'The purchase, as `bulkPurchases` lists it.')
@@ -141,6 +142,22 @@ function calculateVisibleQuote(
  * object. Every event makes a new state object, so outdated quotes are never found and are garbage-collected.
  */
 const getQuoteCache = oncePerState((_purchase: Purchase) => new Map<string, Quote | null>());
+
+const findDeal = defineQuery({
+  waitsFor: [],
+  async answer(_viewer, { id }: Pick<ActionDocument, 'id'>, models) {
+    const state = await loadPurchase(id, models);
+    return state.status === 'UNDERWAY' ? calculateDeal(state, await loadPurchaseTax(id, models)) : null;
+  },
+});
+
+export const deal = defineField(bulkPurchaseShape, 'deal', {
+  description: 'What the approved terms offer every member. Null unless the phase is `COMMITTING`.',
+  type: dealShape,
+  nullable: true,
+  cost: 20,
+  resolve: ({ id, phase }: ActionDocument, { ask }) => (phase === 'COMMITTING' ? ask(findDeal, { id }) : null),
+});
 
 export const counts = defineField(commitmentShape, 'counts', {
   description:

@@ -18,13 +18,3 @@ export const termsFields = graphql(`
     }
   }
 `);
-
-export const priceFields = graphql(`
-  fragment PriceFields on GradePrice {
-    grade
-    unitPrice {
-      amount
-      currency
-    }
-  }
-`);

@@ -1,6 +1,6 @@
 import Decimal from 'decimal.js';
 import { maySend } from '../../api/mutations';
-import { Card, Figure, Meter, Table } from '../../components';
+import { Card, DealCard, Figure, Meter, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { useMemberVisit, useVisit, type MemberVisit, type Visit } from '../../visit';
 import { noteOpenSale } from '../../parts/results/open-sale';
@@ -17,6 +17,7 @@ import { isAboveZero } from '../../parts/money/amounts';
 import { findForGrade } from './grades';
 import { EstimateCard } from '../../parts/results/calculation';
 import { WhyEstimated } from './gain-proof';
+import { describeSale } from '../../parts/deals/deal';
 
 /**
  * The page of a joint sale for a member. It shows the prices, the progress towards the target, and the member's own
@@ -33,16 +34,18 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
   const expectedGain = savings?.find(({ contracted }) => contracted)?.contracted;
   const hasShare = Boolean(sale.part?.share);
   const gainNote = hasShare && noteOpenSale(t, sale);
+  const mayPromise = firm && maySend(sale, 'promiseToSell');
   return withHeader(
     {
       back: [linkTo('sales'), t('navigation.to.sales')],
       title,
-      note: item.name,
+      note: !mayPromise && item.name,
       isNarrow: true,
     },
     <>
-      <SaleStages of={sale} />
+      {mayPromise ? <DealCard deal={describeSale(visit, sale)} /> : <SaleStages of={sale} />}
       <ProposalsToDecide all={proposalsAbout(id, proposals)} />
+      {mayPromise && <MyPromise firm={firm} sale={sale} />}
       <Waiting of={sale} />
       {firm && <MovedDate firm={firm} sale={sale} />}
       <Credited sale={sale} />
@@ -55,8 +58,7 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
       {sale.results && <EstimateCard of={sale.results} />}
       {sale.part && <WhyEstimated sale={sale} />}
       {gainNote && <small>{gainNote}</small>}
-      {firm && maySend(sale, 'promiseToSell') && <MyPromise firm={firm} sale={sale} />}
-      {phase === 'OPEN' && (
+      {phase === 'OPEN' && progress > 0 && (
         <Card
           title={t('sale.promisedShare', { percent: progress })}
           note={t('sale.target', { quantity: format.quantity(terms.target) })}

@@ -2,12 +2,11 @@
 // when the last day for deliveries was moved.
 import { readParameter } from '../../address/parameters';
 import { maySend } from '../../api/mutations';
-import { Card, FieldGroup, Form, Hidden, Input, MenuForm, Notice, Row } from '../../components';
+import { Button, Card, FieldGroup, Form, Hidden, Input, MenuForm, MutationForm, Notice, Row } from '../../components';
 import type { GivenFigure } from '../../components/expected';
 import { useVisit, type Firm, type Visit } from '../../visit';
 import type { Sale } from './query';
 import { findForGrade } from './grades';
-import { describePrices } from './price-fields';
 
 interface PromiseFieldsProps {
   readonly sale: Pick<Sale, 'item' | 'currency'> & {
@@ -53,28 +52,22 @@ interface PromiseProps {
   readonly sale: Sale;
 }
 
-/** Members of a sale to a known buyer see its offer before they promise. */
-export function KnownOffer({ sale: { promisesDueAt, offers, item } }: Pick<PromiseProps, 'sale'>) {
-  const { t, format } = useVisit();
-  if (!promisesDueAt) return null;
-  return offers.map(({ buyer, prices, deliveryDueAt }) => (
-    <p>
-      {t('sale.promise.offer', {
-        buyer: format.name(buyer),
-        prices: describePrices({ format }, prices),
-        unit: item.unit,
-        day: format.lastDay(deliveryDueAt),
-      })}
-    </p>
-  ));
+export function findKnownPrice({ promisesDueAt, offers, currency }: Sale) {
+  const price = promisesDueAt && offers.length === 1 ? offers[0]?.prices[0]?.unitPrice : undefined;
+  return price?.currency === currency ? price : undefined;
 }
 
-/** Home's link passes on the quantity with which the member answered a suggestion. */
-function readSuggestedPromise(visit: Visit, { terms, item: { unit } }: Sale) {
+/**
+ * Home's link passes on the quantity with which the member answered a suggestion. The lowest price is the deal's, except
+ * with several grades, whose rows must be able to stay empty.
+ */
+function suggestPromise(visit: Visit, sale: Sale) {
+  const { unit } = sale.item;
+  const [grade = '', otherGrade] = sale.terms.grades;
   const text = readParameter(visit, 'quantity');
   const value = text ? visit.format.read(text, { unit }) : undefined;
-  if (typeof value !== 'string') return undefined;
-  return [{ grade: terms.grades[0] ?? '', quantity: { value, unit }, leastPrice: undefined }];
+  const quantity = typeof value === 'string' ? { value, unit } : undefined;
+  return [{ grade, quantity, leastPrice: otherGrade ? undefined : findKnownPrice(sale) }];
 }
 
 /** The form for the member's promise. A new promise replaces the earlier one, and an empty promise withdraws it. */
@@ -84,15 +77,24 @@ export function MyPromise({ firm, sale }: PromiseProps) {
   const hasPromised = (sale.part?.promised.length ?? 0) > 0;
   const values = { saleId: sale.id, enterpriseId: firm.id };
   return (
-    <Card title={t(hasPromised ? 'sale.myPromise' : 'sale.promise.title')} note={t('sale.promise.terms')}>
-      <Form
+    <>
+      <MutationForm
         mutation="promiseToSell"
         values={values}
-        submit={t(hasPromised ? 'sale.promise.submitChange' : 'sale.promise.submit', { firm: firm.name })}
+        class="stack"
+        buttons={
+          <div class="checkout">
+            <Button look="primary">
+              {t(hasPromised ? 'sale.promise.submitChange' : 'sale.promise.submit', { firm: firm.name })}
+            </Button>
+          </div>
+        }
       >
-        <KnownOffer sale={sale} />
-        <PromiseFields sale={sale} promised={hasPromised ? sale.part?.promised : readSuggestedPromise(visit, sale)} />
-      </Form>
+        <Card title={hasPromised && t('sale.myPromise')}>
+          <PromiseFields sale={sale} promised={hasPromised ? sale.part?.promised : suggestPromise(visit, sale)} />
+          <small>{t('sale.promise.terms')}</small>
+        </Card>
+      </MutationForm>
       {hasPromised && (
         <MenuForm
           title={t('sale.withdraw.promise')}
@@ -103,7 +105,7 @@ export function MyPromise({ firm, sale }: PromiseProps) {
           done={t('sale.withdraw.promiseDone')}
         />
       )}
-    </Card>
+    </>
   );
 }
 

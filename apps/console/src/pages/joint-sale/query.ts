@@ -3,7 +3,8 @@ import { proposalFields } from '../../parts/approvals/decisions';
 import { dueFields } from '../../parts/tasks/due';
 import { stageFields } from '../../parts/money/gain';
 import { savingFields } from '../../parts/results/calculation';
-import { priceFields, termsFields } from './fields.query';
+import { termsFields } from './fields.query';
+import { priceFields, saleDealFields } from '../../parts/deals/deal.query';
 
 /**
  * A joint sale as the member `$firm` sees it. `part` has that member's promise, deliveries and share, and `results` and
@@ -21,20 +22,7 @@ export const saleDocument = graphql(
         currency
         progress
         gainProof
-        promisesDueAt
-        offers {
-          deliveryDueAt
-          buyer {
-            name
-          }
-          prices {
-            ...PriceFields
-          }
-        }
-        item {
-          name
-          unit
-        }
+        ...SaleDealFields
         terms {
           ...SaleTermsFields
         }
@@ -114,7 +102,7 @@ export const saleDocument = graphql(
       }
     }
   `,
-  [dueFields, savingFields, stageFields, proposalFields, termsFields, priceFields],
+  [dueFields, savingFields, stageFields, proposalFields, termsFields, priceFields, saleDealFields],
 );
 
 export type Sale = ResultField<typeof saleDocument, 'jointSale'>;

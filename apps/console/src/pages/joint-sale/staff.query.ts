@@ -11,7 +11,8 @@ import { actionSavingFields } from '../../parts/results/action-savings';
 import { earlierPaperFields } from '../../parts/corrections/earlier-paper';
 import { partsDocument } from './parts.query';
 import { sheetFields } from './sheet.query';
-import { priceFields, termsFields } from './fields.query';
+import { termsFields } from './fields.query';
+import { priceFields } from '../../parts/deals/deal.query';
 
 /**
  * A sale with everything that officers need, and the actions that they can take now. Gate prices are those that traders

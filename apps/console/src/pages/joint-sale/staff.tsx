@@ -26,6 +26,8 @@ import { PromiseDeadline } from './promise-deadline';
 import { withQuery } from '../../address/with-query';
 import { RejectedPrices } from './rejected-prices';
 import { UncoveredShares } from './uncovered-shares';
+import { describeSale } from '../../parts/deals/deal';
+import { GroupMessage } from '../../parts/deals/group-message';
 
 /** A sale for officers: where it stands, the next step, the buyers' offers, and who still has to deliver. */
 export async function staffSale(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
@@ -87,6 +89,7 @@ function PresentStage(data: StaffData) {
   // The form for weights lists the members itself.
   const foldsMembers = hasWideCard || nextStep === 'recordSaleDeliveries';
   const isSideBySide = hasWork && !foldsMembers && mainTable === 'members' && sale.parts.length > 0;
+  const takesPromises = sale.phase === 'OPEN' && (!sale.promisesDueAt || sale.promisesDueAt > visit.format.now);
   const content = (
     <>
       <Stack>
@@ -99,6 +102,7 @@ function PresentStage(data: StaffData) {
         <Waiting of={sale} />
         <PromiseDeadline sale={sale} />
         <Steps {...data} approvesFirst={proposals.length > 0} />
+        {takesPromises && <GroupMessage deal={describeSale(visit, sale)} />}
       </Stack>
       {mainTable === 'members' && <Members sale={sale} isFolded={foldsMembers} />}
       {mainTable === 'lots' && <Lots sale={sale} />}

@@ -1,20 +1,18 @@
 import { Form, Hidden } from '../../components';
 import type { SuggestedForm } from '../../parts/suggestions/opened.query';
-import { KnownOffer, PromiseFields } from './promise';
-import { saleDocument, type Sale } from './query';
+import { findKnownPrice, PromiseFields } from './promise';
+import { saleDocument } from './query';
 import { TermFacts } from './terms';
-
-function findKnownPrice({ promisesDueAt, offers, currency }: Sale) {
-  const price = promisesDueAt && offers.length === 1 ? offers[0]?.prices[0]?.unitPrice : undefined;
-  return price?.currency === currency ? price : undefined;
-}
+import { dealInWords, describeSale } from '../../parts/deals/deal';
 
 /** The buyer's price is sent as the member's lowest, so that one tap never binds it to a price that it has not seen. */
-export const suggestedPromise: SuggestedForm = async ({ query, t, format }, firm, id, { quantity }) => {
+export const suggestedPromise: SuggestedForm = async (visit, firm, id, { quantity }) => {
+  const { query, t, format } = visit;
   const { jointSale: sale } = await query(saleDocument, { id, firm: firm.id });
   if (!sale) return null;
   const [grade = ''] = sale.terms.grades;
   const price = findKnownPrice(sale);
+  const deal = describeSale(visit, sale);
   const isComplete = quantity && price;
   const submit = isComplete
     ? t('suggestion.opened.promise', {
@@ -31,7 +29,9 @@ export const suggestedPromise: SuggestedForm = async ({ query, t, format }, firm
       submit={submit}
       look="plain"
     >
-      <KnownOffer sale={sale} />
+      <p>
+        {dealInWords(visit, deal)} {deal.note}
+      </p>
       <TermFacts terms={sale.terms} isOpen />
       <small>{t(isComplete ? 'suggestion.opened.promiseTerms' : 'sale.promise.terms')}</small>
       {isComplete ? (

@@ -9,6 +9,8 @@ import { OutOfService } from './downtime';
 import { isPurchaseAwaitingApproval, isSetUpAwaitingApproval } from './steps';
 import { memberRateInWords } from './tariff';
 import { useAssetVisit } from './asset-visit';
+import { hireRateInWords } from './prices';
+import { joinWithDots } from '../../texts/join';
 
 const tones = {
   PROPOSED: undefined,
@@ -150,7 +152,7 @@ export function Header({ asset, page }: HeaderProps) {
         back={[linkTo('equipment'), t('equipment.title')]}
         title={title}
         badge={<PhaseBadge of={asset} />}
-        note={memberRateInWords(visit, asset)}
+        note={joinWithDots(memberRateInWords(visit, asset), !isStaff(visit) && hireRateInWords(visit, asset))}
       />
       {mayChangeSettings && <MenuLink href={linkTo('equipment', id, 'settings')} label={t('equipment.settings')} />}
       <StepsElsewhere asset={asset} page={page} />

@@ -39,6 +39,14 @@ function findEnd(asset: Asset, hire: HirePrice): string | undefined {
 const listHirePrices = (asset: Asset): HirePrice[] =>
   asset.hireBaselines.filter((hire) => !hire.isReplaced && (mayCorrectHirePrices(asset) || !findEnd(asset, hire)));
 
+/** "Hired elsewhere: 90.00 ETB per hour", if a proven hire price is in force. */
+export function hireRateInWords(visit: Visit, asset: Asset) {
+  const hire = listHirePrices(asset).findLast(
+    (price) => price.verifiedAt && !price.isEstimate && !findEnd(asset, price),
+  );
+  return hire && visit.t('deal.hire', { rate: rateInWords(visit, asset, hire.rate, hire.per) });
+}
+
 /**
  * The entry that corrects a tariff. The API can't tell in advance who may send `setTariff`, because it refuses a
  * tariff without figures. So the form is offered to those who may change the rules, who are the same people.

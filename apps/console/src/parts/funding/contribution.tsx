@@ -27,7 +27,10 @@ export function Contribution({ firm, action }: { readonly firm: Firm; readonly a
   const fields = <PledgeFields action={action} funding={funding} pledge={ownPledge} />;
   if (!ownPledge)
     return (
-      <Card title={t('funding.yourPledge')} note={firm.name}>
+      <Card
+        title={t('funding.yourPledge')}
+        note={t('suggestion.opened.target', { total: visit.format.money(funding.target) })}
+      >
         <Form mutation="pledge" values={values} submit={t('funding.pledgeFor', { firm: firm.name })}>
           {fields}
         </Form>

@@ -10,6 +10,7 @@ import { folders } from '../joint-actions/folders';
 import { billFor } from '../money/bill';
 import { getApprovalPath, getDecisionPath, titleAbout, titleWithBook } from './proposal-place';
 import type { Waiting } from './to-do.query';
+import { dealInWords, findDeal } from '../deals/deal';
 
 export interface TaskWords {
   readonly title: string | undefined;
@@ -44,11 +45,13 @@ const clusterTabs: Readonly<Record<string, readonly string[]>> = {
  * Chooses a task's texts by its mutation. A member's task has the subject's name as its title, with the text
  * `request.<mutation>.action` below it. Any other task has the title of its form, `step.<mutation>.title`.
  */
-function chooseWords({ t }: MemberVisit, task: Waiting): TaskWords {
+function chooseWords(visit: MemberVisit, task: Waiting): TaskWords {
+  const { t } = visit;
   const { command, enterprise, subject } = task;
   const subjectName = nameSubject(task);
   const request = enterprise ? t.optional(`request.${command}.action`) : undefined;
-  if (request) return { title: subjectName, go: request };
+  const deal = findDeal(visit, task);
+  if (request) return { title: subjectName, go: deal ? dealInWords(visit, deal) : request };
   const hasKnownBuyer = subject?.__typename === 'JointSale' && Boolean(subject.promisesDueAt);
   const saleTitle = hasKnownBuyer ? t.optional(`sale.task.${command}`) : undefined;
   return {

@@ -1,5 +1,6 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
+import { purchaseDealFields, saleDealFields } from '../deals/deal.query';
 
 /** A proposal with what it is about. */
 export const proposalTaskFields = graphql(`
@@ -108,6 +109,7 @@ export const toDoFields = graphql(
         __typename
         id
         ... on BulkPurchase {
+          ...PurchaseDealFields
           title
           book {
             title
@@ -126,7 +128,7 @@ export const toDoFields = graphql(
           }
         }
         ... on JointSale {
-          promisesDueAt
+          ...SaleDealFields
           title
           book {
             title
@@ -212,7 +214,7 @@ export const toDoFields = graphql(
       }
     }
   `,
-  [proposalTaskFields],
+  [proposalTaskFields, purchaseDealFields, saleDealFields],
 );
 
 /** A task that waits for somebody, as the API returns it. */

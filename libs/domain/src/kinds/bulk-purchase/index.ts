@@ -9,6 +9,7 @@ export * from './state/phase';
 export * from './events/schemas';
 export * from './state/purchase';
 export * from './rules/compare-offers';
+export * from './rules/deal';
 export * from './rules/quote';
 export { answersUntil, calculatePurchasePrepayment } from './rules/prepayment';
 export { inWholePacks, calculatePackSize } from './rules/packs';

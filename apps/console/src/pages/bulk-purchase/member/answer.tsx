@@ -5,7 +5,7 @@
 import { orThrow } from '@jointly/kernel';
 import type { ComponentChildren } from 'preact';
 import { maySend } from '../../../api/mutations';
-import { Button, MutationForm, Notice, Hidden, Unmerged } from '../../../components';
+import { Button, MutationForm, Notice, Hidden, Unmerged, type WithChildren } from '../../../components';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import type { MyPurchase, Parts } from './member.query';
 import type { Check } from '../../../forms/define-form';
@@ -114,8 +114,8 @@ export function buildHiddenValues({ format }: MemberVisit, { purchase, quantity,
   };
 }
 
-/** Shows the saved answer, or else the button that sends an answer. Both say until when the answer can be changed. */
-export function AnswerForm(pageData: Parts) {
+/** Shows the saved answer, or else the button that sends an answer. The children stand above the button. */
+export function AnswerForm({ children, ...pageData }: Parts & WithChildren) {
   const visit = useMemberVisit();
   const { purchase, quantity } = pageData;
   const { t, format } = visit;
@@ -146,10 +146,7 @@ export function AnswerForm(pageData: Parts) {
           {deadlineNote}
         </Notice>
         {hiddenFields}
-        {/* With a script, the price is shown as soon as the quantity is changed, so no button is needed. */}
-        <div class="without-script">
-          <PriceButton />
-        </div>
+        <PriceButton />
       </MutationForm>
     );
   return (
@@ -158,8 +155,9 @@ export function AnswerForm(pageData: Parts) {
         {isDeclined(purchase) && <b>{t('purchase.answer.declined')} </b>}
         {!isOrder && isOutdated(purchase) && <b>{t('purchase.answer.termsChanged')} </b>}
         {isOrder && isTakenBack(purchase) && <b>{t('purchase.myOrder.withdrawn')} </b>}
-        {deadlineNote}
+        {(!isOrder || isAskedAgain(visit, pageData)) && deadlineNote}
       </small>
+      {children}
       {hiddenFields}
       <SendButton {...pageData} />
     </MutationForm>
@@ -179,22 +177,29 @@ function describeDeadline(visit: MemberVisit, pageData: Parts): ComponentChildre
 }
 
 /**
- * The button that sends the answer. It names the firm and, for an order, the quantity. If an order has no price yet,
- * the button shows the price instead.
+ * The button that sends the answer. It names the firm and, for an order, the quantity. Nobody can order before the price is shown.
  */
 function SendButton({ firm, purchase, quantity, quote }: Parts) {
   const { t, format } = useVisit();
   if (findAnswerMutation(purchase) === 'registerDemand')
     return <Button look="primary">{t('purchase.answer.submitDemand', { firm: firm.name })}</Button>;
-  if (!quote || !quantity) return <PriceButton />;
+  if (!quote || !quantity)
+    return (
+      <>
+        <PriceButton />
+        <button type="button" class="primary with-script" disabled>
+          {t('purchase.answer.enterQuantity')}
+        </button>
+      </>
+    );
   const hasOrdered = purchase.part?.commitment?.status === 'BINDING';
   const text = hasOrdered ? 'purchase.answer.submitChange' : 'purchase.answer.submitOrder';
   return <Button look="primary">{t(text, { amount: format.quantity(quantity), firm: firm.name })}</Button>;
 }
 
-/** Shows the price of the quantity in the field. A form that is sent with the button `ask` changes nothing. */
+/** Shows the price of the quantity in the field, and saves nothing. A script does so while the member types. */
 const PriceButton = () => (
-  <button name="ask" value="price">
+  <button name="ask" value="price" class="without-script">
     {useVisit().t('purchase.answer.showPrice')}
   </button>
 );

@@ -3,6 +3,7 @@ import { graphql } from '../../../api/graphql';
 import type { Quantity } from '../../../texts/formatter';
 import type { Firm } from '../../../visit';
 import { proposalFields } from '../../../parts/approvals/decisions';
+import { purchaseDealFields } from '../../../parts/deals/deal.query';
 
 /** A purchase with one member's part, and the price for the member. */
 export const memberDocument = graphql(
@@ -22,19 +23,12 @@ export const memberDocument = graphql(
         answersCountFrom
         currency
         salesTax
-        award {
-          supplier {
-            id
-            name
-          }
-        }
+        ...PurchaseDealFields
         knownPrice {
           maximumQuantity {
             value
           }
         }
-        demandClosesAt
-        commitmentsCloseAt
         deliveryAt
         collection
         baselines {
@@ -167,10 +161,6 @@ export const memberDocument = graphql(
             amount
             currency
           }
-          unitPrice {
-            amount
-            currency
-          }
         }
         net {
           amount
@@ -189,14 +179,6 @@ export const memberDocument = graphql(
             amount
             currency
           }
-          unitPrice {
-            amount
-            currency
-          }
-        }
-        saving {
-          amount
-          currency
         }
         prepayment {
           dueAt
@@ -225,7 +207,7 @@ export const memberDocument = graphql(
       }
     }
   `,
-  [proposalFields],
+  [proposalFields, purchaseDealFields],
 );
 
 type Data = ResultOf<typeof memberDocument>;

@@ -67,10 +67,10 @@ describe('The page of a purchase for a member', () => {
     ['STANDALONE', true],
     ['BUDGET', false],
   ])(
-    'shows what buying alone costs only if that price is a real quote, not a budget (basis %s, shown: %s)',
+    'shows a saving only if the price alone is a real quote, not a budget (basis %s, shown: %s)',
     async (basis, isPromised) => {
       const html = await pageOf('COMMITTING', {}, 'makeCommitment', { baselines: [{ status: 'VERIFIED', basis }] });
-      expect(html.includes('Buying alone costs 35,000')).toBe(isPromised);
+      expect(html.includes('You save at least 7,000')).toBe(isPromised);
     },
   );
 
@@ -81,6 +81,6 @@ describe('The page of a purchase for a member', () => {
   it('says why the member gets less than it ordered, and shows the price of what it gets', async () => {
     const html = await pageOf('SETTLING', { ...order('BINDING'), acceptedQuantity: kg('300') });
     expect(html).toMatch(/You ordered 350 kg, but too little was delivered[^]*300 kg[^]*<b>24,000</);
-    expect(html).not.toContain('35,000');
+    expect(html).not.toContain('You save');
   });
 });

@@ -1,6 +1,6 @@
 import { calculateOrderCeiling, orThrow, getTaxFactors } from '@jointly/kernel';
 import { maySend } from '../../../api/mutations';
-import { Card, Checks, Input, MenuForm, MenuFormWithReason, Notice, Row } from '../../../components';
+import { Card, Checks, DealCard, Input, MenuForm, MenuFormWithReason, Notice, Row } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { QueryFailed, useVisit, useMemberVisit, type Firm, type MemberVisit } from '../../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../../parts/approvals/decisions';
@@ -16,9 +16,10 @@ import { Bill, Prepayment, listPrepaymentTerms, loadCredit } from './payment';
 import { Pool } from './pool';
 import { Price } from './price';
 import { Quantity, readQuantity, Wishes } from './quantity';
-import { PurchaseStages, ExpectedDelivery } from '../stage';
+import { membersCanAnswer, PurchaseStages, ExpectedDelivery } from '../stage';
 import { withHeader } from '../../../parts/page-content';
 import { beforeTax } from '../../../parts/money/registered';
+import { describePurchase } from '../../../parts/deals/deal';
 
 /**
  * The page of a purchase as a member sees it. It shows the price, the time left to change the answer, and whether the
@@ -36,15 +37,21 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
   const showsOtherQuantity =
     pageData.quantity && Number(pageData.quantity.value) !== Number(getSavedQuantity(purchase)?.value);
   const mayAnswer = findAnswerMutation(purchase) !== undefined;
+  const isOpen = membersCanAnswer(purchase);
+  const { item, award, title } = purchase;
+  const goods = isBuyer(purchase)
+    ? visit.t('deal.from', { item: item.name, name: visit.format.name(award?.supplier) })
+    : item.name;
+  const isUnsent = mayAnswer && !isAnswered(visit, pageData);
   return withHeader(
     {
       back: [visit.linkTo('purchases'), visit.t('navigation.to.purchases')],
-      title: purchase.title,
-      note: purchase.item.name !== purchase.title && purchase.item.name,
+      title,
+      note: !isOpen && goods !== title && goods,
       isNarrow: true,
     },
     <>
-      <PurchaseStages of={purchase} />
+      {isOpen ? <DealCard deal={describePurchase(visit, purchase)} /> : <PurchaseStages of={purchase} />}
       {isBuyer(purchase) && <ExpectedDelivery purchase={purchase} />}
       <Ended purchase={purchase} />
       <ProposalsToDecide all={proposalsAbout(id, proposals)} />
@@ -52,8 +59,8 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
       <Bill {...pageData} invoices={invoices} credit={await loadCredit(visit, pageData)} isWrittenOff={isWrittenOff} />
       <ChangedBills of={billChanges} />
       {mayAnswer ? <Quantity {...pageData} /> : <FinalQuantity {...pageData} />}
-      {isAnswered(visit, pageData) && <AnswerForm {...pageData} />}
-      <Price {...pageData} />
+      {!isUnsent && <AnswerForm {...pageData} />}
+      {!isUnsent && <Price {...pageData} />}
       {!showsOtherQuantity && <Prepayment {...pageData} isWrittenOff={isWrittenOff} />}
       {purchase.collection && isBuyer(purchase) && (
         <Card title={visit.t('purchase.collection.title')}>{purchase.collection}</Card>
@@ -63,7 +70,11 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
       <Wishes {...pageData} />
       <Decline {...pageData} />
       {/* The button comes last, so that it stays in view. */}
-      {!isAnswered(visit, pageData) && <AnswerForm {...pageData} />}
+      {isUnsent && (
+        <AnswerForm {...pageData}>
+          <Price {...pageData} isBare />
+        </AnswerForm>
+      )}
     </>,
   );
 }
@@ -140,8 +151,11 @@ export function Terms({ isBare, ...pageData }: Parts & { readonly isBare?: boole
   if (findAnswerMutation(purchase) !== 'makeCommitment' || !quote) return null;
   const { threshold, commitmentsCloseAt, currency, item } = purchase;
   const maximumPrice = orThrow(getHighestPrice(visit, pageData), 'the highest price of a quoted order');
-  const { withTax } = getTaxFactors(pageData, maximumPrice);
-  const priceWithTax = { ...maximumPrice, amount: withTax.times(maximumPrice.amount).toDecimalPlaces(6).toFixed() };
+  const writeWithTax = (price: typeof maximumPrice) => {
+    const amount = getTaxFactors(pageData, maximumPrice).withTax.times(price.amount).toDecimalPlaces(6).toFixed();
+    return `${format.price({ amount, currency })} ${currency}`;
+  };
+  const tier = quote.atNextTier;
   const { isRounded } = calculateOrderCeiling(pageData, maximumPrice, quote.quantity.value);
   const sentences = [
     t('purchase.terms.threshold', {
@@ -149,7 +163,8 @@ export function Terms({ isBare, ...pageData }: Parts & { readonly isBare?: boole
       members: threshold.members,
       mine: format.quantity(quote.quantity),
     }),
-    t('purchase.terms.price', { price: `${format.price(priceWithTax)} ${currency}`, unit: item.unit }),
+    t('purchase.terms.price', { price: writeWithTax(maximumPrice), unit: item.unit }),
+    tier && t('purchase.terms.tier', { quantity: format.quantity(tier.from), price: writeWithTax(tier.unitPrice) }),
     isRounded && t('purchase.terms.rounded'),
     t('purchase.terms.payment', { days: rules?.paymentDueDays ?? 0 }),
     t('purchase.terms.shortfall'),

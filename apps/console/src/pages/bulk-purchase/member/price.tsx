@@ -1,5 +1,5 @@
 import Decimal from 'decimal.js';
-import { Card, Figure, SavingBar } from '../../../components';
+import { Card, Figure } from '../../../components';
 import { getHighestPrice } from './answer';
 import type { Parts } from './member.query';
 import { isProvenBasis } from '../../../parts/prices-alone/proof';
@@ -7,7 +7,7 @@ import { useMemberVisit } from '../../../visit';
 import { calculateOrderCeiling } from '@jointly/kernel';
 
 /** A baseline is the price of buying alone. Members are shown only a verified and proven one. */
-export function findPriceAlone({ purchase, quote }: Parts) {
+function findPriceAlone({ purchase, quote }: Parts) {
   const isProven = purchase.baselines.some(({ status, basis }) => status === 'VERIFIED' && isProvenBasis(basis));
   return isProven ? quote?.alone : undefined;
 }
@@ -16,7 +16,7 @@ export function findPriceAlone({ purchase, quote }: Parts) {
  * Shows the most that the member can be charged, and the least that it saves, in whole units of the currency. Savings
  * compare prices without tax, here as in the results.
  */
-export function Price(pageData: Parts) {
+export function Price({ isBare, ...pageData }: Parts & { readonly isBare?: boolean }) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const { purchase, quote, quantity } = pageData;
@@ -33,23 +33,15 @@ export function Price(pageData: Parts) {
   const comparedCost = costAlone ? new Decimal(costAlone.amount).floor() : netTotal;
   const saving = comparedCost.minus(netTotal);
   const formatSum = (sum: Decimal) => format.number(sum.toFixed());
-  const hasTax = maximumTotal.gt(netTotal);
-  const comparison = { alone: `${formatSum(comparedCost)} ${maximumUnitPrice.currency}`, net: formatSum(netTotal) };
-  return (
-    <Card
-      title={t('common.youPayAtMost')}
-      action={<Figure value={formatSum(maximumTotal)} unit={maximumUnitPrice.currency} />}
-    >
-      {saving.gt(0) && (
-        <SavingBar
-          base={[maximumTotal.toNumber(), t('purchase.price.paying')]}
-          saved={[saving.toNumber(), t.rich('purchase.price.saving', { amount: <b>{formatSum(saving)}</b> })]}
-        />
-      )}
-      <small>
-        {t(hasTax ? 'purchase.price.taxIncluded' : 'purchase.price.allIncluded')}{' '}
-        {saving.gt(0) && t(hasTax ? 'purchase.price.aloneWithoutTax' : 'purchase.price.alone', comparison)}
-      </small>
-    </Card>
+  const savingText = maximumTotal.gt(netTotal) ? 'purchase.price.savingWithoutTax' : 'purchase.price.saving';
+  const content = (
+    <div>
+      <div class="row ends">
+        <h2>{t('common.youPayAtMost')}</h2>
+        <Figure value={formatSum(maximumTotal)} unit={purchase.currency} />
+      </div>
+      {saving.gt(0) && <small>{t(savingText, { amount: `${formatSum(saving)} ${purchase.currency}` })}</small>}
+    </div>
   );
+  return isBare ? content : <Card>{content}</Card>;
 }

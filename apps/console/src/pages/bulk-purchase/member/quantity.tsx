@@ -101,6 +101,7 @@ export function Quantity(pageData: Parts) {
   return (
     <>
       <Card
+        id="live"
         title={<label for="quantity">{t('purchase.fields.quantity', { unit })}</label>}
         note={listSpecialTerms(visit, purchase).join(' ')}
         action={
@@ -122,7 +123,7 @@ export function Quantity(pageData: Parts) {
           </div>
         }
       />
-      <button id="ask" class="hide" name="ask" value="price" form={formId}>
+      <button id="ask" class="hide" name="ask" value="price" form={formId} formNoValidate>
         {t('purchase.answer.showPrice')}
       </button>
       <Alert>{problem}</Alert>

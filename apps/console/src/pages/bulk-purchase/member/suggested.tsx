@@ -1,11 +1,11 @@
 import { calculateOrderCeiling } from '@jointly/kernel';
-import { Facts, Field, Form, Hidden } from '../../../components';
+import { Field, Form, Hidden } from '../../../components';
 import type { SuggestedForm } from '../../../parts/suggestions/opened.query';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { buildHiddenValues, findAnswerMutation } from './answer';
 import { loadPurchase, Terms } from './member';
 import type { Parts } from './member.query';
-import { findPriceAlone } from './price';
+import { dealInWords, describePurchase } from '../../../parts/deals/deal';
 
 /** The form leads to the purchase's page, which says whether the order counts, and what to pay in advance. */
 export const suggestedOrder: SuggestedForm = async (visit, firm, id, opened) => {
@@ -14,7 +14,6 @@ export const suggestedOrder: SuggestedForm = async (visit, firm, id, opened) => 
   if (!mutation) return null;
   const submit = nameButton(visit, pageData);
   if (!opened.quantity || !submit) return <AskForQuantity {...pageData} />;
-  const { title, item } = pageData.purchase;
   return (
     <Form
       mutation={mutation}
@@ -24,8 +23,7 @@ export const suggestedOrder: SuggestedForm = async (visit, firm, id, opened) => 
       submit={submit}
       look="plain"
     >
-      {item.name !== title && <b>{item.name}</b>}
-      <Deal {...pageData} />
+      <p>{dealInWords(visit, describePurchase(visit, pageData.purchase))}</p>
       <Terms {...pageData} isBare />
       <Hidden
         values={{ ...buildHiddenValues(visit, pageData), 'quantity.value': visit.format.typed(opened.quantity.value) }}
@@ -33,25 +31,6 @@ export const suggestedOrder: SuggestedForm = async (visit, firm, id, opened) => 
     </Form>
   );
 };
-
-function Deal(pageData: Parts) {
-  const { t, format } = useMemberVisit();
-  const { purchase, quote } = pageData;
-  if (findAnswerMutation(purchase) !== 'makeCommitment') return null;
-  const supplier = purchase.award?.supplier;
-  const alone = findPriceAlone(pageData)?.unitPrice;
-  const price = alone && `${format.price(alone)} ${alone.currency}`;
-  const hasTax = Number(quote?.tax?.amount ?? purchase.salesTax) > 0;
-  const label = t(hasTax ? 'round.import.shopPrice' : 'round.shopPrice');
-  return (
-    <Facts
-      of={[
-        [t('common.supplier'), supplier && format.name(supplier)],
-        [label, price && t('round.extras.price', { price, unit: purchase.item.unit })],
-      ]}
-    />
-  );
-}
 
 /** The ceiling comes from the same quote as the price that the form sends. */
 function nameButton({ t, format }: MemberVisit, pageData: Parts): string | undefined {

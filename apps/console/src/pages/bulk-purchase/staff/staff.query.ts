@@ -4,6 +4,7 @@ import { proposalFields } from '../../../parts/approvals/decisions';
 import { rejectedPaperFields } from '../../../parts/approvals/rejected-papers';
 import { foundSupplierFields } from '../../../parts/pickers/find-supplier';
 import { recordFields } from './records.query';
+import { purchaseDealFields } from '../../../parts/deals/deal.query';
 
 /**
  * A purchase with everything that officers need, and the actions that they can take now.
@@ -18,6 +19,7 @@ export const staffDocument = graphql(
         title
         phase
         salesTax
+        ...PurchaseDealFields
         missingInvoiceDetails
         book {
           id
@@ -232,5 +234,5 @@ export const staffDocument = graphql(
       }
     }
   `,
-  [dueFields, proposalFields, recordFields, rejectedPaperFields, foundSupplierFields],
+  [purchaseDealFields, dueFields, proposalFields, recordFields, rejectedPaperFields, foundSupplierFields],
 );

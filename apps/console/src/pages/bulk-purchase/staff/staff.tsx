@@ -4,7 +4,7 @@ import type { PageContent } from '../../../frame';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../../parts/approvals/decisions';
 import { WithSupplierSearch } from '../../../parts/pickers/find-supplier';
-import { GroupMessage } from './group-message';
+import { GroupMessage } from '../../../parts/deals/group-message';
 import { RejectedPapers } from '../../../parts/approvals/rejected-papers';
 import { Invited } from '../tender/invited';
 import { Answers } from './answers';
@@ -26,6 +26,7 @@ import { PurchaseWaiting } from './waiting';
 import { CorrectionStep } from '../known-price/correction-step';
 import { seesCostPage } from './further-cost';
 import { seesReturnPage } from '../mending/return';
+import { describePurchase } from '../../../parts/deals/deal';
 
 /** The page of a purchase for officers. It shows the current stage, the next step, and each member's answer. */
 export async function staffPurchase(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
@@ -89,7 +90,7 @@ function Actions({ purchase }: OfPurchase) {
   return (
     <>
       {membersCanAnswer(purchase) && isCoordinator(visit) && button('answers', t('purchase.onPaper.title'))}
-      <GroupMessage purchase={purchase} />
+      {membersCanAnswer(purchase) && <GroupMessage deal={describePurchase(visit, purchase)} />}
       {maySend(purchase, 'recordHandOut') && showHandOut('hand-out', t('purchase.handOut.title'))}
       {seesCostPage(visit, purchase) && entry('cost', t('purchase.cost.title'))}
       {seesReturnPage(visit, purchase) && entry('return', t('returns.title'))}

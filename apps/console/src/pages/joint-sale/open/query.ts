@@ -2,8 +2,9 @@ import { graphql } from '../../../api/graphql';
 import { loadClusters } from '../../../parts/pickers/clusters';
 import { searchedSupplier } from '../../../parts/pickers/find-supplier';
 import type { MemberVisit } from '../../../visit';
-import { priceFields, termsFields } from '../fields.query';
+import { termsFields } from '../fields.query';
 import { loadPastSale } from './past-sale';
+import { priceFields } from '../../../parts/deals/deal.query';
 
 const buyersDocument = graphql(`
   query BuyersOfNewSale($supplier: String) {

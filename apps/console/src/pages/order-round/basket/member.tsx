@@ -246,7 +246,7 @@ export const memberPage: Page = async (visit, id = '', part) => {
   const asksForForm = part === 'basket' || part === 'again';
   const isEditing = mayChange && (isNew || hasBegunEditing || asksForForm);
   const editing = isEditing ? await loadEditing(visit, basketId, baskets) : undefined;
-  const note = editing ? describeOrdering(visit, round) : format.name(round.supplier);
+  const note = joinWithDots(format.name(round.supplier), editing && describeOrdering(visit, round));
   // An officer can enter a basket from a signed paper or a phone call. It then waits for approval.
   const waitsAsSignedPaper = basket?.paperWaits && phoneOrders.length === 0;
   const hasAbandonedDraft = hasUnsaved && !editing && !round.orderedAt;

@@ -1,0 +1,68 @@
+import Decimal from 'decimal.js';
+import type { ResultOf } from 'gql.tada';
+import { present, type Deal } from '../../components';
+import type { Visit } from '../../visit';
+import type { Waiting } from '../tasks/to-do.query';
+import type { purchaseDealFields, saleDealFields } from './deal.query';
+
+export function describePurchase({ t, format }: Visit, purchase: ResultOf<typeof purchaseDealFields>): Deal {
+  const { item, award, deal, demandClosesAt, commitmentsCloseAt } = purchase;
+  const closesAt = deal ? commitmentsCloseAt : demandClosesAt;
+  const deadline =
+    closesAt > format.now && t(deal ? 'deal.orderBy' : 'deal.answerBy', { day: format.deadline(closesAt) });
+  if (!deal) return { offer: item.name, note: t('deal.noPrice'), deadline };
+  const { price, highest, alone, quantity, hasTax } = deal;
+  const percent = alone ? Decimal.sub(alone.amount, price.amount).times(100).divToInt(alone.amount).toNumber() : 0;
+  return {
+    offer: t('deal.from', { item: item.name, name: format.name(award?.supplier) }),
+    price: `${format.price(price)} ${price.currency}`,
+    per: present([
+      t('deal.per', { unit: item.unit }),
+      quantity && t('deal.ifYouTake', { quantity: format.quantity(quantity) }),
+      highest && t('deal.atMost', { price: format.price(highest) }),
+    ]).join(', '),
+    comparison: alone && t('deal.shop', { price: format.price(alone), percent: Math.max(percent, 0) }),
+    note: t(hasTax ? 'purchase.price.taxIncluded' : 'purchase.price.allIncluded'),
+    deadline,
+  };
+}
+
+/** Only a known buyer's offer is a deal. Other offers still compete. */
+export function describeSale({ t, format }: Visit, sale: ResultOf<typeof saleDealFields>): Deal {
+  const { item, promisesDueAt, offers, gatePrices } = sale;
+  const offer = promisesDueAt && offers.length === 1 && offers[0];
+  const deadline = promisesDueAt && t('deal.answerBy', { day: format.deadline(promisesDueAt) });
+  const [first, ...others] = offer ? offer.prices : [];
+  if (!offer || !first) return { offer: item.name, note: t('deal.noBuyer'), deadline };
+  const alone = gatePrices.at(-1)?.prices;
+  const per = t('deal.per', { unit: item.unit });
+  const writePrice = ({ unitPrice }: typeof first) => `${format.quoted(unitPrice)} ${unitPrice.currency}`;
+  const hasGrades = others.length > 0 || Boolean(alone?.[1]);
+  const withGrade = (price: typeof first) => (hasGrades ? `${writePrice(price)} (${price.grade})` : writePrice(price));
+  return {
+    offer: t('deal.to', { item: item.name, name: format.name(offer.buyer) }),
+    price: writePrice(first),
+    per: [hasGrades ? `${per} (${first.grade})` : per, ...others.map(withGrade)].join(', '),
+    comparison: alone && t('deal.traders', { prices: format.list(alone.map(withGrade)) }),
+    note: t('deal.saleCosts', { day: format.lastDay(offer.deliveryDueAt) }),
+    deadline,
+  };
+}
+
+/** The deal to which a task invites a member. */
+export function findDeal(visit: Visit, { command, subject, enterprise }: Waiting): Deal | undefined {
+  if (!enterprise) return undefined;
+  if (command === 'makeCommitment' && subject?.__typename === 'BulkPurchase' && subject.deal)
+    return describePurchase(visit, subject);
+  if (command === 'promiseToSell' && subject?.__typename === 'JointSale' && subject.promisesDueAt)
+    return describeSale(visit, subject);
+  return undefined;
+}
+
+/** "Sugar from North Mill: 8.40 ETB per kg, at most 8.80. Shop price: 10.00. You save 16%." */
+export function dealInWords({ t }: Visit, { offer, price, per, comparison }: Deal): string {
+  return present([
+    price ? t('deal.sentence', { offer, price: present([price, per]).join(' ') }) : `${offer}.`,
+    comparison,
+  ]).join(' ');
+}
