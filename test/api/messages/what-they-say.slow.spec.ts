@@ -123,7 +123,7 @@ test('Members get messages about a purchase and an order round', async () => {
           verdict(await coordinator.does('awardDirectly', { offerId, reason: 'The only offer.' }, proposals)),
         );
       };
-      await overnight('01-22', award, 'Check it, and place your order if you agree.');
+      await overnight('01-22', award, '10.00 ETB per kg. Shop price: 12.00. You save 16%.');
       for (const { by, enterpriseId } of village.members)
         await by.does('makeCommitment', { ...answer, enterpriseId, maximumLandedUnitPrice: birr('11') });
       await overnight(

@@ -115,6 +115,9 @@ textarea { inline-size: 100%; padding-block: .5rem }
 .checkout { position: sticky; inset-block-end: 0; z-index: 2; display: grid; gap: .5rem; margin: 0 -1rem; padding: .625rem 1rem .75rem; border-block-start: 1px solid var(--line); background: var(--card); box-shadow: var(--float) }
 .checkout :is(button, .btn) { min-block-size: 3rem; font-size: 1rem }
 .checkout > :empty { display: none }
+.checkout h2 { font-size: .875rem; font-weight: 400 }
+#deal .figure { display: flex; flex-wrap: wrap; align-items: baseline; column-gap: .5rem }
+#deal small b { display: block }
 .checkout .figure { font-size: 1.5rem }
 .saving { padding: .375rem .75rem; border-radius: .5rem; background: var(--gold-bg); color: var(--gold-ink); font-size: .875rem }
 .saving b { color: var(--ink); font-size: 1.125rem }

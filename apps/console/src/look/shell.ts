@@ -35,6 +35,8 @@ h2 .count { display: inline-block; margin-inline-start: .25rem; vertical-align: 
   .with-shell .checkout { inset-block-end: 3.5rem }
   @supports selector(:has(a)) {
     .with-shell .checkout { inset-block-end: 0 }
+    /* A deal needs the room of the search. */
+    body:has(#deal) .find { display: none }
     body:has(.checkout) .shell > nav { position: relative }
   }
   .shell > nav > :is(a, details) { flex: 1 1 auto; min-inline-size: 3.5rem }

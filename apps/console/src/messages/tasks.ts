@@ -9,7 +9,7 @@ import { listToDos, toToDo, type ToDo } from '../parts/tasks/to-do';
 import type { Waiting } from '../parts/tasks/to-do.query';
 import type { MemberVisit } from '../visit';
 import { withFullStop, withPrefix, type Paragraph } from './letter';
-import { dealInWords, findDeal } from '../parts/deals/deal';
+import { dealInWords, describeUnpriced, findDeal } from '../parts/deals/deal';
 
 /** A task that the message is about. */
 type NamedTask = MessageInput['tasks'][number];
@@ -103,6 +103,7 @@ function writeRequest(visit: MemberVisit, waitingTask: Waiting, { withAmounts }:
     brief: [withFullStop(withDeadline(briefHeadline ?? headline))],
     hasFigures: Boolean(dueAt),
     sentences: [t.optional(`request.${command}.text`, values), day && withFullStop(t('message.answerBy', { day }))],
+    details: [withAmounts && describeUnpriced(visit, waitingTask)],
     href: requireToDo(visit, waitingTask).href,
   };
   const deal = withAmounts && findDeal(visit, waitingTask);

@@ -9,7 +9,8 @@ export function describePurchase({ t, format }: Visit, purchase: ResultOf<typeof
   const { item, award, deal, demandClosesAt, commitmentsCloseAt } = purchase;
   const closesAt = deal ? commitmentsCloseAt : demandClosesAt;
   const deadline =
-    closesAt > format.now && t(deal ? 'deal.orderBy' : 'deal.answerBy', { day: format.deadline(closesAt) });
+    closesAt > format.now &&
+    withOneStop(t(deal ? 'deal.orderBy' : 'deal.answerBy', { day: format.deadline(closesAt) }));
   if (!deal) return { offer: item.name, note: t('deal.noPrice'), deadline };
   const { price, highest, alone, quantity, hasTax } = deal;
   const percent = alone ? Decimal.sub(alone.amount, price.amount).times(100).divToInt(alone.amount).toNumber() : 0;
@@ -27,11 +28,14 @@ export function describePurchase({ t, format }: Visit, purchase: ResultOf<typeof
   };
 }
 
+/** A time or a name can end in a full stop of its own, as "3:00 a.m." does. */
+const withOneStop = (sentence: string): string => sentence.replace(/\.\.$/, '.');
+
 /** Only a known buyer's offer is a deal. Other offers still compete. */
 export function describeSale({ t, format }: Visit, sale: ResultOf<typeof saleDealFields>): Deal {
   const { item, promisesDueAt, offers, gatePrices } = sale;
   const offer = promisesDueAt && offers.length === 1 && offers[0];
-  const deadline = promisesDueAt && t('deal.answerBy', { day: format.deadline(promisesDueAt) });
+  const deadline = promisesDueAt && withOneStop(t('deal.answerBy', { day: format.deadline(promisesDueAt) }));
   const [first, ...others] = offer ? offer.prices : [];
   if (!offer || !first) return { offer: item.name, note: t('deal.noBuyer'), deadline };
   const alone = gatePrices.at(-1)?.prices;
@@ -65,4 +69,13 @@ export function dealInWords({ t }: Visit, { offer, price, per, comparison }: Dea
     price ? t('deal.sentence', { offer, price: present([price, per]).join(' ') }) : `${offer}.`,
     comparison,
   ]).join(' ');
+}
+
+/** An order round and a funding have no single price. Their invitations name the supplier or the target instead. */
+export function describeUnpriced({ t, format }: Visit, { command, subject }: Waiting): string | undefined {
+  if (command === 'setBasket' && subject?.__typename === 'OrderRound')
+    return withOneStop(t('deal.supplier', { name: format.name(subject.supplier) }));
+  const isFunded = subject?.__typename === 'SharedAsset' || subject?.__typename === 'Consortium';
+  const funding = command === 'pledge' && isFunded ? subject.fundings.at(-1) : undefined;
+  return funding && t('suggestion.opened.target', { total: format.money(funding.target) });
 }

@@ -10,7 +10,7 @@ import { folders } from '../joint-actions/folders';
 import { billFor } from '../money/bill';
 import { getApprovalPath, getDecisionPath, titleAbout, titleWithBook } from './proposal-place';
 import type { Waiting } from './to-do.query';
-import { dealInWords, findDeal } from '../deals/deal';
+import { dealInWords, describeUnpriced, findDeal } from '../deals/deal';
 
 export interface TaskWords {
   readonly title: string | undefined;
@@ -51,7 +51,8 @@ function chooseWords(visit: MemberVisit, task: Waiting): TaskWords {
   const subjectName = nameSubject(task);
   const request = enterprise ? t.optional(`request.${command}.action`) : undefined;
   const deal = findDeal(visit, task);
-  if (request) return { title: subjectName, go: deal ? dealInWords(visit, deal) : request };
+  if (deal) return { title: subjectName, go: dealInWords(visit, deal) };
+  if (request) return { title: subjectName, go: joinWithDots(request, describeUnpriced(visit, task)) };
   const hasKnownBuyer = subject?.__typename === 'JointSale' && Boolean(subject.promisesDueAt);
   const saleTitle = hasKnownBuyer ? t.optional(`sale.task.${command}`) : undefined;
   return {

@@ -116,6 +116,9 @@ export const toDoFields = graphql(
           }
         }
         ... on OrderRound {
+          supplier {
+            name
+          }
           title
           book {
             title
@@ -138,12 +141,24 @@ export const toDoFields = graphql(
           title
         }
         ... on SharedAsset {
+          fundings {
+            target {
+              amount
+              currency
+            }
+          }
           title
           book {
             title
           }
         }
         ... on Consortium {
+          fundings {
+            target {
+              amount
+              currency
+            }
+          }
           title
         }
         ... on RecordedAction {

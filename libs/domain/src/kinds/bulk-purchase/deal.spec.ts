@@ -24,7 +24,7 @@ describe('The deal of a purchase', () => {
 
   it.each([
     ['the tier of the minimum, not that of the pool', {}, {}, null, '10'],
-    ['the fee', { fee: '0.05' }, {}, null, '10.5'],
+    ['the fee', { purchaseFee: '0.05' }, {}, null, '10.5'],
     ['tax that can’t be reclaimed', {}, { taxRate: '0.23' }, null, '12.3'],
     ['the goods’ rate in a registered group', { salesTax: '0.19' }, { taxRate: '0.07' }, '0.19', '10.7'],
     ['the group’s rate if the terms have none', { salesTax: '0.19' }, {}, '0.19', '11.9'],

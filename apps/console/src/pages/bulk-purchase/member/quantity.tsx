@@ -97,13 +97,13 @@ export function Quantity(pageData: Parts) {
   const step = chooseStep(value, purchase);
   const { lower, higher } = calculateNeighbours(value, step, purchase);
   const first = getFirstQuantity(visit, getAnsweredQuantity(purchase)?.value);
+  const specialTerms = listSpecialTerms(visit, purchase).join(' ');
   const stepProps = { step, unit, first, isWhole: purchase.packSize !== null };
   return (
     <>
       <Card
         id="live"
         title={<label for="quantity">{t('purchase.fields.quantity', { unit })}</label>}
-        note={listSpecialTerms(visit, purchase).join(' ')}
         action={
           <div class="stepper wide">
             {value > step && <StepButton id="less" value={lower} {...stepProps} />}
@@ -122,7 +122,9 @@ export function Quantity(pageData: Parts) {
             <StepButton id="more" value={higher} {...stepProps} />
           </div>
         }
-      />
+      >
+        {specialTerms && <small>{specialTerms}</small>}
+      </Card>
       <button id="ask" class="hide" name="ask" value="price" form={formId} formNoValidate>
         {t('purchase.answer.showPrice')}
       </button>
