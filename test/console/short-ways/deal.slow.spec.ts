@@ -32,9 +32,9 @@ async function offerSugar({ by, clusterId, supplierId }: Village): Promise<strin
 
 /** Expects that each element is on the first screen, and that no bar covers it. */
 async function expectOnFirstScreen(phone: Phone, ...selectors: string[]): Promise<void> {
-  const unseen = await phone.evaluate((all) => {
+  const unseen = await phone.evaluate((wantedSelectors) => {
     scrollTo(0, 0);
-    return all.filter((selector) => {
+    return wantedSelectors.filter((selector) => {
       const element = document.querySelector(selector);
       const box = element?.getBoundingClientRect();
       return !box || !element?.contains(document.elementFromPoint(box.x + box.width / 2, box.bottom - 2));

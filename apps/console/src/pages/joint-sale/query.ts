@@ -26,12 +26,6 @@ export const saleDocument = graphql(
         terms {
           ...SaleTermsFields
         }
-        gatePrices {
-          isCorrectedAfterOffer
-          prices {
-            ...PriceFields
-          }
-        }
         contract {
           deliveryDueAt
           exchange {

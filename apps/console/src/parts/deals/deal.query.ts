@@ -63,6 +63,7 @@ export const saleDealFields = graphql(
         }
       }
       gatePrices {
+        isCorrectedAfterOffer
         prices {
           ...PriceFields
         }
