@@ -1,5 +1,6 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
+import { purchaseDealFields, saleDealFields } from '../deals/deal.query';
 
 /** A proposal with what it is about. */
 export const proposalTaskFields = graphql(`
@@ -108,12 +109,16 @@ export const toDoFields = graphql(
         __typename
         id
         ... on BulkPurchase {
+          ...PurchaseDealFields
           title
           book {
             title
           }
         }
         ... on OrderRound {
+          supplier {
+            name
+          }
           title
           book {
             title
@@ -126,7 +131,7 @@ export const toDoFields = graphql(
           }
         }
         ... on JointSale {
-          promisesDueAt
+          ...SaleDealFields
           title
           book {
             title
@@ -136,12 +141,24 @@ export const toDoFields = graphql(
           title
         }
         ... on SharedAsset {
+          fundings {
+            target {
+              amount
+              currency
+            }
+          }
           title
           book {
             title
           }
         }
         ... on Consortium {
+          fundings {
+            target {
+              amount
+              currency
+            }
+          }
           title
         }
         ... on RecordedAction {
@@ -212,7 +229,7 @@ export const toDoFields = graphql(
       }
     }
   `,
-  [proposalTaskFields],
+  [proposalTaskFields, purchaseDealFields, saleDealFields],
 );
 
 /** A task that waits for somebody, as the API returns it. */
