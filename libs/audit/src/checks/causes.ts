@@ -11,8 +11,10 @@ import {
 } from '@jointly/kernel';
 import { fault, type Remark } from './check';
 
-const accountCommands = indexBy(
-  allAggregates.flatMap(({ category, commands }) => (category === 'account' ? commands : [])),
+const causedCommands = indexBy(
+  allAggregates.flatMap(({ category, commands }) =>
+    commands.filter(({ type }) => category === 'account' || type === 'FundFair'),
+  ),
   'type',
 );
 
@@ -32,7 +34,7 @@ export class Causes {
     const { actor, command, commandId, causationId } = metadata;
     if (this.incompleteLogs.has(association)) return [];
     this.awaitConsequences(event);
-    if (actor !== systemActor || !commandId || !stream.startsWith('account-')) return [];
+    if (actor !== systemActor || !commandId || !(stream.startsWith('account-') || command === 'FundFair')) return [];
     if (this.lastCommandIds.get(stream) === commandId) return [];
     this.lastCommandIds.set(stream, commandId);
     const key = `${causationId} ${command} ${stream}`;
@@ -46,7 +48,7 @@ export class Causes {
     const consequences = [];
     for (const { react } of allProcesses) for (const consequence of react(event)) consequences.push(consequence);
     for (const consequence of consequences) {
-      const stream = accountCommands.get(consequence.type)?.stream(consequence as Command);
+      const stream = causedCommands.get(consequence.type)?.stream(consequence as Command);
       const key = `${event.eventId} ${consequence.type} ${stream}`;
       if (stream) this.awaited.set(key, (this.awaited.get(key) ?? 0) + 1);
     }

@@ -14,6 +14,7 @@ import { anotherPerson, inOrder } from './steps';
 import { waivedByRecord } from './waivers';
 import { yearsInOrder } from './years';
 import { provesKnownPriceSaving } from './known-price';
+import { sharesFairEqually } from './fairs';
 
 /**
  * Lists the rules that must always hold, each with the function that finds its violations. docs/auditing.md has the
@@ -37,6 +38,7 @@ export const invariants = (): readonly (readonly [rule: string, findFaults: Inva
     provesKnownPriceSaving,
   ],
   ['a round’s invoices follow from its baskets, and add up to what the supplier gets', billedAsOrdered()],
+  ['a fair has equal pledges, and goes ahead only with enough members', sharesFairEqually],
   ['only one enterprise has an asset at a time', bookings],
   ['what a meter counted is billed only once', billedOnce()],
   ['what a member handed over is sold only once, across all joint sales', soldOnce()],

@@ -42,7 +42,10 @@ const commandsByRule: readonly (readonly [ThirdPersonRule, readonly string[]])[]
   ['COSTS', ['RecordSaleCost']],
   ['ABOVE_LIMIT', ['AwardDirectly', 'BuyAtKnownPrice', 'ProposeSupplyTerms']],
   ['BOTH_GAIN', ['AbsorbExcessCost', 'AcceptRoundFigures', 'BillRound', 'LeaveOutUnpaid', 'WithdrawInspection']],
-  ['SAME_FIRM', ['AwardDirectly', 'ProposeCampaignBudget', 'ProposeSaleContract', 'RecordHandOut', 'RecordMarkAudit']],
+  [
+    'SAME_FIRM',
+    ['AwardDirectly', 'OpenFair', 'ProposeCampaignBudget', 'ProposeSaleContract', 'RecordHandOut', 'RecordMarkAudit'],
+  ],
   ['NEXT_STEP', ['RecordDelivery', 'SendSaleLot']],
   ['SHEET', ['RecordSaleDeliveries']],
   ['SPLIT', ['SplitExpense']],

@@ -56,7 +56,7 @@ describe('The personal texts of a waiting command', () => {
     // The events of these commands don't encrypt these texts either.
     const publicTexts = [
       /(exchange|currencies|DeclareBaseline)\.source$/,
-      /(CorrectEntry|OpenCampaign|agenda|motion)\.purpose$/,
+      /(CorrectEntry|OpenCampaign|OpenFair|agenda|motion)\.purpose$/,
       /^PlaceRoundOrder\.leftOut\.reason$/,
     ];
     const paths = uniq(unmarked.map(({ path }) => path));

@@ -9,6 +9,7 @@ import { closingEvents } from './closing-events';
 import * as corrections from './corrections';
 import type { FundingEvent } from './events';
 import { fundingApproval } from './funding-command';
+import * as fair from './fair';
 import * as grants from './grants';
 import * as opening from './opening';
 import * as payments from './payments';
@@ -25,7 +26,7 @@ export const funding: Aggregate<FundingState, FundingEvent | PaperEvent> = {
     // This collects all commands that the modules export. The named ones come first and in this order, because
     // programs may rely on the order of the API's `viewerActions`.
     ...collectCommands(
-      { ...calledPledges, ...cancelling, ...corrections, ...grants, ...opening, ...payments, ...pledges },
+      { ...calledPledges, ...cancelling, ...corrections, ...fair, ...grants, ...opening, ...payments, ...pledges },
       [
         'OpenFunding',
         'MoveFundingDeadline',

@@ -173,6 +173,11 @@ export const ReturnUnspent = fundingCommand({
   },
 });
 
+export const cancelWithoutLoss = (command: Command<unknown>, fund: FundingHistory, funding: Funding) => [
+  ...endingEvents(command, fund, funding, { lost: money(0, fund.currency) }, new Map()),
+  ...rejectLapsedPapers(fund),
+];
+
 /** The funding may have reached its target in the meantime. Its money then goes back in full. */
 export const EndFundingOfCalledOffPlan = fundingCommand({
   type: 'EndFundingOfCalledOffPlan',
@@ -184,9 +189,6 @@ export const EndFundingOfCalledOffPlan = fundingCommand({
   decide: (command, fund) => {
     const funding = getOrThrow(fund.fundings, command.data.fundingId);
     if (funding.outcome && funding.outcome !== 'REACHED') return accept();
-    return accept<FundingEvent | PaperEvent>(
-      ...endingEvents(command, fund, funding, { lost: money(0, fund.currency) }, new Map()),
-      ...rejectLapsedPapers(fund),
-    );
+    return accept<FundingEvent | PaperEvent>(...cancelWithoutLoss(command, fund, funding));
   },
 });

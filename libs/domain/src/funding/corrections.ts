@@ -7,7 +7,7 @@ import { amountSchema, idSchema, nameSchema, personalText } from '../framework/s
 import { withAnyInput, withSame } from '../framework/replacing';
 import { isFundedByMotion } from '../parts/kinds';
 import { FundingOpened, GrantCorrected, type FundingEvent } from './events';
-import { fundingCommand, isAnAmount, type FundRule } from './funding-command';
+import { fundingCommand, isAnAmount, isNoOpenFair, type FundRule } from './funding-command';
 import { findGrant, getGrant } from './grants';
 import { finalContributionsRefusal, wasMoneyReturned, recalculationEvents, afterReturnField } from './recalculation';
 import { refusal } from './refusals';
@@ -36,7 +36,7 @@ export const CorrectFundingTarget = needsSecondPerson(
       'A coordinator corrects the target of a funding. Pledges stay. Members are told, and an open funding stays open for a day at least, so that they can withdraw. After the call, contributions are calculated again, within the pledges. It takes two people once a member has pledged.',
     fields: { target: FundingOpened.schema.properties.target },
     allowed: coordinatorsOnly,
-    rules: [isNotSetByMotion, targetCanChange, isAnAmount('target')],
+    rules: [isNotSetByMotion, isNoOpenFair, targetCanChange, isAnAmount('target')],
     allowedWhenClosed: true,
     replacesWaiting: withAnyInput,
     decide: (command, fund) => {

@@ -52,6 +52,8 @@ export const FundingOpened = defineEvent(
     /** The days from the close of the funding to the due date, by the association's rules at this time. */
     paymentDueDays: dayCountSchema,
     roundsAlike: optionalFlag('A pledge’s id has no effect on which member bears an odd cent.'),
+    fixedPledge: optional(amountSchema, 'For a fair: the only amount that members can pledge.'),
+    minimumMembers: optional(Type.Integer({ minimum: 2 }), 'For a fair: how many have to join.'),
   },
 );
 

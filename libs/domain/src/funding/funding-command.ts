@@ -1,5 +1,5 @@
 // Defines the commands on a funding: `fundingCommand` for officers and the system, `memberFundingCommand` for members.
-import type { Money } from '@jointly/kernel';
+import { formatMoney, inputRefusal, type Money } from '@jointly/kernel';
 import { commandsOn, type ActionRule } from '../joint-action/commands-on';
 import { moneyRefusal } from '../joint-action/amounts';
 import { fundingStream } from '../framework/streams';
@@ -38,3 +38,14 @@ export function isAnAmount<Name extends string>(
     return moneyRefusal(funding, amount, name);
   };
 }
+
+export const isFixedPledge: FundRule<{ readonly amount: Money }> = (fund, { data: { amount } }) => {
+  const { fixedPledge = amount } = currentFunding(fund);
+  if (amount.minor === fixedPledge.minor) return undefined;
+  return inputRefusal('amount', `must be ${formatMoney(fixedPledge)}, as for every member of this fair`);
+};
+
+export const isNoOpenFair: FundRule = (fund) => {
+  const { outcome, fixedPledge } = currentFunding(fund);
+  return fixedPledge && !outcome ? inputRefusal('actionId', 'names a fair. Correct its budget instead') : undefined;
+};

@@ -4,6 +4,7 @@ export { CancelFunding, ReturnUnspent, EndFundingOfCalledOffPlan } from './cance
 export * from './corrections';
 export * from './events';
 export * from './facts';
+export { calculateFixedPledge } from './fair';
 export { AddLateGrant, newGrantId, RecordGrant, WithdrawGrant, BridgeGrant } from './grants';
 export * from './payments';
 export * from './pledges';

@@ -34,20 +34,22 @@ import {
 } from '../parts/kinds';
 import { closingEvents } from './closing-events';
 import { FundingOpened, type FundingEvent } from './events';
-import { isAnAmount, fundingCommand, whatIsFunded, type FundRule } from './funding-command';
+import { isAnAmount, isNoOpenFair, fundingCommand, whatIsFunded, type FundRule } from './funding-command';
 import { refusal } from './refusals';
-import { currentFunding, isReached, fundingIds } from './rules';
+import { currentFunding, isEverRaised, isReached, fundingIds } from './rules';
 import type { FundingState } from './state';
 
 export const newFundingId = defineIdKind('funding');
 
 const { target, closesAt } = FundingOpened.schema.properties;
 const input = objectSchema({ actionId: described(idSchema, whatIsFunded), target, closesAt });
-type Lookups = AssociationLookups & ActionsLookups;
-type Rule = Policy<Static<typeof input>, FundingState, Lookups>;
+export type OpeningLookups = AssociationLookups & ActionsLookups;
+type Rule = Policy<Static<typeof input>, FundingState, OpeningLookups>;
 
-const isToBeFunded: Rule = ({ actor }, _state, known) =>
-  actor === systemActor || canBeFunded(known) ? undefined : refusal('NOTHING_TO_FUND');
+const isToBeFunded: Rule = ({ actor }, state, known) => {
+  const isOpenedByApproval = 'fair' in known.campaign.state && !isEverRaised(state);
+  return actor === systemActor || (canBeFunded(known) && !isOpenedByApproval) ? undefined : refusal('NOTHING_TO_FUND');
+};
 
 /** A coordinator opens a funding. But where a consortium calls for capital by a motion, only the system may open it. */
 const mayOpen: Rule = (command, state, known) => {
@@ -76,7 +78,7 @@ const endsInTheFuture = ({ data, now }: Command<{ readonly closesAt: Instant }>)
 const targetIsAnAmount: Rule = (command, _state, { association }) =>
   isAnAmount('target')(requireExisting(association.state), command, {});
 
-export const OpenFunding = defineCommand<Static<typeof input>, FundingState, Lookups, FundingEvent>({
+export const OpenFunding = defineCommand<Static<typeof input>, FundingState, OpeningLookups, FundingEvent>({
   type: 'OpenFunding',
   description:
     'A coordinator opens the funding of a joint action. Members can then pledge. Below the target, nobody owes anything. One person is enough: it binds no member that does not agree.',
@@ -125,7 +127,7 @@ export const MoveFundingDeadline = fundingCommand({
     'A coordinator moves the deadline of an open funding. Pledges stay. Members that pledged are told, and can withdraw until the new deadline. One person is enough: it binds no member that does not agree.',
   fields: { closesAt },
   allowed: coordinatorsOnly,
-  rules: [(_fund, command) => endsInTheFuture(command), leavesTimeToWithdraw],
+  rules: [isNoOpenFair, (_fund, command) => endsInTheFuture(command), leavesTimeToWithdraw],
   decide: ({ data }, fund) => {
     const funding = currentFunding(fund);
     const eventData = { ...fundingIds(fund, funding), closesAt: data.closesAt };

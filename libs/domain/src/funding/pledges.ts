@@ -7,7 +7,13 @@ import type { ByEnterprise } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
 import { amountSchema } from '../framework/schemas';
 import { notInOwnMatter } from '../joint-action/another-person';
-import { memberFundingCommand, isAnAmount, leaverFundingCommand, type FundRule } from './funding-command';
+import {
+  memberFundingCommand,
+  isAnAmount,
+  isFixedPledge,
+  leaverFundingCommand,
+  type FundRule,
+} from './funding-command';
 import { finalContributionsRefusal, pledgeCorrectionEvents } from './recalculation';
 import { refusal } from './refusals';
 import { currentFunding, maxContributions, fundingIds } from './rules';
@@ -34,7 +40,7 @@ export const Pledge = memberFundingCommand({
   // This amount must be within the limit of the delegate's mandate, if the mandate has one.
   worth: ({ amount }) => new Decimal(amount.minor),
   allowed: [requiresMembership],
-  rules: [isAnAmount('amount'), hasRoomForPledge],
+  rules: [isAnAmount('amount'), isFixedPledge, hasRoomForPledge],
   decide: ({ id, data }, fund) =>
     accept({
       type: 'ContributionPledged',

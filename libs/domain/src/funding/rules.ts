@@ -40,8 +40,14 @@ export const totalCalled = ({ contributions }: Funding): number =>
 
 export const totalRaised = (funding: Funding): number => totalCalled(funding) + totalGranted(funding).minor;
 
+export const isEverRaised = (state: FundingState): boolean =>
+  openOrRaisedFundings(state).some(({ isRaised }) => isRaised);
+
+const lacksMembers = ({ outcome, contributions, minimumMembers = 0 }: Funding): boolean =>
+  !outcome && contributions.size < minimumMembers;
+
 export const isReached = (funding: Funding): boolean =>
-  addMoney(totalPledged(funding), totalGranted(funding)).minor >= funding.target.minor;
+  !lacksMembers(funding) && addMoney(totalPledged(funding), totalGranted(funding)).minor >= funding.target.minor;
 
 type AmountsByGiver<Id extends string> = Iterable<readonly [Id, Money | undefined]>;
 

@@ -66,6 +66,8 @@ export interface Funding {
   /** The days from the close of the funding to the due date. */
   readonly paymentDueDays: number;
   readonly roundsAlike?: true;
+  readonly fixedPledge?: Money;
+  readonly minimumMembers?: number;
   readonly contributions: Map<EnterpriseId, Contribution>;
   readonly grants: OrderedMap<string, Grant>;
   /** Absent while the funding is open. `SPENT`: the plan is over, and the money was spent for its purpose. */

@@ -1,7 +1,7 @@
 import type { JsonObject, StoredEvent } from '@jointly/kernel';
 
 /**
- * Splits, payers and the rule `membersMayStart` use event types of 0.6. A server of that version would fail on a split
+ * Splits, payers, fairs and the rule `membersMayStart` use event types of 0.6. A server of that version would fail on a split
  * or the rule, and post a payer's outlay as its share. So they also wait for an event type that came with them.
  */
 export function listImpliedTypes({ type, data }: Pick<StoredEvent, 'type' | 'data'>): string[] {
@@ -9,5 +9,6 @@ export function listImpliedTypes({ type, data }: Pick<StoredEvent, 'type' | 'dat
   const payers = said?.['paidBy'];
   const hasPayers = command === 'SplitExpense' || (Array.isArray(payers) && payers.length > 0);
   const isNew = type === 'ChangeProposed' ? hasPayers : rules?.['membersMayStart'] !== undefined;
-  return isNew ? ['RepaymentMarked.v1'] : [];
+  const isOfFair = 'fair' in data || (command === 'EndCampaign' && said?.['costs'] !== undefined);
+  return isNew || isOfFair ? ['RepaymentMarked.v1'] : [];
 }

@@ -1,6 +1,13 @@
 // What the read model of campaigns stores and the API shows. `perEnterprise` limits who may see a field.
 import { Type, type Static } from '@sinclair/typebox';
-import { budgetFields, campaignCostFields, campaignFields, idSchema, memberIdSchema } from '@jointly/domain';
+import {
+  budgetFields,
+  campaignCostFields,
+  campaignFields,
+  fairSchema,
+  idSchema,
+  memberIdSchema,
+} from '@jointly/domain';
 import { moneySchema, perEnterprise, optional, nullable, described, enumSchema, type Instant } from '@jointly/kernel';
 import { bookId, evidence, id, defineDocument, currency, openedAt, type ListedDocumentOf } from '../document';
 
@@ -16,6 +23,7 @@ export type CampaignPhase = Static<typeof phases>;
 
 const budget = defineDocument('CampaignBudget', 'A campaign’s budget.', {
   ...budgetFields,
+  fair: optional(fairSchema, 'The terms that come with it.'),
   evidence: described(evidence, 'The quotes and price lists.'),
   correctedAfterSpending: described(
     Type.Array(Type.String()),
@@ -40,6 +48,7 @@ export const campaignShape = defineDocument('Campaign', 'A campaign, such as a f
   id,
   bookId,
   ...campaignFields,
+  fair: optional(fairSchema, 'Null unless it was opened with `openFair`.'),
   phase: described(phases, 'The step that it has reached, in the words of its own kind.'),
   currency,
   openedAt,
@@ -73,6 +82,7 @@ export interface CampaignDocument extends ListedDocumentOf<typeof campaignShape>
   readonly isFunding: boolean;
   /** When the rule for sales was last edited, after the planning. */
   readonly salesRuleEditedAt?: Instant;
+  readonly fairCorrectedAt?: Instant;
   /** How the campaign ended. Null while it is planned or under way. */
   readonly ended: 'CLOSED' | 'CANCELLED' | null;
 }

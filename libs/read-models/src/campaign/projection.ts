@@ -44,15 +44,18 @@ const changesByEvent: {
       assetIds,
       evidence,
       renamed,
+      fair,
       correctedAfterSpending: newlyCorrectedLines = [],
     } = dataWithSealPlaces(event);
     // Lines that were corrected after money was spent stay listed in later budgets, also if they are renamed.
     const earlierCorrectedLines = budget?.correctedAfterSpending.map((line) => newNameOfLine(renamed, line));
     const correctedAfterSpending = union(earlierCorrectedLines ?? [], newlyCorrectedLines);
-    return { proposedBudget: { lines, assetIds, evidence, correctedAfterSpending } };
+    return { proposedBudget: { lines, assetIds, evidence, correctedAfterSpending, ...(fair && { fair }) } };
   },
-  CampaignBudgetApproved: ({ data: { renamed } }, { proposedBudget: budget, costs }) => ({
-    budget,
+  CampaignBudgetApproved: ({ data: { renamed, fair }, occurredAt }, { budget, proposedBudget, costs }) => ({
+    ...(fair && { fair }),
+    ...(fair && budget && { fairCorrectedAt: occurredAt }),
+    budget: proposedBudget,
     proposedBudget: null,
     costs: costs.map((cost) => ({ ...cost, line: newNameOfLine(renamed, cost.line) })),
   }),

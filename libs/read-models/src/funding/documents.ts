@@ -37,7 +37,7 @@ const grant = defineDocument('Grant', 'A grant from an outside party.', {
 
 /** For sums of `pledges`. Until `outcome` is set, pledges change, so a sum could reveal one member's part. */
 const ofPledges = { parts: 'pledges', once: 'outcome' };
-const { target, closesAt } = FundingOpened.schema.properties;
+const { target, closesAt, fixedPledge } = FundingOpened.schema.properties;
 
 export const fundingShape = defineDocument(
   'Funding',
@@ -46,6 +46,7 @@ export const fundingShape = defineDocument(
     id,
     target,
     closesAt,
+    fixedPledge,
     pledged: sumOf(ofPledges, moneySchema, 'What members have pledged together.'),
     granted: described(moneySchema, 'What outside parties give.'),
     members: sumOf(ofPledges, Type.Integer(), 'How many members have pledged.'),

@@ -124,7 +124,7 @@ const folds: FoldsInto<Tables, FundingEvent> = {
 };
 
 const newFunding = ({ data, sequence: since }: EventOfType<'FundingOpened'>): FundingDocument => {
-  const { fundingId: id, action, target, closesAt } = data;
+  const { fundingId: id, action, target, closesAt, fixedPledge } = data;
   const zero = money(0, target.currency);
   return {
     id,
@@ -132,6 +132,7 @@ const newFunding = ({ data, sequence: since }: EventOfType<'FundingOpened'>): Fu
     since,
     target,
     closesAt,
+    ...(fixedPledge && { fixedPledge }),
     pledged: zero,
     granted: zero,
     members: 0,

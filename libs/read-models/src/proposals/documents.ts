@@ -73,6 +73,7 @@ export const proposalShape = defineDocument(
       evidence,
       'The paper with the price alone, if both prices are approved together. It is withheld like `evidence`.',
     ),
+    costEvidence: optional(Type.Array(evidence), 'The invoices that come with a campaign’s end.'),
     evidence: nullable(
       evidence,
       'The paper that it was recorded from, to compare it with. Null if there is none, or if it also shows other enterprises and the viewer neither keeps the books nor has to compare it.',

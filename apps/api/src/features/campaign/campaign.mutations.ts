@@ -1,4 +1,4 @@
-import { newCampaignCostId, OpenCampaign, RecordCampaignCost, VoidCampaignCost } from '@jointly/domain';
+import { newCampaignCostId, OpenCampaign, OpenFair, RecordCampaignCost, VoidCampaignCost } from '@jointly/domain';
 import { campaignShape } from '@jointly/read-models';
 import { idOfStream, mutation } from '../../core/commands/mutation';
 import { mutationInCluster } from '../parties/first-cluster.mutations';
@@ -13,6 +13,7 @@ const costPart: Part = { field: 'costId', follows: ['campaignId'] };
 /** The mutations that need options. The mutations that raise money for a campaign are in the feature `funding`. */
 export const campaignMutations = [
   mutationInCluster(OpenCampaign, { returns, creates: ['campaignId', idOfStream] }),
+  mutationInCluster(OpenFair, { returns, creates: ['campaignId', idOfStream] }),
   mutation(RecordCampaignCost, { returns, creates: ['costId', newCampaignCostId] }),
   mutation(VoidCampaignCost, { returns, part: costPart }),
 ];

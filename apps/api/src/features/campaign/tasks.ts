@@ -21,15 +21,17 @@ export const campaignCommands: CommandTarget = {
  * on a budget, then raise the money, and then record the costs. They end the campaign once everything is paid.
  */
 export async function listCampaignSteps(id: string, models: ReadModels, document: CampaignDocument): Promise<Steps> {
-  const { ended, isFunding, budget, proposedBudget } = document;
+  const { ended, isFunding, budget, proposedBudget, fair } = document;
   const unpaidItemIds = document.open;
   const hasUnpaidItems = unpaidItemIds.length > 0;
   if (ended) return [hasUnpaidItems && 'enterPayments'];
-  if (isFunding) return ['closeFunding'];
+  if (isFunding) return [!fair && 'closeFunding'];
   if (!budget) return [proposedBudget ? 'decide' : 'proposeCampaignBudget'];
   const costs = document.costs.filter(({ status }) => status !== 'VOIDED');
   // If costs were recorded without a funding, the association pays them itself, and no funding is due.
   const isRaised = (await models.fundings.ofAction(id)).some(({ outcome }) => outcome === 'REACHED');
+  if (fair && !isRaised) return [proposedBudget ? 'decide' : 'proposeCampaignBudget'];
+  if (fair) return [fair.heldAt <= models.clock.now() && 'endCampaign', hasUnpaidItems && 'enterPayments'];
   if (!isRaised && costs.length === 0) return ['openFunding'];
   const hasAllCosts = budget.lines.every(({ name }) => costs.some(({ line }) => line === name));
   // The costs must also reach half of the budget, since a small cost is more likely a deposit than the whole bill.

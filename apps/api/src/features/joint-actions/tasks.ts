@@ -64,10 +64,11 @@ export const askToAnswer = (
  * close a funding that has reached its target.
  */
 export const findFundingTasks: FindTasks = async ({ own, models }) =>
-  (await models.fundings.open()).flatMap(({ action, pledges, closesAt: dueAt }) => {
+  (await models.fundings.open()).flatMap(({ action, pledges, fixedPledge, closesAt: dueAt }) => {
     const subject = { subjectId: action.id, input: { actionId: action.id } };
     return [
       ...askToAnswer(own, pledges, { ...subject, definition: Pledge, dueAt }),
-      { ...subject, definition: CloseFunding },
+      // A fair gets cheaper with each member, so nobody is asked to close it early.
+      ...(fixedPledge ? [] : [{ ...subject, definition: CloseFunding }]),
     ];
   });

@@ -80,13 +80,13 @@ export async function maySee(viewer: Viewer, proposal: ProposalDocument, models:
 export async function withOwnInvolvement(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
   // A paper is an uploaded photo or PDF. A proposal names it by its hash, in `evidence`.
   const paperHashes = proposals
-    .flatMap(({ evidence, comparisonEvidence }) => [evidence, comparisonEvidence])
+    .flatMap(({ evidence, comparisonEvidence, costEvidence = [] }) => [evidence, comparisonEvidence, ...costEvidence])
     .flatMap((paper) => paper?.sha256 ?? []);
   const sharedPapers = await models.proposals.sharedPapers(paperHashes);
   return mapAsync(proposals, async (stored) => {
-    const { comparisonEvidence, ...proposal } = await addInvolvement(viewer, stored, models);
+    const { comparisonEvidence, costEvidence, ...proposal } = await addInvolvement(viewer, stored, models);
     const { contact, evidence, status, recordedActionId } = proposal;
-    const hasContactOrPaper = Boolean(contact ?? evidence ?? comparisonEvidence);
+    const hasContactOrPaper = Boolean(contact ?? evidence ?? comparisonEvidence ?? costEvidence);
     const seesLists = hasContactOrPaper && (await seesContactsAndLists(proposal, viewer, models));
     const seesContact = seesLists && status === 'OPEN';
     const showPaper = (paper: ProposalDocument['evidence'] | undefined) =>
@@ -98,7 +98,10 @@ export async function withOwnInvolvement(proposals: readonly ProposalDocument[],
       amount: seesAmount ? proposal.amount : null,
       contact: seesContact ? contact : null,
       evidence: showPaper(evidence) ?? null,
-      ...ifSet({ comparisonEvidence: showPaper(comparisonEvidence) }),
+      ...ifSet({
+        comparisonEvidence: showPaper(comparisonEvidence),
+        costEvidence: costEvidence?.flatMap((paper) => showPaper(paper) ?? []),
+      }),
     };
   });
 }

@@ -1,5 +1,6 @@
 // Turns a member's answer to a suggestion into the figures of its order, promise or pledge.
 import {
+  calculateFixedPledge,
   jointSaleStream,
   quantityRefusal,
   quoteRefusal,
@@ -12,7 +13,6 @@ import type { ReadModels } from '@jointly/installation';
 import {
   calculateOrderCeiling,
   formatMoney,
-  money,
   parseMoney,
   type EnterpriseId,
   type Money,
@@ -82,11 +82,12 @@ async function proposePromise(interest: Interest, models: ReadModels) {
   return quantity && hasOneGrade && !quantityRefusal(sale, quantity, 'quantity') ? { quantity } : {};
 }
 
-/** Those who answered share a fair's target equally. */
+/** Those who answered share the target equally, unless the fair has a fixed pledge. */
 async function proposePledge({ actionId, suggestion: { answerCount } }: Interest, models: ReadModels) {
-  const target = (await models.fundings.ofAction(actionId)).at(-1)?.target;
+  const { target, fixedPledge } = (await models.fundings.ofAction(actionId)).at(-1) ?? {};
+  if (fixedPledge) return { maximumTotal: fixedPledge };
   if (!target || answerCount < 2) return {};
-  return { maximumTotal: money(Math.ceil(target.minor / answerCount), target.currency) };
+  return { maximumTotal: calculateFixedPledge(target, answerCount) };
 }
 
 /** Returns no figures if the member has to be asked for them. */

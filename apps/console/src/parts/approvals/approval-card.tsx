@@ -114,7 +114,10 @@ export function ApprovalCard({ proposal, action, aside, doubt, ...shown }: CardP
   const pricePaper = proposal.comparisonEvidence?.path;
   // Only a basket binds by silence. Any other order by phone has the effect of a signed paper.
   const isLikePaper = kind === 'PHONE_ORDER' && !proposal.round;
-  const effect = t.optional(`approval.effect.${isLikePaper ? 'WORD' : getQuestion(proposal)}`);
+  const isFair = changes?.some(({ field }) => field === 'fixedPledge');
+  const effect = isFair
+    ? t('fair.effect')
+    : t.optional(`approval.effect.${isLikePaper ? 'WORD' : getQuestion(proposal)}`);
   const unchangedTerms = changes?.filter((change) => isUnchangedTerm(change, changes)) ?? [];
   const shownChanges = changes && difference(changes, unchangedTerms);
   // Before such a proposal is approved, its joint action's prices are checked for unlikely savings.
@@ -134,6 +137,10 @@ export function ApprovalCard({ proposal, action, aside, doubt, ...shown }: CardP
             <PaperLink href={pricePaper}>
               {t(proposal.sale ? 'sale.open.gatePaper' : 'recorded.page.pricePaper')}
             </PaperLink>
+          )}
+          {proposal.costEvidence?.map(
+            ({ path }, index) =>
+              path && <PaperLink href={path}>{t('approval.invoicePaper', { number: index + 1 })}</PaperLink>,
           )}
           {aside}
         </>

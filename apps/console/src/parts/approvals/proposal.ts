@@ -57,6 +57,9 @@ export const proposalFields = graphql(
       evidence {
         path
       }
+      costEvidence {
+        path
+      }
       comparisonEvidence {
         path
       }

@@ -114,6 +114,9 @@ const byCommand: Readonly<Record<string, Fields>> = {
   ConfirmRoundHandOuts: { entries: (_data, { events }) => events.flatMap(({ data }) => listConfirmedEntries(data)) },
   ConfirmRules: ofRuleChange,
   DismissLeader: { electionId: findRejectedElection },
+  EndCampaign: {
+    costs: (_data, { events }) => events.filter(({ type }) => type === 'CampaignCostRecorded').map(({ data }) => data),
+  },
   EnterExpense: ofOwnEntry,
   EnterIncome: ofOwnEntry,
   EnterIncomeOrExpense: ofOwnEntry,

@@ -6,6 +6,7 @@ import {
   defineCommand,
   described,
   ifSet,
+  inputRefusal,
   newId,
   optional,
   orThrow,
@@ -24,7 +25,7 @@ import {
 import { clusterExists, type ClusterLookups } from '../../programme/lookups';
 import { requireExisting } from '../../framework/existing';
 import { findFirstRefusal } from '../../framework/first-refusal';
-import { bookField, withAssociation, withCluster } from '../../framework/lookups';
+import { bookField, withCluster } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, reasonSchema, objectSchema, suggestionField } from '../../framework/schemas';
 import { campaignStream, newOwnedIdOf, sharedAssetStream } from '../../framework/streams';
@@ -35,10 +36,12 @@ import { higherCostsRefusal } from '../../joint-action/higher-costs';
 import {
   budgetFields,
   campaignFields,
+  fairSchema,
   renamingFields,
   type BudgetLine,
   type CampaignData,
   type CampaignEvent,
+  type FairTerms,
 } from './events';
 import { refusal } from './refusals';
 import { renamingRefusal, withRenamedLines } from './renamed-lines';
@@ -46,11 +49,13 @@ import type { Campaign, CampaignState } from './state';
 import type { FundingLookups } from '../../funding/state';
 import { recountEvents, withCampaignFunding } from './savings';
 import { fitsSuggestion } from '../../suggestion/opening';
+import { isEverRaised } from '../../funding/rules';
+import { fairRefusal } from './fair-terms';
 
 export type CampaignRule<Data = unknown, Lookups = unknown> = ActionRule<Campaign, Data, Lookups>;
 
 /** The id of the campaign that this command opens. */
-const newCampaignId = newOwnedIdOf('campaign');
+export const newCampaignId = newOwnedIdOf('campaign');
 
 const opening = objectSchema({ ...campaignFields, ...bookField, ...suggestionField });
 
@@ -91,12 +96,18 @@ export const {
 interface Budgeted {
   readonly lines: readonly BudgetLine[];
   readonly assetIds: readonly string[];
+  readonly fair?: FairTerms;
   readonly isCorrection?: boolean;
   readonly renamed?: CampaignData<'CampaignBudgetProposed'>['renamed'];
 }
-type AssetsLookups = AssociationLookups & Readonly<Record<string, StreamState<{ readonly status: string }>>>;
+type AssetsLookups = AssociationLookups &
+  FundingLookups &
+  Readonly<Record<string, StreamState<{ readonly status: string }>>>;
 
-const hasValidLines: CampaignRule<Budgeted> = (campaign, { data: { lines } }) => {
+export const hasValidLines: ActionRule<Pick<Campaign, 'currency'>, Pick<Budgeted, 'lines'>> = (
+  campaign,
+  { data: { lines } },
+) => {
   if (new Set(lines.map(({ name }) => name)).size < lines.length) return refusal('LINE_TWICE');
   return findFirstRefusal(
     lines,
@@ -126,14 +137,32 @@ const keepsWhatWasSpentOn: CampaignRule<Budgeted> = (campaign, { data }) => {
 };
 
 /** Returns the refusal if a higher budget exceeds what a consortium's members allow it to spend. */
-function budgetRefusal(campaign: Campaign, lines: readonly BudgetLine[], known: AssociationLookups) {
+export function budgetRefusal(
+  campaign: Pick<Campaign, 'campaignId' | 'lines'>,
+  lines: readonly BudgetLine[],
+  known: AssociationLookups,
+) {
   const before = sumAmounts(campaign.lines);
   return higherCostsRefusal(known, { actionId: campaign.campaignId, before, after: sumAmounts(lines) });
 }
 
-const proposalFields = {
+const findFair = (campaign: Campaign, { fair }: Budgeted) => fair ?? campaign.proposed?.fair ?? campaign.fair;
+
+const fairCanBeJoined: CampaignRule<Budgeted, FundingLookups> = (campaign, { data, now }, { funding }) => {
+  const fair = findFair(campaign, data);
+  if (!fair) return undefined;
+  if (!campaign.fair) return inputRefusal('fair', 'is only for a campaign that was opened as a fair');
+  if (campaign.ended || isEverRaised(funding.state)) return undefined;
+  return fairRefusal(campaign, { ...fair, lines: data.lines }, now, 'fair.');
+};
+
+export const proposalFields = {
   ...budgetFields,
   ...renamingFields,
+  fair: optional(
+    fairSchema,
+    'Corrects a fair. Absent to keep its terms. A new total or minimum before the deadline asks members to join again.',
+  ),
   isCorrection: optional(
     Type.Boolean(),
     'Set to correct a price alone after money was spent on its line. The line is then marked.',
@@ -152,7 +181,7 @@ export const ProposeCampaignBudget = campaignCommand<AssetsLookups, typeof propo
     'A coordinator or treasurer proposes a campaign’s budget. Once another person has approved it, it replaces the previous one.',
   fields: proposalFields,
   lookups: ({ association, data }) => ({
-    ...withAssociation({ association, data }),
+    ...withCampaignFunding({ association, data }),
     ...Object.fromEntries(data.assetIds.map((id) => [id, sharedAssetStream(association, id)])),
   }),
   allowed: coordinatorsAndTreasurers,
@@ -161,6 +190,7 @@ export const ProposeCampaignBudget = campaignCommand<AssetsLookups, typeof propo
     (campaign, { data }) => renamingRefusal(campaign, data.lines, data.renamed),
     keepsWhatWasSpentOn,
     assetsExist,
+    fairCanBeJoined,
     (campaign, { data }, known) => budgetRefusal(campaign, data.lines, known),
   ],
   decide: ({ id, data: { isCorrection: _, ...data } }, campaign) => {
@@ -174,7 +204,14 @@ export const ProposeCampaignBudget = campaignCommand<AssetsLookups, typeof propo
     );
     return accept({
       type: 'CampaignBudgetProposed',
-      data: { ...data, ...replaces, ...correctionField, budgetId: newId('budget', id), total },
+      data: {
+        ...data,
+        ...replaces,
+        ...correctionField,
+        ...ifSet({ fair: findFair(campaign, data) }),
+        budgetId: newId('budget', id),
+        total,
+      },
     });
   },
 });
@@ -196,14 +233,18 @@ export const [ApproveCampaignBudget, RejectCampaignBudget] = campaignApproval({
   approve: {
     type: 'ApproveCampaignBudget',
     description: 'Another person approves a campaign’s budget, and what members would pay alone.',
-    rules: [stillKeepsWhatWasSpentOn],
+    rules: [
+      stillKeepsWhatWasSpentOn,
+      (campaign, command, known: AssociationLookups & FundingLookups) =>
+        fairCanBeJoined(campaign, { ...command, data: requireProposedBudget(campaign) }, known),
+    ],
     lookups: withCampaignFunding,
     decide: ({ data }, campaign, known: AssociationLookups & FundingLookups) => {
-      const { lines, assetIds, correctedAfterSpending, renamed } = requireProposedBudget(campaign);
+      const { lines, assetIds, correctedAfterSpending, renamed, fair } = requireProposedBudget(campaign);
       return accept<CampaignEvent>(
         {
           type: 'CampaignBudgetApproved',
-          data: { ...data, lines, assetIds, ...ifSet({ correctedAfterSpending, renamed }) },
+          data: { ...data, lines, assetIds, ...ifSet({ correctedAfterSpending, renamed, fair }) },
         },
         ...recountEvents(campaign, { ...withRenamedLines(campaign, renamed), lines }, known),
       );

@@ -5,10 +5,12 @@ import { Type } from '@sinclair/typebox';
 import { sumBy, uniq } from 'es-toolkit';
 import {
   accept,
+  earliest,
   ifSet,
   inputRefusal,
   money,
   optional,
+  sumAmounts,
   type Command,
   type EnterpriseId,
   type Instant,
@@ -26,13 +28,14 @@ import { sharingOutStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
 import { withAnyInput } from '../../framework/replacing';
 import { campaignCommand, type CampaignRule } from './budget';
-import type { CampaignData } from './events';
+import type { CampaignData, CampaignEvent } from './events';
 import { refusal } from './refusals';
 import { computeSavings, endedAgainEvent, totalSpent, withCampaignFunding } from './savings';
-import type { Campaign, CampaignState } from './state';
+import type { Campaign } from './state';
 import { findOpenFunding } from '../../funding/holds';
 import { moveDays } from '../../accounts/settlement/moved-days';
 import { creditor } from '../../accounts/settlement/postings';
+import { areValidCosts, finalCostsSchema, listOverspentCosts, recordFinalCosts, withFinalCosts } from './final-costs';
 
 type MoneyLookups = AssociationLookups & FundingLookups & { readonly pool: StreamState<PoolTotalsState> };
 
@@ -61,9 +64,10 @@ const hasHappenedByNow: CampaignRule<{ readonly happenedAt?: Instant }> = (_camp
   dateRefusal(data.happenedAt, now, undefined, 'happenedAt');
 
 const fields = {
+  costs: finalCostsSchema,
   happenedAt: optional(
     instantSchema,
-    'Its last day, on which it counts in the books and the results. Absent for the day of its earlier end, or else for now.',
+    'Its last day, on which it counts in the books and the results. Absent for the day of its earlier end, or else of a past fair, or else for now.',
   ),
   reason: optional(reasonSchema, 'Why it was cancelled. Absent if it took place.'),
   enterpriseIds: optional(
@@ -77,12 +81,12 @@ const fields = {
  * It also does at a first end with less than half of that money spent, which has much the same effect.
  */
 function givesUpRaisedMoney(
-  campaign: CampaignState,
+  campaign: Campaign,
   { data }: Command<{ readonly reason?: string }>,
   { funding }: FundingLookups,
 ) {
   const raisedFundings = openOrRaisedFundings(funding.state).filter(({ isRaised }) => isRaised);
-  if (campaign.status === 'ABSENT' || raisedFundings.length === 0) return false;
+  if (raisedFundings.length === 0) return false;
   const isCancellation = data.reason !== undefined;
   const wasCancelledBefore = campaign.ended?.reason !== undefined;
   if (isCancellation) return !wasCancelledBefore;
@@ -105,6 +109,17 @@ function moveLaterCosts({ campaignId: id, costs, ended }: Campaign, to: Instant)
   );
 }
 
+/**
+ * The larger of two totals counts as spent. The total in the accounts (`pool`) also includes losses, such as a lost
+ * advance. But a new cost reaches the accounts later than the campaign's own total.
+ */
+function calculateSpent(campaign: Campaign, pool: PoolTotalsState): number {
+  // In the accounts, the cost is a negative surplus.
+  const withoutFundersMoney = 0;
+  const postedCosts = pool.status === 'ABSENT' ? 0 : -unsharedSurplus(pool, withoutFundersMoney);
+  return Math.max(totalSpent(campaign), postedCosts);
+}
+
 export const EndCampaign = needsSecondPerson(
   campaignCommand<MoneyLookups, typeof fields>({
     type: 'EndCampaign',
@@ -116,20 +131,18 @@ export const EndCampaign = needsSecondPerson(
       pool: sharingOutStream(association, data.campaignId),
     }),
     allowed: coordinatorsAndTreasurers,
-    rules: [nothingWaits, repeatsTheReason, haveContributed, hasHappenedByNow],
+    rules: [nothingWaits, repeatsTheReason, haveContributed, hasHappenedByNow, areValidCosts],
     replacesWaiting: withAnyInput,
-    decide: ({ now, data: { happenedAt, ...data } }, campaign, { funding, pool: { state: pool } }) => {
-      // The larger of two totals counts as spent. The total in the accounts (`pool`) also includes losses, such as a
-      // lost advance. But a new cost reaches the accounts later than the campaign's own total.
-      const recordedCosts = totalSpent(campaign);
-      // In the accounts, the cost is a negative surplus.
-      const withoutFundersMoney = 0;
-      const postedCosts = pool.status === 'ABSENT' ? 0 : -unsharedSurplus(pool, withoutFundersMoney);
-      const spent = money(Math.max(recordedCosts, postedCosts), campaign.currency);
+    decide: (command, campaign, known) => {
+      const { happenedAt, costs = [], ...data } = command.data;
+      const { funding, pool } = known;
+      const spent = money(calculateSpent(campaign, pool.state) + sumAmounts(costs), campaign.currency);
       const fundings = openOrRaisedFundings(funding.state);
       const { enterpriseIds = campaign.ended?.enterpriseIds ?? [] } = data;
       const isCancellation = data.reason !== undefined;
-      const parts = isCancellation ? [] : computeSavings(campaign, { spent, enterpriseIds }, fundings);
+      const parts = isCancellation
+        ? []
+        : computeSavings(withFinalCosts(campaign, { costs }), { spent, enterpriseIds }, fundings);
       const fundingIds = fundings.map(({ fundingId }) => fundingId);
       const cancellationFields =
         isCancellation &&
@@ -137,16 +150,19 @@ export const EndCampaign = needsSecondPerson(
           openFundingId: findOpenFunding(funding.state)?.fundingId,
           lapsedBudgetId: campaign.proposed?.budgetId,
         });
-      const date = happenedAt
-        ? { tradedAt: happenedAt, ...moveLaterCosts(campaign, happenedAt) }
-        : dateTrade([now], campaign.ended);
-      return accept({
+      const usualDay = earliest(command.now, campaign.fair?.heldAt ?? command.now);
+      const date = happenedAt ? { tradedAt: happenedAt } : dateTrade([usualDay], campaign.ended);
+      const moves = happenedAt && moveLaterCosts(campaign, happenedAt);
+      return accept<CampaignEvent>(...recordFinalCosts(command, campaign, date, known), {
         type: 'CampaignEnded',
-        data: { ...data, ...date, spent, fundingIds, enterpriseIds, parts, ...cancellationFields },
+        data: { ...data, ...date, ...moves, spent, fundingIds, enterpriseIds, parts, ...cancellationFields },
       });
     },
   }),
-  givesUpRaisedMoney,
+  (campaign, command, known) =>
+    campaign.status !== 'ABSENT' &&
+    (listOverspentCosts(campaign, command.data).length > 0 ||
+      givesUpRaisedMoney(withFinalCosts(campaign, command.data), command, known)),
 );
 
 const mistakenFields = {

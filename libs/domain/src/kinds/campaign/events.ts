@@ -34,6 +34,7 @@ import {
 } from '../../framework/schemas';
 import { correctsField } from '../../joint-action/cost';
 import { movedDaysField } from '../../accounts/settlement/moved-days';
+import { maxContributions } from '../../funding/rules';
 
 const campaignIdField = { campaignId: idSchema };
 
@@ -47,10 +48,23 @@ export const campaignFields = {
   ),
 };
 
+export const fairFields = {
+  place: described(nameSchema, 'Where it is held.'),
+  heldAt: described(instantSchema, 'Its day.'),
+  minimumMembers: described(
+    Type.Integer({ minimum: 2, maximum: maxContributions }),
+    'If fewer join, nobody owes anything. Each pays at most the budget divided by this.',
+  ),
+  closesAt: described(instantSchema, 'The deadline for joining.'),
+};
+
+export const fairSchema = named('FairTerms', 'What members join, at equal shares.', objectSchema(fairFields));
+export type FairTerms = Static<typeof fairSchema>;
+
 export const CampaignOpened = defineEvent(
   'CampaignOpened',
   'A coordinator opened a campaign, such as a fair or a town’s brand.',
-  { ...campaignIdField, ...campaignFields, ...suggestionField, currency: currencySchema },
+  { ...campaignIdField, ...campaignFields, ...suggestionField, currency: currencySchema, fair: optional(fairSchema) },
 );
 
 export const budgetFields = {
@@ -101,6 +115,7 @@ const budget = {
   budgetId: idSchema,
   ...budgetFields,
   ...renamingFields,
+  fair: optional(fairSchema),
   correctedAfterSpending: optional(
     Type.Array(nameSchema, { maxItems: 50 }),
     'The lines whose price alone is corrected after money was spent on them.',
@@ -154,6 +169,7 @@ export const CampaignCostRecorded = defineEvent(
   {
     ...cost,
     awaitsApproval: optionalFlag(),
+    isApproved: optionalFlag('It exceeds its line, and was approved with the campaign’s end.'),
     ...correctsField,
     evidence: evidenceAbout('campaignId'),
   },

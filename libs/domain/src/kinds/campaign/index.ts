@@ -3,6 +3,7 @@ import { collectCommands } from '../../framework/collect';
 import * as budget from './budget';
 import * as ending from './ending';
 import type { CampaignEvent } from './events';
+import * as fair from './fair';
 import * as sales from './sales';
 import * as spending from './spending';
 import { evolveCampaign, type CampaignState } from './state';
@@ -10,6 +11,7 @@ import { evolveCampaign, type CampaignState } from './state';
 export { OpenCampaign, ProposeCampaignBudget, ApproveCampaignBudget } from './budget';
 export { EndCampaign } from './ending';
 export * from './events';
+export { OpenFair } from './fair';
 export { newNameOfLine } from './renamed-lines';
 export * from './sales';
 export * from './spending';
@@ -20,7 +22,7 @@ export const campaign: Aggregate<CampaignState, CampaignEvent> = {
   category: 'campaign',
   initial: { status: 'ABSENT' },
   evolve: evolveCampaign,
-  commands: collectCommands({ ...budget, ...ending, ...sales, ...spending }, [
+  commands: collectCommands({ ...budget, ...ending, ...fair, ...sales, ...spending }, [
     'OpenCampaign',
     'ProposeCampaignBudget',
     'RecordCampaignCost',

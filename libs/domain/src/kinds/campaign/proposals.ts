@@ -1,8 +1,11 @@
-import type { CampaignEvent, CampaignData } from './events';
+import type { CampaignEvent, CampaignData, FairTerms } from './events';
 import type { Campaign } from './state';
 import { totalSpent } from './savings';
-import { ifSet, money, partId } from '@jointly/kernel';
+import { ifSet, money, partId, sumAmounts, type Money } from '@jointly/kernel';
 import type { ProposalsOf } from '../../framework/proposals';
+import { calculateFixedPledge } from '../../funding/fair';
+import { withFinalCosts, type FinalCosts } from './final-costs';
+import { omit } from 'es-toolkit';
 
 /**
  * The id of the proposal to verify what a member reported as its sales. Each reported amount has an id of its own, so
@@ -10,6 +13,9 @@ import type { ProposalsOf } from '../../framework/proposals';
  */
 const salesProposalId = ({ campaignId, enterpriseId, amount }: CampaignData<'CampaignSalesVerified'>): string =>
   partId('sales', campaignId, `${enterpriseId} ${amount.minor}`);
+
+const describeFair = (fair: FairTerms | undefined, total: Money) =>
+  fair ? { ...fair, fixedPledge: calculateFixedPledge(total, fair.minimumMembers) } : {};
 
 /**
  * The proposals that a second person decides on in a campaign: budgets, costs above the budget, and reported sales.
@@ -59,7 +65,14 @@ export const campaignProposals: ProposalsOf<CampaignEvent, Campaign> = {
           },
   },
   changes: {
-    CampaignBudgetProposed: { leftOut: ['replaces'], before: (_, { lines }) => ({ lines }) },
+    CampaignBudgetProposed: {
+      leftOut: ['replaces', 'fair'],
+      adds: ({ fair, total }) => describeFair(fair, total),
+      before: (_, { lines, fair, currency }) => ({
+        lines,
+        ...(lines.length > 0 && describeFair(fair, money(sumAmounts(lines), currency))),
+      }),
+    },
     CampaignCostRecorded: {
       leftOut: ['corrects'],
       before: ({ corrects = '' }, { costs }) => {
@@ -77,7 +90,14 @@ export const campaignProposals: ProposalsOf<CampaignEvent, Campaign> = {
         return { costId: undefined, line, amount, supplierId };
       },
     },
-    EndCampaign: { effects: (_, campaign) => ({ spent: money(totalSpent(campaign), campaign.currency) }) },
+    EndCampaign: {
+      // The papers are linked beside the list.
+      adds: ({ said }) => ({ costs: (said as FinalCosts).costs?.map((cost) => omit(cost, ['evidence'])) }),
+      effects: (input, campaign) => ({
+        spent: money(totalSpent(withFinalCosts(campaign, input)), campaign.currency),
+        ...('costs' in input && { budgeted: money(sumAmounts(campaign.lines), campaign.currency) }),
+      }),
+    },
   },
   approved: {
     CampaignBudgetApproved: 'budgetId',

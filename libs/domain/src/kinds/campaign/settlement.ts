@@ -1,4 +1,4 @@
-import { ifSet } from '@jointly/kernel';
+import { ifSet, money, sumAmounts } from '@jointly/kernel';
 import { creditor, postCredit, postCancellation } from '../../accounts/settlement/postings';
 import { defineSettlement } from '../../accounts/settlement/trade-day';
 import type { Reaction } from '../../framework/process-manager';
@@ -9,6 +9,12 @@ import type { CampaignEvent, CampaignData } from './events';
  * end each funding returns what was not spent.
  */
 export const campaignSettlementProcess = defineSettlement<CampaignEvent>('campaign-settlement', {
+  CampaignBudgetApproved: ({ data: { campaignId: actionId, lines, fair } }) => {
+    if (!fair || !lines[0]) return [];
+    const { closesAt, minimumMembers } = fair;
+    const target = money(sumAmounts(lines), lines[0].amount.currency);
+    return [{ type: 'FundFair', data: { actionId, target, closesAt, minimumMembers } }];
+  },
   CampaignCostRecorded: ({ data }) => (data.awaitsApproval ? [] : postCost(data)),
   CampaignCostApproved: ({ data }) => postCost(data),
   CampaignCostVoided: ({ data: { campaignId, costId: undoes, supplierId } }) =>

@@ -40,7 +40,10 @@ import { spentOn, type Campaign, type CampaignCost } from './state';
 /** The id of the cost that this command records. */
 export const newCampaignCostId = defineIdKind('cost');
 
-const namesBudgetLine: CampaignRule<{ readonly line: string; readonly amount: Money }> = ({ lines }, { data }) => {
+export const namesBudgetLine: CampaignRule<{ readonly line: string; readonly amount: Money }> = (
+  { lines },
+  { data },
+) => {
   if (!lines.some(({ name }) => name === data.line)) return noSuch('budget line', 'line');
   return data.amount.minor > 0 ? undefined : refusal('AMOUNT_NOT_POSITIVE');
 };
@@ -66,7 +69,7 @@ function withCounted(campaign: Campaign, costId: string, cost: CampaignCost): Ca
   return { ...withoutCorrectedCost, costs: withoutCorrectedCost.costs.set(costId, omit(cost, ['awaitsApproval'])) };
 }
 
-const isOverBudget = (campaign: Campaign, line: string): boolean =>
+export const isOverBudget = (campaign: Campaign, line: string): boolean =>
   campaign.lines.some(({ name, amount }) => name === line && spentOn(campaign, name) > amount.minor);
 
 /** Returns the refusal if this cost raises the campaign's total above what a consortium may spend. */

@@ -15,7 +15,7 @@ import { withDelegate, type Delegates } from '../../authority/delegates';
 import { evolveByType, unchanged } from '../../framework/fold-table';
 import { updateOrThrow, getOrThrow } from '../../framework/get-or-throw';
 import type { JudgedCost } from '../../joint-action/cost';
-import type { BudgetLine, CampaignEvent, CampaignData } from './events';
+import type { BudgetLine, CampaignEvent, CampaignData, FairTerms } from './events';
 import { withCorrectedCluster, withCorrectedTitle } from '../../parts/title';
 import { withRenamedLines } from './renamed-lines';
 import type { Absent } from '../../framework/existing';
@@ -43,6 +43,7 @@ export interface Campaign {
   readonly clusterId: string;
   readonly title: string;
   readonly currency: Currency;
+  readonly fair?: FairTerms;
   /** The budget that waits for another person. */
   readonly proposed?: Proposal & { readonly proposedBy: PersonId };
   /** The approved budget lines; empty before the approval. */
@@ -59,12 +60,13 @@ export type CampaignState = Absent | Campaign;
 /** How each event type changes a campaign. */
 const evolveCampaignEvents = evolveByType<CampaignState, CampaignEvent>({
   CampaignOpened: {
-    creates: ({ data: { campaignId, clusterId, title, currency } }) => ({
+    creates: ({ data: { campaignId, clusterId, title, currency, fair } }) => ({
       status: 'UNDERWAY',
       campaignId,
       clusterId,
       title,
       currency,
+      ...ifSet({ fair }),
       lines: [],
       costs: Map(),
       sales: Map(),
@@ -78,8 +80,9 @@ const evolveCampaignEvents = evolveByType<CampaignState, CampaignEvent>({
     ...campaign,
     proposed: { ...data, proposedBy },
   }),
-  CampaignBudgetApproved: ({ proposed: _, ...campaign }, { data: { lines, renamed } }) => ({
+  CampaignBudgetApproved: ({ proposed: _, ...campaign }, { data: { lines, renamed, fair } }) => ({
     ...withRenamedLines(campaign, renamed),
+    ...ifSet({ fair }),
     lines,
   }),
   CampaignBudgetRejected: ({ proposed: _, ...campaign }) => campaign,

@@ -45,3 +45,15 @@ export const newsOfSalesRules: FindNews = async (member, models) => {
     return takesPart ? [{ subjectId, title, became: 'SALES_RULE_EDITED', version, wording }] : [];
   });
 };
+
+export const newsOfFairs: FindNews = async (member, models) => {
+  const { entries } = await models.campaigns.campaigns(wholeList);
+  return flatMapAsync(
+    entries,
+    async ({ id: subjectId, title, fairCorrectedAt: version, ended }): Promise<FoundNews[]> => {
+      if (!version || !isRecent(version, models) || ended) return [];
+      const hasJoined = (await models.fundings.ofAction(subjectId)).some((funding) => hasPledged(member, funding));
+      return hasJoined ? [{ subjectId, title, became: 'FAIR_CORRECTED', version }] : [];
+    },
+  );
+};

@@ -2,7 +2,7 @@
 import type { ReadModels } from '@jointly/installation';
 import { localDay } from '@jointly/kernel';
 import { startOfNews, type FindNews } from '../../joint-actions/news';
-import { newsOfPurchaseQuality, newsOfSaleQuality, newsOfSalesRules } from './edited-terms';
+import { newsOfPurchaseQuality, newsOfSaleQuality, newsOfSalesRules, newsOfFairs } from './edited-terms';
 import { newsOfMarks } from './marks';
 import { newsOfPlaces } from './places';
 import { newsOfRecords, newsOfRejectedSplits, newsOfUndoneRepayments } from './records';
@@ -66,6 +66,7 @@ const newsFinders: readonly (readonly [FindNews, Subjects?])[] = [
   [newsOfSaleTerms, 'sales'],
   [newsOfSaleWeights, 'sales'],
   [newsOfSaleDeliveries, 'sales'],
+  [newsOfFairs, 'campaigns'],
   [newsOfFundings, 'endedFundings'],
   [newsOfFundingDeadlines, 'openFundings'],
   [newsOfFundingTargets, 'openFundings'],

@@ -1,5 +1,5 @@
 // Tells those who pledged money how the funding ended, or that its deadline or its target has changed.
-import { mapAsync } from 'es-toolkit';
+import { filterAsync, mapAsync } from 'es-toolkit';
 import { isRecent, startOfNews, loadActionTitle, type FindNews } from '../../joint-actions/news';
 import type { FundingDocument } from '@jointly/read-models';
 
@@ -9,7 +9,11 @@ export const hasPledged = (member: string, { pledges }: FundingDocument): boolea
 export const newsOfFundings: FindNews = async (member, models, viewer) => {
   const endedFundings = await models.fundings.endedSince(startOfNews(models));
   const pledgedFundings = endedFundings.filter((funding) => hasPledged(member, funding));
-  return mapAsync(pledgedFundings, async ({ action, outcome }) => ({
+  // A corrected fair replaces its funding, and has news of its own.
+  const isReplaced = async ({ id, action, fixedPledge }: FundingDocument) =>
+    fixedPledge && (await models.fundings.ofAction(action.id)).at(-1)?.id !== id;
+  const toldFundings = await filterAsync(pledgedFundings, async (funding) => !(await isReplaced(funding)));
+  return mapAsync(toldFundings, async ({ action, outcome }) => ({
     subjectId: action.id,
     title: await loadActionTitle(action.id, viewer, models),
     became: outcome === 'FAILED' || outcome === 'CANCELLED' ? outcome : 'GOES_AHEAD',
@@ -35,7 +39,8 @@ export const newsOfFundingDeadlines: FindNews = async (member, models, viewer) =
 
 export const newsOfFundingTargets: FindNews = async (member, models, viewer) => {
   const correctedFundings = (await models.fundings.open()).filter(
-    (funding) => isRecent(funding.targetCorrectedAt ?? null, models) && hasPledged(member, funding),
+    (funding) =>
+      !funding.fixedPledge && isRecent(funding.targetCorrectedAt ?? null, models) && hasPledged(member, funding),
   );
   return mapAsync(correctedFundings, async ({ action, targetCorrectedAt: version = '' }) => ({
     subjectId: action.id,

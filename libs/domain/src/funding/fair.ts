@@ -1,0 +1,57 @@
+// A fair's funding follows its approved budget. All members pledge the same amount, and so pay equal shares.
+import { Type, type Static } from '@sinclair/typebox';
+import { accept, defineCommand, latest, money, type Command, type Money } from '@jointly/kernel';
+import type { PaperEvent } from '../authority';
+import { requireExisting } from '../framework/existing';
+import { amountSchema, idSchema, instantSchema, objectSchema } from '../framework/schemas';
+import { systemOnly } from '../framework/system-only';
+import { canBeFunded } from '../parts/kinds';
+import { cancelWithoutLoss } from './cancelling';
+import type { FundingEvent } from './events';
+import { findOpenFunding } from './holds';
+import { OpenFunding, type OpeningLookups } from './opening';
+import { fundingIds, isEverRaised } from './rules';
+import { timeToWithdraw, type Funding, type FundingHistory, type FundingState } from './state';
+
+export const calculateFixedPledge = ({ minor, currency }: Money, minimumMembers: number): Money =>
+  money(Math.ceil(minor / minimumMembers), currency);
+
+const input = objectSchema({
+  actionId: idSchema,
+  target: amountSchema,
+  closesAt: instantSchema,
+  minimumMembers: Type.Integer({ minimum: 2 }),
+});
+type Terms = Static<typeof input>;
+
+/** The day or the place may have changed, so those who joined get time to leave. */
+function keepPledges({ data, now }: Command<Terms>, fund: FundingHistory, funding: Funding): FundingEvent[] {
+  const ids = fundingIds(fund, funding);
+  const closesAt = latest(data.closesAt, timeToWithdraw(funding, now) ?? now);
+  return [
+    { type: 'FundingTargetCorrected', data: { ...ids, was: funding.target, amount: data.target } },
+    ...(closesAt === funding.closesAt ? [] : [{ type: 'FundingDeadlineMoved' as const, data: { ...ids, closesAt } }]),
+  ];
+}
+
+export const FundFair = defineCommand<Terms, FundingState, OpeningLookups, FundingEvent | PaperEvent>({
+  type: 'FundFair',
+  description: 'The system opens the funding of an approved fair, or replaces it if its price was corrected.',
+  stream: OpenFunding.stream,
+  lookups: OpenFunding.lookups,
+  input,
+  policies: [systemOnly],
+  decide(command, state, known) {
+    const { target, closesAt, minimumMembers } = command.data;
+    // All three last for ever, so a process that starts over changes nothing.
+    if (!canBeFunded(known) || isEverRaised(state) || closesAt <= command.now) return accept();
+    const open = findOpenFunding(state);
+    if (open?.target.minor === target.minor && open.minimumMembers === minimumMembers)
+      return accept(...keepPledges(command, requireExisting(state), open));
+    const data = { ...command.data, fixedPledge: calculateFixedPledge(target, minimumMembers) };
+    return accept<FundingEvent | PaperEvent>(
+      ...(open ? cancelWithoutLoss(command, requireExisting(state), open) : []),
+      ...OpenFunding.decide({ ...command, data }, state, known).events,
+    );
+  },
+});
