@@ -89,7 +89,7 @@ it('A refused form keeps its attachment, and saves it when it is sent again', as
 describe('A form for a new campaign that is sent again after going back in the browser', () => {
   it('asks before it opens a second campaign, also if its title was retyped', async () => {
     const start = async (title: string) => {
-      await coordinator.goto(`${server.url}/mill/campaigns/new`);
+      await coordinator.goto(`${server.url}/mill/campaigns/new?way=pledges`);
       await coordinator.getByLabel('Name').fill(title);
       await coordinator.getByLabel('Goal').fill('Meet buyers');
       await press(coordinator, 'Continue to budget');

@@ -28,7 +28,7 @@ test('Members pool money for a campaign and for a machine, using only the consol
     );
 
   await step('a coordinator runs a whole campaign, and a member sees its share and its saving', async () => {
-    await coordinator.goto(`${server.url}/village/campaigns/new`);
+    await coordinator.goto(`${server.url}/village/campaigns/new?way=pledges`);
     await send(coordinator, 'Continue to budget', { Name: 'Fair of Adama', Goal: 'To find buyers.' });
     const campaign = coordinator.url();
     const posters = coordinator.getByRole('group', { name: 'Line 2', exact: true });

@@ -5,6 +5,7 @@ import { birr, evidence, kg, opening, type Village } from '../../support/scenes/
 import { choose, paper, signIn, type Page } from '../driver';
 import { fill } from '../records/record-form';
 import { fillInSugar, foundWithTwoOfficers, read, submit } from '../short-ways/sugar';
+import { fillInFair } from '../short-ways/fair';
 
 let server: SpawnedServer;
 let villageCount = 0;
@@ -208,6 +209,7 @@ test('A fair offers an equal share, and a machine asks for the amount', async ()
   ] as const) {
     await suggest(kind, text);
     await openThis();
+    if (kind === 'FAIR') await coordinator.getByRole('link', { name: 'Other campaign' }).click();
     await coordinator.locator('main form button').click();
     const actionId = readActionId();
     expect(await read(member, home)).toContain('preparing the terms');
@@ -215,8 +217,8 @@ test('A fair offers an equal share, and a machine asks for the amount', async ()
     if (kind === 'FAIR') await by.coordinator.doesApproved('proposeCampaignBudget', budget);
     await by.coordinator.does('openFunding', { actionId, target: birr(900), closesAt });
   }
-  expect(await read(member, home)).toMatch(/Pledge at most \D*450\.00/);
-  await submit(member, 'Pledge at most');
+  expect(await read(member, home)).toMatch(/Join, at most \D*450\.00/);
+  await submit(member, 'Join, at most');
   await fill(member, { Amount: '200' });
   await submit(member, 'Pledge for');
   expect(await read(member, home)).toMatch(/Mill\s+You pledged \D*200\.00/);
@@ -226,6 +228,18 @@ test('A fair offers an equal share, and a machine asks for the amount', async ()
   await choose(author, 'Not this time');
   await submit(author, 'Not this time');
   expect(await read(author, home)).not.toContain('Pledge for Presser');
+});
+
+test('A fair that is opened the short way offers its own price, however many answered', async () => {
+  await suggest('FAIR', 'Harvest market');
+  await openThis();
+  await fillInFair(coordinator);
+  await submit(coordinator, 'Send for approval');
+  const [approver] = await signIn(server, village, [village.by.treasurer]);
+  await read(approver, coordinator.url());
+  await submit(approver, 'Approve');
+  expect(await read(member, home)).toMatch(/Harvest market, Town hall[^]*Join, at most \D*225\.00/);
+  await submit(member, 'Join, at most');
 });
 
 test('Progress counts the splits and suggestions of authors without a role', async () => {

@@ -26,6 +26,7 @@ const byField: Readonly<Record<string, unknown>> = {
   'DateTime periodEndsAt': '2026-02-14T08:00:00Z',
   'DateTime until': '2026-02-14T08:00:00Z',
   'Decimal deliveryTolerance': '0.05',
+  'Int minimumMembers': 2,
   'Int startsAt': 2000,
   'Int year': 2025,
   'LocalTime until': '18:00',

@@ -72,6 +72,7 @@ export const machines: Area = {
   CorrectRunCost: sentAgain(),
 
   OpenCampaign: by('CorrectEntry', 'EndCampaign'),
+  OpenFair: by('ProposeCampaignBudget', 'CorrectEntry', 'EndCampaign'),
   ProposeCampaignBudget: sentAgain(),
   RecordCampaignCost: by('RecordCampaignCost.corrects', 'VoidCampaignCost'),
   VoidCampaignCost: by('RecordCampaignCost'),

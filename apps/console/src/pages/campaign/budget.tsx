@@ -19,6 +19,7 @@ import { readText } from '../../forms/form-text';
 import { maySend } from '../../api/mutations';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
+import { FairFields } from './fair';
 
 // A campaign's budget: its figures, its table, and the form that proposes or corrects it. A budget consists of named
 // lines, such as "Stand" or "Printing". Lines have no ids, so each cost refers to its line by name.
@@ -62,11 +63,12 @@ export function listBudgetFigures({ t }: Visit, campaign: Budgeted): (readonly [
 /** The entry of the page's menu that corrects an approved or proposed budget. */
 export function CorrectBudget({ data }: { readonly data: CampaignData }) {
   const { t } = useVisit();
-  const { id, budget, proposedBudget, costs } = data.campaign;
+  const { id, budget, proposedBudget, costs, fair, dueSteps } = data.campaign;
   if (!(budget ?? proposedBudget) || !maySend(data.campaign, 'proposeCampaignBudget')) return null;
+  if (dueSteps.some(({ command }) => command === 'proposeCampaignBudget')) return null;
   return (
     <MenuForm
-      title={t('campaign.correctBudget')}
+      title={t(fair ? 'fair.correct' : 'campaign.correctBudget')}
       note={costs.length > 0 && t('campaign.correctionHelp')}
       mutation="proposeCampaignBudget"
       row={id}
@@ -175,11 +177,9 @@ const emptyRows = 12;
  */
 export function BudgetFields({ data }: { readonly data: CampaignData }) {
   const { t } = useVisit();
-  const { currency, budget, proposedBudget, costs } = data.campaign;
+  const { currency, budget, proposedBudget, costs, fair } = data.campaign;
   const { lines = [], assets = [], evidence } = proposedBudget ?? budget ?? {};
   const bookableAssets = [...assets, ...(data.sharedAssets?.nodes ?? [])].map(({ id, title }) => ({ id, name: title }));
-  const rowCount = Math.min(maxLines, lines.length + emptyRows);
-  const rows = Array.from({ length: rowCount }, (_, index) => lines[index]);
   // Finds the name under which costs were recorded for this row. A proposed budget may have renamed the line already.
   const findFormerName = (index: number) => {
     const shownName = lines[index]?.name;
@@ -188,9 +188,30 @@ export function BudgetFields({ data }: { readonly data: CampaignData }) {
   };
   return (
     <>
+      {fair && <FairFields fair={proposedBudget?.fair ?? fair} />}
+      <LineFields currency={currency} lines={lines} findFormerName={findFormerName} />
+      {bookableAssets.length > 0 && (
+        <CheckboxList name="assetIds" label={t('campaign.bookable')} options={bookableAssets} ticked={assets} />
+      )}
+      <EarlierPaper of={evidence} label={t('campaign.quotes')} />
+    </>
+  );
+}
+
+interface LinesProps extends Pick<Campaign, 'currency'> {
+  readonly lines?: NonNullable<Campaign['proposedBudget']>['lines'];
+  readonly findFormerName?: (index: number) => string | undefined;
+}
+
+export function LineFields({ currency, lines = [], findFormerName }: LinesProps) {
+  const { t } = useVisit();
+  const rowCount = Math.min(maxLines, lines.length + emptyRows);
+  const rows = Array.from({ length: rowCount }, (_, index) => lines[index]);
+  return (
+    <>
       {rows.map((line, index) => (
         <FieldGroup label={t('campaign.lineNumber', { number: index + 1 })}>
-          <Hidden values={{ [`renamed.${index}.formerName`]: findFormerName(index) }} />
+          <Hidden values={{ [`renamed.${index}.formerName`]: findFormerName?.(index) }} />
           <Input
             name={`lines.${index}.name`}
             label={t('campaign.line')}
@@ -218,10 +239,6 @@ export function BudgetFields({ data }: { readonly data: CampaignData }) {
       <small>
         {t('campaign.aloneHelp')} {t('campaign.aloneTax')}
       </small>
-      {bookableAssets.length > 0 && (
-        <CheckboxList name="assetIds" label={t('campaign.bookable')} options={bookableAssets} ticked={assets} />
-      )}
-      <EarlierPaper of={evidence} label={t('campaign.quotes')} />
     </>
   );
 }

@@ -1,6 +1,6 @@
 // The costs of a campaign, with the forms that record and mend them.
 import { maySend } from '../../api/mutations';
-import { Input, MenuForm, Table } from '../../components';
+import { FieldGroup, Hidden, Input, MenuForm, Table } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { CostDay } from '../../parts/funding/cost-day';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
@@ -93,4 +93,22 @@ export function CostFields({ campaign, suppliers, wrong }: CostsProps & { readon
       <EarlierPaper of={wrong?.evidence} label={t('funding.invoice')} />
     </>
   );
+}
+
+/** One cost for each budget line. A line that has costs already begins empty. */
+export function FinalCostFields({ campaign: { budget, costs, currency }, suppliers }: CostsProps) {
+  const { t } = useVisit();
+  return budget?.lines.map(({ name, amount }, index) => {
+    const hasCosts = costs.some(({ line, status }) => line === name && status !== 'VOIDED');
+    const row = `costs.${index}`;
+    return (
+      <FieldGroup label={name}>
+        <Hidden values={{ [`${row}.line`]: name }} />
+        <Input name={`${row}.amount`} currency={currency} value={hasCosts ? null : amount} expected={amount} />
+        <Input name={`${row}.taxRate`} label={t('campaign.includedTax')} size={4} />
+        <CreditorField name={`${row}.supplierId`} suppliers={suppliers} />
+        <Input name={`${row}.evidence`} label={t('funding.invoice')} />
+      </FieldGroup>
+    );
+  });
 }

@@ -8,12 +8,21 @@ import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 import { askAboutYear } from '../../parts/money/long-ago';
 import { noteRenamedLines } from './budget';
 import { askAboutSecondCost } from './questions';
+import { rewordByField } from '../../forms/reword';
+
+const reword = rewordByField({ closesAt: 'FAIR_DEADLINE', 'fair.closesAt': 'FAIR_DEADLINE' });
 
 export const campaignForms = [
+  defineForm('openFair', {
+    unguarded: 'addsEntry',
+    reword,
+    questions: [askAboutSecondAction('Campaign'), askAboutBudgetLines],
+  }),
   defineForm('endCampaign', { unguarded: 'takesStep', questions: [askAboutCostPerMember, askAboutYear('happenedAt')] }),
   defineForm('openCampaign', { unguarded: 'addsEntry', questions: [askAboutSecondAction('Campaign')] }),
   defineForm('proposeCampaignBudget', {
     checks: [citeEarlierPaper, noteRenamedLines],
+    reword,
     questions: [askAboutBudgetLines, showCorrection],
   }),
   defineForm('recordCampaignCost', {

@@ -1,4 +1,4 @@
-import { Badge, Card, Columns, Facts, MenuFormWithReason, Stack, Stat, Stats, Steps } from '../../components';
+import { Badge, Card, Columns, DealCard, Facts, MenuFormWithReason, Stack, Stat, Stats, Steps } from '../../components';
 import { isStaff, useVisit, type Firm, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { Contribution } from '../../parts/funding/contribution';
@@ -24,6 +24,9 @@ import { forOfficersOfBook, route } from '../../page';
 import type { PageContent } from '../../frame';
 import { isAboveZero } from '../../parts/money/amounts';
 import { listAssociationLines } from '../../parts/results/associations-part';
+import { describeFair } from '../../parts/deals/fair';
+import { GroupMessage } from '../../parts/deals/group-message';
+import { FairOffer } from './fair';
 
 /** `/campaigns/…`: what the member pays, how the money is spent, who contributes, and what was saved. */
 export const campaign = route({ '': campaignList, new: forOfficersOfBook(startCampaign) }, oneCampaign);
@@ -40,21 +43,28 @@ async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent 
   });
   if (!hasCampaign(data)) return undefined;
   const { campaign } = data;
-  const { t, linkTo } = visit;
-  const phase = needsMoney(campaign) ? 'FUNDING' : campaign.phase;
+  const { t, format, linkTo } = visit;
+  const { fair } = campaign;
+  const deal = firm && describeFair(visit, campaign);
+  const hasTooFewMembers = fair && campaign.phase === 'UNDERWAY' && !isFunded(campaign);
+  const phase = needsMoney(campaign) || hasTooFewMembers ? 'FUNDING' : campaign.phase;
   const { stages, current } = campaignProgress(phase, visit);
   return withHeader(
     {
       back: [linkTo('campaigns'), t('navigation.to.campaigns')],
       title: campaign.title,
-      note: campaign.purpose,
+      note: fair ? !deal && `${fair.place}, ${format.day(fair.heldAt)}` : campaign.purpose,
       badge: (phase === 'CANCELLED' || phase === 'CLOSED') && (
         <Badge tone={phase === 'CLOSED' ? 'good' : 'bad'}>{t(`campaign.ended.${phase}`)}</Badge>
       ),
       isNarrow: !isOfficersView,
     },
     <>
-      {phase !== 'CANCELLED' && <Steps steps={stages} current={current} />}
+      {deal ? (
+        <FairOffer campaign={campaign} firm={firm} deal={deal} />
+      ) : (
+        phase !== 'CANCELLED' && <Steps steps={stages} current={current} />
+      )}
       <Saved campaign={campaign} />
       <ChangedBills of={await loadBillChanges(visit, id, firm?.id)} />
       {isOfficersView && <Figures campaign={campaign} />}
@@ -84,6 +94,7 @@ function CallOff({ campaign }: CampaignProps) {
 }
 
 function ForMember({ campaign, firm }: CampaignProps & { readonly firm: Firm }) {
+  if (describeFair(useVisit(), campaign)) return <Budget campaign={campaign} isFinished />;
   return (
     <>
       {!waitsForWithdrawals(campaign) && <Waiting of={campaign} />}
@@ -101,8 +112,14 @@ async function forOfficers(visit: MemberVisit, data: CampaignData) {
   const members = await membersToPledgeFor(visit, campaign);
   const target = campaign.budget ? sumAmounts(campaign, campaign.budget.lines).amount : undefined;
   const suppliers = data.suppliers?.nodes;
+  const deal = describeFair(visit, campaign);
   const steps = (
     <Stack>
+      {deal && (
+        <DealCard deal={deal}>
+          <GroupMessage deal={deal} />
+        </DealCard>
+      )}
       <FundingSteps action={campaign} needsMoney={needsMoney(campaign)} {...{ members, target, suppliers }} />
       <CampaignSteps data={data} />
       {!waitsForWithdrawals(campaign) && <Waiting of={campaign} />}
@@ -120,7 +137,7 @@ async function forOfficers(visit: MemberVisit, data: CampaignData) {
   );
   // The form for the first budget needs the whole width.
   return (
-    <WithSupplierSearch of={data.suppliers} forms={['recordCampaignCost', 'recordGrant']}>
+    <WithSupplierSearch of={data.suppliers} forms={['endCampaign', 'recordCampaignCost', 'recordGrant']}>
       {campaign.budget ? (
         <Columns hasAside isAsideFirst>
           {steps}

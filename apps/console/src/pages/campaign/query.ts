@@ -8,6 +8,7 @@ import { dueFields } from '../../parts/tasks/due';
 import { rejectedPaperFields } from '../../parts/approvals/rejected-papers';
 import { earlierPaperFields } from '../../parts/corrections/earlier-paper';
 import { foundSupplierFields } from '../../parts/pickers/find-supplier';
+import { fairDealFields } from '../../parts/deals/fair';
 
 const budgetFields = graphql(
   `
@@ -46,7 +47,7 @@ export const campaignDocument = graphql(
     query Campaign($id: ID!, $firm: ID, $runs: Boolean!, $supplier: String) {
       campaign(id: $id) {
         id
-        title
+        ...FairDealFields
         phase
         purpose
         salesRule
@@ -55,6 +56,12 @@ export const campaignDocument = graphql(
           ...BudgetFields
         }
         proposedBudget {
+          fair {
+            place
+            heldAt
+            minimumMembers
+            closesAt
+          }
           ...BudgetFields
         }
         costs {
@@ -126,6 +133,7 @@ export const campaignDocument = graphql(
     budgetFields,
     earlierPaperFields,
     dueFields,
+    fairDealFields,
     rejectedPaperFields,
     fundingFields,
     savingFields,

@@ -1,15 +1,22 @@
-import { Card, Input, Steps } from '../../components';
+import { Card, Hidden, Input, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
-import type { MemberVisit } from '../../visit';
+import { isCoordinator, useVisit, type MemberVisit } from '../../visit';
 import { Cluster, loadClusters } from '../../parts/pickers/clusters';
-import { campaignProgress } from './stage';
+import { withParameter } from '../../visit';
+import { LineFields } from './budget';
+import { FairFields } from './fair';
 import { bookValue } from '../../parts/joint-actions/book';
 import { withHeader } from '../../parts/page-content';
 import { loadSuggestionToOpen, OpeningForm } from '../../parts/suggestions/opening';
 
-/** Starts a campaign. Its own page then asks for the budget, and for the money. */
+/** Opens a fair or, with `?way=pledges`, a campaign whose own page then asks for the budget and the money. */
 export async function startCampaign(visit: MemberVisit): Promise<PageContent> {
-  const { t, linkTo } = visit;
+  const { t, linkTo, address } = visit;
+  const isFair = isCoordinator(visit) && address.searchParams.get('way') !== 'pledges';
+  const ways = [
+    { label: t('fair.title'), href: withParameter(visit, 'way', 'fair'), isCurrent: isFair },
+    { label: t('campaign.start.other'), href: withParameter(visit, 'way', 'pledges'), isCurrent: !isFair },
+  ];
   return withHeader(
     {
       back: [linkTo('campaigns'), t('navigation.to.campaigns')],
@@ -18,28 +25,49 @@ export async function startCampaign(visit: MemberVisit): Promise<PageContent> {
       isNarrow: true,
     },
     <>
-      <Steps steps={campaignProgress('PLANNED', visit).stages} current={0} />
+      {isCoordinator(visit) && <Tabs label={t('campaign.start.title')} tabs={ways} />}
       <Card>
         <OpeningForm
-          mutation="openCampaign"
+          mutation={isFair ? 'openFair' : 'openCampaign'}
           suggestion={await loadSuggestionToOpen(visit, 'FAIR')}
           values={bookValue(visit)}
           then={linkTo('campaigns', '{id}')}
-          submit={t('campaign.start.submit')}
+          submit={t(isFair ? 'common.sendForApproval' : 'campaign.start.submit')}
           cancel={linkTo('campaigns')}
         >
           <Input name="title" label={t('common.name')} />
-          <Input name="purpose" type="textarea" label={t('campaign.start.purpose')} />
-          <Input
-            name="salesRule"
-            type="textarea"
-            label={t('campaign.start.salesRule')}
-            hint={t('campaign.start.salesRuleHelp')}
-            value={t('campaign.start.usualSalesRule')}
-          />
+          {isFair ? <NewFairFields /> : <PurposeFields />}
           <Cluster label={t('purchase.open.cluster')} of={await loadClusters(visit)} />
         </OpeningForm>
       </Card>
     </>,
+  );
+}
+
+function PurposeFields() {
+  const { t } = useVisit();
+  return (
+    <>
+      <Input name="purpose" type="textarea" label={t('campaign.start.purpose')} />
+      <Input
+        name="salesRule"
+        type="textarea"
+        label={t('campaign.start.salesRule')}
+        hint={t('campaign.start.salesRuleHelp')}
+        value={t('campaign.start.usualSalesRule')}
+      />
+    </>
+  );
+}
+
+function NewFairFields() {
+  const { t, who } = useVisit();
+  return (
+    <>
+      <FairFields />
+      <LineFields currency={who.association?.currency ?? ''} />
+      <Input name="evidence" label={t('campaign.quotes')} />
+      <Hidden values={{ 'same.purpose': 'title', salesRule: t('campaign.start.usualSalesRule') }} />
+    </>
   );
 }

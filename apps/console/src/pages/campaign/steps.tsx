@@ -7,7 +7,7 @@ import { offered } from '../../parts/funding/steps';
 import { ownSteps } from '../../parts/tasks/due';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import { BudgetFields } from './budget';
-import { CostFields } from './costs';
+import { CostFields, FinalCostFields } from './costs';
 import { isOver } from './stage';
 import type { Campaign, CampaignData, CampaignProps } from './query';
 
@@ -22,7 +22,14 @@ export function CampaignSteps({ data }: { readonly data: CampaignData }) {
   const fields = {
     proposeCampaignBudget: <BudgetFields data={data} />,
     recordCampaignCost: <CostFields campaign={campaign} suppliers={data.suppliers?.nodes} />,
-    endCampaign: <EndFields campaign={campaign} />,
+    endCampaign: (
+      <>
+        {campaign.fair && !isOver(campaign) && (
+          <FinalCostFields campaign={campaign} suppliers={data.suppliers?.nodes} />
+        )}
+        <EndFields campaign={campaign} />
+      </>
+    ),
   };
   const dueSteps = ownSteps(visit, campaign, fields);
   const fittingSteps = offered({
@@ -36,7 +43,7 @@ export function CampaignSteps({ data }: { readonly data: CampaignData }) {
   // While the campaign runs, costs are everyday work, even if every line has one already.
   const [everydaySteps, rareSteps] = partition(
     otherSteps,
-    (step) => step === 'recordCampaignCost' && campaign.phase === 'UNDERWAY',
+    (step) => step === 'recordCampaignCost' && campaign.phase === 'UNDERWAY' && !campaign.fair,
   );
   return (
     <NextSteps
@@ -45,7 +52,10 @@ export function CampaignSteps({ data }: { readonly data: CampaignData }) {
       also={rareSteps}
       values={{ campaignId: campaign.id }}
       fieldsOf={(step) => fields[step]}
-      textOf={(step, name) => (isOver(campaign) ? visit.t.optional(`stepAgain.${step}.${name}`) : undefined)}
+      textOf={(step, name) => {
+        if (isOver(campaign)) return visit.t.optional(`stepAgain.${step}.${name}`);
+        return campaign.fair ? visit.t.optional(`fair.step.${step}.${name}`) : undefined;
+      }}
     />
   );
 }
@@ -65,6 +75,7 @@ function EndFields({ campaign }: CampaignProps) {
   );
   const contributors = calledPledges.flatMap(({ enterprise }) => enterprise ?? []);
   const members = uniqBy([...contributors, ...earlierParticipants], ({ id }) => id);
+  const usualDayHint = campaign.fair ? 'fair.lastDayHint' : 'campaign.lastDayHint';
   const hasPricesAlone = budget?.lines.some(({ alone }) => alone);
   return (
     <>
@@ -80,7 +91,7 @@ function EndFields({ campaign }: CampaignProps) {
         name="happenedAt"
         day="start"
         label={t('campaign.lastDay')}
-        hint={t(isOver(campaign) ? 'common.keepsDay' : 'campaign.lastDayHint')}
+        hint={t(isOver(campaign) ? 'common.keepsDay' : usualDayHint)}
       />
       {isOver(campaign) && <Input name="reason" label={t('campaign.cancelReason')} hint={t('campaign.cancelHelp')} />}
     </>

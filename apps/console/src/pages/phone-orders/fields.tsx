@@ -122,9 +122,11 @@ function Promised({ sheet: { unit, currency, grades }, path, order }: Props) {
   });
 }
 
-const Pledge = ({ sheet, path, order }: Props) => (
-  <Input name={`${path}.amount`} currency={sheet.currency} value={order?.amount} {...figure} />
-);
+function Pledge({ sheet: { currency, fixedPledge }, path, order }: Props) {
+  const { t, format } = useVisit();
+  const hint = fixedPledge && t('fair.join', { total: format.money(fixedPledge) });
+  return <Input name={`${path}.amount`} currency={currency} value={order?.amount} hint={hint} {...figure} />;
+}
 
 function Booking({ path, order }: Props) {
   const { t } = useVisit();

@@ -67,6 +67,14 @@ const document = graphql(`
           }
         }
       }
+      ... on Campaign {
+        fundings {
+          fixedPledge {
+            amount
+            currency
+          }
+        }
+      }
       ... on JointSale {
         currency
         item {
@@ -129,6 +137,7 @@ export async function loadSheet(visit: MemberVisit, id: string, kindInAddress: s
     unit: 'item' in node ? node.item.unit : '',
     currency: 'currency' in node ? node.currency : (visit.who.association?.currency ?? ''),
     salesTax: 'salesTax' in node ? node.salesTax : null,
+    fixedPledge: 'fundings' in node && node.fundings.at(-1)?.fixedPledge,
     grades: node.__typename === 'JointSale' ? node.terms.grades : [],
     prices: ('orderPrices' in node && node.orderPrices) || [],
   };

@@ -1,6 +1,4 @@
 // The rules of this folder's form. forms/define-form.ts says which forms need a line here.
-import type { Refusal } from '@jointly/console-contract';
-import type { NameIn } from '@jointly/languages';
 import { defineForm, type Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { toForm } from '../../forms/requests';
@@ -9,6 +7,7 @@ import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 import { unclear } from '../../texts/typed';
 import { askAboutShopPrice } from './shares';
 import { hasFigure, readRows } from './typed';
+import { rewordByField } from '../../forms/reword';
 
 /** The API's limit for one split. */
 const mostMembers = 30;
@@ -37,17 +36,12 @@ const fillEqualShares: Check = (form) => {
   return request;
 };
 
-const errorsByField: Readonly<Record<string, NameIn<'formError'>>> = {
+const reword = rewordByField({
   happenedAt: 'SPLIT_TOO_OLD',
   rows: 'SPLIT_SUM',
   shopPrice: 'SPLIT_SHOP_PRICE',
   tax: 'SPLIT_TAX',
-};
-
-function reword(refusal: Refusal): Refusal {
-  const error = refusal.code === 'INVALID_INPUT' && errorsByField[refusal.path ?? ''];
-  return error ? { ...refusal, ...unclear(error, {}) } : refusal;
-}
+});
 
 export const splitForms = [
   defineForm('splitExpense', {

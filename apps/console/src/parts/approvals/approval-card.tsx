@@ -114,7 +114,7 @@ export function ApprovalCard({ proposal, action, aside, doubt, ...shown }: CardP
   const pricePaper = proposal.comparisonEvidence?.path;
   // Only a basket binds by silence. Any other order by phone has the effect of a signed paper.
   const isLikePaper = kind === 'PHONE_ORDER' && !proposal.round;
-  const isFair = changes?.some(({ field }) => field === 'fixedPledge');
+  const fairPrice = changes?.find(({ field }) => field === 'fixedPledge');
   const effect = isFair
     ? t('fair.effect')
     : t.optional(`approval.effect.${isLikePaper ? 'WORD' : getQuestion(proposal)}`);

@@ -56,6 +56,7 @@ export function PledgeFields({ action, funding, pledge }: FundingProps & { reado
   const { t, format } = useVisit();
   return (
     <>
+      <p>{t('funding.howShared', { total: format.money(funding.target) })}</p>
       <CorrectedInput
         name="amount"
         hint={t('funding.pledgeTerms', { day: format.lastDay(funding.closesAt) })}

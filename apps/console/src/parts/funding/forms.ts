@@ -2,6 +2,7 @@ import { defineForm } from '../../forms/define-form';
 import { askAboveTarget, showCorrection } from '../corrections/compared-figures';
 import { askAboutWaitingCorrection } from '../corrections/waiting-correction';
 import { askAboutSecondGrant } from './questions';
+import { rewordByField } from '../../forms/reword';
 
 export const fundingForms = [
   defineForm('addLateGrant', { unguarded: 'addsEntry', questions: [askAboutSecondGrant, askAboveTarget] }),
@@ -12,7 +13,11 @@ export const fundingForms = [
   defineForm('correctGrant', { questions: [askAboutWaitingCorrection, showCorrection] }),
   defineForm('correctPledge', { questions: [askAboutWaitingCorrection, showCorrection] }),
   defineForm('openFunding', { unguarded: 'addsEntry' }),
-  defineForm('pledge', { isOfferedWhileAllowed: true, questions: [askAboveTarget, showCorrection] }),
+  defineForm('pledge', {
+    isOfferedWhileAllowed: true,
+    reword: rewordByField({ amount: 'PLEDGE_AMOUNT' }),
+    questions: [askAboveTarget, showCorrection],
+  }),
   defineForm('proposeDistribution', { unguarded: 'addsEntry' }),
   defineForm('recordGrant', { unguarded: 'addsEntry', questions: [askAboutSecondGrant, askAboveTarget] }),
   defineForm('withdrawGrant', { unguarded: 'takesStep' }),

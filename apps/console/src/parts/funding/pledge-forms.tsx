@@ -67,6 +67,7 @@ function CorrectPledge({ action, funding, pledge, members, enterprise }: PledgeP
   const { t } = useVisit();
   const entry = { title: t('mend.correct'), note: t('step.pledge.help'), row: pledge.id };
   const amountProps = { name: 'amount', currency: pledge.amount.currency, value: pledge.amount };
+  if (!funding.outcome && funding.fixedPledge) return null;
   if (!funding.outcome)
     return (
       <MenuForm {...entry} mutation="pledge" values={{ actionId: action.id, enterpriseId: enterprise.id }}>
@@ -106,7 +107,7 @@ export function AddLatePledge({ action, members }: Pick<PledgeProps, 'action' | 
       submit={t('common.sendForApproval')}
     >
       <Input name="enterpriseId" label={t('common.member')} options={members} blank="" required />
-      <Input name="amount" currency={action.currency} />
+      <Input name="amount" currency={action.currency} value={funding.fixedPledge} />
       {funding.outcome === 'SPENT' && <Checkbox name="onlyPaid">{t('funding.onlyPaid')}</Checkbox>}
       <SignedPledge />
     </MenuForm>

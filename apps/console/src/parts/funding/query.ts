@@ -15,6 +15,10 @@ export const fundingFields = graphql(`
     closesAt
     outcome
     members
+    fixedPledge {
+      amount
+      currency
+    }
     target {
       amount
       currency

@@ -78,7 +78,7 @@ export function Raised({ action }: { readonly action: Funded }) {
       {raised && <Meter value={raised} of={target} tone="gold" isThick />}
       {!raised && <small>{t('funding.totalHidden')}</small>}
       {waitsForWithdrawals(action) && <p>{t('funding.waitsForWithdrawals')}</p>}
-      {outcome === 'FAILED' && <p>{t('funding.failed')}</p>}
+      {outcome === 'FAILED' && <p>{t(funding.fixedPledge ? 'fair.failed' : 'funding.failed')}</p>}
       {hasFallenBelowTarget && <p>{t('funding.lowered')}</p>}
     </Card>
   );

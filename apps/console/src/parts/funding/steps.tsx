@@ -36,11 +36,7 @@ interface FundingStepsProps {
 export function FundingSteps({ action, members, needsMoney, target, suppliers }: FundingStepsProps) {
   const { t, format } = useVisit();
   const { currency } = action;
-  const currentTarget = action.fundings.at(-1)?.target;
-  const amountFields = [
-    <Input name="amount" currency={currency} />,
-    currentTarget && <Planned name="amount" amount={currentTarget} />,
-  ];
+  const { target: currentTarget, fixedPledge } = action.fundings.at(-1) ?? {};
   const deadline = format.fieldInDays(14);
   const fields = {
     openFunding: (
@@ -53,7 +49,8 @@ export function FundingSteps({ action, members, needsMoney, target, suppliers }:
     pledge: (
       <>
         <Input name="enterpriseId" options={members} blank="" required />
-        {amountFields}
+        <Input name="amount" currency={currency} value={fixedPledge} />
+        {currentTarget && <Planned name="amount" amount={currentTarget} />}
         <Input name="evidence" label={t('funding.signedPledge')} required />
       </>
     ),
@@ -63,9 +60,10 @@ export function FundingSteps({ action, members, needsMoney, target, suppliers }:
   const isRaising = isOpen(action);
   const nextSteps = {
     openFunding: needsMoney && maySendStep('openFunding'),
-    closeFunding: isRaising && maySendStep('closeFunding'),
+    closeFunding: isRaising && !fixedPledge && maySendStep('closeFunding'),
   };
   const otherSteps = {
+    closeFunding: Boolean(fixedPledge) && maySendStep('closeFunding'),
     recordGrant: maySendStep('recordGrant'),
     openFunding: !needsMoney && maySendStep('openFunding'),
   };

@@ -1,8 +1,10 @@
 import { graphql } from '../../api/graphql';
-import { Form, Hidden } from '../../components';
+import { Form } from '../../components';
 import type { SuggestedForm } from '../suggestions/opened.query';
 import { PledgeFields } from './contribution';
-import { SinceLastChange } from './pledge-forms';
+import { JoinButton } from './join';
+import { dealInWords } from '../deals/deal';
+import { describeFair, fairDealFields } from '../deals/fair';
 import { fundingFields } from './query';
 
 const document = graphql(
@@ -11,6 +13,7 @@ const document = graphql(
       node(id: $id) {
         __typename
         ... on Campaign {
+          ...FairDealFields
           fundings {
             ...FundingFields
           }
@@ -23,38 +26,39 @@ const document = graphql(
       }
     }
   `,
-  [fundingFields],
+  [fundingFields, fairDealFields],
 );
 
-export const suggestedPledge: SuggestedForm = async ({ query, t, format }, firm, id, { maximumTotal: share }) => {
+export const suggestedPledge: SuggestedForm = async (visit, firm, id, { maximumTotal: share }) => {
+  const { query, t, format } = visit;
   const { node } = await query(document, { id });
   const fundings = node && 'fundings' in node ? node.fundings : [];
   const funding = fundings.at(-1);
   if (!funding) return null;
   const action = { id, fundings, currency: funding.target.currency, viewerActions: [] };
-  const submit = share
-    ? t('suggestion.opened.pledge', { total: format.money(share) })
-    : t('funding.pledgeFor', { firm: firm.name });
-  return (
-    <Form
-      mutation="pledge"
-      values={{ actionId: id, enterpriseId: firm.id }}
-      unguarded="confirmsShown"
-      submit={submit}
-      look="plain"
-    >
-      <p>{t('suggestion.opened.target', { total: format.money(funding.target) })}</p>
-      {share ? (
-        <>
-          <small>
-            {t('suggestion.opened.equalShare')} {t('funding.pledgeTerms', { day: format.lastDay(funding.closesAt) })}
-          </small>
-          <Hidden values={{ 'amount.amount': format.typed(share.amount), 'amount.currency': share.currency }} />
-          <SinceLastChange action={action} />
-        </>
-      ) : (
+  if (!share)
+    return (
+      <Form
+        mutation="pledge"
+        values={{ actionId: id, enterpriseId: firm.id }}
+        unguarded="confirmsShown"
+        submit={t('funding.pledgeFor', { firm: firm.name })}
+        look="plain"
+      >
         <PledgeFields action={action} funding={funding} pledge={undefined} />
-      )}
-    </Form>
+      </Form>
+    );
+  const deal = node?.__typename === 'Campaign' && describeFair(visit, node);
+  const terms = deal
+    ? [dealInWords(visit, deal), deal.note, deal.deadline]
+    : [
+        t('funding.howShared', { total: format.money(funding.target) }),
+        t('funding.pledgeTerms', { day: format.lastDay(funding.closesAt) }),
+      ];
+  return (
+    <>
+      <p>{terms.join(' ')}</p>
+      <JoinButton firm={firm} action={action} share={share} look="plain" />
+    </>
   );
 };

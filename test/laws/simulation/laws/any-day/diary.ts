@@ -31,6 +31,7 @@ function withTrueDay(type: string, data: JsonObject, at: Instant): JsonObject {
 
 /** Orders, promises and pledges bind when they are made. These commands begin to report what happened afterwards. */
 const firstReports = [
+  'EndCampaign',
   'RecordAssetCost',
   'RecordCampaignCost',
   'RecordDelivery',

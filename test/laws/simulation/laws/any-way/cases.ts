@@ -125,7 +125,11 @@ function anyExtras(dice: Dice, { kind, rows, rules }: Case, hasOddCents: boolean
         ...dice.maybe({ shortfall: { amount: 1 + dice.below(3000), rest: dice.pick(['paid', 'written off']) } }),
       };
     case 'CAMPAIGN':
-      return { grant: anyAmount(), taxRate: anyTaxRate(dice) };
+      return {
+        grant: anyAmount(),
+        taxRate: anyTaxRate(dice),
+        ...(!dice.oneIn(3) && { rows: rows.map((row) => ({ ...row, amount: rows[0]!.amount })) }),
+      };
     case 'MACHINE':
       // A tariff passes a bill on to the cent only if an hour's tax is whole cents.
       return { taxRate: hasOddCents ? '0' : anyTaxRate(dice) };

@@ -16,6 +16,7 @@ import { giveRebate } from './rebate';
 import { shortMachine } from './short-machine';
 import { shortPurchase } from './short-purchase';
 import { shortSale } from './short-sale';
+import { hasEqualShares, shortFair } from './short-fair';
 
 /** The rebate on a trade of 28 December is entered in the next year. */
 const daysUntilRebate = 6;
@@ -27,6 +28,7 @@ const daysUntilLatePayment = 30;
 export function listWays({
   kind,
   bills,
+  rows,
   secondArticle,
   isCreditedNextYear,
 }: Case): (readonly [name: string, enter: Player])[] {
@@ -36,6 +38,7 @@ export function listWays({
     // On the long way somebody witnesses each use. Here its payment or the logbook does.
     'with a machine that is set up at once': shortMachine({ hasLogbook: bills !== 'paid' }),
     'as a sale to a known buyer': shortSale,
+    ...(hasEqualShares(rows) && { 'as a fair with equal shares': shortFair }),
     ...(!isCreditedNextYear && { 'as a billed record': asRecord }),
   };
   return Object.entries(ways).flatMap(([name, way]) => (way[kind] ? [[name, way[kind]] as const] : []));

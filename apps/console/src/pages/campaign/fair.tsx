@@ -1,0 +1,49 @@
+import { DealCard, Form, Input, Notice, type Deal } from '../../components';
+import { JoinButton } from '../../parts/funding/join';
+import { SinceLastChange } from '../../parts/funding/pledge-forms';
+import { isCountedPledge } from '../../parts/funding/query';
+import { useVisit, type Firm } from '../../visit';
+import type { Campaign, CampaignProps } from './query';
+
+/** With `fair`, these fields correct it. */
+export function FairFields({ fair }: { readonly fair?: Campaign['fair'] }) {
+  const { t } = useVisit();
+  const prefix = fair ? 'fair.' : '';
+  return (
+    <>
+      <Input name={`${prefix}place`} value={fair?.place} required />
+      <Input name={`${prefix}heldAt`} day="start" value={fair?.heldAt} required />
+      <Input name={`${prefix}closesAt`} day="end" label={t('fair.deadline')} value={fair?.closesAt} required />
+      <Input
+        name={`${prefix}minimumMembers`}
+        hint={t(fair ? 'fair.correctionEffect' : 'fair.minimumHelp')}
+        value={fair?.minimumMembers}
+        required
+      />
+    </>
+  );
+}
+
+export function FairOffer({ campaign, firm, deal }: CampaignProps & { readonly firm: Firm; readonly deal: Deal }) {
+  const { t } = useVisit();
+  const { fixedPledge, pledges } = campaign.fundings.at(-1) ?? {};
+  const hasJoined = pledges?.some((pledge) => pledge.enterprise?.id === firm.id && isCountedPledge(pledge));
+  return (
+    <DealCard deal={deal}>
+      {hasJoined ? (
+        <Form
+          mutation="withdrawPledge"
+          values={{ actionId: campaign.id, enterpriseId: firm.id }}
+          submit={t('fair.leave')}
+          done={t('fair.left')}
+          look="plain"
+        >
+          <Notice tone="good">{t('fair.takesPart', { firm: firm.name })}</Notice>
+          <SinceLastChange action={campaign} />
+        </Form>
+      ) : (
+        fixedPledge && <JoinButton firm={firm} action={campaign} share={fixedPledge} look="primary" />
+      )}
+    </DealCard>
+  );
+}

@@ -1,0 +1,54 @@
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import type { Deal } from '../../components';
+import type { Visit } from '../../visit';
+import { isAboveZero, subtract, sum } from '../money/amounts';
+
+export const fairDealFields = graphql(`
+  fragment FairDealFields on Campaign {
+    title
+    fair {
+      place
+      heldAt
+      minimumMembers
+      closesAt
+    }
+    budget {
+      lines {
+        alone {
+          amount
+          currency
+        }
+      }
+    }
+    fundings {
+      outcome
+      closesAt
+      fixedPledge {
+        amount
+        currency
+      }
+    }
+  }
+`);
+
+/** Undefined unless members can join a fair. */
+export function describeFair(
+  { t, format }: Visit,
+  { title, fair, budget, fundings }: ResultOf<typeof fairDealFields>,
+): Deal | undefined {
+  const funding = fundings.at(-1);
+  if (!fair || !budget || !funding?.fixedPledge || funding.outcome) return undefined;
+  const alone = sum(budget.lines.flatMap((line) => line.alone ?? []));
+  const saving = alone && subtract(alone, funding.fixedPledge);
+  const savingText =
+    saving && isAboveZero(saving) ? ` ${t('purchase.price.saving', { amount: format.money(saving) })}` : '';
+  return {
+    offer: [title, fair.place, format.day(fair.heldAt)].join(', '),
+    price: format.money(funding.fixedPledge),
+    per: t('fair.atMost'),
+    comparison: alone && t('fair.alone', { amount: format.money(alone) }) + savingText,
+    note: t('fair.terms', { count: fair.minimumMembers }),
+    deadline: t('deal.answerBy', { day: format.deadline(funding.closesAt) }),
+  };
+}
