@@ -13,6 +13,7 @@ import { days, later, leafBody, money, type JsonObject, type PersonId, type Stor
 import {
   article,
   AssetStory,
+  CampaignStory,
   ConsortiumStory,
   coordinator,
   delegateOf,
@@ -51,6 +52,7 @@ const use = used();
 const company = guaranteed();
 const sugar = entriesOf(new SugarStory().propose().approve().charge(['50', '50', '50']).world.log);
 const sales = sold();
+const fair = { place: 'Quito', heldAt: january(30, '08:00'), closesAt: january(20, '08:00'), minimumMembers: 4 };
 
 /** By the sentence that it breaks: in which story, the last event of which type is told otherwise, and how. */
 const tampered: Readonly<Record<string, readonly [story: readonly Entry[], type: string, change: Change]>> = {
@@ -119,6 +121,11 @@ const tampered: Readonly<Record<string, readonly [story: readonly Entry[], type:
     sugar,
     'BaselineDeclared',
     data(() => ({ quotedAt: '2025-01-01T00:00:00.000Z' })),
+  ],
+  'a fair has equal pledges, and goes ahead only with enough members': [
+    entriesOf(new CampaignStory(undefined, fair).joins(2).world.log),
+    'ContributionPledged',
+    data(() => ({ amount: etb(1) })),
   ],
   'only one enterprise has an asset at a time': [
     use,

@@ -53,4 +53,25 @@ test('A participant gets one message when the terms of a purchase or a campaign 
     await receivers.told(phone, 'which sales count');
     expect(receivers.posts.filter(({ to, text }) => to === phone && text.includes('required quality'))).toHaveLength(1);
   });
+
+  await step('is told the deal of a fair, and that it was corrected', async () => {
+    const fair = { place: 'Town hall', heldAt: '2026-04-12', closesAt: '2026-03-01', minimumMembers: 4 };
+    const budget = { lines: [{ name: 'Stand', amount: birr(900), alone: birr(400) }], evidence };
+    const opened = await coordinator.does('openFair', { title: 'Expo', ...fair, ...budget }, `campaignId ${proposals}`);
+    const { campaignId } = opened;
+    await village.by.treasurer.does('decide', verdict(opened));
+    await moveClock(server, '2026-02-14T11:00:00.000Z');
+    await receivers.told(phone, 'Expo, Town hall');
+    await member?.by.does('pledge', { actionId: campaignId, enterpriseId: member.enterpriseId, amount: birr(225) });
+    await coordinator.doesApproved('proposeCampaignBudget', {
+      campaignId,
+      ...budget,
+      assetIds: [],
+      fair: { ...fair, minimumMembers: 3 },
+    });
+    await moveClock(server, '2026-02-15T11:00:00.000Z');
+    await receivers.told(phone, 'has changed');
+    const texts = receivers.posts.map(({ text }) => text).filter((text) => text.includes('Expo'));
+    expect(texts.join()).not.toMatch(/called off|cancelled/);
+  });
 });

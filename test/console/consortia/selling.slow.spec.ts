@@ -14,6 +14,7 @@ test('A consortium’s chair and treasurer start a joint sale, a fair campaign a
     await chair.goto(company);
     await chair.getByText('Start a joint action').click();
     await chair.getByRole('link', { name: link }).click();
+    if (link === 'New campaign') await chair.getByRole('link', { name: 'Other campaign' }).click();
     if (link === 'New sale') await chair.getByRole('link', { name: 'Ask for offers' }).click();
     await send(chair, button, fields);
     const address = chair.url();

@@ -19,6 +19,7 @@ test('People can finish a sale, a fair and a machine using only the forms that t
 
   const start = async (folder: string, button: string, fields: Record<string, string>) => {
     await coordinator.goto(`${server.url}/village/${folder}/new`);
+    if (folder === 'campaigns') await coordinator.getByRole('link', { name: 'Other campaign' }).click();
     if (folder === 'sales') await coordinator.getByRole('link', { name: 'Ask for offers' }).click();
     await send(coordinator, button, fields);
     return coordinator.url();

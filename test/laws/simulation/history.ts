@@ -23,11 +23,13 @@ import { knownBuyerMoves, sale } from './moves/sale';
 import { splitMoves } from './moves/split';
 import { suggestionMoves } from './moves/suggestion';
 import { Play, type Manner } from './play';
+import { fairMoves } from './moves/fair';
 
 const movesByKind = {
   ...mapValues({ purchase, round, machine, sale, campaign, consortium }, movesOf),
   purchase: { ...movesOf(purchase), ...knownPriceMoves },
   sale: { ...movesOf(sale), ...knownBuyerMoves },
+  campaign: { ...movesOf(campaign), ...fairMoves },
 };
 const nameBusinessSubject = (kind: string): string => `${kind} of a consortium`;
 /** The "business" of a consortium is the joint actions that it runs in its own book. */

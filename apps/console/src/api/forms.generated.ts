@@ -293,6 +293,14 @@ const ForeignCurrencyInput: Fields = [
   { name: 'rate', type: 'Decimal', isRequired: true },
   { name: 'source', type: 'String', isRequired: true },
 ];
+const FinalCampaignCostInput: Fields = [
+  { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  { name: 'dueAt', type: 'DateTime' },
+  { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+  { name: 'line', type: 'String', isRequired: true },
+  { name: 'supplierId', type: 'ID' },
+  { name: 'taxRate', type: 'Decimal', isShare: true },
+];
 const MoneyPlace = ['BANK', 'CASH', 'MOBILE'];
 const ListAnswerInput: Fields = [
   { name: 'answer', type: 'String', isRequired: true },
@@ -409,6 +417,11 @@ const GradePriceInput: Fields = [
 ];
 const DisputeReason = ['NOT_AS_AGREED', 'NOT_AT_FAULT', 'NOT_OURS', 'OTHER', 'WRONG_FIGURE'];
 const DisputeSide = ['ASSOCIATION', 'MEMBER'];
+const BudgetLineInput: Fields = [
+  { name: 'alone', type: 'MoneyInput', fields: MoneyInput },
+  { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  { name: 'name', type: 'String', isRequired: true },
+];
 const KnownBuyerInput: Fields = [
   { name: 'buyerId', type: 'ID', isRequired: true },
   { name: 'comparedAt', type: 'DateTime', isRequired: true },
@@ -437,10 +450,11 @@ const LeftOutBasketInput: Fields = [
   { name: 'enterpriseId', type: 'ID', isRequired: true },
   { name: 'reason', type: 'String', isRequired: true },
 ];
-const BudgetLineInput: Fields = [
-  { name: 'alone', type: 'MoneyInput', fields: MoneyInput },
-  { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
-  { name: 'name', type: 'String', isRequired: true },
+const FairTermsInput: Fields = [
+  { name: 'closesAt', type: 'DateTime', isRequired: true },
+  { name: 'heldAt', type: 'DateTime', isRequired: true },
+  { name: 'minimumMembers', type: 'Int', isRequired: true },
+  { name: 'place', type: 'String', isRequired: true },
 ];
 const RenamedLineInput: Fields = [
   { name: 'formerName', type: 'String', isRequired: true },
@@ -1309,6 +1323,7 @@ export const forms = {
   ] as Fields,
   endCampaign: [
     { name: 'campaignId', type: 'ID', isRequired: true },
+    { name: 'costs', type: 'FinalCampaignCostInput', isList: true, fields: FinalCampaignCostInput },
     { name: 'enterpriseIds', type: 'ID', isList: true },
     { name: 'happenedAt', type: 'DateTime' },
     { name: 'reason', type: 'String' },
@@ -1661,6 +1676,20 @@ export const forms = {
     { name: 'side', type: 'DisputeSide', codes: DisputeSide },
     { name: 'statement', type: 'String', isRequired: true },
   ] as Fields,
+  openFair: [
+    { name: 'book', type: 'ID' },
+    { name: 'closesAt', type: 'DateTime', isRequired: true },
+    { name: 'clusterId', type: 'ID' },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'heldAt', type: 'DateTime', isRequired: true },
+    { name: 'lines', type: 'BudgetLineInput', isRequired: true, isList: true, fields: BudgetLineInput },
+    { name: 'minimumMembers', type: 'Int', isRequired: true },
+    { name: 'place', type: 'String', isRequired: true },
+    { name: 'purpose', type: 'String' },
+    { name: 'salesRule', type: 'String' },
+    { name: 'suggestionId', type: 'ID' },
+    { name: 'title', type: 'String', isRequired: true },
+  ] as Fields,
   openFunding: [
     { name: 'actionId', type: 'ID', isRequired: true },
     { name: 'closesAt', type: 'DateTime', isRequired: true },
@@ -1710,6 +1739,7 @@ export const forms = {
     { name: 'assetIds', type: 'ID', isRequired: true, isList: true },
     { name: 'campaignId', type: 'ID', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'fair', type: 'FairTermsInput', fields: FairTermsInput },
     { name: 'isCorrection', type: 'Boolean' },
     { name: 'lines', type: 'BudgetLineInput', isRequired: true, isList: true, fields: BudgetLineInput },
     { name: 'renamed', type: 'RenamedLineInput', isList: true, fields: RenamedLineInput },

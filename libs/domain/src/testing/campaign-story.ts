@@ -26,11 +26,17 @@ export const municipality = 'supplier_municipality';
 export class CampaignStory extends Story<'campaignId' | 'actionId'> {
   readonly id: string;
 
-  constructor(setting?: AssociationSetting) {
+  /** With `fair`, it is opened the short way, and its budget of 900 is approved. */
+  constructor(setting?: AssociationSetting, fair?: campaigns.FairTerms) {
     super(setting);
     this.world.tell(supplierStream(testAssociation, municipality), supplierRegistered(municipality));
     const opening = { clusterId: oilCluster, title: 'Fair of Quito', purpose: 'To find buyers.' };
-    this.id = idIn(this.does(campaigns.OpenCampaign, { ...opening, salesRule: 'Ordered at the fair.' }), 'campaignId');
+    const lines = [{ name: 'Stands', amount: etb(900), alone: etb(400) }];
+    const opened = fair
+      ? this.does(campaigns.OpenFair, { ...opening, ...fair, lines, evidence: paper })
+      : this.does(campaigns.OpenCampaign, { ...opening, salesRule: 'Ordered at the fair.' });
+    this.id = idIn(opened, 'campaignId');
+    if (fair) this.approves(opened);
   }
 
   /** These ids are added to every command of the story. */
@@ -81,6 +87,12 @@ export class CampaignStory extends Story<'campaignId' | 'actionId'> {
       this.does(Pledge, { enterpriseId, amount: etb(birr) }, delegateOf(enterpriseId));
     if (given > 0) this.grants(given, more);
     this.does(CloseFunding, {});
+    return this;
+  }
+
+  joins(count: number, birr = 225): this {
+    for (const enterpriseId of this.members.slice(0, count))
+      this.does(Pledge, { enterpriseId, amount: etb(birr) }, delegateOf(enterpriseId));
     return this;
   }
 

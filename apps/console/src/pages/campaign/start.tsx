@@ -1,6 +1,6 @@
 import { Card, Hidden, Input, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
-import { isCoordinator, useVisit, type MemberVisit } from '../../visit';
+import { isCoordinator, useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { Cluster, loadClusters } from '../../parts/pickers/clusters';
 import { withParameter } from '../../visit';
 import { LineFields } from './budget';
@@ -61,7 +61,7 @@ function PurposeFields() {
 }
 
 function NewFairFields() {
-  const { t, who } = useVisit();
+  const { t, who } = useMemberVisit();
   return (
     <>
       <FairFields />

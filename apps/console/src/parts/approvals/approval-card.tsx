@@ -115,8 +115,8 @@ export function ApprovalCard({ proposal, action, aside, doubt, ...shown }: CardP
   // Only a basket binds by silence. Any other order by phone has the effect of a signed paper.
   const isLikePaper = kind === 'PHONE_ORDER' && !proposal.round;
   const fairPrice = changes?.find(({ field }) => field === 'fixedPledge');
-  const effect = isFair
-    ? t('fair.effect')
+  const effect = fairPrice
+    ? t(fairPrice.before.length > 0 ? 'fair.correctionEffect' : 'done.openFair')
     : t.optional(`approval.effect.${isLikePaper ? 'WORD' : getQuestion(proposal)}`);
   const unchangedTerms = changes?.filter((change) => isUnchangedTerm(change, changes)) ?? [];
   const shownChanges = changes && difference(changes, unchangedTerms);

@@ -4,6 +4,7 @@ import { present, type Deal } from '../../components';
 import type { Visit } from '../../visit';
 import type { Waiting } from '../tasks/to-do.query';
 import type { purchaseDealFields, saleDealFields } from './deal.query';
+import { describeFair } from './fair';
 
 export function describePurchase({ t, format }: Visit, purchase: ResultOf<typeof purchaseDealFields>): Deal {
   const { item, award, deal, demandClosesAt, commitmentsCloseAt } = purchase;
@@ -54,6 +55,7 @@ export function findDeal(visit: Visit, { command, subject, enterprise }: Waiting
   if (!enterprise) return undefined;
   if (command === 'makeCommitment' && subject?.__typename === 'BulkPurchase' && subject.deal)
     return describePurchase(visit, subject);
+  if (command === 'pledge' && subject?.__typename === 'Campaign') return describeFair(visit, subject);
   if (command === 'promiseToSell' && subject?.__typename === 'JointSale' && subject.promisesDueAt)
     return describeSale(visit, subject);
   return undefined;

@@ -13,7 +13,7 @@ export const fairDealFields = graphql(`
       minimumMembers
       closesAt
     }
-    budget {
+    compared: budget {
       lines {
         alone {
           amount
@@ -21,7 +21,7 @@ export const fairDealFields = graphql(`
         }
       }
     }
-    fundings {
+    attempts: fundings {
       outcome
       closesAt
       fixedPledge {
@@ -35,11 +35,11 @@ export const fairDealFields = graphql(`
 /** Undefined unless members can join a fair. */
 export function describeFair(
   { t, format }: Visit,
-  { title, fair, budget, fundings }: ResultOf<typeof fairDealFields>,
+  { title, fair, compared, attempts }: ResultOf<typeof fairDealFields>,
 ): Deal | undefined {
-  const funding = fundings.at(-1);
-  if (!fair || !budget || !funding?.fixedPledge || funding.outcome) return undefined;
-  const alone = sum(budget.lines.flatMap((line) => line.alone ?? []));
+  const funding = attempts.at(-1);
+  if (!fair || !compared || !funding?.fixedPledge || funding.outcome) return undefined;
+  const alone = sum(compared.lines.flatMap((line) => line.alone ?? []));
   const saving = alone && subtract(alone, funding.fixedPledge);
   const savingText =
     saving && isAboveZero(saving) ? ` ${t('purchase.price.saving', { amount: format.money(saving) })}` : '';

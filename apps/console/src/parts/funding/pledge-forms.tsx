@@ -22,7 +22,11 @@ export const loadPledgers = async (visit: MemberVisit): Promise<readonly Named[]
 export function SinceLastChange({ action: { fundings } }: { readonly action: Funded }) {
   const withdrawnPledges = fundings.at(-1)?.pledges.filter(({ status }) => status === 'WITHDRAWN') ?? [];
   const endedFundings = fundings.filter(({ outcome }) => outcome);
-  return <Hidden values={{ afterEnded: `${endedFundings.length} ${withdrawnPledges.length}` }} />;
+  return (
+    <Hidden
+      values={{ afterEnded: `${endedFundings.length} ${withdrawnPledges.length} ${withdrawnPledges.at(-1)?.id ?? ''}` }}
+    />
+  );
 }
 
 function SignedPledge() {

@@ -63,10 +63,12 @@ export const askAboutSaleOffer = askAboutOneSide({ side: 'together', id: 'saleId
  */
 function askAboutRows(fieldsAlone: RegExp, fieldTogether: string): Ask {
   return (form, visit) => {
+    const sharers = Number(readText(form, 'minimumMembers') || readText(form, 'fair.minimumMembers')) || 1;
+    const perMember = (price: Price) => ({ ...price, amount: price.amount / sharers });
     const readRow = (field: string): Prices => ({
       name: readText(form, siblingField(field, 'name')),
       alone: [readPrice(form, visit, field)],
-      together: [readPrice(form, visit, siblingField(field, fieldTogether))],
+      together: [perMember(readPrice(form, visit, siblingField(field, fieldTogether)))],
     });
     return askAboutGaps(visit, findFields(form, fieldsAlone).map(readRow));
   };
@@ -94,7 +96,8 @@ export const askAboutKnownBuyer: Ask = (form, visit) => {
 export const askAboutCostPerMember: Ask = async (form, visit) => {
   const chosenMembers = [...form].filter(([name, value]) => name.startsWith('enterpriseIds') && value);
   const memberCount = chosenMembers.length;
-  if (memberCount === 0 || readText(form, 'reason')) return [];
+  // A fair was checked when it was opened, with its minimum of members.
+  if (memberCount === 0 || form.has('costs.0.line') || readText(form, 'reason')) return [];
   const lines = await loadPrices(visit, readText(form, 'campaignId'));
   const perMember = ({ amount }: Price) => ({ amount: amount / memberCount });
   return askAboutGaps(

@@ -1,6 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { purchaseDealFields, saleDealFields } from '../deals/deal.query';
+import { fairDealFields } from '../deals/fair';
 
 /** A proposal with what it is about. */
 export const proposalTaskFields = graphql(`
@@ -153,7 +154,7 @@ export const toDoFields = graphql(
           title
         }
         ... on Campaign {
-          title
+          ...FairDealFields
           book {
             title
           }
@@ -214,7 +215,7 @@ export const toDoFields = graphql(
       }
     }
   `,
-  [proposalTaskFields, purchaseDealFields, saleDealFields],
+  [proposalTaskFields, purchaseDealFields, saleDealFields, fairDealFields],
 );
 
 /** A task that waits for somebody, as the API returns it. */

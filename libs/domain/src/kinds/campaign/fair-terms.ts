@@ -1,4 +1,4 @@
-import { hours, inputRefusal, later, money, sumAmounts, type Instant } from '@jointly/kernel';
+import { days, inputRefusal, later, money, sumAmounts, type Instant } from '@jointly/kernel';
 import { moneyRefusal } from '../../joint-action/amounts';
 import type { BudgetLine, FairTerms } from './events';
 import { refusal } from './refusals';
@@ -14,7 +14,7 @@ export function fairRefusal(
   const field = `${prefix}closesAt`;
   if (closesAt <= now) return refusal('DEADLINE_PASSED', { field });
   // A day has 25 hours when the clocks go back.
-  if (closesAt > later(heldAt, hours(25))) return inputRefusal(field, 'must not be after the day of the fair');
+  if (closesAt > later(heldAt, days(25 / 24))) return inputRefusal(field, 'must not be after the day of the fair');
   const total = money(sumAmounts(lines), currency);
   if (total.minor === 0) return refusal('AMOUNT_NOT_POSITIVE', { field: 'lines.0.amount' });
   return moneyRefusal({ currency }, total, 'lines');

@@ -1,0 +1,128 @@
+import { caughtUp } from '../../support/harness/caught-up';
+import { moveClock } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest } from '../../support/harness/story';
+import { birr } from '../../support/scenes/village';
+import { describeInBrowser, flawsOf, openPhoneLike } from '../browser/browser';
+import { Effort } from '../browser/effort';
+import { choose, paper, signIn, type Page } from '../driver';
+import type { HttpPage } from '../driver/http-page';
+import { fill, rowOf } from '../records/record-form';
+import { fillInFair } from './fair';
+import { approvePayments, tickPayments } from './payments';
+import { foundWithTwoOfficers, read, submit } from './sugar';
+
+const smallPhone = { viewport: { width: 360, height: 640 } };
+const paperOf = (name: string) => ({ ...paper, buffer: Buffer.from(`%PDF-1.7 ${name}`) });
+const attach = (page: Page, line: string) => rowOf(page, line).getByLabel('Invoice').setInputFiles(paperOf(line));
+
+async function setUp() {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await foundWithTwoOfficers(server, 'village', true);
+  const { by, members } = village;
+  const pages = await signIn(server, village, [by.coordinator, by.treasurer, members[5]!.by]);
+  const joinOthers = async (actionId: string, amount: number) => {
+    await caughtUp(server);
+    for (const { enterpriseId, by: delegate } of members.slice(0, 5))
+      await delegate.does('pledge', { actionId, enterpriseId, amount: birr(amount) });
+  };
+  return { server, pages, joinOthers, home: `${server.url}/village` };
+}
+
+async function open(coordinator: Page, home: string) {
+  await read(coordinator, `${home}/campaigns/new`);
+  await fill(coordinator, { Name: 'Spring fair' });
+  await fillInFair(coordinator);
+  await submit(coordinator, 'Send for approval');
+  const [address, id] = /.*(campaign_\w+)/.exec(coordinator.url())!;
+  return { address, id: id! };
+}
+
+describeInBrowser('Six members go to a fair, and both officers own a firm', () => {
+  it('takes six forms and five hand-overs until all is paid', async () => {
+    const { server, pages, joinOthers, home } = await setUp();
+    const effort = new Effort();
+    const watch = async (person: string, page: Page) =>
+      effort.watch(person, await openPhoneLike(page as HttpPage, smallPhone));
+    const coordinator = await watch('coordinator', pages[0]);
+    const treasurer = await watch('treasurer', pages[1]);
+    const member = await watch('members', pages[2]);
+
+    const { address, id } = await open(coordinator, home);
+    expect(await read(treasurer, address)).toMatch(/Members needed\s+4[^]*pays at most\D*225/);
+    await submit(treasurer, 'Approve');
+
+    await joinOthers(id, 225);
+    expect(await read(member, address)).toMatch(/Town hall.*12[^]*225[^]*Alone\D*400.*save at least\D*175[^]*by .*9/);
+    const button = await member.getByRole('button', { name: /^Join, at most\D*225/ }).boundingBox();
+    const heightOfTabBar = 64;
+    expect(button!.y + button!.height).toBeLessThan(smallPhone.viewport.height - heightOfTabBar);
+    expect(await flawsOf(member)).toEqual([]);
+    await submit(member, 'Join, at most');
+
+    await moveClock(server, '2026-01-13T08:00:00Z');
+    expect(await read(member, address)).toMatch(/Your share is due[^]*150/);
+    await read(treasurer, address);
+    for (const line of ['Stand', 'Van']) await attach(treasurer, line);
+    await submit(treasurer, 'End campaign');
+    await tickPayments(treasurer, { paper: paperOf('statement') });
+    await approvePayments(coordinator);
+    const standIn = await watch('stand-in', pages[2]);
+    await read(standIn, `${home}/tasks`);
+    await approvePayments(standIn);
+
+    expect(await read(coordinator, address)).toMatch(/Complete[^]*1,700/);
+    expect(effort.count()).toEqual({ forms: 6, handOvers: 5 });
+  });
+});
+
+test.each([
+  ['costs more than planned', '750', '200', 150],
+  ['needs no van, which also refunds the officers’ firms', '660', '', 110],
+])('A fair is corrected, fails, is tried again, and %s', async (_title, stand, van, share) => {
+  const { server, pages, joinOthers, home } = await setUp();
+  const [coordinator, treasurer, member] = pages;
+  const { address, id } = await open(coordinator, home);
+  const correct = async (fields: Record<string, string>) => {
+    await fill(coordinator, fields);
+    await submit(coordinator, 'Send for approval');
+    await read(treasurer, address);
+    await submit(treasurer, 'Approve');
+  };
+  await choose(coordinator, 'Correct the fair');
+  await correct({ Place: 'Market' });
+  for (const button of ['Join, at most', 'Leave the fair', 'Join, at most', 'Leave the fair']) {
+    expect(await read(member, address)).toContain('Spring fair, Market');
+    await submit(member, button);
+  }
+
+  await read(member, address);
+  await read(coordinator, address);
+  await choose(coordinator, 'Correct the fair');
+  await correct({ 'Minimum number': '3' });
+  await caughtUp(server);
+  await member.getByRole('button', { name: /225/ }).click();
+  expect(await member.getByRole('main').innerText()).toContain('Check the current terms');
+  await submit(member, 'Join, at most');
+
+  await moveClock(server, '2026-01-10T08:00:00Z');
+  expect(await read(member, address)).toContain('Too few members joined');
+  await read(coordinator, address);
+  await correct({ 'Join by': '2026-01-11' });
+  await joinOthers(id, 300);
+  await read(member, address);
+  await submit(member, 'Join, at most');
+
+  await moveClock(server, '2026-01-13T08:00:00Z');
+  await read(treasurer, address);
+  for (const [line, amount] of Object.entries({ Stand: stand, Van: van })) {
+    await fill(rowOf(treasurer, line), { Amount: amount });
+    if (amount) await attach(treasurer, line);
+  }
+  await submit(treasurer, 'End campaign');
+  expect(await read(coordinator, address)).toContain(stand);
+  expect(await coordinator.getByRole('link', { name: /^Invoice \d/ }).count()).toBe(van ? 2 : 1);
+  await submit(coordinator, 'Approve');
+  expect(await read(member, address)).toMatch(new RegExp(`Your final share[^]{0,40}${share}`));
+});
