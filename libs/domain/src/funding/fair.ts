@@ -1,6 +1,6 @@
 // A fair's funding follows its approved budget. All members pledge the same amount, and so pay equal shares.
 import { Type, type Static } from '@sinclair/typebox';
-import { accept, defineCommand, latest, money, type Command, type Money } from '@jointly/kernel';
+import { accept, defineCommand, latest, money, orThrow, type Command, type Money } from '@jointly/kernel';
 import type { PaperEvent } from '../authority';
 import { requireExisting } from '../framework/existing';
 import { amountSchema, idSchema, instantSchema, objectSchema } from '../framework/schemas';
@@ -38,7 +38,7 @@ export const FundFair = defineCommand<Terms, FundingState, OpeningLookups, Fundi
   type: 'FundFair',
   description: 'The system opens the funding of an approved fair, or replaces it if its price was corrected.',
   stream: OpenFunding.stream,
-  lookups: OpenFunding.lookups,
+  lookups: orThrow(OpenFunding.lookups, 'the lookups of a funding'),
   input,
   policies: [systemOnly],
   decide(command, state, known) {

@@ -27,10 +27,7 @@ export function Contribution({ firm, action }: { readonly firm: Firm; readonly a
   const fields = <PledgeFields action={action} funding={funding} pledge={ownPledge} />;
   if (!ownPledge)
     return (
-      <Card
-        title={t('funding.yourPledge')}
-        note={t('suggestion.opened.target', { total: visit.format.money(funding.target) })}
-      >
+      <Card title={t('funding.yourPledge')} note={firm.name}>
         <Form mutation="pledge" values={values} submit={t('funding.pledgeFor', { firm: firm.name })}>
           {fields}
         </Form>

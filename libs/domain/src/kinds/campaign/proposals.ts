@@ -91,9 +91,9 @@ export const campaignProposals: ProposalsOf<CampaignEvent, Campaign> = {
       },
     },
     EndCampaign: {
-      // The papers are linked beside the list.
-      adds: ({ said }) => ({ costs: (said as FinalCosts).costs?.map((cost) => omit(cost, ['evidence'])) }),
       effects: (input, campaign) => ({
+        // The papers are linked beside the list.
+        costs: (input as FinalCosts).costs?.map((cost) => omit(cost, ['evidence'])),
         spent: money(totalSpent(withFinalCosts(campaign, input)), campaign.currency),
         ...('costs' in input && { budgeted: money(sumAmounts(campaign.lines), campaign.currency) }),
       }),
