@@ -1,3 +1,4 @@
+import { caughtUp } from '../../support/harness/caught-up';
 import { moveClock, proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
@@ -60,6 +61,7 @@ test('A participant gets one message when the terms of a purchase or a campaign 
     const opened = await coordinator.does('openFair', { title: 'Expo', ...fair, ...budget }, `campaignId ${proposals}`);
     const { campaignId } = opened;
     await village.by.treasurer.does('decide', verdict(opened));
+    await caughtUp(server);
     await moveClock(server, '2026-02-14T11:00:00.000Z');
     await receivers.told(phone, 'Expo, Town hall');
     await member?.by.does('pledge', { actionId: campaignId, enterpriseId: member.enterpriseId, amount: birr(225) });
@@ -69,6 +71,7 @@ test('A participant gets one message when the terms of a purchase or a campaign 
       assetIds: [],
       fair: { ...fair, minimumMembers: 3 },
     });
+    await caughtUp(server);
     await moveClock(server, '2026-02-15T11:00:00.000Z');
     await receivers.told(phone, 'has changed');
     const texts = receivers.posts.map(({ text }) => text).filter((text) => text.includes('Expo'));

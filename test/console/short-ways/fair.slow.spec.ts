@@ -40,7 +40,7 @@ async function open(coordinator: Page, home: string) {
 }
 
 describeInBrowser('Six members go to a fair, and both officers own a firm', () => {
-  it('takes six forms and five hand-overs until all is paid', async () => {
+  it('takes five forms and four hand-overs until all is paid, with a bank statement', async () => {
     const { server, pages, joinOthers, home } = await setUp();
     const effort = new Effort();
     const watch = async (person: string, page: Page) =>
@@ -68,12 +68,9 @@ describeInBrowser('Six members go to a fair, and both officers own a firm', () =
     await submit(treasurer, 'End campaign');
     await tickPayments(treasurer, { paper: paperOf('statement') });
     await approvePayments(coordinator);
-    const standIn = await watch('stand-in', pages[2]);
-    await read(standIn, `${home}/tasks`);
-    await approvePayments(standIn);
 
     expect(await read(coordinator, address)).toMatch(/Complete[^]*1,700/);
-    expect(effort.count()).toEqual({ forms: 6, handOvers: 5 });
+    expect(effort.count()).toEqual({ forms: 5, handOvers: 4 });
   });
 });
 

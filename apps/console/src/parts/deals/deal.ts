@@ -79,5 +79,5 @@ export function describeUnpriced({ t, format }: Visit, { command, subject }: Wai
     return withOneStop(t('deal.supplier', { name: format.name(subject.supplier) }));
   const isFunded = subject?.__typename === 'SharedAsset' || subject?.__typename === 'Consortium';
   const funding = command === 'pledge' && isFunded ? subject.fundings.at(-1) : undefined;
-  return funding && t('suggestion.opened.target', { total: format.money(funding.target) });
+  return funding && t('funding.howShared', { total: format.money(funding.target) });
 }
