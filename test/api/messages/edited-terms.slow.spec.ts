@@ -62,7 +62,7 @@ test('A participant gets one message when the terms of a purchase or a campaign 
     const { campaignId } = opened;
     await village.by.treasurer.does('decide', verdict(opened));
     await caughtUp(server);
-    await moveClock(server, '2026-02-14T11:00:00.000Z');
+    await moveClock(server, '2026-02-14T05:00:00.000Z');
     await receivers.told(phone, 'Expo, Town hall');
     await member?.by.does('pledge', { actionId: campaignId, enterpriseId: member.enterpriseId, amount: birr(225) });
     await coordinator.doesApproved('proposeCampaignBudget', {
