@@ -22,7 +22,11 @@ export const loadPledgers = async (visit: MemberVisit): Promise<readonly Named[]
 export function SinceLastChange({ action: { fundings } }: { readonly action: Funded }) {
   const withdrawnPledges = fundings.at(-1)?.pledges.filter(({ status }) => status === 'WITHDRAWN') ?? [];
   const endedFundings = fundings.filter(({ outcome }) => outcome);
-  return <Hidden values={{ afterEnded: `${endedFundings.length} ${withdrawnPledges.length}` }} />;
+  return (
+    <Hidden
+      values={{ afterEnded: `${endedFundings.length} ${withdrawnPledges.length} ${withdrawnPledges.at(-1)?.id ?? ''}` }}
+    />
+  );
 }
 
 function SignedPledge() {
@@ -67,6 +71,7 @@ function CorrectPledge({ action, funding, pledge, members, enterprise }: PledgeP
   const { t } = useVisit();
   const entry = { title: t('mend.correct'), note: t('step.pledge.help'), row: pledge.id };
   const amountProps = { name: 'amount', currency: pledge.amount.currency, value: pledge.amount };
+  if (!funding.outcome && funding.fixedPledge) return null;
   if (!funding.outcome)
     return (
       <MenuForm {...entry} mutation="pledge" values={{ actionId: action.id, enterpriseId: enterprise.id }}>
@@ -106,7 +111,7 @@ export function AddLatePledge({ action, members }: Pick<PledgeProps, 'action' | 
       submit={t('common.sendForApproval')}
     >
       <Input name="enterpriseId" label={t('common.member')} options={members} blank="" required />
-      <Input name="amount" currency={action.currency} />
+      <Input name="amount" currency={action.currency} value={funding.fixedPledge} />
       {funding.outcome === 'SPENT' && <Checkbox name="onlyPaid">{t('funding.onlyPaid')}</Checkbox>}
       <SignedPledge />
     </MenuForm>

@@ -1,6 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { purchaseDealFields, saleDealFields } from '../deals/deal.query';
+import { fairDealFields } from '../deals/fair';
 
 /** A proposal with what it is about. */
 export const proposalTaskFields = graphql(`
@@ -168,7 +169,7 @@ export const toDoFields = graphql(
           title
         }
         ... on Campaign {
-          title
+          ...FairDealFields
           book {
             title
           }
@@ -229,7 +230,7 @@ export const toDoFields = graphql(
       }
     }
   `,
-  [proposalTaskFields, purchaseDealFields, saleDealFields],
+  [proposalTaskFields, purchaseDealFields, saleDealFields, fairDealFields],
 );
 
 /** A task that waits for somebody, as the API returns it. */
