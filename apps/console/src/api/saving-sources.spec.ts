@@ -7,7 +7,8 @@ import { documents } from './graphql';
 const schema = buildSchema(readFileSync(join(__dirname, '../../../../schema.graphql'), 'utf8'));
 
 /** These types add up result lines. */
-const ofResults = /^(ResultRow|TracedSaving|ActionResult|AnnualStatement|ConsortiumYear|Cluster|QuarterTotals|Waiting)/;
+const ofResults =
+  /^(ResultRow|TracedSaving|ActionResult|AnnualStatement|ConsortiumYear|Cluster|Group|QuarterTotals|Waiting)/;
 
 /** Each of these is another figure, and pages say so. */
 const otherFigures = {

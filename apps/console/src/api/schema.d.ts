@@ -2394,6 +2394,13 @@ export type introspection_types = {
       'proposals': { name: 'proposals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
+    'GroupResults': { kind: 'OBJECT'; name: 'GroupResults'; fields: { 'endsAt': { name: 'endsAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'kept': { name: 'kept'; type: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; } };
+      'participants': { name: 'participants'; type: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; } };
+      'saved': { name: 'saved'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
+      'softSaved': { name: 'softSaved'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
+      'startsAt': { name: 'startsAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } }; }; };
     'Guarantee': { kind: 'OBJECT'; name: 'Guarantee'; fields: { 'claimed': { name: 'claimed'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'debt': { name: 'debt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'earlierDebt': { name: 'earlierDebt'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
@@ -4446,6 +4453,7 @@ export type introspection_types = {
       'financialYears': { name: 'financialYears'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'FinancialYear'; ofType: null; }; }; } };
       'finding': { name: 'finding'; type: { kind: 'OBJECT'; name: 'Finding'; ofType: null; } };
       'findings': { name: 'findings'; type: { kind: 'OBJECT'; name: 'Findings'; ofType: null; } };
+      'groupResults': { name: 'groupResults'; type: { kind: 'OBJECT'; name: 'GroupResults'; ofType: null; } };
       'hasIncompleteSums': { name: 'hasIncompleteSums'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
       'history': { name: 'history'; type: { kind: 'OBJECT'; name: 'HistoryEntryConnection'; ofType: null; } };
       'incomeAndCosts': { name: 'incomeAndCosts'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'IncomeAndCosts'; ofType: null; }; }; } };

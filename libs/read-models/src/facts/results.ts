@@ -38,6 +38,8 @@ interface KnowledgeLimit {
   readonly upTo?: number | undefined;
   /** The numbers of events after `asOf` whose amounts count too. */
   readonly lateSequences?: readonly number[];
+  /** Judges obligations at this time, even if the last event was earlier. */
+  readonly judgedAt?: Instant;
 }
 
 type Times = KnowledgeLimit & Pick<LineOptions, 'version'> & { readonly period?: Period | undefined };
@@ -192,10 +194,10 @@ export class ResultQueries {
     return this.reader.cached(cacheKey, read, cacheVersion({ sequence, lastAt }, now));
   }
 
-  /** The time at which obligations are judged. It is never after the association's last event. */
-  private async judgedAt({ asOf }: KnowledgeLimit): Promise<Instant> {
+  /** The time at which obligations are judged. By default, it is not after the association's last event. */
+  private async judgedAt({ asOf, judgedAt }: KnowledgeLimit): Promise<Instant> {
     const { asOf: lastEventAt } = await this.indicators.time();
-    return earliest(asOf ?? lastEventAt, lastEventAt);
+    return judgedAt ?? earliest(asOf ?? lastEventAt, lastEventAt);
   }
 
   private async read(

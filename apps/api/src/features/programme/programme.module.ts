@@ -8,6 +8,7 @@ import * as activityFields from './activity.fields';
 import * as courseFields from './course.fields';
 import { firmReportMutations } from './firm-report.mutations';
 import * as firmReportFields from './firm-report.fields';
+import * as groupFields from './group.fields';
 import * as inactiveFields from './inactive.fields';
 import * as independenceFields from './independence.fields';
 import * as monthFields from './month.fields';
@@ -34,6 +35,7 @@ import * as trainingFields from './training.fields';
       activityFields,
       courseFields,
       firmReportFields,
+      groupFields,
       independenceFields,
       inactiveFields,
       monthFields,

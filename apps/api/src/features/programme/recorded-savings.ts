@@ -9,10 +9,10 @@ import { groupBy, idsOf, type Instant } from '@jointly/kernel';
 import { facts, history } from '@jointly/read-models';
 import { eventAt } from '../../core/queries/event-at';
 import { requireAssociation } from '../../core/queries/states';
-import { chooseShownSums, listSavers, listSavings } from './saving-groups';
+import { chooseShownSums, listSavers, listSavings, type ActionSaving, type Measure } from './saving-groups';
 
 /** Lists the savings that were recorded by the quarter's end and, negated, those recorded by its start. */
-export function readRecordedSavings({ from, until }: Period, models: ReadModels) {
+export function readRecordedSavings({ from, until }: Period, models: ReadModels, measure: Measure = 'saved') {
   const versionAt = (end: Instant) => models.results.versionOfQuarter({ from, until: end }, models.clock.now());
   async function readKnownAt(asOf: Instant, sign: number) {
     await nextTurn();
@@ -21,12 +21,10 @@ export function readRecordedSavings({ from, until }: Period, models: ReadModels)
     // A new formula corrects all earlier actions in its first quarter, so that no saving counts twice.
     const period = (await versionAt(from)) === (await versionAt(until)) ? { from, until } : undefined;
     const lines = (await models.results.linesByAction(undefined, { asOf, period, version })).flat();
-    return [...groupBy(lines, ({ action }) => action.id)].flatMap(([actionId, actionLines]) =>
-      listSavings(actionLines, currency).map(({ member, minor }) => ({ actionId, member, minor: sign * minor })),
-    );
+    return listSavings(lines, currency, measure).map((saving) => ({ ...saving, minor: sign * saving.minor }));
   }
   const read = async () => [...(await readKnownAt(until, 1)), ...(await readKnownAt(from, -1))];
-  return models.cache.answer(facts.name, `recordedSavings ${from}`, read);
+  return models.cache.answer(facts.name, `recordedSavings ${measure} ${from}`, read);
 }
 
 /** Reads when each joint action was opened in a cluster or moved to one, the earliest first. */
@@ -41,16 +39,16 @@ async function readPlacements(models: ReadModels) {
   return groupBy(sortBy(placements, ['sequence']), ({ owner }) => owner);
 }
 
-/**
- * Returns the quarter's sum for each cluster that has savings, or null if it is withheld. A joint action counts where it
- * was at the quarter's end. Otherwise moving it later would reveal its saving.
- */
-async function calculateShownSavings(quarter: Period, own: readonly string[], models: ReadModels) {
+/** A joint action counts where it was at the quarter's end. Otherwise moving it later would reveal its saving. */
+export async function readClusterFinder(end: Instant, models: ReadModels) {
   const placements = await models.cache.answer(history.name, 'placements', () => readPlacements(models));
-  const savingsByCluster = groupBy(
-    await readRecordedSavings(quarter, models),
-    ({ actionId }) => placements.get(actionId)?.findLast(({ at }) => at <= quarter.until)?.clusterId ?? '',
-  );
+  return ({ actionId }: ActionSaving) => placements.get(actionId)?.findLast(({ at }) => at <= end)?.clusterId ?? '';
+}
+
+/** Returns the quarter's sum for each cluster that has savings, or null if it is withheld. */
+async function calculateShownSavings(quarter: Period, own: readonly string[], models: ReadModels) {
+  const findCluster = await readClusterFinder(quarter.until, models);
+  const savingsByCluster = groupBy(await readRecordedSavings(quarter, models), findCluster);
   const shownSums = chooseShownSums(savingsByCluster, own);
   const withSavings = [...savingsByCluster].filter(([, savings]) => listSavers(savings).length > 0);
   return new Map(withSavings.map(([clusterId]) => [clusterId, shownSums.get(clusterId) ?? null]));

@@ -1,8 +1,8 @@
 // Decides which sums of savings can be shown without giving one member's saving away.
-import { sortBy, sumBy } from 'es-toolkit';
+import { partition, sortBy, sumBy } from 'es-toolkit';
 import { addUpResults, type ResultLine } from '@jointly/indicators';
 import { groupBy, type Currency } from '@jointly/kernel';
-import { isLargeGroup } from '../../core/rights/small-groups';
+import { isFew, isLargeGroup } from '../../core/rights/small-groups';
 
 export interface Saving {
   /** Empty for the association's own gain or loss. */
@@ -10,13 +10,26 @@ export interface Saving {
   readonly minor: number;
 }
 
-export const listSavings = (lines: readonly ResultLine[], currency: Currency): Saving[] =>
-  [...groupBy(lines, ({ enterprise }) => enterprise ?? '')].map(([member, memberLines]) => ({
-    member,
-    minor: addUpResults(memberLines, currency).saved.minor,
-  }));
+export interface ActionSaving extends Saving {
+  readonly actionId: string;
+}
 
-const addUp = (savings: readonly Saving[]): number => sumBy(savings, ({ minor }) => minor);
+/** The counts of deeds and of due commitments are protected like savings. */
+export type Measure = 'saved' | 'softSaved' | 'deeds' | 'due';
+
+export const listSavings = (lines: readonly ResultLine[], currency: Currency, measure: Measure): ActionSaving[] =>
+  [...groupBy(lines, ({ action }) => action.id)].flatMap(([actionId, actionLines]) =>
+    [...groupBy(actionLines, ({ enterprise }) => enterprise ?? '')].map(([member, own]) => ({
+      actionId,
+      member,
+      minor:
+        measure === 'saved'
+          ? addUpResults(own, currency).saved.minor
+          : sumBy(own, ({ amounts }) => amounts[measure] ?? 0),
+    })),
+  );
+
+export const addUp = (savings: readonly Saving[]): number => sumBy(savings, ({ minor }) => minor);
 
 /** Lists those with a part in the sum. A member whose savings add up to zero hides nobody else in it. */
 export const listSavers = (savings: readonly Saving[]): string[] =>
@@ -52,3 +65,29 @@ export function chooseShownSums(savingsByCluster: ReadonlyMap<string, readonly S
   }
   return shownSums;
 }
+
+/**
+ * Leaves out the joint actions of one or two members, and as many others as it takes to hide them. Some readers know
+ * the totals of clusters, so each cluster has to hide its own.
+ */
+export const keepShownActions = (
+  savings: readonly ActionSaving[],
+  findCluster: (saving: ActionSaving) => string,
+  own: readonly string[],
+) =>
+  [...groupBy(savings, findCluster).values()].flatMap((ofCluster) => {
+    // The choice is the same for all readers. Otherwise two answers could differ by one small part.
+    const shownSums = chooseShownSums(groupByAction(ofCluster), []);
+    const [shown, rest] = partition(ofCluster, ({ actionId }) => shownSums.has(actionId));
+    const isSafe = (part: Saving[]) => listSavers(part).length === 0 || sumOfLargeGroup(part, own) !== null;
+    return [shown, rest, ...groupByAction(shown).values()].every(isSafe) ? shown : [];
+  });
+
+/** Lists the members with deeds in a joint action of at least three. */
+export const listParticipants = (deeds: readonly ActionSaving[]): string[] =>
+  [...groupByAction(deeds).values()].flatMap((ofAction) => {
+    const members = [...groupBy(ofAction, ({ member }) => member)].filter(([, own]) => addUp(own) > 0);
+    return isFew(members.length) ? [] : members.map(([member]) => member);
+  });
+
+const groupByAction = (savings: readonly ActionSaving[]) => groupBy(savings, ({ actionId }) => actionId);

@@ -1,0 +1,55 @@
+// The group's three figures, for its members.
+import { mapAsync, sumBy, union, uniq } from 'es-toolkit';
+import { ratio, ratioShape } from '@jointly/indicators';
+import { described, instantSchema, money, moneySchema, nullable, orThrow } from '@jointly/kernel';
+import { defineDocument, directory, facts, history, wholeList } from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+import { listMembersDuring } from '../../core/queries/members-during';
+import { readGroupQuarter } from './group-quarter';
+import { followsCluster, lastQuarterEnd, listQuartersSince } from './quarters';
+
+const nullIfNone = 'Null if there is nothing to show.';
+
+const groupShape = defineDocument('GroupResults', 'What members achieved together in up to four finished quarters.', {
+  startsAt: described(instantSchema, 'The first moment of the first quarter.'),
+  endsAt: described(instantSchema, 'The first moment after the last quarter.'),
+  saved: nullable(moneySchema, `The savings and gains that were recorded in these quarters. ${nullIfNone}`),
+  softSaved: nullable(moneySchema, `The estimates, which \`saved\` leaves out. ${nullIfNone}`),
+  participants: nullable(ratioShape, `The members that did something, of all members. ${nullIfNone}`),
+  kept: nullable(ratioShape, `The commitments that were met in full and on time, of those due. ${nullIfNone}`),
+});
+
+export const groupResults = defineField('Query', 'groupResults', {
+  description:
+    'The last four finished quarters, each as known at its end. It leaves out joint actions of one or two members, and others if subtraction would reveal those. Null until a quarter is over, and for viewers who are no members and may not see `quarterTotals`.',
+  type: groupShape,
+  cost: 1_000,
+  waitsFor: [facts, directory, history],
+  async answer(viewer, _args, models) {
+    const { foundedAt, currency } = orThrow(await models.directory.association(), 'the association');
+    const periods = (await listQuartersSince(foundedAt, models)).slice(-5, -1);
+    const own = await viewer.ownEnterprises();
+    const isMember = (await models.directory.enterprisesById(own)).some(({ memberships }) =>
+      memberships.some(({ end }) => !end),
+    );
+    if (!periods[0] || !(isMember || followsCluster(viewer))) return null;
+
+    const period = { from: periods[0].from, until: await lastQuarterEnd(models) };
+    const quarters = await mapAsync(periods, (quarter) => readGroupQuarter(quarter, own, models));
+    const members = listMembersDuring((await models.directory.enterprises(wholeList)).entries, period);
+    const participants = uniq(quarters.flatMap((quarter) => quarter.participants));
+    const sumKept = (part: 'k' | 'n') => sumBy(quarters, ({ kept }) => kept[part]);
+    const sumMoney = (figure: 'saved' | 'softSaved') => {
+      const minor = sumBy(quarters, (quarter) => quarter[figure]);
+      return minor === 0 ? null : money(minor, currency);
+    };
+    return {
+      startsAt: period.from,
+      endsAt: period.until,
+      saved: sumMoney('saved'),
+      softSaved: sumMoney('softSaved'),
+      participants: participants.length > 0 ? ratio(participants.length, union(participants, members).length) : null,
+      kept: sumKept('n') > 0 ? ratio(sumKept('k'), sumKept('n')) : null,
+    };
+  },
+});
