@@ -41,6 +41,7 @@ export function periodSection(period: RecomputedPeriod, t: Translate) {
       ...(period.start ? [t('recompute.given', period.given)] : []),
       ...listedFigures.map((comparison) => formatLine(comparison, period, t)),
       ...(unlistedCount > 0 ? [t('verifier.period.parties', { count: unlistedCount })] : []),
+      t('verifier.period.backing'),
     ],
   };
 }

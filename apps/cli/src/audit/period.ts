@@ -48,5 +48,6 @@ export function periodInWords(period: RecomputedPeriod): string[] {
     ...(unlisted > 0
       ? [`  The server agrees on ${unlisted} figures of single members and suppliers. --json lists them.`]
       : []),
+    '  Savings may rest on the officers’ word alone. The server’s audit report shows how much was paid or confirmed.',
   ];
 }

@@ -907,6 +907,7 @@ export type introspection_types = {
       'rejectedPapers': { name: 'rejectedPapers'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
       'results': { name: 'results'; type: { kind: 'OBJECT'; name: 'ResultRow'; ofType: null; } };
       'salesTax': { name: 'salesTax'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
+      'savingBacking': { name: 'savingBacking'; type: { kind: 'OBJECT'; name: 'SavingBacking'; ofType: null; } };
       'savings': { name: 'savings'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Savings'; ofType: null; }; }; } };
       'stage': { name: 'stage'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ActionStage'; ofType: null; }; } };
       'tender': { name: 'tender'; type: { kind: 'OBJECT'; name: 'Tender'; ofType: null; } };
@@ -1009,6 +1010,7 @@ export type introspection_types = {
       'results': { name: 'results'; type: { kind: 'OBJECT'; name: 'ResultRow'; ofType: null; } };
       'sales': { name: 'sales'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'CampaignSales'; ofType: null; }; }; }; } };
       'salesRule': { name: 'salesRule'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
+      'savingBacking': { name: 'savingBacking'; type: { kind: 'OBJECT'; name: 'SavingBacking'; ofType: null; } };
       'savings': { name: 'savings'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Savings'; ofType: null; }; }; } };
       'stage': { name: 'stage'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ActionStage'; ofType: null; }; } };
       'title': { name: 'title'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
@@ -1531,6 +1533,7 @@ export type introspection_types = {
       'repaidGuarantees': { name: 'repaidGuarantees'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Guarantee'; ofType: null; }; }; }; } };
       'results': { name: 'results'; type: { kind: 'OBJECT'; name: 'ResultRow'; ofType: null; } };
       'rules': { name: 'rules'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'StatutesRule'; ofType: null; }; }; }; } };
+      'savingBacking': { name: 'savingBacking'; type: { kind: 'OBJECT'; name: 'SavingBacking'; ofType: null; } };
       'savings': { name: 'savings'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Savings'; ofType: null; }; }; } };
       'shares': { name: 'shares'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'signatures': { name: 'signatures'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Signature'; ofType: null; }; }; }; } };
@@ -2617,6 +2620,7 @@ export type introspection_types = {
       'proposals': { name: 'proposals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
       'rejectedPapers': { name: 'rejectedPapers'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
       'results': { name: 'results'; type: { kind: 'OBJECT'; name: 'ResultRow'; ofType: null; } };
+      'savingBacking': { name: 'savingBacking'; type: { kind: 'OBJECT'; name: 'SavingBacking'; ofType: null; } };
       'savings': { name: 'savings'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Savings'; ofType: null; }; }; } };
       'stage': { name: 'stage'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ActionStage'; ofType: null; }; } };
       'title': { name: 'title'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
@@ -2686,6 +2690,7 @@ export type introspection_types = {
       'rejectedPapers': { name: 'rejectedPapers'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
       'rejectionReason': { name: 'rejectionReason'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'results': { name: 'results'; type: { kind: 'OBJECT'; name: 'ResultRow'; ofType: null; } };
+      'savingBacking': { name: 'savingBacking'; type: { kind: 'OBJECT'; name: 'SavingBacking'; ofType: null; } };
       'savings': { name: 'savings'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Savings'; ofType: null; }; }; } };
       'shares': { name: 'shares'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SaleShare'; ofType: null; }; }; }; } };
       'stage': { name: 'stage'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ActionStage'; ofType: null; }; } };
@@ -3847,6 +3852,7 @@ export type introspection_types = {
       'rejectedPapers': { name: 'rejectedPapers'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
       'results': { name: 'results'; type: { kind: 'OBJECT'; name: 'ResultRow'; ofType: null; } };
       'salesTax': { name: 'salesTax'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
+      'savingBacking': { name: 'savingBacking'; type: { kind: 'OBJECT'; name: 'SavingBacking'; ofType: null; } };
       'savings': { name: 'savings'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Savings'; ofType: null; }; }; } };
       'sections': { name: 'sections'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ArticleSection'; ofType: null; }; }; }; } };
       'stage': { name: 'stage'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ActionStage'; ofType: null; }; } };
@@ -4025,6 +4031,7 @@ export type introspection_types = {
       'periodStartsAt': { name: 'periodStartsAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'recorded': { name: 'recorded'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ResultRow'; ofType: null; }; } };
       'runningCosts': { name: 'runningCosts'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
+      'savingBacking': { name: 'savingBacking'; type: { kind: 'OBJECT'; name: 'SavingBacking'; ofType: null; } };
       'savings': { name: 'savings'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'PeriodSavings'; ofType: null; }; }; }; } };
       'tookPart': { name: 'tookPart'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; }; } };
       'total': { name: 'total'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ResultRow'; ofType: null; }; } }; }; };
@@ -4936,6 +4943,7 @@ export type introspection_types = {
       'rows': { name: 'rows'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'RecordedRow'; ofType: null; }; }; }; } };
       'salesTax': { name: 'salesTax'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
       'saved': { name: 'saved'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
+      'savingBacking': { name: 'savingBacking'; type: { kind: 'OBJECT'; name: 'SavingBacking'; ofType: null; } };
       'savings': { name: 'savings'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Savings'; ofType: null; }; }; } };
       'settlement': { name: 'settlement'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'RecordSettlement'; ofType: null; }; } };
       'similarActions': { name: 'similarActions'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INTERFACE'; name: 'JointAction'; ofType: null; }; }; }; } };
@@ -5616,6 +5624,9 @@ export type introspection_types = {
     'SavedInYear': { kind: 'OBJECT'; name: 'SavedInYear'; fields: { 'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'isHard': { name: 'isHard'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'previous': { name: 'previous'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
+    'SavingBacking': { kind: 'OBJECT'; name: 'SavingBacking'; fields: { 'confirmedByMembers': { name: 'confirmedByMembers'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'inBooks': { name: 'inBooks'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'officersWord': { name: 'officersWord'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'SavingClass': { name: 'SavingClass'; enumValues: 'HARD' | 'SOFT'; };
     'SavingPart': { kind: 'OBJECT'; name: 'SavingPart'; fields: { 'baselineCost': { name: 'baselineCost'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'jointCost': { name: 'jointCost'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
@@ -5633,6 +5644,7 @@ export type introspection_types = {
       'saving': { name: 'saving'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'SavingTrace': { kind: 'OBJECT'; name: 'SavingTrace'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'parts': { name: 'parts'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'TracedSavingPart'; ofType: null; }; }; }; } };
+      'savingBacking': { name: 'savingBacking'; type: { kind: 'OBJECT'; name: 'SavingBacking'; ofType: null; } };
       'sources': { name: 'sources'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SavingSource'; ofType: null; }; }; }; } };
       'total': { name: 'total'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'TracedSaving'; ofType: null; }; } };
       'totals': { name: 'totals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SavingTotal'; ofType: null; }; }; }; } };
@@ -5879,6 +5891,7 @@ export type introspection_types = {
       'rulesVersion': { name: 'rulesVersion'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'runs': { name: 'runs'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'JointRunConnection'; ofType: null; }; } };
       'sale': { name: 'sale'; type: { kind: 'OBJECT'; name: 'AssetSale'; ofType: null; } };
+      'savingBacking': { name: 'savingBacking'; type: { kind: 'OBJECT'; name: 'SavingBacking'; ofType: null; } };
       'savings': { name: 'savings'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Savings'; ofType: null; }; }; } };
       'shareCapital': { name: 'shareCapital'; type: { kind: 'OBJECT'; name: 'ShareCapital'; ofType: null; } };
       'shares': { name: 'shares'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ShareHolding'; ofType: null; }; }; }; } };

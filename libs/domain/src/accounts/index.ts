@@ -26,7 +26,7 @@ export { getAccountingDate } from './state/dates';
 export * from './events';
 export { computePaymentReliability } from './member-record/payment-record';
 export { carriedAccount, entersResults } from './state/carried';
-export { creditForAction, netDebt } from './state/balances';
+export { creditForAction, netDebt, sumPayments } from './state/balances';
 export type { AccountState, OpenAccount } from './state/account';
 export * from './notices/commands';
 export { isLapsedNotice } from './notices/taking-up';

@@ -19,6 +19,7 @@ import {
 } from '@jointly/indicators';
 import {
   earliest,
+  later,
   oncePerState,
   type ActionRef,
   type EnterpriseId,
@@ -26,6 +27,8 @@ import {
   type ResultFact,
 } from '@jointly/kernel';
 import { allOf, jsonList, type Reader } from '../reader';
+import { splitByBacking, type BackingRequest } from './backing/split';
+import { KnownRows } from './comparisons/known-rows';
 import type { facts } from './projection';
 import { IndicatorQueries, type Scope } from './queries';
 import { cacheVersion, everyMember, stockFacts, type ResultTimes } from './result-tables';
@@ -104,6 +107,12 @@ export class ResultQueries {
   /** The facts behind a member's results: its bills and credits as they stand, by id, and what disputes changed. */
   async account(enterprise: EnterpriseId, knowledgeLimit: KnowledgeLimit = {}) {
     return buildAccountOnce(await this.factsOfMember(enterprise, knowledgeLimit));
+  }
+
+  /** Splits the saving of some lines by what backs it now, or did at `asOf`. */
+  backing(request: BackingRequest, asOf = this.limit.asOf) {
+    const knowledge = { ...this.limit, end: asOf && later(asOf, 1) };
+    return splitByBacking(request, () => new KnownRows(this.reader, knowledge));
   }
 
   /** Returns a member's facts. The list is cached until their number changes, since facts are only ever added. */

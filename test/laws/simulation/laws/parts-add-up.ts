@@ -45,6 +45,7 @@ async function checkPeriod(sheet: ResultSheet, { results }: Figures): Promise<vo
   // Kinds and joint actions add up to everything but the dues.
   const actionLines = lines.filter(({ action }) => kindOfAction(action) !== null);
   requireSum('the members and the association', [...rowsByMember(sheet), associationRow], lines);
+  await checkBacking(lines, results);
   requireSum('the months', rowsByMonth(sheet), lines);
   requireSum('the kinds', rowsByKind(sheet), actionLines);
   requireSum('the joint actions', rowsByAction(sheet), actionLines);
@@ -62,6 +63,12 @@ async function checkPeriod(sheet: ResultSheet, { results }: Figures): Promise<vo
     const hasSaved = row.costAlone.minor > 0 || row.gained.minor > 0 || row.softSaved.minor > 0;
     requireThat(!hasSaved || row.participants.k === 1, `${row.enterpriseId} saved without taking part.`);
   }
+}
+
+async function checkBacking(lines: readonly ResultLine[], results: Figures['results']): Promise<void> {
+  const backing = await results.backing({ lines, currency: 'ETB', mandates: [] });
+  const saved = sumBy(backing ? Object.values(backing) : [], ({ minor }) => minor);
+  requireSame('The sum over what backs savings', { saved }, { saved: addUpResultLines(lines).saved.minor });
 }
 
 const listParticipants = (lines: readonly ResultLine[]) => [...collectParticipants(lines)].sort();

@@ -36,6 +36,7 @@ import { loadLogEntries, requireEvent, type VisibleLog } from './log-entries';
 import { logEntryShape, subjectShape, underPermit } from './log-entry-shapes';
 import { waitsFor } from './log.fields';
 import { isJointAction, loadNames } from './names';
+import { backingField } from '../indicators/saving-backing';
 import { tracedResultFields, traceResults } from './traced-results';
 import { isLasting } from '../../core/rights/sight';
 import { listLateSequences, loadPermittedScope } from '../../core/rights/late-entries';
@@ -192,6 +193,11 @@ export const savingTrace = defineField('Query', 'savingTrace', {
       sources: action ? await findSources(action, enterpriseId ?? null, log) : [],
     };
   },
+});
+
+export const tracedBacking = defineField(traceShape, 'savingBacking', {
+  ...backingField,
+  resolve: (trace: Awaited<ReturnType<typeof traceResults>>) => trace.loadBacking(),
 });
 
 /** @throws Fault FORBIDDEN, NOT_FOUND */

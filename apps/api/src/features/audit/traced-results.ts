@@ -1,10 +1,11 @@
 // Splits the saving that the query `results` shows into its parts: joint actions, or the members in one joint action.
 import { Type } from '@sinclair/typebox';
-import { orderBy, pick } from 'es-toolkit';
+import { once, orderBy, pick } from 'es-toolkit';
 import { addUpLists, resultRowShape, type ResultLine } from '@jointly/indicators';
 import { described, groupBy, idsOf } from '@jointly/kernel';
 import { defineDocument, type Scope } from '@jointly/read-models';
 import { requireAssociation } from '../../core/queries/states';
+import { readBacking } from '../indicators/saving-backing';
 import type { VisibleLog } from './log-entries';
 import { subjectShape } from './log-entry-shapes';
 import { loadNames } from './names';
@@ -72,6 +73,7 @@ export async function traceResults(subject: Scope, { scope, models }: VisibleLog
   const parts = sums.map(({ id, sum }) => ({ of: { id, name: names.get(id) ?? null }, ...sum }));
   return {
     total: addUp([...byPart.values()]),
+    loadBacking: once(() => readBacking([...byPart.values()].flat(), models)),
     parts: orderBy(parts, [({ saved }) => saved.minor, ({ of: subject }) => subject.id], ['desc', 'asc']),
   };
 }

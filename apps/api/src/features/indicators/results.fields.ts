@@ -53,6 +53,7 @@ import { permittedMoment, requireScope } from './permitted-scope';
 import { listEnterprises, permitQuestion, readSheet } from './result-sheet';
 import { ResultsArgs } from './results.args';
 import { readRunningCosts } from './running-costs';
+import { backingField, readBacking } from './saving-backing';
 import type { Viewer } from '../../core/rights/viewer';
 
 const waitsFor = [...participation.waitsFor, consortia];
@@ -74,6 +75,7 @@ interface Answer {
   readonly addUp: (grouping: Grouping) => Promise<ReturnType<Grouping>>;
   readonly details: () => Promise<PeriodResults>;
   readonly loadRunningCosts: () => Promise<Money | null>;
+  readonly loadBacking: () => ReturnType<typeof readBacking>;
 }
 
 /** Returns a function that adds up a grouping. Its calls run one at a time, and other requests go first before each. */
@@ -112,6 +114,7 @@ export const results = defineField('Query', 'results', {
       formulaVersion: version ?? resultsFormulaVersion,
       addUp: memoize(addUpInTurns(loadSheet)),
       details: once(() => models.periods.results(scope, period, { ...detailOptions, monthEnds: listMonthEnds() })),
+      loadBacking: once(async () => readBacking((await loadSheet()).lines, models, asOf)),
       loadRunningCosts: once(() => readRunningCosts(viewer, args, question, models)),
     };
   },
@@ -131,6 +134,11 @@ export const total = defineField(resultsShape, 'total', {
   type: resultRowShape,
   cost: 100,
   resolve: (answer: Answer) => answer.addUp(totalRow),
+});
+
+export const backing = defineField(resultsShape, 'savingBacking', {
+  ...backingField,
+  resolve: (answer: Answer) => answer.loadBacking(),
 });
 
 export const recorded = defineField(resultsShape, 'recorded', {
@@ -228,6 +236,16 @@ export const resultsByMember = defineField(recordedActionShape, 'resultsByMember
     return [...groupBy(lines, ({ enterprise }) => enterprise ?? '')].flatMap(([enterpriseId, ofMember]) =>
       enterpriseId ? { ...addUpResults(ofMember, currency, [enterpriseId]), enterpriseId } : [],
     );
+  },
+});
+
+export const backingInAction = defineField(JointAction, 'savingBacking', {
+  ...rowField,
+  type: backingField.type,
+  description: `${backingField.description} Also null if the viewer may not see all members.`,
+  async answer(viewer, { id: actionId }, models) {
+    if (!viewer.seesMembers) return null;
+    return readBacking((await readPermittedLines(viewer, { actionId }, models)).lines, models);
   },
 });
 

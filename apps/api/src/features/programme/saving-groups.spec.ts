@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { chooseShownSums, sumOfLargeGroup } from './saving-groups';
+import { chooseShownSums, keepShownActions, listSavers, sumOfLargeGroup } from './saving-groups';
 
 const savingsOf = (...members: string[]) => members.map((member) => ({ member, minor: 10 }));
 
@@ -27,4 +27,30 @@ test('Neither a shown cluster nor the rest of the total is about one or two memb
     }
   });
   fc.assert(property, { seed: 1, numRuns: 500 });
+});
+
+it('The group’s figures reveal no one or two members, also beside the totals of clusters and actions', () => {
+  const members = ['a', 'b', 'c', 'd', 'e'];
+  const anySaving = fc.record({
+    actionId: fc.constantFrom('x1', 'x2', 'x3', 'y1', 'y2'),
+    member: fc.constantFrom('', ...members),
+    minor: fc.integer({ min: -3, max: 9 }),
+  });
+  const anySavings = fc.array(anySaving, { maxLength: 40, size: 'max' });
+  const property = fc.property(anySavings, fc.subarray(members, { maxLength: 2 }), (savings, own) => {
+    const shown = keepShownActions(savings, ({ actionId }) => actionId.charAt(0), own);
+    for (const { actionId: id } of shown) {
+      const ofCluster = savings.filter(({ actionId }) => actionId[0] === id[0]);
+      const parts = [
+        ofCluster.filter(({ actionId }) => actionId === id),
+        ofCluster.filter((saving) => shown.includes(saving)),
+        ofCluster.filter((saving) => !shown.includes(saving)),
+      ];
+      for (const savers of parts.map(listSavers).filter(({ length }) => length > 0)) {
+        expect(savers.filter(Boolean).length).toBeGreaterThan(2);
+        expect(savers.filter((member) => member && !own.includes(member)).length).toBeGreaterThan(1);
+      }
+    }
+  });
+  fc.assert(property, { seed: 1, numRuns: 300 });
 });

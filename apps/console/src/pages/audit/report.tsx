@@ -23,6 +23,7 @@ import { getUsualDays, loadReview, reviewColumns } from './review';
 import { loadTotals, ReviewTotals } from './review-totals';
 import { unlessZero } from '../../parts/money/amounts';
 import { listAssociationLines } from '../../parts/results/associations-part';
+import { backingFields, listBackingLines, type Backing } from './saving-backing';
 
 const document = graphql(
   `
@@ -60,6 +61,9 @@ const totalsDocument = graphql(
           amount
           currency
         }
+        savingBacking {
+          ...BackingFields
+        }
         total {
           ...AuditedSaving
           kept {
@@ -87,7 +91,7 @@ const totalsDocument = graphql(
       }
     }
   `,
-  [balanceFields, savingFields],
+  [backingFields, balanceFields, savingFields],
 );
 
 /** For a permit that is limited to some joint actions, the API returns only those. */
@@ -101,6 +105,9 @@ const actionsDocument = graphql(
         }
         nodes {
           title
+          savingBacking {
+            ...BackingFields
+          }
           results {
             ...AuditedSaving
           }
@@ -108,19 +115,21 @@ const actionsDocument = graphql(
       }
     }
   `,
-  [savingFields],
+  [backingFields, savingFields],
 );
 
 /**
  * Lists the lines of a saving: what members saved, what the association kept or bore, the resulting saving, and the
  * savings that are only estimated. For one joint action, pass its `title`, with which each label then begins.
  */
-function listSavingLines({ t }: AuditVisit, row: ResultOf<typeof savingFields>, title?: string) {
+function listSavingLines(visit: AuditVisit, row: ResultOf<typeof savingFields>, backing: Backing, title?: string) {
+  const { t } = visit;
   const associationLines = listAssociationLines(t, row);
   const lines = [
     [t('saving.membersSaved'), associationLines.length === 0 ? undefined : row.membersSaved],
     ...associationLines,
     [t('report.saved'), row.saved],
+    ...listBackingLines(visit, backing),
     [t('results.estimated'), unlessZero(row.softSaved)],
   ] as const;
   return lines.map(([label, amount]) => [joinWithDots(title, label), amount] as const);
@@ -129,7 +138,9 @@ function listSavingLines({ t }: AuditVisit, row: ResultOf<typeof savingFields>, 
 /** Shows the savings of each joint action. It is for a permit that covers some joint actions, but not the books. */
 async function loadSavingsOfActions(visit: AuditVisit) {
   const actions = await loadAll(async (after) => (await visit.query(actionsDocument, { after })).jointActions);
-  const lines = actions.flatMap(({ title, results }) => (results ? listSavingLines(visit, results, title) : []));
+  const lines = actions.flatMap(({ title, results, savingBacking }) =>
+    results ? listSavingLines(visit, results, savingBacking, title) : [],
+  );
   return <Facts of={lines} />;
 }
 
@@ -143,7 +154,7 @@ async function loadMoneySection(visit: AuditVisit, start: string, end: string) {
   const markedLines = await loadAll((after) => loadReview(visit, { isMarked: true }, linesPerPage, after));
   const totals = await loadTotals(visit, { start, end });
   const comparisons = await loadComparisons(visit, { start, end });
-  const { total, runningCosts } = orThrow(results, 'the results of the period');
+  const { total, runningCosts, savingBacking } = orThrow(results, 'the results of the period');
   const { moneyIn, moneyOut } = orThrow(cashBookTotals, 'the totals of the cash book');
   const balances = bookSummary
     ? [...listFigures(visit, bookSummary), [t('report.books.reserves'), bookSummary.reserves] as const]
@@ -152,7 +163,7 @@ async function loadMoneySection(visit: AuditVisit, start: string, end: string) {
     <>
       <Facts
         of={[
-          ...listSavingLines(visit, total),
+          ...listSavingLines(visit, total, savingBacking),
           runningCosts && [t('results.runningCosts'), unlessZero(runningCosts)],
           [t('results.trust.kept'), describeRatio(visit, total.kept)],
           [t('money.cashBook.received'), moneyIn],

@@ -1,12 +1,24 @@
 // Traces a saving to its evidence in three levels. The association's saving consists of joint actions, and the saving
 // of a joint action consists of members. A member's saving leads to the entries and papers behind it.
 import { graphql, type ResultField } from '../../api/graphql';
-import { Card, EmptyState, Figure, LinkButton, Stack, Table, Task, TaskCard, type Column } from '../../components';
+import {
+  Card,
+  EmptyState,
+  Facts,
+  Figure,
+  LinkButton,
+  Stack,
+  Table,
+  Task,
+  TaskCard,
+  type Column,
+} from '../../components';
 import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { TraceNotice } from './cut-off-notice';
 import { EntryList } from './entry-list';
 import { entryFields } from './entry-parts';
 import { inAuditFrame, linkWith, type AuditPage, type AuditVisit } from './frame';
+import { backingFields, listBackingLines } from './saving-backing';
 import { couldBeId, loadSubjects } from './subjects';
 import { savingColumns } from '../../parts/results/saving-columns';
 import { Unproven } from '../../parts/results/calculation';
@@ -21,6 +33,9 @@ const document = graphql(
         within {
           id
           name
+        }
+        savingBacking {
+          ...BackingFields
         }
         total {
           saved {
@@ -98,7 +113,7 @@ const document = graphql(
       }
     }
   `,
-  [entryFields],
+  [backingFields, entryFields],
 );
 
 /**
@@ -131,6 +146,7 @@ export const savings: AuditPage = async (visit, ...path) => {
         </Card>
       )}
       <Total trace={trace} path={path} />
+      <Backing trace={trace} />
       <Unproven of={trace.total} />
       {trace.totals.length > 0 && <ByBasis trace={trace} path={path} />}
       {trace.sources.map((source) => (
@@ -215,6 +231,17 @@ function Total({ trace: { total, parts }, path }: TraceProps) {
       }}
       empty={false}
     />
+  );
+}
+
+function Backing({ trace }: Pick<TraceProps, 'trace'>) {
+  const visit = useMemberVisit();
+  const lines = listBackingLines(visit, trace.savingBacking);
+  if (lines.length === 0) return null;
+  return (
+    <Card title={visit.t('audit.backing.title')} note={visit.t('audit.backing.help')}>
+      <Facts of={lines} />
+    </Card>
   );
 }
 

@@ -1,5 +1,6 @@
+import { uniq } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
-import { Stat, Stats } from '../../components';
+import { nameQuarter, Stat, Stats } from '../../components';
 import { joinWithDots } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
 import type { MemberVisit } from '../../visit';
@@ -30,17 +31,18 @@ const document = graphql(`
 `);
 
 /** What the whole group achieved, for a member's Home. Returns null while no finished quarter has anything to show. */
-export async function loadGroupFigures({ t, format, query }: MemberVisit) {
+export async function loadGroupFigures(visit: MemberVisit) {
+  const { t, format, query } = visit;
   const { groupResults } = await query(document, {});
   if (!groupResults) return null;
   const { startsAt, endsAt, saved, softSaved, participants, kept } = groupResults;
   const saving = saved ?? softSaved;
   if (!(saving ?? participants ?? kept)) return null;
-  const lastMoment = lastMomentBefore(endsAt);
+  const quarters = uniq([startsAt, lastMomentBefore(endsAt)].map((at) => nameQuarter(visit, at)));
   return (
     <Stats>
       <Stat
-        label={t('home.group.title', { first: format.monthAndYear(startsAt), last: format.monthAndYear(lastMoment) })}
+        label={t('home.group.title', { period: quarters.join(' – ') })}
         value={saving ?? '–'}
         unit={
           saving

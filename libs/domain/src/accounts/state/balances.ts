@@ -12,6 +12,15 @@ import { paymentOfDifference } from './item-ids';
 export const getMatches = ({ items, matches }: OpenAccount, id: string): Match[] =>
   getOrThrow(items, id).matchedBy.map((key) => getOrThrow(matches, key));
 
+/** What money settled of an item, without set-offs and write-offs. It has the item's sign. */
+export function sumPayments(account: AccountState, id: string): number {
+  if (account.status !== 'OPEN' || !account.items.has(id)) return 0;
+  return sumBy(getMatches(account, id), ({ debit, credit, minor }) => {
+    const isPayment = getOrThrow(account.items, debit === id ? credit : debit).kind === 'PAYMENT';
+    return isPayment ? minor * (debit === id ? 1 : -1) : 0;
+  });
+}
+
 /** The items with an open part, in the order of posting. */
 export const openItems = ({ items, open }: OpenAccount): Item[] =>
   inPostingOrder([...open].map((id) => getOrThrow(items, id)));

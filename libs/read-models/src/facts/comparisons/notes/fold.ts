@@ -2,12 +2,13 @@
 import { uniq } from 'es-toolkit';
 import { associationBook, bookkeepingRoles } from '@jointly/domain';
 import type { ActiveAssociation, Asset, Consortium, Purchase, Round } from '@jointly/domain';
-import { parseStreamId, type EnterpriseId, type Instant, type ResultFact } from '@jointly/kernel';
+import { groupBy, parseStreamId, type EnterpriseId, type Instant, type ResultFact } from '@jointly/kernel';
 import { rows, type Recorded, type StreamStates, type Writers } from '@jointly/projections';
 import { noteBasket, notePurchaseShare } from './goods';
 import { subjects, type Note, type Offices, type Supply } from './note';
 import { noteDues, noteProceeds, noteRecordPart } from './shares';
 import { noteUses } from './uses';
+import { noteBacking, toBackingSubject } from '../../backing/notes';
 
 export const noteTables = {
   /** Each body lists `Note`s of one event with the same `at`, the time of what members got, if the notes state it. */
@@ -62,6 +63,10 @@ export function storeNotes(event: Recorded, folded: Folded, { supplyNotes }: Wri
   // The stands follow from result facts. This note only lets a query find the campaign.
   if (event.type === 'CampaignEnded') store(id, [{ id, at: event.occurredAt }]);
   if (event.type === 'EnterpriseReclassified') store(subjects.classes, [{ id: event.eventId, enterprise: id }]);
+  for (const [actionId, facts] of groupBy(folded.resultFacts, ({ action }) => action.id)) {
+    const notes = facts.flatMap((fact) => noteBacking(fact, folded.before, after, asOf));
+    store(toBackingSubject(actionId), notes);
+  }
   const offices = findChangedOffices(category, id, folded);
   if (offices) store(subjects.offices, [{ id: event.eventId, ...offices }]);
 }

@@ -1,0 +1,27 @@
+import type { ResultLine } from '@jointly/indicators';
+import type { ReadModels } from '@jointly/installation';
+import { described, moneySchema, type Instant } from '@jointly/kernel';
+import { defineDocument } from '@jointly/read-models';
+import { requireAssociation } from '../../core/queries/states';
+
+const backingShape = defineDocument(
+  'SavingBacking',
+  'What shows that trades took place. The parts add up to `saved`.',
+  {
+    inBooks: described(moneySchema, 'Members or buyers paid their bills into these books. A set-off is no payment.'),
+    confirmedByMembers: described(moneySchema, 'Not paid here, but confirmed by a member that is no officer’s firm.'),
+    officersWord: described(moneySchema, 'The rest, which has only the officers’ entries and papers.'),
+  },
+);
+
+export const backingField = {
+  description: 'The realised saving by what backs it. Null if one joint action has over 200,000 entries.',
+  type: backingShape,
+  nullable: true,
+  cost: 1_000,
+};
+
+export async function readBacking(lines: readonly ResultLine[], models: ReadModels, asOf?: Instant) {
+  const { currency } = await requireAssociation(models);
+  return models.results.backing({ lines, currency, mandates: await models.directory.mandates() }, asOf);
+}

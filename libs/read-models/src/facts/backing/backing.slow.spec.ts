@@ -1,0 +1,118 @@
+import * as domain from '@jointly/domain';
+import { article, AssetStory, CampaignStory, PurchaseStory, RecordStory, RoundStory } from '@jointly/domain/testing';
+import { delegateOf, etb, exporter, idIn, january, memberId, paper, price } from '@jointly/domain/testing';
+import { coordinator, SaleStory, verifier } from '@jointly/domain/testing';
+import { daysAfter, type Instant } from '@jointly/kernel';
+import { lookAt } from '../../testing/look-at';
+
+const first = memberId(1);
+
+/** What is in the books, what members confirmed, and what has only the officers' word. */
+const readParts = (story: Parameters<typeof lookAt>[0], asOf?: Instant) =>
+  lookAt(story, async ({ results, directory }) => {
+    const request = { lines: await results.lines({}, { asOf }), currency: 'ETB', mandates: await directory.mandates() };
+    return Object.values((await results.backing(request, asOf))!).map(({ minor }) => minor / 100);
+  });
+
+const confirm = (story: RecordStory) =>
+  story.does(domain.ConfirmRecordedAction, { enterpriseId: first }, delegateOf(first));
+
+describe('A record that saves 150, half of it for the first member,', () => {
+  it('is confirmed row by row, until a correction asks for more', async () => {
+    const story = new RecordStory().records();
+    expect(await readParts(story)).toEqual([0, 0, 150]);
+    confirm(story);
+    expect(await readParts(story)).toEqual([0, 75, 75]);
+    expect(await readParts(story.corrects({ amount: etb(500) }))).toEqual([0, 0, 130]);
+  });
+
+  it('gets nothing from the confirmation of an officer’s firm', async () => {
+    const story = new RecordStory().records();
+    story.world.now = daysAfter(story.world.now, 1);
+    confirm(story.owns(coordinator, 1));
+    expect(await readParts(story)).toEqual([0, 0, 150]);
+  });
+
+  it('is in the books as far as its bills are paid', async () => {
+    const story = new RecordStory().records({ settlement: 'BILLED' });
+    const billedAt = story.world.now;
+    story.world.now = daysAfter(billedAt, 1);
+    confirm(story);
+    const payment = idIn(story.pay(first, 85_00), 'itemId');
+    expect(await readParts(story)).toEqual([25, 50, 75]);
+    expect(await readParts(story, billedAt)).toEqual([0, 0, 150]);
+    story.reverse(first, payment);
+    expect(await readParts(story)).toEqual([0, 75, 75]);
+  });
+
+  it('is not paid by a payer’s outlay', async () => {
+    const story = new RecordStory().records({
+      settlement: 'BILLED',
+      paidBy: [{ enterpriseId: first, amount: etb(510) }],
+    });
+    expect(await readParts(story)).toEqual([0, 0, 150]);
+  });
+
+  it('is not paid by the proceeds of an invented sale', async () => {
+    const story = new RecordStory().records({ settlement: 'BILLED' });
+    const sale = {
+      amount: etb(510),
+      costs: undefined,
+      priceAlone: price('0.5'),
+      evidence: { ...paper, sha256: 'd'.repeat(64) },
+    };
+    story.records({ kind: 'SALE', settlement: 'BILLED', ...sale });
+    expect(story.owes(first)).toBe(0);
+    expect((await readParts(story)).slice(0, 2)).toEqual([0, 0]);
+  });
+});
+
+function billRound() {
+  const story = new RoundStory().agreed([article('FLOUR', '8', { priceAlone: price('10') })]);
+  return story.opened().closedWith({ FLOUR: 50 }).ordered().received().billed();
+}
+
+function billUse(isInvoicedMonthly: boolean) {
+  const story = new AssetStory({ tariff: { member: price('100') }, rules: { isInvoicedMonthly } });
+  const hire = { basis: 'HIRE_RATE', per: 'HOUR', rate: price('250'), evidence: paper, source: 'Adama hire' } as const;
+  const declared = story.does(domain.DeclareHireBaseline, { ...hire, quotedAt: january(1, '08:00') });
+  story.does(domain.VerifyHireBaseline, { baselineId: idIn(declared, 'baselineId') }, verifier);
+  story.uses(1, january(7, '07:00'), january(7, '08:00'));
+  return story.wait(24 * 35);
+}
+
+function endFair() {
+  const story = new CampaignStory({ members: 2 });
+  story.approves(story.proposes({ name: 'Stands', amount: etb(1500), alone: etb(1400) }));
+  story.does(domain.OpenFunding, { target: etb(1500), closesAt: daysAfter(story.world.now, 10) });
+  for (const enterpriseId of story.members)
+    story.does(domain.Pledge, { enterpriseId, amount: etb(750) }, delegateOf(enterpriseId));
+  story.does(domain.CloseFunding, {});
+  story.spends(1000);
+  story.ends();
+  return story;
+}
+
+it.each([
+  ['a purchase', () => new PurchaseStory().charge()],
+  ['a round', billRound],
+  ['a use', () => billUse(false)],
+  ['a use on a monthly invoice', () => billUse(true)],
+  ['a fair', endFair],
+])('The saving of %s is in the books only once members have paid', async (_kind, bill) => {
+  const story = bill();
+  const [inBooks, confirmed, saved] = await readParts(story);
+  expect([inBooks, confirmed]).toEqual([0, 0]);
+  expect(saved).not.toBe(0);
+  for (const member of story.members.filter((id) => story.owes(id) > 0)) story.pay(member, story.owes(member));
+  expect(await readParts(story)).toEqual([saved, 0, 0]);
+});
+
+it('A sale’s gain is in the books once the buyer has paid', async () => {
+  const story = new SaleStory().contracts(600, 400);
+  story.judges(story.sends(story.delivers(1, 600), story.delivers(2, 400)), 1000);
+  story.ends();
+  story.pay(exporter, 2600_00, { direction: 'IN' });
+  story.shares();
+  expect(await readParts(story)).toEqual([1000, 0, 0]);
+});

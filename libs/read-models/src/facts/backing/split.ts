@@ -1,0 +1,81 @@
+// Splits the realised saving by what backs it. Each amount counts once, under its best backing.
+import { clamp, memoize, sumBy } from 'es-toolkit';
+import { bookOf } from '@jointly/domain';
+import { addUpResults, kindOfAction, locateBill, StandingFacts, type ResultLine } from '@jointly/indicators';
+import { groupBy, indexBy, money, type Currency } from '@jointly/kernel';
+import type { MandateDocument } from '../../parties/documents';
+import type { KnownRows } from '../comparisons/known-rows';
+import { subjects, type Noted, type Offices } from '../comparisons/notes/note';
+import { createOfficerTest, type OfficerTest } from '../comparisons/officer-prices';
+import { toBackingSubject, toBillKey, type BackingNote } from './notes';
+
+export interface BackingRequest {
+  readonly lines: readonly ResultLine[];
+  readonly currency: Currency;
+  readonly mandates: readonly MandateDocument[];
+}
+
+/** Two shares of a saving, each from 0 to 1. The rest has only the officers' word. */
+type Shares = Record<'paid' | 'confirmed', number>;
+type FindShares = (line: ResultLine) => Shares;
+
+const toShare = (part: number, whole: number): number => (whole > 0 ? clamp(part / whole, 0, 1) : 0);
+
+function createShareFinder(facts: StandingFacts, notes: Noted<BackingNote>[], isOfOfficer: OfficerTest): FindShares {
+  const notesById = indexBy(notes, 'id');
+  const itemsByMember = groupBy(facts.named('item'), ({ enterprise }) => enterprise);
+  // A sale's gain already leaves out what the buyer still owes.
+  const sumNotes = memoize((field: 'paid' | 'settled') => sumBy(notes, (note) => note[field] ?? 0));
+  return ({ action, enterprise, at }) => {
+    if (!enterprise) return { paid: 0, confirmed: 0 };
+    const items = action.part
+      ? facts.about(locateBill(facts, { action, enterprise }), 'item')
+      : itemsByMember.get(enterprise);
+    const bills = items?.filter(({ heading }) => heading === 'billed') ?? [];
+    const payments = sumBy(bills, ({ id }) => notesById.get(toBillKey(enterprise, id))?.paid ?? 0);
+    const billed = sumBy(bills, ({ minor, lost }) => minor - lost);
+    const isSale = kindOfAction(action) === 'JOINT_SALE';
+    const paid = isSale ? toShare(sumNotes('paid'), sumNotes('settled')) : toShare(payments, billed);
+    const { confirmedAt, enteredAt = at } = notesById.get(enterprise) ?? {};
+    const dealing = { enterprise, book: bookOf(action.id), actionId: action.id, at, enteredAt };
+    const isConfirmed = confirmedAt && !isOfOfficer(dealing) && !isOfOfficer({ ...dealing, at: confirmedAt });
+    return { paid, confirmed: isConfirmed ? 1 - paid : 0 };
+  };
+}
+
+/**
+ * Fees, wear and other amounts without a comparison follow the compared things, by their worth. If nothing was
+ * compared, a loss counts against the money in the books, and a gain has no backing.
+ */
+function splitAction(lines: readonly ResultLine[], findShares: FindShares, currency: Currency) {
+  const compared = lines.flatMap((line) => {
+    const worth = line.amounts.costAlone ?? line.amounts.incomeAlone;
+    return worth ? { ...findShares(line), worth, saved: addUpResults([line], currency).saved.minor } : [];
+  });
+  const rest = addUpResults(lines, currency).saved.minor - sumBy(compared, ({ saved }) => saved);
+  if (compared.length === 0) return { paid: Math.min(rest, 0), backed: Math.min(rest, 0) };
+  const totalWorth = sumBy(compared, ({ worth }) => worth);
+  const addUp = (shareOf: (shares: Shares) => number) =>
+    Math.round(sumBy(compared, (part) => shareOf(part) * (part.saved + (rest * part.worth) / totalWorth)));
+  return { paid: addUp(({ paid }) => paid), backed: addUp(({ paid, confirmed }) => paid + confirmed) };
+}
+
+/** @param openRows is called for each joint action, so that each has its own limit of rows */
+export async function splitByBacking({ lines, currency, mandates }: BackingRequest, openRows: () => KnownRows) {
+  const isOfOfficer = createOfficerTest(await openRows().notes<Offices>(subjects.offices), mandates);
+  const sums = { paid: 0, backed: 0 };
+  for (const [actionId, ownLines] of groupBy(lines, ({ action }) => action.id)) {
+    const rows = openRows();
+    const notes = await rows.notes<BackingNote>(toBackingSubject(actionId));
+    const facts = notes.some(({ paid }) => paid) ? await rows.facts(actionId) : new StandingFacts([]);
+    if (rows.isExhausted) return null;
+    const { paid, backed } = splitAction(ownLines, createShareFinder(facts, notes, isOfOfficer), currency);
+    sums.paid += paid;
+    sums.backed += backed;
+  }
+  return {
+    inBooks: money(sums.paid, currency),
+    confirmedByMembers: money(sums.backed - sums.paid, currency),
+    officersWord: money(addUpResults(lines, currency).saved.minor - sums.backed, currency),
+  };
+}
