@@ -79,7 +79,7 @@ export const keepShownActions = (
     // The choice is the same for all readers. Otherwise two answers could differ by one small part.
     const shownSums = chooseShownSums(groupByAction(ofCluster), []);
     const [shown, rest] = partition(ofCluster, ({ actionId }) => shownSums.has(actionId));
-    const isSafe = (part: Saving[]) => listSavers(part).length === 0 || sumOfLargeGroup(part, own) !== null;
+    const isSafe = (part: readonly Saving[]) => listSavers(part).length === 0 || sumOfLargeGroup(part, own) !== null;
     return [shown, rest, ...groupByAction(shown).values()].every(isSafe) ? shown : [];
   });
 

@@ -1,6 +1,5 @@
 // Traces a saving to its evidence in three levels. The association's saving consists of joint actions, and the saving
 // of a joint action consists of members. A member's saving leads to the entries and papers behind it.
-import { graphql, type ResultField } from '../../api/graphql';
 import {
   Card,
   EmptyState,
@@ -16,111 +15,15 @@ import {
 import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { TraceNotice } from './cut-off-notice';
 import { EntryList } from './entry-list';
-import { entryFields } from './entry-parts';
 import { inAuditFrame, linkWith, type AuditPage, type AuditVisit } from './frame';
-import { backingFields, listBackingLines } from './saving-backing';
+import { listBackingLines } from './saving-backing';
+import { traceDocument, type Trace } from './savings.query';
 import { couldBeId, loadSubjects } from './subjects';
 import { savingColumns } from '../../parts/results/saving-columns';
 import { Unproven } from '../../parts/results/calculation';
 import { joinWithDots } from '../../texts/join';
 import { associationColumns, listAssociationLines } from '../../parts/results/associations-part';
 import { isAnyUnknown } from '../../address/unknown-ids';
-
-const document = graphql(
-  `
-    query SavingTrace($actionId: ID, $enterpriseId: ID) {
-      savingTrace(actionId: $actionId, enterpriseId: $enterpriseId) {
-        within {
-          id
-          name
-        }
-        savingBacking {
-          ...BackingFields
-        }
-        total {
-          saved {
-            amount
-            currency
-          }
-          borneByAssociation {
-            amount
-            currency
-          }
-          uncounted {
-            amount
-            currency
-          }
-          softSaved {
-            amount
-            currency
-          }
-        }
-        parts {
-          of {
-            id
-            name
-          }
-          saved {
-            amount
-            currency
-          }
-          membersSaved {
-            amount
-            currency
-          }
-          borneByAssociation {
-            amount
-            currency
-          }
-          uncounted {
-            amount
-            currency
-          }
-        }
-        totals {
-          basis
-          isHard
-          saving {
-            amount
-            currency
-          }
-          parts {
-            of {
-              id
-              name
-            }
-            baselineCost {
-              amount
-              currency
-            }
-            jointCost {
-              amount
-              currency
-            }
-            saving {
-              amount
-              currency
-            }
-          }
-        }
-        sources {
-          step
-          hasMore
-          entries {
-            ...EntryFields
-          }
-        }
-      }
-    }
-  `,
-  [backingFields, entryFields],
-);
-
-/**
- * One level of the trace. `total` is its saving, and `parts` are the joint actions or members that make it up. `totals`
- * splits the savings by their basis, which is the kind of evidence for the price alone. `within` is the joint action.
- */
-type Trace = ResultField<typeof document, 'savingTrace'>;
 
 /** The three levels are at `/savings`, `/savings/<joint action>` and `/savings/<joint action>/<member>`. */
 export const savings: AuditPage = async (visit, ...path) => {
@@ -130,7 +33,7 @@ export const savings: AuditPage = async (visit, ...path) => {
   const isAssociationLevel = !actionId;
   if (isAssociationLevel && !access.isFull)
     return inAuditFrame(visit, { tab: 'savings' }, await listPermittedActions(visit));
-  const { savingTrace: trace } = await visit.query(document, { actionId, enterpriseId });
+  const { savingTrace: trace } = await visit.query(traceDocument, { actionId, enterpriseId });
   if (!trace) return undefined;
   const hasNoSavings = trace.totals.length === 0 && trace.parts.length === 0;
   if (hasNoSavings && (await isAnyUnknown(visit, enterpriseId))) return undefined;
