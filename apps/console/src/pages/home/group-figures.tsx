@@ -1,0 +1,62 @@
+import { uniq } from 'es-toolkit';
+import { graphql } from '../../api/graphql';
+import { nameQuarter, Stat, Stats } from '../../components';
+import { joinWithDots } from '../../texts/join';
+import { lastMomentBefore } from '../../texts/moments';
+import type { MemberVisit } from '../../visit';
+
+const document = graphql(`
+  query GroupFigures {
+    groupResults {
+      startsAt
+      endsAt
+      saved {
+        amount
+        currency
+      }
+      softSaved {
+        amount
+        currency
+      }
+      participants {
+        k
+        n
+      }
+      kept {
+        k
+        n
+      }
+    }
+  }
+`);
+
+/** What the whole group achieved, for a member's Home. Returns null while no finished quarter has anything to show. */
+export async function loadGroupFigures(visit: MemberVisit) {
+  const { t, format, query } = visit;
+  const { groupResults } = await query(document, {});
+  if (!groupResults) return null;
+  const { startsAt, endsAt, saved, softSaved, participants, kept } = groupResults;
+  const saving = saved ?? softSaved;
+  if (!(saving ?? participants ?? kept)) return null;
+  const quarters = uniq([startsAt, lastMomentBefore(endsAt)].map((at) => nameQuarter(visit, at)));
+  return (
+    <Stats>
+      <Stat
+        label={t('home.group.title', { period: quarters.join(' – ') })}
+        value={saving ?? '–'}
+        unit={
+          saving
+            ? t('home.group.saved', { currency: saving.currency, isEstimate: String(!saved) })
+            : t('home.group.noSaving')
+        }
+        note={joinWithDots(
+          saved && softSaved && t('results.plusEstimated', { amount: format.exact(softSaved) }),
+          participants && t('home.group.tookPart', participants),
+          kept && t('home.group.kept', kept),
+        )}
+      >
+        <small>{t('home.group.leftOut')}</small>
+      </Stat>
+    </Stats>
+  );
+}
