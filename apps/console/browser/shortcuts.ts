@@ -1,9 +1,22 @@
 // Copies, prints, and moves through a sheet with the Enter key.
 {
-  // A button with `data-copy` copies this text, to be pasted elsewhere.
+  // A button with `data-copy` copies this text, and then shows its `data-copied` for a moment.
+  async function copyFrom(button: HTMLElement, text: string): Promise<void> {
+    const { textContent: label, dataset } = button;
+    try {
+      await navigator.clipboard.writeText(text);
+    } catch {
+      // Without HTTPS there is no clipboard, so the person copies from a dialog.
+      return void prompt(label ?? '', text);
+    }
+    if (!dataset['copied'] || label === dataset['copied']) return;
+    button.textContent = dataset['copied'];
+    setTimeout(() => (button.textContent = label), 2_000);
+  }
+
   document.addEventListener('click', (event) => {
-    const { copy } = (event.target as HTMLElement).dataset;
-    if (copy) void navigator.clipboard.writeText(copy);
+    const button = event.target as HTMLElement;
+    if (button.dataset['copy']) void copyFrom(button, button.dataset['copy']);
   });
 
   document.addEventListener('click', (event) => {

@@ -12,8 +12,8 @@ export const greatestHeight = 1_800;
 export const isFirstPage = (place: string): boolean =>
   /^\/\w+\/(purchases|rounds|sales|equipment|campaigns|recorded|marks|consortia)\/[a-z]+_\w+(\?for=\w+)?$/.test(place);
 
-/** The + and − of a quantity and the currencies are fields, and a hidden button only answers the Enter key. */
-const isCounted = (button: Element): boolean => isVisible(button) && !button.closest('.stepper, .as, .hide');
+/** The + and − of a quantity, the currencies and Copy belong to a value, and a hidden button only answers the Enter key. */
+const isCounted = (button: Element): boolean => isVisible(button) && !button.closest('.stepper, .as, .to-copy, .hide');
 
 const isRareStep = (control: Element): boolean => /^(Correct|Withdraw|Edit|Call off|Remove)$/.test(nameOf(control));
 

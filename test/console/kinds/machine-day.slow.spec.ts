@@ -38,7 +38,7 @@ test('A machine’s bookings are cancelled and extended, and its uses are disput
     await send(member, 'Cancel booking');
     await shows(coordinator, address, /late cancellations[^]*Presser 0/);
     await shows(member, `${server.url}/village/money`, 'Planer, Late cancellation fee, 5 January');
-    await shows(member, `${server.url}/village`, /Pay 10\.00 ETB\s+Planer, Late cancellation fee/);
+    await shows(member, `${server.url}/village`, /You owe\s+10\.00 ETB[^]*Planer, Late cancellation fee/);
   });
 
   await step('a running booking is extended, and is then listed among the uses', async () => {

@@ -209,7 +209,7 @@ test('Officers and members run order rounds in the pages, from the price list to
 
   await step('a member is asked at home to pay the bill of a round', async () => {
     await open(ama, 'home');
-    expect(await text(ama)).toMatch(/Pay ([\d.]+) ETB\s+MILL-1[^]*You owe\s+\1/);
+    expect(await text(ama)).toMatch(/You owe\s+[\d.]+ ETB[^]*MILL-1/);
     expect(await text(ama)).toMatch(/Estimated saving\s+[\d.,]+\sETB/);
     await open(ama, 'money');
     await choose(ama, 'Report a problem');

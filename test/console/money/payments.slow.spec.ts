@@ -70,7 +70,7 @@ test('A treasurer records, writes off, reverses and corrects payments of two bil
     const statement = `print/statement/${village.members[0]!.enterpriseId}`;
     await open(member, `${statement}?from=2026-05-01`);
     expect(await words(member, 'brought forward')).toMatch(/^1 May Balance brought forward 50\.00$/);
-    expect(await words(member, 'Payment received')).toMatch(/^2 May .*recorded 10 Jun -49\.72 0\.28$/);
+    expect(await words(member, 'You paid')).toMatch(/^2 May .*recorded 10 Jun -49\.72 0\.28$/);
     await open(member, `${statement}?from=2026-06-01`);
     expect(await words(member, 'brought forward')).toMatch(/^1 Jun Balance brought forward 0\.28$/);
     await member.getByText('Presser 0 owes 0.28 ETB').waitFor();

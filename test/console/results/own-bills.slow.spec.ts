@@ -42,7 +42,9 @@ test('A member sees its bill for an order round as it is disputed, lowered and w
   await step('is not kept once it is written off, but is no longer overdue', async () => {
     await moveClock(server, '2026-04-10T08:00:00Z');
     await writeOffLastBill(scene);
-    const home = await read('');
+    await read('');
+    await page.getByText('See your full record').click();
+    const home = (await page.getByRole('main').innerText()).replaceAll(/\s+/g, ' ');
     expect(home).toMatch(/Kept on time: 0 of 1 .* Written off 400.00/);
     expect(home).not.toMatch(/bill overdue|Unpaid for/);
     expect(await page.content()).not.toContain('is to pay the');

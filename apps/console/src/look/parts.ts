@@ -89,6 +89,11 @@ export const parts = `
 .task:last-child { border-end-start-radius: .75rem; border-end-end-radius: .75rem }
 
 /* Label and value, with an optional total */
+.payment { display: grid; grid-template-columns: minmax(0, 1fr); gap: .5rem; margin-block-start: -.75rem }
+.payment svg { display: block; inline-size: 12rem; margin-inline: auto; shape-rendering: crispEdges }
+.to-copy { display: flex; justify-content: space-between; align-items: center; gap: .5rem; word-break: break-word }
+.to-copy small + b { display: block; font-size: .9375rem }
+.to-copy button { flex: none; padding-inline: .25rem }
 .facts > div { display: flex; justify-content: space-between; gap: 1rem; padding-block: .5rem; font-size: .875rem }
 .facts > div + div { border-block-start: 1px solid var(--line) }
 .facts dt { min-inline-size: 0; color: var(--soft) }

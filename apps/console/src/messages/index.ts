@@ -13,6 +13,7 @@ import { toDoFields } from '../parts/tasks/to-do.query';
 import { Formatter } from '../texts/formatter';
 import { withFullStop, writeLetter } from './letter';
 import { newsAndTasks } from './news';
+import { withPayments } from './payments';
 import { tasksInWords } from './tasks';
 
 const document = graphql(
@@ -85,7 +86,7 @@ export async function messageOf(server: Asker, input: MessageInput): Promise<Let
     }));
   const tasks = tasksInWords(member, me?.toDo ?? [], input);
   const paragraphs = [...lostPhoneWarnings, ...printedLinkWarnings, ...newsAndTasks(member, input, tasks)];
-  return paragraphs.length > 0 ? writeLetter(member, paragraphs, input) : undefined;
+  return paragraphs.length > 0 ? writeLetter(member, await withPayments(member, paragraphs, input), input) : undefined;
 }
 
 /** Puts each part on one line. Otherwise a name with a line break could pass for a line that the association wrote. */

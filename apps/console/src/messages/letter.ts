@@ -26,6 +26,8 @@ export interface Paragraph {
   readonly isApproval?: boolean;
   /** The member that it concerns. */
   readonly enterpriseId?: string | undefined;
+  /** Set if it asks for money. `bookId` is null for the association's book. */
+  readonly debt?: { readonly bookId: string | null; readonly amount: string };
   /**
    * Set if the paragraph is about a bill that is not due yet. If the message also announces the invoice with this
    * `title`, the two paragraphs are joined, and `afterInvoice` follows the sentences about the invoice.

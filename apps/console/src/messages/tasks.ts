@@ -70,7 +70,6 @@ function writeBill(visit: MemberVisit, waitingTask: Waiting, { withAmounts }: Me
   const title = subject.action?.title ?? subject.purpose ?? t('message.bill.otherCharges');
   const values = { title, day: dueAt ? format.lastDay(dueAt) : '' };
   const billStatus = classifyBill(dueAt, visit);
-  const { paymentReference: reference } = subject;
   const amount = withAmounts && t('message.bill.amount', { amount: format.money(subject.open) });
   const briefHeadline = t(`message.bill.${billStatus}.subject`, { ...values, title: shorten(title) });
   return {
@@ -78,7 +77,7 @@ function writeBill(visit: MemberVisit, waitingTask: Waiting, { withAmounts }: Me
     sentences: [t(`message.bill.${billStatus}.text`, values), amount],
     brief: [withFullStop(billStatus === 'overdue' ? `${briefHeadline} (${values.day})` : briefHeadline), amount],
     hasFigures: true,
-    details: [reference && t('message.bill.reference', { reference }), t('message.bill.howToPay')],
+    debt: { bookId: subject.book?.id ?? null, amount: subject.open.amount },
     href: linkAs(enterprise?.id, 'money'),
     bill: billStatus === 'due' ? { title, afterInvoice: [t('message.bill.afterInvoice', values), amount] } : undefined,
   };

@@ -9,6 +9,8 @@ export interface OpenItem {
   readonly direction: Direction;
   /** The open amount, as decimal text. If a row has the debt's reference, this includes what was written off. */
   readonly open: string;
+  /** Set if the member is not asked to pay it: it is disputed or written off, or has a payment that awaits approval. */
+  readonly isSetAside?: boolean;
 }
 
 /** A member or a supplier. A member is listed again with the name of each person who represents it. */
@@ -40,4 +42,6 @@ export interface Known {
   readonly payments: readonly Payment[];
   /** It has to contain at least the bills whose payment references appear in the rows. */
   readonly bills: readonly Bill[];
+  /** The references with which members pay all their bills in this book. */
+  readonly members?: readonly Pick<Bill, 'partyId' | 'paymentReference'>[];
 }

@@ -1,4 +1,4 @@
-import { makePaymentReference } from '@jointly/domain';
+import { makeMemberReference, makePaymentReference } from '@jointly/domain';
 import type { BankRow } from '../list';
 import type { Known } from './known-data';
 import { matchBankRows } from './matching';
@@ -171,4 +171,65 @@ it('The reference of a voided bill matches the bills that replace it, until rows
     'SURE abay again increase',
     'UNKNOWN abay',
   ]);
+});
+
+describe('A row with a member’s reference', () => {
+  const reference = makeMemberReference('abay');
+  const digits = reference.replace(' ', '');
+  const billOf = (id: string, open: string) => ({ id, open, partyId: 'abay', direction: 'IN' as const });
+  const members = [{ partyId: 'abay', paymentReference: reference }];
+  const items = [
+    billOf('bill1', '100.10'),
+    billOf('b', '200.20'),
+    billOf('c', '10.70'),
+    { ...billOf('disputed', '50.00'), isSetAside: true },
+    known.items[1]!,
+  ];
+  const match = (...rows: BankRow[]) => matched(rows, { members, items });
+
+  it.each([
+    reference,
+    `SVWZ+${digits}EREF+NOTPROVIDED`,
+    `/RFB/${reference.replace(' ', '-')}/2027`,
+    `REF000000${digits}`,
+    `${digits.slice(0, 7)}\n${digits.slice(7)}`,
+    `18.01.2027 ${reference} 311,00`,
+    `GUNA OIL PRESS ${digits}`,
+    `${reference} ${makePaymentReference('bill1')}`,
+  ])('pays all undisputed bills: %j', (text) => {
+    expect(match(row(text, '311.00'))).toEqual(['SURE abay bill1 b c']);
+  });
+
+  it.each([
+    ['200.20', 'SURE abay b'],
+    ['110.80', 'SURE abay bill1 c'],
+    ['50.00', 'SURE abay'],
+    ['400.00', 'SURE abay'],
+  ])('names only the bills that fit %s', (amount, expected) => {
+    expect(match(row(reference, amount))).toEqual([expected]);
+  });
+
+  it('leaves a bill to the row with that bill’s reference, and pays no bill twice', () => {
+    const rows = [row(reference, '100.10'), row(makePaymentReference('bill1'), '100.10'), row(reference, '110.80')];
+    expect(match(...rows)).toEqual(['SURE abay', 'SURE abay bill1', 'SURE abay b c']);
+  });
+
+  it('asks if two members share it, or if it names another member’s bill too', () => {
+    const sharing = [...members, { partyId: 'guna', paymentReference: reference }];
+    expect(matched([row(reference, '311.00')], { items, members: sharing })).toEqual(['CHOOSE - bill1 b bill2']);
+    expect(match(row(`${reference} ${makePaymentReference('bill2')}`, '311.00'))).toEqual(['CHOOSE - bill1 b bill2']);
+  });
+
+  it('is not sure for money that goes out, in another book, or inside a longer number', () => {
+    const texts = [makeMemberReference('abay', 'consortium_1'), `DE893704004400${digits}`];
+    const rows = [row(reference, '311.00', { direction: 'OUT' }), ...texts.map((text) => row(text, '311.00'))];
+    expect(match(...rows)).toEqual(rows.map(() => 'UNKNOWN -'));
+  });
+
+  it('never looks like a date or a bill’s reference', () => {
+    for (let index = 0; index < 500; index++) {
+      expect(makeMemberReference(`id_${index}`)).toMatch(/^3[2-9]\d\d \d{4}$/);
+      expect(makePaymentReference(`id_${index}`)).toMatch(/^[4-9]/);
+    }
+  });
 });

@@ -1,7 +1,7 @@
 // Suggests what each payment on a bank's list is for, so that a treasurer need not look up the bills. An "open item" is
 // an amount that a member or a supplier (a "party") still owes or is owed. `OpenItems` keeps track of what is left of
 // each item, since every sure match uses some of it up.
-import { isSubset, partition, uniq } from 'es-toolkit';
+import { isSubset, partition, union, uniq } from 'es-toolkit';
 import { findPaymentReferences, groupBy, idsOf, orThrow } from '@jointly/kernel';
 import type { Bill, Known, OpenItem } from './known-data';
 import type { BankRow } from '../list';
@@ -14,6 +14,7 @@ type Certainty = 'SURE' | 'CHOOSE' | 'UNKNOWN' | 'ENTERED';
 
 export interface Match {
   readonly certainty: Certainty;
+  /** A sure match has none if it has a member's reference, and its amount fits no bills. */
   readonly itemIds: readonly string[];
   /** The only party that the row names. It may have no open items. */
   readonly partyId?: string;
@@ -26,35 +27,67 @@ const maxItems = 4;
 
 /**
  * Returns what each row may be for. Rows that name a bill by its reference are matched first, so that no other row
- * takes the bill. The others are matched by name and amount.
+ * takes the bill. Rows with a member's reference follow. The others are matched by name and amount.
  */
 export function matchBankRows(rows: readonly BankRow[], known: Known, isRecorded: (index: number) => boolean): Match[] {
   const openItems = new OpenItems(known.items);
   const matchByReference = billMatcher(known.bills, openItems);
   const matchByName = nameMatcher(known, openItems);
+  const findMembers = ownerFinder(known.members ?? []);
+  const findBillOwners = ownerFinder(known.bills);
   const firstMatches = rows.map((row, index): Match | undefined => {
     // `currency` is set only for a foreign currency. Such a row fits no item, as items are in the books' currency.
     if (row.currency) return { certainty: 'UNKNOWN', itemIds: [] };
     if (isRecorded(index)) return { certainty: 'ENTERED', itemIds: [] };
     // A fee has the text of its payment, but the party in that text did not pay or receive it.
-    return row.isFee ? { certainty: 'UNKNOWN', itemIds: [] } : matchByReference(row);
+    if (row.isFee) return { certainty: 'UNKNOWN', itemIds: [] };
+    const memberIds = findMembers(row);
+    if (memberIds.length === 0 || row.direction !== 'IN') return matchByReference(row);
+    const partyIds = union(memberIds, findBillOwners(row));
+    if (partyIds.length > 1) return askWhose(row, partyIds, openItems);
+    const billMatch = matchByReference(row);
+    return billMatch?.certainty === 'SURE' ? billMatch : undefined;
   });
-  return rows.map((row, index) => firstMatches[index] ?? matchByName(row));
+  const referredMatches = rows.map(
+    (row, index) => firstMatches[index] ?? matchMember(row, findMembers(row), openItems),
+  );
+  return rows.map((row, index) => referredMatches[index] ?? matchByName(row));
 }
 
-/** The payment references in a row. The bank writes them in the text or in a column of their own. */
+/** The payment references in a row. The bank writes them in the text or in a column of their own, and may add zeros. */
 export const referencesIn = ({ text, reference = '' }: BankRow): string[] =>
-  findPaymentReferences(`${text} | ${reference}`);
+  findPaymentReferences(`${text} | ${reference}`.replace(/(?<!\d)0{2,}(?=[1-9]\d{7}(?!\d))/g, ' '));
 
-/** Returns a function that finds the parties whose payment a row may be, by the bills and the payer that it names. */
+function ownerFinder(references: NonNullable<Known['members']>): (row: BankRow) => string[] {
+  const byReference = groupBy(references, ({ paymentReference }) => paymentReference);
+  return (row) =>
+    referencesIn(row)
+      .flatMap((reference) => byReference.get(reference) ?? [])
+      .map(({ partyId }) => partyId);
+}
+
+/** Offers some bills of each party. */
+function askWhose(row: BankRow, partyIds: readonly string[], openItems: OpenItems): Match {
+  const items = partyIds.flatMap((id) => openItems.of([id], 'IN').slice(0, Math.max(1, maxItems / partyIds.length)));
+  return applySuggestion(row, { isSure: false, items, partyIds }, openItems);
+}
+
+/** A member's reference is sure for any amount. The match names bills only if the amount leaves no doubt about them. */
+function matchMember(row: BankRow, [partyId]: readonly string[], openItems: OpenItems): Match | undefined {
+  if (!partyId || row.direction !== 'IN') return undefined;
+  const bills = openItems.of([partyId], 'IN').filter(({ isSetAside }) => !isSetAside);
+  const equalBills = bills.filter(({ id }) => openItems.leftOf(id) === Number(row.amount));
+  const paidBills = equalBills.length === 1 ? equalBills : openItems.addingUpTo(row, bills);
+  if (paidBills) return settleSeveral(paidBills, openItems);
+  openItems.takeInOrder(row, bills);
+  return { certainty: 'SURE', itemIds: [], partyId };
+}
+
+/** Returns a function that finds the parties whose payment a row may be, by the references and the payer that it names. */
 export function rowPartyFinder(known: Known): (row: BankRow) => string[] {
   const findParties = partyFinderAmong(known);
-  const billsByReference = groupBy(known.bills, ({ paymentReference }) => paymentReference);
-  return (row) => {
-    if (row.isFee) return [];
-    const bills = referencesIn(row).flatMap((reference) => billsByReference.get(reference) ?? []);
-    return uniq([...bills.map(({ partyId }) => partyId), ...findParties(row.text, row.ownNames)]);
-  };
+  const findOwners = ownerFinder([...known.bills, ...(known.members ?? [])]);
+  return (row) => (row.isFee ? [] : union(findOwners(row), findParties(row.text, row.ownNames)));
 }
 
 const isOfDebt = ({ id, debtBillIds = [id] }: Bill, itemId: string): boolean => debtBillIds.includes(itemId);

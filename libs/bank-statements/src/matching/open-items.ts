@@ -83,12 +83,19 @@ export class OpenItems {
    * Subtracts a payment from the bills of one debt, and returns those that it pays. It pays none if it exceeds the debt,
    * and only the named bill if it is exactly that bill's amount.
    */
-  takeFromDebt({ amount }: Paid, bills: readonly OpenItem[], namedId: string): OpenItem[] {
+  takeFromDebt(payment: Paid, bills: readonly OpenItem[], namedId: string): OpenItem[] {
+    const amount = Number(payment.amount);
+    if (amount > sumBy(bills, ({ id }) => this.leftOf(id)) + roundingTolerance) return [];
+    return this.takeInOrder(
+      payment,
+      amount === this.leftOf(namedId) ? bills.filter(({ id }) => id === namedId) : bills,
+    );
+  }
+
+  takeInOrder({ amount }: Paid, bills: readonly OpenItem[]): OpenItem[] {
     let rest = Number(amount);
-    if (rest > sumBy(bills, ({ id }) => this.leftOf(id)) + roundingTolerance) return [];
-    const meantBills = rest === this.leftOf(namedId) ? bills.filter(({ id }) => id === namedId) : bills;
     const paidBills: OpenItem[] = [];
-    for (const bill of meantBills) {
+    for (const bill of bills) {
       if (rest < roundingTolerance) break;
       const part = Math.min(rest, this.leftOf(bill.id));
       this.take(bill.id, `${part}`);

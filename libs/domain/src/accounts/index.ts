@@ -18,7 +18,7 @@ export {
   wholeBillId,
 } from './state/item-ids';
 export { FreeAdvances } from './commands/free-advances';
-export { makePaymentReference } from './rules/payment-reference';
+export { makeMemberReference, makePaymentReference } from './rules/payment-reference';
 export { EnterExpense, EnterIncome, EnterIncomeOrExpense } from './commands/own-entries';
 export { PostObligation } from './commands/post-obligation';
 export { EnterTransfer } from './commands/enter-transfer';

@@ -15,6 +15,7 @@ import * as debtFields from './debt.fields';
 import * as doubtsFields from './doubts.fields';
 import * as itemListFields from './item-list.fields';
 import * as openItemsFields from './open-items.fields';
+import * as toPayFields from './to-pay.fields';
 import { findBillsToPay, findPaymentsToCheck } from './tasks';
 import { findPaymentsToEnter } from './to-enter';
 import { itemsShownTo } from './item.queries';
@@ -34,6 +35,7 @@ import { itemsShownTo } from './item.queries';
       doubtsFields,
       itemListFields,
       openItemsFields,
+      toPayFields,
     ),
   ],
 })

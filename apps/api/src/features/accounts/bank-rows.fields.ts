@@ -64,6 +64,10 @@ const bankRowShape = defineDocument('BankRow', 'A line of a bank statement, and 
     Type.Array(itemShape),
     'The open items that it may pay, 4 at most. If it is sure, all that it pays. A reference also finds a bill that was written off.',
   ),
+  paysAccount: described(
+    Type.Boolean(),
+    'Whether it has the reference of `party`, but fits no bills. It is UNKNOWN, and can be entered without an item.',
+  ),
   partyId: nullable(idSchema, 'The party that the text names, or whose payment the last one with this text was.'),
   categoryAccount: nullable(Type.String(), 'The category in which a row with the same words was entered last.'),
   repeatsId: nullable(
@@ -145,6 +149,8 @@ export const readBankRows = defineField('Query', 'bankRows', {
       const { day, direction, text, reference } = row;
       const doubts = [...row.remarks, ...notes].map(({ code }) => code);
       if (isOnlyRemembered && certainty === 'SURE') doubts.push('REMEMBERED_PAYER');
+      // Programs rely on a sure match having an item.
+      const paysAccount = certainty === 'SURE' && itemIds.length === 0;
       return {
         day,
         direction,
@@ -152,7 +158,8 @@ export const readBankRows = defineField('Query', 'bankRows', {
         isMessage: list.summary?.isOfMessages ?? false,
         isFee: row.isFee ?? false,
         doubts,
-        certainty,
+        certainty: paysAccount ? 'UNKNOWN' : certainty,
+        paysAccount,
         partyId,
         categoryAccount: findCategory(row),
         amount: parseMoney(row.amount, row.currency ?? list.currency),

@@ -1,5 +1,6 @@
 // Collects what an association knows about the payments on a bank statement.
 import { sortBy, uniqBy } from 'es-toolkit';
+import { makeMemberReference } from '@jointly/domain';
 import { addMoney, formatMoney, idsOf, ifSet, indexBy } from '@jointly/kernel';
 import { wholeList, type ItemDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
@@ -30,13 +31,19 @@ export async function readKnownForRows(
     uniqBy([...owedItems, ...writtenOffBills], ({ id }) => id),
     ['since'],
   );
+  const waiting = await models.accounts.items(wholeList, { status: 'ENTERED', book: book ?? null });
+  const enteredIds = new Set(
+    waiting.entries.flatMap(({ settlesId, furtherBillIds }) => [settlesId, ...furtherBillIds]),
+  );
   const known: Known = {
-    items: payableItems.map(({ id, partyId, inFavourOf, open, writtenOff }) => ({
+    items: payableItems.map(({ id, partyId, inFavourOf, open, writtenOff, disputeId }) => ({
       id,
       partyId,
       open: formatMoney(billsOfNamedDebts.has(id) ? addMoney(open, writtenOff) : open),
       direction: inFavourOf === 'ASSOCIATION' ? 'IN' : 'OUT',
+      isSetAside: disputeId !== null || open.minor === 0 || enteredIds.has(id),
     })),
+    members: await loadMemberReferences(models, book),
     parties: await loadKnownParties(models),
     payments: earlierEntries.map(({ partyId, reference }) => ({ partyId, reference: models.name(reference) ?? '' })),
     bills: namedBills.map((bill) => ({
@@ -45,6 +52,14 @@ export async function readKnownForRows(
     })),
   };
   return { known, items: indexBy(payableItems, 'id') };
+}
+
+/** The references of all enterprises in a book. That of a duplicate passes to the entry that it was joined to. */
+export async function loadMemberReferences({ directory }: ReadModels, book?: string) {
+  const { entries } = await directory.enterprises(wholeList);
+  return entries.flatMap(({ id: partyId, duplicateIds = [] }) =>
+    [partyId, ...duplicateIds].map((id) => ({ partyId, paymentReference: makeMemberReference(id, book) })),
+  );
 }
 
 /** All members and suppliers. A member is listed again with the name of each person who represents it. */

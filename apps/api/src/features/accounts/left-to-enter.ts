@@ -14,13 +14,15 @@ type Account = Pick<ItemDocument, 'bookId' | 'partyId'>;
 
 export const toAccountKey = ({ bookId, partyId }: Account): string => `${bookId} ${partyId}`;
 
-/** Lists the items that an entry settles, in their order. A payment that names none pays what is due first. */
+/** Lists the items that an entry settles, in their order. A payment that names none pays what is due first, but no disputed bill. */
 async function listSettledIds(entry: ItemDocument, openItems: readonly ItemDocument[], { accounts }: ReadModels) {
   if (entry.undoesId) return [entry.undoesId];
   const namedIds = compact([entry.settlesId, ...entry.furtherBillIds]);
   if (namedIds.length > 0) return uniq([...namedIds, ...idsOf(await accounts.billsOfDebts(namedIds))]);
   if (!entry.kind.startsWith('PAYMENT')) return [];
-  const payableItems = openItems.filter(({ inFavourOf, isReserved }) => inFavourOf !== entry.inFavourOf && !isReserved);
+  const payableItems = openItems
+    .filter(({ inFavourOf, isReserved }) => inFavourOf !== entry.inFavourOf && !isReserved)
+    .filter(({ inFavourOf, disputeId }) => inFavourOf === 'PARTY' || !disputeId);
   return idsOf(sortBy(payableItems, [({ dueAt, datedAt }) => dueAt ?? datedAt]));
 }
 

@@ -45,7 +45,7 @@ export async function listOpenBills(parties: readonly string[], models: ReadMode
   return sortBy(owedItems, [({ dueAt }) => dueAt ?? '']);
 }
 
-const loadBills = async (parties: readonly string[], models: ReadModels): Promise<Item[]> =>
+export const loadBills = async (parties: readonly string[], models: ReadModels): Promise<Item[]> =>
   (await listOpenBills(parties, models)).map(await itemAt(models.clock.now(), models));
 
 export const myObligations = defineField('Query', 'myObligations', {
@@ -79,7 +79,7 @@ export const payTo = defineField(itemShape, 'payTo', {
   },
 });
 
-const owedShape = defineDocument('Owed', 'What a member owes to the associationâ€™s own book.', {
+export const owedShape = defineDocument('Owed', 'What a member owes in one book.', {
   open: described(moneySchema, 'The open amounts of all its bills, also of disputed ones. Its credit is not deducted.'),
   overdue: described(moneySchema, 'The part that is overdue and not disputed.'),
   disputed: described(moneySchema, 'The part that is in an open dispute.'),
@@ -87,7 +87,7 @@ const owedShape = defineDocument('Owed', 'What a member owes to the associationâ
 
 /** What an enterprise owes to the association's own book. Null for viewers who may not see its account. */
 export const owedBy = defineField(enterpriseShape, 'owed', {
-  description: 'What it owes now. Only for coordinators, treasurers and its delegates.',
+  description: 'What it owes the association now. Only for coordinators, treasurers and its delegates.',
   type: owedShape,
   nullable: true,
   waitsFor: [accounts, directory],

@@ -7,7 +7,7 @@ import { makePaymentReference } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { findPaymentReferences, groupBy } from '@jointly/kernel';
 import type { CheckedPayment } from '@jointly/read-models';
-import { loadKnownParties } from '../accounts/known-for-rows';
+import { loadKnownParties, loadMemberReferences } from '../accounts/known-for-rows';
 
 /** A payment with its text from the bank statement. If somebody corrected the text, the bank's original is used. */
 interface Payment {
@@ -77,13 +77,14 @@ function createNameChecker(parties: readonly KnownParty[]): (payment: Payment) =
 const paysNamedBill = ({ item, references }: Payment): boolean =>
   references.length > 0 && item.settlesId !== null && references.includes(makePaymentReference(item.settlesId));
 
-/** Returns a function that finds the parties whose bills a payment names by their payment references. */
-async function loadOwnerFinder(payments: readonly Payment[], { accounts }: ReadModels) {
+/** Returns a function that finds the parties that a payment names by their own references, or by those of their bills. */
+async function loadOwnerFinder(payments: readonly Payment[], models: ReadModels) {
   const doubtfulPayments = payments.filter((payment) => payment.references.length > 0 && !paysNamedBill(payment));
   const references = doubtfulPayments.flatMap((payment) => payment.references);
   const books = uniq(doubtfulPayments.map(({ item }) => item.bookId ?? undefined));
-  const bills = await flatMapAsync(books, (book) => accounts.billsReferredTo(references, book));
-  const byReference = groupBy(bills, ({ paymentReference }) => paymentReference);
+  const bills = await flatMapAsync(books, (book) => models.accounts.billsReferredTo(references, book));
+  const members = await flatMapAsync(books, (book) => loadMemberReferences(models, book));
+  const byReference = groupBy([...bills, ...members], ({ paymentReference }) => paymentReference);
   return (payment: Payment): string[] => {
     if (paysNamedBill(payment)) return [payment.item.partyId];
     const namedBills = payment.references.flatMap((reference) => byReference.get(reference) ?? []);

@@ -1,15 +1,18 @@
 // The home page of a member. It shows the member's tasks, what it owes, what it saved, and its record of kept
 // commitments.
+import { uniq } from 'es-toolkit';
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { Card, Figure, LinkButton, Row } from '../../components';
+import { LinkButton, Row } from '../../components';
 import type { PageContent } from '../../frame';
-import { followsClusters, useMemberVisit, type Firm, type MemberVisit } from '../../visit';
-import { cashierFields, PayTo } from '../../parts/money/pay-to';
+import { followsClusters, type Firm, type MemberVisit } from '../../visit';
+import { PayTo } from '../../parts/money/pay-to';
+import { loadToPay, type ToPay } from '../../parts/money/to-pay.query';
+import { joinWithDots } from '../../texts/join';
 import { worthFields, WorthInBrief } from '../../parts/results/worth';
 import { RecordCard, loadRecord } from '../../parts/members/record';
 import { loadOwnTasks } from '../../parts/tasks/own';
-import type { ToDo } from '../../parts/tasks/to-do';
+import { toToDo, type ToDo } from '../../parts/tasks/to-do';
 import type { Waiting } from '../../parts/tasks/to-do.query';
 import { loadBaskets } from './baskets';
 import { loadSuggestions } from './suggestions';
@@ -24,17 +27,13 @@ import { tellOfRecordedParts } from './recorded-parts';
 import { loadStuckNotice } from '../../parts/approvals/stuck-requests';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
-import { Credit, owedFields, OwedParts } from '../../parts/money/owed';
+import { Credit } from '../../parts/money/owed';
 import type { SuggestedForms } from '../../parts/suggestions/opened.query';
 import { loadOpenedSuggestions } from './opened-suggestions';
 
 const document = graphql(
   `
     query MemberHome($firm: ID!) {
-      association {
-        ...CashierFields
-      }
-
       bulkPurchases(first: 50, phases: [DELIVERING, SETTLING]) {
         nodes {
           id
@@ -57,13 +56,10 @@ const document = graphql(
       }
       enterprise(id: $firm) {
         ...WorthFields
-        owed {
-          ...OwedFields
-        }
       }
     }
   `,
-  [cashierFields, owedFields, worthFields],
+  [worthFields],
 );
 
 interface Props {
@@ -75,9 +71,11 @@ export async function memberHome(visit: MemberVisit, firm: Firm, forms: Suggeste
   const { format } = visit;
   const opened = await loadOpenedSuggestions(visit, forms, firm);
   const shares = await loadShares(visit, firm);
+  const payments = await loadToPay(visit, firm.id);
+  const hasCard = (task: Waiting) => payments.some((payment) => isPaidBy(payment, firm, task));
   const [data, { toDos, waiting }, firstSteps, record, enteredUses, baskets] = await Promise.all([
     visit.query(document, { firm: firm.id }),
-    loadOwnTasks(visit, (task) => opened.keepsTask(task) && shares.keepsTask(task)),
+    loadOwnTasks(visit, (task) => opened.keepsTask(task) && shares.keepsTask(task) && !hasCard(task)),
     loadFirstSteps(visit),
     loadRecord(visit, firm.id),
     loadEnteredUses(visit, firm),
@@ -95,9 +93,22 @@ export async function memberHome(visit: MemberVisit, firm: Firm, forms: Suggeste
       {await loadStartButtons(visit)}
       {await loadSplits(visit)}
       <OwnTasks
-        hasTaskAbove={opened.invitationCount > 0 || shares.hasTask}
+        hasTaskAbove={
+          opened.invitationCount > 0 || shares.hasTask || payments.some(({ amount }) => isAboveZero(amount))
+        }
         toDos={[...toDos, ...baskets.pickups, ...listGoodsToCollect(visit, props)]}
       />
+      {payments.map((payment) => (
+        <PayTo of={payment}>
+          <a href={visit.linkAs(firm.id, 'money')}>{visit.t('benefits.seeBills')}</a>
+          <small>
+            {nameBills(
+              visit,
+              waiting.filter((task) => isPaidBy(payment, firm, task)),
+            )}
+          </small>
+        </PayTo>
+      ))}
       {baskets.count > 0 && (
         <Row>
           <LinkButton href={visit.linkAs(firm.id, 'rounds', 'baskets')} icon="basket">
@@ -108,7 +119,6 @@ export async function memberHome(visit: MemberVisit, firm: Firm, forms: Suggeste
       {await tellOfRecordedParts(visit, firm, waiting)}
       <EnteredUses uses={enteredUses} />
       {await loadSuggestions(visit, opened.invitationCount, firm)}
-      <Owed {...props} waiting={waiting} />
       <Credit balance={data.latest?.nodes[0]?.balance} />
       {data.enterprise && (
         <WorthInBrief
@@ -118,7 +128,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm, forms: Suggeste
         />
       )}
       {hasHistory && (
-        <RecordCard of={record}>
+        <RecordCard of={record} isBrief>
           <a href={visit.linkAs(firm.id, 'records', firm.id)}>{visit.t('record.lender.title')}</a>
         </RecordCard>
       )}
@@ -146,31 +156,13 @@ const listGoodsToCollect = ({ t, linkAs }: MemberVisit, { firm, data }: Props): 
       icon: 'truck',
     }));
 
-/**
- * Shows what the member owes the association, and where to pay. The bills to pay are among the viewer's tasks
- * (`waiting`): a bill is a task about an account item that names no command. Bills with a `book` are left out, since
- * they are paid to a consortium's own account.
- */
-function Owed({ firm, data, waiting }: Props & { readonly waiting: readonly Waiting[] }) {
-  const { t, linkAs } = useMemberVisit();
-  const bills = waiting.flatMap(({ command, subject, enterprise }) => {
-    if (command || subject?.__typename !== 'AccountItem') return [];
-    const isOwedToAssociation = !subject.book;
-    const isOwedByFirm = enterprise?.id === firm.id;
-    return isOwedToAssociation && isOwedByFirm ? [subject] : [];
-  });
-  const owed = data.enterprise?.owed;
-  if (!owed || !isAboveZero(owed.open)) return null;
-  return (
-    <>
-      <Card title={t('money.youOwe')}>
-        <Figure value={owed.open} />
-        <Row>
-          <OwedParts of={owed} />
-          <LinkButton href={linkAs(firm.id, 'money')}>{t('benefits.seeBills')}</LinkButton>
-        </Row>
-      </Card>
-      {bills.length > 0 && <PayTo bills={bills} association={data.association} />}
-    </>
-  );
+/** Whether the task is to pay one of this payment's bills. Such a task names no command. */
+const isPaidBy = ({ book }: ToPay, firm: Firm, { command, subject, enterprise }: Waiting): boolean =>
+  !command && enterprise?.id === firm.id && subject?.__typename === 'AccountItem' && subject.book?.id === book?.id;
+
+const mostNamedBills = 4;
+
+function nameBills(visit: MemberVisit, bills: readonly Waiting[]): string {
+  const names = uniq(bills.map((bill) => toToDo(visit, bill)?.about));
+  return joinWithDots(...names.slice(0, mostNamedBills), names.length > mostNamedBills && '…');
 }

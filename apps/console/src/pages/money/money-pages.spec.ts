@@ -100,12 +100,20 @@ describe('The page for a member’s money', () => {
   const firm = { id: 'enterprise_1', name: 'Mill' };
   const etb = (amount: string) => ({ amount, currency: 'ETB' });
 
-  it('shows debts to a consortium apart from the total that is payable to the association', async () => {
-    const bill = (amount: string, book: object | null) => ({ id: amount, party: firm, open: etb(amount), book });
-    const answer = () => ({ enterprise: { bills: [bill('500.00', { id: 'consortium_1' }), bill('55.00', null)] } });
-    const [ofAssociation, rest] = (await shown(visitBy([], answer, { firm }), 'money')).split('Where to pay');
-    expect(new Set(ofAssociation!.match(/\d+\.00/g))).toEqual(new Set(['55.00']));
-    expect(rest).toMatch(/You owe your consortium[^]*500\.00/);
+  it.each([
+    ['Almaz', []],
+    ['Hawi', [{ office: 'TREASURER', person: { name: 'Hawi' } }]],
+  ])('shows debts to a consortium apart, and sends the member to %s', async (name, officers) => {
+    const toPay = (amount: string, book: object | null) => ({ amount: etb(amount), owed: { open: etb(amount) }, book });
+    const answer = () => ({
+      association: { roles: [{ role: 'COORDINATOR', person: { name: 'Almaz' } }] },
+      enterprise: {
+        amountsToPay: [toPay('55.00', null), toPay('500.00', { id: 'consortium_1', title: 'REOP', officers })],
+      },
+    });
+    const html = await shown(visitBy([], answer, { firm }), 'money');
+    expect(html).toMatch(/You owe[^]*55\.00[^]*You owe[^]*REOP[^]*500\.00/);
+    expect(html).toContain(`Ask ${name} where to pay.`);
   });
 
   it('shows a credit with the association while a consortium’s bill is open', async () => {

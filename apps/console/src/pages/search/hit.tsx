@@ -77,7 +77,7 @@ function Item({ of, isSeenAsMember }: { readonly of: Subject<'AccountItem'>; rea
   const visit = useMemberVisit();
   const { t, format, linkAs } = visit;
   const { id, party, kind, reference, reason, amount, originalAmount } = of;
-  const name = entryName(t, { kind, item: of });
+  const name = entryName(t, { kind, item: of }, { isOwn: isSeenAsMember });
   const isReduced = !isZero(amount) && amount.amount !== originalAmount.amount;
   // If the item has a party, the party is the row's title, and the item's name moves to the details. An invoice with a
   // number needs no such name.

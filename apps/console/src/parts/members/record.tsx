@@ -89,9 +89,9 @@ interface RecordProps extends WithChildren {
 
 /**
  * A member's record as a card, with a table of the commitments that it did not keep. The children are the card's
- * footer.
+ * footer. A brief card folds all but the count.
  */
-export function RecordCard({ of: record, children }: RecordProps) {
+export function RecordCard({ of: record, isBrief, children }: RecordProps & { readonly isBrief?: boolean }) {
   const visit = useMemberVisit();
   const { t } = visit;
   const { kept, actions, entries, notKept, reliability, overdueBills } = record;
@@ -102,19 +102,35 @@ export function RecordCard({ of: record, children }: RecordProps) {
       {disputedBills > 0 && <Badge tone="wait">{t('memberRecord.disputedBills', { count: disputedBills })}</Badge>}
     </Row>
   );
+  const particulars = (
+    <>
+      <Facts
+        of={[
+          [t('people.members.tookPart'), t('people.members.actionCount', { count: actions })],
+          reliability.expected && [t('memberRecord.reliability'), reliabilityInWords(visit, reliability.expected)],
+        ]}
+      />
+      <Explanation of={record} />
+    </>
+  );
+  const table = notKept.length > 0 && <NotKept of={record} />;
   return (
     <>
       <Card id="record" title={t('memberRecord.title', kept)} action={badges} footer={children}>
         {kept.n > 0 && <Ticks kept={listTicks(entries)} isLarge />}
-        <Facts
-          of={[
-            [t('people.members.tookPart'), t('people.members.actionCount', { count: actions })],
-            reliability.expected && [t('memberRecord.reliability'), reliabilityInWords(visit, reliability.expected)],
-          ]}
-        />
-        <Explanation of={record} />
+        {isBrief ? (
+          <details open={visit.address.search.includes('notKept')}>
+            <summary>{t('memberRecord.seeAll')}</summary>
+            <Stack>
+              {particulars}
+              {table}
+            </Stack>
+          </details>
+        ) : (
+          particulars
+        )}
       </Card>
-      {notKept.length > 0 && <NotKept of={record} />}
+      {!isBrief && table}
     </>
   );
 }

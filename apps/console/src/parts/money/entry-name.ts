@@ -15,19 +15,19 @@ interface Entry {
 
 /**
  * Returns the name of an account's entry, which is usually the name of its kind. Outlays and prepayments have names of
- * their own. So do corrections after a dispute, whose ids begin with "outcome_".
+ * their own. So do corrections after a dispute, whose ids begin with "outcome_". `isOwn` words it for the member.
  */
 export function entryName(
   t: Translate,
   { kind, item, correctsDay }: Pick<Entry, 'kind' | 'item' | 'correctsDay'>,
+  { isOwn = false } = {},
 ): string {
   if (correctsDay) return t('money.dateCorrected');
   if (item?.isOutlay && kind === 'CREDIT') return t('money.outlay');
   if (item?.isOutlay && (kind === 'CHARGE' || kind === 'CORRECTION')) return t('money.outlayCorrected');
   if (item?.isPrepayment && (kind === 'CHARGE' || kind === 'CREDIT')) return t(`money.beforeOrder.${kind}`);
-  return kind === 'CORRECTION' && item?.id.startsWith('outcome_')
-    ? t('money.afterDispute')
-    : t(`money.entryKinds.${kind}`);
+  if (kind === 'CORRECTION' && item?.id.startsWith('outcome_')) return t('money.afterDispute');
+  return (isOwn && t.optional(`money.ownEntryKinds.${kind}`)) || t(`money.entryKinds.${kind}`);
 }
 
 interface Days {

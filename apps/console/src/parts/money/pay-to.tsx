@@ -1,82 +1,102 @@
-import { compact } from 'es-toolkit';
-import type { ResultOf } from 'gql.tada';
+import { renderSVG } from 'uqr';
 import { days } from '@jointly/kernel';
-import { graphql } from '../../api/graphql';
-import { Card, Facts, Notice } from '../../components';
-import { joinWithCommas } from '../../texts/join';
-import { useVisit, useMemberVisit } from '../../visit';
-import { billFor, type Bill } from './bill';
-import type { Money } from '../../texts/formatter';
-
-/** The officers who take cash. */
-export const cashierFields = graphql(`
-  fragment CashierFields on Association {
-    roles {
-      role
-      awaits
-      person {
-        name
-      }
-    }
-  }
-`);
+import { Badge, Card, Figure, Notice, Row } from '../../components';
+import type { CardProps } from '../../components/layout';
+import { useVisit } from '../../visit';
+import { Due } from '../tasks/rows';
+import { isAboveZero } from './amounts';
+import { OwedParts } from './owed';
+import type { ToPay } from './to-pay.query';
 
 /** Members are told for 60 days that the account was changed. */
 const warningPeriod = days(60);
 
-interface BillToPay extends Bill {
-  readonly paymentReference: string | null;
-  readonly open: Money;
+interface Props extends Pick<CardProps, 'children'> {
+  readonly of: ToPay;
+  readonly isCodeOpen?: boolean;
 }
 
-interface PayToProps {
-  readonly bills: readonly BillToPay[];
-  readonly association: ResultOf<typeof cashierFields> | null | undefined;
-}
-
-/** Shows the account that a member pays into, and each bill's reference, which identifies the payment at the bank. */
-export function PayTo({ bills, association }: PayToProps) {
-  const visit = useMemberVisit();
-  const { t, format, who } = visit;
-  const account = who.association?.paymentAccount;
-  if (!account) return <PayInCash association={association} />;
-  const { provider, number, holder, confirmedAt, before: replacedAccount } = account;
-  const wasChangedLately = replacedAccount !== null && Date.parse(format.now) - Date.parse(confirmedAt) < warningPeriod;
-  const toReferenceFact = (bill: BillToPay) =>
-    [
-      <>
-        {t('money.reference')}{' '}
-        {bills.length > 1 && <small>{joinWithCommas(format.exact(bill.open), billFor(visit, bill))}</small>}
-      </>,
-      <b>{bill.paymentReference}</b>,
-    ] as const;
+/** All that a member needs to pay its bills in one book. The children say what the amount is for. */
+export function PayTo({ of: payment, isCodeOpen, children }: Props) {
+  const { t, format } = useVisit();
+  const { book, amount, owed, entered, dueAt, epcCode } = payment;
+  const isAll = amount.amount === owed.open.amount;
+  const isPayable = isAboveZero(amount);
+  const plainAmount = format.number(amount.amount, {
+    numberingSystem: 'latn',
+    useGrouping: false,
+    minimumFractionDigits: amount.amount.split('.')[1]?.length,
+  });
   return (
-    <Card title={t('money.paymentAccount.title')} note={t('money.paymentAccount.quoteReference')}>
-      {wasChangedLately && (
-        <Notice tone="bad">
-          {t('money.paymentAccount.changed', { day: format.day(confirmedAt), before: replacedAccount })}
-        </Notice>
-      )}
-      <Facts
-        of={[[provider, <b>{number}</b>], [t('money.accountFields.holder'), holder], ...bills.map(toReferenceFact)]}
-      />
+    <Card title={t(isAll ? 'money.youOwe' : 'money.pay.left')} note={book?.title} isFlush>
+      <div class="body payment">
+        <div class="to-copy">
+          <Figure value={amount} />
+          {isPayable && <Copy label={t('common.amount')} text={plainAmount} />}
+        </div>
+        <Row>
+          {!isAll && <small>{t('money.pay.inAll', { amount: format.exact(owed.open) })}</small>}
+          {dueAt && !isAboveZero(owed.overdue) && <Due at={dueAt} isByDay />}
+          <OwedParts of={owed} />
+          {isAboveZero(entered) && (
+            <Badge tone="wait">{t('money.pay.entered', { amount: format.exact(entered) })}</Badge>
+          )}
+          {children}
+        </Row>
+        {isPayable && <Account of={payment} />}
+        {isPayable && <Detail label={t('money.reference')} text={payment.reference} />}
+        {epcCode && (
+          <details open={isCodeOpen}>
+            <summary>{t('money.pay.scan')}</summary>
+            <div dangerouslySetInnerHTML={{ __html: renderSVG(epcCode, { ecc: 'M', border: 4, pixelSize: 1 }) }} />
+          </details>
+        )}
+      </div>
     </Card>
   );
 }
 
-/** Without a confirmed account, members pay the treasurer or, if there is none, the coordinator. */
-function PayInCash({ association }: Pick<PayToProps, 'association'>) {
+function Account({ of: { account, iban, advice } }: Props) {
   const { t, format } = useVisit();
-  // A role that still awaits confirmation does not count.
-  const listHolders = (wantedRole: string): string[] => {
-    const confirmedRoles = (association?.roles ?? []).filter((holder) => holder.role === wantedRole && !holder.awaits);
-    return compact(confirmedRoles.map(({ person }) => person?.name));
-  };
-  const treasurers = listHolders('TREASURER');
-  const cashiers = treasurers.length > 0 ? treasurers : listHolders('COORDINATOR');
+  if (!account) return <p>{advice}</p>;
+  const { provider, number, holder, confirmedAt, before } = account;
+  const isNew = Date.parse(format.now) - Date.parse(confirmedAt) < warningPeriod;
+  // The last group of digits never stands alone on a line.
+  const shownNumber = number.replace(/ (?=\S+$)/, '\u00A0');
   return (
-    <Card title={t('money.paymentAccount.title')}>
-      <p>{t('money.paymentAccount.payInCash', { names: format.either(cashiers) })}</p>
-    </Card>
+    <>
+      {before && isNew && (
+        <Notice tone="bad">{t('money.paymentAccount.changed', { day: format.day(confirmedAt), before })}</Notice>
+      )}
+      <Detail label={t('money.accountFields.holder')} text={holder} />
+      <Detail label={t('money.pay.account', { provider })} text={iban ?? number} shown={shownNumber} />
+    </>
+  );
+}
+
+type CopyProps = Readonly<Record<'label' | 'text', string>>;
+
+const Detail = ({ label, text, shown = text }: CopyProps & { readonly shown?: string }) => (
+  <div class="to-copy">
+    <p>
+      <small>{label}</small> <b>{shown}</b>
+    </p>
+    <Copy label={label} text={text} />
+  </div>
+);
+
+function Copy({ label, text }: CopyProps) {
+  const { t } = useVisit();
+  const word = t('money.pay.copy');
+  return (
+    <button
+      type="button"
+      class="quiet"
+      data-copy={text}
+      data-copied={t('money.pay.copied')}
+      aria-label={`${word} ${label}`}
+    >
+      {word}
+    </button>
   );
 }

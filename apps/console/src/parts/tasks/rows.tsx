@@ -10,7 +10,7 @@ import type { ToDo } from './to-do';
 const urgentDays = 3;
 
 /** "Due 13 Nov". `at` is the first moment after the deadline. */
-function Due({ at, isByDay }: { readonly at: string; readonly isByDay: boolean }) {
+export function Due({ at, isByDay }: { readonly at: string; readonly isByDay: boolean }) {
   const { t, format } = useVisit();
   const daysLeft = format.daysLeft(at);
   const day = format.shortDay(lastMomentBefore(at));

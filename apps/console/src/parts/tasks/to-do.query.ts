@@ -172,7 +172,6 @@ export const toDoFields = graphql(
           paymentNotice {
             status
           }
-          paymentReference
           invoiceNumber
           book {
             id

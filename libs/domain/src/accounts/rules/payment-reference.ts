@@ -2,17 +2,20 @@
 import { partId, writePaymentReference } from '@jointly/kernel';
 
 /**
- * References begin with 4 to 9, since spreadsheets drop a leading zero, and dates such as 20270118 begin with 0 to 3.
+ * Hashes ids to seven digits from `lowest` to below `end`. No reference begins with 00 to 31, since spreadsheets drop
+ * a leading zero, and dates such as 20270118 or 31012027 begin so.
  */
-const lowestNumber = 4_000_000;
-const numberCount = 10_000_000 - lowestNumber;
+function makeReference(id: string, part: string, lowest: number, end: number): string {
+  const hash = Number.parseInt(partId('reference', id, part).slice(-12), 16);
+  return writePaymentReference(String(lowest + (hash % (end - lowest))));
+}
 
 /**
  * The reference that a payer enters for this bill, such as "4512 3397". It has digits only, which are easy to type on a
  * simple phone and to read aloud in any language. It is derived from the bill’s id and never changes.
  */
-export function makePaymentReference(itemId: string): string {
-  // `partId` hashes the id. The reference is for the whole bill, so no part is named. The hash becomes 7 digits.
-  const hash = Number.parseInt(partId('reference', itemId, '').slice(-12), 16);
-  return writePaymentReference(String(lowestNumber + (hash % numberCount)));
-}
+export const makePaymentReference = (itemId: string): string => makeReference(itemId, '', 4_000_000, 10_000_000);
+
+/** The reference for all that a member owes to a consortium or else the association. No bill has the same. */
+export const makeMemberReference = (memberId: string, consortiumId?: string | null): string =>
+  makeReference(memberId, consortiumId ?? '', 3_200_000, 4_000_000);

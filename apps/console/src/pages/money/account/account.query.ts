@@ -1,15 +1,10 @@
 // What a member's own money page loads: its open bills, its balance, and one page of the entries on its account.
 import { graphql, type ResultField, type ResultRow } from '../../../api/graphql';
-import { owedFields } from '../../../parts/money/owed';
-import { cashierFields } from '../../../parts/money/pay-to';
 import { noticeFields } from './notice.query';
 
 export const accountDocument = graphql(
   `
     query MyMoney($firm: ID!, $first: Int!, $after: String) {
-      association {
-        ...CashierFields
-      }
       consortia(first: 100) {
         nodes {
           id
@@ -18,9 +13,6 @@ export const accountDocument = graphql(
         }
       }
       enterprise(id: $firm) {
-        owed {
-          ...OwedFields
-        }
         bills {
           id
           dueAt
@@ -33,7 +25,6 @@ export const accountDocument = graphql(
             currency
           }
           kind
-          paymentReference
           paymentNotice {
             ...NoticeFields
           }
@@ -129,7 +120,7 @@ export const accountDocument = graphql(
       }
     }
   `,
-  [cashierFields, noticeFields, owedFields],
+  [noticeFields],
 );
 
 export type Bill = NonNullable<ResultField<typeof accountDocument, 'enterprise'>['bills']>[number];

@@ -1,11 +1,8 @@
 // A member's own money page. It shows which bills the member has to pay, where to pay them, and the history of the
 // member's account.
 import { days } from '@jointly/kernel';
-import { partition } from 'es-toolkit';
-import { Card, EmptyState, Figure, LinkButton, MenuLink, Notice, Table, type TableColumns } from '../../../components';
-import { sumValues } from '../../../components/table/columns';
+import { Card, EmptyState, LinkButton, MenuLink, Notice, Table, type TableColumns } from '../../../components';
 import type { PageContent } from '../../../frame';
-import type { Money } from '../../../texts/formatter';
 import { joinWithCommas } from '../../../texts/join';
 import { useMemberVisit, type Firm, type MemberVisit } from '../../../visit';
 import { billFor } from '../../../parts/money/bill';
@@ -13,8 +10,9 @@ import { countedFrom, describeDays, entryName, withJoinedSteps } from '../../../
 import { DueBadge } from '../items/item-words';
 import { loadConsortiumAccountCard, linksToBooks } from './consortia';
 import { accountDocument, type Bill, type Entry } from './account.query';
-import { Credit, OwedParts, type Owed } from '../../../parts/money/owed';
+import { Credit } from '../../../parts/money/owed';
 import { PayTo } from '../../../parts/money/pay-to';
+import { loadToPay, type ToPay } from '../../../parts/money/to-pay.query';
 import { ownCapital } from '../../../parts/money/own-capital';
 import { ReportForms, ReportLink, ReportStatus } from './report-payment';
 import { loadMemberDebts } from '../../../parts/member-debts/balances';
@@ -24,10 +22,9 @@ import { isAboveZero, isZero } from '../../../parts/money/amounts';
 export async function account(visit: MemberVisit, firm: Firm): Promise<PageContent> {
   const { t, linkAs, address } = visit;
   const variables = { firm: firm.id, first: 25, after: address.searchParams.get('after') || null };
-  const { association, consortia, enterprise, latest, memberStatement } = await visit.query(accountDocument, variables);
+  const { consortia, enterprise, latest, memberStatement } = await visit.query(accountDocument, variables);
   const bills = enterprise?.bills ?? [];
-  // A bill with a book is from a consortium, which has a bank account of its own.
-  const [billsOfAssociation, billsOfConsortia] = partition(bills, ({ book }) => !book);
+  const payments = await loadToPay(visit, firm.id);
   // A correction can be booked in several steps, which `withJoinedSteps` joins into one entry. That function needs the
   // earliest entry first, but the API and the table have the latest entry first.
   const earliestFirst = (memberStatement?.nodes ?? []).toReversed();
@@ -60,9 +57,12 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
         </Card>
       )}
       <Credit balance={latest?.nodes[0]?.balance} />
-      <Bills firm={firm} bills={billsOfAssociation} owed={enterprise?.owed} />
-      {billsOfAssociation.length > 0 && <PayTo bills={billsOfAssociation} association={association} />}
-      <Bills firm={firm} bills={billsOfConsortia} />
+      {payments.map((payment) => (
+        <>
+          <PayTo of={payment} isCodeOpen />
+          <Bills firm={firm} book={payment.book} bills={bills.filter(({ book }) => book?.id === payment.book?.id)} />
+        </>
+      ))}
       {memberDebts.cards}
       {await Promise.all(consortiumList.map((consortium) => loadConsortiumAccountCard(visit, firm, consortium)))}
       {await Promise.all(consortiumList.map((consortium) => ownCapital(visit, firm, consortium)))}
@@ -91,19 +91,9 @@ function nameBill(visit: MemberVisit, { kind, ...bill }: Bill): string {
   return joinWithCommas(kindName, billFor(visit, bill)) || visit.t('money.entryKinds.CHARGE');
 }
 
-/**
- * Shows the total of the bills, and lists them with the earliest due date first. Either all of the bills are owed to
- * the association, or all are owed to consortia.
- */
-function Bills({ firm, bills, owed }: { firm: Firm; bills: readonly Bill[]; owed?: Owed | null | undefined }) {
+function Bills({ firm, book, bills }: { firm: Firm; book: ToPay['book']; bills: readonly Bill[] }) {
   const visit = useMemberVisit();
   const { t, linkAs } = visit;
-  const [firstBill] = bills;
-  if (!firstBill) return null;
-  const isOwedToConsortia = Boolean(firstBill.book);
-  const note = isOwedToConsortia && t('money.payConsortium');
-  const title = t(isOwedToConsortia ? 'money.youOweConsortium' : 'money.youOwe');
-  const total = owed?.open ?? (sumValues(bills.map(({ open }) => open)) as Money);
   const menu = (bill: Bill) => (
     <>
       <ReportForms {...bill} />
@@ -113,36 +103,23 @@ function Bills({ firm, bills, owed }: { firm: Firm; bills: readonly Bill[]; owed
       />
     </>
   );
-  const totalWithParts = (
-    <div>
-      <Figure value={total} />
-      {owed && (
-        <div>
-          <OwedParts of={owed} />
-        </div>
-      )}
-    </div>
-  );
   return (
-    <Card title={title} note={note} action={totalWithParts} isFlush>
-      <Table
-        id={isOwedToConsortia ? 'consortium-bills' : 'bills'}
-        name={title}
-        rows={bills}
-        isBare
-        columns={{
-          bill: {
-            label: t('money.entryKinds.CHARGE'),
-            value: (bill) => nameBill(visit, bill),
-            note: (bill) => <DueBadge of={bill} />,
-            href: ({ memberInvoice }) => (memberInvoice ? linkAs(firm.id, 'invoices', memberInvoice.id) : undefined),
-          },
-          open: { label: t('money.columns.open'), value: 'open', place: 'key' },
-          report: { label: t('money.notice.title'), cell: (bill) => <ReportLink {...bill} />, place: 'end' },
-        }}
-        menu={menu}
-      />
-    </Card>
+    <Table
+      id={book ? `bills-${book.id}` : 'bills'}
+      title={book ? t('money.pay.billsFrom', { title: book.title }) : t('money.pay.bills')}
+      rows={bills}
+      columns={{
+        bill: {
+          label: t('money.entryKinds.CHARGE'),
+          value: (bill) => nameBill(visit, bill),
+          note: (bill) => <DueBadge of={bill} />,
+          href: ({ memberInvoice }) => (memberInvoice ? linkAs(firm.id, 'invoices', memberInvoice.id) : undefined),
+        },
+        open: { label: t('money.columns.open'), value: 'open', place: 'key' },
+        report: { label: t('money.notice.title'), cell: (bill) => <ReportLink {...bill} />, place: 'end' },
+      }}
+      menu={menu}
+    />
   );
 }
 
@@ -158,7 +135,7 @@ function historyColumns(visit: MemberVisit, firm: Firm): TableColumns<Entry> {
   return {
     what: {
       label: t('common.details'),
-      value: (entry) => entryName(t, entry),
+      value: (entry) => entryName(t, entry, { isOwn: true }),
       note: (entry) =>
         joinWithCommas(
           describeDays(visit, entry),

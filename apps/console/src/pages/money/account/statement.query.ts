@@ -3,7 +3,7 @@
 import { orThrow } from '@jointly/kernel';
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
-import type { MemberVisit } from '../../../visit';
+import { isDownload, type MemberVisit } from '../../../visit';
 import { entryName, withJoinedSteps } from '../../../parts/money/entry-name';
 import { readPeriod } from '../../../parts/pickers/period';
 import { sealFields } from '../../../parts/print/seal';
@@ -199,9 +199,11 @@ export async function loadStatement(visit: MemberVisit, id: string, page?: { rea
   const isFirstPage = !page?.after;
   const dateOfFirstLine = firstLine?.datedAt ?? format.now;
   const broughtForwardAt = isFirstPage && start ? start : dateOfFirstLine;
+  // A member's statement is written for the member, whoever prints it. Programs read the names in downloads.
+  const isOwn = id.startsWith('enterprise_') && !isDownload(visit);
   const nodes: [Row, ...Row[]] = [
     { what: t('print.broughtForward'), balance: balanceBroughtForward, datedAt: broughtForwardAt },
-    ...lines.map((line) => ({ ...line, what: entryName(t, line) })),
+    ...lines.map((line) => ({ ...line, what: entryName(t, line, { isOwn }) })),
   ];
   const partyName = node && 'name' in node ? node.name : undefined;
   return { name: partyName || t('common.erasedName'), nodes, pageInfo };

@@ -40,6 +40,7 @@ const document = graphql(
         reference
         isFee
         certainty
+        paysAccount
         doubts
         categoryAccount
         amount {
@@ -107,7 +108,8 @@ export async function loadMatches({ query }: MemberVisit, rows: readonly ListRow
   for (const row of withFeeRows(rows)) {
     if (row.value) {
       const match = matches[index];
-      if (match) matchedRows.push({ ...row, value: { ...match, index } });
+      if (match)
+        matchedRows.push({ ...row, value: { ...match, index, ...(match.paysAccount && { certainty: 'SURE' }) } });
       index++;
     } else {
       matchedRows.push({ ...row, value: undefined });

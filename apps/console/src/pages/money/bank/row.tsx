@@ -7,7 +7,7 @@
 // A row without a party is not entered.
 // A "match" is a payment with the party and the open bills ("items") that the API found for it. Its `certainty` is
 // SURE, CHOOSE if the person has to choose, UNKNOWN if nothing fits, or ENTERED if the payment is recorded already.
-import { ifSet, orThrow } from '@jointly/kernel';
+import { ifSet } from '@jointly/kernel';
 import { rowText, type ListRow } from '@jointly/tables';
 import type { TableColumns } from '../../../components';
 import type { TakenRow } from '../../../parts/lists/list-preview';
@@ -222,8 +222,8 @@ function listPartyOptions({ t, format }: MemberVisit, book: Book, match: Match) 
           ),
   });
   if (certainty === 'SURE') {
-    const optionForAllItems = toOption(orThrow(items[0], 'the item of a sure match'), items.slice(1));
-    return [optionForAllItems];
+    if (items[0]) return [toOption(items[0], items.slice(1))];
+    return [{ value: encodePartyAndItems(book, match, []), party, note: t('money.bank.paysAccount') }];
   }
   const advanceOptions = party
     ? [

@@ -4,6 +4,7 @@ import { Facts, Figure, LinkButton, MenuLink, PrintSheet } from '../../../compon
 import type { PageContent } from '../../../frame';
 import { keepsBooks, type MemberVisit } from '../../../visit';
 import { differenceFields, factsOfDifference } from './difference';
+import { entryName } from '../../../parts/money/entry-name';
 import { billFor } from '../../../parts/money/bill';
 import { printPage } from '../../../parts/page-content';
 import { isZero } from '../../../parts/money/amounts';
@@ -95,7 +96,7 @@ export async function receipt(visit: MemberVisit, id: string): Promise<PageConte
     { back: [linkTo('money'), t('money.title')], title, actions, isNarrow: true },
     <PrintSheet
       from={book?.title ?? who.association?.name}
-      title={t(`money.entryKinds.${kind}`)}
+      title={entryName(t, { kind, item: null }, { isOwn: Boolean(party) && visit.firm?.id === party?.id })}
       details={`${title}, ${format.dayAndYear(paidAt)}`}
     >
       <Figure value={amount} />

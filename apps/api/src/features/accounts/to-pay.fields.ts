@@ -1,0 +1,76 @@
+import { Type } from '@sinclair/typebox';
+import { mapAsync, sumBy } from 'es-toolkit';
+import { makeMemberReference } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { described, groupBy, instantSchema, money, moneySchema, nullable, orThrow } from '@jointly/kernel';
+import {
+  accounts,
+  associationShape,
+  defineDocument,
+  directory,
+  enterpriseShape,
+  itemShape,
+} from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+import { readIban, writeEpcCode } from './epc-code';
+import type { Item } from './item.queries';
+import { loadRemainders } from './left-to-enter';
+import { loadBills, owedShape } from './open-items.fields';
+
+const toPayShape = defineDocument('AmountToPay', 'One payment for all of a member’s bills in a book.', {
+  bookId: itemShape.properties.bookId,
+  amount: described(moneySchema, 'What is owed, without disputed bills and without `entered`. It can be zero.'),
+  owed: described(owedShape, 'The totals of the open bills.'),
+  entered: described(moneySchema, 'What entries that await approval will settle of the undisputed bills.'),
+  dueAt: nullable(instantSchema, 'When the first part of `amount` is due.'),
+  reference: described(Type.String(), 'Identifies the member and the book on a bank statement. It never changes.'),
+  account: associationShape.properties.paymentAccount,
+  iban: nullable(Type.String(), 'The account’s number without spaces, if it is a valid IBAN.'),
+  epcCode: nullable(
+    Type.String(),
+    'The text of an EPC QR code, to draw at level M. It needs euros and an IBAN in the EEA.',
+  ),
+});
+
+async function sumUp(bills: readonly Item[], models: ReadModels) {
+  const {
+    bookId,
+    partyId,
+    open: { currency },
+  } = orThrow(bills[0], 'the first bill of a book');
+  const remainders = await loadRemainders({ bookId, partyId }, models);
+  const getRemainder = ({ id, open }: Item) => remainders.get(id)?.minor ?? open.minor;
+  const addUp = (items: readonly Item[], getMinor = ({ open }: Item) => open.minor) =>
+    money(sumBy(items, getMinor), currency);
+  const undisputed = bills.filter(({ disputeId }) => !disputeId);
+  const amount = addUp(undisputed, getRemainder);
+  const reference = makeMemberReference(partyId, bookId);
+  const account = bookId ? null : (await models.directory.association())?.paymentAccount;
+  return {
+    bookId,
+    amount,
+    owed: {
+      open: addUp(bills),
+      overdue: addUp(undisputed.filter(({ standing }) => standing === 'OVERDUE')),
+      disputed: addUp(bills.filter(({ disputeId }) => disputeId)),
+    },
+    entered: addUp(undisputed, (bill) => bill.open.minor - getRemainder(bill)),
+    dueAt: undisputed.find((bill) => bill.dueAt && getRemainder(bill) > 0)?.dueAt,
+    reference,
+    ...(account && { account, iban: readIban(account.number), epcCode: writeEpcCode(account, amount, reference) }),
+  };
+}
+
+export const amountsToPay = defineField(enterpriseShape, 'amountsToPay', {
+  description:
+    'One payment for each book in which it has `bills`. Only for coordinators, treasurers and its delegates.',
+  type: [toPayShape],
+  nullable: true,
+  cost: 100,
+  waitsFor: [accounts, directory],
+  async answer(viewer, { id }, models) {
+    if (!(await viewer.sees(id))) return null;
+    const billsByBook = groupBy(await loadBills([id], models), ({ bookId }) => bookId ?? '');
+    return mapAsync([...billsByBook.values()], (bills) => sumUp(bills, models));
+  },
+});

@@ -1,0 +1,76 @@
+import { graphql } from '../../api/graphql';
+import type { MemberVisit } from '../../visit';
+import { owedFields } from './owed';
+
+const document = graphql(
+  `
+    query AmountsToPay($firm: ID!) {
+      association {
+        roles {
+          role
+          awaits
+          person {
+            name
+          }
+        }
+      }
+      enterprise(id: $firm) {
+        amountsToPay {
+          book {
+            id
+            title
+            officers {
+              office
+              person {
+                name
+              }
+            }
+          }
+          amount {
+            amount
+            currency
+          }
+          entered {
+            amount
+            currency
+          }
+          owed {
+            ...OwedFields
+          }
+          dueAt
+          reference
+          iban
+          epcCode
+        }
+      }
+    }
+  `,
+  [owedFields],
+);
+
+export type ToPay = Awaited<ReturnType<typeof loadToPay>>[number];
+
+/** Loads a member's one payment for each book. `advice` says whom to turn to if there is no `account`. */
+export async function loadToPay({ t, format, query, who }: MemberVisit, firm: string) {
+  const { association, enterprise } = await query(document, { firm });
+  const listHolders = (wanted: string) =>
+    association?.roles?.filter(({ role, awaits }) => role === wanted && !awaits) ?? [];
+  const joinNames = (officers: readonly { person: { name: string | null } | null }[] = []) =>
+    format.either(officers.flatMap(({ person }) => person?.name ?? []));
+  return (enterprise?.amountsToPay ?? []).map((payment) => {
+    const { book, iban } = payment;
+    const account = book ? null : who.association?.paymentAccount;
+    // A consortium has no treasurer before its first election.
+    const names =
+      joinNames(book?.officers.filter(({ office }) => office === 'TREASURER')) ||
+      joinNames(listHolders('TREASURER')) ||
+      joinNames(listHolders('COORDINATOR'));
+    return {
+      ...payment,
+      account: account && { ...account, number: iban?.replace(/.{4}(?=.)/g, '$& ') ?? account.number },
+      advice: book
+        ? t('money.payConsortium', { title: book.title, names })
+        : t('money.paymentAccount.payInCash', { names }),
+    };
+  });
+}
