@@ -104,6 +104,7 @@ test('An association shows members its track record, and a member gives a lender
         recordedPromptly: null,
       });
       const [home] = await signIn(server, village, [bekele.by]);
+      await home.locator('#record > summary').click();
       await home.getByRole('link', { name: 'The association’s record' }).click();
       expect(await home.getByRole('row').filter({ hasText: 'Orders delivered on time' }).innerText()).toMatch(
         /1 of 1[^]*0 of 1/,
@@ -130,6 +131,7 @@ test('An association shows members its track record, and a member gives a lender
 
     await step('is issued in the pages with every bill, what was late and what is unpaid', async () => {
       const [home] = await signIn(server, village, [ama.by]);
+      await home.locator('#record > summary').click();
       await home.getByRole('link', { name: 'Payment record for a lender' }).click();
       await send(home, 'Issue record', { 'Registration or member number': 'ET-Presser 0' });
       expect(await home.locator('article').innerText()).toMatch(

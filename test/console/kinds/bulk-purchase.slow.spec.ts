@@ -215,7 +215,7 @@ test('A bulk purchase goes from its opening to its savings, using only the conso
       await treasurer.getByRole('link', { name: 'Statement of account' }).click();
       await isOnOnePage(treasurer);
       expect(await treasurer.locator('.seal code').innerText()).toMatch(/^\d+ \S{32}$/);
-      await treasurer.getByRole('link', { name: 'Payment received' }).click();
+      await treasurer.getByRole('link', { name: 'You paid' }).click();
       await isOnOnePage(treasurer);
       expect(await treasurer.locator('.seal').count()).toBe(0);
     },

@@ -43,7 +43,7 @@ test('A member sees its bill for an order round as it is disputed, lowered and w
     await moveClock(server, '2026-04-10T08:00:00Z');
     await writeOffLastBill(scene);
     await read('');
-    await page.getByText('See your full record').click();
+    await page.locator('#record > summary').click();
     const home = (await page.getByRole('main').innerText()).replaceAll(/\s+/g, ' ');
     expect(home).toMatch(/Kept on time: 0 of 1 .* Written off 400.00/);
     expect(home).not.toMatch(/bill overdue|Unpaid for/);

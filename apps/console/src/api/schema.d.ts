@@ -267,6 +267,16 @@ export type introspection_types = {
       'INSURANCE': { name: 'INSURANCE'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AllocationMethod'; ofType: null; }; } };
       'OTHER': { name: 'OTHER'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AllocationMethod'; ofType: null; }; } }; }; };
     'AllocationTermsInput': { kind: 'INPUT_OBJECT'; name: 'AllocationTermsInput'; isOneOf: false; inputFields: [{ name: 'DUTY'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AllocationMethod'; ofType: null; }; }; defaultValue: null }, { name: 'FEE'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AllocationMethod'; ofType: null; }; }; defaultValue: null }, { name: 'FREIGHT'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AllocationMethod'; ofType: null; }; }; defaultValue: null }, { name: 'GOODS'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AllocationMethod'; ofType: null; }; }; defaultValue: null }, { name: 'INSURANCE'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AllocationMethod'; ofType: null; }; }; defaultValue: null }, { name: 'OTHER'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AllocationMethod'; ofType: null; }; }; defaultValue: null }]; };
+    'AmountToPay': { kind: 'OBJECT'; name: 'AmountToPay'; fields: { 'account': { name: 'account'; type: { kind: 'OBJECT'; name: 'PaymentAccount'; ofType: null; } };
+      'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'book': { name: 'book'; type: { kind: 'OBJECT'; name: 'Consortium'; ofType: null; } };
+      'dueAt': { name: 'dueAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
+      'entered': { name: 'entered'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'epcCode': { name: 'epcCode'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
+      'iban': { name: 'iban'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'owed': { name: 'owed'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Owed'; ofType: null; }; } };
+      'reference': { name: 'reference'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
     'AnnualStatement': { kind: 'OBJECT'; name: 'AnnualStatement'; fields: { 'accounts': { name: 'accounts'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AccountAmount'; ofType: null; }; }; }; } };
       'approverName': { name: 'approverName'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'assets': { name: 'assets'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AnnualStatementSection'; ofType: null; }; } };
@@ -600,6 +610,7 @@ export type introspection_types = {
       'items': { name: 'items'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; }; }; }; } };
       'notRead': { name: 'notRead'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UnreadBankRow'; ofType: null; }; }; }; } };
       'party': { name: 'party'; type: { kind: 'INTERFACE'; name: 'Party'; ofType: null; } };
+      'paysAccount': { name: 'paysAccount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'reference': { name: 'reference'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'repeats': { name: 'repeats'; type: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; } };
       'text': { name: 'text'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
@@ -2097,7 +2108,8 @@ export type introspection_types = {
       'proposals': { name: 'proposals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
-    'Enterprise': { kind: 'OBJECT'; name: 'Enterprise'; fields: { 'basketOverview': { name: 'basketOverview'; type: { kind: 'OBJECT'; name: 'BasketOverview'; ofType: null; } };
+    'Enterprise': { kind: 'OBJECT'; name: 'Enterprise'; fields: { 'amountsToPay': { name: 'amountsToPay'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AmountToPay'; ofType: null; }; }; } };
+      'basketOverview': { name: 'basketOverview'; type: { kind: 'OBJECT'; name: 'BasketOverview'; ofType: null; } };
       'baskets': { name: 'baskets'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Basket'; ofType: null; }; }; } };
       'bills': { name: 'bills'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; }; }; } };
       'buyerDetails': { name: 'buyerDetails'; type: { kind: 'OBJECT'; name: 'BillingDetails'; ofType: null; } };

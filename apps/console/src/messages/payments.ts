@@ -11,7 +11,7 @@ export function withPayments(visit: MemberVisit, paragraphs: readonly Paragraph[
   return mapAsync(paragraphs, async (paragraph): Promise<Paragraph> => {
     const { enterpriseId, debt, sentences, brief } = paragraph;
     if (!debt || !enterpriseId) return paragraph;
-    const isOfAccount = (other: Paragraph) => other.enterpriseId === enterpriseId && other.debt?.bookId === debt.bookId;
+    const isOfAccount = (bill: Paragraph) => bill.enterpriseId === enterpriseId && bill.debt?.bookId === debt.bookId;
     if (paragraph !== paragraphs.findLast(isOfAccount)) return paragraph;
     const payment = (await loadToPay(visit, enterpriseId)).find(({ book }) => (book?.id ?? null) === debt.bookId);
     if (!payment || !isAboveZero(payment.amount)) return paragraph;

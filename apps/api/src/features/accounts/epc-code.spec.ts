@@ -1,4 +1,4 @@
-import { parseMoney, type Currency } from '@jointly/kernel';
+import { parseMoney } from '@jointly/kernel';
 import { writeEpcCode } from './epc-code';
 
 const write = ({
@@ -6,7 +6,7 @@ const write = ({
   holder = 'Coopérative',
   amount = '1234.50',
   currency = 'EUR',
-}) => writeEpcCode({ number, holder }, parseMoney(amount, currency as Currency), '3412 3391');
+}) => writeEpcCode({ number, holder }, parseMoney(amount, currency), '3412 3391');
 
 describe('An EPC code', () => {
   it('has eleven elements, and nothing after the last', () => {

@@ -11,6 +11,7 @@ import {
   enterpriseShape,
   itemShape,
 } from '@jointly/read-models';
+import { defineCacheId } from '../../core/fields/cache-id';
 import { defineField } from '../../core/fields/define-field';
 import { readIban, writeEpcCode } from './epc-code';
 import type { Item } from './item.queries';
@@ -32,6 +33,8 @@ const toPayShape = defineDocument('AmountToPay', 'One payment for all of a membe
   ),
 });
 
+export const toPayId = defineCacheId(toPayShape, 'part', ({ partyId, bookId }: Item) => [partyId, `toPay ${bookId}`]);
+
 async function sumUp(bills: readonly Item[], models: ReadModels) {
   const {
     bookId,
@@ -47,6 +50,7 @@ async function sumUp(bills: readonly Item[], models: ReadModels) {
   const reference = makeMemberReference(partyId, bookId);
   const account = bookId ? null : (await models.directory.association())?.paymentAccount;
   return {
+    partyId,
     bookId,
     amount,
     owed: {

@@ -1,5 +1,6 @@
 // Finds members, suppliers and joint actions in the lists that the viewer may read.
 import { compact, flatMapAsync, mapAsync } from 'es-toolkit';
+import { makeMemberReference } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import type { Money } from '@jointly/kernel';
 import { wholeList, type RecordedActionDocument } from '@jointly/read-models';
@@ -54,8 +55,9 @@ async function listMembers(viewer: Viewer, models: ReadModels): Promise<Candidat
   const delegates = viewer.seesMembers ? await loadDelegateNames(models) : undefined;
   return nodes.map((document) => {
     const names = [models.name(document.name), ...(delegates?.get(document.id) ?? [])];
-    const { memberNumber } = document;
-    return { group: 'MEMBERS', document, found: toFindable({ names, numbers: [memberNumber], memberNumber }) };
+    const { id, memberNumber } = document;
+    const codes = [makeMemberReference(id)];
+    return { group: 'MEMBERS', document, found: toFindable({ names, numbers: [memberNumber], memberNumber, codes }) };
   });
 }
 

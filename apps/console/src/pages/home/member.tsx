@@ -19,6 +19,7 @@ import { loadSuggestions } from './suggestions';
 import { loadClusters } from './clusters';
 import { EnteredUses, loadEnteredUses } from './entered-uses';
 import { FirstSteps, loadFirstSteps } from './first-steps';
+import { loadGroupFigures } from './group-figures';
 import { loadShares } from './shares';
 import { loadSplits } from './splits';
 import { loadStartButtons } from './start-together';
@@ -83,6 +84,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm, forms: Suggeste
   ]);
   const props = { firm, data };
   const hasHistory = record && (record.entries.length > 0 || record.actions > 0);
+  const associationsRecord = <a href={visit.linkTo('records')}>{visit.t('record.association.title')}</a>;
   return withHeader(
     { title: firm.name, note: format.weekday(format.now), isNarrow: !followsClusters(visit) },
     <>
@@ -127,17 +129,16 @@ export async function memberHome(visit: MemberVisit, firm: Firm, forms: Suggeste
           href={visit.linkAs(firm.id, 'benefits', firm.id)}
         />
       )}
-      {hasHistory && (
-        <RecordCard of={record} isBrief>
+      {await loadGroupFigures(visit)}
+      {hasHistory ? (
+        <RecordCard of={record} isFolded>
           <a href={visit.linkAs(firm.id, 'records', firm.id)}>{visit.t('record.lender.title')}</a>
+          {associationsRecord}
         </RecordCard>
+      ) : (
+        associationsRecord
       )}
       {followsClusters(visit) && (await loadClusters(visit))}
-      <Row>
-        <LinkButton href={visit.linkTo('records')} look="quiet">
-          {visit.t('record.association.title')}
-        </LinkButton>
-      </Row>
     </>,
   );
 }

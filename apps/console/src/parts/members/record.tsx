@@ -2,7 +2,18 @@
 // `kept` is a ratio: `k` of `n` commitments. `expected` is the reliability: the share that it is expected to keep.
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
-import { Badge, Card, Checks, Facts, Row, Stack, Table, Ticks, type WithChildren } from '../../components';
+import {
+  Badge,
+  Card,
+  Checks,
+  Facts,
+  FinishedStage,
+  Row,
+  Stack,
+  Table,
+  Ticks,
+  type WithChildren,
+} from '../../components';
 import { uses } from '../../components/shell/sections';
 import type { Money } from '../../texts/formatter';
 import { lastMomentBefore } from '../../texts/moments';
@@ -89,9 +100,9 @@ interface RecordProps extends WithChildren {
 
 /**
  * A member's record as a card, with a table of the commitments that it did not keep. The children are the card's
- * footer. A brief card folds all but the count.
+ * footer. A folded card shows only the count and the badges.
  */
-export function RecordCard({ of: record, isBrief, children }: RecordProps & { readonly isBrief?: boolean }) {
+export function RecordCard({ of: record, isFolded, children }: RecordProps & { readonly isFolded?: boolean }) {
   const visit = useMemberVisit();
   const { t } = visit;
   const { kept, actions, entries, notKept, reliability, overdueBills } = record;
@@ -104,6 +115,7 @@ export function RecordCard({ of: record, isBrief, children }: RecordProps & { re
   );
   const particulars = (
     <>
+      {kept.n > 0 && <Ticks kept={listTicks(entries)} isLarge />}
       <Facts
         of={[
           [t('people.members.tookPart'), t('people.members.actionCount', { count: actions })],
@@ -113,24 +125,20 @@ export function RecordCard({ of: record, isBrief, children }: RecordProps & { re
       <Explanation of={record} />
     </>
   );
+  const title = t('memberRecord.title', kept);
   const table = notKept.length > 0 && <NotKept of={record} />;
-  return (
+  return isFolded ? (
+    <FinishedStage id="record" title={title} outcome={badges} isOpen={visit.address.search.includes('notKept')}>
+      {particulars}
+      {table}
+      {children}
+    </FinishedStage>
+  ) : (
     <>
-      <Card id="record" title={t('memberRecord.title', kept)} action={badges} footer={children}>
-        {kept.n > 0 && <Ticks kept={listTicks(entries)} isLarge />}
-        {isBrief ? (
-          <details open={visit.address.search.includes('notKept')}>
-            <summary>{t('memberRecord.seeAll')}</summary>
-            <Stack>
-              {particulars}
-              {table}
-            </Stack>
-          </details>
-        ) : (
-          particulars
-        )}
+      <Card id="record" title={title} action={badges} footer={children}>
+        {particulars}
       </Card>
-      {!isBrief && table}
+      {table}
     </>
   );
 }

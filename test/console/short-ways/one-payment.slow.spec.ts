@@ -1,0 +1,156 @@
+import jsQR from 'jsqr';
+import type { Page } from 'playwright-core';
+import { isReachedBy, Receivers } from '../../api/messages/receivers';
+import { caughtUp } from '../../support/harness/caught-up';
+import { moveClock, proposals, verdict } from '../../support/harness/client';
+import { freePort } from '../../support/harness/free-port';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { flour, recordRows } from '../../support/scenes/flour';
+import { found } from '../../support/scenes/village';
+import { describeInBrowser, flawsOf, openPhoneLike } from '../browser/browser';
+import { confirmColumns, signIn } from '../driver';
+import type { HttpPage } from '../driver/http-page';
+import { approvePayments } from './payments';
+
+const euros = (amount: number) => ({ amount: String(amount), currency: 'EUR' });
+const iban = 'DE89370400440532013000';
+const read = async (page: Pick<Page, 'getByRole'>) =>
+  (await page.getByRole('main').innerText()).replaceAll(/\s+/g, ' ');
+
+/** Reads the code from a picture of the screen, with a decoder that shares nothing with the encoder. */
+async function scan(phone: Page) {
+  const code = phone.locator('.payment details svg');
+  await code.evaluate((element) => element.scrollIntoView({ block: 'center' }));
+  const picture = await code.screenshot({ scale: 'css' });
+  const { pixels, width, height } = await phone.evaluate(
+    async (bytes) => {
+      const image = await createImageBitmap(new Blob([new Uint8Array(bytes)]));
+      const canvas = new OffscreenCanvas(image.width, image.height).getContext('2d')!;
+      canvas.drawImage(image, 0, 0);
+      return {
+        pixels: canvas.getImageData(0, 0, image.width, image.height).data.join(),
+        width: image.width,
+        height: image.height,
+      };
+    },
+    [...picture],
+  );
+  return jsQR(Uint8ClampedArray.from(pixels.split(','), Number), width, height)?.data;
+}
+
+describeInBrowser('A member with several bills', () => {
+  it('pays them with one reference', async () => {
+    const receivers = await Receivers.start();
+    afterTest(() => receivers.stop());
+    const port = await freePort();
+    const address = { JOINTLY_PORT: String(port), JOINTLY_PUBLIC_URL: `http://127.0.0.1:${port}` };
+    const server = await SpawnedServer.here(undefined, { ...receivers.settings, ...address });
+    afterTest(() => server.discard());
+    const village = await found(server, 'village', 6, ['coordinator', 'treasurer', 'cashier'], { currency: 'EUR' });
+    const { by, members } = village;
+    const approve = async (mutation: string, input: object) =>
+      by.treasurer.does('decide', verdict(await by.coordinator.does(mutation, input, proposals)));
+    await approve('changeRules', { membersMayStart: true });
+    await approve('proposePaymentAccount', { provider: 'Sparkasse', number: iban, holder: 'Bäcker eG' });
+    await isReachedBy(village, members[0]!.personId, { email: 'hawi@example.org' });
+    await isReachedBy(village, members[1]!.personId, { phone: '+251911000001' });
+    await moveClock(server, '2026-03-31T01:00:00Z');
+    const rows = recordRows(village, 1, 1, 1, 1, 1, 1);
+    for (const [title, share] of Object.entries({ Flour: 200, Sugar: 100, Boxes: 11, Butter: 40 })) {
+      const figures = { amount: euros(6 * share), costs: undefined, priceAlone: euros(share + 5) };
+      const evidence = { uri: `file:${title}.pdf`, sha256: String(share).padStart(64, 'a') };
+      await approve(
+        'recordJointAction',
+        flour(village, {
+          title,
+          happenedAt: '2026-03-30T09:00:00Z',
+          comparedAt: '2026-03-29T09:00:00Z',
+          settlement: 'BILLED',
+          rows,
+          evidence,
+          ...figures,
+        }),
+      );
+    }
+    await moveClock(server, '2026-04-29T06:00:00Z');
+    const [member, treasurer, coordinator] = await signIn(server, village, [
+      members[0]!.by,
+      by.treasurer,
+      by.coordinator,
+    ]);
+    const phone = await openPhoneLike(member as HttpPage, { permissions: ['clipboard-read', 'clipboard-write'] });
+    async function open<Opened extends Pick<typeof member, 'goto'>>(page: Opened, path = '') {
+      await caughtUp(server);
+      await page.goto(`${server.url}/village${path}`);
+      return page;
+    }
+    async function loadToPay(index: number) {
+      await caughtUp(server);
+      const { me } = await members[index]!.by.ask(
+        '{ me { enterprises { amountsToPay { reference amount { amount } } } } }',
+      );
+      return me.enterprises[0].amountsToPay[0];
+    }
+    const { reference } = await loadToPay(0);
+    const { reference: otherReference } = await loadToPay(1);
+
+    await step('Home with four bills is short, and says nothing twice', async () => {
+      const home = await read(await open(phone));
+      for (const words of ['351.00', 'Sugar', reference, 'DE89 3704']) expect(home.split(words)).toHaveLength(2);
+      expect(home).toMatch(/split it.*You saved.*Your group/);
+      expect(phone.viewportSize()?.width).toBe(360);
+      expect(await phone.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(1_300);
+      expect(await flawsOf(phone)).toEqual([]);
+    });
+
+    await step('messages have the total, the account and one reference', async () => {
+      const find = (quoted: string) =>
+        [...receivers.mails, ...receivers.posts].findLast(({ text }) => text.includes(quoted));
+      for (const quoted of [reference, otherReference]) {
+        await receivers.until(() => find(quoted) !== undefined, 'the bills');
+        const { text } = find(quoted)!;
+        expect(text).toMatch(/351\.00\sEUR.*Account: DE89 3704 0044 0532 0130 00\./);
+        expect(text.match(/Reference/g)).toHaveLength(1);
+      }
+    });
+
+    await step('Copy and the QR code leave out a disputed bill', async () => {
+      const { by: delegate, enterpriseId } = members[0]!;
+      const { myObligations } = await delegate.ask('{ myObligations { id open { amount } } }');
+      const { id: lineId } = myObligations.find((bill: { open: { amount: string } }) => bill.open.amount === '40.00');
+      await delegate.does('openDispute', { enterpriseId, lineId, reason: 'WRONG_FIGURE', statement: 'Too much.' });
+      await open(phone, '/money');
+      for (const [name, text] of Object.entries({ Amount: '311.00', 'Account at': iban, Reference: reference })) {
+        const button = phone.getByRole('button', { name: `Copy ${name}` });
+        await button.click();
+        await button.getByText('Copied').waitFor();
+        expect(await phone.evaluate(() => navigator.clipboard.readText())).toBe(text);
+      }
+      expect(await scan(phone)).toBe(`BCD\n002\n1\nSCT\n\nBäcker eG\n${iban}\nEUR311.00\n\n\n${reference}`);
+    });
+
+    await step('the bank import asks nothing about three bills, or about a part payment', async () => {
+      const buffer = Buffer.from(
+        `Date,Text,Amount\n2026-04-28,H BEKELE ${reference.replace(' ', '')},311.00\n2026-04-28,A TOLA ${otherReference},25.00`,
+      );
+      await open(treasurer, '/money/bank');
+      await treasurer
+        .getByLabel(/^Choose the bank’s list/)
+        .setInputFiles({ name: 'a.csv', mimeType: 'text/csv', buffer });
+      await treasurer.getByRole('button', { name: 'Preview' }).click();
+      await confirmColumns(treasurer);
+      expect(await treasurer.getByRole('checkbox', { name: /Presser 0.*3 bills/ }).isChecked()).toBe(true);
+      await treasurer.getByRole('button', { name: /^Enter/ }).click();
+      expect([await loadToPay(0), await loadToPay(1)].map(({ amount }) => amount.amount)).toEqual(['0.00', '326.00']);
+      expect(await read(await open(phone))).not.toContain(reference);
+      await approvePayments(await open(coordinator, '/tasks'));
+    });
+
+    await step('the account and the statement speak to the member, and the download keeps its words', async () => {
+      expect(await read(await open(phone, '/money'))).toMatch(/You owe 40\.00 in all.*You paid/);
+      expect(await read(await open(phone, `/print/statement/${members[0]!.enterpriseId}`))).toContain('You paid');
+      expect(await (await phone.request.get(`${phone.url()}?download=csv`)).text()).toContain('Payment received');
+    });
+  }, 180_000);
+});
