@@ -2,7 +2,18 @@
 // `kept` is a ratio: `k` of `n` commitments. `expected` is the reliability: the share that it is expected to keep.
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
-import { Badge, Card, Checks, Facts, Row, Stack, Table, Ticks, type WithChildren } from '../../components';
+import {
+  Badge,
+  Card,
+  Checks,
+  Facts,
+  FinishedStage,
+  Row,
+  Stack,
+  Table,
+  Ticks,
+  type WithChildren,
+} from '../../components';
 import { uses } from '../../components/shell/sections';
 import type { Money } from '../../texts/formatter';
 import { lastMomentBefore } from '../../texts/moments';
@@ -89,9 +100,9 @@ interface RecordProps extends WithChildren {
 
 /**
  * A member's record as a card, with a table of the commitments that it did not keep. The children are the card's
- * footer.
+ * footer. A folded card shows only the count and the badges.
  */
-export function RecordCard({ of: record, children }: RecordProps) {
+export function RecordCard({ of: record, isFolded, children }: RecordProps & { readonly isFolded?: boolean }) {
   const visit = useMemberVisit();
   const { t } = visit;
   const { kept, actions, entries, notKept, reliability, overdueBills } = record;
@@ -102,19 +113,32 @@ export function RecordCard({ of: record, children }: RecordProps) {
       {disputedBills > 0 && <Badge tone="wait">{t('memberRecord.disputedBills', { count: disputedBills })}</Badge>}
     </Row>
   );
-  return (
+  const particulars = (
     <>
-      <Card id="record" title={t('memberRecord.title', kept)} action={badges} footer={children}>
-        {kept.n > 0 && <Ticks kept={listTicks(entries)} isLarge />}
-        <Facts
-          of={[
-            [t('people.members.tookPart'), t('people.members.actionCount', { count: actions })],
-            reliability.expected && [t('memberRecord.reliability'), reliabilityInWords(visit, reliability.expected)],
-          ]}
-        />
-        <Explanation of={record} />
+      {kept.n > 0 && <Ticks kept={listTicks(entries)} isLarge />}
+      <Facts
+        of={[
+          [t('people.members.tookPart'), t('people.members.actionCount', { count: actions })],
+          reliability.expected && [t('memberRecord.reliability'), reliabilityInWords(visit, reliability.expected)],
+        ]}
+      />
+      <Explanation of={record} />
+    </>
+  );
+  const title = t('memberRecord.title', kept);
+  const table = notKept.length > 0 && <NotKept of={record} />;
+  return isFolded ? (
+    <FinishedStage id="record" title={title} outcome={badges} isOpen={visit.address.search.includes('notKept')}>
+      {particulars}
+      {table}
+      {children}
+    </FinishedStage>
+  ) : (
+    <>
+      <Card id="record" title={title} action={badges} footer={children}>
+        {particulars}
       </Card>
-      {notKept.length > 0 && <NotKept of={record} />}
+      {table}
     </>
   );
 }

@@ -190,7 +190,6 @@ export const toDoFields = graphql(
           paymentNotice {
             status
           }
-          paymentReference
           invoiceNumber
           book {
             id
