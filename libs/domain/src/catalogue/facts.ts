@@ -120,6 +120,8 @@ const registerFacts: FactTable<unknown, RegisterEvent> = {
     'SupplierRegistered',
     'SupplierDeactivated',
     'SupplierReactivated',
+    'PartyInterestStated',
+    'PartyInterestEnded',
     'LogInspected',
   ),
 };

@@ -131,6 +131,9 @@ export const peopleFolds: FoldsInto<DirectoryTables, PersonEvent | SupplierEvent
       since: event.sequence,
     });
   },
+  // `followInterests` folds these two.
+  PartyInterestStated: documentsUnchanged,
+  PartyInterestEnded: documentsUnchanged,
   SupplierDeactivated: ({ data }, { suppliers }) => suppliers.update(data.supplierId, { status: 'INACTIVE' }),
   SupplierReactivated: ({ data }, { suppliers }) => suppliers.update(data.supplierId, { status: 'ACTIVE' }),
 };

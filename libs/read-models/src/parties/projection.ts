@@ -1,6 +1,8 @@
+import { parseStreamId } from '@jointly/kernel';
 import { defineProjection, type Recorded } from '@jointly/projections';
 import { applyFold } from '../documents';
 import { folds, type DirectoryEvent } from './folds';
+import { followInterests } from './interests';
 import { tables } from './tables';
 
 /**
@@ -9,8 +11,20 @@ import { tables } from './tables';
  */
 export const directory = defineProjection({
   name: 'directory',
-  foldVersion: 12,
-  categories: ['association', 'cluster', 'enterprise', 'supplier', 'person', 'identity', 'firmReport'],
+  foldVersion: 13,
+  categories: [
+    'association',
+    'cluster',
+    'enterprise',
+    'supplier',
+    'person',
+    'identity',
+    'firmReport',
+    'supplyAgreement',
+  ],
   tables,
-  fold: (event: Recorded<DirectoryEvent>, tables) => applyFold(folds, event, tables),
+  fold(event: Recorded<DirectoryEvent>, tables) {
+    followInterests(event, tables);
+    if (parseStreamId(event.stream).category !== 'supplyAgreement') applyFold(folds, event, tables);
+  },
 });

@@ -1,4 +1,5 @@
 import { sortBy } from 'es-toolkit';
+import { agreementIdOf } from '@jointly/domain';
 import type { PersonId } from '@jointly/kernel';
 import { sql } from 'kysely';
 import { wholeList, type Page, type PageRequest } from '../paging';
@@ -74,6 +75,12 @@ export class DirectoryQueries {
 
   suppliersById(ids: readonly string[]): Promise<SupplierDocument[]> {
     return this.reader.byIds('suppliers', ids);
+  }
+
+  /** The personal interests that officers have in a supplier or buyer. */
+  async interestsIn(partyId: string) {
+    const [interests] = await this.reader.byIds('interests', [agreementIdOf(partyId)]);
+    return interests?.stated ?? [];
   }
 
   personsById(ids: readonly string[]): Promise<PersonDocument[]> {

@@ -10,6 +10,7 @@ import type {
   SupplierDocument,
   UsedCodeDocument,
 } from './documents';
+import { interestTables } from './interests';
 
 export const tables = {
   associations: documents<AssociationDocument>(),
@@ -34,6 +35,7 @@ export const tables = {
     ],
   }),
   suppliers: listed<SupplierDocument>(),
+  ...interestTables,
   persons: documents<PersonDocument>(),
   usedCodes: documents<UsedCodeDocument>(),
 };

@@ -1,8 +1,16 @@
 // The events and the state of a supplier.
 import { Type } from '@sinclair/typebox';
-import { defineEvent, optional, personal, type EventOf } from '@jointly/kernel';
+import { union, without } from 'es-toolkit';
+import { defineEvent, optional, personal, type EventOf, type PersonId } from '@jointly/kernel';
 import { evolveByType, unchanged } from '../../framework/fold-table';
-import { recordedEmailSchema, idSchema, nameSchema, phoneSchema, reasonSchema } from '../../framework/schemas';
+import {
+  recordedEmailSchema,
+  idSchema,
+  nameSchema,
+  personIdSchema,
+  phoneSchema,
+  reasonSchema,
+} from '../../framework/schemas';
 import { stakeholderSchema } from '../../parts/stakeholder';
 import { correctionFolds, type CorrectionEvent, type HasCorrections } from '../entry/corrections';
 import type { EntryEvent } from '../entry/events';
@@ -31,18 +39,43 @@ export const SupplierReactivated = defineEvent('SupplierReactivated', 'An inacti
   supplierId: idSchema,
 });
 
-export const supplierEvents = [SupplierRegistered, SupplierDeactivated, SupplierReactivated];
+const interestFields = { supplierId: idSchema, personId: personIdSchema, reason: personal(reasonSchema, 'personId') };
+
+export const supplierEvents = [
+  SupplierRegistered,
+  SupplierDeactivated,
+  SupplierReactivated,
+  defineEvent('PartyInterestStated', 'An officer stated a personal interest in a supplier or buyer.', interestFields),
+  defineEvent(
+    'PartyInterestEnded',
+    'Another officer found that an interest in a supplier or buyer does not exist, or not any more.',
+    interestFields,
+  ),
+];
 
 export type SupplierEvent = EventOf<typeof supplierEvents> | EntryEvent | CorrectionEvent;
 
 export type SupplierState =
   | Absent
-  | ({ readonly status: 'ACTIVE' | 'INACTIVE' | 'ERASED'; readonly supplierId: string } & HasCorrections);
+  | ({
+      readonly status: 'ACTIVE' | 'INACTIVE' | 'ERASED';
+      readonly supplierId: string;
+      /** The officers who have stated a personal interest in it. */
+      readonly conflicts?: readonly PersonId[];
+    } & HasCorrections);
 
 export const evolveSupplier = evolveByType<SupplierState, SupplierEvent>({
   SupplierRegistered: { creates: ({ data: { supplierId } }) => ({ status: 'ACTIVE', supplierId }) },
   SupplierDeactivated: (supplier) => ({ ...supplier, status: 'INACTIVE' }),
   SupplierReactivated: (supplier) => ({ ...supplier, status: 'ACTIVE' }),
+  PartyInterestStated: ({ conflicts = [], ...supplier }, { data }) => ({
+    ...supplier,
+    conflicts: union(conflicts, [data.personId]),
+  }),
+  PartyInterestEnded: ({ conflicts = [], ...supplier }, { data }) => ({
+    ...supplier,
+    conflicts: without(conflicts, data.personId),
+  }),
   EntryCorrected: unchanged,
   ...correctionFolds,
   EntryErased: ({ supplierId }) => ({ supplierId, status: 'ERASED' }),
