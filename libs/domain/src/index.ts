@@ -128,6 +128,7 @@ export {
   erasedText,
 } from './framework/proposed-changes';
 export { waitingElection } from './parties/network/branches';
+export { listOutsideParties } from './catalogue/interests/parties';
 export { withOwnFirmRule } from './catalogue/own-firm/rule';
 export { joinInput } from './framework/personal-input';
 export { listOwnAnswers, type AnsweredAction } from './catalogue/phone-orders/answers';

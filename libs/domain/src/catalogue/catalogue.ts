@@ -51,6 +51,7 @@ import { supplier } from '../parties/supplier/commands';
 import { supplierEvents } from '../party-states/supplier/state';
 import { changeEvents } from '../framework/proposed-changes';
 import { withStandIn } from '../authority/stand-in';
+import { withInterestRule } from './interests/rule';
 import { ownFirmProposals } from './own-firm/changes';
 import { withOwnFirmRule } from './own-firm/rule';
 import { ApproveOwnFirmChange, RejectOwnFirmChange } from './own-firm/waiting';
@@ -106,16 +107,17 @@ export const allAggregates: readonly AnyAggregate[] = [
 ]
   .map(({ commands, ...aggregate }: AnyAggregate) => ({
     ...aggregate,
-    // Every command passes through five wrappers, which leave it unchanged where they don't apply. In their order, they
+    // Every command passes through six wrappers, which leave it unchanged where they don't apply. In their order, they
     // keep officers from favouring their own firm, show refunds to the approver, let a proposer withdraw a proposal,
-    // let somebody stand in as the second person, and keep the values of absent fields.
-    // `steps` are the commands that approve and reject a command.
+    // let somebody stand in as the second person, keep out officers with an interest in a supplier or buyer, and keep
+    // the values of absent fields. `steps` are the commands that approve and reject a command.
     commands: commands
       .flatMap((command) => [command, ...(command.steps ?? [])])
       .map(withOwnFirmRule)
       .map(withRefundsShown)
       .map(withWithdrawal)
       .map(withStandIn)
+      .map(withInterestRule)
       .map(withKeptValues),
   }))
   .map(withPhoneOrders);

@@ -123,10 +123,7 @@ export const agreementFolds: FoldsInto<RoundTables, AgreementEvent | PriceListEv
       const { reason: endReason } = dataWithSealPlaces(event);
       return { ...markCurrentReplaced(agreement), hasEnded: true, endReason };
     },
-    SupplierInterestStated: (event, { interests }) => {
-      const { personId, reason } = dataWithSealPlaces(event);
-      return { interests: [...interests, { personId, reason }] };
-    },
+    SupplierInterestStated: (event, { interests }) => ({ interests: [...interests, dataWithSealPlaces(event)] }),
     SupplierInterestEnded: ({ data }, { interests }) => ({
       interests: interests.filter(({ personId }) => personId !== data.personId),
     }),

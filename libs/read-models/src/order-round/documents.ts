@@ -42,6 +42,7 @@ import {
   type ListedDocumentOf,
 } from '../document';
 import type { Listed } from '../documents';
+import { interestShape } from '../parties/interests';
 
 export const priceListShape = defineDocument(
   'PriceList',
@@ -97,15 +98,7 @@ export const supplyAgreementShape = defineDocument(
     endReason: nullable(sealedText, 'The reason that the officer gave. Null unless it was ended early.'),
     versions: described(Type.Array(versionShape), 'Its versions, the newest first.'),
     nextRoundNumber: described(Type.Integer(), 'The number that `openOrderRound` expects next.'),
-    interests: described(
-      Type.Array(
-        defineDocument('SupplierInterest', 'An officer’s personal interest in a supplier.', {
-          personId: described(personIdSchema, 'The officer.'),
-          reason: described(sealedText, 'How the person is connected to the party, in plain words.'),
-        }),
-      ),
-      'The officers who take no part in agreeing its terms.',
-    ),
+    interests: described(Type.Array(interestShape), 'The officers who take no part in agreeing its terms.'),
   },
 );
 

@@ -26,7 +26,7 @@ const folds: FoldsInto<RoundTables, Event> = {
 /** The read model of price lists, supply agreements and order rounds. */
 export const orderRounds = defineProjection({
   name: 'order-rounds',
-  foldVersion: 15,
+  foldVersion: 16,
   categories: [priceList.category, supplyAgreement.category, orderRound.category],
   tables,
   fold(event: Recorded<Event>, tables) {

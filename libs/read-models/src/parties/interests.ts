@@ -1,20 +1,20 @@
 // Keeps who has stated a personal interest in which supplier or buyer. A statement on one of its agreements counts too.
 // Such a statement names only the agreement. So the key of a party is the id of its agreement in the association's
 // book, `agreementIdOf(partyId)`, whether or not that agreement exists.
-import { agreementIdOf, bookOf } from '@jointly/domain';
-import type { PersonId, SealedAt } from '@jointly/kernel';
+import { agreementIdOf, bookOf, idSchema, personIdSchema } from '@jointly/domain';
+import { described, optional } from '@jointly/kernel';
 import { documents, type Recorded, type Writers } from '@jointly/projections';
+import { defineDocument, sealedText, type DocumentOf } from '../document';
 import { dataWithSealPlaces } from '../documents';
 
-export interface StatedInterest {
-  readonly personId: PersonId;
-  readonly reason: SealedAt;
-  /** One of these two says where it was stated, and where it can be ended. */
-  readonly supplierId?: string;
-  readonly agreementId?: string;
-}
+export const interestShape = defineDocument('SupplierInterest', 'An officer’s personal interest in a supplier.', {
+  personId: described(personIdSchema, 'The officer.'),
+  reason: described(sealedText, 'How the person is connected to the party, in plain words.'),
+  agreementId: optional(idSchema, 'The agreement on which it was stated, if any. `endSupplierInterest` then ends it.'),
+});
+type StatedInterest = DocumentOf<typeof interestShape> & { readonly supplierId?: string };
 
-export const interestTables = { interests: documents<{ readonly stated: readonly StatedInterest[] }>() };
+export const interestTables = { interests: documents<{ readonly stated: StatedInterest[] }>() };
 
 /** Folds an event that states or ends an interest, and ignores all others. */
 export function followInterests(event: Recorded, { interests }: Writers<typeof interestTables>): void {

@@ -27,6 +27,7 @@ export const parties: Area = {
   RegisterGuest: by('CorrectEntry', 'CorrectTraining'),
   RegisterSupplier: by('CorrectEntry', 'DeactivateSupplier'),
   DeactivateSupplier: by('ReactivateSupplier'),
+  RecordPartyInterest: sentAgain(),
   ReactivateSupplier: by('DeactivateSupplier'),
   CorrectEntry: sentAgain(),
   CorrectCluster: sentAgain(),

@@ -1,7 +1,7 @@
 // Short histories about people, firms and clusters. They have the commands that no tour and no released log has.
 import { personStream } from '@jointly/domain';
 import * as cast from '@jointly/domain/testing';
-import { hawi, memberId, morning, Story } from '@jointly/domain/testing';
+import { hawi, memberId, morning, Story, treasurer } from '@jointly/domain/testing';
 import { daysAfter, deadlineEventId, logStream, systemActor } from '@jointly/kernel';
 import { bothWays, playLines, type Line } from './script';
 
@@ -61,6 +61,8 @@ function firms() {
     new Story(),
     'DeactivateSupplier',
     'ReactivateSupplier',
+    ['RecordPartyInterest', {}, treasurer],
+    ['RecordPartyInterest', { endsFor: treasurer }],
     ['SetSaleBuyerDetails', { address: 'Market Street 1' }],
     ['SendNotice', { text: 'The lorry is late.', recipientIds: [] }],
     'WithdrawNotice',

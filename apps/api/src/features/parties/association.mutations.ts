@@ -4,6 +4,7 @@ import {
   CreateCluster,
   DeactivateSupplier,
   ReactivateSupplier,
+  RecordPartyInterest,
   ReclassifyEnterprise,
   EndMandate,
   EndMembership,
@@ -85,5 +86,6 @@ export const associationMutations = [
     normalize: withContacts,
   }),
   mutation(DeactivateSupplier, { returns: [theSupplier] }),
+  mutation(RecordPartyInterest, { returns: [theSupplier] }),
   mutation(ReactivateSupplier, { returns: [theSupplier] }),
 ];

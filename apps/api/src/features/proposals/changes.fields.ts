@@ -39,6 +39,7 @@ import { auditorInterests } from './auditor-interests';
 import { recordsBilledBefore } from './billed-records';
 import { changeShape, markPricesBeforeTax, showChanges, type ValueContent } from './change-shapes';
 import { findFormerValues } from './former-values';
+import { partyInterests } from './party-interests';
 import { waitsFor } from './proposal.fields';
 import { mayDecide, withRightsFor } from './rights';
 import { showRecordChanges } from './record-changes';
@@ -96,6 +97,7 @@ async function listOpenChanges(
     ...retirement,
     ...prices,
     ...interests,
+    ...(await partyInterests(proposal, present.state, models)),
     ...figures,
     ...order,
   ];

@@ -25,6 +25,7 @@ export const memberForms = [
   defineForm('joinNetwork', { unguarded: 'takesStep', checks: [requireTicked('each..*.')] }),
   defineForm('leaveNetwork', { unguarded: 'takesStep' }),
   defineForm('reactivateSupplier', { unguarded: 'takesStep' }),
+  defineForm('recordPartyInterest', { unguarded: 'addsEntry' }),
   defineForm('reclassifyEnterprise'),
   defineForm('registerEnterprises', {
     unguarded: 'addsEntry',

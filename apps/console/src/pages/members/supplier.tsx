@@ -1,29 +1,34 @@
 // What officers can change about a supplier or a buyer.
 import { graphql, type ResultField } from '../../api/graphql';
-import { Badge, Card, Form, Input } from '../../components';
+import { Badge, Card, Form, Input, MenuFormWithReason } from '../../components';
 import type { PageContent } from '../../frame';
+import { interestFields, Interests } from '../../parts/members/interests';
 import { changesOnly } from '../../parts/members/send-changes';
 import { getStakeholderOptions } from '../../parts/members/stakeholders';
 import { withHeader } from '../../parts/page-content';
 import { isCoordinator, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { Erase } from './erase';
 
-const document = graphql(`
-  query SupplierDetails($id: ID!) {
-    node(id: $id) {
-      __typename
-      ... on Supplier {
-        id
-        name
-        phone
-        email
-        isBuyer
-        institution
-        status
+const document = graphql(
+  `
+    query SupplierDetails($id: ID!) {
+      node(id: $id) {
+        __typename
+        ... on Supplier {
+          id
+          name
+          phone
+          email
+          isBuyer
+          institution
+          status
+          ...InterestFields
+        }
       }
     }
-  }
-`);
+  `,
+  [interestFields],
+);
 
 type Supplier = Extract<ResultField<typeof document, 'node'>, { __typename: 'Supplier' }>;
 
@@ -40,10 +45,19 @@ export async function supplier(visit: MemberVisit, id: string): Promise<PageCont
       badge: !isActive && <Badge>{t('people.suppliers.inactive')}</Badge>,
       isNarrow: true,
     },
-    <Card note={t('people.suppliers.editHelp')} title={t('common.editDetails')}>
-      <Details of={node} then={linkTo('members', list)} />
-      {isCoordinator(visit) && !isActive && <Erase of={[node]} then={linkTo('members', list)} />}
-    </Card>,
+    <>
+      <Interests of={node} mayEnd={(agreementId) => !agreementId || isCoordinator(visit)} />
+      <MenuFormWithReason
+        title={t('round.interest.state')}
+        note={t('people.suppliers.interestHelp')}
+        mutation="recordPartyInterest"
+        values={{ supplierId: id }}
+      />
+      <Card note={t('people.suppliers.editHelp')} title={t('common.editDetails')}>
+        <Details of={node} then={linkTo('members', list)} />
+        {isCoordinator(visit) && !isActive && <Erase of={[node]} then={linkTo('members', list)} />}
+      </Card>
+    </>,
   );
 }
 

@@ -1,4 +1,5 @@
-// Records without papers, payers and bills, as an import makes them, are approved in one table. Any other has its own card.
+// Records without papers, payers and bills, as an import makes them, are approved in one table. Any other has its own card,
+// and so has a record with a party in which an officer has an interest.
 import { difference, flatMapAsync, groupBy } from 'es-toolkit';
 import { orThrow } from '@jointly/kernel';
 import { Button, Facts, Stack, Table } from '../../components';
@@ -23,6 +24,7 @@ const isPlain = ({ recordedAction: record, evidence, comparisonEvidence, obstacl
   record?.phase === 'WAITING' &&
   record.settlement === 'OUTSIDE' &&
   !record.payingMembers?.length &&
+  !record.supplier?.interests.length &&
   !evidence &&
   !comparisonEvidence &&
   !obstacle;

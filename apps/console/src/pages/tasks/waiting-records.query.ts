@@ -37,6 +37,9 @@ export const waitingRecordsDocument = graphql(
           partyName
           supplier {
             name
+            interests {
+              agreementId
+            }
           }
           partyMember {
             name

@@ -128,7 +128,9 @@ export class Rights {
     const { refusals, isComplete } = findRefusalsOfSender(command, replay);
     if (!isComplete) this.noteUnchecked(command.sequence, event);
     if (!refusals[0]) return [];
-    const refusal = refusals.find((candidate) => !wasAllowedFormerly(command, candidate, this.history));
+    // A log does not say whether version 0.6 or a later one wrote a command.
+    const formerly = findRefusalsOfSender(command, replay, { ...replay.command, asOfVersion06: true });
+    const refusal = formerly.refusals.find((candidate) => !wasAllowedFormerly(command, candidate, this.history));
     if (!refusal || this.stoodInFormerly(command))
       return [harmless(`${actor} did what only earlier releases allowed: ${refusals[0].message}`)];
     return [this.explainByRace(command) ?? fault(`${actor} was not allowed to do this: ${refusal.message}`)];

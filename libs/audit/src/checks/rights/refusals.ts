@@ -45,10 +45,10 @@ function areAllIdsRecorded({ definition, events }: LoggedCommand, { command }: R
  * Runs every rule, so that no refusal hides another. Refusals of the content, such as a price, are ignored: the events
  * don't state all of the input, and such rules change between releases.
  */
-export function findRefusalsOfSender(command: LoggedCommand, replay: Replay) {
+export function findRefusalsOfSender(command: LoggedCommand, replay: Replay, asSent = replay.command) {
   const { definition } = command;
   const rules = [...definition.policies, ...listServerRules(command), ...listWaitingRules(command)];
-  const results = rules.map((rule) => replay.run(rule));
+  const results = rules.map((rule) => replay.run(rule, asSent));
   const answers = results.filter((answer) => answer !== undefined && answer !== unknownAnswer);
   const refusals = answers.filter(isRefusalOfSender);
   if (replay.command.actor === systemActor) return { refusals, isComplete: true };

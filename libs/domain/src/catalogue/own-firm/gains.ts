@@ -26,7 +26,6 @@ import type { Round } from '../../kinds/order-round/state';
 import type { Asset } from '../../kinds/shared-asset/state/asset';
 import { translateToFacts } from '../facts';
 import { findGainersByFirstBill } from './first-bills';
-import { findSellersOfPrepaidLot } from './prepaid-lots';
 import { Trial, type Known, type TriedEvent } from './trial';
 
 /** What a decision means for one of the members that it concerns. */
@@ -53,16 +52,14 @@ export function tryOut(
 ): Effects {
   const { association } = command;
   // The trial simulates the decision in memory. It collects all events, and all postings to accounts.
-  const trial = new Trial(known);
+  const trial = new Trial(known, !command.asOfVersion06);
   trial.add(command, definition.stream(command), state, decision.events);
   const { events, obligations: postings } = trial;
 
   // An effect on a member's account replaces an effect on its later bills.
   const effects = new Map([...events.flatMap(effectsOnLaterBills), ...effectsOnAccounts(postings, association, known)]);
   const membersBilledTooLittle = events.flatMap((triedEvent) => findGainersByFirstBill(triedEvent, known));
-  const sellersPaidAtOnce = events.flatMap((triedEvent) => findSellersOfPrepaidLot(triedEvent, known));
-  for (const id of [...membersBilledTooLittle, ...sellersPaidAtOnce])
-    effects.set(id, { ...effects.get(id), isGain: true });
+  for (const id of membersBilledTooLittle) effects.set(id, { ...effects.get(id), isGain: true });
   const membersWithClearedRecord = events.flatMap(findClearedRecords);
   for (const id of membersWithClearedRecord) effects.set(id, { ...effects.get(id), isGain: true, clearsRecord: true });
   return effects;

@@ -21,35 +21,21 @@ import { PostObligation } from '../../accounts/commands/post-obligation';
 import type { Obligation } from '../../accounts/rules/obligation';
 import type { Consequence } from '../../framework/process-manager';
 import { kinds } from '../kinds';
+import { exemptCategories } from './exemptions';
 
 /** The states of the streams that a command has looked up, by their names. */
 export type Known = Record<string, StreamState>;
 
-/**
- * The streams whose events lead to members' bills. Entries in accounts, runs of dues and disputes always take two
- * people, and have their own rules about who has an interest.
- */
-const categories = [
-  'bulkPurchase',
-  'orderRound',
-  'sharedAsset',
-  'jointSale',
-  'campaign',
-  'consortium',
-  'funding',
-  'sharingOut',
-];
-
-const billingAggregates = indexBy(
-  kinds.flatMap(({ aggregates }) => aggregates).filter(({ category }) => categories.includes(category)),
+const aggregates = indexBy(
+  kinds.flatMap((kind) => kind.aggregates),
   'category',
 );
 
 /** The commands that can change members' bills, by their types. `steps` approve and reject a command. */
 export const billingCommands = indexBy(
-  [...billingAggregates.values()].flatMap(({ commands }) =>
-    commands.flatMap((command) => [command, ...(command.steps ?? [])]),
-  ),
+  [...aggregates.values()]
+    .filter(({ category }) => !exemptCategories.includes(category))
+    .flatMap(({ commands }) => commands.flatMap((command) => [command, ...(command.steps ?? [])])),
   'type',
 );
 
@@ -74,11 +60,14 @@ export class Trial {
   readonly obligations: Obligation[] = [];
   private readonly states = new Map<StreamId, unknown>();
 
-  constructor(private readonly known: Known) {}
+  constructor(
+    private readonly known: Known,
+    private readonly followsAccounts: boolean,
+  ) {}
 
   /** Folds the events of a command, and carries out what follows from them. @throws LookupsMissing */
   add(command: Command, stream: StreamId, state: unknown, decidedEvents: readonly DomainEvent[]): this {
-    const aggregate = billingAggregates.get(parseStreamId(stream).category);
+    const aggregate = aggregates.get(parseStreamId(stream).category);
     const events = decidedEvents.map((event, index) => asRecorded(event, index, command, stream));
     this.states.set(stream, state);
     for (const event of events) {
@@ -94,10 +83,14 @@ export class Trial {
     return this;
   }
 
-  /** Notes a posting to an account, or decides a further command and adds its events to the trial. */
+  /** Notes a posting to an account. Decides a further command and adds its events to the trial. */
   private carryOut({ type, association, data }: Consequence, index: number, cause: RecordedEvent, { now }: Command) {
-    if (type === PostObligation.type) this.obligations.push(data as unknown as Obligation);
-    const definition = billingCommands.get(type);
+    const posting = type === PostObligation.type ? (data as unknown as Obligation) : undefined;
+    if (posting) this.obligations.push(posting);
+    // An outsider's account can pass money on: a buyer's credit pays its bill, which releases the sellers' proceeds.
+    // A posting to a member is the gain itself, so the accounts of thousands of members need not be loaded.
+    const isFollowed = this.followsAccounts && posting?.party.kind === 'SUPPLIER';
+    const definition: AnyCommandDefinition | undefined = isFollowed ? PostObligation : billingCommands.get(type);
     if (!definition) return;
     // Repricing a round's other baskets or allotting its other articles posts nothing, and can take many appends.
     if (cause.type === 'BasketRepriced' || cause.type === 'ArticleAllotted') return;

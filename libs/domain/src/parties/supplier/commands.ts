@@ -1,12 +1,16 @@
-// Enters suppliers and support institutions, and deactivates them.
+// Enters suppliers and support institutions, deactivates them, and records officers' interests in them.
 import { Type, type Static } from '@sinclair/typebox';
-import { accept, defineCommand, defineIdKind, optional, described, type Aggregate, type Policy } from '@jointly/kernel';
+import { accept, defineCommand, defineIdKind, optional, described, type Aggregate } from '@jointly/kernel';
 import { bookOwnerCanAct, requiresRole, type AssociationLookups } from '../../authority';
+import { secondPersonRefusal } from '../../framework/approval';
+import { commandsIn } from '../../framework/commands-in';
+import { requireExisting } from '../../framework/existing';
 import { bookField, withAssociation } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import {
   emailSchema,
   nameSchema,
+  personIdSchema,
   phoneSchema,
   reasonSchema,
   objectSchema,
@@ -54,53 +58,62 @@ export const RegisterSupplier = defineCommand<
       : accept(),
 });
 
-const deactivateSupplierInput = objectSchema({
-  supplierId: supplierIdSchema,
-  reason: optional(reasonSchema, 'Why the association stops buying from the supplier. Stored encrypted.'),
-});
-type DeactivateSupplierInput = Static<typeof deactivateSupplierInput>;
-
-const isRegistered: Policy<DeactivateSupplierInput, SupplierState, AssociationLookups> = (_command, { status }) =>
-  status === 'ABSENT' ? noSuch('supplier', 'supplierId') : undefined;
-
-export const DeactivateSupplier = defineCommand<
-  DeactivateSupplierInput,
-  SupplierState,
-  AssociationLookups,
-  SupplierEvent
->({
-  type: 'DeactivateSupplier',
-  description: 'A coordinator deactivates a supplier. One person is enough: nobody owes more because of it.',
+const { command } = commandsIn<SupplierState, SupplierEvent, AssociationLookups, { readonly supplierId: string }>({
   stream: ({ association, data }) => supplierStream(association, data.supplierId),
   lookups: withAssociation,
-  input: deactivateSupplierInput,
-  policies: [requiresRole('COORDINATOR'), isRegistered],
+  input: (fields) => objectSchema({ supplierId: supplierIdSchema, ...fields }),
+});
+
+const isRegistered = (_command: unknown, { status }: SupplierState) =>
+  status === 'ABSENT' ? noSuch('supplier', 'supplierId') : undefined;
+
+const isNotErased = (_command: unknown, { status }: SupplierState) =>
+  status === 'ERASED' ? noSuch('supplier', 'supplierId') : undefined;
+
+export const DeactivateSupplier = command({
+  type: 'DeactivateSupplier',
+  description: 'A coordinator deactivates a supplier. One person is enough: nobody owes more because of it.',
+  fields: { reason: optional(reasonSchema, 'Why the association stops buying from the supplier. Stored encrypted.') },
+  rules: [requiresRole('COORDINATOR'), isRegistered],
   decide: ({ data }, { status }) => (status === 'ACTIVE' ? accept({ type: 'SupplierDeactivated', data }) : accept()),
 });
 
-export const ReactivateSupplier = defineCommand<
-  { readonly supplierId: string },
-  SupplierState,
-  AssociationLookups,
-  SupplierEvent
->({
+export const ReactivateSupplier = command({
   type: 'ReactivateSupplier',
   description:
     'A coordinator makes an inactive supplier active again. One person is enough: it can’t be paid until another person confirms that.',
-  stream: ({ association, data }) => supplierStream(association, data.supplierId),
-  lookups: withAssociation,
-  input: objectSchema({ supplierId: supplierIdSchema }),
-  policies: [
-    requiresRole('COORDINATOR'),
-    isRegistered,
-    (_command, { status }) => (status === 'ERASED' ? noSuch('supplier', 'supplierId') : undefined),
-  ],
+  rules: [requiresRole('COORDINATOR'), isRegistered, isNotErased],
   decide: ({ data }, { status }) => (status === 'INACTIVE' ? accept({ type: 'SupplierReactivated', data }) : accept()),
+});
+
+export const RecordPartyInterest = command({
+  type: 'RecordPartyInterest',
+  description:
+    'An officer states a personal interest in a supplier or buyer, or ends another officer’s. An officer with an interest approves nothing about that party while another officer can. One person is enough: nobody ends their own interest.',
+  fields: {
+    reason: described(reasonSchema, 'How the person is connected to the party, or why that has ended.'),
+    endsFor: optional(personIdSchema, 'The officer whose interest has ended. Absent to state your own.'),
+  },
+  rules: [
+    requiresRole('COORDINATOR', 'TREASURER', 'AWARD_COMMITTEE', 'CDA'),
+    isRegistered,
+    isNotErased,
+    ({ actor, data: { endsFor } }, state) => {
+      if (!endsFor) return undefined;
+      const isStated = requireExisting(state).conflicts?.includes(endsFor);
+      return secondPersonRefusal(actor, isStated ? { by: endsFor } : noSuch('conflict of interest', 'endsFor'));
+    },
+  ],
+  decide: ({ actor, data: { endsFor, ...data } }) =>
+    accept({
+      type: endsFor ? 'PartyInterestEnded' : 'PartyInterestStated',
+      data: { ...data, personId: endsFor ?? actor },
+    }),
 });
 
 export const supplier: Aggregate<SupplierState, SupplierEvent> = {
   category: 'supplier',
   initial: { status: 'ABSENT' },
   evolve: evolveSupplier,
-  commands: [RegisterSupplier, DeactivateSupplier, ReactivateSupplier],
+  commands: [RegisterSupplier, DeactivateSupplier, ReactivateSupplier, RecordPartyInterest],
 };

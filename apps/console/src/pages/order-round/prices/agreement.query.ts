@@ -3,9 +3,10 @@
 // may cost. The `rhythm` opens rounds automatically.
 import type { ResultOf } from 'gql.tada';
 import { loadAll } from '../../../api/all';
-import { graphql } from '../../../api/graphql';
+import { graphql, type ResultField } from '../../../api/graphql';
 import { idOfBook, type MemberVisit } from '../../../visit';
 import { proposalFields } from '../../../parts/approvals/decisions';
+import { interestFields } from '../../../parts/members/interests';
 import { refusalFields } from '../../../api/refusal.query';
 import { termsFields } from '../fields.query';
 
@@ -124,12 +125,8 @@ export const agreementDocument = graphql(
             }
           }
         }
-        interests {
-          reason
-          person {
-            id
-            name
-          }
+        party: supplier {
+          ...InterestFields
         }
         viewerActions {
           command
@@ -143,8 +140,12 @@ export const agreementDocument = graphql(
       }
     }
   `,
-  [agreementFields, proposalFields],
+  [agreementFields, interestFields, proposalFields],
 );
+
+export interface AgreementProps {
+  readonly agreement: ResultField<typeof agreementDocument, 'supplyAgreement'>;
+}
 
 /** Returns the key of the text for a version's status. A price list that was never proposed has no version. */
 export const getVersionStatusKey = (

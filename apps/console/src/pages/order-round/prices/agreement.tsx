@@ -20,11 +20,17 @@ import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { ProposalsToDecide, type Proposal } from '../../../parts/approvals/decisions';
 import { actsAsCoordinator, roundsTable } from '../list';
 import { joinWithDots } from '../../../texts/join';
-import { agreementDocument, findAgreementVersion, type Agreement, getVersionStatusKey } from './agreement.query';
+import {
+  agreementDocument,
+  findAgreementVersion,
+  type Agreement,
+  getVersionStatusKey,
+  type AgreementProps,
+} from './agreement.query';
 import { articlePage } from './article';
 import { loadChanges, changesTable, ChangeSummary } from './changes';
 import { editedRowsTable } from './edited-rows';
-import { Interests, type AgreementProps } from './interests';
+import { Interests } from '../../../parts/members/interests';
 import { openPage } from './open';
 import { articlesTable } from './price-list';
 import { MissingProof, ProofToCheck } from './proof';
@@ -207,7 +213,20 @@ export const agreementPage: Page = async (visit, id = '', part) => {
         <CurrentTerms agreement={agreement} />
         <Versions agreement={agreement} />
       </Columns>
-      <Interests agreement={agreement} />
+      {agreement.party && (
+        <Interests
+          of={agreement.party}
+          mayEnd={(statedOn) => statedOn === agreement.id && maySend(agreement, 'endSupplierInterest')}
+        />
+      )}
+      {maySend(agreement, 'stateSupplierInterest') && (
+        <MenuFormWithReason
+          title={t('round.interest.state')}
+          note={t('round.interest.about')}
+          mutation="stateSupplierInterest"
+          values={{ agreementId: agreement.id }}
+        />
+      )}
       {agreement.nextRound.number > 1 && (await roundsTable(visit, id))}
     </>,
   );

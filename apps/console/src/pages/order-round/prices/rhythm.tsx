@@ -8,7 +8,7 @@ import { formPage } from '../../../parts/page-content';
 import { loadClusters } from '../../../parts/pickers/clusters';
 import { joinWithDots } from '../../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
-import type { AgreementProps } from './interests';
+import type { AgreementProps } from './agreement.query';
 
 type Agreement = AgreementProps['agreement'];
 type Rhythm = NonNullable<Agreement['rhythm']>;

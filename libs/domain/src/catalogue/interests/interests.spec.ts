@@ -1,0 +1,71 @@
+import { daysAfter, type PersonId } from '@jointly/kernel';
+import { markOf } from '../../authority/small-association.fixture';
+import { StateSupplierInterest } from '../../kinds/order-round';
+import { RecordPartyInterest } from '../../parties/supplier/commands';
+import * as cast from '../../testing';
+import { coordinator, RecordStory, secondTreasurer, supplierId, treasurer } from '../../testing';
+import { decides, type AnyStory } from '../own-firm/officers.fixture';
+
+const interest = { supplierId, reason: 'My brother owns it.' };
+const states = ({ world }: AnyStory, officer: PersonId) => world.ask(RecordPartyInterest, interest, officer);
+
+describe('An officer with an interest in a supplier', () => {
+  it('approves no record with it, until another officer ends the interest', () => {
+    const story = new RecordStory();
+    states(story, treasurer);
+    story.enters();
+    expect(story.approves().refusal?.code).toBe('CONFLICT_OF_INTEREST');
+    const ending = { ...interest, endsFor: treasurer };
+    expect(story.tries(RecordPartyInterest, ending, treasurer).refusal?.code).toBe('SAME_PERSON');
+    story.does(RecordPartyInterest, ending);
+    const approval = story.approves();
+    expect([approval.refusal, markOf(approval)]).toEqual([undefined, undefined]);
+  });
+
+  it('approves with a mark if the only other officer has proposed', () => {
+    const story = new RecordStory().dismisses(secondTreasurer);
+    states(story, treasurer);
+    story.enters();
+    expect(markOf(story.approves())).toBe('INTERESTED_OFFICER');
+  });
+
+  it('may enter and withdraw a payment to it, but decides on nobody else’s', () => {
+    const story = new RecordStory().saves(1000_00).records({ settlement: 'BILLED' });
+    states(story, treasurer);
+    states(story, secondTreasurer);
+    const payment = story.enter(supplierId, 100_00);
+    const rejects = (officer: PersonId) => decides(story, payment, officer, undefined, false);
+    expect(decides(story, payment, secondTreasurer)).toBe('CONFLICT_OF_INTEREST');
+    expect([rejects(secondTreasurer), rejects(treasurer)]).toEqual(['CONFLICT_OF_INTEREST', undefined]);
+  });
+
+  it('is kept out everywhere if the interest was stated on an agreement', () => {
+    const rounds = new cast.RoundStory().agreed([cast.salt]);
+    rounds.does(StateSupplierInterest, { reason: interest.reason });
+    const story = new RecordStory({}, rounds.world);
+    story.enters({}, treasurer);
+    expect(story.approves(coordinator).refusal?.code).toBe('CONFLICT_OF_INTEREST');
+  });
+});
+
+describe('An officer whose firm was credited for a sale', () => {
+  function writeOffBuyer(story: RecordStory) {
+    story.owns(coordinator, 1).records({ kind: 'SALE', priceAlone: cast.price('0.5'), settlement: 'BILLED' });
+    story.world.now = daysAfter(story.world.now, 90);
+    return story.entersWriteOff(supplierId, Object.keys(story.openOn(supplierId))[0]!);
+  }
+
+  it('leaves the buyer’s write-off to another officer', () => {
+    const story = new RecordStory();
+    const writeOff = writeOffBuyer(story);
+    expect(decides(story, writeOff, coordinator)).toBe('FAVOURS_OWN_FIRM');
+    expect(decides(story, writeOff, secondTreasurer)).toBeUndefined();
+  });
+
+  it('approves it with a mark if nobody else can', () => {
+    const story = new RecordStory().dismisses(secondTreasurer);
+    expect(decides(story, writeOffBuyer(story), coordinator)).toBeUndefined();
+    const approval = story.world.log.findLast(({ metadata }) => metadata.command === 'ConfirmItem');
+    expect(approval?.metadata.lookups).toMatchObject({ withoutThirdOfficer: 'INTERESTED_OFFICER' });
+  });
+});

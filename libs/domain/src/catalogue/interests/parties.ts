@@ -1,0 +1,30 @@
+// Finds the suppliers and buyers that a decision is about. They are read from field names that all kinds share.
+import { compact, uniq } from 'es-toolkit';
+
+type Fields = { readonly [name: string]: unknown };
+
+/** Finds an offer, an invoice, a cost or a run by its id. An order round keeps its invoices in a list. */
+function findPart(parts: unknown, id: unknown): Fields | undefined {
+  if (!parts || !id) return undefined;
+  if (Array.isArray(parts)) return (parts as { owed: Fields }[]).find(({ owed }) => owed['invoiceId'] === id)?.owed;
+  return (parts as Map<unknown, Fields>).get(id);
+}
+
+/** @param input the input of a command. That of an approval may have the waiting command's input in `said`. */
+export function listOutsideParties(input: Fields, state: unknown): string[] {
+  // What a member said on paper or by phone is no dealing with the supplier.
+  if ('wordId' in input) return [];
+  const said = (input['said'] ?? input) as Fields;
+  const { offerId, invoiceId, costId, runId, bookingId, party, formerParty } = said;
+  const { offers, award, tender, invoices, costs, runs, recorded, proposed, contract, current } = state as Record<
+    string,
+    Fields | undefined
+  >;
+  const namedPart = findPart(invoices, invoiceId) ?? findPart(costs, costId) ?? findPart(runs, runId)?.['bill'];
+  const offer = findPart(offers, offerId ?? award?.['offerId']) ?? tender;
+  const deals = namedPart ? [namedPart] : [state, offer, !bookingId && recorded, proposed, contract, current];
+  const ids = (compact([said, party, formerParty, ...deals]) as Fields[]).flatMap(
+    ({ supplierId, supplierIds, buyerId, id }) => supplierId ?? supplierIds ?? buyerId ?? id,
+  );
+  return uniq(ids.map(String)).filter((id) => id.startsWith('supplier_'));
+}
