@@ -13,12 +13,13 @@ let approver: Page;
 let treasurer: Page;
 let inspector: Page;
 let member: Page;
+let village: Awaited<ReturnType<typeof found>>;
 let round: string;
 let agreement: string;
 
 beforeAll(async () => {
   server = await SpawnedServer.here();
-  const village = await found(server, 'mill', 2);
+  village = await found(server, 'mill', 2);
   const { by, members } = village;
   const { agreementId } = await agreed(village, millPrices, { paidAhead: true });
   agreement = `${server.url}/mill/rounds/${agreementId}`;

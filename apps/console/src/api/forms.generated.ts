@@ -1979,6 +1979,11 @@ export const forms = {
     { name: 'supplierId', type: 'ID', isRequired: true },
     { name: 'tiers', type: 'TierInput', isRequired: true, isList: true, fields: TierInput },
   ] as Fields,
+  recordPartyInterest: [
+    { name: 'endsFor', type: 'ID' },
+    { name: 'reason', type: 'String', isRequired: true },
+    { name: 'supplierId', type: 'ID', isRequired: true },
+  ] as Fields,
   recordPastUse: [
     { name: 'assetId', type: 'ID', isRequired: true },
     { name: 'corrects', type: 'ID' },

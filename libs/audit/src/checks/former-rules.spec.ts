@@ -6,8 +6,11 @@ import {
   enterpriseStream,
   ConfirmRole,
   GrantRole,
+  RecordPartyInterest,
+  StateSupplierInterest,
 } from '@jointly/domain';
 import {
+  article,
   AssetStory,
   ConsortiumStory,
   coordinator,
@@ -16,7 +19,11 @@ import {
   monday,
   oilCluster,
   PurchaseStory,
+  RecordStory,
   roleGranted,
+  RoundStory,
+  secondTreasurer,
+  supplierId,
   Story,
   testAssociation,
   theCompany,
@@ -114,5 +121,29 @@ describe('The audit of a consortium’s accounts from an earlier release', () =>
     const verifiedBy = (actor: PersonId) => verifiedWithLast(log.slice(0, place + 1), { actor, lookups });
     expect(await verifiedBy(delegateOf(memberId(2)))).toEqual(onlyANote);
     expect((await verifiedBy(delegateOf(memberId(3))))[0]).toEqual(aFault);
+  });
+});
+
+describe('An approval by an officer with an interest in the supplier', () => {
+  const reason = 'My brother owns it.';
+
+  async function approvedAfter(stateInterest: (story: RoundStory) => unknown) {
+    const rounds = new RoundStory().agreed([article('SALT', '5')]);
+    stateInterest(rounds);
+    const story = new RecordStory({}, rounds.world);
+    story.enters({}, treasurer);
+    story.approves(secondTreasurer);
+    const log = JSON.stringify(story.world.log).replaceAll(`"actor":"${secondTreasurer}"`, `"actor":"${coordinator}"`);
+    const { faults, remarks } = await verified(exported(entriesOf(JSON.parse(log) as RecordedEvent[])));
+    return [faults, remarks].map((findings) => findings.map(({ says }) => says));
+  }
+
+  it('is only noted if the interest was stated on an agreement, as version 0.6 allowed it', async () => {
+    expect(await approvedAfter((story) => story.does(StateSupplierInterest, { reason }))).toEqual(onlyANote);
+  });
+
+  it('is a fault if the interest was stated on the supplier', async () => {
+    const [faults] = await approvedAfter((story) => story.does(RecordPartyInterest, { supplierId, reason }));
+    expect(faults).toEqual([expect.stringContaining('personal interest')]);
   });
 });

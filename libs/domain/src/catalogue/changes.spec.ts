@@ -5,6 +5,7 @@ import { lookUp } from '../framework/proposals';
 import { approvalsIn, etb, hawi, kg, price, supplierId, tomorrow, type Approval } from '../testing';
 import { allCommands, allProposals } from './catalogue';
 import { stories } from './changes.fixture';
+import { listOutsideParties } from './interests/parties';
 import { splitTitle } from '../kinds/recorded-action';
 
 const approvals = Object.values(stories).flatMap((story) => approvalsIn(story().world));
@@ -160,6 +161,15 @@ describe('The changes that a proposal shows its approver', () => {
 
   it('list every value that was proposed, and every value that the approval records', () => {
     expect([...new Set(approvals.flatMap(unlisted))]).toEqual([]);
+  });
+
+  it('name no supplier or buyer in which officers’ interests would be overlooked', () => {
+    const overlooked = approvals.filter(({ opening, changes, state }) => {
+      const parties = listOutsideParties(lookUp(allProposals.opened, opening)!.data, state);
+      const values = changes.flatMap(({ after }) => after).map(({ value }) => String(value));
+      return values.some((value) => value.startsWith('supplier_') && !parties.includes(value));
+    });
+    expect(overlooked.map(({ opening }) => opening.metadata.command)).toEqual([]);
   });
 
   it('include the old values for every correcting command that always needs approval', () => {

@@ -14,6 +14,8 @@ export interface Approval {
   readonly opening: RecordedEvent;
   /** The changes that the proposal listed just before its approval. */
   readonly changes: readonly FieldChange[];
+  /** The state of its stream at that time. */
+  readonly state: unknown;
   /** The events of the command that approved it. */
   readonly effects: readonly RecordedEvent[];
 }
@@ -30,7 +32,7 @@ export function approvalsIn(world: World): Approval[] {
       state: stateAfter(world.log.slice(0, world.log.indexOf(effects[0]!)), opening.stream),
       now: approval.recordedAt,
     };
-    return [{ opening, changes: listProposalChanges(opening, present), effects }];
+    return [{ opening, changes: listProposalChanges(opening, present), state: present.state, effects }];
   });
 }
 

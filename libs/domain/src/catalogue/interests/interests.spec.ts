@@ -40,7 +40,7 @@ describe('An officer with an interest in a supplier', () => {
   });
 
   it('is kept out everywhere if the interest was stated on an agreement', () => {
-    const rounds = new cast.RoundStory().agreed([cast.salt]);
+    const rounds = new cast.RoundStory().agreed([cast.article('SALT', '5')]);
     rounds.does(StateSupplierInterest, { reason: interest.reason });
     const story = new RecordStory({}, rounds.world);
     story.enters({}, treasurer);
