@@ -132,9 +132,10 @@ describe('An approval by an officer with an interest in the supplier', () => {
     stateInterest(rounds);
     const story = new RecordStory({}, rounds.world);
     story.enters({}, treasurer);
-    story.approves(secondTreasurer);
-    const log = JSON.stringify(story.world.log).replaceAll(`"actor":"${secondTreasurer}"`, `"actor":"${coordinator}"`);
-    const { faults, remarks } = await verified(exported(entriesOf(JSON.parse(log) as RecordedEvent[])));
+    const earlierEvents = [...story.world.log];
+    const approval = JSON.stringify(story.approves(secondTreasurer).events).replaceAll(secondTreasurer, coordinator);
+    const log = [...earlierEvents, ...(JSON.parse(approval) as RecordedEvent[])];
+    const { faults, remarks } = await verified(exported(entriesOf(log)));
     return [faults, remarks].map((findings) => findings.map(({ says }) => says));
   }
 

@@ -38,7 +38,7 @@ export const waitingRecordsDocument = graphql(
           supplier {
             name
             interests {
-              agreementId
+              __typename
             }
           }
           partyMember {

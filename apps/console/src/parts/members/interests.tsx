@@ -9,7 +9,9 @@ export const interestFields = graphql(`
     id
     interests {
       reason
-      agreementId
+      agreement {
+        id
+      }
       person {
         id
         name
@@ -20,22 +22,24 @@ export const interestFields = graphql(`
 
 interface InterestsProps {
   readonly of: ResultOf<typeof interestFields>;
-  /** Whether the viewer may end an interest that was stated on this agreement or, for null, on the party itself. */
-  readonly mayEnd: (agreementId: string | null) => boolean;
+  /** Whether the viewer may end an interest that was stated on this agreement or, without an id, on the party itself. */
+  readonly mayEnd: (agreementId?: string) => boolean;
 }
 
 export function Interests({ of: { id: supplierId, interests }, mayEnd }: InterestsProps) {
   const { t, format, who } = useMemberVisit();
   return (
     <TaskCard title={t('round.interest.title')} note={t('people.suppliers.interestHelp')} empty={false}>
-      {interests.map(({ person, reason, agreementId }) => (
+      {interests.map(({ person, reason, agreement }) => (
         <Task title={format.name(person)} note={reason}>
-          {person && !isViewer(who, person) && mayEnd(agreementId) && (
+          {person && !isViewer(who, person) && mayEnd(agreement?.id) && (
             <RowMenu about={format.name(person)} facts={reason}>
               <MenuFormWithReason
                 title={t('round.interest.end')}
-                mutation={agreementId ? 'endSupplierInterest' : 'recordPartyInterest'}
-                values={agreementId ? { agreementId, personId: person.id } : { supplierId, endsFor: person.id }}
+                mutation={agreement ? 'endSupplierInterest' : 'recordPartyInterest'}
+                values={
+                  agreement ? { agreementId: agreement.id, personId: person.id } : { supplierId, endsFor: person.id }
+                }
               />
             </RowMenu>
           )}
