@@ -23,6 +23,6 @@ export function followInterests(event: Recorded, { interests }: Writers<typeof i
   const { personId, supplierId = '', agreementId } = interest;
   const key = agreementId?.replace(`_${bookOf(agreementId)}`, '') ?? agreementIdOf(supplierId);
   const { stated = [] } = interests.get(key) ?? {};
-  const others = stated.filter((other) => other.personId !== personId || other.agreementId !== agreementId);
+  const others = stated.filter((earlier) => earlier.personId !== personId || earlier.agreementId !== agreementId);
   interests.put(key, { stated: event.type.endsWith('Stated') ? [...others, interest] : others });
 }
