@@ -94,19 +94,6 @@ test('Officers correct an order round’s baskets, delivery and invoice in the p
     expect(await textAt(coordinator, agreement)).not.toContain('My brother owns it');
   });
 
-  await step('a treasurer declares an interest on the supplier’s page, and an approver sees it', async () => {
-    const { supplierId, by } = village;
-    const supplier = `${server.url}/mill/members/${supplierId}`;
-    await treasurer.goto(supplier);
-    await send(treasurer, 'Declare your interest', { Why: 'My aunt owns it' });
-    expect(await textAt(coordinator, agreement)).toContain('My aunt owns it');
-    await by.treasurer.does('correctEntry', { id: supplierId, phone: '+251911000777' });
-    expect(await textAt(coordinator, `${server.url}/mill/tasks`)).toContain('Personal interest in the supplier');
-    await coordinator.goto(supplier);
-    await send(coordinator, 'Record that it has ended', { Why: 'She sold it' });
-    expect(await textAt(coordinator, supplier)).not.toContain('My aunt owns it');
-  });
-
   await step('a version that its proposer withdraws reads "Withdrawn"', async () => {
     await coordinator.goto(agreement);
     await choose(coordinator, 'Change one article');
@@ -158,6 +145,19 @@ test('Officers correct an order round’s baskets, delivery and invoice in the p
       for (const url of urls)
         if (![200, 403, 404].includes((await page.goto(url))!.status())) faults.push(`${name} ${url}`);
     expect(faults).toEqual([]);
+  });
+
+  await step('a treasurer declares an interest on the supplier’s page, and an approver sees it', async () => {
+    const { supplierId, by } = village;
+    const supplier = `${server.url}/mill/members/${supplierId}`;
+    await treasurer.goto(supplier);
+    await send(treasurer, 'Declare your interest', { Why: 'My aunt owns it' });
+    expect(await textAt(coordinator, agreement)).toContain('My aunt owns it');
+    await by.treasurer.does('correctEntry', { id: supplierId, phone: '+251911000777' });
+    expect(await textAt(coordinator, `${server.url}/mill/tasks`)).toContain('Personal interest in the supplier');
+    await coordinator.goto(supplier);
+    await send(coordinator, 'Record that it has ended', { Why: 'She sold it' });
+    expect(await textAt(coordinator, supplier)).not.toContain('My aunt owns it');
   });
 });
 
