@@ -13,12 +13,13 @@ let approver: Page;
 let treasurer: Page;
 let inspector: Page;
 let member: Page;
+let village: Awaited<ReturnType<typeof found>>;
 let round: string;
 let agreement: string;
 
 beforeAll(async () => {
   server = await SpawnedServer.here();
-  const village = await found(server, 'mill', 2);
+  village = await found(server, 'mill', 2);
   const { by, members } = village;
   const { agreementId } = await agreed(village, millPrices, { paidAhead: true });
   agreement = `${server.url}/mill/rounds/${agreementId}`;
@@ -144,6 +145,19 @@ test('Officers correct an order round’s baskets, delivery and invoice in the p
       for (const url of urls)
         if (![200, 403, 404].includes((await page.goto(url))!.status())) faults.push(`${name} ${url}`);
     expect(faults).toEqual([]);
+  });
+
+  await step('a treasurer declares an interest on the supplier’s page, and an approver sees it', async () => {
+    const { supplierId, by } = village;
+    const supplier = `${server.url}/mill/members/${supplierId}`;
+    await treasurer.goto(supplier);
+    await send(treasurer, 'Declare your interest', { Why: 'My aunt owns it' });
+    expect(await textAt(coordinator, agreement)).toContain('My aunt owns it');
+    await by.treasurer.does('correctEntry', { id: supplierId, phone: '+251911000777' });
+    expect(await textAt(coordinator, `${server.url}/mill/tasks`)).toContain('Personal interest in the supplier');
+    await coordinator.goto(supplier);
+    await send(coordinator, 'Record that it has ended', { Why: 'She sold it' });
+    expect(await textAt(coordinator, supplier)).not.toContain('My aunt owns it');
   });
 });
 

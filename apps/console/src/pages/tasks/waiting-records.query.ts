@@ -37,6 +37,9 @@ export const waitingRecordsDocument = graphql(
           partyName
           supplier {
             name
+            interests {
+              __typename
+            }
           }
           partyMember {
             name
