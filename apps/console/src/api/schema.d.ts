@@ -2347,6 +2347,8 @@ export type introspection_types = {
       'fulfilled': { name: 'fulfilled'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; }; } };
       'invited': { name: 'invited'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'responded': { name: 'responded'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; }; } }; }; };
+    'GainBacking': { name: 'GainBacking'; enumValues: 'MONEY' | 'PAPER' | 'WORD'; };
+    'GainDoubt': { name: 'GainDoubt'; enumValues: 'CASH' | 'OWN_DECISION' | 'SINGLED_OUT' | 'UNPAID'; };
     'GainProof': { name: 'GainProof'; enumValues: 'LACKS_PAPERS' | 'PROVEN' | 'REJECTED' | 'UNCHECKED'; };
     'GateCorrection': { kind: 'OBJECT'; name: 'GateCorrection'; fields: { 'alone': { name: 'alone'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'formerAlone': { name: 'formerAlone'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
@@ -2934,6 +2936,7 @@ export type introspection_types = {
       'count': { name: 'count'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
       'days': { name: 'days'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
       'difference': { name: 'difference'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
+      'doubt': { name: 'doubt'; type: { kind: 'ENUM'; name: 'GainDoubt'; ofType: null; } };
       'earlier': { name: 'earlier'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
       'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
       'isByDelegate': { name: 'isByDelegate'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
@@ -3929,6 +3932,11 @@ export type introspection_types = {
       'sequence': { name: 'sequence'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
     'Party': { kind: 'INTERFACE'; name: 'Party'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'name': { name: 'name'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } }; }; possibleTypes: 'Enterprise' | 'Supplier'; };
+    'PartyGains': { kind: 'OBJECT'; name: 'PartyGains'; fields: { 'byMoney': { name: 'byMoney'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'byPaper': { name: 'byPaper'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'byWord': { name: 'byWord'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'markedCount': { name: 'markedCount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'party': { name: 'party'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AuditSubject'; ofType: null; }; } }; }; };
     'PartyInput': { kind: 'INPUT_OBJECT'; name: 'PartyInput'; isOneOf: false; inputFields: [{ name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'PayingParty'; ofType: null; }; }; defaultValue: null }]; };
     'PartyName': { kind: 'OBJECT'; name: 'PartyName'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'memberNumber': { name: 'memberNumber'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
@@ -5360,6 +5368,7 @@ export type introspection_types = {
     'ReviewGroup': { name: 'ReviewGroup'; enumValues: 'ADVANCE' | 'BILL_PAYMENT' | 'BILL_REDUCED' | 'BORNE' | 'CASH_COUNT' | 'CREDIT' | 'DISMISSED_NOTICE' | 'EXCHANGE_LOSS' | 'EXPENSE' | 'FREE_LINES' | 'MORE_TAKEN' | 'MOVED' | 'OPENING' | 'OTHER' | 'OWN_PRICE' | 'PAY_OUT' | 'PURCHASE' | 'RECEIPT_REVERSED' | 'REVERSAL' | 'SET_OFF' | 'SHORTFALL' | 'SMALL_DIFFERENCE' | 'TRANSFER_OUT' | 'WRITE_DOWN' | 'WRITE_OFF'; };
     'ReviewKind': { name: 'ReviewKind'; enumValues: 'CREDIT' | 'EXPENSE' | 'FREE_LINES' | 'MORE_TAKEN' | 'OTHER' | 'OWN_PRICE' | 'PURCHASE' | 'REVERSAL' | 'SHORTFALL' | 'WRITE_OFF'; };
     'ReviewLine': { kind: 'OBJECT'; name: 'ReviewLine'; fields: { 'amount': { name: 'amount'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
+      'backing': { name: 'backing'; type: { kind: 'ENUM'; name: 'GainBacking'; ofType: null; } };
       'cause': { name: 'cause'; type: { kind: 'OBJECT'; name: 'LogEntry'; ofType: null; } };
       'datedAt': { name: 'datedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'entry': { name: 'entry'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'LogEntry'; ofType: null; }; } };
@@ -5390,6 +5399,7 @@ export type introspection_types = {
     'ReviewRoutine': { name: 'ReviewRoutine'; enumValues: 'APPROVED_BILL' | 'OWN_PAYMENT' | 'SAME_CONTRACT' | 'SAME_STATEMENT'; };
     'ReviewTotals': { kind: 'OBJECT'; name: 'ReviewTotals'; fields: { 'areAllNamesChecked': { name: 'areAllNamesChecked'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'books': { name: 'books'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ReviewedBook'; ofType: null; }; }; }; } };
+      'gains': { name: 'gains'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'PartyGains'; ofType: null; }; }; }; } };
       'givenUp': { name: 'givenUp'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'isComplete': { name: 'isComplete'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'moneyOut': { name: 'moneyOut'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };

@@ -10,6 +10,7 @@ import { parseStreamId } from '@jointly/kernel';
 import { defineProjection, type Recorded, type StreamStates } from '@jointly/projections';
 import { dataWithSealPlaces } from '../documents';
 import { hasId } from './documents';
+import { followPostings, noteBackground } from './gains/fold';
 import { mostSteps, observedKinds, type Observed } from './observed';
 import { observeApprovals, observeRules } from './observe/controls';
 import { observeMeter } from './observe/meters';
@@ -29,7 +30,7 @@ import { listObservedIds, tables, type Tables } from './tables';
  */
 export const findings = defineProjection({
   name: 'findings',
-  foldVersion: 13,
+  foldVersion: 14,
   categories: actingCategories,
   aggregates: [association, bulkPurchase],
   tables,
@@ -51,6 +52,8 @@ export const findings = defineProjection({
     followReversals(event as never, tables);
     followCorrectedDays(event as never, tables);
     followBills(event as never, tables);
+    noteBackground(event, tables);
+    followPostings(event as never, tables);
   },
 });
 

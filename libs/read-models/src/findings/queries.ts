@@ -6,6 +6,7 @@ import { groupBy, indexBy, orThrow } from '@jointly/kernel';
 import type { ReviewPeriod } from '../accounts';
 import type { Reader } from '../reader';
 import type { Finding } from './documents';
+import { listPostingNotes, type GainRequest } from './gains/list';
 import { observedKinds, type Observation, type Observed, type Step } from './observed';
 import type { findings } from './projection';
 import type { Unseal } from './review/documents';
@@ -51,6 +52,14 @@ export class FindingQueries {
   review(period: ReviewPeriod, unseal: Unseal) {
     return this.reader.cached(['review', period.periodStartsAt, period.periodEndsAt, period.lateSequences], async () =>
       listReview(this.reader, period, await this.observed(['purchase', 'round']), unseal),
+    );
+  }
+
+  /** Follows the postings of a period. `addPostingNotes` adds the result to the review. */
+  postingNotes(request: GainRequest) {
+    const hour = Math.floor(Date.parse(request.now) / 3_600_000);
+    return this.reader.cached(['postings', request.period, request.firmIds, hour], () =>
+      listPostingNotes(this.reader, request),
     );
   }
 

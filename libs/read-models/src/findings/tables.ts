@@ -3,6 +3,7 @@ import { ifSet, type Currency, type Instant } from '@jointly/kernel';
 import { compact, range, union } from 'es-toolkit';
 import { documents, type Writers } from '@jointly/projections';
 import type { Finding, FindingRule } from './documents';
+import { gainTables } from './gains/documents';
 import { mostSteps, withStep, type Found, type Meter, type Observation, type Step, type Stretch } from './observed';
 import { isOfSupplier, type Entry } from './review/documents';
 import type { MarkDetail } from './review/mark-documents';
@@ -56,6 +57,7 @@ export const tables = {
       ['association', 'isCompared'],
     ],
   }),
+  ...gainTables,
   // Only the fold reads the other tables.
   associations: documents<{
     readonly rules: AssociationRules;

@@ -1,12 +1,14 @@
 import { countBy, range, sumBy } from 'es-toolkit';
 import { SpawnedServer } from '../../../support/harness/spawned-server';
 import { afterTest, step } from '../../../support/harness/story';
+import { flour, recordRows } from '../../../support/scenes/flour';
 import { birr } from '../../../support/scenes/village';
-import { buySeed, playRound, usePress } from './joint-actions';
+import { buySeed, playRound, sellCocoa, usePress } from './joint-actions';
 import { day, Officers, paper } from './officers';
 
 interface Line {
   readonly kind: string;
+  readonly purpose: string | null;
   readonly marks: readonly string[];
   readonly routine: string | null;
 }
@@ -75,7 +77,7 @@ async function readReview(officers: Officers, after: string | null = null): Prom
 test('A year of honest bookkeeping by two officers who are members raises no audit mark and no finding', async () => {
   const server = await SpawnedServer.here(undefined, { JOINTLY_WORK_PER_PERSON: '1000000' });
   afterTest(() => server.discard());
-  const officers = await Officers.on(server);
+  const officers = await Officers.on(server, 6);
   const findings = async () =>
     (
       await officers.village.by.treasurer.ask('{ findings { groups { findings { rule variant count } } } }')
@@ -97,5 +99,21 @@ test('A year of honest bookkeeping by two officers who are members raises no aud
     for (const date of [2, 3]) await officers.spend('RENT', 300, day(13, date), 'Rent of the store', 'Lease');
     expect((await marked()).map(({ marks }) => marks)).toEqual([['PAPER_REUSED'], ['INTERESTED_OFFICER']]);
     expect(await findings()).toEqual([{ rule: 'WITHOUT_THIRD_OFFICER', variant: 'DELEGATE', count: 1 }]);
+  });
+
+  await step('gets at most five marks with that cash, three sales with a van and a recorded purchase', async () => {
+    await officers.pay(officers.party(0), -70, day(13, 4), { evidence: paper('Refund') });
+    for (const month of [14, 15, 16]) {
+      await officers.goTo(month, 4);
+      await sellCocoa(officers, month);
+    }
+    const { village } = officers;
+    const rows = recordRows(village, 100, 100, 100, 100, 100, 100);
+    const record = flour(village, { settlement: 'BILLED', rows, happenedAt: day(16, 2), comparedAt: day(14, 1) });
+    await officers.do('recordJointAction', record, village.by.coordinator);
+    const honestLines = (await marked()).filter(({ purpose }) => purpose !== 'Rent of the store');
+    const marks = honestLines.flatMap((line) => line.marks);
+    expect(marks).not.toContain('NO_PAPER');
+    expect(marks.length).toBeLessThanOrEqual(5);
   });
 });

@@ -1,5 +1,6 @@
 // The joint actions of the honest year. The firms of both officers take part in all of them.
 import { caughtUp } from '../../../support/harness/caught-up';
+import { proposals } from '../../../support/harness/client';
 import { birr, kg, opening } from '../../../support/scenes/village';
 import { hourly, personOf, press, slot } from '../../../support/scenes/workshop';
 import { day, paper, type Officers } from './officers';
@@ -10,7 +11,7 @@ const buyers = [0, 1, 2, 3];
 /** Flour gets dearer by 2 % a month, and salt goes up and down. */
 const pricesIn = (month: number) => ({ flour: 98 + 2 * month, salt: 5 + (month % 3) / 4 });
 
-async function agreeOnPrices(officers: Officers, month: number): Promise<string> {
+export async function agreeOnPrices(officers: Officers, month: number): Promise<string> {
   const { supplierId, by } = officers.village;
   const { flour, salt } = pricesIn(month);
   const text = `Code\tName\tUnit\tPrice\tVAT\nF1\tWhite flour\tbag\t${flour}\t0%\nS1\tSalt\tpiece\t${salt}\t0%`;
@@ -113,4 +114,47 @@ export async function usePress(officers: Officers, rules: object = {}): Promise<
   const cost = { assetId, category: 'ENERGY', variable: true, amount: birr(25), evidence: paper('Diesel') };
   await officers.do('recordAssetCost', cost);
   return assetId;
+}
+
+async function contractSale(officers: Officers, month: number, buyerId: string, grade: string): Promise<string> {
+  const { members, by } = officers.village;
+  const knownBuyer = {
+    buyerId,
+    prices: [{ grade, unitPrice: birr(10) }],
+    evidence: paper(`Offer ${month}`),
+    gatePrices: [{ grade, unitPrice: birr(8) }],
+    comparedAt: day(month, 1),
+    comparisonEvidence: paper(`Traders ${month}`),
+    promisesDueAt: day(month, 10),
+    deliveryDueAt: day(month, 20),
+  };
+  const terms = { target: kg(600), grades: [grade], priceAlone: 'Local traders' };
+  const sale = { title: `Cocoa ${month}`, item: { name: 'Cocoa', unit: 'kg', unitDecimals: 0 }, terms, knownBuyer };
+  const { saleId } = await by.coordinator.does('openJointSale', sale, 'saleId');
+  for (const { by: delegate, enterpriseId } of members)
+    await delegate.does('promiseToSell', { saleId, enterpriseId, promised: [{ grade, quantity: kg(100) }] });
+  await officers.do('proposeSaleContract', { saleId, buyerId, reason: 'All have answered.' }, by.coordinator);
+  return saleId;
+}
+
+/** On the fourth of the month, six members sell 600 kg for 6,000. The sheet has a van for 300, and all are paid. */
+export async function sellCocoa(officers: Officers, month: number): Promise<void> {
+  const { members, by } = officers.village;
+  const register = async (name: string): Promise<string> =>
+    (await by.coordinator.does('registerSupplier', { name: `${name} ${month}` }, 'supplierId'))['supplierId'];
+  const buyerId = await register('Exporter');
+  const carrierId = await register('Carrier');
+  const grade = 'Standard';
+  const saleId = await contractSale(officers, month, buyerId, grade);
+  const deliveries = members.map(({ enterpriseId }) => ({ enterpriseId, grade, quantity: kg(100) }));
+  const costs = [{ what: 'Van', amount: birr(300), supplierId: carrierId }];
+  const sheet = { saleId, deliveries, costs, weighedAt: day(month, 4), evidence: paper(`Sheet ${month}`) };
+  const proposalId = (await by.coordinator.does('recordSaleDeliveries', sheet, proposals))['proposals'][0].id;
+  const buyerResult = { lots: [{ grade, accepted: kg(600) }], evidence: paper(`Result ${month}`) };
+  await by.treasurer.does('decide', { decisions: [{ proposalId, verdict: 'FOR', buyerResult }] });
+  await caughtUp(officers.server);
+  const slip = { evidence: paper(`Cocoa money ${month}`) };
+  await officers.pay({ kind: 'SUPPLIER', id: buyerId }, 6_000, day(month, 4), slip);
+  await officers.pay({ kind: 'SUPPLIER', id: carrierId }, -300, day(month, 4), {});
+  for (const place of buyers) await officers.pay(officers.party(place), -950, day(month, 4), slip);
 }

@@ -20,12 +20,17 @@ export class Officers {
   ) {}
 
   /** The coordinator acts for the first member, and the treasurer for the second. */
-  static async on(server: SpawnedServer, memberCount = 5): Promise<Officers> {
-    const village = await found(server, 'village', memberCount, ['coordinator', 'treasurer']);
+  static async on(server: SpawnedServer, memberCount = 5, hasCashier = false): Promise<Officers> {
+    const village = await found(server, 'village', memberCount, [
+      'coordinator',
+      'treasurer',
+      ...(hasCashier ? ['cashier' as const] : []),
+    ]);
     const { coordinator, treasurer } = village.by;
     const people = new Map<string, Client>();
     for (const client of [coordinator, treasurer, ...village.members.map(({ by }) => by)])
       people.set(await personOf(client), client);
+    if (hasCashier) people.set(await personOf(village.by.cashier), village.by.cashier);
     const officers = new Officers(server, village, people);
     for (const [index, personId] of [...people.keys()].slice(0, 2).entries()) {
       const mandate = { ...officers.firm(index), personId, scopes: ['COMMIT', 'BOOK'], evidence: paper(personId) };

@@ -1,12 +1,15 @@
 // Law 7. Each posting by which money leaves or a claim is given up must be a line of the auditor's review.
 // Entering a supplier's bill or a debt of an opening list is neither: its money leaves when it is paid.
+// Each posting that lowers the debt of an officer's firm or pays it must be shown as its gain. Here, all parties count
+// as such firms. Cash that leaves without a receiver is never a routine payment.
 // The expected amounts come from the double entries in the log and the accounts' items, not from the review's code.
-import { sumBy } from 'es-toolkit';
+import { sumBy, uniq } from 'es-toolkit';
 import type { AccountEvent, Posting } from '@jointly/domain';
 import { indexBy, sumMinor, type RecordedEvent } from '@jointly/kernel';
 import {
   AccountQueries,
   accounts,
+  addPostingNotes,
   completeReview,
   FindingQueries,
   findings,
@@ -67,9 +70,14 @@ const readReviews = (world: SimulatedWorld) =>
   withReadModels(world, [accounts, findings], async (open) => {
     const books = new AccountQueries(open(accounts));
     const entered = new FindingQueries(open(findings));
+    const firmIds = uniq(
+      JSON.stringify(world.log.map(({ data }) => data)).match(/(enterprise|supplier)_[\w-]+/g) ?? [],
+    );
     const read = async (period: Parameters<AccountQueries['outflows']>[0]) => {
       const { outflows, books: cashBooks } = await books.outflows(period);
-      return { cashBooks, lines: completeReview({ outflows, entries: await entered.review(period, () => null) }) };
+      const lines = completeReview({ outflows, entries: await entered.review(period, () => null) });
+      const { notes } = await entered.postingNotes({ period, now: world.now, firmIds, isOfFirm: () => true });
+      return { cashBooks, ...addPostingNotes(lines, notes) };
     };
     return [
       await read({ periodStartsAt: null, periodEndsAt: null }),
@@ -102,8 +110,26 @@ function checkOutflow(posting: Posting, line: ReviewLine | undefined, items: Ite
   const changesEarlierLine = listUndoneIds(itemId, items).some((id) => outflowIds.has(id));
   const countedHere = changesEarlierLine ? 0 : Math.min(calculateValueGivenUp(posting, items), left);
   requireSame(subject, { givenUp: line?.givenUp }, { givenUp: countedHere });
+  const isCashToNobody = party.kind === 'BOOK' && sumCredited(posting, /^cash$/) > 0;
+  requireThat(line?.routine !== 'APPROVED_BILL' || !isCashToNobody, `${subject} is routine, and pays cash to nobody.`);
   const paysBills = kind === 'PAYMENT' && party.kind !== 'MEMBER' && item?.open === 0;
   requireThat(line?.routine !== 'APPROVED_BILL' || paysBills, `${subject} is routine, and pays no supplier's bill.`);
+}
+
+const benefitsParty = (posting: Posting): boolean =>
+  posting.party.kind !== 'BOOK' &&
+  (sumCredited(posting, partyAccounts) > 0 || (sumMoneyPaidOut(posting) > 0 && !posting.undoes));
+
+/** The two periods together must show each gain too. */
+function checkGains(
+  postings: ReturnType<typeof listNumberedPostings>,
+  [whole, ...periods]: Awaited<ReturnType<typeof readReviews>>,
+): void {
+  for (const gains of [whole.gains, periods.flatMap((period) => period.gains)]) {
+    const shown = indexBy(gains, 'since');
+    for (const { since, itemId, lines } of postings.filter(benefitsParty))
+      requireThat(shown.has(since), `The posting ${itemId} ${JSON.stringify(lines)} is not shown as a gain.`);
+  }
 }
 
 export const allIsListed: Law = {
@@ -121,6 +147,7 @@ export const allIsListed: Law = {
     for (const posting of outflows) checkOutflow(posting, linesByEventNumber.get(posting.since), items, outflowIds);
     for (const { since, itemId } of postings.filter(billsMember))
       requireThat(!linesByEventNumber.get(since)?.givenUp, `The bill ${itemId} counts as given up.`);
+    checkGains(postings, reviews);
     for (const { lines, cashBooks } of reviews)
       for (const { book, moneyOut } of cashBooks) {
         const listed = sumBy(lines, (line) => (line.book === book ? line.moneyOut : 0));

@@ -2,7 +2,7 @@
 // left the books or a claim was given up, and marks those that an auditor should look at.
 import type { ReadModels } from '@jointly/installation';
 import { indexBy, systemActor, type Instant, type SealedAt } from '@jointly/kernel';
-import { accounts, completeReview, findings, type ReviewLine } from '@jointly/read-models';
+import { accounts, addPostingNotes, completeReview, facts, findings, type ReviewLine } from '@jointly/read-models';
 import { mapAsync } from 'es-toolkit';
 import { findVisibleScope } from '../../core/rights/inspect';
 import { listLateSequences, withLateEvents } from '../../core/rights/late-entries';
@@ -13,7 +13,7 @@ import { LoadedEvents, loadLogEntries } from '../audit/log-entries';
 import { waitsFor } from '../audit/log.fields';
 import { findMisdirected } from './misdirected-payments';
 
-export const reviewWaitsFor = [findings, accounts, ...waitsFor];
+export const reviewWaitsFor = [findings, accounts, facts, ...waitsFor];
 
 /** Decrypts a sealed text. A plain text is returned as it is. */
 const unseal = (text: SealedAt | string | null | undefined, models: ReadModels) =>
@@ -36,10 +36,13 @@ export async function loadReview(viewer: Viewer, requestedPeriod: RequestedPerio
   const { misdirected, areAllNamesChecked } = await models.accounts.misdirectedPayments(period, (payments) =>
     findMisdirected(payments, models),
   );
+  const lines = completeReview({ entries, outflows, misdirected, unseal: (text) => unseal(text, models) });
+  const firms = await models.comparisons.officersFirms(await models.directory.mandates());
+  const followed = await models.findings.postingNotes({ period, now: models.clock.now(), ...firms });
   return {
-    lines: completeReview({ entries, outflows, misdirected, unseal: (text) => unseal(text, models) }),
+    ...addPostingNotes(lines, followed.notes),
     books,
-    isComplete,
+    isComplete: isComplete && followed.isComplete,
     areAllNamesChecked,
   };
 }
@@ -54,7 +57,8 @@ const maxCauses = 6;
 function findApproval(numberedEvent: NumberedEvent, models: ReadModels): number | undefined {
   const approval = findApprovedChange(numberedEvent, models);
   const followsApprovalDirectly = approval?.sequence === numberedEvent.sequence - 1;
-  return followsApprovalDirectly ? approval.sequence : undefined;
+  // The approval of a weighing sheet has the paper that stands for its costs.
+  return followsApprovalDirectly || numberedEvent.event.data['isApproved'] ? approval?.sequence : undefined;
 }
 
 /** Follows an automatic event back to what a person did, and returns that event's number. Null if no person did. */

@@ -1,13 +1,14 @@
 // The review of the money, for officers and for auditors of a period. It lists the entries by which money left the
 // books or a claim was given up. A line has `marks` if something about it deserves a look. A line's
 // `routine` is null unless the line is of an everyday kind, which the totals show apart from the groups.
-import { ArgsType, PickType } from '@nestjs/graphql';
+import { ArgsType, ID, PickType } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
-import { mapValues } from 'es-toolkit';
+import { mapValues, sumBy } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
-import { described, money, moneySchema, nullable, type Instant } from '@jointly/kernel';
+import { described, groupBy, money, moneySchema, nullable, type Instant } from '@jointly/kernel';
 import {
   addUpLines,
+  backingSchema,
   defineDocument,
   reviewGroupSchema,
   reviewLineFields,
@@ -41,6 +42,7 @@ const figureFields = {
 const lineShape = defineDocument('ReviewLine', 'An entry that an auditor of the money should see.', {
   ...reviewLineFields,
   ...figureFields,
+  backing: nullable(backingSchema, 'Set if it lowers the debt of a party in `reviewTotals.gains`, or pays it.'),
   entry: described(logEntryShape, 'The event that entered it, with its people and its papers.'),
   cause: nullable(
     logEntryShape,
@@ -68,6 +70,12 @@ class FullReviewArgs extends ReviewArgs {
 
   @OptionalArg(Boolean, 'False for the lines that are no routine, and true for those that are. Absent for both.')
   isRoutine?: boolean | null;
+
+  @OptionalArg(
+    ID,
+    'A party in `reviewTotals.gains`. Lists all that lowered its debt or paid it, also its own payments and invoices.',
+  )
+  inFavourOf?: string | null;
 }
 
 @ArgsType()
@@ -84,7 +92,10 @@ async function pageOfLines(lines: readonly ReviewLine[], args: ReviewArgs, model
   const currency = await loadCurrency(models);
   const edges = page.edges.map(({ cursor, node }) => {
     const figures = { moneyOut: money(node.moneyOut, currency), givenUp: money(node.givenUp, currency) };
-    return { cursor, node: { ...node, ...detailsByLine.get(node.since), ...figures } };
+    return {
+      cursor,
+      node: { ...node, ...detailsByLine.get(node.since), ...figures, backing: node.gain?.backing ?? null },
+    };
   });
   return { ...page, edges, nodes: edges.map(({ node }) => node) };
 }
@@ -131,8 +142,9 @@ export const fullReview = defineField(accessShape, 'fullReview', {
   cost: 1_000,
   waitsFor: reviewWaitsFor,
   async answer(viewer, args, models) {
-    const { lines } = await loadReview(viewer, args, models);
-    const matchingLines = lines.filter((line) => matchesFilters(line, args));
+    const { lines, gains } = await loadReview(viewer, args, models);
+    const chosenLines = args.inFavourOf ? gains.filter(({ gain }) => gain?.partyId === args.inFavourOf) : lines;
+    const matchingLines = chosenLines.filter((line) => matchesFilters(line, args));
     return pageOfLines(matchingLines, args, models);
   },
 });
@@ -152,8 +164,43 @@ const bookShape = defineDocument('ReviewedBook', 'The money that left one book, 
   inCashBook: described(moneySchema, 'Its `cashBookTotals.moneyOut`. The two agree if the review is complete.'),
 });
 
+const gainsShape = defineDocument(
+  'PartyGains',
+  'What lowered a party’s debt or paid it, less reversals. A credit and its payout both count.',
+  {
+    party: described(
+      subjectShape,
+      'The firm of an officer of that time, or a supplier or buyer with a stated interest.',
+    ),
+    markedCount: described(Type.Integer(), 'How many of its lines have a mark.'),
+    byMoney: described(moneySchema, 'The sum of the lines that a bank’s evidence or others’ payments stand behind.'),
+    byPaper: described(moneySchema, 'The sum of the lines that have only a paper.'),
+    byWord: described(moneySchema, 'The sum of the lines that rest on what the officers entered.'),
+  },
+);
+
+const countMarked = (lines: readonly ReviewLine[]): number => lines.filter(({ marks }) => marks.length > 0).length;
+
+async function addUpGains(gains: readonly ReviewLine[], currency: string, models: ReadModels) {
+  const byParty = groupBy(gains, ({ gain }) => gain?.partyId ?? '');
+  const names = await loadNames([...byParty.keys()], {}, models);
+  return [...byParty].map(([id, lines]) => {
+    const addUp = (backing: string) =>
+      money(
+        sumBy(lines, ({ gain }) => (gain?.backing === backing ? gain.minor : 0)),
+        currency,
+      );
+    const sums = { byMoney: addUp('MONEY'), byPaper: addUp('PAPER'), byWord: addUp('WORD') };
+    return { party: { id, name: names.get(id) ?? null }, markedCount: countMarked(lines), ...sums };
+  });
+}
+
 const totalsShape = defineDocument('ReviewTotals', 'The sums of all pages of `fullReview`.', {
   parts: described(Type.Array(partShape), 'Each line is in one of them. Routine comes last.'),
+  gains: described(
+    Type.Array(gainsShape),
+    'One row for each party of an officer. `fullReview(inFavourOf:)` has its lines.',
+  ),
   books: described(Type.Array(bookShape), 'The books that have postings, the association’s own first.'),
   ...figureFields,
   isComplete: described(
@@ -174,7 +221,7 @@ export const reviewTotals = defineField(accessShape, 'reviewTotals', {
   cost: 1_000,
   waitsFor: reviewWaitsFor,
   async answer(viewer, args, models) {
-    const { lines, books, isComplete, areAllNamesChecked } = await loadReview(viewer, args, models);
+    const { lines, gains, books, isComplete, areAllNamesChecked } = await loadReview(viewer, args, models);
     const currency = await loadCurrency(models);
     const addUp = (summedLines: readonly ReviewLine[]) =>
       mapValues(addUpLines(summedLines, currency), (minor) => money(minor, currency));
@@ -186,11 +233,12 @@ export const reviewTotals = defineField(accessShape, 'reviewTotals', {
       ...addUp(lines),
       isComplete,
       areAllNamesChecked,
+      gains: await addUpGains(gains, currency, models),
       parts: splitIntoParts(lines).map(({ lines: partLines, ...part }) => ({
         ...part,
         ...addUp(partLines),
         count: partLines.length,
-        markedCount: partLines.filter(({ marks }) => marks.length > 0).length,
+        markedCount: countMarked(partLines),
       })),
       books: shownBooks.map(({ book, moneyOut }) => ({
         consortium: book && { id: book, name: names.get(book) ?? null },

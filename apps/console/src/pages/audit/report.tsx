@@ -2,6 +2,7 @@
 // The review lists the money that left the books, and marks the lines that deserve a look. A checkpoint is a signed
 // note with the size and the hash of the log.
 import { orThrow } from '@jointly/kernel';
+import { mapAsync } from 'es-toolkit';
 import type { ResultOf } from 'gql.tada';
 import type { JSX } from 'preact';
 import { loadAll } from '../../api/all';
@@ -19,8 +20,9 @@ import { logCheckFields, ServerCheck } from './export';
 import { listFindings } from './findings';
 import { inAuditFrame, type AuditPage, type AuditVisit } from './frame';
 import { Scope } from './overview';
-import { getUsualDays, loadReview, reviewColumns } from './review';
-import { loadTotals, ReviewTotals } from './review-totals';
+import { getUsualDays, loadReview, reviewColumns, type Line } from './review';
+import { ReviewGains } from './review-gains';
+import { loadTotals, ReviewTotals, type Totals } from './review-totals';
 import { unlessZero } from '../../parts/money/amounts';
 import { listAssociationLines } from '../../parts/results/associations-part';
 
@@ -133,13 +135,34 @@ async function loadSavingsOfActions(visit: AuditVisit) {
   return <Facts of={lines} />;
 }
 
+const linesPerPage = 100;
+
+const printLines = (visit: AuditVisit, name: string, rows: readonly Line[]) => (
+  <Table name={name} rows={rows} columns={reviewColumns(visit)} pageSize={Infinity} empty={false} isBare />
+);
+
+/** Shows the sums of officers' firms, and the lines that no money stands behind. */
+async function loadGains(visit: AuditVisit, totals: Totals) {
+  const { t, format } = visit;
+  const lists = await mapAsync(
+    totals.gains,
+    async ({ party }) => {
+      const lines = await loadAll((after) => loadReview(visit, { inFavourOf: party.id }, linesPerPage, after));
+      const unproven = lines.filter(({ backing }) => backing !== 'MONEY');
+      const title = t('review.gains.unproven', { name: format.name(party) });
+      return unproven.length > 0 && [<h3>{title}</h3>, printLines(visit, title, unproven)];
+    },
+    { concurrency: 1 },
+  );
+  return [<h3>{t('review.gains.title')}</h3>, <ReviewGains of={totals} isPrinted />, lists];
+}
+
 /** Shows the savings and the money of the period, the sums of the review, and the review's marked lines. */
 async function loadMoneySection(visit: AuditVisit, start: string, end: string) {
   const { t, format, access } = visit;
   // The API gives only today's balances, so they are shown only if the period reaches until today.
   const isUntilToday = access.isFull && end > format.now;
   const { results, cashBookTotals, bookSummary } = await visit.query(totalsDocument, { start, end, isUntilToday });
-  const linesPerPage = 100;
   const markedLines = await loadAll((after) => loadReview(visit, { isMarked: true }, linesPerPage, after));
   const totals = await loadTotals(visit, { start, end });
   const comparisons = await loadComparisons(visit, { start, end });
@@ -163,15 +186,9 @@ async function loadMoneySection(visit: AuditVisit, start: string, end: string) {
       <h3>{t('review.parts')}</h3>
       <ReviewTotals of={totals} isPrinted />
       <h3>{t('report.marked', { count: markedLines.length })}</h3>
-      <Table
-        name={t('audit.tabs.review')}
-        rows={markedLines}
-        columns={reviewColumns(visit)}
-        pageSize={Infinity}
-        empty={false}
-        isBare
-      />
+      {printLines(visit, t('audit.tabs.review'), markedLines)}
       <MarkedComparisons isPrinted of={comparisons} />
+      {totals.gains.length > 0 && (await loadGains(visit, totals))}
     </>
   );
 }

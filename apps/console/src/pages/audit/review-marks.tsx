@@ -21,6 +21,7 @@ export const markFields = graphql(`
       usualPercent
       isPriceAlone
       ownMatter
+      doubt
       isByDelegate
       amount {
         amount
@@ -57,7 +58,7 @@ function describeDetail({ t, format }: AuditVisit, detail: Detail): string {
   if (mark.endsWith('_REUSED') && !detail.earlier) return t('review.unusualFee');
   const formatPrice = (price: Detail['priceAfter']) => (price ? `${format.price(price)} ${price.currency}` : '');
   // Each mark's sentence uses only some of these values. The others are filled with blanks.
-  const sentence = t(`review.saw.${mark}`, {
+  const sentence = t(detail.doubt ? `review.doubt.${detail.doubt}` : `review.saw.${mark}`, {
     subject: subject ?? '',
     hasSubject: subject ? 'yes' : 'no',
     earlier: detail.earlier ?? 0,

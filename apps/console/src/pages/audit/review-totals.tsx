@@ -31,6 +31,25 @@ const document = graphql(`
             currency
           }
         }
+        gains {
+          party {
+            id
+            name
+          }
+          markedCount
+          byMoney {
+            amount
+            currency
+          }
+          byPaper {
+            amount
+            currency
+          }
+          byWord {
+            amount
+            currency
+          }
+        }
         books {
           consortium {
             name
@@ -49,7 +68,7 @@ const document = graphql(`
   }
 `);
 
-type Totals = NonNullable<ResultField<typeof document, 'auditAccess'>['reviewTotals']>;
+export type Totals = NonNullable<ResultField<typeof document, 'auditAccess'>['reviewTotals']>;
 export type Part = Totals['parts'][number];
 
 /** @throws Withheld if the viewer may not read the books */

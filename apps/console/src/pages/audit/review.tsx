@@ -19,6 +19,7 @@ import {
   Papers,
 } from './entry-parts';
 import { inAuditFrame, type AuditPage, type AuditVisit } from './frame';
+import { ReviewGains } from './review-gains';
 import { describeMarks, markColumn, markFields } from './review-marks';
 import { keyOfPart, linkToLines, loadTotals, nameOfGroup, nameOfPart, ReviewTotals, type Part } from './review-totals';
 
@@ -31,6 +32,7 @@ const document = graphql(
       $isRoutine: Boolean
       $group: ReviewGroup
       $routine: ReviewRoutine
+      $inFavourOf: ID
       $first: Int!
       $after: String
     ) {
@@ -42,6 +44,7 @@ const document = graphql(
           isRoutine: $isRoutine
           group: $group
           routine: $routine
+          inFavourOf: $inFavourOf
           first: $first
           after: $after
         ) {
@@ -66,6 +69,7 @@ const document = graphql(
               amount
               currency
             }
+            backing
             datedAt
             purpose
             ...MarkFields
@@ -84,7 +88,7 @@ const document = graphql(
   [entryFields, markFields],
 );
 
-type Line = NonNullable<ResultField<typeof document, 'auditAccess'>['fullReview']>['nodes'][number];
+export type Line = NonNullable<ResultField<typeof document, 'auditAccess'>['fullReview']>['nodes'][number];
 
 /** Returns the default period of the audit pages: that of the permit, or else the last twelve months. */
 export function getUsualDays({ access: { start, end }, format }: AuditVisit): UsualDays {
@@ -92,7 +96,7 @@ export function getUsualDays({ access: { start, end }, format }: AuditVisit): Us
   return { from: format.field(start ?? format.daysAfter(until, -365)), until: format.field(until) };
 }
 
-type Selection = Pick<VariablesOf<typeof document>, 'isMarked' | 'isRoutine' | 'group' | 'routine'>;
+type Selection = Pick<VariablesOf<typeof document>, 'isMarked' | 'isRoutine' | 'group' | 'routine' | 'inFavourOf'>;
 
 export async function loadReview(visit: AuditVisit, selection: Selection, first: number, after: string | null = null) {
   const period = readPeriod(visit, getUsualDays(visit));
@@ -115,12 +119,15 @@ export const review: AuditPage = async (visit) => {
   const { t } = visit;
   const period = readPeriod(visit, getUsualDays(visit));
   const totals = await loadTotals(visit, period);
-  const part = totals.parts.find((candidate) => keyOfPart(candidate) === visit.address.searchParams.get('show'));
+  const shown = visit.address.searchParams.get('show') ?? '';
+  const part = totals.parts.find((candidate) => keyOfPart(candidate) === shown);
+  const party = totals.gains.find((row) => row.party.id === shown)?.party;
+  const choice = party ? t('review.gains.of', { name: visit.format.name(party) }) : part && nameOfPart(visit, part);
   const showsOnlyEntries =
-    part !== undefined || ['after', 'download'].some((name) => visit.address.searchParams.has(name));
+    choice !== undefined || ['after', 'download'].some((name) => visit.address.searchParams.has(name));
   const comparisons = showsOnlyEntries ? undefined : await loadComparisons(visit, period);
   const rows = await loadLongList(visit, ({ first, after }) =>
-    loadReview(visit, chooseLines(visit, part), first, after),
+    loadReview(visit, party ? { inFavourOf: party.id } : chooseLines(visit, part), first, after),
   );
   const count = sumBy(totals.parts, ({ markedCount }) => markedCount);
   return inAuditFrame(
@@ -133,15 +140,16 @@ export const review: AuditPage = async (visit) => {
       {comparisons && <ComparisonNotice of={comparisons} />}
       <PeriodForm usual={getUsualDays(visit)} />
       <ReviewTotals of={totals} />
+      <ReviewGains of={totals} />
       {comparisons && <ComparisonTables of={comparisons} />}
       <div id="entries">
         <Table
-          title={part ? nameOfPart(visit, part) : t('review.lines')}
+          title={choice ?? t('review.lines')}
           rows={rows}
           columns={reviewColumns(visit)}
           filters={{
             ...t.labels('review.show', ['all', 'marked']),
-            ...(part && { [keyOfPart(part)]: nameOfPart(visit, part) }),
+            ...(choice && { [shown]: choice }),
           }}
           download="review"
           fileCells={buildFileCells(visit)}
@@ -201,7 +209,12 @@ export function reviewColumns(visit: AuditVisit): TableColumns<Line> {
       href: ({ entry }) => linkToEntry(visit, entry.sequence),
       note: (line) => describeLine(visit, line),
     },
-    amount: { label: t('common.amount'), value: 'amount', place: 'brief' },
+    amount: {
+      label: t('common.amount'),
+      value: 'amount',
+      note: ({ backing }) => backing && t(`review.backing.${backing}`),
+      place: 'brief',
+    },
     date: {
       label: t('common.date'),
       day: 'datedAt',

@@ -9,16 +9,17 @@ import type { Noted, Offices } from './notes/note';
 type Dealing = Pick<BilledSupply, 'enterprise' | 'book' | 'actionId' | 'at' | 'enteredAt'>;
 export type OfficerTest = (dealing: Dealing) => boolean;
 
+export function listOfficersMandates(offices: readonly Offices[], mandates: readonly MandateDocument[]) {
+  const officerIds = new Set(offices.flatMap(({ holders }) => holders.map(({ personId }) => personId)));
+  return mandates.filter(({ personId, given }) => officerIds.has(personId) && given !== 'RECORDED_ON_BEHALF');
+}
+
 /** A firm is an officer's if one acted for it when it got the thing, or when that was entered. */
 export function createOfficerTest(
   offices: readonly Noted<Offices>[],
   mandates: readonly MandateDocument[],
 ): OfficerTest {
-  const officerIds = new Set(offices.flatMap(({ holders }) => holders.map(({ personId }) => personId)));
-  const ofOfficers = mandates.filter(
-    ({ personId, given }) => officerIds.has(personId) && given !== 'RECORDED_ON_BEHALF',
-  );
-  const mandatesByFirm = groupBy(ofOfficers, ({ enterpriseId }): string => enterpriseId);
+  const mandatesByFirm = groupBy(listOfficersMandates(offices, mandates), ({ enterpriseId }): string => enterpriseId);
   const officesByScope = groupBy(offices, ({ scope }) => scope);
   function isOfficersAt({ enterprise, book, actionId }: Dealing, at: Instant): boolean {
     const lasts = (end?: Instant | null) => !end || at < end;

@@ -15,7 +15,13 @@ import type { BilledSupply, BookMembership } from './documents';
 import { findReclassified, groupRuns, listDues } from './dues';
 import { KnownRows, type Knowledge } from './known-rows';
 import { subjects, type DuesRun, type Offices, type Reclassification, type Supply } from './notes/note';
-import { compareOfficerPrices, createOfficerTest, toPriceRows, type OfficerTest } from './officer-prices';
+import {
+  compareOfficerPrices,
+  createOfficerTest,
+  listOfficersMandates,
+  toPriceRows,
+  type OfficerTest,
+} from './officer-prices';
 import { addOverdue, type Overdue } from './overdue';
 import { listSupplies } from './supplies';
 
@@ -31,6 +37,17 @@ interface Request {
 
 export class ComparisonQueries {
   constructor(private readonly reader: Reader<typeof facts>) {}
+
+  /** Finds the firms of all who ever held an office. Ending a mandate does not make a firm somebody else's. */
+  async officersFirms(mandates: readonly MandateDocument[]) {
+    const offices = await new KnownRows(this.reader, {}).notes<Offices>(subjects.offices);
+    const lasting = listOfficersMandates(offices, mandates).map((mandate) => ({
+      ...mandate,
+      end: null,
+      endedAt: null,
+    }));
+    return { firmIds: lasting.map(({ enterpriseId }) => enterpriseId), isOfFirm: createOfficerTest(offices, lasting) };
+  }
 
   async ofPeriod(request: Request) {
     const rows = new KnownRows(this.reader, request.knowledge);

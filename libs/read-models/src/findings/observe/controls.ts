@@ -11,6 +11,7 @@ import {
 } from '@jointly/domain';
 import { formatMoney, ifSet, localMonth, localYear, type Money } from '@jointly/kernel';
 import { wholeAssociation, type Recorded, type StreamStates } from '@jointly/projections';
+import { noteDeciders } from '../gains/fold';
 import { toStep, type Found } from '../observed';
 import type { Entry } from '../review/documents';
 import { putIntoEffect, noteEntry } from '../review/fold';
@@ -90,6 +91,7 @@ export function observeApprovals(event: Recorded, tables: Tables): void {
     const proposal = tables.entries.get(proposalId);
     if (!proposal?.isWaiting) continue;
     noteOwnMatter(event, proposal, tables);
+    noteDeciders(event, proposal, tables);
     if (proposal.by !== actor) countApproval(event, [proposal.by, actor].sort(), tables);
     const isFinalApproval = approval === proposal.id;
     if (isFinalApproval) putIntoEffect(proposal, tables);

@@ -146,8 +146,9 @@ export function describeEntry(event: Recorded, proposal: Proposal | undefined, t
 /** Lists the marks that follow from the entry alone, without comparing it with others. */
 function listFirstMarks(entry: Entry, { data }: Recorded, proposal: Proposal | undefined): ReviewMark[] {
   const marks: ReviewMark[] = [];
-  // The cost of a joint run can't be entered with a paper.
-  const needsPaper = (entry.kind === 'EXPENSE' || entry.kind === 'SHORTFALL') && !data['runId'];
+  // The cost of a joint run can't be entered with a paper. A weighing sheet stands for the costs approved with it.
+  const takesNoPaper = data['runId'] ?? (data['saleId'] && data['isApproved']);
+  const needsPaper = (entry.kind === 'EXPENSE' || entry.kind === 'SHORTFALL') && !takesNoPaper;
   if (needsPaper && !entry.paper) marks.push('NO_PAPER');
 
   const isBackdated = daysAfter(entry.datedAt, backdatedAfterDays) < entry.at;

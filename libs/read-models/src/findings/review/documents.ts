@@ -4,6 +4,7 @@ import { instantSchema } from '@jointly/domain';
 import { described, enumSchema, moneySchema, nullable, type Instant, type Money, type SealedAt } from '@jointly/kernel';
 import { reviewGroupSchema, type Leaving } from '../../accounts/outflows/documents';
 import type { DocumentOf } from '../../document';
+import type { PostingNote } from '../gains/documents';
 import type { Step } from '../observed';
 import { markingFields, type MarkFacts } from './mark-documents';
 import type { Rise } from './rises';
@@ -50,6 +51,7 @@ export const reviewLineFields = { ...entryLineFields, group: reviewGroupSchema }
 export interface ReviewLine extends EntryLine, Leaving {
   /** Null for the association's own book, and for a line without a posting. */
   readonly book: string | null;
+  readonly gain?: PostingNote['gain'];
   /** The purpose that the books give. */
   readonly sealedPurpose?: SealedAt | string | null;
 }

@@ -5,14 +5,15 @@ import { described, enumSchema, moneySchema, nullable, optional, type Money } fr
 import { defineDocument, type DocumentOf } from '../../document';
 
 const markSchema = enumSchema('ReviewMark', 'Why a line of the review deserves a look. None is an accusation.', {
-  NO_PAPER: 'An expense or a shortfall has no paper.',
+  NO_PAPER: 'An expense or a shortfall has no paper, or money left in cash or to nobody, and its bill has none either.',
   PAPER_REUSED: 'An earlier bill or payment has the same paper, or an unusual bank fee shares its statement.',
   REFERENCE_REUSED: 'An earlier bill or payment has the same reference.',
   BACKDATED: 'It is dated more than 60 days before its entry.',
   BEFORE_DUE: 'It was written off before it was due.',
   AFTER_REVERSAL: 'It was written off after a payment of it was reversed.',
   LESS_THAN_REPORTED: 'It was written off after less was entered than the member reported as paid.',
-  INTERESTED_OFFICER: 'An officer had an interest in it, and there was no third officer to decide.',
+  INTERESTED_OFFICER:
+    'An officer had an interest in it, and there was no third officer to decide, or its `doubt` says what is unusual.',
   PRICE_JUMP: 'A price or a price alone rose by a quarter more than other prices did.',
   SPLIT: 'With other purchases from the same supplier within 21 days, it passes a limit that each stays within.',
   SOLE_SUPPLIER:
@@ -45,6 +46,13 @@ const ownMatterSchema = enumSchema('OwnMatter', 'Why a decision in which an offi
   OTHER: 'It is no payment.',
 });
 
+const doubtSchema = enumSchema('GainDoubt', 'Why a posting in favour of an officer’s firm deserves a look.', {
+  UNPAID: 'The bills that should pay for it were given up, settled without money, or are over 30 days overdue.',
+  OWN_DECISION: 'An officer with a stated interest in the party entered or approved it, or its purchase.',
+  SINGLED_OUT: 'Nobody pays for it, and other members got nothing like it.',
+  CASH: 'It was paid out in cash without a paper.',
+});
+
 const markDetailShape = defineDocument('MarkDetail', 'What a mark saw. Fields that do not concern the mark are null.', {
   mark: described(markSchema, 'The mark that these figures explain.'),
   subject: optional(
@@ -57,7 +65,10 @@ const markDetailShape = defineDocument('MarkDetail', 'What a mark saw. Fields th
     moneySchema,
     'The amount of that event, what a member reported beyond what was entered, the total of split purchases, or else the line’s own.',
   ),
-  difference: optional(moneySchema, 'The part of a payment that no bill covered, or the cash that was taken back.'),
+  difference: optional(
+    moneySchema,
+    'The part of a payment that no bill covered, the cash that was taken back, or what others left unpaid.',
+  ),
   enterpriseId: optional(idSchema, 'The other member that the text of a payment names.'),
   limit: optional(moneySchema, 'The limit that split purchases pass together.'),
   count: optional(Type.Integer(), 'The number of split purchases, or of those that one supplier won.'),
@@ -71,6 +82,7 @@ const markDetailShape = defineDocument('MarkDetail', 'What a mark saw. Fields th
   usualPercent: optional(Type.Integer(), 'How much the prices of other goods rose, in whole percent.'),
   isPriceAlone: optional(Type.Boolean(), 'True if what rose is the price that a member would pay alone.'),
   ownMatter: optional(ownMatterSchema, 'Why an officer’s own matter is no routine.'),
+  doubt: optional(doubtSchema, 'Set if the postings show that an officer’s firm gains in an unusual way.'),
   isByDelegate: optional(Type.Boolean(), 'True if the delegate of another member approved, false if an officer did.'),
 });
 export type MarkDetail = DocumentOf<typeof markDetailShape>;

@@ -1,0 +1,31 @@
+// Shows what officers' firms received, by what stands behind it. Each row leads to its entries.
+import { Table } from '../../components';
+import { unlessZero } from '../../parts/money/amounts';
+import { useMemberVisit } from '../../visit';
+import { linkToLines, type Totals } from './review-totals';
+
+export function ReviewGains({ of: totals, isPrinted = false }: { readonly of: Totals; readonly isPrinted?: boolean }) {
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  const title = t('review.gains.title');
+  return (
+    <Table
+      id="gains"
+      {...(isPrinted ? { name: title, isBare: true } : { title, note: t('review.gains.help') })}
+      rows={totals.gains}
+      pageSize={Infinity}
+      empty={false}
+      columns={{
+        name: {
+          label: t('common.name'),
+          value: ({ party }) => format.name(party),
+          ...(!isPrinted && { href: ({ party }: Totals['gains'][number]) => linkToLines(visit, party.id) }),
+          note: ({ markedCount: count }) => count > 0 && t('review.markedCount', { count }),
+        },
+        money: { label: t('review.backing.MONEY'), value: ({ byMoney }) => unlessZero(byMoney) },
+        paper: { label: t('review.backing.PAPER'), value: ({ byPaper }) => unlessZero(byPaper) },
+        word: { label: t('review.backing.WORD'), value: ({ byWord }) => unlessZero(byWord) },
+      }}
+    />
+  );
+}

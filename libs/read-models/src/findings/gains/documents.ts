@@ -1,0 +1,80 @@
+// A "gain" is a posting that lowers the debt of an officer's firm or pays it. A party in which an officer has stated an
+// interest counts as such a firm. Gains are found by the lines of the double entry, whatever command posted them.
+import type { Static } from '@sinclair/typebox';
+import { isMoneyAccount } from '@jointly/domain';
+import { enumSchema, type Instant, type Money } from '@jointly/kernel';
+import { documents } from '@jointly/projections';
+import type { MarkDetail } from '../review/mark-documents';
+
+export const backingSchema = enumSchema('GainBacking', 'What stands behind a posting in favour of an officer’s firm.', {
+  MONEY: 'It went through a bank with evidence, or the buyer or the other members have paid for it.',
+  PAPER: 'It has a paper, but no money proves it.',
+  WORD: 'It rests only on what the officers entered, or those who should have paid for it have not.',
+});
+
+/** A part of a bill that was paid or given up. `minor` is below zero if that was taken back. */
+interface Settlement {
+  readonly since: number;
+  readonly datedAt: Instant;
+  readonly minor: number;
+  readonly isLost: boolean;
+}
+
+export interface FollowedPosting {
+  readonly id: string;
+  /** The number of the first event about it. */
+  readonly since: number;
+  readonly at: Instant;
+  readonly datedAt: Instant;
+  readonly dueAt: Instant | undefined;
+  readonly book: string;
+  readonly partyId: string;
+  readonly actionId: string | undefined;
+  /** The same for all postings that one command led to. */
+  readonly decisionId: string;
+  /** Those who entered or approved it, or the purchase behind it. */
+  readonly personIds: readonly string[];
+  readonly undoes: string | undefined;
+  /** Below zero if the party owes less. */
+  readonly amount: Money;
+  /** The ledger accounts of its double entry. */
+  readonly accounts: readonly string[];
+  readonly isPayout: boolean;
+  readonly hasPaper: boolean;
+  /** It is a supplier's bill with a paper, or pays only such bills. */
+  readonly hasInvoice: boolean;
+  readonly settlements: readonly Settlement[];
+}
+
+/** What the postings add to the review's line with the same `since`. */
+export interface PostingNote extends Pick<FollowedPosting, 'since' | 'datedAt' | 'amount'> {
+  readonly gain?: { readonly partyId: string; readonly backing: Static<typeof backingSchema>; readonly minor: number };
+  readonly detail?: MarkDetail | undefined;
+  readonly isNeverRoutine?: boolean;
+}
+
+export const gainTables = {
+  postings: documents<FollowedPosting, 'partyId' | 'actionId' | 'isPayout'>({
+    columns: {
+      partyId: 'partyId',
+      actionId: ({ actionId = null }) => actionId,
+      isPayout: ({ isPayout }) => Number(isPayout),
+    },
+    indexes: [
+      ['association', 'partyId'],
+      ['association', 'actionId'],
+      ['association', 'isPayout'],
+    ],
+  }),
+  /** Unlike the directory, this keeps the interests that have ended. */
+  interests: documents<{ readonly partyId: string; readonly personId: string; readonly endedAt: Instant | null }>({
+    indexes: [['association']],
+  }),
+  /** Who proposed or approved something, by the id of the proposal and by that of its joint action. */
+  deciders: documents<{ readonly personIds: readonly string[] }>(),
+  /** The commands that cited a paper. `memberId` is a member that was itself the supplier. */
+  citations: documents<{ readonly memberId: string | undefined }>(),
+  agreements: documents<{ readonly supplierId: string }>(),
+};
+
+export const movesMoney = ({ accounts }: FollowedPosting): boolean => accounts.some(isMoneyAccount);

@@ -1,0 +1,92 @@
+// Stores each posting with its party, its people and its paper, and what became of each bill. Who is an officer is
+// decided only when somebody asks, since an interest may be stated after the deal.
+import { compact, union } from 'es-toolkit';
+import { associationBook, getAccountingDate, isMoneyAccount, type AccountEvent } from '@jointly/domain';
+import { parseStreamId, sumMinor } from '@jointly/kernel';
+import type { Recorded, RecordedOfType } from '@jointly/projections';
+import type { Entry } from '../review/documents';
+import type { Tables } from '../tables';
+import { movesMoney, type FollowedPosting } from './documents';
+
+type Posted = RecordedOfType<AccountEvent, 'ItemPosted'>;
+
+/** Notes the two people of an approved proposal. An account's own postings name them already. */
+export function noteDeciders({ stream, metadata }: Recorded, proposal: Entry, { deciders }: Tables): void {
+  const { category, id: actionId } = parseStreamId(stream);
+  if (category === 'account') return;
+  for (const id of compact([proposal.id, actionId]))
+    deciders.put(id, { personIds: union(deciders.get(id)?.personIds ?? [], [proposal.by, metadata.actor]) });
+}
+
+/** Notes the papers that commands cite, and the interests that officers state in a party or in its agreement. */
+export function noteBackground({ type, data, metadata, recordedAt }: Recorded, tables: Tables): void {
+  const { supplierId, agreementId = '', personId = '', partyMemberId } = data as Partial<Record<string, string>>;
+  if (data['evidence'] && !data['party']) tables.citations.put(metadata.correlationId, { memberId: partyMemberId });
+  if (agreementId && supplierId) tables.agreements.put(agreementId, { supplierId });
+  if (!/Interest(Stated|Ended)$/.test(type)) return;
+  const partyId = supplierId ?? tables.agreements.get(agreementId)?.supplierId;
+  const endedAt = type.endsWith('Ended') ? recordedAt : null;
+  if (partyId) tables.interests.put([agreementId || partyId, personId], { partyId, personId, endedAt });
+}
+
+export function followPostings(event: Recorded<AccountEvent>, tables: Tables): void {
+  const { postings } = tables;
+  if (event.type === 'PaymentEvidenceConfirmed') postings.update(event.data.itemId, { hasPaper: true });
+  if (event.type === 'ItemRedated') postings.update(event.data.itemId, { datedAt: event.data.datedAt });
+  if (event.type !== 'ItemPosted') return;
+  const posting = describePosting(event, tables);
+  postings.put(posting.id, posting);
+  noteSettlements(event, posting, tables);
+}
+
+function describePosting(event: Posted, tables: Tables): FollowedPosting {
+  const { entries, postings, deciders, citations } = tables;
+  const { itemId: id, party, action, amount, lines, undoes, dueAt, book = associationBook } = event.data;
+  const { actor, correlationId: decisionId } = event.metadata;
+  const entry = entries.get(id);
+  // Only the entry of an account's own item has this field.
+  const wasEnteredOnAccount = entry?.isOnStatement !== undefined;
+  // A machine has many unrelated costs, so a cost counts only its own people.
+  const subjectId = action && entry?.kind !== 'EXPENSE' ? action.id : id;
+  const memberAsSupplier = party.kind === 'SUPPLIER' ? citations.get(decisionId)?.memberId : undefined;
+  const isReversal = undoes !== undefined && !postings.get(undoes)?.undoes;
+  return {
+    id,
+    since: wasEnteredOnAccount ? entry.sequence : event.sequence,
+    at: event.recordedAt,
+    datedAt: getAccountingDate(event),
+    dueAt,
+    book,
+    partyId: memberAsSupplier ?? party.id,
+    actionId: action?.id,
+    decisionId,
+    personIds: union(compact([entry?.by, actor]), deciders.get(subjectId)?.personIds ?? []),
+    undoes,
+    amount,
+    accounts: lines.map(({ account }) => account),
+    isPayout: !isReversal && sumMinor(lines.filter(({ account }) => isMoneyAccount(account))) < 0,
+    settlements: [],
+    ...findPapers(event, tables),
+  };
+}
+
+function findPapers({ data, metadata }: Posted, { entries, citations, postings }: Tables) {
+  const { itemId, kind, party, action, matches } = data;
+  const entry = entries.get(itemId) ?? entries.get(action?.id ?? '');
+  // The paper of a whole deal, such as a buyer's statement, does not prove a cost that names nobody.
+  const hasPaper = Boolean(entry ? entry.paper : party.kind !== 'BOOK' && citations.get(metadata.correlationId));
+  if (kind === 'OBLIGATION') return { hasPaper, hasInvoice: hasPaper && party.kind !== 'MEMBER' };
+  const bills = matches.map(({ credit }) => postings.get(credit));
+  return { hasPaper, hasInvoice: bills.length > 0 && bills.every((bill) => bill?.hasInvoice) };
+}
+
+/** An outsider's bill counts as paid only by money. A member's may also be set off, since the member sees that. */
+function noteSettlements({ data }: Posted, { since, datedAt }: FollowedPosting, { postings }: Tables): void {
+  for (const { debit, credit, minor } of data.matches) {
+    const bill = postings.get(debit);
+    const cover = postings.get(credit);
+    if (!bill?.actionId || !cover || cover.undoes) continue;
+    const isLost = !movesMoney(cover) && (data.party.kind !== 'MEMBER' || cover.accounts.includes('loss'));
+    postings.update(debit, { settlements: [...bill.settlements, { since, datedAt, minor, isLost }] });
+  }
+}

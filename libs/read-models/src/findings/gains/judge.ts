@@ -1,0 +1,88 @@
+// Decides what stands behind a gain of an officer's firm, and whether it deserves a mark.
+import { partition, sumBy } from 'es-toolkit';
+import { isChangeByDispute, paymentOfDifference } from '@jointly/domain';
+import { daysAfter, groupBy, money, type Instant } from '@jointly/kernel';
+import type { MarkDetail } from '../review/mark-documents';
+import { movesMoney, type FollowedPosting, type PostingNote } from './documents';
+
+export interface Surroundings {
+  /** All postings of the gain's joint action or batch. Without one, only the gain itself. */
+  readonly related: readonly FollowedPosting[];
+  readonly isOfOfficer: (posting: FollowedPosting) => boolean;
+  readonly isOwnDecision: boolean;
+  readonly asOf: Instant;
+}
+
+/** Withheld tax and bank charges leave up to this part of a deal unpaid. */
+const toleratedGap = 0.05;
+/** Short weights and rounding lower a bill by up to this part. */
+const usualReduction = 0.1;
+const patienceDays = 30;
+
+export const sumOwed = (postings: readonly FollowedPosting[]): number => sumBy(postings, ({ amount }) => amount.minor);
+
+/** Whether it is posted against what the parties of a joint action share among themselves. */
+const isPooled = ({ accounts }: FollowedPosting): boolean => accounts.some((name) => name.startsWith('action:'));
+
+/**
+ * If a joint action owes the firm on balance, as for proceeds or an outlay, others have to bring that money. This
+ * follows their bills. It returns undefined if no such bills cover the gain.
+ */
+function followFunding(gain: FollowedPosting, { related, asOf }: Surroundings) {
+  // A dispute lowers a bill and leaves the credit, so its amount stays missing.
+  const pooled = related.filter((posting) => isPooled(posting) && !isChangeByDispute({ itemId: posting.id }));
+  const byParty = groupBy(pooled, ({ partyId }) => partyId);
+  const credit = -sumOwed(byParty.get(gain.partyId) ?? []);
+  const bills = [...byParty.values()].filter((postings) => sumOwed(postings) > 0).flat();
+  const billed = sumOwed(bills);
+  if (!isPooled(gain) || credit <= 0 || billed < credit) return undefined;
+  const settlements = bills.flatMap((bill) => bill.settlements).filter(({ datedAt }) => datedAt <= asOf);
+  const [losses, payments] = partition(settlements, ({ isLost }) => isLost);
+  const missing = billed - sumBy(payments, ({ minor }) => minor);
+  const isPaid = missing <= toleratedGap * billed;
+  const loss = sumBy(losses, ({ minor }) => minor) > toleratedGap * billed ? losses.at(-1) : undefined;
+  const isLate = bills.every(({ at, dueAt = at }) => daysAfter(dueAt, patienceDays) < asOf);
+  return { isPaid, hasFailed: !isPaid && (isLate || loss !== undefined), missing, loss };
+}
+
+/** Whether the firm gains more than a usual correction, and over three times what its decision gives anybody else. */
+function isSingledOut(gain: FollowedPosting, { related, isOfOfficer }: Surroundings): boolean {
+  if (gain.hasInvoice || gain.accounts.includes('empties') || paymentOfDifference(gain.id)) return false;
+  const isOfDecision = ({ decisionId }: FollowedPosting) => decisionId === gain.decisionId;
+  const [own, others] = partition(related, ({ partyId }) => partyId === gain.partyId);
+  const [bills, reductions] = partition(
+    own.filter((posting) => !movesMoney(posting)),
+    ({ amount }) => amount.minor > 0,
+  );
+  const isSlight = -sumOwed(reductions) <= usualReduction * sumOwed(bills);
+  if (isSlight && !gain.accounts.includes('loss')) return false;
+  const creditsOfOthers = others.filter(
+    (other) => isOfDecision(other) && other.amount.minor < 0 && other.partyId !== other.book && !isOfOfficer(other),
+  );
+  const largestCredit = Math.max(0, ...creditsOfOthers.map(({ amount }) => -amount.minor));
+  return -sumOwed(own.filter(isOfDecision)) > 3 * largestCredit;
+}
+
+/** Returns the backing and the mark. `loss` is the entry that gave up the money which should have paid for the gain. */
+export function judgeGain(gain: FollowedPosting, surroundings: Surroundings) {
+  const funding = followFunding(gain, surroundings);
+  const isBanked = movesMoney(gain) && gain.hasPaper && !gain.accounts.includes('cash');
+  const hasPaper = gain.hasPaper || gain.hasInvoice;
+
+  function findBacking(): NonNullable<PostingNote['gain']>['backing'] {
+    if (isBanked || funding?.isPaid) return 'MONEY';
+    return hasPaper && !funding?.hasFailed ? 'PAPER' : 'WORD';
+  }
+
+  function findDoubt(): MarkDetail['doubt'] {
+    if (funding?.hasFailed) return 'UNPAID';
+    if (surroundings.isOwnDecision && !isBanked) return 'OWN_DECISION';
+    if (movesMoney(gain)) return gain.isPayout && !hasPaper && gain.accounts.includes('cash') ? 'CASH' : undefined;
+    return !funding && isSingledOut(gain, surroundings) ? 'SINGLED_OUT' : undefined;
+  }
+
+  const doubt = findDoubt();
+  const gap = funding?.hasFailed && { difference: money(funding.missing, gain.amount.currency) };
+  const detail: MarkDetail | undefined = doubt && { mark: 'INTERESTED_OFFICER', doubt, ...gap };
+  return { backing: findBacking(), detail, loss: gap ? funding.loss : undefined };
+}

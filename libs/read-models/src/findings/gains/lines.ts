@@ -1,0 +1,45 @@
+// Adds what the postings show to the lines of the review.
+import { union } from 'es-toolkit';
+import { indexBy } from '@jointly/kernel';
+import type { ReviewLine } from '../review/documents';
+import { noMarking } from '../review/mark-documents';
+import type { PostingNote } from './documents';
+
+/** A payment that came in and a supplier's bill take nothing out of the books, so they have no line yet. */
+const newLine = ({ since, amount, datedAt, gain }: PostingNote): ReviewLine => ({
+  ...noMarking,
+  since,
+  amount,
+  datedAt,
+  kind: 'OTHER',
+  group: 'OTHER',
+  book: null,
+  purpose: null,
+  moneyOut: 0,
+  givenUp: 0,
+  isReversed: gain?.minor === 0,
+  isOfLedgerOnly: true,
+});
+
+function withNote(line: ReviewLine, { detail, gain = line.gain, isNeverRoutine }: PostingNote): ReviewLine {
+  // An opening balance is no money that left, and needs no receipt.
+  const isExcused = line.isReversed || (line.group === 'OPENING' && !gain);
+  if (detail && !isExcused) {
+    const isKnown = line.markDetails.some(({ mark, doubt }) => mark === detail.mark && doubt === detail.doubt);
+    const markDetails = isKnown ? line.markDetails : [...line.markDetails, detail];
+    return { ...line, gain, marks: union(line.marks, [detail.mark]), markDetails, routine: null };
+  }
+  return { ...line, gain, routine: isNeverRoutine && line.routine === 'APPROVED_BILL' ? null : line.routine };
+}
+
+/** Returns the review's `lines`, which get a new line only for a mark, and the lines of all `gains`. */
+export function addPostingNotes(reviewLines: readonly ReviewLine[], notes: readonly PostingNote[]) {
+  const listed = indexBy(reviewLines, 'since');
+  const noted = new Map(listed);
+  for (const note of notes) noted.set(note.since, withNote(noted.get(note.since) ?? newLine(note), note));
+  const lines = [...noted.values()];
+  return {
+    lines: lines.filter(({ since, marks }) => listed.has(since) || marks.length > 0),
+    gains: lines.filter(({ gain }) => gain),
+  };
+}

@@ -1,0 +1,103 @@
+// Reads the gains of officers' firms in a period, and the money that left without a paper or a receiver.
+import { compact, uniq } from 'es-toolkit';
+import { sql, type RawBuilder } from 'kysely';
+import { absoluteAmount, momentBefore } from '@jointly/domain';
+import { daysAfter, earliest, groupBy, money, type Instant } from '@jointly/kernel';
+import { isLate, mostOutflows, toReviewBounds, type ReviewPeriod } from '../../accounts/outflows/queries';
+import type { OfficerTest } from '../../facts/comparisons/officer-prices';
+import { jsonList, type Reader } from '../../reader';
+import type { findings } from '../projection';
+import { movesMoney, type FollowedPosting, type PostingNote } from './documents';
+import { judgeGain, sumOwed, type Surroundings } from './judge';
+
+export interface GainRequest {
+  readonly period: ReviewPeriod;
+  readonly now: Instant;
+  readonly firmIds: readonly string[];
+  readonly isOfFirm: OfficerTest;
+}
+
+/** An interest still counts for so many days after its end, so that ending it first hides nothing. */
+const afterInterestDays = 365;
+
+function isInPeriod(period: ReviewPeriod, { since, datedAt, at }: FollowedPosting): boolean {
+  const { start, end } = toReviewBounds(period);
+  return [datedAt, at].some((time) => start <= time && time < end) || period.lateSequences?.includes(since) === true;
+}
+
+async function readPostings(reader: Reader<typeof findings>, period: ReviewPeriod, partyIds: readonly string[]) {
+  const { start, end } = toReviewBounds(period);
+  const isKnown = sql`(min(document ->> 'at', document ->> 'datedAt') < ${end} OR ${isLate(period, 'since')})`;
+  let isComplete = true;
+  async function read(condition: RawBuilder<unknown>, limit = mostOutflows) {
+    const found = await reader.find('postings', {}, sql`AND ${condition} AND ${isKnown} LIMIT ${limit}`);
+    isComplete &&= found.length < limit;
+    return found;
+  }
+  const own = await read(sql`"partyId" IN ${jsonList(partyIds)}`);
+  const credits = own.filter((posting) => posting.amount.minor < 0 && !movesMoney(posting));
+  const actionIds = uniq(compact(credits.map(({ actionId }) => actionId)));
+  // Joint actions without a posting or a settlement since the period's start can add nothing to it.
+  const recentActions = reader
+    .from('postings')
+    .select('actionId')
+    .where(sql<boolean>`"actionId" IN ${jsonList(actionIds)}`)
+    .where(sql<boolean>`(document ->> 'at' >= ${start} OR document ->> '$.settlements[#-1].datedAt' >= ${start})`);
+  const related = await read(sql`"actionId" IN ${recentActions}`, 3 * mostOutflows);
+  const payouts = await read(sql`"isPayout" = 1 AND document ->> 'at' >= ${start}`);
+  return { own, related, payouts, isComplete };
+}
+
+export async function listPostingNotes(reader: Reader<typeof findings>, request: GainRequest) {
+  const { period, now, firmIds, isOfFirm } = request;
+  const interests = groupBy(await reader.find('interests'), ({ partyId }) => partyId);
+  const findInterests = ({ partyId, at }: FollowedPosting) =>
+    interests.get(partyId)?.filter(({ endedAt }) => !endedAt || at < daysAfter(endedAt, afterInterestDays)) ?? [];
+  function isOfOfficer(posting: FollowedPosting): boolean {
+    const { partyId: enterprise, book, actionId = book, datedAt: at, at: enteredAt } = posting;
+    return findInterests(posting).length > 0 || isOfFirm({ enterprise, book, actionId, at, enteredAt });
+  }
+  const { own, related, payouts, isComplete } = await readPostings(reader, period, [...firmIds, ...interests.keys()]);
+  const byAction = groupBy(related, ({ actionId = '' }) => actionId);
+  const reversals = groupBy(own, ({ undoes = '' }) => undoes);
+  const gains = own.filter((posting) => (posting.isPayout || posting.amount.minor < 0) && isOfOfficer(posting));
+  const gainNotes = gains.flatMap((gain) =>
+    noteGain(gain, reversals.get(gain.id) ?? [], period, {
+      related: byAction.get(gain.actionId ?? '') ?? [gain],
+      isOfOfficer,
+      isOwnDecision: findInterests(gain).some(({ personId }) => gain.personIds.includes(personId)),
+      asOf: period.periodEndsAt ? earliest(momentBefore(period.periodEndsAt), now) : now,
+    }),
+  );
+  return {
+    notes: [...gainNotes, ...payouts.filter((payout) => isInPeriod(period, payout)).map(notePayout)],
+    isComplete,
+  };
+}
+
+/** The entry that gave up the money behind a gain gets the mark too, since it may be in a later year's review. */
+function noteGain(
+  posting: FollowedPosting,
+  reversals: readonly FollowedPosting[],
+  period: ReviewPeriod,
+  surroundings: Surroundings,
+): PostingNote[] {
+  const { since, datedAt, partyId, amount } = posting;
+  const minor = Math.abs(sumOwed([posting, ...reversals]));
+  const { backing, detail, loss } = judgeGain(posting, surroundings);
+  const note = { since, datedAt, amount: absoluteAmount(amount), detail: minor > 0 ? detail : undefined };
+  const notes = isInPeriod(period, posting) ? [{ ...note, gain: { partyId, backing, minor } }] : [];
+  if (!loss || loss.datedAt < toReviewBounds(period).start) return notes;
+  return [...notes, { ...note, ...loss, amount: money(loss.minor, amount.currency) }];
+}
+
+/** A bank's statement names a supplier, and a member sees its own account. Other money needs a paper. */
+function notePayout(payout: FollowedPosting): PostingNote {
+  const { partyId, book, accounts, hasPaper, hasInvoice } = payout;
+  const isCash = accounts.includes('cash');
+  const hasReceiver = partyId !== book;
+  const needsPaper = !hasReceiver || (isCash && partyId.startsWith('supplier_'));
+  const isUnproven = needsPaper && !hasPaper && !hasInvoice;
+  const isNeverRoutine = isCash && !(hasPaper && hasReceiver);
+  return { ...payout, isNeverRoutine, detail: isUnproven ? { mark: 'NO_PAPER' } : undefined };
+}

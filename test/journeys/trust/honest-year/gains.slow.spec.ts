@@ -1,0 +1,163 @@
+import { flawsOf } from '../../../console/browser/browser';
+import { signIn } from '../../../console/driver';
+import { SpawnedServer } from '../../../support/harness/spawned-server';
+import { afterTest, step } from '../../../support/harness/story';
+import { flour, recordRows } from '../../../support/scenes/flour';
+import { birr, giveRole } from '../../../support/scenes/village';
+import { personOf } from '../../../support/scenes/workshop';
+import { agreeOnPrices } from './joint-actions';
+import { day, Officers, paper } from './officers';
+
+interface Line {
+  readonly amount: { readonly amount: string } | null;
+  readonly group: string;
+  readonly backing: string | null;
+  readonly routine: string | null;
+  readonly markDetails: readonly { readonly mark: string; readonly doubt: string | null }[];
+}
+
+let officers: Officers;
+const today = day(1, 5);
+
+/** Each line of this amount as its routine or group, its backing, and its doubts or marks. */
+async function linesOf(amount: number, filter = ''): Promise<string[]> {
+  const { auditAccess } = await officers.village.by.cashier.ask(`{ auditAccess { fullReview(first: 100 ${filter}) {
+    nodes { amount { amount } group backing routine markDetails { mark doubt } } } } }`);
+  const lines: Line[] = auditAccess.fullReview.nodes;
+  return lines
+    .filter((line) => Number(line.amount?.amount) === amount)
+    .map(({ group, routine, backing, markDetails }) =>
+      [routine ?? group, backing ?? [], markDetails.map(({ mark, doubt }) => doubt ?? mark)].flat().join(' '),
+    )
+    .sort();
+}
+
+/** Records a billed deal with a new outsider, and resolves to that party. */
+async function record(title: string, amount: number, changes: object) {
+  const { village } = officers;
+  const { supplierId } = await village.by.coordinator.does('registerSupplier', { name: `${title} Ltd` }, 'supplierId');
+  const figures = { title, supplierId, amount: birr(amount), costs: undefined, happenedAt: today, comparedAt: today };
+  const input = flour(village, { ...figures, settlement: 'BILLED', evidence: paper(title), ...changes });
+  await officers.do('recordJointAction', input, village.by.coordinator);
+  return { kind: 'SUPPLIER', id: supplierId as string };
+}
+
+const sell = (title: string, amount: number, changes: object = {}) =>
+  record(title, amount, { kind: 'SALE', rows: recordRows(officers.village, 100), ...changes });
+
+async function writeOff({ id }: { readonly id: string }, by = officers.village.by.treasurer): Promise<void> {
+  const [bill] = await officers.openItems(id);
+  await officers.do('writeOff', { itemId: bill!.id, reason: 'It will never pay.' }, by);
+}
+
+function enterBill(supplierId: string, amount: number, by = officers.village.by.treasurer) {
+  const bill = { account: 'expense:office', amount: birr(amount), paidAt: today, reason: 'Sacks', isUnpaid: true };
+  return officers.do('enterIncomeOrExpense', { ...bill, supplierId, evidence: paper(`Sacks ${amount}`) }, by);
+}
+
+test('The review shows what officers’ firms gain, also if a third officer approves everything', async () => {
+  const server = await SpawnedServer.here(undefined, { JOINTLY_WORK_PER_PERSON: '1000000' });
+  afterTest(() => server.discard());
+  officers = await Officers.on(server, 4, true);
+  const { village } = officers;
+  const { coordinator, treasurer, cashier } = village.by;
+  await officers.goTo(1, 6);
+  const inventedBuyer = await sell('Beans', 800);
+  await sell('Peas', 810);
+  const rows = [{ ...officers.firm(2), quantity: '1' }];
+  await record('Salt', 820, { rows, paidBy: [{ ...officers.firm(0), amount: birr(820) }] });
+  await record('Oil', 830, { rows: [{ ...officers.firm(1), quantity: '1' }] });
+
+  await step('proceeds have only a paper until the buyer pays', async () => {
+    const buyer = await sell('Maize', 700);
+    expect(await linesOf(700)).toEqual(['CREDIT PAPER']);
+    await officers.pay(buyer, 700, today, {});
+    expect(await linesOf(700)).toEqual(['CREDIT MONEY']);
+  });
+
+  await step('a buyer’s bill that is set off or settled as tax brings no money', async () => {
+    await enterBill((await sell('Rice', 710)).id, 710);
+    expect(await linesOf(710)).toEqual(['CREDIT WORD UNPAID', 'SET_OFF UNPAID']);
+    await officers.pay(await sell('Teff', 720), 720, today, { through: 'TAX', evidence: paper('Tax') });
+    expect(await linesOf(720)).toEqual(['CREDIT WORD UNPAID', 'SET_OFF UNPAID']);
+  });
+
+  await step('costs that are paid to nobody need a paper, and in cash they are never routine', async () => {
+    await officers.pay(await sell('Nuts', 2_000, { costs: birr(600) }), 2_000, today, {});
+    const nobody = { kind: 'BOOK', id: 'association' };
+    await officers.pay(nobody, -100, today, { through: 'CASH' });
+    await officers.pay(nobody, -200, today, {});
+    await officers.pay(nobody, -300, today, { through: 'CASH', evidence: paper('Porters') });
+    const lines = [await linesOf(100), await linesOf(200), await linesOf(300)];
+    expect(lines.flat()).toEqual(['BILL_PAYMENT NO_PAPER', 'BILL_PAYMENT NO_PAPER', 'BILL_PAYMENT']);
+  });
+
+  await step('cash for an officer’s firm needs a receipt, and its own cash is listed', async () => {
+    await officers.pay(officers.party(0), -110, today, { through: 'CASH' });
+    expect(await linesOf(110)).toEqual(['PAY_OUT WORD CASH']);
+    await officers.pay(officers.party(0), 120, today, { through: 'CASH' });
+    expect([await linesOf(120), await linesOf(120, `inFavourOf: "${officers.party(0).id}"`)]).toEqual([
+      [],
+      ['OTHER WORD'],
+    ]);
+  });
+
+  await step('an interest in one agreement covers all of the supplier, also earlier deals', async () => {
+    const agreementId = await agreeOnPrices(officers, 1);
+    await record('Lime', 730, { supplierId: village.supplierId, rows: [{ ...officers.firm(3), quantity: '1' }] });
+    await enterBill(village.supplierId, 740);
+    await treasurer.does('stateSupplierInterest', { agreementId, reason: 'My brother owns it.' });
+    await coordinator.does('stateSupplierInterest', { agreementId, reason: 'My sister works there.' });
+    await officers.goTo(1, 7);
+    expect([await linesOf(730), await linesOf(740)]).toEqual([
+      ['OTHER PAPER OWN_DECISION'],
+      ['EXPENSE PAPER OWN_DECISION'],
+    ]);
+  });
+
+  await step(
+    'a write-off marks the proceeds or the outlay that its bill should have paid, in either period',
+    async () => {
+      await officers.goTo(2, 10);
+      await writeOff(inventedBuyer);
+      await writeOff(officers.party(2));
+      for (const amount of [800, 820])
+        expect(await linesOf(amount)).toEqual(['CREDIT WORD UNPAID', 'WRITE_OFF UNPAID']);
+      expect(await linesOf(800, `periodEndsAt: "${day(2, 1)}"`)).toEqual(['CREDIT PAPER']);
+      expect(await linesOf(800, `periodStartsAt: "${day(2, 1)}"`)).toEqual(['WRITE_OFF UNPAID']);
+    },
+  );
+
+  await step('a buyer that simply never pays marks the proceeds too', async () => {
+    await officers.goTo(4, 1);
+    expect(await linesOf(810)).toEqual(['CREDIT WORD UNPAID']);
+  });
+
+  await step('relief for one firm is marked', async () => {
+    await writeOff(officers.party(1), cashier);
+    expect(await linesOf(830)).toEqual(['WRITE_OFF WORD SINGLED_OUT']);
+  });
+
+  await step('an auditor reads the sums, the entries and their approvers', async () => {
+    const permit = { role: 'AUDITOR', scope: { purpose: 'Annual audit' }, end: day(9, 1) };
+    const [page] = await signIn(server, village, [await giveRole(server, village, 'year@audit', permit)]);
+    const text = async () => (await page.getByRole('main').innerText()).replace(/\s+/g, ' ');
+    await page.goto(`${server.url}/village/audit/review`);
+    expect(await text()).toMatch(/Officers’ firms and interests.*Presser 0.*2,100\.00.*4,090\.00/);
+    expect(await flawsOf(page)).toEqual([]);
+    await page.getByRole('link', { name: 'Presser 0' }).first().click();
+    await require('../../../console/browser/browser').lookAt(page, async (p: any) => {
+      await p.setViewportSize({ width: 1280, height: 2300 });
+      await p.screenshot({ path: '/tmp/w7/gains.png' });
+    }); //TMP
+    expect(await text()).toMatch(/In favour of Presser 0.*Beans.*Approved by.*800\.00.*have not been paid/);
+    await page.goto(`${server.url}/village/audit/report`);
+    expect(await text()).toMatch(/In favour of Presser 1, without proof.*Approved by.*830\.00/);
+  });
+
+  await step('the relief stays marked after its officer has left office', async () => {
+    await officers.goTo(4, 2);
+    await officers.do('revokeRole', { personId: await personOf(treasurer), role: 'TREASURER' }, coordinator);
+    expect(await linesOf(830)).toEqual(['WRITE_OFF WORD SINGLED_OUT']);
+  });
+});
