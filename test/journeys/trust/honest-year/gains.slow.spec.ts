@@ -138,6 +138,26 @@ test('The review shows what officers’ firms gain, also if a third officer appr
     expect(await linesOf(830)).toEqual(['WRITE_OFF WORD SINGLED_OUT']);
   });
 
+  await step('a credit is marked unless several other members get it too', async () => {
+    const period = { periodStartsAt: day(1, 1), periodEndsAt: day(4, 1), dueAt: day(5, 1) };
+    for (const [amount, places] of [
+      [50, [1, 2]],
+      [60, [1, 2, 3]],
+    ] as const) {
+      const memberIds = places.map((place) => officers.party(place).id);
+      const credit = {
+        title: `Bonus ${amount}`,
+        account: 'income:other',
+        amount: birr(amount),
+        isCredit: true,
+        isRepeated: true,
+      };
+      await officers.do('proposeCharges', { ...credit, ...period, memberIds }, cashier);
+    }
+    expect(await linesOf(50)).toEqual(['CREDIT', 'CREDIT WORD SINGLED_OUT']);
+    expect(await linesOf(60)).toEqual(['CREDIT', 'CREDIT', 'CREDIT WORD']);
+  });
+
   await step('an auditor reads the sums, the entries and their approvers', async () => {
     const permit = { role: 'AUDITOR', scope: { purpose: 'Annual audit' }, end: day(9, 1) };
     const [page] = await signIn(server, village, [await giveRole(server, village, 'year@audit', permit)]);

@@ -45,7 +45,7 @@ function followFunding(gain: FollowedPosting, { related, asOf }: Surroundings) {
   return { isPaid, hasFailed: !isPaid && (isLate || loss !== undefined), missing, loss };
 }
 
-/** Whether the firm gains more than a usual correction, and over three times what its decision gives anybody else. */
+/** Whether the firm gains more than a usual correction, and over three times what its decision gives to others. */
 function isSingledOut(gain: FollowedPosting, { related, isOfOfficer }: Surroundings): boolean {
   if (gain.hasInvoice || gain.accounts.includes('empties') || paymentOfDifference(gain.id)) return false;
   const isOfDecision = ({ decisionId }: FollowedPosting) => decisionId === gain.decisionId;
@@ -59,8 +59,9 @@ function isSingledOut(gain: FollowedPosting, { related, isOfOfficer }: Surroundi
   const creditsOfOthers = others.filter(
     (other) => isOfDecision(other) && other.amount.minor < 0 && other.partyId !== other.book && !isOfOfficer(other),
   );
-  const largestCredit = Math.max(0, ...creditsOfOthers.map(({ amount }) => -amount.minor));
-  return -sumOwed(own.filter(isOfDecision)) > 3 * largestCredit;
+  // The largest credit may be that of a friend.
+  const [, secondLargest = 0] = creditsOfOthers.map(({ amount }) => -amount.minor).sort((low, high) => high - low);
+  return -sumOwed(own.filter(isOfDecision)) > 3 * secondLargest;
 }
 
 /** Returns the backing and the mark. `loss` is the entry that gave up the money which should have paid for the gain. */
