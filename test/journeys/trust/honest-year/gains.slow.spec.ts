@@ -147,7 +147,7 @@ test('The review shows what officers’ firms gain, also if a third officer appr
       const memberIds = places.map((place) => officers.party(place).id);
       const credit = {
         title: `Bonus ${amount}`,
-        account: 'income:other',
+        account: 'revenue:services',
         amount: birr(amount),
         isCredit: true,
         isRepeated: true,
@@ -166,10 +166,6 @@ test('The review shows what officers’ firms gain, also if a third officer appr
     expect(await text()).toMatch(/Officers’ firms and interests.*Presser 0.*2,100\.00.*4,090\.00/);
     expect(await flawsOf(page)).toEqual([]);
     await page.getByRole('link', { name: 'Presser 0' }).first().click();
-    await require('../../../console/browser/browser').lookAt(page, async (p: any) => {
-      await p.setViewportSize({ width: 1280, height: 2300 });
-      await p.screenshot({ path: '/tmp/w7/gains.png' });
-    }); //TMP
     expect(await text()).toMatch(/In favour of Presser 0.*Beans.*Approved by.*800\.00.*have not been paid/);
     await page.goto(`${server.url}/village/audit/report`);
     expect(await text()).toMatch(/In favour of Presser 1, without proof.*Approved by.*830\.00/);

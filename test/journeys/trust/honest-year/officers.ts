@@ -53,11 +53,12 @@ export class Officers {
     await caughtUp(this.server);
   }
 
-  /** Sends a mutation. If it needs approval, the first person whom it waits for approves it. */
+  /** Sends a mutation. If it needs approval, the cashier or else the first person whom it waits for approves it. */
   async do(mutation: string, input: object, by = this.village.by.treasurer, selection = ''): Promise<Payload> {
     const payload = await by.does(mutation, input, `${selection} proposals { id noApprover waitsFor { id } }`);
     for (const proposal of payload['proposals']) {
-      const second = this.people.get(proposal.waitsFor[0]?.id);
+      const approvers = (proposal.waitsFor as { id: string }[]).map(({ id }) => this.people.get(id));
+      const second = approvers.find((person) => person === this.village.by.cashier) ?? approvers[0];
       if (!second) throw new Error(`Nobody can approve ${mutation}: ${proposal.noApprover}`);
       await second.does('decide', verdict({ proposals: [proposal] }));
     }

@@ -57,10 +57,13 @@ function isSingledOut(gain: FollowedPosting, { related, isOfOfficer }: Surroundi
   const isSlight = -sumOwed(reductions) <= usualReduction * sumOwed(bills);
   if (isSlight && !gain.accounts.includes('loss')) return false;
   const creditsOfOthers = others.filter(
-    (other) => isOfDecision(other) && other.amount.minor < 0 && other.partyId !== other.book && !isOfOfficer(other),
+    (posting) =>
+      isOfDecision(posting) && posting.amount.minor < 0 && posting.partyId !== posting.book && !isOfOfficer(posting),
   );
   // The largest credit may be that of a friend.
-  const [, secondLargest = 0] = creditsOfOthers.map(({ amount }) => -amount.minor).sort((low, high) => high - low);
+  const [, secondLargest = 0] = creditsOfOthers
+    .map(({ amount }) => -amount.minor)
+    .sort((first, second) => second - first);
   return -sumOwed(own.filter(isOfDecision)) > 3 * secondLargest;
 }
 
