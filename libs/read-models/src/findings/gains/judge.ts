@@ -79,8 +79,8 @@ export function judgeGain(gain: FollowedPosting, surroundings: Surroundings) {
   }
 
   function findDoubt(): MarkDetail['doubt'] {
-    if (funding?.hasFailed) return 'UNPAID';
     if (surroundings.isOwnDecision && !isBanked) return 'OWN_DECISION';
+    if (funding?.hasFailed) return 'UNPAID';
     if (movesMoney(gain)) return gain.isPayout && !hasPaper && gain.accounts.includes('cash') ? 'CASH' : undefined;
     return !funding && isSingledOut(gain, surroundings) ? 'SINGLED_OUT' : undefined;
   }
@@ -88,5 +88,5 @@ export function judgeGain(gain: FollowedPosting, surroundings: Surroundings) {
   const doubt = findDoubt();
   const gap = funding?.hasFailed && { difference: money(funding.missing, gain.amount.currency) };
   const detail: MarkDetail | undefined = doubt && { mark: 'INTERESTED_OFFICER', doubt, ...gap };
-  return { backing: findBacking(), detail, loss: gap ? funding.loss : undefined };
+  return { backing: findBacking(), detail, loss: doubt === 'UNPAID' ? funding?.loss : undefined };
 }
