@@ -20,12 +20,17 @@ export class Officers {
   ) {}
 
   /** The coordinator acts for the first member, and the treasurer for the second. */
-  static async on(server: SpawnedServer, memberCount = 5): Promise<Officers> {
-    const village = await found(server, 'village', memberCount, ['coordinator', 'treasurer']);
+  static async on(server: SpawnedServer, memberCount = 5, hasCashier = false): Promise<Officers> {
+    const village = await found(server, 'village', memberCount, [
+      'coordinator',
+      'treasurer',
+      ...(hasCashier ? ['cashier' as const] : []),
+    ]);
     const { coordinator, treasurer } = village.by;
     const people = new Map<string, Client>();
     for (const client of [coordinator, treasurer, ...village.members.map(({ by }) => by)])
       people.set(await personOf(client), client);
+    if (hasCashier) people.set(await personOf(village.by.cashier), village.by.cashier);
     const officers = new Officers(server, village, people);
     for (const [index, personId] of [...people.keys()].slice(0, 2).entries()) {
       const mandate = { ...officers.firm(index), personId, scopes: ['COMMIT', 'BOOK'], evidence: paper(personId) };
@@ -48,11 +53,12 @@ export class Officers {
     await caughtUp(this.server);
   }
 
-  /** Sends a mutation. If it needs approval, the first person whom it waits for approves it. */
+  /** Sends a mutation. If it needs approval, the cashier or else the first person whom it waits for approves it. */
   async do(mutation: string, input: object, by = this.village.by.treasurer, selection = ''): Promise<Payload> {
     const payload = await by.does(mutation, input, `${selection} proposals { id noApprover waitsFor { id } }`);
     for (const proposal of payload['proposals']) {
-      const second = this.people.get(proposal.waitsFor[0]?.id);
+      const approvers = (proposal.waitsFor as { id: string }[]).map(({ id }) => this.people.get(id));
+      const second = approvers.find((person) => person === this.village.by.cashier) ?? approvers[0];
       if (!second) throw new Error(`Nobody can approve ${mutation}: ${proposal.noApprover}`);
       await second.does('decide', verdict({ proposals: [proposal] }));
     }
