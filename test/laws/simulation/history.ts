@@ -10,6 +10,7 @@ import { campaign } from './moves/campaign';
 import { consortium } from './moves/consortium';
 import { movesOf, type Detours, type Moves } from './moves/course';
 import { disputeMoves } from './moves/disputes';
+import { latenessMoves } from './moves/lateness';
 import { machine } from './moves/machine';
 import { payerMoves } from './moves/payers';
 import { paymentMoves } from './moves/payments';
@@ -42,6 +43,7 @@ const subjects: Readonly<Record<string, Moves>> = {
   ...commonMoves,
   ...memberMoves,
   record: movesOf(record),
+  lateness: latenessMoves,
   // Each step takes six hours. A saved history may need those alone.
   clock: { 'six hours pass': () => undefined },
 };
@@ -145,8 +147,15 @@ function addRecords({ seed, steps }: History): History {
   return { seed, steps: [...steps, ...fc.sample(anyStepFrom([...groups, earlierMoves]), { seed, numRuns: 36 })] };
 }
 
+/** A quarter of the histories go on with what happens around due days. These steps have their own stream too. */
+function addLateness({ seed, steps }: History): History {
+  if (seed % 4 !== 1) return { seed, steps };
+  const groups = ['lateness', 'lateness', 'lateness', 'payments', 'disputes'].map(listMoves);
+  return { seed, steps: [...steps, ...fc.sample(anyStepFrom(groups), { seed, numRuns: 10 })] };
+}
+
 export const anyHistory = anyBeginning.map((beginning): History => ({
-  ...addRecords(beginning),
+  ...addLateness(addRecords(beginning)),
   timeZone: chooseTimeZone(beginning.seed),
 }));
 

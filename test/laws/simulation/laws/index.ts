@@ -5,6 +5,7 @@ import { besideThePoint } from './beside-the-point';
 import { deedsAndDebts } from './deeds-and-debts';
 import { enteredAgain } from './entered-again';
 import { everyReader } from './every-reader';
+import { lateMeansLate } from './late';
 import { requireSame, type Law } from './law';
 import { membersWord } from './members-word';
 import { mendedMistake } from './mended-mistake';
@@ -57,5 +58,6 @@ export const laws: readonly Law[] = [
   anyDay,
   whoPaid,
   membersWord,
+  lateMeansLate,
 ];
 export const quickLaws = laws.filter(({ isSlow }) => !isSlow);

@@ -2,7 +2,7 @@ import { sortBy } from 'es-toolkit';
 import * as domain from '@jointly/domain';
 import { treasurer } from '@jointly/domain/testing';
 import { money, type EnterpriseId, type RecordedEvent } from '@jointly/kernel';
-import { isMembersBill, listItems } from '../books';
+import { isMembersBill, listItems, type AccountItem } from '../books';
 import { NothingToDo } from '../dice';
 import { created, type Play } from '../play';
 import { reason, type Moves } from './course';
@@ -13,7 +13,10 @@ export function dispute(play: Play, actionId?: string) {
   const bills = items.filter((item) => isMembersBill(item) && item.left > 0 && !item.disputed);
   // The plainest choice is a bill that mediators have not seen yet.
   const sorted = sortBy(bills, [({ decidedBy = [] }) => decidedBy.length]);
-  const { whose, itemId: lineId, action, dues, left } = play.dice.pick(sorted);
+  return disputeBill(play, play.dice.pick(sorted));
+}
+
+export function disputeBill(play: Play, { whose, itemId: lineId, action, dues, left }: AccountItem) {
   if (!action) throw new NothingToDo();
   const enterpriseId = whose.party.id as EnterpriseId;
   // The API finds this in the log.

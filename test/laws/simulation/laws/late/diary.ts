@@ -1,0 +1,57 @@
+// Notes what stood on each member's account over time, and what the product said about it then.
+import { groupBy } from 'es-toolkit';
+import type { RecordedAction } from '@jointly/domain';
+import { aggregateOf, type PlainAccount } from '@jointly/domain/testing';
+import { noteObligation, type Obligations } from '@jointly/indicators';
+import { later, type Instant, type RecordedEvent } from '@jointly/kernel';
+import type { SimulatedWorld } from '../../simulated-world';
+
+export type Item = NonNullable<ReturnType<PlainAccount['items']['find']>>;
+
+/** An account between two changes. What came and went within one moment was never shown. */
+export interface Page {
+  readonly from: Instant;
+  /** Its last moment. */
+  readonly to: Instant;
+  readonly account: PlainAccount;
+  /** The records that bill the member, with its answers. */
+  readonly records: readonly RecordedAction[];
+  /** The product's word. No expectation is taken from it. */
+  readonly obligations: Obligations;
+}
+
+/** The pages of one account, up to the moment at which it is judged. */
+export type Diary = readonly Page[];
+
+export function listDiaries(world: SimulatedWorld): Diary[] {
+  return [...world.streams]
+    .filter((stream) => stream.startsWith('account-'))
+    .filter((stream) => world.state<PlainAccount>(stream).whose.party.kind === 'MEMBER')
+    .map((stream) => writeDiary(world, stream, world.state(stream)));
+}
+
+function writeDiary(world: SimulatedWorld, stream: string, { items }: PlainAccount): Diary {
+  const actionIds = new Set<unknown>([...items.values()].flatMap(({ action }) => action?.id ?? []));
+  const isOfRecord = (event: RecordedEvent) =>
+    event.stream.startsWith('recordedAction-') && actionIds.has(event.stream.split('.').at(-1));
+  const events = world.log.filter((event) => event.stream === stream || isOfRecord(event));
+  const moments = Object.values(groupBy(events, ({ recordedAt }) => recordedAt));
+  const states: Record<string, unknown> = {};
+  let obligations: Obligations = {};
+  return moments.flatMap((eventsOfMoment, index) => {
+    for (const event of eventsOfMoment) {
+      const { evolve, initial } = aggregateOf(event.stream);
+      states[event.stream] = evolve(states[event.stream] ?? initial, event);
+    }
+    const facts = world.facts(eventsOfMoment.filter((event) => event.stream === stream));
+    obligations = facts.filter((fact) => 'obligation' in fact).reduce(noteObligation, obligations);
+    const { [stream]: account, ...records } = states;
+    const nextChangeAt = moments[index + 1]?.[0]?.recordedAt;
+    const times = { from: eventsOfMoment[0]!.recordedAt, to: nextChangeAt ? later(nextChangeAt, -1) : world.now };
+    return account ? ({ ...times, account, records: Object.values(records), obligations } as Page) : [];
+  });
+}
+
+/** Cuts a diary just after each change, and just before the next. */
+export const listBeginnings = (diary: Diary): Diary[] =>
+  diary.flatMap((page, index) => [page.from, page.to].map((to) => [...diary.slice(0, index), { ...page, to }]));

@@ -1,0 +1,109 @@
+// Says what a debt's diary proves. Money has no name: if parts of a bill were paid, reversed and lowered, the diary may
+// not say which part a later entry is for. So it gives bounds, which are equal in all plain cases.
+import { sumBy, uniq } from 'es-toolkit';
+import { billsCovering, findOpenDispute } from '@jointly/domain';
+import { daysAfter, later, sumMinor, type Instant } from '@jointly/kernel';
+import { isOutlay } from '../../books';
+import { findLastMoment, listCredits } from '../../deeds/due-days';
+import type { Item, Page } from './diary';
+import type { Deadline, ShownDebt } from './shown-debt';
+
+const daysToAnswer = 90;
+
+export type Bounds = readonly [least: number, most: number];
+
+export interface Expectation {
+  readonly debt: ShownDebt;
+  readonly mustBeLate: boolean;
+  readonly mayBeLate: boolean;
+  /** Whether some of it is written off, or was paid by others. Law 11 judges that. */
+  readonly isGivenUp: boolean;
+  readonly overdue: Bounds;
+}
+
+export const isOfRecord = ({ action }: Item): boolean => action?.kind === 'recordedAction';
+
+const sumOf = (bills: readonly Item[], amount: 'left' | 'open') => sumBy(bills, (bill) => bill[amount]);
+const sumUnsigned = (bills: readonly Item[]) =>
+  sumBy(bills, ({ left, observed }) => (left > 0 ? (observed?.unsigned ?? 0) : 0));
+const listAllCredits = ({ account }: Page, bills: readonly Item[]) =>
+  bills.flatMap((bill) => listCredits(account, bill));
+
+const findAnswer = ({ records, account }: Page, { action }: Item) =>
+  records
+    .find(({ recordId }) => recordId === action?.id)
+    ?.current?.parts.find(({ enterpriseId }) => enterpriseId === account.whose.party.id)?.answer;
+
+/** A member confirms what it was billed by then, and not a later increase. */
+export function isUnconfirmed({ diary, today }: ShownDebt, bill: Item): boolean {
+  if (!isOfRecord(bill)) return false;
+  if (isOutlay(bill) || findAnswer(today, bill) === 'OBJECTED') return true;
+  return !diary.some((page) => page.to >= findTellingDate(bill) && findAnswer(page, bill) === 'CONFIRMED');
+}
+
+const findTellingDate = ({ countsFrom, datedAt }: Item): Instant => countsFrom ?? datedAt!;
+
+/** Whether the member has contradicted the officers' word, or still has time for that. */
+function isOnlyOfficersWord(debt: ShownDebt, bill: Item): boolean {
+  const { today, timeZone } = debt;
+  if (!isUnconfirmed(debt, bill)) return false;
+  if (findAnswer(today, bill) === 'OBJECTED' || findOpenDispute(today.account.items, bill)) return true;
+  return today.to <= findLastMoment(daysAfter(findTellingDate(bill), daysToAnswer), timeZone);
+}
+
+/** Says how much of what was shown at a deadline was really owed then, by all that is known today. */
+function findReallyOwed(debt: ShownDebt, { at, dueBy, shown }: Deadline): Bounds {
+  const { today } = debt;
+  const page = debt.findPage(at);
+  const billsThen = debt.listDueBy(page, dueBy);
+  // Mediators can give new time for a bill that was in dispute on its due day. Nobody else can.
+  const undisputed = billsThen.filter((bill) => !findOpenDispute(page.account.items, bill));
+  const bills = uniq([
+    ...debt.listDueBy(today, dueBy),
+    ...undisputed.map(({ itemId }) => today.account.items.get(itemId)!),
+  ]);
+  const inTime = listAllCredits(today, bills).filter((entry) => entry.at <= at && entry.credit.kind !== 'WRITE_OFF');
+  const most = Math.min(shown, sumOf(bills, 'left') - sumMinor(inTime));
+
+  const knownThen = listAllCredits(page, billsThen);
+  const sumCredit = (entries: typeof inTime, id: string) =>
+    sumMinor(entries.filter(({ credit }) => credit.itemId === id));
+  const enteredLater = sumBy(uniq(inTime.map(({ credit }) => credit.itemId)), (id) =>
+    Math.max(0, sumCredit(inTime, id) - sumCredit(knownThen, id)),
+  );
+  const takenOff = Math.max(0, sumOf(billsThen, 'left') - sumOf(bills, 'left'));
+  const excused = bills.filter((bill) => billsCovering(today.account.items, bill).some((named) => named.excused));
+  return [Math.min(most, shown - enteredLater - takenOff) - sumUnsigned(bills) - sumOf(excused, 'left'), most];
+}
+
+function findOverdue(debt: ShownDebt, deadlines: readonly Deadline[]): Bounds {
+  const { today } = debt;
+  const bills = debt.listDueBy(today, later(today.to, -1)).filter((bill) => !isOnlyOfficersWord(debt, bill));
+  const open = sumOf(bills, 'open');
+  const justReopened = sumMinor(debt.listReopenings().filter(({ at }) => at >= today.to));
+  const everShown = sumBy(deadlines, ({ shown }) => shown);
+  return [Math.max(0, open - justReopened - sumUnsigned(bills)), Math.min(open, everShown)];
+}
+
+export function expectOf(debt: ShownDebt): Expectation {
+  const deadlines = debt.listMissedDeadlines();
+  const owed = deadlines.map((deadline) => findReallyOwed(debt, deadline));
+  return {
+    debt,
+    mustBeLate: owed.some(([least]) => least > 0),
+    mayBeLate: owed.some(([, most]) => most > 0),
+    isGivenUp: listAllCredits(debt.today, debt.bills).some(
+      ({ credit }) => credit.kind === 'WRITE_OFF' || Boolean(credit.payer ?? credit.guaranteed),
+    ),
+    overdue: findOverdue(debt, deadlines),
+  };
+}
+
+/** Whether the member paid a bill after its first due day, although no mediator had given it more time. */
+export const wasPaidAfterFirstDueDay = ({ today: { account }, bills, timeZone }: ShownDebt): boolean =>
+  bills.every(({ decidedBy }) => !decidedBy?.length) &&
+  bills.some((bill) =>
+    listCredits(account, bill).some(
+      ({ credit, at }) => credit.paidAt && at > findLastMoment(bill.dues[0]!.dueAt, timeZone),
+    ),
+  );

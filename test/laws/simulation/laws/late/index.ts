@@ -1,0 +1,114 @@
+// Law 16. A member is late exactly if it was shown a debt, had its time to pay, and did not pay. The law keeps a diary
+// of each member's account, and compares the product with it before and after every change.
+import { sumBy } from 'es-toolkit';
+import { computeAccountFigures, getCounting, isPrepayment } from '@jointly/domain';
+import { buildMemberRecord, calculateReliability, isHighEnough, reliabilityRules } from '@jointly/indicators';
+import type { MemberRecord, ReliabilityRules } from '@jointly/indicators';
+import type { EnterpriseId } from '@jointly/kernel';
+import { requireThat, type Law } from '../law';
+import { listBeginnings, listDiaries, type Page } from './diary';
+import { checkOverdueOnAccounts } from './disputed-amounts';
+import {
+  expectOf,
+  isOfRecord,
+  isUnconfirmed,
+  wasPaidAfterFirstDueDay,
+  type Bounds,
+  type Expectation,
+} from './expectation';
+import { listShownDebts, type ShownDebt } from './shown-debt';
+
+export const lateMeansLate: Law = {
+  title: 'Law 16, late means late',
+  async check({ play: { world }, figures, onNothingToCheck }) {
+    const rules = reliabilityRules((await figures.indicators.time()).rules);
+    const diaries = listDiaries(world);
+    if (diaries.length === 0) return onNothingToCheck?.();
+    for (const diary of diaries.flatMap(listBeginnings)) {
+      const today = diary.at(-1)!;
+      const expectations = listShownDebts(diary, world.timeZone).map(expectOf);
+      const record = buildMemberRecord(today.obligations, today.to, rules);
+      for (const expectation of expectations) checkDebt(expectation, record);
+      checkGoodRecord(today, expectations, rules);
+      checkLendersRecord(today, expectations, world.timeZone);
+    }
+    await checkOverdueOnAccounts(world, diaries);
+  },
+};
+
+const locate = ({ account, to }: Page): string => `At ${to}, for ${account.whose.party.id}`;
+
+function requireWithin(subject: string, actual: number, [least, most]: Bounds): void {
+  const expected = least === most ? least : `${least} to ${most}`;
+  requireThat(actual >= least && actual <= most, `${subject} is ${actual}, and should be ${expected}.`);
+}
+
+/** Other debts are on a member's record only while they are unpaid. */
+const leavesMark = ({ bills, today }: ShownDebt): boolean =>
+  bills.every(
+    ({ observed, itemId }) => observed && !isPrepayment(itemId) && !today.account.items.has(`${itemId}_owner`),
+  );
+
+function checkDebt({ debt, mustBeLate, mayBeLate, isGivenUp, overdue }: Expectation, { entries }: MemberRecord): void {
+  const entry = entries.find(({ lineId }) => debt.bills.some(({ itemId }) => itemId === lineId));
+  const result = entry?.result ?? 'not counted';
+  const subject = `${locate(debt.today)}, ${debt.bills[0]!.itemId}`;
+  const isBroken = result !== 'KEPT' && result !== 'not counted';
+  if (isBroken)
+    requireThat(mayBeLate || isGivenUp, `${subject} is ${result}, but was never both shown and owed beyond its time.`);
+  if (mustBeLate && leavesMark(debt))
+    requireThat(isBroken, `${subject} is ${result}, but was shown and owed beyond its time.`);
+  if (result === 'KEPT')
+    requireThat(!wasPaidAfterFirstDueDay(debt), `${subject} is KEPT, but was paid after its first due day.`);
+  const writtenOff = sumBy(debt.bills, ({ lost }) => lost);
+  requireWithin(`${subject}, the overdue amount`, entry?.unpaid?.minor ?? 0, [overdue[0], overdue[1] + writtenOff]);
+}
+
+function checkGoodRecord(today: Page, expectations: readonly Expectation[], rules: ReliabilityRules): void {
+  const member = today.account.whose.party.id as EnterpriseId;
+  const figure = calculateReliability({ [member]: today.obligations }, member, today.to, rules);
+  const count = (side: 0 | 1) => expectations.filter(({ overdue }) => overdue[side] > 0).length;
+  requireWithin(`${locate(today)}, the number of overdue debts`, figure.overdue, [count(0), count(1)]);
+  const isGood = figure.overdue + figure.writtenOff === 0 && isHighEnough(figure.expected);
+  requireThat(figure.goodRecord === isGood, `${locate(today)}, the good record should be ${isGood}.`);
+}
+
+const toMinor = (amount = '0'): number => Math.round(Number(amount) * 100);
+
+function checkLendersRecord(today: Page, expectations: readonly Expectation[], timeZone: string): void {
+  const paper = computeAccountFigures(today.account, 'ETB', today.to, getCounting(timeZone));
+  const check = (name: string, actual: number, least: number, most = least) =>
+    requireWithin(`${locate(today)}, on the lender’s record, ${name}`, actual, [least, most]);
+  const sum = (read: (expectation: Expectation) => number | boolean) =>
+    sumBy(expectations, (each) => Number(read(each)));
+  const items = [...today.account.items.values()].filter(({ kind }) => kind !== 'WRITE_OFF');
+  check(
+    'what is owed',
+    toMinor(paper.owed),
+    sumBy(items, ({ minor, open, bound }) => (minor > 0 && !bound ? open : 0)),
+  );
+  check(
+    'the balance',
+    toMinor(paper.balance),
+    sumBy(items, ({ minor, open }) => Math.sign(minor) * open),
+  );
+  const unconfirmed = sum(({ debt }) => sumBy(debt.bills, (bill) => (isUnconfirmed(debt, bill) ? bill.open : 0)));
+  check('what is unconfirmed', toMinor(paper.unconfirmed), unconfirmed);
+  const arrears = sumBy([paper.arrearsTo30, paper.arrearsTo60, paper.arrearsTo90, paper.arrearsOver90], (amount) =>
+    toMinor(amount),
+  );
+  check(
+    'the sum of arrears',
+    arrears,
+    sum(({ overdue }) => overdue[0]),
+    sum(({ overdue }) => overdue[1]),
+  );
+  const isListed = ({ bills }: ShownDebt) =>
+    bills.every((bill) => !isOfRecord(bill) && bill.dues[0]!.dueAt >= paper.startsAt);
+  check(
+    'the number of late bills',
+    paper.bills.filter(({ daysPastDue }) => daysPastDue > 0).length,
+    sum(({ debt, mustBeLate, overdue }) => overdue[0] > 0 || (mustBeLate && isListed(debt))),
+    sum(({ mayBeLate, isGivenUp }) => mayBeLate || isGivenUp),
+  );
+}
