@@ -29,6 +29,8 @@ const totals = [
   'arrearsTo90',
   'arrearsOver90',
   'owed',
+  'unconfirmed',
+  'balance',
 ] as const;
 
 /**

@@ -9,7 +9,7 @@ export * from './participation/earlier-starts';
 export { isLeftOut } from './participation/duties';
 export { countActions, evolveInvolvement, involvementKey, type Involvement } from './participation/involvement';
 export * from './participation/membership';
-export { noteObligation } from './reliability/obligations';
+export { isUnpaid, noteObligation } from './reliability/obligations';
 export type { Discharge, Obligation, ObligationFact, Obligations } from './reliability/obligations';
 export * from './reliability/obligations-over-time';
 export * from './participation/participation';

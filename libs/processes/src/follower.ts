@@ -54,7 +54,7 @@ export class Follower {
    * handled again: receivers recognise what they have already done, and repeat only what the log has lost.
    */
   async resume(): Promise<void> {
-    const checkpoint = this.database.checkpoint(this.process.name);
+    const checkpoint = this.database.checkpoint(nameCheckpoint(this.process));
     const { logId, restoreEpoch } = this.feed.identity;
     const isThisLog = checkpoint?.logId === logId && checkpoint.restoreEpoch === restoreEpoch;
     const isCheckpointValid = isThisLog && (await this.feed.eventAt(checkpoint.position)) === checkpoint.eventId;
@@ -91,7 +91,7 @@ export class Follower {
     if (!this.lastHandled || this.process.hasPostponedWork) return;
     const { position, eventId } = this.lastHandled;
     const { logId, restoreEpoch } = this.feed.identity;
-    this.database.saveCheckpoint(this.process.name, { logId, restoreEpoch, position, eventId });
+    this.database.saveCheckpoint(nameCheckpoint(this.process), { logId, restoreEpoch, position, eventId });
   }
 
   finish({ through, caughtUp }: FeedBatch): void {
@@ -206,3 +206,6 @@ export class Follower {
 
 const isAbort = (error: unknown): boolean =>
   typeof error === 'object' && error !== null && 'name' in error && error.name === 'AbortError';
+
+/** Release 0.6 told accounts nothing of objections. Under a new name, the process reads the log once more, and does so. */
+const nameCheckpoint = ({ name }: Process): string => (name === 'record-settlement' ? `${name} 2` : name);

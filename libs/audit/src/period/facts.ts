@@ -30,7 +30,12 @@ const isCounted = (fact: Fact): fact is FactOfMember =>
  * have to be among an export's opening values, and would reveal statements and ballots from before the period.
  * @throws if the state of its stream is unknown, or the event is impossible in it
  */
-export function countEvent(entry: Required<ParsedEntry>, history: History, timeZone: string): Counted {
+export function countEvent(
+  entry: Required<ParsedEntry>,
+  history: History,
+  timeZone: string,
+  reliabilityVersion?: number,
+): Counted {
   const event = history.upcast(entry.event);
   const { category } = parseStreamId(event.stream);
   const emptyState = {};
@@ -49,7 +54,7 @@ export function countEvent(entry: Required<ParsedEntry>, history: History, timeZ
     event,
     before,
     after,
-    facts: translateToStoredFacts(before, event, after, timeZone).filter(isCounted),
+    facts: translateToStoredFacts(before, event, after, timeZone, reliabilityVersion).filter(isCounted),
     results,
   };
 }

@@ -24,8 +24,8 @@ const periodFormula =
   sumBy(allAggregates, ({ snapshot }) => snapshot?.version ?? 0) -
   compatibleSnapshots.length;
 
-/** The lines of release 0.6 differ only in the version of the results. Remove this once their states no longer fit. */
-const ofRelease06 = { formula: 46, resultsVersion: 5 };
+/** The lines of release 0.6 differ only in these versions. Remove this once their states no longer fit. */
+const ofRelease06 = { formula: 46, versions: { resultsVersion: 5, reliabilityVersion: 5 } };
 
 export interface ShownPeriod {
   readonly opening: Opening;
@@ -50,6 +50,6 @@ export const isUnchanged = ({ value = '', digest }: ShownFigure): boolean => has
 export function readPeriod({ figure, formula, value = '' }: ShownFigure): ShownPeriod | undefined {
   if (figure !== periodFigure || ![periodFormula, ofRelease06.formula].includes(formula)) return undefined;
   const { opening, figures } = JSON.parse(value) as ShownPeriod;
-  const resultsVersion = formula === periodFormula ? resultsFormulaVersion : ofRelease06.resultsVersion;
-  return { opening: { ...opening, resultsVersion }, figures };
+  const versions = formula === periodFormula ? { resultsVersion: resultsFormulaVersion } : ofRelease06.versions;
+  return { opening: { ...opening, ...versions }, figures };
 }

@@ -30,6 +30,7 @@ export interface Opening {
   readonly lateEvents?: readonly LateEvent[];
   /** The server's version of the results. A reader takes it from the version of the line. */
   readonly resultsVersion?: number;
+  readonly reliabilityVersion?: number;
 }
 
 /** Writes the state of any stream as JSON, and reads it back. */

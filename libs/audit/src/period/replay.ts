@@ -29,7 +29,7 @@ export class PeriodReplay {
   take(entry: Required<ParsedEntry>): Counted {
     this.now = latest(this.now, entry.place.recordedAt);
     for (const { account, minor } of postedLines(this.history.upcast(entry.event))) this.post(account, minor);
-    const countedEvent = countEvent(entry, this.history, this.opening.timeZone);
+    const countedEvent = countEvent(entry, this.history, this.opening.timeZone, this.opening.reliabilityVersion);
     this.addFacts(countedEvent);
     const misstatedBill = findMisstatedBill(countedEvent);
     if (misstatedBill) throw new RangeError(misstatedBill);

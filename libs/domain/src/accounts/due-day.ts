@@ -1,5 +1,5 @@
 // A bill is due on a day of the association's calendar, whatever time of day its `dueAt` has.
-import { instant, latest, type DomainEvent, type Instant } from '@jointly/kernel';
+import { instant, type DomainEvent, type Instant } from '@jointly/kernel';
 import { localTime } from '../parts/time-zone';
 
 const quarterHourMs = 15 * 60_000;
@@ -21,11 +21,11 @@ function findLastMomentOfDay(time: number, timeZone: string): Instant {
 }
 
 /**
- * Returns the last moment at which a payment is on time. A due date at local midnight is that moment itself, because
+ * Returns the last moment at which a payment is on time. A due date at local midnight ends the day before, because
  * forms store a deadline as the first moment after its day.
  */
 export function endOfDueDay(dueAt: Instant, timeZone: string): Instant {
-  return latest(dueAt, findLastMomentOfDay(Date.parse(dueAt) - 1, timeZone));
+  return findLastMomentOfDay(Date.parse(dueAt) - 1, timeZone);
 }
 
 /** The earliest due date that is not overdue at this time. Midnight itself belongs to the day before. */

@@ -4,13 +4,13 @@ import { noFacts, type FactTable } from '../framework/fact-table';
 import { getOrThrow } from '../framework/get-or-throw';
 import type { AccountEvent, RecordedAccountEvent } from './events';
 import { factsAboutBill } from './member-record/commitment';
-import { getCounting } from './member-record/counting';
+import { getCounting, type Counting } from './member-record/counting';
 import type { AccountState, OpenAccount } from './state/account';
 import { getMatches } from './state/balances';
 import { ownCharges } from './state/continued-bills';
 import { billsOfDebt } from './state/debts';
 import { differenceId } from './state/item-ids';
-import { billsForSameThing } from './state/same-thing';
+import { itemsOfAction } from './state/items';
 
 /**
  * The facts of an account, from which the indicators are computed: what a member had to pay, and how it paid. Every
@@ -26,31 +26,31 @@ export const accountFacts: FactTable<AccountState, AccountEvent> = {
   ItemRedated: noFacts,
   ReductionReplaced: noFacts,
   PaymentEvidenceAdded: noFacts,
-  PaymentEvidenceConfirmed: (_before, { data: { itemId }, association }, account, timeZone) =>
-    factsAboutItems(account, debtsPaidBy(account, itemId), association, timeZone),
+  PaymentEvidenceConfirmed: (_before, { data: { itemId }, association }, account, ...formula) =>
+    factsAboutItems(account, debtsPaidBy(account, itemId), association, getCounting(...formula)),
   PaymentEvidenceRejected: noFacts,
   WaiverChanged: noFacts,
   // The facts of the purchase say when a prepayment is billed.
   PrepaymentBilled: noFacts,
-  RecordAnswerNoted: (_before, { data, association }, account, timeZone) => {
-    const billIds = billsForSameThing(account.items, data).map(({ itemId }) => itemId);
-    return factsAboutItems(account, billIds, association, timeZone);
+  RecordAnswerNoted: (_before, { data, association }, account, ...formula) => {
+    const billIds = itemsOfAction(account.items, data.action).map(({ itemId }) => itemId);
+    return factsAboutItems(account, billIds, association, getCounting(...formula));
   },
   PaymentReported: noFacts,
   PaymentNoticeWithdrawn: noFacts,
   PaymentNoticeDismissed: noFacts,
-  ObligationLapsed: (_before, { data, association }, account, timeZone) =>
-    factsAboutItems(account, [data.itemId], association, timeZone),
+  ObligationLapsed: (_before, { data, association }, account, ...formula) =>
+    factsAboutItems(account, [data.itemId], association, getCounting(...formula)),
 };
 
 function factsAboutChangedItems(
   _before: AccountState,
   event: RecordedAccountEvent<'ItemPosted' | 'ItemRejected' | 'AdvancesFreed' | 'ItemDisputed'>,
   account: OpenAccount,
-  timeZone: string,
+  ...formula: Parameters<typeof getCounting>
 ) {
   const ids = event.data.standing.flatMap(({ itemId }) => [itemId, ...ownCharges(account.items, itemId)]);
-  return factsAboutItems(account, uniq(ids), event.association, timeZone);
+  return factsAboutItems(account, uniq(ids), event.association, getCounting(...formula));
 }
 
 /** States the facts of the debts that these items belong to. */
@@ -58,10 +58,9 @@ function factsAboutItems(
   account: OpenAccount,
   ids: readonly string[],
   association: string,
-  timeZone: string,
+  counting: Counting,
 ): ObligationFact[] {
   const bills = ids.flatMap((id) => billsOfDebt(account.items, getOrThrow(account.items, id)));
-  const counting = getCounting(timeZone);
   return uniqBy(bills, ({ itemId }) => itemId).flatMap((bill) => factsAboutBill(account, bill, association, counting));
 }
 

@@ -35,7 +35,7 @@ export function trustIn({ world }: { readonly world: World }) {
 }
 
 /** What a record for a lender would state now. */
-export function lenderFiguresIn({ world }: { readonly world: World }) {
+export function lenderFiguresIn({ world }: { readonly world: World }, formulaVersion?: number) {
   const { currency, timeZone } = world.state<ActiveAssociation>(associationStream(testAssociation));
-  return computeAccountFigures(world.state(stream), currency, world.now, getCounting(timeZone));
+  return computeAccountFigures(world.state(stream), currency, world.now, getCounting(timeZone, formulaVersion));
 }

@@ -153,7 +153,8 @@ export class UntranslatedEvent extends NamedError {
 
 /**
  * The facts that follow from an event, given the states of its stream before and after it.
- * @param timeZone the association's, in which the due day of a bill ends. Only the events of accounts need it.
+ * @param timeZone the association's, in which the due day of a bill ends.
+ * @param reliabilityVersion absent for the present formula
  * @throws UntranslatedEvent
  */
 export function translateToFacts(
@@ -161,10 +162,11 @@ export function translateToFacts(
   event: RecordedEvent,
   stateAfter: unknown,
   timeZone = 'UTC',
+  reliabilityVersion?: number,
 ): readonly NewFact[] {
   const translate = factTable[event.type];
   if (!translate) throw new UntranslatedEvent(event.type);
-  return translate(stateBefore as never, event as never, stateAfter as never, timeZone);
+  return translate(stateBefore as never, event as never, stateAfter as never, timeZone, reliabilityVersion);
 }
 
 /** Returns the facts of an event in the form that is stored: each with an id, the association and the event's time. */
@@ -173,8 +175,9 @@ export const translateToStoredFacts = (
   event: RecordedEvent,
   stateAfter: unknown,
   timeZone: string | undefined,
+  reliabilityVersion?: number,
 ): Fact[] =>
-  translateToFacts(stateBefore, event, stateAfter, timeZone).map((fact, index) => {
+  translateToFacts(stateBefore, event, stateAfter, timeZone, reliabilityVersion).map((fact, index) => {
     const { association, occurredAt, eventId } = event;
     return { id: `${eventId}.${index}`, association, occurredAt, ...fact };
   });

@@ -19,6 +19,7 @@ export type FactTable<State, E extends DomainEvent> = {
     event: RecordedEventOfType<E, Type>,
     stateAfter: Existing<State>,
     timeZone: string,
+    reliabilityVersion?: number,
   ) => readonly NewFact[];
 };
 

@@ -15,7 +15,10 @@ export interface Kind {
   readonly events: object;
   /** The facts that follow from each event type. The indicators are computed from them. */
   readonly facts: Readonly<
-    Record<string, (before: never, event: never, after: never, timeZone: string) => readonly NewFact[]>
+    Record<
+      string,
+      (before: never, event: never, after: never, timeZone: string, reliabilityVersion?: number) => readonly NewFact[]
+    >
   >;
   /** What some of its event types say about results: who did something, and what a bill is compared with. */
   readonly results?: Readonly<

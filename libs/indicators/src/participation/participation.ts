@@ -84,7 +84,7 @@ export type Participation = FigureOf<typeof participationShape>;
 /** How many take part, and how far they get: invited, responded, committed, fulfilled. */
 export const participation: Indicator<ParticipationState, void, Participation> = {
   name: 'participation',
-  formulaVersion: 8,
+  formulaVersion: 9,
   initial: {},
 
   evolve: noteInvolvement,

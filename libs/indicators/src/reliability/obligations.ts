@@ -139,7 +139,7 @@ export function observedParts(
 export function listLateParts({ unpaid, writtenOff = 0, dueAt, unpaidParts }: Obligation, asOf: Instant): UnpaidPart[] {
   if (unpaid === 0) return [];
   const parts = unpaidParts ?? [{ dueAt, lateAfter: dueAt, minor: unpaid, writtenOff }];
-  return parts.filter(({ lateAfter }) => lateAfter < asOf);
+  return parts.filter(({ lateAfter, countsAfter = lateAfter }) => lateAfter < asOf && countsAfter < asOf);
 }
 
 /** Whether a part of the obligation is unpaid after its due day. No dispute, excuse or write-off changes this. */

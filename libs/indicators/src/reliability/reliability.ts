@@ -90,7 +90,7 @@ export interface Reliability extends FigureOf<typeof reliabilityShape> {
  */
 export const reliability: Indicator<ReliabilityState, ReliabilityRules, readonly Reliability[]> = {
   name: 'reliability',
-  formulaVersion: 5,
+  formulaVersion: 6,
   initial: {},
 
   evolve(state: ReliabilityState, fact: Fact): ReliabilityState {
@@ -106,12 +106,13 @@ export const reliability: Indicator<ReliabilityState, ReliabilityRules, readonly
       .map((enterprise) => calculateReliability(state, enterprise, asOf, rules)),
 };
 
-/** The figure of one enterprise, even if nothing was observed yet. */
+/** The figure of one enterprise, even if nothing was observed yet. Debts are overdue by `now`, since no event says so. */
 export function calculateReliability(
   state: ReliabilityState,
   enterprise: EnterpriseId,
   asOf: Instant,
   rules: ReliabilityRules,
+  now = asOf,
 ): Reliability {
   const obligations = Object.values(state[enterprise] ?? {});
   const { months, n } = observe(obligations, asOf);
@@ -123,8 +124,8 @@ export function calculateReliability(
     return sixDigits(betaQuantile(probability, kept + prior.kept, broken + prior.broken));
   };
   // An unpaid debt is either still owed, and so overdue, or written off.
-  const unpaidDebts = obligations.filter((obligation) => isUnpaid(obligation, asOf));
-  const overdueCount = unpaidDebts.filter((obligation) => calculateOverdueMinor(obligation, asOf) > 0).length;
+  const unpaidDebts = obligations.filter((obligation) => isUnpaid(obligation, now));
+  const overdueCount = unpaidDebts.filter((obligation) => calculateOverdueMinor(obligation, now) > 0).length;
   return {
     enterpriseId: enterprise,
     status: expected ? 'PUBLISHED' : 'INSUFFICIENT_EVIDENCE',

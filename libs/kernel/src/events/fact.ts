@@ -24,6 +24,8 @@ export interface UnpaidPart {
   readonly dueAt: Instant;
   /** The last moment at which a payment is on time: the end of the local due day. */
   readonly lateAfter: Instant;
+  /** For an unconfirmed bill: the end of the member's time to answer. */
+  readonly countsAfter?: Instant;
   readonly minor: number;
   readonly writtenOff: number;
 }

@@ -2,7 +2,7 @@
 import { idSchema } from '@jointly/domain';
 import { addMoney, described, groupBy, money, moneySchema, orThrow, type Instant } from '@jointly/kernel';
 import { defineDocument, type DocumentOf } from '../document';
-import { standingAt, type ItemDocument } from './documents';
+import { findDeadline, standingAt, type ItemDocument } from './documents';
 import { overdueLongerThan, type DueClock } from './overdue';
 
 export const agedDebtShape = defineDocument(
@@ -28,7 +28,7 @@ const overdueAges = ['upTo30Days', 'upTo60Days', 'upTo90Days'] as const;
 /** @param limits the earliest due date of each of the `overdueAges` */
 function classifyAge(item: ItemDocument, clock: DueClock, limits: readonly Instant[]) {
   if (standingAt(item, clock) !== 'OVERDUE') return 'notDue';
-  const dueAt = orThrow(item.dueAt, 'the due date of an overdue item');
+  const dueAt = orThrow(findDeadline(item), 'the due date of an overdue item');
   return overdueAges[limits.findIndex((limit) => dueAt >= limit)] ?? 'over90Days';
 }
 

@@ -1,6 +1,7 @@
 // The account knows which bills form one debt. Their documents repeat this, and name the dispute that holds them.
-import { billsOfDebt, findOpenDispute, type OpenAccount } from '@jointly/domain';
+import { billsOfDebt, findOpenDispute, getCounting, listParts, type OpenAccount } from '@jointly/domain';
 import { ifSet, orThrow } from '@jointly/kernel';
+import { wholeAssociation } from '@jointly/projections';
 import type { AccountTables, EventOfType } from './tables';
 
 export function updateDebt(
@@ -15,5 +16,21 @@ export function updateDebt(
   for (const bill of bills) {
     const disputeId = findOpenDispute(items, bill) ?? null;
     tables.items.update(bill.itemId, { disputeId, ...ifSet({ debtBillIds }) });
+  }
+}
+
+/** Notes until when a member may pay the bills that were reopened after their due dates. */
+export function noteTimeToPay(
+  { data, recordedAt }: EventOfType<'ItemPosted'>,
+  account: OpenAccount,
+  tables: AccountTables,
+): void {
+  for (const { itemId, open, dueAt } of data.standing) {
+    const bill = account.items.get(itemId);
+    if (!bill?.shown || open === 0 || !dueAt || dueAt > recordedAt) continue;
+    const counting = getCounting(tables.timeZones.getOrThrow(wholeAssociation).timeZone);
+    const part = listParts(account, billsOfDebt(account.items, bill), counting).find((found) => found.dueAt === dueAt);
+    const payBy = part?.amounts.find(({ by }) => !by)?.dueAt;
+    tables.items.update(itemId, { payBy: payBy === dueAt ? undefined : payBy });
   }
 }

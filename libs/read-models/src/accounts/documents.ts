@@ -12,6 +12,7 @@ import {
   described,
   enumSchema,
   money,
+  latest,
   moneySchema,
   nullable,
   optional,
@@ -226,6 +227,8 @@ export interface ItemDocument extends Omit<
   readonly changedBy: CommandId | null;
   /** For an item in another currency: what `foreignAmount` was worth when it was recorded, in minor units. */
   readonly worth?: number;
+  /** For a bill that was reopened after its due date: the end of the member's time to pay. */
+  readonly payBy?: Instant | undefined;
   /** For a debt that was corrected: the ids of all its bills, in the order of posting. */
   readonly debtBillIds?: readonly string[];
   /** For a payment: the ids of the bills that the member had reported as paid, and that this payment is for. */
@@ -253,11 +256,14 @@ export const isWriteOff = ({ kind }: ItemDocument): boolean => kind === 'WRITE_O
 export const areRemindersPaused = ({ paymentNotice }: ItemDocument, now: Instant): boolean =>
   paymentNotice?.pauseEndsAt ? now < paymentNotice.pauseEndsAt : false;
 
+export const findDeadline = ({ dueAt, payBy }: ItemDocument): Instant | null => dueAt && latest(dueAt, payBy ?? dueAt);
+
 /** The status of an item at a point in time. */
-export const standingAt = ({ open, dueAt, disputeId }: ItemDocument, clock: DueClock): ItemStanding => {
-  if (open.minor === 0) return 'SETTLED';
+export const standingAt = (item: ItemDocument, clock: DueClock): ItemStanding => {
+  if (item.open.minor === 0) return 'SETTLED';
+  const dueAt = findDeadline(item);
   const isPastDue = dueAt !== null && dueAt < clock.overdueBefore;
-  return isPastDue && disputeId === null ? 'OVERDUE' : 'DUE';
+  return isPastDue && item.disputeId === null ? 'OVERDUE' : 'DUE';
 };
 
 /** What is open of a bill in another currency, at the rate at which it was recorded. */

@@ -4,7 +4,7 @@ import type { AccountEvent, AssociationEvent, BatchEvent, OpenAccount, YearEvent
 import { defineProjection, type Recorded, type StreamStates } from '@jointly/projections';
 import { applyFold, documentsUnchanged, type FoldsInto } from '../documents';
 import { enterItem, freeAdvances, postItem, rejectItem, updateOpenAmounts, redateItem } from './items';
-import { updateDebt } from './debts';
+import { noteTimeToPay, updateDebt } from './debts';
 import { enterIntoBooks } from './books';
 import { noteTimeZone } from './days';
 import { updateAnsweredNotices, noticeFolds } from './notices';
@@ -59,7 +59,7 @@ function retitleItems({ type, data }: Recorded<BatchEvent>, { items, retitledBat
 /** The read model of accounts: every item with its history, and every entry in the books. */
 export const accounts = defineProjection({
   name: 'accounts',
-  foldVersion: 37,
+  foldVersion: 38,
   categories: ['account', 'association', 'financialYears', 'batch'],
   aggregates: [account],
   tables,
@@ -69,5 +69,6 @@ export const accounts = defineProjection({
     else if (event.stream.startsWith('batch-')) retitleItems(event as Recorded<BatchEvent>, tables);
     else applyFold(folds, event as Recorded<AccountEvent>, tables);
     if (event.type === 'ItemPosted' || event.type === 'ItemDisputed') updateDebt(event, after as OpenAccount, tables);
+    if (event.type === 'ItemPosted') noteTimeToPay(event, after as OpenAccount, tables);
   },
 });

@@ -144,10 +144,10 @@ export class IndicatorQueries {
     return { ...figuresFrom(await readTotals(this.reader, asOf, 'byAppearance'), asOf), sequence, asOf };
   }
 
-  async reliability(enterprise: EnterpriseId): Promise<Dated<Reliability>> {
+  async reliability(enterprise: EnterpriseId, now?: Instant): Promise<Dated<Reliability>> {
     const { state, time } = await this.currentState({ enterprise }, 'reliability');
     const rules = reliabilityRules(time.rules);
-    return withTime(time, calculateReliability(state, enterprise, time.asOf, rules));
+    return withTime(time, calculateReliability(state, enterprise, time.asOf, rules, now));
   }
 
   /** Returns the share of its obligations that each enterprise is expected to keep, for all that had an obligation. */

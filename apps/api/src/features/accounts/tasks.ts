@@ -1,7 +1,7 @@
 // Finds people's tasks about bills: delegates pay them, and bookkeepers check the payments that members report.
 import { isLapsedNotice } from '@jointly/domain';
 import { orThrow } from '@jointly/kernel';
-import { wholeList } from '@jointly/read-models';
+import { findDeadline, wholeList } from '@jointly/read-models';
 import type { FindTasks } from '../joint-actions/tasks';
 import { inKeptBooks } from './kept-books';
 import { listOpenBills } from './open-items.fields';
@@ -10,7 +10,7 @@ import { listOpenBills } from './open-items.fields';
 export const findBillsToPay: FindTasks = async ({ own, models }) =>
   (await listOpenBills(own, models))
     .filter(({ disputeId }) => disputeId === null)
-    .map(({ id: subjectId, dueAt, partyId: enterpriseId }) => ({ command: null, dueAt, subjectId, enterpriseId }));
+    .map((bill) => ({ command: null, dueAt: findDeadline(bill), subjectId: bill.id, enterpriseId: bill.partyId }));
 
 /** The payments that members have reported. Nobody checks the payment of an enterprise for which they act. */
 export const findPaymentsToCheck = inKeptBooks(async (book, { own: ownEnterprises, models }) => {

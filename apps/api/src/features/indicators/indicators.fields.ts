@@ -140,7 +140,10 @@ export const reliability = defineField('Query', 'reliability', {
       const [pastFigure] = await models.records.overTime(enterpriseId as EnterpriseId, [asOf]);
       return orThrow(pastFigure, 'the reliability at the requested time');
     }
-    const { figure, ...logTime } = await models.indicators.reliability(enterpriseId as EnterpriseId);
+    const { figure, ...logTime } = await models.indicators.reliability(
+      enterpriseId as EnterpriseId,
+      models.clock.now(),
+    );
     return { ...figure, ...logTime };
   },
 });

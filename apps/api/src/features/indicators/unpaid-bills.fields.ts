@@ -2,18 +2,10 @@
 // written-off amounts apart from the amounts that the member still has to pay.
 import { Type } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
-import { isPartConfirmed } from '@jointly/domain';
-import { recordShape, type MemberRecord } from '@jointly/indicators';
+import { isUnpaid, recordShape, type MemberRecord } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
-import { described, money, moneySchema } from '@jointly/kernel';
-import {
-  accounts,
-  defineDocument,
-  enterpriseShape,
-  recordedActions,
-  standingAt,
-  type ItemDocument,
-} from '@jointly/read-models';
+import { described, money, moneySchema, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { accounts, defineDocument, enterpriseShape, facts, standingAt, type ItemDocument } from '@jointly/read-models';
 import type { Identified } from '../../core/entities/entity-registry';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
@@ -25,15 +17,15 @@ const unpaidBillsShape = defineDocument('UnpaidBills', 'How many bills a member 
 
 export const unpaidBills = defineField(enterpriseShape, 'unpaidBills', {
   description:
-    'Its overdue and its written-off bills, without those of recorded actions that it has not confirmed. `Reliability.overdue` counts disputed ones too. Null for a viewer who may not see this enterprise’s figures.',
+    'Its overdue and its written-off bills, without those of recorded actions that don’t count against it yet. `Reliability.overdue` counts disputed ones too. Null for a viewer who may not see this enterprise’s figures.',
   type: unpaidBillsShape,
   nullable: true,
   cost: 5,
-  waitsFor: [accounts, recordedActions],
+  waitsFor: [accounts, facts],
   async answer(viewer, { id }, models) {
     if (!(await viewer.sees(id))) return null;
     const now = models.clock.now();
-    const bills = await withoutUnconfirmed(await models.accounts.unpaidBills(id, now), models);
+    const bills = await listUnpaidBills(id as EnterpriseId, now, models);
     const dueClock = await models.accounts.dueClock(now);
     return {
       overdue: countDebts(bills.filter((bill) => standingAt(bill, dueClock) === 'OVERDUE')),
@@ -42,15 +34,14 @@ export const unpaidBills = defineField(enterpriseShape, 'unpaidBills', {
   },
 });
 
-/** The bill of a recorded action counts against a member only if the member has confirmed its part. */
-async function withoutUnconfirmed(bills: readonly ItemDocument[], models: ReadModels) {
-  const records = await models.recordedActions.recordsById(bills.flatMap(({ actionId }) => actionId ?? []));
-  return bills.filter(({ actionId, partyId }) => {
-    const record = records.find(({ id }) => id === actionId);
-    if (!record) return true;
-    const part = record.parts.find(({ enterpriseId }) => enterpriseId === partyId);
-    return record.phase === 'RECORDED' && isPartConfirmed(part);
-  });
+/** The member's record says whether the bill of a recorded action counts. */
+async function listUnpaidBills(enterprise: EnterpriseId, now: Instant, models: ReadModels) {
+  const bills = await models.accounts.unpaidBills(enterprise, now);
+  const isOfRecord = ({ actionId }: ItemDocument) => actionId?.startsWith('recorded_');
+  if (!bills.some(isOfRecord)) return bills;
+  const { [enterprise]: obligations = {} } = await models.indicators.state('reliability', { enterprise });
+  const isCounted = (id: string) => obligations[id] && isUnpaid(obligations[id], now);
+  return bills.filter((bill) => !isOfRecord(bill) || (bill.debtBillIds ?? [bill.id]).some(isCounted));
 }
 
 /** A corrected bill has several items, and counts once. */

@@ -63,9 +63,15 @@ function restateItems(postings: Postings, action: Action, details: Details): voi
   for (const item of items) if (item.left > 0 && isOutdated(item)) postAgain(postings, item, details);
 }
 
-function answerEvents({ whose, confirmedRecords }: OpenAccount, action: Action, isConfirmed: boolean): AccountEvent[] {
-  const wasConfirmed = confirmedRecords?.has(action.id) ?? false;
-  return isConfirmed === wasConfirmed ? [] : [{ type: 'RecordAnswerNoted', data: { ...whose, action, isConfirmed } }];
+function answerEvents(account: OpenAccount, action: Action, part: AnsweredPart | undefined): AccountEvent[] {
+  const isConfirmed = isPartConfirmed(part);
+  const isObjected = part?.answer === 'OBJECTED';
+  const wasConfirmed = account.confirmedRecords?.has(action.id) ?? false;
+  const wasObjected = account.objectedRecords?.has(action.id) ?? false;
+  if (isConfirmed === wasConfirmed && isObjected === wasObjected) return [];
+  return [
+    { type: 'RecordAnswerNoted', data: { ...account.whose, action, isConfirmed, ...(isObjected && { isObjected }) } },
+  ];
 }
 
 export const FollowRecord = systemCommand({
@@ -84,7 +90,7 @@ export const FollowRecord = systemCommand({
     if (originalsForSameThing(account.items, { action }).length === 0) return accept(...postings.events);
     return accept<AccountEvent>(
       ...postings.events,
-      ...answerEvents(account, action, isPartConfirmed(findPart(record.state.current, party))),
+      ...answerEvents(account, action, findPart(record.state.current, party)),
     );
   },
 });

@@ -48,6 +48,11 @@ export const PrepaymentBilled = defineEvent(
 
 export const RecordAnswerNoted = defineEvent(
   'RecordAnswerNoted',
-  'A member’s confirmation of a recorded action began or ended. While it lasts, an overdue bill for that action prevents a good record.',
-  { ...ofAccount, action: wholeActionSchema, isConfirmed: Type.Boolean() },
+  'A member’s confirmation of a recorded action, or its objection, began or ended. This decides when an overdue bill for that action prevents a good record.',
+  {
+    ...ofAccount,
+    action: wholeActionSchema,
+    isConfirmed: Type.Boolean(),
+    isObjected: Type.Optional(Type.Literal(true)),
+  },
 );

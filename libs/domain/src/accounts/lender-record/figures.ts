@@ -18,19 +18,15 @@ import { isLeadingBill, isOwnUse, isUnbilled } from '../member-record/commitment
 import type { Counting } from '../member-record/counting';
 import { listParts, type DebtPart } from '../member-record/debt-parts';
 import { isDebtExcused } from '../member-record/excuses';
+import { isSettledLate, type Amount } from '../member-record/time-to-pay';
+import { netDebt } from '../state/balances';
 import { isPrepayment } from '../state/item-ids';
 import type { AccountState, Item, OpenAccount } from '../state/account';
 import { allItems, findIssueDate } from '../state/items';
-import { isUnconfirmed } from '../state/records';
 import type { PaymentFigures, RecordedBill } from './schema';
 
-/** A part of a bill, with the item that settled it. The open part has none. */
-interface Part {
-  readonly minor: number;
-  readonly lateAfter: Instant;
-  readonly by?: Item;
-  /** When it was paid or set off. Absent if it is open or was written off. */
-  readonly settledAt?: Instant;
+interface Part extends Amount {
+  readonly isUnconfirmed: boolean;
 }
 
 interface Bill {
@@ -53,37 +49,28 @@ const requireIssueDate = (item: Item): Instant => orThrow(findIssueDate(item), '
 const isWrittenOff = ({ by }: Part): boolean => by?.kind === 'WRITE_OFF';
 const isPaidByOthers = ({ by }: Part): boolean => Boolean(by?.payer ?? by?.guaranteed);
 
-/**
- * Returns when a credit settled its part of a bill. A payment that was entered late without evidence has `countsFrom`,
- * which is later than its stated date. A strict record uses that later date, as the member's reliability does.
- */
-function settlementDate(credit: Item, isStrict: boolean): Instant {
-  if (isStrict && credit.countsFrom) return credit.countsFrom;
-  return credit.paidAt ?? requireIssueDate(credit);
-}
-
-function splitBySettlement({ open, credits, lateAfter }: DebtPart, isStrict: boolean): Part[] {
-  const settledParts = credits.map(({ credit, minor }): Part => {
-    if (credit.kind === 'WRITE_OFF') return { minor, lateAfter, by: credit };
-    return { minor, lateAfter, by: credit, settledAt: settlementDate(credit, isStrict) };
+/** An unconfirmed amount is not late before it counts. */
+const toParts = ({ amounts, countsAfter }: DebtPart, now: Instant): Part[] =>
+  amounts.map((amount) => {
+    const isUnconfirmed = countsAfter !== undefined;
+    const isWaiting = isUnconfirmed && (countsAfter === null || (amount.settledAt ?? now) <= countsAfter);
+    return { ...amount, isUnconfirmed, ...(isWaiting && { lateAfter: now }) };
   });
-  return open > 0 ? [...settledParts, { minor: open, lateAfter }] : settledParts;
-}
 
 /** Returns the debt that the item leads as a bill of the record, or undefined if it does not belong there. */
-function toBill(account: OpenAccount, item: Item, counting: Counting): Bill | undefined {
+function toBill(account: OpenAccount, item: Item, now: Instant, counting: Counting): Bill | undefined {
   const isStrict = isStrictFormula(counting);
   const bills = counting.listBillsOfRow(account.items, item);
   const debtParts = item.minor > 0 && isLeadingBill(item, bills) ? listParts(account, bills, counting) : [];
   const dueAt = debtParts[0]?.dueAt;
-  if (!dueAt || isUnconfirmed(account, item)) return undefined;
-  // A prepayment is listed only once its purchase is billed.
-  if (isStrict && isUnbilled(account, item)) return undefined;
-  // An owner earns what it pays for using its own asset, and a recorded action earns no trust. So only the unpaid
-  // parts of such bills are listed.
-  const isOnlyIfUnpaid = isOfRecord(item) || (isStrict && isOwnUse(account, item));
-  const allParts = debtParts.flatMap((part) => splitBySettlement(part, isStrict));
-  const parts = isOnlyIfUnpaid ? allParts.filter(({ settledAt }) => !settledAt) : allParts;
+  if (!dueAt) return undefined;
+  const allParts = debtParts.flatMap((part) => toParts(part, now));
+  const isRefundable = isStrict && isUnbilled(account, item);
+  if (!counting.followsShown && (isRefundable || allParts.some(({ isUnconfirmed }) => isUnconfirmed))) return undefined;
+  // A recorded action had no promise, and an owner earns what it pays for using its own asset.
+  const earnsNoTrust = isRefundable || isOfRecord(item) || (isStrict && isOwnUse(account, item));
+  const isUnpaidOrLate = (part: Part) => !part.settledAt || (counting.followsShown && isSettledLate(part));
+  const parts = earnsNoTrust ? allParts.filter(isUnpaidOrLate) : allParts;
   if (parts.length === 0) return undefined;
   const isDisputed = counting.listDisputed(account.items, item).length > 0;
   const isExcused = isDebtExcused(account, item, counting);
@@ -91,9 +78,9 @@ function toBill(account: OpenAccount, item: Item, counting: Counting): Bill | un
 }
 
 /** Lists the bills since `startsAt`, and older ones that are unpaid, by their due dates. */
-function listBills(account: AccountState, startsAt: Instant, counting: Counting): Bill[] {
+function listBills(account: AccountState, startsAt: Instant, now: Instant, counting: Counting): Bill[] {
   if (account.status === 'ABSENT') return [];
-  const bills = allItems(account.items).flatMap((item) => toBill(account, item, counting) ?? []);
+  const bills = allItems(account.items).flatMap((item) => toBill(account, item, now, counting) ?? []);
   const listedBills = bills.filter((bill) => latest(bill.billedAt, bill.dueAt) >= startsAt || unpaidAmount(bill) > 0);
   return sortBy(listedBills, [(bill) => Date.parse(bill.dueAt)]);
 }
@@ -128,6 +115,7 @@ function describeBill(bill: Bill, now: Instant, format: (minor: number) => strin
     isPaidByOthers: parts.some(isPaidByOthers),
     isDisputed: bill.isDisputed,
     isExcused: bill.isExcused,
+    ...(parts.some(({ isUnconfirmed }) => isUnconfirmed) && { isUnconfirmed: true }),
   };
 }
 
@@ -177,7 +165,7 @@ export function computeAccountFigures(
   counting: Counting,
 ): AccountFigures {
   const startsAt = later(now, -twoYears);
-  const bills = listBills(account, startsAt, counting);
+  const bills = listBills(account, startsAt, now, counting);
   // The bill of a recorded action would raise the volume, and could lower the average delay.
   const ordinaryBills = bills.filter(({ item }) => !isOfRecord(item));
   const format = (minor: number): string => formatMoney(money(minor, currency));
@@ -204,6 +192,10 @@ export function computeAccountFigures(
     ...(isStrictFormula(counting) && {
       writtenOff: formatTotal(isWrittenOff),
       paidByOthers: formatTotal(isPaidByOthers),
+    }),
+    ...(counting.followsShown && {
+      unconfirmed: formatTotal(({ by, isUnconfirmed }) => !by && isUnconfirmed),
+      balance: format(account.status === 'OPEN' ? netDebt(account) : 0),
     }),
   };
 }

@@ -37,13 +37,14 @@ const billSchema = named(
     isPaidByOthers: flag('Whether somebody else paid a part, such as a guarantor.'),
     isDisputed: flag('Whether the member disputes it, or did so.'),
     isExcused: flag('Whether a mediator excused it.'),
+    isUnconfirmed: optional(Type.Boolean(), 'True if the member has not confirmed the recorded action that it bills.'),
   }),
 );
 export type RecordedBill = Static<typeof billSchema>;
 
 export const paymentFiguresSchema = named(
   'PaymentFigures',
-  'All bills of a member in 24 months, and all that is still unpaid, in the association’s own book. A prepayment is listed once its purchase is billed. Of a recorded action, only what the member has confirmed and not paid is listed. It is left out of `billed`, `highestBalance` and `daysLate`.',
+  'All bills of a member in 24 months, and all that is still unpaid, in the association’s own book. Of unbilled prepayments and recorded actions, only what is unpaid or was paid late is listed. Recorded actions are left out of `billed`, `highestBalance` and `daysLate`.',
   objectSchema({
     currency: described(currencySchema, 'The currency of all amounts, ISO 4217.'),
     startsAt: described(instantSchema, 'The beginning of the 24 months.'),
@@ -52,6 +53,11 @@ export const paymentFiguresSchema = named(
     billed: amount('The sum of the bills.'),
     highestBalance: amount('The most that was unpaid of these bills at one time.'),
     owed: amount('What is open now, due or not. Write-offs are not in it.'),
+    unconfirmed: optional(
+      Type.String(),
+      'The part of `owed` that the member has not confirmed. Null before formula 6.',
+    ),
+    balance: optional(Type.String(), 'All that the member owes, less its credit. Null before formula 6.'),
     arrearsTo30: amount('What is open 1 to 30 days after its due date.'),
     arrearsTo60: amount('What is open 31 to 60 days after its due date.'),
     arrearsTo90: amount('What is open 61 to 90 days after its due date.'),

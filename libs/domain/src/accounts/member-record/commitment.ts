@@ -6,9 +6,8 @@ import { money, neutral, orThrow, shareOfValue, sumMinor, type EnterpriseId } fr
 import { currentDueDate, type Item, type OpenAccount } from '../state/account';
 import { isPrepayment, ownersPartId, wholeBillId } from '../state/item-ids';
 import { itemsOfAction } from '../state/items';
-import { isUnconfirmed } from '../state/records';
 import type { Counting } from './counting';
-import { describeUnpaid, listParts, observePart, type DebtPart } from './debt-parts';
+import { listParts, listUnpaid, observePart, type DebtPart } from './debt-parts';
 import { excuseIncreases, isDebtExcused } from './excuses';
 
 /** Whether it is a prepayment whose purchase is not billed yet. Until then the member could get the money back. */
@@ -50,13 +49,13 @@ export function factsAboutBill(
   const subject = describeSubject(account, bill);
   const dueAt = parts[0]?.dueAt ?? ownDueAt;
   const value = money(parts.length > 0 ? sumMinor(parts) : bill.minor, account.currency);
-  const debt = { dueAt, value, ...subject, ...(!isUnconfirmed(account, bill) && unpaidFields(parts)) };
+  const debt = { dueAt, value, ...subject, ...unpaidFields(parts) };
   const disputeFacts = describeDisputes(account, bill, isLeading, counting);
   if (!bill.observed) return [{ fact: 'otherDebt', unpaid: 0, ...debt }, ...disputeFacts];
 
   const { graceDays } = bill.observed;
   const unbilledField = (isUnbilled(account, bill) || isOwnUse(account, bill)) && { unbilled: true as const };
-  const observedAmounts = parts.flatMap((part) => observePart(excuseIncreases(account.items, bills, part)));
+  const observedAmounts = parts.flatMap((part) => observePart(excuseIncreases(account.items, bills, part), counting));
   const amounts = parts.length > 0 ? observedAmounts : [{ minor: bill.minor, outcome: neutral, observedAt: dueAt }];
   const dischargeFacts = amounts.map(({ minor, ...observation }): ObligationFact => {
     const share = shareOfValue(money(minor, account.currency), value);
@@ -74,7 +73,7 @@ export function factsAboutBill(
 }
 
 function unpaidFields(parts: readonly DebtPart[]) {
-  const unpaidParts = parts.map(describeUnpaid).filter(({ minor }) => minor > 0);
+  const unpaidParts = parts.flatMap(listUnpaid);
   if (unpaidParts.length === 0) return undefined;
   const writtenOff = sumBy(unpaidParts, (part) => part.writtenOff);
   return { unpaid: sumMinor(unpaidParts), ...(writtenOff > 0 && { writtenOff }), unpaidParts };

@@ -4,33 +4,40 @@ import { sortBy, sumBy, uniq } from 'es-toolkit';
 import type { Discharge } from '@jointly/indicators';
 import {
   daysAfter,
+  earliest,
   groupBy,
+  ifSet,
   latest,
   neutral,
   observedAt,
   paymentOutcome,
   sumMinor,
   type Instant,
+  type UnpaidPart,
 } from '@jointly/kernel';
 import { isOfRecord } from '../chart';
 import { currentDueDate, type Item, type OpenAccount } from '../state/account';
 import { settlingCredits } from '../state/balances';
 import { findChainId } from '../state/continued-bills';
-import { requireItemDate } from '../state/items';
+import { isRefundOfRound, requireItemDate } from '../state/items';
+import { findStartOfCounting } from '../state/records';
 import type { Counting } from './counting';
+import { withTimeToPay, type Amount } from './time-to-pay';
 
 /** What is due of a debt on one date. */
 export interface DebtPart {
   readonly dueAt: Instant;
-  readonly lateAfter: Instant;
+  /** The end of the due day that it had before any reversal. Only a payment until then earns trust. */
+  readonly earnsUntil: Instant;
+  /** For an unconfirmed bill: when it begins to count against the member. Null while it does not. */
+  readonly countsAfter: Instant | null | undefined;
   readonly graceDays: number;
   /** Whether its grace period ended while something was open. A later due date gives the member time again. */
   readonly hasLapsed: boolean;
   readonly minor: number;
-  readonly open: number;
   /** The amount for goods that the member did not sign for, which never counts against it. */
   readonly unsigned: number;
-  readonly credits: ReturnType<typeof settlingCredits>;
+  readonly amounts: readonly Amount[];
 }
 
 /** Lists the parts of these bills, the earliest first. */
@@ -38,18 +45,44 @@ export function listParts(account: OpenAccount, allBills: readonly Item[], count
   const standingBills = allBills.filter(({ left }) => left > 0);
   const dueDates = uniq(standingBills.flatMap((bill) => currentDueDate(account.items, bill) ?? [])).sort();
   return dueDates.map((dueAt) => {
-    const bills = standingBills.filter((bill) => currentDueDate(account.items, bill) === dueAt);
+    const billsOfDate = allBills.filter((bill) => currentDueDate(account.items, bill) === dueAt);
+    const bills = billsOfDate.filter(({ left }) => left > 0);
+    const amounts = listAmounts(account, bills, dueAt, counting);
+    const ownDates = billsOfDate.map(({ dues, itemId }) => dues.findLast(({ by }) => by === itemId)?.dueAt ?? dueAt);
     return {
       dueAt,
-      lateAfter: counting.lateAfter(dueAt),
+      earnsUntil: counting.lateAfter(counting.followsShown ? ownDates.reduce(earliest) : dueAt),
+      countsAfter: findStartOfCounting(account, bills, counting),
       graceDays: bills[0]?.observed?.graceDays ?? 0,
       hasLapsed: bills.some(({ lapsed }) => lapsed === dueAt),
       minor: sumBy(bills, ({ left }) => left),
-      open: sumBy(bills, ({ open }) => open),
       unsigned: sumUnsigned(account, bills),
-      credits: bills.flatMap((bill) => settlingCredits(account, bill)),
+      amounts: counting.followsShown
+        ? withTimeToPay(amounts, billsOfDate, counting.lateAfter(dueAt), counting)
+        : amounts,
     };
   });
+}
+
+function listAmounts(account: OpenAccount, bills: readonly Item[], dueAt: Instant, counting: Counting): Amount[] {
+  const deadline = { dueAt, lateAfter: counting.lateAfter(dueAt) };
+  const settled = bills.flatMap((bill) =>
+    settlingCredits(account, bill).map(({ credit, minor }): Amount => {
+      if (credit.kind === 'WRITE_OFF') return { minor, by: credit, ...deadline };
+      return { minor, by: credit, settledAt: dateSettlement(credit, bill, counting), ...deadline };
+    }),
+  );
+  const open = sumBy(bills, (bill) => bill.open);
+  return open > 0 ? [...settled, { minor: open, ...deadline }] : settled;
+}
+
+/** What is dated back counts from `countsFrom`. But a member must not pay for a treasurer who refunds crates late. */
+function dateSettlement(credit: Item, bill: Item, { followsShown, formulaVersion }: Counting): Instant {
+  const date = credit.paidAt ?? requireItemDate(credit);
+  if (followsShown && isRefundOfRound(credit))
+    return credit.action?.id === bill.action?.id ? requireItemDate(bill) : date;
+  const isBelieved = formulaVersion <= 3 && credit.kind === 'PAYMENT';
+  return isBelieved ? date : (credit.countsFrom ?? date);
 }
 
 /** Lowering a bill leaves its unsigned amount as it was, so a bill that continues it would count those goods twice. */
@@ -59,26 +92,37 @@ function sumUnsigned({ items }: OpenAccount, bills: readonly Item[]): number {
   return sumBy(chains, (chain) => Math.max(...chain.map(({ observed }) => observed?.unsigned ?? 0)));
 }
 
-/** What nobody has paid of a part, and how much of that was written off. */
-export function describeUnpaid({ dueAt, lateAfter, open, unsigned, credits }: DebtPart) {
-  const lost = sumMinor(credits.filter(({ credit }) => credit.kind === 'WRITE_OFF'));
-  const minor = Math.max(0, open + lost - unsigned);
-  return { dueAt, lateAfter, minor, writtenOff: Math.min(lost, minor) };
+/** Lists what nobody has paid of a part by its deadlines, as far as it can count against the member. */
+export function listUnpaid({ amounts, unsigned, countsAfter }: DebtPart): UnpaidPart[] {
+  if (countsAfter === null) return [];
+  const unpaidAmounts = amounts.filter(({ settledAt }) => !settledAt);
+  let signedAmount = sumMinor(unpaidAmounts) - unsigned;
+  return unpaidAmounts.flatMap(({ dueAt, lateAfter, by, ...amount }) => {
+    const minor = Math.min(signedAmount, amount.minor);
+    signedAmount -= minor;
+    return minor > 0 ? [{ dueAt, lateAfter, minor, writtenOff: by ? minor : 0, ...ifSet({ countsAfter }) }] : [];
+  });
 }
 
 type Observation = Pick<Discharge, 'outcome' | 'observedAt' | 'paidAt' | 'lateAfter' | 'unpaid'>;
 type ObservedPart = Observation & { readonly minor: number };
 
 /** Lists the amounts whose outcome is known: each settled one, and the open one once the grace period has ended. */
-export function observePart(part: DebtPart): ObservedPart[] {
-  const { open, credits, hasLapsed } = part;
-  const amounts: ObservedPart[] = credits.map(({ credit, minor }) => ({ minor, ...observeCredit(credit, part) }));
-  if (hasLapsed && open > 0) amounts.push({ minor: open, outcome: '0', observedAt: endOfGrace(part), unpaid: true });
-  return withoutUnsigned(amounts, part);
+export function observePart(part: DebtPart, counting: Counting): ObservedPart[] {
+  const { amounts, hasLapsed, earnsUntil, dueAt } = part;
+  const observed = amounts
+    .filter(({ by }) => by ?? hasLapsed)
+    .map((amount) => ({ minor: amount.minor, ...observeAmount(amount, part, counting) }));
+  // Nobody earns trust through a friend's "slip". What was paid in time still weighs against a late rest.
+  const usedExtraTime = ({ outcome, paidAt = earnsUntil }: ObservedPart) => outcome === '1' && paidAt > earnsUntil;
+  const countsNeitherWay = observed.some(usedExtraTime) && !observed.some(isBroken);
+  const earned = observed.map((amount) =>
+    countsNeitherWay || usedExtraTime(amount) ? { minor: amount.minor, outcome: neutral, observedAt: dueAt } : amount,
+  );
+  return withoutUnsigned(earned, part);
 }
 
-const endOfGrace = ({ dueAt, lateAfter, graceDays }: DebtPart): Instant =>
-  latest(lateAfter, daysAfter(dueAt, graceDays));
+const isBroken = ({ outcome }: Observation): boolean => outcome !== '1' && outcome !== neutral;
 
 /**
  * Makes the amount that the member did not sign for neutral. That amount is first taken from the part of the debt that
@@ -91,8 +135,7 @@ function withoutUnsigned(parts: ObservedPart[], { unsigned, minor: billed, dueAt
   const unpaidFirst = ({ unpaid }: ObservedPart) => (unpaid ? 0 : 1);
   const worstFirst = sortBy(parts, ['outcome', unpaidFirst]);
   return worstFirst.flatMap((part) => {
-    const countsAgainstMember = part.outcome !== '1' && part.outcome !== neutral;
-    const minor = countsAgainstMember ? Math.min(remainingUnsignedAmount, part.minor) : 0;
+    const minor = isBroken(part) ? Math.min(remainingUnsignedAmount, part.minor) : 0;
     remainingUnsignedAmount -= minor;
     const split: ObservedPart[] = [
       { ...part, minor: part.minor - minor },
@@ -102,23 +145,23 @@ function withoutUnsigned(parts: ObservedPart[], { unsigned, minor: billed, dueAt
   });
 }
 
-/** Judges the part of a debt that one credit settled. A write-off or a payment by somebody else counts as "0". */
-function observeCredit(credit: Item, part: DebtPart): Observation {
-  const { dueAt, lateAfter, graceDays } = part;
-  const { kind, payer, guaranteed, paidAt, countsFrom } = credit;
-  if (kind === 'WRITE_OFF') return { outcome: '0', observedAt: dueAt, unpaid: true };
-  const isPaidByOthers = Boolean(payer ?? guaranteed);
-  if (isPaidByOthers) return { outcome: '0', observedAt: paidAt ? observedAt(dueAt, paidAt, graceDays) : dueAt };
-  const at = countsFrom ?? paidAt ?? requireItemDate(credit);
-  // A debt can be set off against money that the association owed the member. Within the grace period, that says
-  // nothing about the member. After the grace period, it counts as a late payment.
-  const isSetOff = kind === 'OBLIGATION';
-  // Officers choose when they record a sale, so its proceeds get no grace period.
-  const isNeutral = isSetOff && at <= (countsFrom && isOfRecord(credit) ? lateAfter : endOfGrace(part));
-  if (isNeutral) return { outcome: neutral, observedAt: dueAt };
+/** The outcome of a payment that is too little late to show in six decimals. */
+const barelyLate = '0.999999';
+
+/** A write-off or a payment by somebody else counts as "0". A set-off in time says nothing about the member. */
+function observeAmount(amount: Amount, { graceDays }: DebtPart, { followsShown }: Counting): Observation {
+  const { dueAt, lateAfter, by, settledAt: at } = amount;
+  const endOfGrace = latest(lateAfter, daysAfter(dueAt, graceDays));
+  if (!by || !at) return { outcome: '0', observedAt: by ? dueAt : endOfGrace, unpaid: true };
+  if (by.payer ?? by.guaranteed)
+    return { outcome: '0', observedAt: by.paidAt ? observedAt(dueAt, by.paidAt, graceDays) : dueAt };
+  const hasGrace = !followsShown && !(by.countsFrom && isOfRecord(by));
+  if (by.kind === 'OBLIGATION' && at <= (hasGrace ? endOfGrace : latest(dueAt, lateAfter)))
+    return { outcome: neutral, observedAt: dueAt };
   if (at <= lateAfter) return { outcome: '1', observedAt: at, paidAt: at };
+  const outcome = paymentOutcome(earliest(dueAt, lateAfter), at, graceDays);
   return {
-    outcome: paymentOutcome(dueAt, at, graceDays),
+    outcome: followsShown && outcome === '1' ? barelyLate : outcome,
     observedAt: observedAt(dueAt, at, graceDays),
     paidAt: at,
     lateAfter,
@@ -129,13 +172,16 @@ function observeCredit(credit: Item, part: DebtPart): Observation {
 export const paidOnTime = (account: OpenAccount, bill: Item, counting: Counting): number =>
   sumMinor(
     listParts(account, [bill], counting)
-      .flatMap(observePart)
+      .flatMap((part) => observePart(part, counting))
       .filter(({ outcome }) => outcome === '1'),
   );
 
-export const isUnpaidOrLate = (part: DebtPart): boolean =>
-  describeUnpaid(part).minor > 0 || observePart(part).some(({ outcome }) => outcome !== '1' && outcome !== neutral);
+export const isUnpaidOrLate = (part: DebtPart, counting: Counting): boolean =>
+  sumMinor(part.amounts.filter(({ settledAt }) => !settledAt)) > part.unsigned ||
+  observePart(part, counting).some(isBroken);
 
 /** Whether any of these bills was overdue at this time, or had been paid late. */
 export const wasLateAt = (account: OpenAccount, bills: readonly Item[], at: Instant, counting: Counting): boolean =>
-  listParts(account, bills, counting).some((part) => part.lateAfter < at && isUnpaidOrLate(part));
+  listParts(account, bills, counting).some((part) =>
+    isUnpaidOrLate({ ...part, amounts: part.amounts.filter(({ lateAfter }) => lateAfter < at) }, counting),
+  );

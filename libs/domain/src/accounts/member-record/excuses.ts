@@ -12,7 +12,7 @@ export function isDebtExcused(account: OpenAccount, bill: Item, counting: Counti
   if (excusedBills.length === 0) return false;
   if (excusedBills.some(({ isIncreaseOnly }) => !isIncreaseOnly)) return true;
   const otherBills = counting.listBills(items, bill).filter((item) => !isExcused(items, item));
-  return !listParts(account, otherBills, counting).some(isUnpaidOrLate);
+  return !listParts(account, otherBills, counting).some((part) => isUnpaidOrLate(part, counting));
 }
 
 /** Treats the excused increases in a part like unsigned goods, which never count against the member. */

@@ -148,7 +148,7 @@ export function effectsOfDispute(
 
 function isPaidBeforeDue(account: OpenAccount, bill: Item): boolean {
   const dueAt = currentDueDate(account.items, bill) ?? '';
-  const isInTime = ({ countsFrom, datedAt }: Item) => (countsFrom ?? datedAt ?? '') <= dueAt;
+  const isInTime = ({ countsFrom, datedAt }: Item) => (countsFrom ?? datedAt ?? '') < dueAt;
   return bill.open === 0 && settlingCredits(account, bill).every(({ credit }) => isInTime(credit));
 }
 

@@ -76,6 +76,7 @@ export interface OpenAccount {
   readonly prepaidBills?: Set<string>;
   /** The recorded actions with items here whose part the member has confirmed. */
   readonly confirmedRecords?: Set<string>;
+  readonly objectedRecords?: Set<string>;
   /** A member's latest payments that named no bill. */
   readonly unnamedPayments?: readonly { readonly itemId: string; readonly paidAt: Instant }[];
   /** The notices of payment by the ids of their bills, in the order in which each bill got its first notice. */

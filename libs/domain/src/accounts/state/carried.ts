@@ -11,7 +11,7 @@ import type { Match, OpenAccount } from './account';
 import { ownCharges } from './continued-bills';
 import { billsOfDebt } from './debts';
 import { ownersPartId, deferralId, paymentOfDifference, wholeBillId } from './item-ids';
-import { allItems, type Item, type Items } from './items';
+import { allItems, isRefundOfRound, type Item, type Items } from './items';
 
 /**
  * Whether an item's amount counts for savings or kept commitments. The amounts of dues, payments and expenses do not.
@@ -36,7 +36,7 @@ const outlineFields = [
     'dues',
     'lapsed',
   ] as const),
-  ...(['paidAt', 'countsFrom', 'datedAt', 'guaranteed', 'payer'] as const),
+  ...(['paidAt', 'countsFrom', 'datedAt', 'postedAt', 'guaranteed', 'payer'] as const),
 ];
 
 /** This stands in for an amount above zero that the auditor may not see. */
@@ -50,6 +50,7 @@ function toOutline(item: Item): Item {
     ...links,
     ...amounts,
     ...(continues && { continues: { ...continues, minor: hiddenAmount } }),
+    ...(isRefundOfRound(item) && pick(item, ['action'])),
     changed: [],
     matchedBy: [],
   };
@@ -58,7 +59,7 @@ function toOutline(item: Item): Item {
 /** A bill with its amounts, and the invoice numbers by which later bills find their debt. */
 const toBillWithAmounts = (item: Item): Item => ({
   ...toOutline(item),
-  ...pick(item, ['minor', 'left', 'open', 'lost', 'matchedBy', 'action', 'against', 'observed']),
+  ...pick(item, ['minor', 'left', 'open', 'lost', 'matchedBy', 'action', 'against', 'observed', 'shown']),
   ...pick(item, ['disputed', 'isIncreaseOnly', 'excused', 'decidedBy', 'document', 'formerDocuments']),
 });
 

@@ -1,6 +1,6 @@
 // How each event changes an account.
 import { Map, OrderedMap, Set } from 'immutable';
-import { ifSet, orThrow } from '@jointly/kernel';
+import { ifSet, orThrow, type RecordedEvent } from '@jointly/kernel';
 import { evolveByType } from '../../framework/fold-table';
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
 import { createOmitter } from '../../framework/omitter';
@@ -22,6 +22,7 @@ import { getAccountingDate } from './dates';
 import { billsOfDispute } from './disputed-bills';
 import { namesIncrease, reachesBeyondIncrease } from './increases';
 import { withItemDate } from './items';
+import { billsForSameThing } from './same-thing';
 
 /** These fields of an entry are for people to read. No decision needs them, so the state leaves them out. */
 const textsOfEntry = ['reference', 'reason', 'correctedFrom', 'leftOutRows', 'categoryName', 'bankNames'] as const;
@@ -88,8 +89,32 @@ function withDispute(
   return withEffects(account, data);
 }
 
+/** A confirmation that ends because the row was raised still holds for the earlier bills. */
+function withAnswer(before: OpenAccount, { data }: RecordedAccountEvent<'RecordAnswerNoted'>): OpenAccount {
+  const { action, isConfirmed, isObjected = false } = data;
+  const toggle = (isListed: boolean, ids = Set<string>()) => (isListed ? ids.add(action.id) : ids.delete(action.id));
+  const bills = isConfirmed || isObjected ? billsForSameThing(before.items, data) : [];
+  return {
+    ...bills.reduce((account, { itemId }) => withChangedItem(account, itemId, { isConfirmed }), before),
+    confirmedRecords: toggle(isConfirmed, before.confirmedRecords),
+    objectedRecords: toggle(isObjected, before.objectedRecords),
+  };
+}
+
+/** Applies an event, and notes what a member's account then shows of the debts that it touched. */
+export function evolveAccount(before: AccountState, event: RecordedEvent<AccountEvent>): OpenAccount {
+  let account = applyEvent(before, event);
+  if (account.whose.party.kind !== 'MEMBER' || !('standing' in event.data)) return account;
+  for (const { itemId, open, dueAt } of event.data.standing) {
+    const { minor, shown = [] }: Item = getOrThrow(account.items, itemId);
+    if (minor > 0 && dueAt)
+      account = withChangedItem(account, itemId, { shown: shown.concat({ at: event.recordedAt, open }) });
+  }
+  return account;
+}
+
 /** An event with `creates` can be the first of its stream, and then opens the account. */
-export const evolveAccount = evolveByType<AccountState, AccountEvent>({
+const applyEvent = evolveByType<AccountState, AccountEvent>({
   ItemEntered: { creates: withWaitingEntry },
   ItemPartlyApproved: (account, { data: { itemId }, metadata }) => {
     const entry = account.entered.get(itemId);
@@ -122,10 +147,7 @@ export const evolveAccount = evolveByType<AccountState, AccountEvent>({
     ...account,
     prepaidBills: prepaidBills.add(action.id),
   }),
-  RecordAnswerNoted: ({ confirmedRecords = Set<string>(), ...account }, { data: { action, isConfirmed } }) => ({
-    ...account,
-    confirmedRecords: isConfirmed ? confirmedRecords.add(action.id) : confirmedRecords.delete(action.id),
-  }),
+  RecordAnswerNoted: withAnswer,
   PaymentReported: ({ notices = OrderedMap<string, Notice>(), ...account }, { data, recordedAt: reportedAt }) => ({
     ...account,
     notices: notices.set(data.itemId, {

@@ -37,6 +37,10 @@ export interface Item extends Readonly<Omit<NewItem, 'amount' | 'dueAt' | 'count
   readonly lost: number;
   /** Its due dates, each with the item that set it. Dates that were set by reversed items do not count. */
   readonly dues: readonly { readonly by: string; readonly dueAt: Instant }[];
+  /** For a member's debt: what the account showed as open after each change. */
+  readonly shown?: readonly { readonly at: Instant; readonly open: number }[];
+  /** For the bill of a recorded action: whether the member has confirmed it, and not objected since. */
+  readonly isConfirmed?: boolean;
   /** The due date whose grace period ended while a part of the item was open. */
   readonly lapsed?: Instant | undefined;
   /** The id of the open dispute about the item. */
@@ -73,6 +77,9 @@ export type Items = PackableMap<Item>;
 
 export const isOfAction = ({ action }: Pick<Item, 'action'>, { kind, id }: Action): boolean =>
   action?.kind === kind && action.id === id;
+
+export const isRefundOfRound = ({ kind, action, minor }: Item): boolean =>
+  kind === 'OBLIGATION' && minor < 0 && action?.kind === 'orderRound';
 
 /** The part of its amount that was not reversed, with the sign of the amount. */
 export const signedAmountLeft = ({ minor, left }: Item): number => Math.sign(minor) * left;

@@ -1,12 +1,34 @@
 // What an account knows about the items of actions that were recorded afterwards.
+import { daysAfter, latest, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { isOfRecord, isOutlay } from '../chart';
 import type { Item, Match, OpenAccount } from './account';
 import { findDebtId } from './debts';
+import { isOnHold } from './disputed-bills';
+import { requireItemDate } from './items';
 
-/** Whether it bills a record that the member has not confirmed. Two officers alone can't spoil a member's record. */
+/** Whether it bills a record that the member has not confirmed. */
 export const isUnconfirmed = ({ confirmedRecords }: OpenAccount, bill: Item): boolean =>
   isOutlay(bill) || (isOfRecord(bill) && !confirmedRecords?.has(bill.action?.id ?? ''));
+
+const daysToAnswer = 90;
+
+/**
+ * Two officers alone can't spoil a member's record at once, so unconfirmed bills count only after the time to answer.
+ * Returns undefined for other bills, and null while they don't count at all.
+ */
+export function findStartOfCounting(
+  account: OpenAccount,
+  bills: readonly Item[],
+  { followsShown }: { readonly followsShown: boolean },
+): Instant | null | undefined {
+  const unconfirmed = bills.filter((bill) => isUnconfirmed(account, bill) && !(followsShown && bill.isConfirmed));
+  if (unconfirmed.length === 0) return undefined;
+  const isContested = (bill: Item) =>
+    isOnHold(account.items, bill) || account.objectedRecords?.has(bill.action?.id ?? '');
+  if (!followsShown || unconfirmed.some(isContested)) return null;
+  return daysAfter(unconfirmed.map((bill) => bill.countsFrom ?? requireItemDate(bill)).reduce(latest), daysToAnswer);
+}
 
 /** Whether the credit is an outlay, and the bill is the payer's share in the same record. */
 export const isShareOfOutlay = (bill: Item, credit: Pick<Item, 'action'>): boolean =>

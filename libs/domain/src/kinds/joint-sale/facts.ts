@@ -1,13 +1,16 @@
 import { uniq } from 'es-toolkit';
 import {
+  earliest,
   gatePrice,
   neutral,
   quantityOutcome,
   type EnterpriseId,
+  type Instant,
   type NewFact,
   type RecordedEvent,
   type RecordedEventOfType,
 } from '@jointly/kernel';
+import { getCounting } from '../../accounts/member-record/counting';
 import { requireExisting } from '../../framework/existing';
 import { withoutFacts, type FactTable } from '../../framework/fact-table';
 import type { JointSaleEvent } from './events';
@@ -66,14 +69,12 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
     ...estimatedGains(before, event, sale),
     ...commitmentFacts(before, event, sale),
   ],
-  SaleDelivered: (_before, event, sale) => (sale.ended ? deliveryObligation(sale, event.data.enterpriseId, event) : []),
-  SaleHandOverEnded: (_before, event, sale) =>
-    [...participants(sale)].flatMap((id) => deliveryObligation(sale, id, event)),
-  SaleWeighingClosed: (_before, event, sale) =>
-    sale.ended ? [...participants(sale)].flatMap((id) => deliveryObligation(sale, id, event)) : [],
-  SalePromiseExcused: (_before, event, sale) => deliveryObligation(sale, event.data.enterpriseId, event),
-  SaleDateMoved: (_before, event, sale) => [...participants(sale)].flatMap((id) => deliveryObligation(sale, id, event)),
-  SaleDateAnswered: (_before, event, sale) => deliveryObligation(sale, event.data.enterpriseId, event),
+  SaleDelivered: restateIfEnded,
+  SaleHandOverEnded: restateDeliveries,
+  SaleWeighingClosed: restateIfEnded,
+  SalePromiseExcused: restateDeliveries,
+  SaleDateMoved: restateDeliveries,
+  SaleDateAnswered: restateDeliveries,
   SaleCostRecorded: (_before, _event, sale) => expectedGains(sale),
   GatePricesNoted: (before, event, sale) => [
     ...(event.data.corrects ? expectedGains(sale) : []),
@@ -167,6 +168,24 @@ function listCommitments(members: readonly EnterpriseId[], event: RecordedEvent,
   return [...commitments, ...gainFacts(sale, pricesInForce(sale), 'CONTRACTED')];
 }
 
+/** States the obligation of the member that the event names, or else those of all members. */
+function restateDeliveries(
+  _before: unknown,
+  event: RecordedEvent,
+  sale: Sale,
+  ...formula: Parameters<typeof getCounting>
+) {
+  const { enterpriseId } = event.data as { enterpriseId?: EnterpriseId };
+  const lateAfter = getCounting(...formula).lateAfter(requireContract(sale).deliveryDueAt);
+  const ids = enterpriseId ? [enterpriseId] : [...participants(sale)];
+  return ids.flatMap((id) => deliveryObligation(sale, id, event, lateAfter));
+}
+
+function restateIfEnded(...change: Parameters<typeof restateDeliveries>) {
+  const [, , sale] = change;
+  return sale.ended ? restateDeliveries(...change) : [];
+}
+
 /**
  * The obligation to deliver the promised quantity in time, over all grades. It is stated again whenever it changes. A
  * member that delivered without a promise took part too. Its obligation has the value 0, so it does not count in its
@@ -176,6 +195,7 @@ function deliveryObligation(
   sale: Sale,
   enterprise: EnterpriseId,
   { association: counterparty }: RecordedEvent,
+  endOfDueDay?: Instant,
 ): NewFact[] {
   const { saleId, deliveries, ended, item } = sale;
   const { quantity, due: value } = promisedGain(sale, enterprise, pricesInForce(sale));
@@ -184,7 +204,7 @@ function deliveryObligation(
   const obligationTerms = { counterparty, dueAt, graceDays: 0, value };
   const due = saleFact(sale, { fact: 'obligationDue', obligation, of: 'QUANTITY', enterprise, ...obligationTerms });
   const timelyDeliveries = [...deliveries.values()].filter(
-    (delivery) => delivery.enterpriseId === enterprise && delivery.weighedAt <= dueAt,
+    (delivery) => delivery.enterpriseId === enterprise && delivery.weighedAt <= earliest(dueAt, endOfDueDay ?? dueAt),
   );
   // A neutral outcome counts neither for nor against the member's reliability.
   const tookNoPart = quantity.value === '0' && timelyDeliveries.length === 0;

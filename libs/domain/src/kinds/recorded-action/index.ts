@@ -6,7 +6,6 @@ import { MarkRepaid } from './repaying';
 import { SplitExpense } from './split/command';
 import { evolveRecordedAction, type RecordedActionState } from './state';
 
-export { isPartConfirmed } from '../../joint-action/record-confirmation';
 export {
   ConfirmRecordedAction,
   daysToObject as daysToObjectToRecord,

@@ -7,7 +7,8 @@ import type { RecordedActionEvent, RecordVersion } from './events';
 
 /** Posts what a billed record, its correction or its withdrawal changes on each account. It never posts a payment. */
 export const recordSettlementProcess = defineProcessManager<RecordedActionEvent | AccountEvent>('record-settlement', {
-  JointActionRecorded: ({ data }) => postDecision(data),
+  // An objection can be older than the member's first bill.
+  JointActionRecorded: ({ data }) => [...postDecision(data), ...followRecord(data, listObjectors(data))],
   RecordedActionWithdrawn: ({ data }) => postDecision(data),
   RecordedActionConfirmed: ({ data }) => followRecord(data, [memberParty(data.enterpriseId)]),
   RecordedActionObjectedTo: ({ data }) => followRecord(data, [memberParty(data.enterpriseId)]),
@@ -28,6 +29,9 @@ const actionOf = ({ recordId: id }: OfRecord) => ({ kind: 'recordedAction', id }
 
 const followRecord = (record: OfRecord, parties: readonly Party[]): Reaction[] =>
   parties.map((party) => ({ type: 'FollowRecord', data: { party, action: actionOf(record) } }));
+
+const listObjectors = ({ parts }: RecordVersion): Party[] =>
+  parts.filter(({ answer }) => answer === 'OBJECTED').map(({ enterpriseId }) => memberParty(enterpriseId));
 
 type Decision = Pick<RecordVersion, 'recordId' | 'accountsToUpdate' | 'postings' | 'transfers' | 'salesTax' | 'dueAt'>;
 

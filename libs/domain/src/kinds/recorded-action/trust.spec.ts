@@ -2,7 +2,7 @@ import { daysAfter, daysBefore } from '@jointly/kernel';
 import { ConfirmRecordedAction, ObjectToRecordedAction, WithdrawRecordedAction } from '.';
 import { openItems } from '../../accounts/state/balances';
 import { lenderFiguresIn, member, passDays, trustIn } from '../../accounts/trust.fixture';
-import { bills, delegateOf, etb, paper, RecordStory, supplierId } from '../../testing';
+import { bills, delegateOf, Disputes, etb, paper, RecordStory, supplierId } from '../../testing';
 
 const billed = { settlement: 'BILLED' } as const;
 const sale = { ...billed, kind: 'SALE' } as const;
@@ -54,18 +54,63 @@ describe('An older bill beside a record', () => {
   });
 });
 
-test('A record for a lender shows a past action only while it is confirmed and unpaid', () => {
-  const story = owing(90).records(billed);
-  passDays(story, 35);
-  const plain = lenderFiguresIn(owing(125));
-  expect(lenderFiguresIn(story)).toEqual(plain);
-  confirm(story);
-  expect(lenderFiguresIn(story)).toEqual({ ...plain, bills: expect.any(Array), owed: '355.00', arrearsTo30: '255.00' });
-  object(story);
-  expect(lenderFiguresIn(story)).toEqual(plain);
-  confirm(story);
-  story.pay(member, 255_00, { obligationId: openItems(story.account(member))[1]!.itemId });
-  expect(lenderFiguresIn(story)).toEqual(plain);
+describe('A bill of 255 that the member has not confirmed', () => {
+  function billedDaysAgo(dayCount: number): RecordStory {
+    const story = new RecordStory().records(billed);
+    passDays(story, dayCount);
+    return story;
+  }
+
+  function expectOverdue(story: RecordStory, daysPastDue: number): void {
+    const overdue = Math.sign(daysPastDue);
+    expect(trustIn(story)).toMatchObject({ overdue, byAccount: { overdue } });
+    expect(lenderFiguresIn(story)).toMatchObject({ owed: '255.00', balance: '255.00', bills: [{ daysPastDue }] });
+  }
+
+  it.each([
+    [89, 0],
+    [91, 61],
+    [200, 170],
+  ])('is owed after %d days, and %d days late', (dayCount, daysPastDue) => {
+    const story = billedDaysAgo(dayCount);
+    expectOverdue(story, daysPastDue);
+    expect(lenderFiguresIn(story)).toMatchObject({ unconfirmed: '255.00', bills: [{ isUnconfirmed: true }] });
+    expect(lenderFiguresIn(story, 5)).toMatchObject({ owed: '0.00', bills: [] });
+  });
+
+  it('counts as soon as it is confirmed', () => {
+    const story = billedDaysAgo(35);
+    confirm(story);
+    expectOverdue(story, 5);
+    expect(lenderFiguresIn(story).unconfirmed).toBe('0.00');
+  });
+
+  it.each([billed, {}])('does not count during an objection to the version %j', (first) => {
+    const story = new RecordStory().records(first);
+    object(story);
+    passDays(story.corrects(billed), 200);
+    expectOverdue(story, 0);
+    expectOverdue(story.corrects({ ...billed, upholds: [member] }), 170);
+  });
+
+  it('does not count during a dispute', () => {
+    const story = billedDaysAgo(100);
+    const disputes = new Disputes(story);
+    const { itemId: lineId, action } = openItems(story.account(member))[0]!;
+    const opened = disputes.opens({ enterpriseId: member, lineId, action: action! });
+    expectOverdue(story, 0);
+    disputes.withdraws(opened, delegateOf(member));
+    expectOverdue(story, 70);
+  });
+
+  it.each([
+    [80, []],
+    [100, [{ daysPastDue: 70 }]],
+  ])('is listed for a lender only if its payment on day %d was late', (dayCount, listed) => {
+    const story = billedDaysAgo(dayCount);
+    story.pay(member, 255_00);
+    expect(lenderFiguresIn(story)).toMatchObject({ bills: listed, billed: '0.00' });
+  });
 });
 
 describe('A member’s answer to a record', () => {
@@ -77,7 +122,7 @@ describe('A member’s answer to a record', () => {
       ['the day changes', [{ happenedAt: daysBefore(happenedAt, 1) }], 1],
       ['the row is lowered', [{ rows: rows.with(0, { enterpriseId: member, quantity: '200' }) }], 1],
       ['the bill is lowered and restored', [{ amount: etb(400) }, {}], 1],
-      ['the bill is raised', [{ amount: etb(500) }], 0],
+      ['the bill is raised', [{ amount: etb(500) }], hasObjected ? 0 : 1],
     ])('decides whether a confirmed bill stays overdue if %s', (_title, corrections, overdue) => {
       const story = new RecordStory().records(billed);
       confirm(story);

@@ -31,6 +31,8 @@ export const recordDocument = graphql(`
         billed
         highestBalance
         owed
+        unconfirmed
+        balance
         writtenOff
         paidByOthers
         arrearsTo30
@@ -49,6 +51,7 @@ export const recordDocument = graphql(`
           isPaidByOthers
           isDisputed
           isExcused
+          isUnconfirmed
           payments {
             paidAt
             recordedAt

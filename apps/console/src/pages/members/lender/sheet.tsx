@@ -10,7 +10,7 @@ import type { PaymentRecord } from './lender.query';
 type Figures = PaymentRecord['figures'];
 
 /** The flags of a bill that the sheet names below the bill's due date. */
-const billFlags = ['isPrepaid', 'isWrittenOff', 'isPaidByOthers', 'isDisputed', 'isExcused'] as const;
+const billFlags = ['isPrepaid', 'isWrittenOff', 'isPaidByOthers', 'isDisputed', 'isExcused', 'isUnconfirmed'] as const;
 
 function Bills({ bills, currency }: Figures) {
   const { t, format } = useVisit();
@@ -52,6 +52,8 @@ type AmountName =
   | 'writtenOff'
   | 'paidByOthers'
   | 'owed'
+  | 'unconfirmed'
+  | 'balance'
   | `arrears${'To30' | 'To60' | 'To90' | 'Over90'}`;
 
 function Totals(figures: Figures) {
@@ -65,7 +67,9 @@ function Totals(figures: Figures) {
     <Columns>
       <Facts
         of={[
-          ...(['billed', 'highestBalance', 'writtenOff', 'paidByOthers'] as const).map(toFact),
+          ...(['balance', 'billed', 'highestBalance', 'writtenOff', 'paidByOthers', 'unconfirmed'] as const).map(
+            toFact,
+          ),
           [t('record.lender.daysLate'), format.number(Number(daysLate))],
           [
             t('record.lender.reliability'),

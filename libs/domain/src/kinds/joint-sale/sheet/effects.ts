@@ -104,7 +104,7 @@ export function describeSheet(sheet: Sheet, sale: Sale) {
   const isLast = isLastSheet(sale, sheet);
   const listedIds = new Set(sheet.deliveries.map(({ enterpriseId }) => enterpriseId));
   const leftOut = isLast ? findShortMembers(sale).filter((id) => !listedIds.has(id)) : [];
-  const isLate = !wasApprovedLate(sale) && brought.some(({ weighedAt }) => weighedAt > contract.deliveryDueAt);
+  const isLate = !wasApprovedLate(sale) && brought.some(({ weighedAt }) => weighedAt >= contract.deliveryDueAt);
   return {
     isLast,
     ...describeTax(sale),

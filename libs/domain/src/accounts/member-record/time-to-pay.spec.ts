@@ -1,0 +1,89 @@
+import { daysAfter, daysBefore, later, systemActor } from '@jointly/kernel';
+import { RecordRoundEmpties } from '../../kinds/order-round';
+import { article, bills, etb, idIn, paper, price, PurchaseStory, RoundStory } from '../../testing';
+import { PostObligation } from '../commands/post-obligation';
+import { endOfDueDay } from '../due-day';
+import { memberParty } from '../settlement/postings';
+import { lenderFiguresIn, member, passDays, trustIn } from '../trust.fixture';
+
+type Step = (story: PurchaseStory, slips: string[]) => unknown;
+
+const slip =
+  (birr = 100): Step =>
+  (story, slips) =>
+    slips.push(idIn(story.pay(member, birr * 100), 'itemId'));
+const reverse: Step = (story, slips) => story.reverse(member, slips.pop()!);
+const reverseWithTime: Step = (story, slips) => story.reverse(member, slips.pop()!, daysAfter(story.world.now, 30));
+const pay =
+  (birr = 100, daysAgo = 0): Step =>
+  (story) =>
+    story.pay(member, birr * 100, { paidAt: daysBefore(story.world.now, daysAgo), evidence: paper });
+const wait: Step = () => undefined;
+
+function post(story: PurchaseStory, birr: number, more: object = {}): void {
+  const item = { itemId: 'posted', action: { kind: 'jointSale', id: 'sale_1' }, amount: etb(birr), ...more };
+  story.does(PostObligation, { party: memberParty(member), ...item }, systemActor);
+}
+
+function judge(story: PurchaseStory | RoundStory): string {
+  const { commitments, overdue, byAccount } = trustIn(story);
+  expect(byAccount).toMatchObject({ commitments, overdue });
+  return `${commitments.k} of ${commitments.n}, ${lenderFiguresIn(story).bills[0]!.daysPastDue} days late`;
+}
+
+const neither = '0 of 0, 0 days late';
+const kept = '1 of 1, 0 days late';
+const late = (days: number) => `0 of 1, ${days} days late`;
+
+it.each<[string, Record<number, Step>, string]>([
+  ['is paid a week after a slip is corrected', { 5: slip(), 70: reverse, 77: pay() }, neither],
+  ['is open within that week', { 5: slip(), 70: reverse, 77: wait }, neither],
+  ['is open after that week', { 5: slip(), 70: reverse, 78: wait }, late(1)],
+  ['is paid after that week', { 5: slip(), 70: reverse, 80: pay() }, late(3)],
+  ['is paid before the correction', { 5: slip(), 50: pay(), 70: reverse }, neither],
+  ['is paid in time despite a slip', { 5: slip(), 20: pay(), 70: reverse }, kept],
+  ['was overdue before the slip', { 35: slip(), 70: reverse, 71: pay() }, late(41)],
+  ['is reopened before its due day', { 5: slip(), 10: reverse, 35: pay() }, late(5)],
+  ['gets a new due date', { 5: slip(), 70: reverseWithTime, 95: pay() }, neither],
+  ['is partly hidden', { 5: slip(40), 20: pay(60), 70: reverse, 71: pay(40) }, neither],
+  ['is partly hidden, with a slow treasurer', { 5: slip(40), 35: pay(60, 9), 70: reverse, 71: pay(40) }, neither],
+  ['is partly hidden, and the rest is late', { 5: slip(40), 32: pay(60), 70: reverse, 71: pay(40) }, late(2)],
+  ['is hidden twice', { 5: slip(), 40: reverse, 42: slip(), 70: reverse, 71: pay() }, neither],
+  ['reopens in two steps', { 5: slip(40), 6: slip(60), 40: reverse, 70: reverse, 71: pay() }, late(24)],
+  ['has a part payment entered again', { 5: slip(60), 70: reverse, 71: pay(60, 66), 72: pay(40) }, late(42)],
+  ['is set off in time', { 30: (story) => post(story, -100) }, neither],
+  ['is set off later', { 40: (story) => post(story, -100) }, late(10)],
+])('A bill of 100 that is due on day 30 %s', (_title, steps, verdict) => {
+  const story = new PurchaseStory();
+  bills(story, member, 100_00, 30);
+  const slips: string[] = [];
+  let today = 0;
+  for (const [day, step] of Object.entries(steps)) {
+    passDays(story, Number(day) - today);
+    today = Number(day);
+    step(story, slips);
+  }
+  expect(judge(story)).toBe(verdict);
+});
+
+it.each([
+  [-1, kept],
+  [0, late(1)],
+])('A payment %d days after a deadline at midnight is %s, and was on time by formula 5', (days, verdict) => {
+  const story = new PurchaseStory();
+  const dueAt = later(endOfDueDay(daysAfter(story.world.now, 5), 'Africa/Addis_Ababa'), 1);
+  post(story, 100, { dueAt });
+  passDays(story, 8);
+  story.pay(member, 100_00, { paidAt: daysAfter(dueAt, days) });
+  expect([judge(story), lenderFiguresIn(story, 5).daysLate]).toEqual([verdict, '0.0']);
+});
+
+it('A bill is kept if crates come back and the rest is paid, however late the crates are refunded', () => {
+  const milk = article('MILK', '20', { deposit: price('5') });
+  const story = new RoundStory().agreed([milk]).opened().closedWith({ MILK: 12 }).ordered().received().billed();
+  passDays(story, 10);
+  story.does(RecordRoundEmpties, { enterpriseId: member, lines: [{ article: 'MILK', quantity: '12' }] });
+  story.pay(member, 240_00);
+  passDays(story, 60);
+  expect([judge(story.billed()), lenderFiguresIn(story, 5).bills[0]!.daysPastDue]).toEqual([kept, 40]);
+});

@@ -1,0 +1,69 @@
+// The one rule of lateness: a member is late if it was shown a debt, had its time to pay, and did not pay.
+import { clamp, sortBy, sumBy, uniq } from 'es-toolkit';
+import { daysAfter, later, sumMinor, type Instant } from '@jointly/kernel';
+import type { Item } from '../state/account';
+import type { Counting } from './counting';
+
+/** An amount of a bill that one credit settled, or that is open. */
+export interface Amount {
+  readonly minor: number;
+  /** When its time to pay ends. It is late once that day is over. */
+  readonly dueAt: Instant;
+  readonly lateAfter: Instant;
+  readonly by?: Item;
+  /** When it counts as paid or set off. Absent if it is open or was written off. */
+  readonly settledAt?: Instant;
+}
+
+const daysAfterReopening = 7;
+
+export const isSettledLate = ({ settledAt, lateAfter }: Amount): boolean =>
+  settledAt !== undefined && settledAt > lateAfter;
+
+/** Gives more time for what the account did not show as open at `lateAfter`. A member first pays what it sees. */
+export function withTimeToPay(amounts: Amount[], bills: readonly Item[], lateAfter: Instant, counting: Counting) {
+  const changes = bills.flatMap(({ shown = [] }) => shown.map(({ at }) => at)).sort();
+  const laterChanges = changes.filter((at) => at > lateAfter);
+  // An opening balance was known before it reached the account.
+  if (laterChanges.length === 0 || laterChanges.length === changes.length) return amounts;
+  const hiddenAt = (at: Instant) => calculateHidden(amounts, bills, at);
+  const endOfDay = (at: Instant) => counting.lateAfter(later(at, 1));
+  let hidden = hiddenAt(lateAfter);
+  let result = amounts;
+  for (const day of uniq(laterChanges.map(endOfDay))) {
+    if (hidden <= 0) break;
+    // Counting from noon, a change of the clocks can't add a day.
+    const deadline = endOfDay(daysAfter(day, daysAfterReopening - 0.5));
+    result = postponeLast(result, hidden, deadline);
+    hidden = Math.min(hidden, Math.max(hiddenAt(day), hiddenAt(deadline)));
+  }
+  return result;
+}
+
+/** Calculates how much more was owed at a time than the account showed. */
+function calculateHidden(amounts: readonly Amount[], bills: readonly Item[], time: Instant): number {
+  const [reopenedAt = time] = bills
+    .flatMap(({ shown = [] }) =>
+      shown.filter(({ at, open }, nth) => at > time && open > (shown[nth - 1]?.open ?? open)),
+    )
+    .map(({ at }) => at)
+    .sort();
+  const owedAmounts = amounts.filter(({ by, settledAt }) => {
+    // A payment that was entered before the reopening paid what the account showed, whatever its date.
+    const paysShown = by?.postedAt !== undefined && by.postedAt < reopenedAt;
+    const endedAt = paysShown ? by.postedAt : (settledAt ?? by?.postedAt);
+    return !endedAt || endedAt > time;
+  });
+  return sumMinor(owedAmounts) - sumBy(bills, ({ shown }) => shown?.findLast(({ at }) => at <= time)?.open ?? 0);
+}
+
+/** Moves the deadline of so many minor units, taken from what is unpaid or was paid last. */
+function postponeLast(amounts: readonly Amount[], minor: number, deadline: Instant): Amount[] {
+  let remainingAmount = sumMinor(amounts) - minor;
+  return sortBy(amounts, [({ settledAt }) => (settledAt ? Date.parse(settledAt) : Infinity)]).flatMap((amount) => {
+    const unmoved = clamp(remainingAmount, 0, amount.minor);
+    remainingAmount -= unmoved;
+    const moved = { ...amount, minor: amount.minor - unmoved, dueAt: deadline, lateAfter: deadline };
+    return [{ ...amount, minor: unmoved }, moved].filter((piece) => piece.minor > 0);
+  });
+}
