@@ -1,11 +1,16 @@
 // Judges members' debts from joint actions by their accounts. Amounts are in minor units.
 import { groupBy, sortBy, sumBy } from 'es-toolkit';
-import { isPrepayment, localTime, paymentOfDifference, wholeBillId } from '@jointly/domain';
+import { isPrepayment, wholeBillId } from '@jointly/domain';
 import type { PlainAccount } from '@jointly/domain/testing';
-import { daysAfter, instant, later, latest, sumMinor, type Instant } from '@jointly/kernel';
-import { isMembersBill, listItems, type AccountItem } from '../books';
+import { buildMemberRecord, type ReliabilityRules } from '@jointly/indicators';
+import { daysAfter, sumMinor, type Instant } from '@jointly/kernel';
+import { isMembersBill, type AccountItem } from '../books';
+import { listDiaries } from '../laws/late/diary';
+import { expectOf, wasPaidAfterFirstDueDay } from '../laws/late/expectation';
+import { listShownDebts, type ShownDebt } from '../laws/late/shown-debt';
 import type { SimulatedWorld } from '../simulated-world';
-import { keepLatest, listEvents, listStates, type Commitment } from './records';
+import { findDueDate, findLastMoment, listCredits } from './due-days';
+import { keepLatest, listEvents, type Commitment } from './records';
 
 export interface Debt {
   readonly member: string;
@@ -16,34 +21,46 @@ export interface Debt {
   readonly commitment: Commitment | undefined;
 }
 
-/** The local midnight that ends a due day. */
-export function findMidnight(dueAt: Instant, timeZone: string): Instant {
-  const dueDay = localTime(later(dueAt, -1), timeZone);
-  return instant(dueDay.startOfDay().add({ days: 1 }).startOfDay().epochMilliseconds);
-}
-
-const findLastMoment = (dueAt: Instant, timeZone: string): Instant =>
-  latest(dueAt, later(findMidnight(dueAt, timeZone), -1));
-
 const jointKinds = ['bulkPurchase', 'orderRound', 'sharedAsset', 'jointSale', 'campaign', 'consortium'];
 
 export const countsForTrust = (item: AccountItem): boolean =>
   isMembersBill(item) && item.action !== undefined && jointKinds.includes(item.action.kind);
 
-export function judgeDebts(world: SimulatedWorld, now: Instant): Debt[] {
-  const allBills = listItems(world).filter(countsForTrust);
-  return listStates<PlainAccount>(world, 'account').flatMap((account) => {
-    const bills = allBills.filter(({ whose }) => whose === account.whose);
-    const debts = Object.values(groupBy(bills, ({ debtId, itemId }) => debtId ?? itemId));
-    return debts.flatMap((billsOfDebt) => judgeDebt(world, account, billsOfDebt, now) ?? []);
+export function judgeDebts(world: SimulatedWorld, now: Instant, rules: ReliabilityRules): Debt[] {
+  const debts = listDiaries(world).flatMap((diary) => listShownDebts(diary, world.timeZone));
+  return debts.flatMap((shown) => {
+    const { account } = shown.today;
+    const bills = shown.bills.map((bill) => ({ ...bill, whose: account.whose })).filter(countsForTrust);
+    const debt = judgeDebt(world, account, bills, now);
+    if (!debt) return [];
+    return hadMoreTime(shown, debt) ? withResultOfRecord(debt, shown, now, rules) : debt;
   });
+}
+
+/** Whether the debt missed its due day while the account did not show all of it. */
+function hadMoreTime(shown: ShownDebt, { commitment, isInDefault }: Debt): boolean {
+  if (commitment?.isKept) return wasPaidAfterFirstDueDay(shown);
+  if (!commitment && !isInDefault) return false;
+  const { mustBeLate, isGivenUp } = expectOf(shown);
+  return shown.listReopenings().length > 0 || !(mustBeLate || isGivenUp);
+}
+
+/** Law 16 checks the result of such a debt. This law checks that all figures count that result. */
+function withResultOfRecord(debt: Debt, shown: ShownDebt, now: Instant, rules: ReliabilityRules): Debt {
+  const { result, unpaid, daysLate } = shown.findEntry(buildMemberRecord(shown.today.obligations, now, rules)) ?? {};
+  const isCounted = result !== undefined && result !== 'EXCUSED';
+  return {
+    ...debt,
+    isInDefault: Boolean(unpaid) || result === 'MISSED' || (isCounted && (daysLate ?? 0) > 90),
+    commitment: isCounted && debt.commitment ? { ...debt.commitment, isKept: result === 'KEPT' } : undefined,
+  };
 }
 
 function judgeDebt(world: SimulatedWorld, account: PlainAccount, bills: AccountItem[], now: Instant): Debt | undefined {
   const standingBills = bills.filter(({ left }) => left > 0);
   const [bill] = standingBills;
   if (!bill) return undefined;
-  const billsByDueDate = groupBy(standingBills, (item) => findDueDate(account, item));
+  const billsByDueDate = groupBy(standingBills, (item) => findDueDate(account, item)!);
   const parts = Object.values(billsByDueDate).map((billsOfPart) =>
     judgePart(account, billsOfPart, now, world.timeZone),
   );
@@ -63,16 +80,12 @@ function judgeDebt(world: SimulatedWorld, account: PlainAccount, bills: AccountI
   };
 }
 
-/** A due date holds while the posting that set it stands. */
-const findDueDate = ({ items }: PlainAccount, { dues }: AccountItem): Instant =>
-  dues.findLast(({ by }) => items.get(by)!.left > 0)!.dueAt;
-
 /** Judges the bills of a debt that are due on one date. Goods that the member did not sign for never count against it. */
 function judgePart(account: PlainAccount, bills: readonly AccountItem[], now: Instant, timeZone: string) {
-  const dueAt = findDueDate(account, bills[0]!);
+  const dueAt = findDueDate(account, bills[0]!)!;
   const lastMoment = findLastMoment(dueAt, timeZone);
-  const settlements = bills.flatMap((bill) => listSettlements(account, bill, dueAt, lastMoment));
-  const sumOf = (...ways: Way[]) => sumMinor(settlements.filter(({ way }) => ways.includes(way)));
+  const settlements = bills.flatMap((bill) => listCredits(account, bill));
+  const sumOf = (...ways: Way[]) => sumMinor(settlements.filter((settlement) => ways.includes(findWay(settlement, lastMoment))));
   // An excused increase counts like them.
   const unsigned = sumBy(bills, (bill) =>
     bill.excused && bill.isIncreaseOnly ? bill.left : (bill.observed?.unsigned ?? 0),
@@ -95,21 +108,11 @@ function judgePart(account: PlainAccount, bills: readonly AccountItem[], now: In
 
 type Way = 'on time' | 'late' | 'very late' | 'set off' | 'by others' | 'by a guarantee' | 'written off';
 
-function listSettlements({ items, matches }: PlainAccount, bill: AccountItem, dueAt: Instant, lastMoment: Instant) {
-  const graceEndsAt = latest(lastMoment, daysAfter(dueAt, bill.observed?.graceDays ?? 0));
-  function findWay(creditId: string): Way {
-    const { kind, action, payer, guaranteed, countsFrom, paidAt, datedAt } = items.get(
-      paymentOfDifference(creditId) ?? creditId,
-    )!;
-    const at = countsFrom ?? paidAt ?? datedAt!;
-    if (kind === 'WRITE_OFF') return 'written off';
-    if (payer || guaranteed) return paidAt ? 'by others' : 'by a guarantee';
-    if (kind === 'OBLIGATION' && at <= (action?.kind === 'recordedAction' ? lastMoment : graceEndsAt)) return 'set off';
-    if (at <= lastMoment) return 'on time';
-    return at <= daysAfter(lastMoment, 90) ? 'late' : 'very late';
-  }
-  const ownMatches = [...matches.values()].filter(({ debit }) => debit === bill.itemId);
-  return ownMatches.map(({ credit, minor }) => ({ way: findWay(credit), minor }));
+function findWay({ credit, at }: ReturnType<typeof listCredits>[number], lastMoment: Instant): Way {
+  if (credit.kind === 'WRITE_OFF') return 'written off';
+  if (credit.payer || credit.guaranteed) return credit.paidAt ? 'by others' : 'by a guarantee';
+  if (at <= lastMoment) return credit.kind === 'OBLIGATION' ? 'set off' : 'on time';
+  return at <= daysAfter(lastMoment, 90) ? 'late' : 'very late';
 }
 
 /** The excuse for an increase clears a debt only if its other bills were paid in time. */

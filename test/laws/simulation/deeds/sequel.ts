@@ -11,7 +11,8 @@ import { advance } from '../moves/course';
 import { pay } from '../moves/payments';
 import { sale } from '../moves/sale';
 import type { Play } from '../play';
-import { countsForTrust, findMidnight } from './debts';
+import { countsForTrust } from './debts';
+import { findMidnight } from './due-days';
 
 /** Each scene is a subject with some of its moves. */
 const scenes = [

@@ -2,7 +2,7 @@
 // if it was met by its due day. The folder `deeds` reads both from the events and the accounts.
 import { countBy, flatMapAsync, groupBy, uniq } from 'es-toolkit';
 import { isPrepayment } from '@jointly/domain';
-import type { ResultLine } from '@jointly/indicators';
+import { reliabilityRules, type ResultLine } from '@jointly/indicators';
 import { earliest, type EnterpriseId } from '@jointly/kernel';
 import { listItems, type AccountItem } from '../books';
 import { countsForTrust, judgeDebts } from '../deeds/debts';
@@ -29,9 +29,9 @@ export const deedsAndDebts: Law = {
 
 async function checkPlay(play: Play, figures: Figures, dice: Dice): Promise<void> {
   const { world } = play;
-  const { asOf: now } = await figures.indicators.time();
+  const { asOf: now, rules } = await figures.indicators.time();
   checkDebtIds(play);
-  const debts = judgeDebts(world, now);
+  const debts = judgeDebts(world, now, reliabilityRules(rules));
   const judged = [...debts.flatMap(({ commitment }) => commitment ?? []), ...judgeDuties(world, debts, now)];
   // What was met ahead of a due date in the future counts now.
   const commitments = judged.map((commitment) => ({ ...commitment, at: earliest(commitment.at, now) }));

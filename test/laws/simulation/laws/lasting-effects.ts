@@ -1,11 +1,13 @@
 // The exceptions of law 4: what really happened while a wrong figure stood, and what no correction can undo.
 // The patterns match the names that `readAllFigures` gives to figures.
-import { sumBy, xorBy } from 'es-toolkit';
+import { differenceBy, sumBy, xorBy } from 'es-toolkit';
 import { bookOf, type AccountEvent, type BulkPurchaseEvent } from '@jointly/domain';
 import { indexBy, systemActor, type RecordedEvent } from '@jointly/kernel';
 import { isMembersBill, listItems, type AccountItem } from '../books';
 import type { Erring } from '../mistakes/erring';
 import type { Play } from '../play';
+import { listDiaries } from './late/diary';
+import { listShownDebts } from './late/shown-debt';
 
 const matchReliability = (member: string) => new RegExp(`^${member} reliability$`);
 
@@ -26,9 +28,23 @@ const isForSame = (bill: AccountItem, otherBill: AccountItem): boolean =>
   bill.whose.party.id === otherBill.whose.party.id && bill.action?.id === otherBill.action?.id;
 
 /**
- * Exception: what only the correction bills is due later, and reliability weighs it by that day. The counts of
- * commitments stay the same.
+ * Exception: a member has its time to pay what only the correction shows. Reliability weighs a new bill by its later
+ * due day. A bill that the mistake hid shortly before its due day gets a week, which law 16 checks.
  */
+const exemptTimeToPay = (mended: Play, plain: Play): RegExp[] => [
+  ...exemptLaterDueDates(mended, plain),
+  ...differenceBy(listHiddenBills(mended), listHiddenBills(plain), ({ key }) => key).flatMap(matchCommitments),
+];
+
+/** Lists the bills that were reopened, unless their whole amount had been overdue before. */
+const listHiddenBills = ({ world }: Play) =>
+  listDiaries(world)
+    .flatMap((diary) => listShownDebts(diary, world.timeZone))
+    .flatMap((debt) => {
+      const bill = { ...debt.bills[0]!, whose: debt.today.account.whose };
+      return debt.listReopenings().flatMap(({ at }) => (debt.wasAllOverdueBefore(at) ? [] : { ...bill, key: `${bill.itemId} ${at}` }));
+    });
+
 function exemptLaterDueDates(mended: Play, plain: Play): RegExp[] {
   const rightBills = listStandingBills(plain);
   const dueDateOf = ({ dues }: AccountItem) => dues[0]?.dueAt;
@@ -96,6 +112,6 @@ const exemptCoverOfLosses = (mended: Play, plain: Play): RegExp[] =>
 /** Lists patterns for the names of the figures that may differ. A mistake that is mended at once has none. */
 export function listLastingEffects(erring: Erring, mended: Play, plain: Play): RegExp[] {
   if (erring.variant !== 'mended late') return [];
-  const exceptions = [exemptLaterDueDates, exemptPrepayments, exemptRepayments, exemptSetOffs, exemptCoverOfLosses];
+  const exceptions = [exemptTimeToPay, exemptPrepayments, exemptRepayments, exemptSetOffs, exemptCoverOfLosses];
   return exceptions.flatMap((exempt) => exempt(mended, plain));
 }

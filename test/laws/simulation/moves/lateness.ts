@@ -7,6 +7,7 @@ import { isMembersBill, listDebts, type AccountItem } from '../books';
 import { findMidnight } from '../deeds/due-days';
 import { buyerId, members } from '../founding';
 import { attempt, created, type Play } from '../play';
+import { associationMoves } from './association';
 import { advance, reason, type Moves } from './course';
 import { dispute, disputeBill } from './disputes';
 import { enterAgain } from './entering-again';
@@ -38,8 +39,13 @@ function recordTrade(play: Play, kind: 'PURCHASE' | 'SALE', enterpriseId: Enterp
 const billOfPurchase = (play: Play) => anyBillOf(play, buyAtKnownPrice(play));
 const billOfRound = (play: Play) => anyBillOf(play, advance(play, round, round.open(play)));
 const billOfRecord = (play: Play) => anyBillOf(play, recordTrade(play, 'PURCHASE', play.dice.pick(members), 800_00));
-const oldBill = (play: Play) => play.dice.pick(listOpenBills(play).filter(({ action }) => action));
-const anyBill = (play: Play) => play.dice.pick([billOfPurchase, billOfRound, billOfRecord, oldBill, oldBill])(play);
+
+function duesOrOldBill(play: Play): AccountItem {
+  associationMoves['dues are charged']!(play);
+  return play.dice.pick(listOpenBills(play).filter(({ action }) => action));
+}
+
+const anyBill = (play: Play) => play.dice.pick([billOfPurchase, billOfRound, billOfRecord, duesOrOldBill])(play);
 
 /** Waits until some days after the bill's due date. */
 const waitPastDue = ({ world, dice }: Play, { dues }: AccountItem, days: readonly number[]) =>
@@ -82,14 +88,15 @@ const wrongWriteOff: Slip = (play, { whose, itemId: billId }) => {
 };
 
 const correctedLate =
-  (slip: Slip, daysPastDue = [-5, -5, 0, 3]) =>
+  (slip: Slip, daysPastDue = [-12, -12, -5, 0, 3]) =>
   (play: Play) => {
     const bill = anyBill(play);
     waitPastDue(play, bill, daysPastDue);
     const correct = slip(play, bill, Math.ceil(bill.open * play.dice.pick([1, 1, 0.4])));
     if (play.dice.oneIn(3)) payRest(play, bill);
-    play.wait(play.dice.pick([45, 2, 9]));
+    play.wait(play.dice.pick([45, 2, 12, 16]));
     correct();
+    if (play.dice.oneIn(4)) attempt(() => raise(play, bill));
     if (play.dice.oneIn(5)) attempt(() => postAgain(play, bill));
     payRest(play, bill);
   };
@@ -143,7 +150,10 @@ function addGoods(play: Play, bill: AccountItem): void {
 const raiseRecord = (play: Play, { action }: AccountItem) =>
   correcting((old) => ({ ...old, ...scaleAmounts(old, 1.15) }))(play, action!.id);
 
-const disputedIncrease = (issue: typeof anyBill, raise: typeof addGoods) => (play: Play) => {
+const waysToRaise: Record<string, typeof addGoods> = { bulkPurchase: raiseInvoice, orderRound: addGoods, recordedAction: raiseRecord };
+const raise = (play: Play, bill: AccountItem) => waysToRaise[bill.action!.kind]?.(play, bill);
+
+const disputedIncrease = (issue: typeof anyBill) => (play: Play) => {
   const bill = issue(play);
   if (bill.action?.kind === 'recordedAction' && !play.dice.oneIn(3))
     play.member(domain.ConfirmRecordedAction, { recordId: bill.action.id, enterpriseId: memberOf(bill) });
@@ -186,9 +196,9 @@ export const latenessMoves: Moves = {
   'a friend enters a payment, and reverses it late': correctedLate(reversedPayment),
   'crates come back, the rest is paid, and the round is billed again late': returnCrates,
   'goods go back, the rest is paid, and the credit note comes late': returnGoods,
-  'the increase of a purchase’s overdue bill is disputed': disputedIncrease(billOfPurchase, raiseInvoice),
-  'the increase of a round’s overdue bill is disputed': disputedIncrease(billOfRound, addGoods),
-  'the increase of a record’s overdue bill is disputed': disputedIncrease(billOfRecord, raiseRecord),
+  'the increase of a purchase’s overdue bill is disputed': disputedIncrease(billOfPurchase),
+  'the increase of a round’s overdue bill is disputed': disputedIncrease(billOfRound),
+  'the increase of a record’s overdue bill is disputed': disputedIncrease(billOfRecord),
   'a payment is dated the day after its deadline': payOnNextDay,
   'proceeds settle an overdue bill': setOffLate,
 };

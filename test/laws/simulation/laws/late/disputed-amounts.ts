@@ -15,7 +15,8 @@ const raises = (increase: Item, bill: Item): boolean =>
 function sumUndisputed(debt: ShownDebt): number {
   const disputedBills = debt.bills.filter(({ disputed }) => disputed);
   const bills = debt.listDueBy(debt.today, later(debt.today.to, -1));
-  return sumBy(bills, (bill) => (disputedBills.every((disputed) => raises(disputed, bill)) ? bill.open : 0));
+  const open = sumBy(bills, (bill) => (disputedBills.every((disputed) => raises(disputed, bill)) ? bill.open : 0));
+  return Math.max(0, open - debt.sumJustReopened());
 }
 
 export async function checkOverdueOnAccounts(world: SimulatedWorld, diaries: readonly Diary[]): Promise<void> {

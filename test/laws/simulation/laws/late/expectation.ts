@@ -21,7 +21,7 @@ export interface Expectation {
   readonly overdue: Bounds;
 }
 
-export const isOfRecord = ({ action }: Item): boolean => action?.kind === 'recordedAction';
+const isOfRecord = ({ action }: Item): boolean => action?.kind === 'recordedAction';
 
 const sumOf = (bills: readonly Item[], amount: 'left' | 'open') => sumBy(bills, (bill) => bill[amount]);
 const sumUnsigned = (bills: readonly Item[]) =>
@@ -45,10 +45,10 @@ const findTellingDate = ({ countsFrom, datedAt }: Item): Instant => countsFrom ?
 
 /** Whether the member has contradicted the officers' word, or still has time for that. */
 function isOnlyOfficersWord(debt: ShownDebt, bill: Item): boolean {
-  const { today, timeZone } = debt;
+  const { today } = debt;
   if (!isUnconfirmed(debt, bill)) return false;
   if (findAnswer(today, bill) === 'OBJECTED' || findOpenDispute(today.account.items, bill)) return true;
-  return today.to <= findLastMoment(daysAfter(findTellingDate(bill), daysToAnswer), timeZone);
+  return today.to <= daysAfter(findTellingDate(bill), daysToAnswer);
 }
 
 /** Says how much of what was shown at a deadline was really owed then, by all that is known today. */
@@ -80,9 +80,8 @@ function findOverdue(debt: ShownDebt, deadlines: readonly Deadline[]): Bounds {
   const { today } = debt;
   const bills = debt.listDueBy(today, later(today.to, -1)).filter((bill) => !isOnlyOfficersWord(debt, bill));
   const open = sumOf(bills, 'open');
-  const justReopened = sumMinor(debt.listReopenings().filter(({ at }) => at >= today.to));
   const everShown = sumBy(deadlines, ({ shown }) => shown);
-  return [Math.max(0, open - justReopened - sumUnsigned(bills)), Math.min(open, everShown)];
+  return [Math.max(0, open - debt.sumJustReopened() - sumUnsigned(bills)), Math.min(open, everShown)];
 }
 
 export function expectOf(debt: ShownDebt): Expectation {

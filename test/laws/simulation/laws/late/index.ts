@@ -10,7 +10,6 @@ import { listBeginnings, listDiaries, type Page } from './diary';
 import { checkOverdueOnAccounts } from './disputed-amounts';
 import {
   expectOf,
-  isOfRecord,
   isUnconfirmed,
   wasPaidAfterFirstDueDay,
   type Bounds,
@@ -49,8 +48,8 @@ const leavesMark = ({ bills, today }: ShownDebt): boolean =>
     ({ observed, itemId }) => observed && !isPrepayment(itemId) && !today.account.items.has(`${itemId}_owner`),
   );
 
-function checkDebt({ debt, mustBeLate, mayBeLate, isGivenUp, overdue }: Expectation, { entries }: MemberRecord): void {
-  const entry = entries.find(({ lineId }) => debt.bills.some(({ itemId }) => itemId === lineId));
+function checkDebt({ debt, mustBeLate, mayBeLate, isGivenUp, overdue }: Expectation, record: MemberRecord): void {
+  const entry = debt.findEntry(record);
   const result = entry?.result ?? 'not counted';
   const subject = `${locate(debt.today)}, ${debt.bills[0]!.itemId}`;
   const isBroken = result !== 'KEPT' && result !== 'not counted';
@@ -103,8 +102,8 @@ function checkLendersRecord(today: Page, expectations: readonly Expectation[], t
     sum(({ overdue }) => overdue[0]),
     sum(({ overdue }) => overdue[1]),
   );
-  const isListed = ({ bills }: ShownDebt) =>
-    bills.every((bill) => !isOfRecord(bill) && bill.dues[0]!.dueAt >= paper.startsAt);
+  const isListed = (debt: ShownDebt) =>
+    debt.bills.every((bill) => !isUnconfirmed(debt, bill) && bill.dues[0]!.dueAt >= paper.startsAt);
   check(
     'the number of late bills',
     paper.bills.filter(({ daysPastDue }) => daysPastDue > 0).length,

@@ -1,11 +1,13 @@
 // Reads from a diary when a member's time to pay ran out, and what the member was shown as open until then.
-import { groupBy, sumBy, uniq } from 'es-toolkit';
-import { calendarLater } from '@jointly/domain';
-import { later, type Instant } from '@jointly/kernel';
-import { findDueDate, findLastMoment } from '../../deeds/due-days';
+import { groupBy, once, sumBy, uniq } from 'es-toolkit';
+import type { MemberRecord } from '@jointly/indicators';
+import { daysAfter, later, sumMinor, type Instant } from '@jointly/kernel';
+import { findDueDate, findLastMoment, listCredits } from '../../deeds/due-days';
 import type { Diary, Item, Page } from './diary';
 
-const daysAfterReopening = 7;
+/** The end of the seventh day after a moment. It counts to noon, since the clocks may change. */
+const findEndOfWeek = (at: Instant, timeZone: string): Instant =>
+  findLastMoment(daysAfter(findLastMoment(later(at, 1), timeZone), 6.5), timeZone);
 
 export interface Deadline {
   /** The last moment that is in time. */
@@ -27,8 +29,12 @@ export class ShownDebt {
     this.today = diary.at(-1)!;
   }
 
+  findEntry({ entries }: MemberRecord) {
+    return entries.find(({ lineId }) => this.bills.some(({ itemId }) => itemId === lineId));
+  }
+
   findPage(at: Instant): Page {
-    return this.diary.findLast(({ from }) => from <= at)!;
+    return this.diary.findLast(({ from }) => from <= at) ?? this.diary[0]!;
   }
 
   /** Lists the bills as they were on a page, each with the end of its due day. */
@@ -44,34 +50,61 @@ export class ShownDebt {
     return this.listBills(page).flatMap(({ bill, endsAt }) => (endsAt <= at ? bill : []));
   }
 
-  /** Lists when an amount appeared whose due day was over, and how long the member has to pay it. */
-  listReopenings() {
-    return this.diary.flatMap((page, index) => {
-      const dueBy = later(page.from, -1);
-      const minor = this.sumOpen(page, dueBy) - (index > 0 ? this.sumOpen(this.diary[index - 1]!, dueBy) : 0);
-      if (minor <= 0) return [];
-      const lastDay = calendarLater(later(page.from, 1), { days: daysAfterReopening }, this.timeZone);
-      return { dueBy, minor, at: findLastMoment(lastDay, this.timeZone) };
-    });
+  /** Lists when an amount appeared again less than a week before its due day, or later. The member gets a week for it. */
+  readonly listReopenings = once(() =>
+    this.diary.slice(1).flatMap((page, index) => {
+      const before = this.diary[index]!;
+      if (this.listBills(before).length === 0) return [];
+      const at = findEndOfWeek(page.from, this.timeZone);
+      const dueBy = later(at, -1);
+      const minor = this.sumOpen(page, dueBy) + this.sumNewPayments(page, dueBy) - this.sumOpen(before, dueBy);
+      return minor > 0 ? { dueBy, minor, at } : [];
+    }),
+  );
+
+  /** What was reopened so recently that the member still has time. */
+  sumJustReopened(): number {
+    return sumMinor(this.listReopenings().filter(({ at }) => at >= this.today.to));
   }
 
   /** Lists the deadlines that passed while something was shown as open. */
   listMissedDeadlines(): Deadline[] {
-    const ofReopenings = this.listReopenings().map(({ at, dueBy }) => {
-      const pages = this.diary.filter(({ from }) => from > dueBy && from <= at);
-      return { at, dueBy, shown: Math.min(...pages.map((page) => this.sumOpen(page, dueBy))) };
-    });
-    const deadlines = [...this.diary.flatMap((page) => this.listDueDays(page)), ...ofReopenings];
-    return deadlines.filter(({ at, shown }) => at < this.today.to && shown > 0);
+    const ofReopenings = this.listReopenings().map(({ at, dueBy }) => ({ at, dueBy }));
+    const ofDueDays = this.diary.flatMap((page) => this.listDueDays(page)).map((at) => ({ at, dueBy: at }));
+    const deadlines = [...ofDueDays, ...ofReopenings]
+      .filter(({ at }) => at < this.today.to)
+      .map((deadline) => ({ ...deadline, shown: this.sumShownForAWeek(deadline) }));
+    return [...deadlines, ...this.listOldDebts()].filter(({ shown }) => shown > 0);
   }
 
-  private listDueDays(page: Page): Deadline[] {
-    const bills = this.listBills(page).filter(({ endsAt }) => page.from <= endsAt && endsAt <= page.to);
-    return uniq(bills.map(({ endsAt }) => endsAt)).map((at) => ({
-      at,
-      dueBy: at,
-      shown: sumBy(bills, ({ bill, endsAt }) => (endsAt === at ? bill.open : 0)),
-    }));
+  /** Whether the member had missed an earlier deadline for all that it was shown in the week up to this one. */
+  wasAllOverdueBefore(at: Instant): boolean {
+    const page = this.diary.findLast(({ from }) => findEndOfWeek(from, this.timeZone) <= at)!;
+    const amount = this.sumOpen(page, at) + this.sumNewPayments(page, at);
+    return this.listMissedDeadlines().some((earlier) => earlier.at < page.from && earlier.shown >= amount);
+  }
+
+  private sumShownForAWeek({ at, dueBy }: Omit<Deadline, 'shown'>): number {
+    const pages = this.diary.filter((page) => page.from <= at && this.listDueBy(page, dueBy).length > 0);
+    const weekBefore = pages.findLast(({ from }) => findEndOfWeek(from, this.timeZone) <= at) ?? pages[0]!;
+    return Math.min(this.sumOpen(weekBefore, dueBy), this.sumOpen(this.findPage(at), dueBy));
+  }
+
+  /** The member knew an opening balance from the earlier books, so it can be overdue from the start. */
+  private listOldDebts(): Deadline[] {
+    const page = this.diary.find((each) => this.listBills(each).length > 0);
+    if (!page || this.bills[0]!.against !== 'opening') return [];
+    const bills = this.listBills(page).filter(({ endsAt }) => endsAt < page.from);
+    return bills.map(({ bill, endsAt }) => ({ at: endsAt, dueBy: endsAt, shown: bill.minor }));
+  }
+
+  private listDueDays(page: Page): Instant[] {
+    return uniq(this.listBills(page).map(({ endsAt }) => endsAt)).filter((at) => page.from <= at && at <= page.to);
+  }
+
+  private sumNewPayments(page: Page, dueBy: Instant): number {
+    const credits = this.listDueBy(page, dueBy).flatMap((bill) => listCredits(page.account, bill));
+    return sumMinor(credits.filter(({ credit }) => credit.postedAt === page.from));
   }
 
   private sumOpen(page: Page, dueBy: Instant): number {

@@ -1,0 +1,20 @@
+import { lateMeansLate } from './laws/late';
+import { replaySaved } from './saved';
+
+/** Each has a move, and the seed for its choices. */
+const pastBreaches: Record<string, readonly [move: string, seed: number]> = {
+  'a lender sees an unanswered bill, which counts after 90 days': ['a recorded bill gets no answer for months', 0],
+  'a member that saw nothing to pay is not late': ['the wrong member is credited, and that is corrected late', 0],
+  'withdrawn proceeds leave time to pay': ['the wrong member gets proceeds, which are withdrawn late', 0],
+  'a reversed write-off leaves time to pay': ['the wrong bill is written off, and that is reversed late', 0],
+  'a friend’s slip earns no trust': ['a friend enters a payment, and reverses it late', 0],
+  'returned crates were never owed': ['crates come back, the rest is paid, and the round is billed again late', 0],
+  'a bill stays overdue beside its disputed increase': ['the increase of a record’s overdue bill is disputed', 0],
+  'a confirmed bill stays overdue when its day is corrected': ['the increase of a record’s overdue bill is disputed', 75],
+  'a deadline at midnight ends the day before': ['a payment is dated the day after its deadline', 0],
+};
+
+it.each(Object.entries(pastBreaches))('Late means late: %s', async (_title, [move, seed]) => {
+  const steps = [['lateness', move, seed, 'plainly']] as const;
+  expect(await replaySaved({ law: lateMeansLate, seed: 0, steps }, [])).toBeUndefined();
+});
