@@ -8,9 +8,18 @@ const pastBreaches: Record<string, readonly [move: string, seed: number]> = {
   'withdrawn proceeds leave time to pay': ['the wrong member gets proceeds, which are withdrawn late', 0],
   'a reversed write-off leaves time to pay': ['the wrong bill is written off, and that is reversed late', 0],
   'a friend’s slip earns no trust': ['a friend enters a payment, and reverses it late', 0],
+  'a correction on the due day leaves time to pay': [
+    'the wrong member is credited, and that is corrected on the due day',
+    0,
+  ],
+  'a paid increase does not make a hidden bill kept': ['a friend hides a bill, which is then raised', 0],
+  'overdue dues stay overdue after a slip': ['a friend postpones an overdue debt by a reversal', 0],
   'returned crates were never owed': ['crates come back, the rest is paid, and the round is billed again late', 0],
   'a bill stays overdue beside its disputed increase': ['the increase of a record’s overdue bill is disputed', 0],
-  'a confirmed bill stays overdue when its day is corrected': ['the increase of a record’s overdue bill is disputed', 75],
+  'a confirmed bill stays overdue when its day is corrected': [
+    'the increase of a record’s overdue bill is disputed',
+    75,
+  ],
   'a deadline at midnight ends the day before': ['a payment is dated the day after its deadline', 0],
 };
 

@@ -150,7 +150,11 @@ function addGoods(play: Play, bill: AccountItem): void {
 const raiseRecord = (play: Play, { action }: AccountItem) =>
   correcting((old) => ({ ...old, ...scaleAmounts(old, 1.15) }))(play, action!.id);
 
-const waysToRaise: Record<string, typeof addGoods> = { bulkPurchase: raiseInvoice, orderRound: addGoods, recordedAction: raiseRecord };
+const waysToRaise: Record<string, typeof addGoods> = {
+  bulkPurchase: raiseInvoice,
+  orderRound: addGoods,
+  recordedAction: raiseRecord,
+};
 const raise = (play: Play, bill: AccountItem) => waysToRaise[bill.action!.kind]?.(play, bill);
 
 const disputedIncrease = (issue: typeof anyBill) => (play: Play) => {
@@ -181,6 +185,32 @@ function payOnNextDay(play: Play): void {
   pay(play, bill, { paidAt: daysAfter(midnight, play.dice.pick([0, -1])), ...play.dice.maybe({ evidence: paper }) });
 }
 
+function correctOnDueDay(play: Play): void {
+  const bill = anyBill(play);
+  const correct = movedPayment(play, bill, bill.open);
+  waitPastDue(play, bill, [0, -3, -7]);
+  correct();
+  waitPastDue(play, bill, [1]);
+  payRest(play, bill);
+}
+
+function hideAndRaise(play: Play): void {
+  const bill = anyBill(play);
+  const correct = movedPayment(play, bill, bill.open);
+  waitPastDue(play, bill, [20]);
+  correct();
+  raise(play, bill);
+  payRest(play, bill);
+}
+
+function postponeOverdue(play: Play): void {
+  const bill = play.dice.pick([duesOrOldBill, anyBill])(play);
+  waitPastDue(play, bill, [100, 3]);
+  const reverse = reversedPayment(play, bill, bill.open);
+  play.wait(1);
+  reverse();
+}
+
 function setOffLate(play: Play): void {
   const bill = anyBill(play);
   waitPastDue(play, bill, [5, -1, 40]);
@@ -194,6 +224,9 @@ export const latenessMoves: Moves = {
   'the wrong member gets proceeds, which are withdrawn late': correctedLate(wrongProceeds),
   'the wrong bill is written off, and that is reversed late': correctedLate(wrongWriteOff),
   'a friend enters a payment, and reverses it late': correctedLate(reversedPayment),
+  'the wrong member is credited, and that is corrected on the due day': correctOnDueDay,
+  'a friend hides a bill, which is then raised': hideAndRaise,
+  'a friend postpones an overdue debt by a reversal': postponeOverdue,
   'crates come back, the rest is paid, and the round is billed again late': returnCrates,
   'goods go back, the rest is paid, and the credit note comes late': returnGoods,
   'the increase of a purchase’s overdue bill is disputed': disputedIncrease(billOfPurchase),
