@@ -164,7 +164,8 @@ describe('An owner that is billed 2,000.00 for using its own machine', () => {
 
 describe('A credit that is set off against a bill', () => {
   it.each([
-    [20, { k: 0, n: 0 }],
+    [0, { k: 0, n: 0 }],
+    [20, { k: 0, n: 1 }],
     [200, { k: 0, n: 1 }],
   ])(
     'leaves a missed payment on the member’s record (set off %d days after the due date, counts: %j)',

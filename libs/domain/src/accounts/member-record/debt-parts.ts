@@ -19,6 +19,7 @@ import { isOfRecord } from '../chart';
 import { currentDueDate, type Item, type OpenAccount } from '../state/account';
 import { settlingCredits } from '../state/balances';
 import { findChainId } from '../state/continued-bills';
+import { replacedReversalId } from '../state/item-ids';
 import { isRefundOfRound, requireItemDate } from '../state/items';
 import { findStartOfCounting } from '../state/records';
 import type { Counting } from './counting';
@@ -69,7 +70,8 @@ function listAmounts(account: OpenAccount, bills: readonly Item[], dueAt: Instan
   const settled = bills.flatMap((bill) =>
     settlingCredits(account, bill).map(({ credit, minor }): Amount => {
       if (credit.kind === 'WRITE_OFF') return { minor, by: credit, ...deadline };
-      return { minor, by: credit, settledAt: dateSettlement(credit, bill, counting), ...deadline };
+      const isCorrection = account.items.has(replacedReversalId(credit.itemId));
+      return { minor, by: credit, isCorrection, settledAt: dateSettlement(credit, bill, counting), ...deadline };
     }),
   );
   const open = sumBy(bills, (bill) => bill.open);

@@ -18,10 +18,11 @@ const pay =
   (birr = 100, daysAgo = 0): Step =>
   (story) =>
     story.pay(member, birr * 100, { paidAt: daysBefore(story.world.now, daysAgo), evidence: paper });
+const replace: Step = (story, slips) => story.pay(member, 50_00, { replaces: slips.pop()! });
 const wait: Step = () => undefined;
 
 function post(story: PurchaseStory, birr: number, more: object = {}): void {
-  const item = { itemId: 'posted', action: { kind: 'jointSale', id: 'sale_1' }, amount: etb(birr), ...more };
+  const item = { itemId: 'posted', action: { kind: 'sharedAsset', id: 'asset_1' }, amount: etb(birr), ...more };
   story.does(PostObligation, { party: memberParty(member), ...item }, systemActor);
 }
 
@@ -51,6 +52,7 @@ it.each<[string, Record<number, Step>, string]>([
   ['is hidden twice', { 5: slip(), 40: reverse, 42: slip(), 70: reverse, 71: pay() }, neither],
   ['reopens in two steps', { 5: slip(40), 6: slip(60), 40: reverse, 70: reverse, 71: pay() }, late(24)],
   ['has a part payment entered again', { 5: slip(60), 70: reverse, 71: pay(60, 66), 72: pay(40) }, late(42)],
+  ['has a part payment replaced', { 5: slip(60), 70: replace, 75: wait }, late(45)],
   ['is set off in time', { 30: (story) => post(story, -100) }, neither],
   ['is set off later', { 40: (story) => post(story, -100) }, late(10)],
 ])('A bill of 100 that is due on day 30 %s', (_title, steps, verdict) => {

@@ -11,6 +11,8 @@ export interface Amount {
   readonly dueAt: Instant;
   readonly lateAfter: Instant;
   readonly by?: Item;
+  /** Whether that item replaced a wrong entry. */
+  readonly isCorrection?: boolean;
   /** When it counts as paid or set off. Absent if it is open or was written off. */
   readonly settledAt?: Instant;
 }
@@ -29,9 +31,13 @@ export function withTimeToPay(amounts: Amount[], bills: readonly Item[], lateAft
   const hiddenAt = (at: Instant) => calculateHidden(amounts, bills, at);
   const endOfDay = (at: Instant) => counting.lateAfter(later(at, 1));
   let hidden = hiddenAt(lateAfter);
-  let result = amounts;
+  if (hidden <= 0) return amounts;
+  // A late correction takes the place of the entry that hid the amount.
+  let result = sortBy(amounts, [
+    (amount) => (amount.isCorrection && isSettledLate(amount) ? 1 : 0),
+    ({ settledAt }) => (settledAt ? Date.parse(settledAt) : Infinity),
+  ]);
   for (const day of uniq(laterChanges.map(endOfDay))) {
-    if (hidden <= 0) break;
     // Counting from noon, a change of the clocks can't add a day.
     const deadline = endOfDay(daysAfter(day, daysAfterReopening - 0.5));
     result = postponeLast(result, hidden, deadline);
@@ -57,10 +63,10 @@ function calculateHidden(amounts: readonly Amount[], bills: readonly Item[], tim
   return sumMinor(owedAmounts) - sumBy(bills, ({ shown }) => shown?.findLast(({ at }) => at <= time)?.open ?? 0);
 }
 
-/** Moves the deadline of so many minor units, taken from what is unpaid or was paid last. */
+/** Moves the deadline of so many minor units, taken from the end of the list. */
 function postponeLast(amounts: readonly Amount[], minor: number, deadline: Instant): Amount[] {
   let remainingAmount = sumMinor(amounts) - minor;
-  return sortBy(amounts, [({ settledAt }) => (settledAt ? Date.parse(settledAt) : Infinity)]).flatMap((amount) => {
+  return amounts.flatMap((amount) => {
     const unmoved = clamp(remainingAmount, 0, amount.minor);
     remainingAmount -= unmoved;
     const moved = { ...amount, minor: amount.minor - unmoved, dueAt: deadline, lateAfter: deadline };

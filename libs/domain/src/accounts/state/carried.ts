@@ -10,7 +10,7 @@ import { isJointAction } from '../chart';
 import type { Match, OpenAccount } from './account';
 import { ownCharges } from './continued-bills';
 import { billsOfDebt } from './debts';
-import { ownersPartId, deferralId, paymentOfDifference, wholeBillId } from './item-ids';
+import { ownersPartId, deferralId, paymentOfDifference, replacedReversalId, wholeBillId } from './item-ids';
 import { allItems, isRefundOfRound, type Item, type Items } from './items';
 
 /**
@@ -91,6 +91,7 @@ const listIdsReadTogether = (items: Items, item: Item) => [
   ...item.dues.map(({ by }) => by),
   paymentOfDifference(item.itemId),
   deferralId(item.itemId),
+  replacedReversalId(item.itemId),
 ];
 
 /**

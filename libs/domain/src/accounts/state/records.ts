@@ -3,7 +3,7 @@ import { daysAfter, latest, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { isOfRecord, isOutlay } from '../chart';
 import type { Item, Match, OpenAccount } from './account';
-import { findDebtId } from './debts';
+import { billsOfDebt, findDebtId } from './debts';
 import { isOnHold } from './disputed-bills';
 import { requireItemDate } from './items';
 
@@ -22,7 +22,10 @@ export function findStartOfCounting(
   bills: readonly Item[],
   { followsShown }: { readonly followsShown: boolean },
 ): Instant | null | undefined {
-  const unconfirmed = bills.filter((bill) => isUnconfirmed(account, bill) && !(followsShown && bill.isConfirmed));
+  // A corrected day posts a bill again, with the same `countsFrom`.
+  const wasConfirmed = (bill: Item) =>
+    billsOfDebt(account.items, bill).some(({ isConfirmed, countsFrom }) => isConfirmed && countsFrom === bill.countsFrom);
+  const unconfirmed = bills.filter((bill) => isUnconfirmed(account, bill) && !(followsShown && wasConfirmed(bill)));
   if (unconfirmed.length === 0) return undefined;
   const isContested = (bill: Item) =>
     isOnHold(account.items, bill) || account.objectedRecords?.has(bill.action?.id ?? '');

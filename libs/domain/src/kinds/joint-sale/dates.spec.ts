@@ -1,4 +1,5 @@
 import { days, later, type PersonId } from '@jointly/kernel';
+import { endOfDueDay } from '../../accounts/due-day';
 import { allCommands } from '../../catalogue/catalogue';
 import { committee, coordinator, delegateOf, memberId, SaleStory, treasurer } from '../../testing';
 import { AnswerSaleDate, MoveSaleDate } from './commands';
@@ -33,6 +34,16 @@ describe('The last day for deliveries', () => {
     const approve = moves(story, 40);
     expect([approve(coordinator), approve(treasurer), approve()]).toEqual(['SAME_PERSON', 'NOT_PERMITTED', undefined]);
     expect(story.wait(35).sale.ended).toBe(false);
+  });
+
+  it('is over for a weighing that is dated the next day', () => {
+    const story = new SaleStory().contracts(100, 100);
+    const midnight = later(endOfDueDay(story.world.now, 'Africa/Addis_Ababa'), 1);
+    story.world.now = midnight;
+    moves(story, 40)();
+    story.wait(41);
+    for (const member of [1, 2]) story.delivers(member, 100, { weighedAt: later(midnight, days(38 + member)) });
+    expect(outcomes(story)).toEqual(['1', '0']);
   });
 
   it('lets members withdraw without a penalty if it is moved later', () => {

@@ -72,6 +72,13 @@ describe('A billed record with payers', () => {
     expect(lenderFiguresIn(story).bills.filter(({ daysPastDue }) => daysPastDue)).toEqual([]);
   });
 
+  it('counts a refund that is not returned after 90 days', () => {
+    const story = new RecordStory().saves(100_00).records(untaxed);
+    story.pay(member, 50_00, { direction: 'OUT' });
+    passDays(story.corrects({ ...untaxed, paidBy: [paid(2, 120)] }), 91);
+    expect([trustIn(story).overdue, lenderFiguresIn(story).arrearsTo90]).toEqual([2, '90.00']);
+  });
+
   it('gives a wrongly named payer the usual time to pay its share and to return its refund', () => {
     const story = new RecordStory().saves(100_00).records(untaxed);
     story.pay(member, 50_00, { direction: 'OUT' });

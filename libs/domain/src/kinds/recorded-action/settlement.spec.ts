@@ -38,7 +38,7 @@ describe('The bill of a record', () => {
     expect(trustIn(story)).toMatchObject({ n: 0, commitments: { n: 0 }, byAccount: { n: 0 } });
   });
 
-  it('counts as overdue only while the member confirms its part', () => {
+  it('counts as overdue once the member confirms its part, also after an increase', () => {
     const story = new RecordStory().records(billed);
     const overdue = () => [trustIn(story).overdue, trustIn(story).byAccount.overdue];
     const confirm = () => story.does(ConfirmRecordedAction, { enterpriseId: member }, delegateOf(member));
@@ -50,7 +50,7 @@ describe('The bill of a record', () => {
     expect(overdue()).toEqual([0, 0]);
     confirm();
     story.corrects({ ...billed, amount: etb(600) });
-    expect(overdue()).toEqual([0, 0]);
+    expect(overdue()).toEqual([1, 1]);
     expect(story.world.startOver()).toEqual([]);
   });
 
