@@ -99,7 +99,7 @@ test('The bills of a record count against a member once it has confirmed them, o
       `{ accountItems(first: 20, partyId: "${debtorId}") { nodes { id reference } } }`,
     );
     const itemId = accountItems.nodes.find(({ reference }: { reference: string }) => reference === 'Slip').id;
-    await coordinator.doesApproved('reverseItem', { party, itemId, reason: 'Another member paid it.' });
+    await coordinator.doesApproved('reverseItem', { itemId, reason: 'Another member paid it.' });
     expect(await loadOverdue()).toEqual(['27.50', '10.00']);
     await moveClock(server, '2026-06-28T09:00:00Z');
     expect(await loadOverdue()).toEqual(['37.50', '0.00']);
