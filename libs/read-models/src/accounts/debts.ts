@@ -1,6 +1,6 @@
 // The account knows which bills form one debt. Their documents repeat this, and name the dispute that holds them.
 import { billsOfDebt, findOpenDispute, getCounting, listParts, type OpenAccount } from '@jointly/domain';
-import { ifSet, orThrow } from '@jointly/kernel';
+import { daysAfter, ifSet, orThrow } from '@jointly/kernel';
 import { wholeAssociation } from '@jointly/projections';
 import type { AccountTables, EventOfType } from './tables';
 
@@ -19,7 +19,7 @@ export function updateDebt(
   }
 }
 
-/** Notes until when a member may pay the bills that were reopened after their due dates. */
+/** Notes until when a member may pay the bills that were reopened in the week before their due dates, or later. */
 export function noteTimeToPay(
   { data, recordedAt }: EventOfType<'ItemPosted'>,
   account: OpenAccount,
@@ -27,7 +27,7 @@ export function noteTimeToPay(
 ): void {
   for (const { itemId, open, dueAt } of data.standing) {
     const bill = account.items.get(itemId);
-    if (!bill?.shown || open === 0 || !dueAt || dueAt > recordedAt) continue;
+    if (!bill?.shown || open === 0 || !dueAt || dueAt > daysAfter(recordedAt, 8)) continue;
     const counting = getCounting(tables.timeZones.getOrThrow(wholeAssociation).timeZone);
     const part = listParts(account, billsOfDebt(account.items, bill), counting).find((found) => found.dueAt === dueAt);
     const payBy = part?.amounts.find(({ by }) => !by)?.dueAt;

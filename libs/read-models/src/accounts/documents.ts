@@ -227,7 +227,7 @@ export interface ItemDocument extends Omit<
   readonly changedBy: CommandId | null;
   /** For an item in another currency: what `foreignAmount` was worth when it was recorded, in minor units. */
   readonly worth?: number;
-  /** For a bill that was reopened after its due date: the end of the member's time to pay. */
+  /** For a bill that was reopened late: the end of the member's time to pay. */
   readonly payBy?: Instant | undefined;
   /** For a debt that was corrected: the ids of all its bills, in the order of posting. */
   readonly debtBillIds?: readonly string[];

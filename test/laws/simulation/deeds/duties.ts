@@ -4,12 +4,13 @@ import type { Asset, Sale } from '@jointly/domain';
 import type { EnterpriseId, Instant, Quantity } from '@jointly/kernel';
 import type { SimulatedWorld } from '../simulated-world';
 import type { Debt } from './debts';
+import { findMidnight } from './due-days';
 import { keepLatest, listEvents, listStates, type Commitment } from './records';
 
 export const judgeDuties = (world: SimulatedWorld, debts: readonly Debt[], now: Instant): Commitment[] => [
   ...judgeBookings(world, debts),
   ...judgeRuns(world, debts),
-  ...listStates<Sale>(world, 'jointSale').flatMap((sale) => judgePromises(sale, now)),
+  ...listStates<Sale>(world, 'jointSale').flatMap((sale) => judgePromises(sale, now, world.timeZone)),
 ];
 
 /** Trust is earned by paying, so what was kept does not count while its bill is in default. */
@@ -106,11 +107,13 @@ function judgeRuns(world: SimulatedWorld, debts: readonly Debt[]): Commitment[] 
 const sumQuantities = (entries: readonly { readonly quantity: Quantity }[]): number =>
   sumBy(entries, ({ quantity }) => Math.round(Number(quantity.value) * 1000));
 
-function judgePromises(sale: Sale, now: Instant): Commitment[] {
+function judgePromises(sale: Sale, now: Instant, timeZone: string): Commitment[] {
   const { saleId: actionId, contract, ended, deliveries, promises, excused, dateStandings } = sale;
   if (!contract || !ended || contract.deliveryDueAt > now) return [];
   const at = contract.deliveryDueAt;
-  const timelyDeliveries = [...deliveries.values()].filter(({ weighedAt }) => weighedAt <= at);
+  const timelyDeliveries = [...deliveries.values()].filter(
+    ({ weighedAt }) => weighedAt <= at && weighedAt < findMidnight(at, timeZone),
+  );
   return [...promises.keys()].flatMap((member) => {
     const isReleased = excused.has(member) || ['WITHDRAWN', 'MUST_AGREE'].includes(dateStandings?.get(member) ?? '');
     const promised = sumBindingPromises(sale, member);

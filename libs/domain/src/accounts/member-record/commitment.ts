@@ -7,7 +7,7 @@ import { currentDueDate, type Item, type OpenAccount } from '../state/account';
 import { isPrepayment, ownersPartId, wholeBillId } from '../state/item-ids';
 import { itemsOfAction } from '../state/items';
 import type { Counting } from './counting';
-import { listParts, listUnpaid, observePart, type DebtPart } from './debt-parts';
+import { listParts, listUnpaid, observeDebt, type DebtPart } from './debt-parts';
 import { excuseIncreases, isDebtExcused } from './excuses';
 
 /** Whether it is a prepayment whose purchase is not billed yet. Until then the member could get the money back. */
@@ -55,7 +55,10 @@ export function factsAboutBill(
 
   const { graceDays } = bill.observed;
   const unbilledField = (isUnbilled(account, bill) || isOwnUse(account, bill)) && { unbilled: true as const };
-  const observedAmounts = parts.flatMap((part) => observePart(excuseIncreases(account.items, bills, part), counting));
+  const observedAmounts = observeDebt(
+    parts.map((part) => excuseIncreases(account.items, bills, part)),
+    counting,
+  );
   const amounts = parts.length > 0 ? observedAmounts : [{ minor: bill.minor, outcome: neutral, observedAt: dueAt }];
   const dischargeFacts = amounts.map(({ minor, ...observation }): ObligationFact => {
     const share = shareOfValue(money(minor, account.currency), value);

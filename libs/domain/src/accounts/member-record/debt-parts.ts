@@ -16,14 +16,14 @@ import {
   type UnpaidPart,
 } from '@jointly/kernel';
 import { isOfRecord } from '../chart';
-import { currentDueDate, type Item, type OpenAccount } from '../state/account';
+import type { Item, OpenAccount } from '../state/account';
 import { settlingCredits } from '../state/balances';
 import { findChainId } from '../state/continued-bills';
 import { replacedReversalId } from '../state/item-ids';
 import { isRefundOfRound, requireItemDate } from '../state/items';
 import { findStartOfCounting } from '../state/records';
 import type { Counting } from './counting';
-import { withTimeToPay, type Amount } from './time-to-pay';
+import { findCountedDueDate, withTimeToPay, type Amount } from './time-to-pay';
 
 /** What is due of a debt on one date. */
 export interface DebtPart {
@@ -43,10 +43,11 @@ export interface DebtPart {
 
 /** Lists the parts of these bills, the earliest first. */
 export function listParts(account: OpenAccount, allBills: readonly Item[], counting: Counting): DebtPart[] {
+  const findDueDate = (bill: Item) => findCountedDueDate(account.items, bill, counting);
   const standingBills = allBills.filter(({ left }) => left > 0);
-  const dueDates = uniq(standingBills.flatMap((bill) => currentDueDate(account.items, bill) ?? [])).sort();
+  const dueDates = uniq(standingBills.flatMap((bill) => findDueDate(bill) ?? [])).sort();
   return dueDates.map((dueAt) => {
-    const billsOfDate = allBills.filter((bill) => currentDueDate(account.items, bill) === dueAt);
+    const billsOfDate = allBills.filter((bill) => findDueDate(bill) === dueAt);
     const bills = billsOfDate.filter(({ left }) => left > 0);
     const amounts = listAmounts(account, bills, dueAt, counting);
     const ownDates = billsOfDate.map(({ dues, itemId }) => dues.findLast(({ by }) => by === itemId)?.dueAt ?? dueAt);
@@ -110,18 +111,27 @@ type Observation = Pick<Discharge, 'outcome' | 'observedAt' | 'paidAt' | 'lateAf
 type ObservedPart = Observation & { readonly minor: number };
 
 /** Lists the amounts whose outcome is known: each settled one, and the open one once the grace period has ended. */
-export function observePart(part: DebtPart, counting: Counting): ObservedPart[] {
-  const { amounts, hasLapsed, earnsUntil, dueAt } = part;
-  const observed = amounts
-    .filter(({ by }) => by ?? hasLapsed)
+function observePart(part: DebtPart, counting: Counting): ObservedPart[] {
+  const observed = part.amounts
+    .filter(({ by }) => by ?? part.hasLapsed)
     .map((amount) => ({ minor: amount.minor, ...observeAmount(amount, part, counting) }));
-  // Nobody earns trust through a friend's "slip". What was paid in time still weighs against a late rest.
-  const usedExtraTime = ({ outcome, paidAt = earnsUntil }: ObservedPart) => outcome === '1' && paidAt > earnsUntil;
-  const countsNeitherWay = observed.some(usedExtraTime) && !observed.some(isBroken);
-  const earned = observed.map((amount) =>
-    countsNeitherWay || usedExtraTime(amount) ? { minor: amount.minor, outcome: neutral, observedAt: dueAt } : amount,
+  return withoutUnsigned(observed, part);
+}
+
+/** A debt that needed a friend's "slip" earns no trust. What was paid in time still weighs against a late rest. */
+export function observeDebt(parts: readonly DebtPart[], counting: Counting): ObservedPart[] {
+  const observed = parts.flatMap((part) =>
+    observePart(part, counting).map((amount) => ({
+      amount,
+      dueAt: part.dueAt,
+      usedExtraTime: counting.followsShown && amount.outcome === '1' && amount.observedAt > part.earnsUntil,
+    })),
   );
-  return withoutUnsigned(earned, part);
+  const countsNeitherWay =
+    observed.some(({ usedExtraTime }) => usedExtraTime) && !observed.some(({ amount }) => isBroken(amount));
+  return observed.map(({ amount, dueAt, usedExtraTime }) =>
+    countsNeitherWay || usedExtraTime ? { minor: amount.minor, outcome: neutral, observedAt: dueAt } : amount,
+  );
 }
 
 const isBroken = ({ outcome }: Observation): boolean => outcome !== '1' && outcome !== neutral;
@@ -172,11 +182,7 @@ function observeAmount(amount: Amount, { graceDays }: DebtPart, { followsShown }
 
 /** The minor units of a bill that the member itself paid in time. */
 export const paidOnTime = (account: OpenAccount, bill: Item, counting: Counting): number =>
-  sumMinor(
-    listParts(account, [bill], counting)
-      .flatMap((part) => observePart(part, counting))
-      .filter(({ outcome }) => outcome === '1'),
-  );
+  sumMinor(observeDebt(listParts(account, [bill], counting), counting).filter(({ outcome }) => outcome === '1'));
 
 export const isUnpaidOrLate = (part: DebtPart, counting: Counting): boolean =>
   sumMinor(part.amounts.filter(({ settledAt }) => !settledAt)) > part.unsigned ||

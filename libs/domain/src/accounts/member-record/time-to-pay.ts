@@ -1,7 +1,7 @@
 // The one rule of lateness: a member is late if it was shown a debt, had its time to pay, and did not pay.
 import { clamp, sortBy, sumBy, uniq } from 'es-toolkit';
-import { daysAfter, later, sumMinor, type Instant } from '@jointly/kernel';
-import type { Item } from '../state/account';
+import { daysAfter, later, latest, sumMinor, type Instant } from '@jointly/kernel';
+import { currentDueDate, type Item, type Items } from '../state/account';
 import type { Counting } from './counting';
 
 /** An amount of a bill that one credit settled, or that is open. */
@@ -22,15 +22,33 @@ const daysAfterReopening = 7;
 export const isSettledLate = ({ settledAt, lateAfter }: Amount): boolean =>
   settledAt !== undefined && settledAt > lateAfter;
 
-/** Gives more time for what the account did not show as open at `lateAfter`. A member first pays what it sees. */
+/** A reversal can postpone dues that were overdue already. They stay late by their earlier due date. */
+export function findCountedDueDate(items: Items, bill: Item, counting: Counting): Instant | undefined {
+  const { dues, observed } = bill;
+  const dueAt = currentDueDate(items, bill);
+  if (!counting.followsShown || observed) return dueAt;
+  const missed = dues.slice(0, -1).find((due, nth) => {
+    const lateAfter = counting.lateAfter(due.dueAt);
+    const { undoes, postedAt = lateAfter } = items.get(dues[nth + 1]?.by ?? '') ?? {};
+    return undoes && postedAt > lateAfter && sumShown([bill], lateAfter) > 0;
+  });
+  return missed?.dueAt ?? dueAt;
+}
+
+const sumShown = (bills: readonly Item[], time: Instant): number =>
+  sumBy(bills, ({ shown }) => shown?.findLast(({ at }) => at <= time)?.open ?? 0);
+
+/** Gives more time for what the account did not show at `lateAfter`, or a week before. A member first pays what it sees. */
 export function withTimeToPay(amounts: Amount[], bills: readonly Item[], lateAfter: Instant, counting: Counting) {
-  const changes = bills.flatMap(({ shown = [] }) => shown.map(({ at }) => at)).sort();
-  const laterChanges = changes.filter((at) => at > lateAfter);
+  const [billedAt, ...changes] = bills.flatMap(({ shown = [] }) => shown.map(({ at }) => at)).sort();
+  const isAllInTime = amounts.every((amount) => amount.settledAt && !isSettledLate(amount));
   // An opening balance was known before it reached the account.
-  if (laterChanges.length === 0 || laterChanges.length === changes.length) return amounts;
+  if (!billedAt || billedAt > lateAfter || changes.length === 0 || isAllInTime) return amounts;
   const hiddenAt = (at: Instant) => calculateHidden(amounts, bills, at);
   const endOfDay = (at: Instant) => counting.lateAfter(later(at, 1));
-  let hidden = hiddenAt(lateAfter);
+  const weekBefore = endOfDay(latest(billedAt, daysAfter(lateAfter, -daysAfterReopening - 0.5)));
+  const laterChanges = changes.filter((at) => at > weekBefore);
+  let hidden = Math.max(hiddenAt(weekBefore), hiddenAt(lateAfter));
   if (hidden <= 0) return amounts;
   // A late correction takes the place of the entry that hid the amount.
   let result = sortBy(amounts, [
@@ -60,7 +78,7 @@ function calculateHidden(amounts: readonly Amount[], bills: readonly Item[], tim
     const endedAt = paysShown ? by.postedAt : (settledAt ?? by?.postedAt);
     return !endedAt || endedAt > time;
   });
-  return sumMinor(owedAmounts) - sumBy(bills, ({ shown }) => shown?.findLast(({ at }) => at <= time)?.open ?? 0);
+  return sumMinor(owedAmounts) - sumShown(bills, time);
 }
 
 /** Moves the deadline of so many minor units, taken from the end of the list. */

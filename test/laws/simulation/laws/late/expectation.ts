@@ -51,17 +51,21 @@ function isOnlyOfficersWord(debt: ShownDebt, bill: Item): boolean {
   return today.to <= daysAfter(findTellingDate(bill), daysToAnswer);
 }
 
+/** Lists the bills that a deadline was for, as they are today. Only a dispute can lift a deadline that has passed. */
+function listBillsOf(debt: ShownDebt, { at, dueBy }: Deadline): Item[] {
+  const { items } = debt.today.account;
+  const page = debt.findPage(at);
+  const undisputed = debt.listDueBy(page, dueBy).filter((bill) => !findOpenDispute(page.account.items, bill));
+  return uniq([...debt.listDueBy(debt.today, dueBy), ...undisputed.map(({ itemId }) => items.get(itemId)!)]);
+}
+
 /** Says how much of what was shown at a deadline was really owed then, by all that is known today. */
-function findReallyOwed(debt: ShownDebt, { at, dueBy, shown }: Deadline): Bounds {
+function findReallyOwed(debt: ShownDebt, deadline: Deadline): Bounds {
+  const { at, dueBy, shown } = deadline;
   const { today } = debt;
   const page = debt.findPage(at);
   const billsThen = debt.listDueBy(page, dueBy);
-  // Mediators can give new time for a bill that was in dispute on its due day. Nobody else can.
-  const undisputed = billsThen.filter((bill) => !findOpenDispute(page.account.items, bill));
-  const bills = uniq([
-    ...debt.listDueBy(today, dueBy),
-    ...undisputed.map(({ itemId }) => today.account.items.get(itemId)!),
-  ]);
+  const bills = listBillsOf(debt, deadline);
   const inTime = listAllCredits(today, bills).filter((entry) => entry.at <= at && entry.credit.kind !== 'WRITE_OFF');
   const most = Math.min(shown, sumOf(bills, 'left') - sumMinor(inTime));
 
@@ -76,12 +80,14 @@ function findReallyOwed(debt: ShownDebt, { at, dueBy, shown }: Deadline): Bounds
   return [Math.min(most, shown - enteredLater - takenOff) - sumUnsigned(bills) - sumOf(excused, 'left'), most];
 }
 
+/** A bill that a reversal postponed after a missed deadline may be overdue before its new due day. */
 function findOverdue(debt: ShownDebt, deadlines: readonly Deadline[]): Bounds {
-  const { today } = debt;
-  const bills = debt.listDueBy(today, later(today.to, -1)).filter((bill) => !isOnlyOfficersWord(debt, bill));
-  const open = sumOf(bills, 'open');
+  const isCounted = (bill: Item) => !isOnlyOfficersWord(debt, bill);
+  const pastDue = debt.listDueBy(debt.today, later(debt.today.to, -1)).filter(isCounted);
+  const missed = deadlines.flatMap((deadline) => listBillsOf(debt, deadline)).filter(isCounted);
+  const least = sumOf(pastDue, 'open') - debt.sumJustReopened() - sumUnsigned(pastDue);
   const everShown = sumBy(deadlines, ({ shown }) => shown);
-  return [Math.max(0, open - debt.sumJustReopened() - sumUnsigned(bills)), Math.min(open, everShown)];
+  return [Math.max(0, least), Math.min(sumOf(uniq([...pastDue, ...missed]), 'open'), everShown)];
 }
 
 export function expectOf(debt: ShownDebt): Expectation {
