@@ -23,7 +23,9 @@ const anyBillOf = (play: Play, actionId: string) =>
   play.dice.pick(listOpenBills(play).filter(({ action }) => action?.id === actionId));
 const memberOf = ({ whose }: AccountItem) => whose.party.id as EnterpriseId;
 const listRest = (play: Play, bill: AccountItem) =>
-  listOpenBills(play).filter((other) => other.action?.id === bill.action?.id && memberOf(other) === memberOf(bill));
+  listOpenBills(play).filter(
+    (openBill) => openBill.action?.id === bill.action?.id && memberOf(openBill) === memberOf(bill),
+  );
 
 function recordTrade(play: Play, kind: 'PURCHASE' | 'SALE', enterpriseId: EnterpriseId, minor: number): string {
   const rows = [enterpriseId, members.findLast((id) => id !== enterpriseId)!].map((id) => ({

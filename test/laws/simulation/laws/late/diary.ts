@@ -48,7 +48,13 @@ function writeDiary(world: SimulatedWorld, stream: string, { items }: PlainAccou
     const { [stream]: account, ...records } = states;
     const nextChangeAt = moments[index + 1]?.[0]?.recordedAt;
     const times = { from: eventsOfMoment[0]!.recordedAt, to: nextChangeAt ? later(nextChangeAt, -1) : world.now };
-    return account ? ({ ...times, account, records: Object.values(records), obligations } as Page) : [];
+    if (!account) return [];
+    return {
+      ...times,
+      account: account as PlainAccount,
+      records: Object.values(records) as RecordedAction[],
+      obligations,
+    };
   });
 }
 

@@ -8,13 +8,7 @@ import type { EnterpriseId } from '@jointly/kernel';
 import { requireThat, type Law } from '../law';
 import { listBeginnings, listDiaries, type Page } from './diary';
 import { checkOverdueOnAccounts } from './disputed-amounts';
-import {
-  expectOf,
-  isUnconfirmed,
-  wasPaidAfterFirstDueDay,
-  type Bounds,
-  type Expectation,
-} from './expectation';
+import { expectOf, isUnconfirmed, wasPaidAfterFirstDueDay, type Bounds, type Expectation } from './expectation';
 import { listShownDebts, type ShownDebt } from './shown-debt';
 
 export const lateMeansLate: Law = {
@@ -79,7 +73,7 @@ function checkLendersRecord(today: Page, expectations: readonly Expectation[], t
   const check = (name: string, actual: number, least: number, most = least) =>
     requireWithin(`${locate(today)}, on the lender’s record, ${name}`, actual, [least, most]);
   const sum = (read: (expectation: Expectation) => number | boolean) =>
-    sumBy(expectations, (each) => Number(read(each)));
+    sumBy(expectations, (expectation) => Number(read(expectation)));
   const items = [...today.account.items.values()].filter(({ kind }) => kind !== 'WRITE_OFF');
   check(
     'what is owed',

@@ -92,7 +92,7 @@ export class ShownDebt {
 
   /** The member knew an opening balance from the earlier books, so it can be overdue from the start. */
   private listOldDebts(): Deadline[] {
-    const page = this.diary.find((each) => this.listBills(each).length > 0);
+    const page = this.diary.find((candidate) => this.listBills(candidate).length > 0);
     if (!page || this.bills[0]!.against !== 'opening') return [];
     const bills = this.listBills(page).filter(({ endsAt }) => endsAt < page.from);
     return bills.map(({ bill, endsAt }) => ({ at: endsAt, dueBy: endsAt, shown: bill.minor }));
