@@ -24,7 +24,9 @@ export function findStartOfCounting(
 ): Instant | null | undefined {
   // A corrected day posts a bill again, with the same `countsFrom`.
   const wasConfirmed = (bill: Item) =>
-    billsOfDebt(account.items, bill).some(({ isConfirmed, countsFrom }) => isConfirmed && countsFrom === bill.countsFrom);
+    billsOfDebt(account.items, bill).some(
+      ({ isConfirmed, countsFrom }) => isConfirmed && countsFrom === bill.countsFrom,
+    );
   const unconfirmed = bills.filter((bill) => isUnconfirmed(account, bill) && !(followsShown && wasConfirmed(bill)));
   if (unconfirmed.length === 0) return undefined;
   const isContested = (bill: Item) =>

@@ -123,7 +123,11 @@ describe('A member’s answer to a record', () => {
       ['the row is lowered', [{ rows: rows.with(0, { enterpriseId: member, quantity: '200' }) }], 1],
       ['the bill is lowered and restored', [{ amount: etb(400) }, {}], 1],
       ['the bill is raised', [{ amount: etb(500) }], hasObjected ? 0 : 1],
-      ['it is raised and moved', [{ amount: etb(500) }, { amount: etb(500), happenedAt: daysBefore(happenedAt, 1) }], hasObjected ? 0 : 1],
+      [
+        'it is raised and moved',
+        [{ amount: etb(500) }, { amount: etb(500), happenedAt: daysBefore(happenedAt, 1) }],
+        hasObjected ? 0 : 1,
+      ],
     ])('decides whether a confirmed bill stays overdue if %s', (_title, corrections, overdue) => {
       const story = new RecordStory().records(billed);
       confirm(story);
