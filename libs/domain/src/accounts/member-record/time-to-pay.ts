@@ -1,0 +1,93 @@
+// The one rule of lateness: a member is late if it was shown a debt, had its time to pay, and did not pay.
+import { clamp, sortBy, sumBy, uniq } from 'es-toolkit';
+import { daysAfter, later, latest, sumMinor, type Instant } from '@jointly/kernel';
+import { currentDueDate, type Item, type Items } from '../state/account';
+import type { Counting } from './counting';
+
+/** An amount of a bill that one credit settled, or that is open. */
+export interface Amount {
+  readonly minor: number;
+  /** When its time to pay ends. It is late once that day is over. */
+  readonly dueAt: Instant;
+  readonly lateAfter: Instant;
+  readonly by?: Item;
+  /** Whether that item replaced a wrong entry. */
+  readonly isCorrection?: boolean;
+  /** When it counts as paid or set off. Absent if it is open or was written off. */
+  readonly settledAt?: Instant;
+}
+
+const daysAfterReopening = 7;
+
+export const isSettledLate = ({ settledAt, lateAfter }: Amount): boolean =>
+  settledAt !== undefined && settledAt > lateAfter;
+
+/** A reversal can postpone dues that were overdue already. They stay late by their earlier due date. */
+export function findCountedDueDate(items: Items, bill: Item, counting: Counting): Instant | undefined {
+  const { dues, observed } = bill;
+  const dueAt = currentDueDate(items, bill);
+  if (!counting.followsShown || observed) return dueAt;
+  const missed = dues.slice(0, -1).find((due, nth) => {
+    const lateAfter = counting.lateAfter(due.dueAt);
+    const { undoes, postedAt = lateAfter } = items.get(dues[nth + 1]?.by ?? '') ?? {};
+    return undoes && postedAt > lateAfter && sumShown([bill], lateAfter) > 0;
+  });
+  return missed?.dueAt ?? dueAt;
+}
+
+const sumShown = (bills: readonly Item[], time: Instant): number =>
+  sumBy(bills, ({ shown }) => shown?.findLast(({ at }) => at <= time)?.open ?? 0);
+
+/** Gives more time for what the account did not show at `lateAfter`, or a week before. A member first pays what it sees. */
+export function withTimeToPay(amounts: Amount[], bills: readonly Item[], lateAfter: Instant, counting: Counting) {
+  const [billedAt, ...changes] = bills.flatMap(({ shown = [] }) => shown.map(({ at }) => at)).sort();
+  const isAllInTime = amounts.every((amount) => amount.settledAt && !isSettledLate(amount));
+  // An opening balance was known before it reached the account.
+  if (!billedAt || billedAt > lateAfter || changes.length === 0 || isAllInTime) return amounts;
+  const hiddenAt = (at: Instant) => calculateHidden(amounts, bills, at);
+  const endOfDay = (at: Instant) => counting.lateAfter(later(at, 1));
+  const weekBefore = endOfDay(latest(billedAt, daysAfter(lateAfter, -daysAfterReopening - 0.5)));
+  const laterChanges = changes.filter((at) => at > weekBefore);
+  let hidden = Math.max(hiddenAt(weekBefore), hiddenAt(lateAfter));
+  if (hidden <= 0) return amounts;
+  // A late correction takes the place of the entry that hid the amount.
+  let result = sortBy(amounts, [
+    (amount) => (amount.isCorrection && isSettledLate(amount) ? 1 : 0),
+    ({ settledAt }) => (settledAt ? Date.parse(settledAt) : Infinity),
+  ]);
+  for (const day of uniq(laterChanges.map(endOfDay))) {
+    // Counting from noon, a change of the clocks can't add a day.
+    const deadline = endOfDay(daysAfter(day, daysAfterReopening - 0.5));
+    result = postponeLast(result, hidden, deadline);
+    hidden = Math.min(hidden, Math.max(hiddenAt(day), hiddenAt(deadline)));
+  }
+  return result;
+}
+
+/** Calculates how much more was owed at a time than the account showed. */
+function calculateHidden(amounts: readonly Amount[], bills: readonly Item[], time: Instant): number {
+  const [reopenedAt = time] = bills
+    .flatMap(({ shown = [] }) =>
+      shown.filter(({ at, open }, nth) => at > time && open > (shown[nth - 1]?.open ?? open)),
+    )
+    .map(({ at }) => at)
+    .sort();
+  const owedAmounts = amounts.filter(({ by, settledAt }) => {
+    // A payment that was entered before the reopening paid what the account showed, whatever its date.
+    const paysShown = by?.postedAt !== undefined && by.postedAt < reopenedAt;
+    const endedAt = paysShown ? by.postedAt : (settledAt ?? by?.postedAt);
+    return !endedAt || endedAt > time;
+  });
+  return sumMinor(owedAmounts) - sumShown(bills, time);
+}
+
+/** Moves the deadline of so many minor units, taken from the end of the list. */
+function postponeLast(amounts: readonly Amount[], minor: number, deadline: Instant): Amount[] {
+  let remainingAmount = sumMinor(amounts) - minor;
+  return amounts.flatMap((amount) => {
+    const unmoved = clamp(remainingAmount, 0, amount.minor);
+    remainingAmount -= unmoved;
+    const moved = { ...amount, minor: amount.minor - unmoved, dueAt: deadline, lateAfter: deadline };
+    return [{ ...amount, minor: unmoved }, moved].filter((piece) => piece.minor > 0);
+  });
+}
