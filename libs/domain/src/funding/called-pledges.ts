@@ -19,7 +19,7 @@ import { enterpriseStream } from '../framework/streams';
 import { everMandated, type EnterpriseState } from '../party-states/enterprise/state';
 import { areValidAmounts } from '../joint-action/amounts';
 import { notInOwnMatter } from '../joint-action/another-person';
-import { memberFundingCommand, type FundRule } from './funding-command';
+import { memberFundingCommand, unequalPledgeRefusal, type FundRule } from './funding-command';
 import { finalContributionsRefusal, pledgeCorrectionEvents } from './recalculation';
 import { refusal } from './refusals';
 import { currentFunding, maxContributions } from './rules';
@@ -89,6 +89,11 @@ const canGetPledge: FundRule<CorrectedPledge, MemberLookups> = (fund, command, k
   return requiresMembership(command, fund, known);
 };
 
+const keepsEqualShares: FundRule<CorrectedPledge> = (fund, { data }) => {
+  const found = findFundingOfCorrectedPledge(fund, data);
+  return found && unequalPledgeRefusal(found.funding, data.amount);
+};
+
 /** `wrongMember` is looked up only if the pledge was entered for another member. */
 type Lookups = MemberLookups & { readonly wrongMember?: StreamState<EnterpriseState> };
 
@@ -133,7 +138,14 @@ export const CorrectPledge = memberFundingCommand<MemberLookups, typeof fields>(
     const wrongId = findWrongMember(fund, data);
     return wrongId ? { wrongMember: enterpriseStream(association, wrongId) } : {};
   },
-  rules: [notInOwnMatter, pledgeWasCalled, releasesNoOwnFirm, areValidAmounts('amount'), canGetPledge],
+  rules: [
+    notInOwnMatter,
+    pledgeWasCalled,
+    releasesNoOwnFirm,
+    areValidAmounts('amount'),
+    canGetPledge,
+    keepsEqualShares,
+  ],
   allowedWhenClosed: true,
   decide: (command, fund) => {
     const { enterpriseId, amount, consent } = command.data;

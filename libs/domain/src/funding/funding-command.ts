@@ -6,7 +6,7 @@ import { fundingStream } from '../framework/streams';
 import type { FundingEvent } from './events';
 import { refusal } from './refusals';
 import { currentFunding } from './rules';
-import type { FundingHistory } from './state';
+import type { Funding, FundingHistory } from './state';
 
 /** A rule about a `fund`, which has all fundings of one joint action. It returns a refusal, or undefined. */
 export type FundRule<Data = unknown, Lookups = unknown> = ActionRule<FundingHistory, Data, Lookups>;
@@ -39,11 +39,14 @@ export function isAnAmount<Name extends string>(
   };
 }
 
-export const isFixedPledge: FundRule<{ readonly amount: Money }> = (fund, { data: { amount } }) => {
-  const { fixedPledge = amount } = currentFunding(fund);
-  if (amount.minor === fixedPledge.minor) return undefined;
+/** Zero passes, since it withdraws a pledge. */
+export function unequalPledgeRefusal({ fixedPledge }: Funding, { minor }: Money) {
+  if (!fixedPledge || minor === 0 || minor === fixedPledge.minor) return undefined;
   return inputRefusal('amount', `must be ${formatMoney(fixedPledge)}, as for every member of this fair`);
-};
+}
+
+export const isFixedPledge: FundRule<{ readonly amount: Money }> = (fund, { data }) =>
+  unequalPledgeRefusal(currentFunding(fund), data.amount);
 
 export const isNoOpenFair: FundRule = (fund) => {
   const { outcome, fixedPledge } = currentFunding(fund);

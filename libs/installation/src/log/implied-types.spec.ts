@@ -1,5 +1,5 @@
 import { ChangeRules } from '@jointly/domain';
-import { coordinator, etb, memberId, RecordStory, SplitStory } from '@jointly/domain/testing';
+import { CampaignStory, coordinator, etb, january, memberId, RecordStory, SplitStory } from '@jointly/domain/testing';
 import { listImpliedTypes } from './implied-types';
 
 function listForRecord(changes: Parameters<RecordStory['enters']>[0]): string[] {
@@ -11,6 +11,14 @@ function listForRecord(changes: Parameters<RecordStory['enters']>[0]): string[] 
 it('A split and a record with payers wait until no server of 0.6 runs', () => {
   expect(new SplitStory().splits().events.flatMap(listImpliedTypes)).toEqual(['RepaymentMarked.v1']);
   expect(listForRecord({ paidBy: [{ enterpriseId: memberId(1), amount: etb(90) }] })).toEqual(['RepaymentMarked.v1']);
+});
+
+it('A fair waits, and another campaign does not', () => {
+  const fair = { place: 'Quito', heldAt: january(25, '00:00'), closesAt: january(20, '00:00'), minimumMembers: 4 };
+  const listWaiting = ({ world }: CampaignStory) =>
+    world.log.filter((event) => event.type.startsWith('Campaign') && listImpliedTypes(event).length > 0);
+  expect(listWaiting(new CampaignStory(undefined, fair))).toHaveLength(3);
+  expect(listWaiting(new CampaignStory().budgets(900))).toEqual([]);
 });
 
 it('A record without payers does not wait', () => {

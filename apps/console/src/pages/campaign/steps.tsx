@@ -37,7 +37,7 @@ export function CampaignSteps({ data }: { readonly data: CampaignData }) {
     // A budget that exists is changed with `CorrectBudget`.
     proposeCampaignBudget: !isOver(campaign) && !campaign.budget && !campaign.proposedBudget,
     // A campaign can be ended again, to name other members or to include what the accounts have lost.
-    endCampaign: campaign.budget !== null,
+    endCampaign: campaign.budget !== null && !(campaign.fair && campaign.phase === 'FUNDING'),
   });
   const otherSteps = fittingSteps.filter((step) => maySend(campaign, step) && !dueSteps.includes(step));
   // While the campaign runs, costs are everyday work, even if every line has one already.

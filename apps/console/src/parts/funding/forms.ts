@@ -4,6 +4,8 @@ import { askAboutWaitingCorrection } from '../corrections/waiting-correction';
 import { askAboutSecondGrant } from './questions';
 import { rewordByField } from '../../forms/reword';
 
+const reword = rewordByField({ amount: 'PLEDGE_AMOUNT' });
+
 export const fundingForms = [
   defineForm('addLateGrant', { unguarded: 'addsEntry', questions: [askAboutSecondGrant, askAboveTarget] }),
   defineForm('bridgeGrant', { unguarded: 'takesStep' }),
@@ -11,11 +13,11 @@ export const fundingForms = [
   defineForm('closeFunding', { unguarded: 'takesStep' }),
   defineForm('correctFundingTarget', { questions: [askAboutWaitingCorrection, showCorrection] }),
   defineForm('correctGrant', { questions: [askAboutWaitingCorrection, showCorrection] }),
-  defineForm('correctPledge', { questions: [askAboutWaitingCorrection, showCorrection] }),
+  defineForm('correctPledge', { reword, questions: [askAboutWaitingCorrection, showCorrection] }),
   defineForm('openFunding', { unguarded: 'addsEntry' }),
   defineForm('pledge', {
     isOfferedWhileAllowed: true,
-    reword: rewordByField({ amount: 'PLEDGE_AMOUNT' }),
+    reword,
     questions: [askAboveTarget, showCorrection],
   }),
   defineForm('proposeDistribution', { unguarded: 'addsEntry' }),

@@ -35,7 +35,14 @@ import type { Campaign } from './state';
 import { findOpenFunding } from '../../funding/holds';
 import { moveDays } from '../../accounts/settlement/moved-days';
 import { creditor } from '../../accounts/settlement/postings';
-import { areValidCosts, finalCostsSchema, listOverspentCosts, recordFinalCosts, withFinalCosts } from './final-costs';
+import {
+  areValidCosts,
+  finalCostsSchema,
+  listOverspentCosts,
+  recordFinalCosts,
+  withFinalCosts,
+  type FinalCosts,
+} from './final-costs';
 
 type MoneyLookups = AssociationLookups & FundingLookups & { readonly pool: StreamState<PoolTotalsState> };
 
@@ -58,6 +65,17 @@ const haveContributed: CampaignRule<Exhibiting, MoneyLookups> = (_campaign, { da
   const hasPledged = (id: EnterpriseId) => fundings.some(({ contributions }) => contributions.get(id)?.pledged.minor);
   const index = (data.enterpriseIds ?? []).findIndex((id) => !hasPledged(id));
   return index < 0 ? undefined : noSuch('contributor', `enterpriseIds.${index}`);
+};
+
+/** An end closes an open funding for good, so those who joined could never be billed. */
+const fairIsBilled: CampaignRule<Exhibiting & FinalCosts & { readonly reason?: string }, MoneyLookups> = (
+  _campaign,
+  { data },
+  { funding },
+) => {
+  if (!findOpenFunding(funding.state)?.fixedPledge || data.reason !== undefined) return undefined;
+  const field = (['costs', 'enterpriseIds'] as const).find((name) => data[name]?.length);
+  return field && inputRefusal(field, 'must wait until the fair’s funding is closed');
 };
 
 const hasHappenedByNow: CampaignRule<{ readonly happenedAt?: Instant }> = (_campaign, { data, now }) =>
@@ -131,7 +149,7 @@ export const EndCampaign = needsSecondPerson(
       pool: sharingOutStream(association, data.campaignId),
     }),
     allowed: coordinatorsAndTreasurers,
-    rules: [nothingWaits, repeatsTheReason, haveContributed, hasHappenedByNow, areValidCosts],
+    rules: [nothingWaits, repeatsTheReason, haveContributed, hasHappenedByNow, areValidCosts, fairIsBilled],
     replacesWaiting: withAnyInput,
     decide: (command, campaign, known) => {
       const { happenedAt, costs = [], ...data } = command.data;

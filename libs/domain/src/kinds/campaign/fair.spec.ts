@@ -1,5 +1,12 @@
 import { fundingStream } from '../../framework/streams';
-import { CorrectFundingTarget, currentFunding, MoveFundingDeadline, OpenFunding, Pledge } from '../../funding';
+import {
+  CorrectFundingTarget,
+  CorrectPledge,
+  currentFunding,
+  MoveFundingDeadline,
+  OpenFunding,
+  Pledge,
+} from '../../funding';
 import {
   CampaignStory,
   coordinator,
@@ -58,6 +65,27 @@ describe('A fair', () => {
     const { refusal } = story.tries(Pledge, { enterpriseId: memberId(1), amount: etb(128) }, delegateOf(memberId(1)));
     expect(refusal?.message).toContain('must be 128.58');
   });
+
+  it.each([
+    [1, 900, 'amount'],
+    [1, 100, 'amount'],
+    [1, 0, undefined],
+    [6, 900, 'amount'],
+    [6, 225, undefined],
+  ])('keeps equal shares if the pledge of member %i is corrected to %i', (member, birr, field) => {
+    const pledge = { enterpriseId: memberId(member), amount: etb(birr), evidence: paper };
+    const { refusal, events } = afterFair(open().joins(5)).tries(CorrectPledge, pledge);
+    expect([refusal?.field, events.length > 0]).toEqual([field, !field]);
+  });
+
+  it.each([{ costs: [cost(900)] }, { enterpriseIds: [memberId(1)] }])(
+    'can only be called off while members can join (%#)',
+    (ending) => {
+      const story = open().joins(6);
+      expect(story.tries(EndCampaign, ending).refusal?.message).toContain('funding is closed');
+      expect(story.tries(EndCampaign, { ...ending, reason: 'The hall is shut.' }).refusal).toBeUndefined();
+    },
+  );
 
   it('lets nobody change its approved terms alone', () => {
     const story = open();
