@@ -54,6 +54,18 @@ test('A bank’s loan to a consortium is lent on to a member, repaid in instalme
     expect(await shoemaker.getByRole('row').filter({ hasText: 'Due 31 Dec' }).innerText()).toContain('33,333.');
   });
 
+  await step('is asked back one instalment at a time, with a reference that only its book knows', async () => {
+    const { me } = await members[2]!.by.ask('{ me { enterprises { amountsToPay { reference amount { amount } } } } }');
+    const [{ reference, amount }] = me.enterprises[0].amountsToPay;
+    expect(amount.amount).toMatch(/^33333\.3[34]$/);
+    // Only one instalment has the odd cent, and it need not be the first.
+    const text = `text: "2026-02-02;CASH ${reference};33333.34"`;
+    const own = await second!.by.ask(`{ bankRows(${text}, book: "${consortiumId}") { paysAccount items { id } } }`);
+    expect(own.bankRows).toEqual([{ paysAccount: true, items: [] }]);
+    const other = await by.treasurer.ask(`{ bankRows(${text}) { paysAccount } }`);
+    expect(other.bankRows).toEqual([{ paysAccount: false }]);
+  });
+
   await step('has a money page that answers 403 to a member without an office', async () => {
     const answer = await shoemaker.goto(`${company}/money`);
     expect(answer!.status()).toBe(403);
@@ -71,7 +83,7 @@ test('A bank’s loan to a consortium is lent on to a member, repaid in instalme
     await send(chair, 'Record payment', { Reference: 'Part 1' });
     await confirms();
     await shoemaker.goto(`${server.url}/medina/money`);
-    expect(await shoemaker.getByText(/^Due /).allInnerTexts()).toEqual(['Due 30 Nov', 'Due 31 Dec']);
+    expect(await shoemaker.getByRole('row').getByText(/^Due /).allInnerTexts()).toEqual(['Due 30 Nov', 'Due 31 Dec']);
   });
 
   await step('is in the consortium’s own annual statement, which its two officers close', async () => {

@@ -9,7 +9,7 @@ export interface OpenItem {
   readonly direction: Direction;
   /** The open amount, as decimal text. If a row has the debt's reference, this includes what was written off. */
   readonly open: string;
-  /** Set if the member is not asked to pay it: it is disputed or written off, or has a payment that awaits approval. */
+  /** Set if the member is not asked to pay it: it is disputed, written off, a later instalment, or has a waiting payment. */
   readonly isSetAside?: boolean;
 }
 

@@ -6,6 +6,7 @@ import { wholeList, type ItemDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { recurringWords, referencesIn, type BankRow, type Known } from '@jointly/bank-statements';
 import { loadDelegateNames } from '../parties/delegates';
+import { isLaterInstalment } from './later-instalments';
 
 /** Debts of the association to a supplier or a member. Other items in a party's favour are payments and corrections. */
 const owedKinds: readonly ItemDocument['kind'][] = ['INVOICE', 'CREDIT', 'ADVANCED', 'OPENING'];
@@ -35,13 +36,14 @@ export async function readKnownForRows(
   const enteredIds = new Set(
     waiting.entries.flatMap(({ settlesId, furtherBillIds }) => [settlesId, ...furtherBillIds]),
   );
+  const laterIds = new Set(idsOf(payableItems.filter((item) => isLaterInstalment(item, models.clock.now()))));
   const known: Known = {
     items: payableItems.map(({ id, partyId, inFavourOf, open, writtenOff, disputeId }) => ({
       id,
       partyId,
       open: formatMoney(billsOfNamedDebts.has(id) ? addMoney(open, writtenOff) : open),
       direction: inFavourOf === 'ASSOCIATION' ? 'IN' : 'OUT',
-      isSetAside: disputeId !== null || open.minor === 0 || enteredIds.has(id),
+      isSetAside: disputeId !== null || open.minor === 0 || enteredIds.has(id) || laterIds.has(id),
     })),
     members: await loadMemberReferences(models, book),
     parties: await loadKnownParties(models),

@@ -9,18 +9,23 @@ import {
   defineDocument,
   directory,
   enterpriseShape,
+  findDeadline,
   itemShape,
 } from '@jointly/read-models';
 import { defineCacheId } from '../../core/fields/cache-id';
 import { defineField } from '../../core/fields/define-field';
 import { readIban, writeEpcCode } from './epc-code';
 import type { Item } from './item.queries';
+import { isLaterInstalment } from './later-instalments';
 import { loadRemainders } from './left-to-enter';
 import { loadBills, owedShape } from './open-items.fields';
 
 const toPayShape = defineDocument('AmountToPay', 'One payment for all of a member’s bills in a book.', {
   bookId: itemShape.properties.bookId,
-  amount: described(moneySchema, 'What is owed, without disputed bills and without `entered`. It can be zero.'),
+  amount: described(
+    moneySchema,
+    'What is owed, without disputed bills, later instalments and `entered`. It can be zero.',
+  ),
   owed: described(owedShape, 'The totals of the open bills.'),
   entered: described(moneySchema, 'What entries that await approval will settle of the undisputed bills.'),
   dueAt: nullable(instantSchema, 'When the first part of `amount` is due.'),
@@ -46,7 +51,11 @@ async function sumUp(bills: readonly Item[], models: ReadModels) {
   const addUp = (items: readonly Item[], getMinor = ({ open }: Item) => open.minor) =>
     money(sumBy(items, getMinor), currency);
   const undisputed = bills.filter(({ disputeId }) => !disputeId);
-  const amount = addUp(undisputed, getRemainder);
+  const unpaid = undisputed.filter((bill) => getRemainder(bill) > 0);
+  const dueNext = unpaid.filter(
+    (bill) => bill.dueAt === unpaid[0]?.dueAt || !isLaterInstalment(bill, models.clock.now()),
+  );
+  const amount = addUp(dueNext, getRemainder);
   const reference = makeMemberReference(partyId, bookId);
   const account = bookId ? null : (await models.directory.association())?.paymentAccount;
   return {
@@ -59,7 +68,7 @@ async function sumUp(bills: readonly Item[], models: ReadModels) {
       disputed: addUp(bills.filter(({ disputeId }) => disputeId)),
     },
     entered: addUp(undisputed, (bill) => bill.open.minor - getRemainder(bill)),
-    dueAt: undisputed.find((bill) => bill.dueAt && getRemainder(bill) > 0)?.dueAt,
+    dueAt: dueNext.flatMap((bill) => findDeadline(bill) ?? []).toSorted()[0],
     reference,
     ...(account && { account, iban: readIban(account.number), epcCode: writeEpcCode(account, amount, reference) }),
   };
