@@ -22,6 +22,7 @@ import type { ReturnedGoods } from '../../kinds/bulk-purchase/events/schemas';
 import type { Purchase } from '../../kinds/bulk-purchase/state/purchase';
 import { findShortMembers, isReleased, participants } from '../../kinds/joint-sale/rules';
 import type { Sale } from '../../kinds/joint-sale/state';
+import type { SaleData } from '../../kinds/joint-sale/events';
 import type { Round } from '../../kinds/order-round/state';
 import type { Asset } from '../../kinds/shared-asset/state/asset';
 import { translateToFacts } from '../facts';
@@ -52,7 +53,7 @@ export function tryOut(
 ): Effects {
   const { association } = command;
   // The trial simulates the decision in memory. It collects all events, and all postings to accounts.
-  const trial = new Trial(known, !command.asOfVersion06);
+  const trial = new Trial(known, followsAccounts(command, decision));
   trial.add(command, definition.stream(command), state, decision.events);
   const { events, obligations: postings } = trial;
 
@@ -63,6 +64,15 @@ export function tryOut(
   const membersWithClearedRecord = events.flatMap(findClearedRecords);
   for (const id of membersWithClearedRecord) effects.set(id, { ...effects.get(id), isGain: true, clearsRecord: true });
   return effects;
+}
+
+/** Version 0.6 looked at an outsider's account only if a buyer's result raised its bill. */
+function followsAccounts(command: Command, { events }: Decision): boolean {
+  if (!command.asOfVersion06) return true;
+  if (command.type !== 'RecordSaleLotResult') return false;
+  return events.some(
+    ({ type, data }) => type === 'SaleLotJudged' && (data as SaleData<'SaleLotJudged'>).difference.minor > 0,
+  );
 }
 
 /**

@@ -1,5 +1,6 @@
 import { compact } from 'es-toolkit';
 import { daysAfter, daysBefore, neutral } from '@jointly/kernel';
+import { withOwnFirmRule } from '../../catalogue/own-firm/rule';
 import {
   committee,
   coordinator,
@@ -78,6 +79,15 @@ describe('If an officer who sells confirms the buyer’s payment, the proceeds',
     expect(story.credits).toEqual([130, 130, 0, 0, 0]);
     story.decides('CHANGE', treasurer);
     expect(story.credits).toEqual([260, 260, 0, 0, 0]);
+  });
+
+  it('wait in that case by the rules of version 0.6 too, so that an audit reports a breach as a fault', () => {
+    const { world, sale, named } = sell({ 1: 100, 2: 100, 3: 0 }).buyerPays(26_000);
+    const [lotId] = sale.lots.keys();
+    const definition = withOwnFirmRule(RecordSaleLotResult);
+    const command = world.command(definition, { ...named, lotId, accepted: kg(200), evidence: paper }, secondTreasurer);
+    const { events } = world.decide(definition, { ...command, asOfVersion06: true });
+    expect(events).toMatchObject([{ type: 'ChangeProposed', data: { ownFirmId: memberId(1) } }]);
   });
 
   it('are shared at once if another member gains too, or gains alone', () => {

@@ -41,7 +41,10 @@ function followFunding(gain: FollowedPosting, { related, asOf }: Surroundings) {
   const missing = billed - sumBy(payments, ({ minor }) => minor);
   const isPaid = missing <= toleratedGap * billed;
   const loss = sumBy(losses, ({ minor }) => minor) > toleratedGap * billed ? losses.at(-1) : undefined;
-  const isLate = bills.every(({ at, dueAt = at }) => daysAfter(dueAt, patienceDays) < asOf);
+  const recentBills = bills.filter(
+    ({ amount, at, dueAt = at }) => amount.minor > 0 && asOf <= daysAfter(dueAt, patienceDays),
+  );
+  const isLate = missing - sumOwed(recentBills) > toleratedGap * billed;
   return { isPaid, hasFailed: !isPaid && (isLate || loss !== undefined), missing, loss };
 }
 
