@@ -44,7 +44,7 @@ it('Every object within an entity, a page or a payload has an id, except the typ
     .filter(({ type }) => isObjectType(type) && !type.getFields()['id'] && !/Connection$|Edge$/.test(type.name));
   expect(uniq(withoutId.map(({ type }) => type.name)).sort()).toEqual(
     words({
-      'Plain values': 'Evidence ExchangeRate ForeignCurrency Money Quantity Slot Tier UnitPrice',
+      'Plain values': 'Evidence ExchangeRate FairTerms ForeignCurrency Money Quantity Slot Tier UnitPrice',
       'Parts of an answer':
         'HiddenRows ListedMembers PageInfo PriceListNote PriceListQuestion PriceListRemark Query UserError',
       'Lines of a document that never changes':

@@ -72,6 +72,7 @@ const otherwiseByTwo = {
     'ChangeBooking',
     'ChangeOwnContacts',
     'CorrectRunCost',
+    'OpenFair',
     'PledgeByPhone',
     'PromiseToSellByPhone',
     'RequestBookingByPhone',

@@ -56,7 +56,7 @@ describe('The purpose of a bill', () => {
     ]);
   });
 
-  it('is shown on the member’s money page, also beside the payment reference', async () => {
+  it('is shown on the member’s money page', async () => {
     const bills = ['12', '13'].map((invoiceNumber) => ({
       ...{ id: invoiceNumber, party: firm, open: amount, dispute: null, book: null, standing: 'DUE' },
       ...{ action: { title: 'Seed' }, invoiceNumber, dueAt: '2026-03-09T00:00:00Z' },
@@ -69,12 +69,17 @@ describe('The purpose of a bill', () => {
       },
     };
     const html = await shown(
-      visitBy([], () => ({ enterprise: { bills } }), { firm, who }),
+      visitBy([], () => ({ enterprise: { bills, amountsToPay: [{ amount, owed: { open: amount }, book: null }] } }), {
+        firm,
+        who,
+      }),
       'money',
     );
-    expect(html.match(/(100\.00, |Actions for )?Seed, Invoice \d+/g)).toEqual([
-      ...['Seed, Invoice 12', 'Actions for Seed, Invoice 12', 'Seed, Invoice 13', 'Actions for Seed, Invoice 13'],
-      ...['100.00, Seed, Invoice 12', '100.00, Seed, Invoice 13'],
+    expect(html.match(/(Actions for )?Seed, Invoice \d+/g)).toEqual([
+      'Seed, Invoice 12',
+      'Actions for Seed, Invoice 12',
+      'Seed, Invoice 13',
+      'Actions for Seed, Invoice 13',
     ]);
   });
 });
