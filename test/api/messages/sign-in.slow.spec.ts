@@ -74,6 +74,14 @@ describe('Sign-in codes by message', () => {
     expect(receivers.mails.map(({ to }) => to)).toEqual(['one@example.org']);
   });
 
+  it('can be requested from a message whose link leads to Home', async () => {
+    const { personId } = village.members[2]!;
+    await isReachedBy(village, personId, { email: 'third@example.org' });
+    await send('/enter', { to: 'third@example.org', then: `/village?to=${personId.slice(-8)}` });
+    await eventually(async () => receivers.mails.length > 1, Boolean);
+    expect(receivers.mails.at(-1)!.to).toBe('third@example.org');
+  });
+
   it('are sent automatically to people with a known contact once two officers approve a sign-in sheet', async () => {
     const { by, members } = await found(server, 'hamlet', 2, ['coordinator', 'treasurer']);
     await isReachedBy({ ...village, by }, members[0]!.personId, { phone: '+251911000021' });

@@ -73,7 +73,7 @@ export class MessagePages implements MessageServer {
    */
   sendCodes(recipient: string, targetPath: string): void {
     this.budget.spend(anonymousHolder, costOfCode);
-    const association = targetPath.split('/')[1] as AssociationId;
+    const association = targetPath.split(/[/?#]/)[1] as AssociationId;
     const sending =
       targetPath === '/' ? this.sendEverywhere(recipient) : this.sendTo(association, recipient, targetPath);
     sending.catch(this.logFailure);
