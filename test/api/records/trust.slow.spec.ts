@@ -103,5 +103,9 @@ test('The bills of a record count against a member once it has confirmed them, o
     expect(await loadOverdue()).toEqual(['27.50', '10.00']);
     await moveClock(server, '2026-06-28T09:00:00Z');
     expect(await loadOverdue()).toEqual(['37.50', '0.00']);
+    expect((await ask('{ myObligations { extendedDueAt } }', debtor)).myObligations).toEqual([
+      { extendedDueAt: null },
+      { extendedDueAt: expect.stringMatching(/^2026-06-27/) },
+    ]);
   });
 });

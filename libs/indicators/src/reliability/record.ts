@@ -49,6 +49,7 @@ const entryShape = named(
     result: described(resultSchema, 'What came of it.'),
     value: nullable(moneySchema, 'What it was worth. Null if that was not known.'),
     unpaid: nullable(moneySchema, 'What is unpaid after the due date. Null if nothing is.'),
+    unpaidDueAt: nullable(instantSchema, 'When the time to pay ended for the oldest amount that is still owed.'),
     daysLate: nullable(
       count,
       'The days from the due date to the last payment, or to the association’s last event. Null unless it is a late payment.',
@@ -90,6 +91,9 @@ export const recordShape = named(
 );
 export type MemberRecord = Static<typeof recordShape>;
 
+const listOverdueParts = (obligation: Obligation, asOf: Instant) =>
+  listLateParts(obligation, asOf).filter(({ minor, writtenOff }) => minor > writtenOff);
+
 /**
  * Counts the days from the due day to the payment, or to `asOf` while something is overdue. Of a debt's parts, the
  * longest delay counts. The result is null if no payment was late.
@@ -98,7 +102,7 @@ function calculateDaysLate(obligation: Obligation, asOf: Instant): number | null
   const ofPayments = obligation.discharges.map(({ outcome, paidAt, lateAfter = obligation.dueAt }) =>
     paidAt && outcome !== '1' ? countDaysLate(lateAfter, paidAt) : 0,
   );
-  const overdueParts = listLateParts(obligation, asOf).filter(({ minor, writtenOff }) => minor > writtenOff);
+  const overdueParts = listOverdueParts(obligation, asOf);
   const daysLate = Math.max(0, ...ofPayments, ...overdueParts.map(({ lateAfter }) => countDaysLate(lateAfter, asOf)));
   return daysLate === 0 ? null : daysLate;
 }
@@ -115,6 +119,10 @@ function buildEntry(lineId: string, obligation: Obligation, result: Result, asOf
     unpaid: isUnpaid(obligation, asOf)
       ? money(sumMinor(listLateParts(obligation, asOf)), orThrow(value, 'the value of an unpaid obligation').currency)
       : null,
+    unpaidDueAt:
+      listOverdueParts(obligation, asOf)
+        .map((part) => part.dueAt)
+        .sort()[0] ?? null,
     daysLate: calculateDaysLate(obligation, asOf),
     isDisputed: disputed,
     isInFigure: hasWeight(obligation),

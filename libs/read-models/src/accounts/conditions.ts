@@ -79,7 +79,7 @@ export function isEntryWithin(period: InBook) {
 /** The SQL for a field of an item's stored document. A nested field is named by its path, such as `$.open.minor`. */
 export const itemField = <Value>(name: string) => sql<Value>`document ->> ${sql.lit(name)}`;
 
-const deadline = sql`max(${itemField('dueAt')}, coalesce(${itemField('payBy')}, ''))`;
+export const deadline = sql`max(${itemField('dueAt')}, coalesce(${itemField('payBy')}, ''))`;
 
 export const isOverdue = ({ overdueBefore }: DueClock) =>
   sql`("isOpen" = 1 AND ${deadline} < ${overdueBefore} AND ${itemField('disputeId')} IS NULL)`;

@@ -155,6 +155,7 @@ export const itemShape = defineDocument(
     ),
     evidence: optional(evidence, 'The paper that was entered with it, such as a bank slip.'),
     dueAt: nullable(instantSchema, 'When it is due, if it is a debt.'),
+    extendedDueAt: nullable(instantSchema, 'For a bill that was reopened late: when the member’s time to pay ends.'),
     standing: described(
       enumSchema('AccountItemStanding', 'The state of an account item.', {
         DUE: 'An amount is open and not overdue.',
@@ -217,7 +218,7 @@ export const itemShape = defineDocument(
 /** An item as it is stored. The omitted fields are computed for each query, from the time and the stored fields. */
 export interface ItemDocument extends Omit<
   DocumentOf<typeof itemShape>,
-  'standing' | 'paymentReference' | 'isPrepayment' | 'foreignOpen'
+  'standing' | 'extendedDueAt' | 'paymentReference' | 'isPrepayment' | 'foreignOpen'
 > {
   /** The number of the supplier's invoice that it is from. */
   readonly invoiceNumber: string | null;

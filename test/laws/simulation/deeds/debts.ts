@@ -6,7 +6,7 @@ import { buildMemberRecord, type ReliabilityRules } from '@jointly/indicators';
 import { daysAfter, sumMinor, type Instant } from '@jointly/kernel';
 import { isMembersBill, type AccountItem } from '../books';
 import { listDiaries } from '../laws/late/diary';
-import { expectOf, wasPaidAfterFirstDueDay } from '../laws/late/expectation';
+import { expectOf, wasPaidAfterFirstDueDay, wasVoidWhenDue } from '../laws/late/expectation';
 import { listShownDebts, type ShownDebt } from '../laws/late/shown-debt';
 import type { SimulatedWorld } from '../simulated-world';
 import { findDueDate, findLastMoment, listCredits } from './due-days';
@@ -39,7 +39,7 @@ export function judgeDebts(world: SimulatedWorld, now: Instant, rules: Reliabili
 
 /** Whether the debt missed its due day while the account did not show all of it. */
 function hadMoreTime(shown: ShownDebt, { commitment, isInDefault }: Debt): boolean {
-  if (commitment?.isKept) return wasPaidAfterFirstDueDay(shown);
+  if (commitment?.isKept) return wasPaidAfterFirstDueDay(shown) || wasVoidWhenDue(shown);
   if (!commitment && !isInDefault) return false;
   const { mustBeLate, isGivenUp } = expectOf(shown);
   return shown.listReopenings().length > 0 || !(mustBeLate || isGivenUp);
@@ -85,7 +85,8 @@ function judgePart(account: PlainAccount, bills: readonly AccountItem[], now: In
   const dueAt = findDueDate(account, bills[0]!)!;
   const lastMoment = findLastMoment(dueAt, timeZone);
   const settlements = bills.flatMap((bill) => listCredits(account, bill));
-  const sumOf = (...ways: Way[]) => sumMinor(settlements.filter((settlement) => ways.includes(findWay(settlement, lastMoment))));
+  const sumOf = (...ways: Way[]) =>
+    sumMinor(settlements.filter((settlement) => ways.includes(findWay(settlement, lastMoment))));
   // An excused increase counts like them.
   const unsigned = sumBy(bills, (bill) =>
     bill.excused && bill.isIncreaseOnly ? bill.left : (bill.observed?.unsigned ?? 0),

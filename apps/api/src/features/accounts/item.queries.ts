@@ -4,6 +4,7 @@ import { momentBefore, isLapsedNotice, isPrepayment, isWithin, makePaymentRefere
 import type { CommandId, Instant } from '@jointly/kernel';
 import {
   accounts,
+  findDeadline,
   openInForeignCurrency,
   standingAt,
   type ItemDocument,
@@ -19,6 +20,7 @@ import { findPeriod, keepsBook } from './book-rights';
 export interface Item extends ItemDocument {
   /** Whether its amount is due, overdue or settled. Its `status` says whether the item counts yet. */
   readonly standing: ItemStanding;
+  readonly extendedDueAt: Instant | null;
   readonly paymentReference: string | null;
   readonly isPrepayment: boolean;
 }
@@ -34,6 +36,7 @@ export async function itemAt(now: Instant, models: ReadModels): Promise<(item: I
   const dueClock = await models.accounts.dueClock(now);
   return (item) => ({
     standing: standingAt(item, dueClock),
+    extendedDueAt: item.payBy && item.open.minor > 0 ? findDeadline(item) : null,
     // An item can have been on the other side at a past date. It then has no stored reference.
     paymentReference: item.inFavourOf === 'ASSOCIATION' ? (item.billReference ?? makePaymentReference(item.id)) : null,
     isPrepayment: isPrepayment(item.id),

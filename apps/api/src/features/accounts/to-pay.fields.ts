@@ -9,6 +9,7 @@ import {
   defineDocument,
   directory,
   enterpriseShape,
+  findDeadline,
   itemShape,
 } from '@jointly/read-models';
 import { defineCacheId } from '../../core/fields/cache-id';
@@ -59,7 +60,7 @@ async function sumUp(bills: readonly Item[], models: ReadModels) {
       disputed: addUp(bills.filter(({ disputeId }) => disputeId)),
     },
     entered: addUp(undisputed, (bill) => bill.open.minor - getRemainder(bill)),
-    dueAt: undisputed.find((bill) => bill.dueAt && getRemainder(bill) > 0)?.dueAt,
+    dueAt: undisputed.flatMap((bill) => (getRemainder(bill) > 0 && findDeadline(bill)) || []).sort()[0],
     reference,
     ...(account && { account, iban: readIban(account.number), epcCode: writeEpcCode(account, amount, reference) }),
   };

@@ -13,6 +13,14 @@ describe('A member’s record of kept commitments', () => {
     expect(listTicks([dues, ...bills])).toEqual([false, true]);
   });
 
+  it('counts the days overdue from the end of the time to pay', async () => {
+    const notKept = [{ ...dues, dueAt: '2020-02-01T00:00:00.000Z', unpaidDueAt: dues.dueAt }];
+    const record = { kept: { k: 0, n: 0 }, entries: notKept, notKept, outlook: {} };
+    const visit = visitBy([], () => ({ enterprise: { record, reliability: {} } }));
+    const of = (await loadRecord(visit, 'mill'))!;
+    expect(renderToString(h(VisitContext.Provider, { value: visit }, h(RecordCard, { of })))).toMatch(/[^\d,]29\sdays/);
+  });
+
   it('shows the same last day to pay dues as their bill does', async () => {
     const record = { kept: { k: 0, n: 0 }, entries: [dues], notKept: [dues], outlook: {} };
     const visit = visitBy([], () => ({ enterprise: { record, reliability: {} } }));

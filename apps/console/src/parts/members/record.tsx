@@ -50,6 +50,7 @@ const document = graphql(`
           kind
           result
           dueAt
+          unpaidDueAt
           daysLate
           isDisputed
           action {
@@ -208,8 +209,8 @@ function NotKept({ of: { notKept, keptInARow } }: RecordProps) {
   const describeWriteOff = (entry: Unpaid) =>
     entry.writtenOff && calculateStillOwed(entry) && `${t('benefits.writtenOff')} ${format.exact(entry.writtenOff)}`;
   // An unpaid bill's delay is counted here up to today. The API counts only up to the association's last event.
-  const countDaysLate = ({ result, dueAt, daysLate }: (typeof notKept)[number]) =>
-    result === 'UNPAID' ? countDaysOverdue(format, dueAt) : (daysLate ?? 0);
+  const countDaysLate = ({ result, dueAt, unpaidDueAt, daysLate }: (typeof notKept)[number]) =>
+    result === 'UNPAID' ? countDaysOverdue(format, unpaidDueAt ?? dueAt) : (daysLate ?? 0);
   return (
     <Table
       id="notKept"

@@ -23,12 +23,12 @@ import { replacedReversalId } from '../state/item-ids';
 import { isRefundOfRound, requireItemDate } from '../state/items';
 import { findStartOfCounting } from '../state/records';
 import type { Counting } from './counting';
-import { findCountedDueDate, withTimeToPay, type Amount } from './time-to-pay';
+import { findCountedDueDate, findVoidedDueDate, withTimeToPay, type Amount } from './time-to-pay';
 
 /** What is due of a debt on one date. */
 export interface DebtPart {
   readonly dueAt: Instant;
-  /** The end of the due day that it had before any reversal. Only a payment until then earns trust. */
+  /** The end of the due day that it had before any reversal or voiding. Only a payment until then earns trust. */
   readonly earnsUntil: Instant;
   /** For an unconfirmed bill: when it begins to count against the member. Null while it does not. */
   readonly countsAfter: Instant | null | undefined;
@@ -46,6 +46,7 @@ export function listParts(account: OpenAccount, allBills: readonly Item[], count
   const findDueDate = (bill: Item) => findCountedDueDate(account.items, bill, counting);
   const standingBills = allBills.filter(({ left }) => left > 0);
   const dueDates = uniq(standingBills.flatMap((bill) => findDueDate(bill) ?? [])).sort();
+  const voidedDueAt = allBills[0] && findVoidedDueDate(account.items, allBills[0]);
   return dueDates.map((dueAt) => {
     const billsOfDate = allBills.filter((bill) => findDueDate(bill) === dueAt);
     const bills = billsOfDate.filter(({ left }) => left > 0);
@@ -53,7 +54,7 @@ export function listParts(account: OpenAccount, allBills: readonly Item[], count
     const ownDates = billsOfDate.map(({ dues, itemId }) => dues.findLast(({ by }) => by === itemId)?.dueAt ?? dueAt);
     return {
       dueAt,
-      earnsUntil: counting.lateAfter(counting.followsShown ? ownDates.reduce(earliest) : dueAt),
+      earnsUntil: counting.lateAfter(counting.followsShown ? (voidedDueAt ?? ownDates.reduce(earliest)) : dueAt),
       countsAfter: findStartOfCounting(account, bills, counting),
       graceDays: bills[0]?.observed?.graceDays ?? 0,
       hasLapsed: bills.some(({ lapsed }) => lapsed === dueAt),

@@ -1,6 +1,7 @@
 import { daysAfter, daysBefore, later, systemActor } from '@jointly/kernel';
 import { RecordRoundEmpties } from '../../kinds/order-round';
 import { article, bills, etb, idIn, paper, price, PurchaseStory, RoundStory } from '../../testing';
+import { goods, voids } from '../billing-again.fixture';
 import { PostObligation } from '../commands/post-obligation';
 import { endOfDueDay } from '../due-day';
 import { memberParty } from '../settlement/postings';
@@ -92,3 +93,22 @@ it('A bill is kept if crates come back and the rest is paid, however late the cr
   passDays(story, 60);
   expect([judge(story.billed()), lenderFiguresIn(story, 5).bills[0]!.daysPastDue]).toEqual([kept, 40]);
 });
+
+it.each([
+  [0, 20, 25, kept],
+  [0, 50, 55, neither],
+  [1, 50, 55, neither],
+  [9000, 50, 55, kept],
+  [0, 50, 83, late(3)],
+])(
+  'A voided bill with %d paid is billed again on day %d, and paid on day %d: %s',
+  (paid, billedOn, paidOn, verdict) => {
+    const story = new PurchaseStory().order().deliver('600');
+    const invoiceId = story.invoice(goods(), 'A');
+    if (paid > 0) story.pay(member, paid * 100);
+    voids(story.wait(2), invoiceId);
+    story.wait(billedOn - 2).invoice(goods(60_000_00), 'B');
+    story.wait(paidOn - billedOn).pay(member, story.owes(member));
+    expect(judge(story)).toBe(verdict);
+  },
+);

@@ -2,6 +2,8 @@
 import { clamp, sortBy, sumBy, uniq } from 'es-toolkit';
 import { daysAfter, later, latest, sumMinor, type Instant } from '@jointly/kernel';
 import { currentDueDate, type Item, type Items } from '../state/account';
+import { billsOfDebt, hasOwnDispute } from '../state/debts';
+import { isPrepayment } from '../state/item-ids';
 import type { Counting } from './counting';
 
 /** An amount of a bill that one credit settled, or that is open. */
@@ -33,6 +35,20 @@ export function findCountedDueDate(items: Items, bill: Item, counting: Counting)
     return undoes && postedAt > lateAfter && sumShown([bill], lateAfter) > 0;
   });
   return missed?.dueAt ?? dueAt;
+}
+
+/** Finds the first due date of a debt that was void on that date, and so got a new term. */
+export function findVoidedDueDate(items: Items, bill: Item): Instant | undefined {
+  const bills = billsOfDebt(items, bill);
+  const [first = bill] = bills;
+  const dueAt = currentDueDate(items, first);
+  if (!dueAt || isPrepayment(first.itemId) || bills.some(hasOwnDispute)) return undefined;
+  const wasVoid = bills.every(
+    ({ left, shown = [] }) =>
+      shown.every(({ at }) => at > dueAt) || (left === 0 && shown.every(({ at }) => at <= dueAt)),
+  );
+  const continuedAmount = sumBy(bills, (item) => (currentDueDate(items, item) === dueAt ? item.left : 0));
+  return first.left === 0 && wasVoid && continuedAmount < first.minor ? dueAt : undefined;
 }
 
 const sumShown = (bills: readonly Item[], time: Instant): number =>

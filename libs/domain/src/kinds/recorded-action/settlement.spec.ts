@@ -5,6 +5,7 @@ import { hasDocument, openItems } from '../../accounts/state/balances';
 import { member, passDays, trustIn } from '../../accounts/trust.fixture';
 import { associationBook, enterpriseStream } from '../../framework/streams';
 import { delegateOf, Disputes, etb, RecordStory, supplierId, testAssociation } from '../../testing';
+import { recordSettlementProcess } from './settlement';
 
 const billed = { settlement: 'BILLED', reference: 'M-1' } as const;
 
@@ -100,4 +101,12 @@ describe('The bill of a record', () => {
     withdraw(story);
     expect([story.owes(member), story.owes(associationBook)]).toEqual([0, -255_00]);
   });
+});
+
+it('An account looks for an objection where release 0.6 noted only the end of a confirmation', () => {
+  const data = { party: { kind: 'MEMBER', id: 'enterprise_1' }, action: { kind: 'recordedAction', id: 'recorded_1' } };
+  const react = (answer: object) =>
+    recordSettlementProcess.react({ type: 'RecordAnswerNoted', data: { ...data, ...answer } } as never);
+  expect(react({ isConfirmed: false })).toMatchObject([{ type: 'FollowRecord', data }]);
+  expect(react({ isConfirmed: false, isObjected: true })).toEqual([]);
 });

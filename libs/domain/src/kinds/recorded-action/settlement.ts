@@ -12,6 +12,9 @@ export const recordSettlementProcess = defineProcessManager<RecordedActionEvent 
   RecordedActionWithdrawn: ({ data }) => postDecision(data),
   RecordedActionConfirmed: ({ data }) => followRecord(data, [memberParty(data.enterpriseId)]),
   RecordedActionObjectedTo: ({ data }) => followRecord(data, [memberParty(data.enterpriseId)]),
+  // Release 0.6 noted an objection after a confirmation like this, and that command is not repeated.
+  RecordAnswerNoted: ({ data: { party, action, isConfirmed, isObjected } }) =>
+    isConfirmed || isObjected ? [] : [{ type: 'FollowRecord', data: { party, action } }],
   ItemPosted: ({ data }) =>
     data.action && isOfRecord(data) && !isOutlay(data) && isChangeByDispute(data)
       ? moveDisputedLoss(data.action, [data.party])

@@ -7,7 +7,7 @@ import type { AccountItemKind, ItemDocument } from '../documents';
 import type { EntryRow } from '../rows';
 import type { accounts } from '../projection';
 import type { Reader, Select } from '../../reader';
-import { isEntryWithin, isWithin, itemField, ownDate, type InBook } from '../conditions';
+import { deadline, isEntryWithin, isWithin, itemField, ownDate, type InBook } from '../conditions';
 import { readOpenItems, type OpenItemOptions } from '../open-in-past';
 import { sumAccounts, type AccountSum, type Counted } from '../sums';
 import { noYears } from './closings';
@@ -203,7 +203,7 @@ export class YearQueries {
       WHEN status = 'ENTERED' THEN 'UNCONFIRMED_ENTRIES'
       WHEN ${itemField('disputeId')} IS NOT NULL THEN 'DISPUTED_ITEMS'
       WHEN party = ${this.book ?? associationBook} AND ${itemField('categoryAccount')} IS NULL THEN 'UNNAMED_ITEMS'
-      WHEN ${itemField('inFavourOf')} = 'ASSOCIATION' AND ${itemField('dueAt')} < ${endsAt} THEN 'OVERDUE_DEBTS' END`;
+      WHEN ${itemField('inFavourOf')} = 'ASSOCIATION' AND ${deadline} < ${endsAt} THEN 'OVERDUE_DEBTS' END`;
     const minor = sql<number>`sum(iif(status = 'ENTERED', ${itemField('$.amount.minor')}, ${itemField('$.open.minor')}))`;
     const rows = await this.reader
       .from('items', { book: this.book })

@@ -4,7 +4,7 @@ import { sumBy, uniq } from 'es-toolkit';
 import { billsCovering, findOpenDispute } from '@jointly/domain';
 import { daysAfter, later, sumMinor, type Instant } from '@jointly/kernel';
 import { isOutlay } from '../../books';
-import { findLastMoment, listCredits } from '../../deeds/due-days';
+import { findDueDate, findLastMoment, listCredits } from '../../deeds/due-days';
 import type { Item, Page } from './diary';
 import type { Deadline, ShownDebt } from './shown-debt';
 
@@ -102,6 +102,12 @@ export function expectOf(debt: ShownDebt): Expectation {
     ),
     overdue: findOverdue(debt, deadlines),
   };
+}
+
+/** Whether nothing of a debt stood on its first due date. */
+export function wasVoidWhenDue(debt: ShownDebt): boolean {
+  const dueAt = findDueDate(debt.today.account, debt.bills[0]!)!;
+  return debt.listBills(debt.findPage(dueAt)).every(({ bill }) => bill.left === 0);
 }
 
 /** Whether the member paid a bill after its first due day, although no mediator had given it more time. */

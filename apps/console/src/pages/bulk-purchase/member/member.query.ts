@@ -117,6 +117,7 @@ export const memberDocument = graphql(
             charge {
               id
               dueAt
+              extendedDueAt
               debt {
                 bills {
                   id
@@ -128,6 +129,7 @@ export const memberDocument = graphql(
               }
               furtherParts {
                 dueAt
+                extendedDueAt
                 open {
                   amount
                   currency

@@ -56,7 +56,7 @@ type Allocation = NonNullable<Parts['purchase']['part']>['allocations'][number];
 function listOpenAmounts({ amount, charge, dueAt }: Allocation) {
   if (!charge) return [{ open: amount, dueAt }];
   const openParts = [charge, ...charge.furtherParts].filter(({ open }) => !isZero(open));
-  return openParts.map((part) => ({ open: part.open, dueAt: part.dueAt ?? dueAt }));
+  return openParts.map((part) => ({ open: part.open, dueAt: part.extendedDueAt ?? part.dueAt ?? dueAt }));
 }
 
 /** What the member has paid too much after a bill was lowered. The credit is on a payment, which may name no action. */

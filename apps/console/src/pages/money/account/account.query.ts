@@ -17,6 +17,7 @@ export const accountDocument = graphql(
           id
           dueAt
           standing
+          extendedDueAt
           dispute {
             id
           }

@@ -65,6 +65,7 @@ const document = graphql(
               id
               dueAt
               standing
+              extendedDueAt
               dispute {
                 id
               }

@@ -75,19 +75,22 @@ export function describeCorrection({ t }: MemberVisit, { isCorrection, correctio
   return t(status === 'POSTED' ? 'money.correct.mark.corrected' : 'money.correct.mark.replaces');
 }
 
+type DueItem = Pick<Item, 'dueAt' | 'extendedDueAt' | 'standing' | 'dispute'>;
+
 /** "Due 13 Nov", "25 days overdue" or "In dispute". */
 export function dueInWords(
   { t, format }: Pick<MemberVisit, 't' | 'format'>,
-  { dueAt, standing, dispute }: Pick<Item, 'dueAt' | 'standing' | 'dispute'>,
+  { standing, dispute, ...dates }: DueItem,
 ): string | undefined {
   if (dispute) return t('money.inDispute');
+  const dueAt = dates.extendedDueAt ?? dates.dueAt;
   if (!dueAt) return undefined;
   if (standing === 'DUE' && isDueToday(format, dueAt)) return t('tasks.dueToday');
   if (standing !== 'OVERDUE') return t('money.due', { day: format.shortDay(lastMomentBefore(dueAt)) });
   return t('money.overdue', { days: countDaysOverdue(format, dueAt) });
 }
 
-export function DueBadge({ of: item }: { readonly of: Pick<Item, 'dueAt' | 'standing' | 'dispute'> }) {
+export function DueBadge({ of: item }: { readonly of: DueItem }) {
   const words = dueInWords(useVisit(), item);
   if (!words) return null;
   if (item.dispute) return <Badge tone="wait">{words}</Badge>;

@@ -15,6 +15,7 @@ export const itemFields = graphql(`
     isWithdrawn
     isCorrection
     standing
+    extendedDueAt
     inFavourOf
     isPrepayment
     isOutlay
