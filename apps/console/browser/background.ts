@@ -59,11 +59,14 @@
 
   /** Replaces all but the card `#live` while the person types in it, so that the cursor and a phone's keyboard stay. */
   const replaceAroundField = (nextMain: Element): boolean => {
-    const card = document.querySelector('#live input:focus')?.closest('main > *');
+    const field = document.querySelector('#live input:focus');
+    const card = field?.closest('main > *');
     const parts = [...nextMain.children];
     const index = parts.findIndex(({ id }) => id === 'live');
-    if (!card || index < 0 || nextMain.querySelector('#done, #why')) return false;
-    for (const part of document.querySelectorAll('main > :not(#live)')) part.remove();
+    if (!field || !card || index < 0 || nextMain.querySelector('#done, #why')) return false;
+    for (const part of document.querySelectorAll('main > :not(#live), #less, #more')) part.remove();
+    field.before(...nextMain.querySelectorAll('#less'));
+    field.after(...nextMain.querySelectorAll('#more'));
     card.before(...parts.slice(0, index));
     card.after(...parts.slice(index + 1));
     return true;

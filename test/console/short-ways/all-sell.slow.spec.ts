@@ -105,6 +105,6 @@ test('All members sell to a known buyer, and two of them are the only officers',
 
   await step('it is asked to check its own weight', async () => {
     await isReachedBy(village, member.personId, { phone: '+251911000001' });
-    await receivers.told('+251911000001', 'weight');
+    await receivers.told('+251911000001', 'were weighed');
   });
 });
