@@ -92,7 +92,7 @@ describeInBrowser('A member who is invited', () => {
         await phone.getByRole('alert').waitFor();
         await phone.keyboard.press('0');
         await phone.locator('.checkout .figure', { hasText: '291' }).waitFor();
-        await expectOnFirstScreen(phone, '#deal', '#quantity', '.checkout .figure', '.checkout .primary');
+        await expectOnFirstScreen(phone, '#deal', '#quantity', '#less', '.checkout .figure', '.checkout .primary');
         if (language === 'en') expect(await flawsOf(phone)).toEqual([]);
         await submit(phone, await phone.locator('.checkout .primary').innerText());
       });
