@@ -10,7 +10,9 @@ it.each([1000, 1100, 250])('The audit finds no fault in a corrected fair that co
   story.budgets(1000).budgets(1000).joins(6, 250);
   story.does(CloseFunding, {});
   const costs = [{ line: 'Stands', amount: etb(birr), supplierId, evidence: paper }];
-  story.does(EndCampaign, { costs, enterpriseIds: [...story.members] });
+  story.does(EndCampaign, { costs });
+  story.does(EndCampaign, { reason: 'The wrong fair.' });
+  story.does(EndCampaign, { enterpriseIds: [...story.members] });
   expect(story.campaign.status).toBe('ENDED');
   expect((await verified(exported(entriesOf(story.world.log)))).faults).toEqual([]);
 });

@@ -9,6 +9,7 @@ import { askAboutYear } from '../../parts/money/long-ago';
 import { noteRenamedLines } from './budget';
 import { askAboutSecondCost } from './questions';
 import { rewordByField } from '../../forms/reword';
+import { unclear } from '../../texts/typed';
 
 const reword = rewordByField({ closesAt: 'FAIR_DEADLINE', 'fair.closesAt': 'FAIR_DEADLINE' });
 
@@ -18,7 +19,12 @@ export const campaignForms = [
     reword,
     questions: [askAboutSecondAction('Campaign'), askAboutBudgetLines],
   }),
-  defineForm('endCampaign', { unguarded: 'takesStep', questions: [askAboutCostPerMember, askAboutYear('happenedAt')] }),
+  defineForm('endCampaign', {
+    unguarded: 'takesStep',
+    reword: (refusal) =>
+      refusal.message.includes('second bill') ? { ...refusal, ...unclear('COST_REPEATED', {}) } : refusal,
+    questions: [askAboutCostPerMember, askAboutYear('happenedAt')],
+  }),
   defineForm('openCampaign', { unguarded: 'addsEntry', questions: [askAboutSecondAction('Campaign')] }),
   defineForm('proposeCampaignBudget', {
     checks: [citeEarlierPaper, noteRenamedLines],

@@ -83,6 +83,7 @@ function EndFields({ campaign }: CampaignProps) {
         <CheckboxList
           name="enterpriseIds"
           label={t('campaign.membersWithOwnStand')}
+          {...(campaign.fair && !isOver(campaign) && { hint: t('fair.standsHint') })}
           options={members}
           ticked={isOver(campaign) ? earlierParticipants : members}
         />

@@ -35,29 +35,34 @@ import type { Campaign } from './state';
 import { findOpenFunding } from '../../funding/holds';
 import { moveDays } from '../../accounts/settlement/moved-days';
 import { creditor } from '../../accounts/settlement/postings';
-import {
-  areValidCosts,
-  finalCostsSchema,
-  listOverspentCosts,
-  recordFinalCosts,
-  withFinalCosts,
-  type FinalCosts,
-} from './final-costs';
+import { areValidCosts, finalCostsSchema, listOverspentCosts, recordFinalCosts, withFinalCosts } from './final-costs';
 
 type MoneyLookups = AssociationLookups & FundingLookups & { readonly pool: StreamState<PoolTotalsState> };
 
 const nothingWaits: CampaignRule = ({ costs }) =>
   costs.some(({ awaitsApproval, voided }) => awaitsApproval === true && !voided) ? refusal('COSTS_PENDING') : undefined;
 
-/** Ending a cancelled campaign again needs a reason. Without one, it would look as if it had taken place. */
-const repeatsTheReason: CampaignRule<{ readonly reason?: string }> = ({ ended }, { data }) =>
-  ended?.reason !== undefined && data.reason === undefined
+/** The members that were billed for a fair. Other campaigns have none. */
+const listJoined = ({ fair }: Campaign, { funding }: FundingLookups): EnterpriseId[] =>
+  openOrRaisedFundings(funding.state)
+    .filter(({ isRaised }) => fair && isRaised)
+    .flatMap(({ contributions }) => [...contributions.filter(({ pledged }) => pledged.minor > 0).keys()]);
+
+/** Without a reason, a cancelled campaign would count as held. Only a billed fair can be restored in this way. */
+const repeatsTheReason: CampaignRule<{ readonly reason?: string }, MoneyLookups> = (campaign, { data }, known) =>
+  campaign.ended?.reason !== undefined && data.reason === undefined && listJoined(campaign, known).length === 0
     ? inputRefusal('reason', 'must be given again, because this was cancelled')
     : undefined;
 
 interface Exhibiting {
   /** The members that had what each would have paid for alone, such as a stand at a fair. */
   readonly enterpriseIds?: readonly EnterpriseId[];
+}
+
+function listUsualExhibitors(campaign: Campaign, isCancellation: boolean, known: FundingLookups) {
+  const namedBefore = campaign.ended?.enterpriseIds ?? [];
+  const wasHeld = campaign.ended && campaign.ended.reason === undefined;
+  return isCancellation || wasHeld || namedBefore.length > 0 ? namedBefore : uniq(listJoined(campaign, known)).sort();
 }
 
 const haveContributed: CampaignRule<Exhibiting, MoneyLookups> = (_campaign, { data }, { funding }) => {
@@ -68,14 +73,9 @@ const haveContributed: CampaignRule<Exhibiting, MoneyLookups> = (_campaign, { da
 };
 
 /** An end closes an open funding for good, so those who joined could never be billed. */
-const fairIsBilled: CampaignRule<Exhibiting & FinalCosts & { readonly reason?: string }, MoneyLookups> = (
-  _campaign,
-  { data },
-  { funding },
-) => {
+const fairIsBilled: CampaignRule<{ readonly reason?: string }, MoneyLookups> = (_campaign, { data }, { funding }) => {
   if (!findOpenFunding(funding.state)?.fixedPledge || data.reason !== undefined) return undefined;
-  const field = (['costs', 'enterpriseIds'] as const).find((name) => data[name]?.length);
-  return field && inputRefusal(field, 'must wait until the fair’s funding is closed');
+  return inputRefusal('reason', 'is needed to cancel the fair. To end it, wait until its funding is closed');
 };
 
 const hasHappenedByNow: CampaignRule<{ readonly happenedAt?: Instant }> = (_campaign, { data, now }) =>
@@ -90,12 +90,12 @@ const fields = {
   reason: optional(reasonSchema, 'Why it was cancelled. Absent if it took place.'),
   enterpriseIds: optional(
     Type.Array(enterpriseIdSchema, { maxItems: maxContributions, uniqueItems: true }),
-    'The contributing members that had what each would have paid for alone, such as a stand. Only these members have a saving; what other members paid towards it is their loss. Absent to keep those named before; at first, there are none.',
+    'The contributing members that had what each would have paid for alone, such as a stand. Only these members have a saving; what other members paid towards it is their loss. Absent to keep those named before; at first, there are none, or all who joined a fair.',
   ),
 };
 
 /**
- * Whether the end needs a second person. It does if money was raised, and the campaign is cancelled for the first time.
+ * Whether the end needs a second person. It does if money was raised, and the campaign is cancelled or restored.
  * It also does at a first end with less than half of that money spent, which has much the same effect.
  */
 function givesUpRaisedMoney(
@@ -107,7 +107,7 @@ function givesUpRaisedMoney(
   if (raisedFundings.length === 0) return false;
   const isCancellation = data.reason !== undefined;
   const wasCancelledBefore = campaign.ended?.reason !== undefined;
-  if (isCancellation) return !wasCancelledBefore;
+  if (isCancellation !== wasCancelledBefore) return true;
   if (campaign.ended) return false;
   const askedOfMembers = sumBy(raisedFundings, totalCalled);
   const hasSpentLessThanHalf = 2 * totalSpent(campaign) < askedOfMembers;
@@ -142,7 +142,7 @@ export const EndCampaign = needsSecondPerson(
   campaignCommand<MoneyLookups, typeof fields>({
     type: 'EndCampaign',
     description:
-      'A coordinator or treasurer ends a campaign that took place, or cancels it. What is left of the money goes back to grantors and members, in the grants’ order of repayment. Later costs and corrections change everybody’s part at once. Ending it again also counts what the accounts have lost since; for a cancelled campaign, repeat the reason. It takes two people once money was raised, if it is cancelled or has spent less than half of what members were asked to pay.',
+      'A coordinator or treasurer ends a campaign that took place, or cancels it. What is left of the money goes back to grantors and members, in the grants’ order of repayment. Later costs and corrections change everybody’s part at once. Ending it again also counts what the accounts have lost since; for a cancelled campaign, repeat the reason. Without it, two people restore a billed fair. It takes two people once money was raised, if it is cancelled or has spent less than half of what members were asked to pay.',
     fields,
     lookups: ({ association, data }) => ({
       ...withCampaignFunding({ association, data }),
@@ -156,8 +156,8 @@ export const EndCampaign = needsSecondPerson(
       const { funding, pool } = known;
       const spent = money(calculateSpent(campaign, pool.state) + sumAmounts(costs), campaign.currency);
       const fundings = openOrRaisedFundings(funding.state);
-      const { enterpriseIds = campaign.ended?.enterpriseIds ?? [] } = data;
       const isCancellation = data.reason !== undefined;
+      const { enterpriseIds = listUsualExhibitors(campaign, isCancellation, known) } = data;
       const parts = isCancellation
         ? []
         : computeSavings(withFinalCosts(campaign, { costs }), { spent, enterpriseIds }, fundings);

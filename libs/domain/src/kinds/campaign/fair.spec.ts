@@ -78,7 +78,7 @@ describe('A fair', () => {
     expect([refusal?.field, events.length > 0]).toEqual([field, !field]);
   });
 
-  it.each([{ costs: [cost(900)] }, { enterpriseIds: [memberId(1)] }])(
+  it.each([{}, { costs: [cost(900)] }, { enterpriseIds: [memberId(1)] }])(
     'can only be called off while members can join (%#)',
     (ending) => {
       const story = open().joins(6);
@@ -86,6 +86,35 @@ describe('A fair', () => {
       expect(story.tries(EndCampaign, { ...ending, reason: 'The hall is shut.' }).refusal).toBeUndefined();
     },
   );
+
+  it('counts all who joined, unless its end names others', () => {
+    const story = afterFair(open().joins(5));
+    story.does(EndCampaign, { costs: [cost(900)] });
+    expect(story.campaign.ended?.parts.map(({ alone }) => alone)).toEqual(Array(5).fill(etb(400)));
+    story.does(EndCampaign, { enterpriseIds: [] });
+    story.does(EndCampaign, {});
+    expect(story.campaign.ended?.enterpriseIds).toEqual([]);
+  });
+
+  it.each([true, false])('is restored by two people after a wrong cancellation (ended before: %s)', (wasEnded) => {
+    const story = afterFair();
+    story.pay(memberId(1), 150_00, { direction: 'IN' });
+    const spent = story.spends(720);
+    if (wasEnded) story.ends();
+    story.ends('The wrong fair.');
+    story.voids(spent);
+    const ending = { campaignId: story.id, costs: [cost(720)] };
+    expect(story.world.ask(EndCampaign, ending, coordinator).events[0]?.type).toBe('ChangeProposed');
+    story.does(EndCampaign, { ...ending, happenedAt: terms.heldAt });
+    expect(story.campaign.ended?.parts).toMatchObject(Array(6).fill({ alone: etb(400), cost: etb(120) }));
+    expect([story.owes(memberId(1)), story.owes(memberId(2)), story.left]).toEqual([-30_00, 120_00, 0]);
+  });
+
+  it('stays cancelled if nobody was billed', () => {
+    const story = open().joins(6);
+    story.ends('The hall is shut.');
+    expect(story.tries(EndCampaign, {}).refusal?.field).toBe('reason');
+  });
 
   it('lets nobody change its approved terms alone', () => {
     const story = open();
@@ -126,6 +155,13 @@ describe('The costs that come with a campaign’s end', () => {
     expect(story.campaign.ended?.parts[0]).toMatchObject({ alone: etb(400), cost: etb(100) });
     expect(story.campaign.costs.first()?.tradedAt).toBe(terms.heldAt);
     expect(story.left).toBe(0);
+  });
+
+  it('are not recorded twice', () => {
+    const story = afterFair();
+    story.does(EndCampaign, { costs: [cost(300), cost(300)] });
+    expect(story.tries(EndCampaign, { costs: [cost(1), cost(300)] }).refusal?.field).toBe('costs.1.amount');
+    expect(story.spends(300).refusal).toBeUndefined();
   });
 
   it.each([[[500, 401]], [[449]]])('wait for a second person if they are %j', (amounts) => {

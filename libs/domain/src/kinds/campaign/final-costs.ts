@@ -2,6 +2,7 @@
 import type { Static } from '@sinclair/typebox';
 import {
   described,
+  inputRefusal,
   lookUpFurther,
   named,
   optional,
@@ -54,6 +55,17 @@ export const withFinalCosts = (campaign: Campaign, { costs = [] }: FinalCosts): 
 export const listOverspentCosts = (campaign: Campaign, { costs = [] }: FinalCosts) =>
   costs.filter(({ line }) => isOverBudget(withFinalCosts(campaign, { costs }), line));
 
+/** An end can be sent again, which must not bill its costs twice. */
+function repeatRefusal({ costs }: Campaign, row: Static<typeof cost>) {
+  const isRecorded = costs.some(
+    ({ line, amount, supplierId, voided }) =>
+      !voided && line === row.line && amount.minor === row.amount.minor && supplierId === row.supplierId,
+  );
+  return isRecorded
+    ? inputRefusal('amount', 'is recorded already. Leave it out, or record a second bill separately')
+    : undefined;
+}
+
 export const areValidCosts: CampaignRule<FinalCosts, AssociationLookups> = (campaign, command, known) => {
   const { costs = [] } = command.data;
   const rowRefusal = findFirstRefusal(costs, (data, index) => {
@@ -61,6 +73,7 @@ export const areValidCosts: CampaignRule<FinalCosts, AssociationLookups> = (camp
     const found =
       namesBudgetLine(campaign, row, known) ??
       moneyRefusal(campaign, data.amount, 'amount') ??
+      repeatRefusal(campaign, data) ??
       supplierIsKnown(row, campaign, lookUpFurther(known, withCreditor(row)) as CreditorLookups);
     return found && { ...found, field: `costs.${index}.${found.field ?? 'amount'}` };
   });
