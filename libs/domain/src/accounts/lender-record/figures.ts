@@ -26,6 +26,7 @@ import { allItems, findIssueDate } from '../state/items';
 import type { PaymentFigures, RecordedBill } from './schema';
 
 interface Part extends Amount {
+  readonly billedAt: Instant;
   readonly isUnconfirmed: boolean;
 }
 
@@ -50,11 +51,11 @@ const isWrittenOff = ({ by }: Part): boolean => by?.kind === 'WRITE_OFF';
 const isPaidByOthers = ({ by }: Part): boolean => Boolean(by?.payer ?? by?.guaranteed);
 
 /** An unconfirmed amount is not late before it counts. */
-const toParts = ({ amounts, countsAfter }: DebtPart, now: Instant): Part[] =>
+const toParts = ({ amounts, countsAfter }: DebtPart, billedAt: Instant, now: Instant): Part[] =>
   amounts.map((amount) => {
     const isUnconfirmed = countsAfter !== undefined;
     const isWaiting = isUnconfirmed && (countsAfter === null || (amount.settledAt ?? now) <= countsAfter);
-    return { ...amount, isUnconfirmed, ...(isWaiting && { lateAfter: now }) };
+    return { ...amount, billedAt, isUnconfirmed, ...(isWaiting && { lateAfter: now }) };
   });
 
 /** Returns the debt that the item leads as a bill of the record, or undefined if it does not belong there. */
@@ -62,9 +63,10 @@ function toBill(account: OpenAccount, item: Item, now: Instant, counting: Counti
   const isStrict = isStrictFormula(counting);
   const bills = counting.listBillsOfRow(account.items, item);
   const debtParts = item.minor > 0 && isLeadingBill(item, bills) ? listParts(account, bills, counting) : [];
-  const dueAt = debtParts[0]?.dueAt;
-  if (!dueAt) return undefined;
-  const allParts = debtParts.flatMap((part) => toParts(part, now));
+  const [first] = debtParts;
+  if (!first) return undefined;
+  const dateBill = ({ firstBill }: DebtPart) => requireIssueDate(counting.followsShown ? firstBill : item);
+  const allParts = debtParts.flatMap((part) => toParts(part, dateBill(part), now));
   const isRefundable = isStrict && isUnbilled(account, item);
   if (!counting.followsShown && (isRefundable || allParts.some(({ isUnconfirmed }) => isUnconfirmed))) return undefined;
   // A recorded action had no promise, and an owner earns what it pays for using its own asset.
@@ -74,7 +76,7 @@ function toBill(account: OpenAccount, item: Item, now: Instant, counting: Counti
   if (parts.length === 0) return undefined;
   const isDisputed = counting.listDisputed(account.items, item).length > 0;
   const isExcused = isDebtExcused(account, item, counting);
-  return { item, billedAt: requireIssueDate(item), dueAt, parts, isDisputed, isExcused };
+  return { item, billedAt: dateBill(first), dueAt: first.dueAt, parts, isDisputed, isExcused };
 }
 
 /** Lists the bills since `startsAt`, and older ones that are unpaid, by their due dates. */
@@ -122,8 +124,8 @@ function describeBill(bill: Bill, now: Instant, format: (minor: number) => strin
 /** Calculates the most that was unpaid of these bills at one time. What was paid ahead never counts as owed. */
 function highestBalance(bills: readonly Bill[]): number {
   const changes: { at: Instant; minor: number }[] = [];
-  for (const { billedAt, parts } of bills)
-    for (const { minor, settledAt } of parts) {
+  for (const { parts } of bills)
+    for (const { minor, billedAt, settledAt } of parts) {
       const wasPaidAhead = settledAt !== undefined && settledAt <= billedAt;
       if (wasPaidAhead) continue;
       changes.push({ at: billedAt, minor });

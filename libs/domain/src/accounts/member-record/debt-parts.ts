@@ -10,6 +10,7 @@ import {
   latest,
   neutral,
   observedAt,
+  orThrow,
   paymentOutcome,
   sumMinor,
   type Instant,
@@ -27,6 +28,8 @@ import { findCountedDueDate, findVoidedDueDate, withTimeToPay, type Amount } fro
 
 /** What is due of a debt on one date. */
 export interface DebtPart {
+  /** The bill that first asked for it, which may have been voided since. */
+  readonly firstBill: Item;
   readonly dueAt: Instant;
   /** The end of the due day that it had before any reversal or voiding. Only a payment until then earns trust. */
   readonly earnsUntil: Instant;
@@ -53,6 +56,7 @@ export function listParts(account: OpenAccount, allBills: readonly Item[], count
     const amounts = listAmounts(account, bills, dueAt, counting);
     const ownDates = billsOfDate.map(({ dues, itemId }) => dues.findLast(({ by }) => by === itemId)?.dueAt ?? dueAt);
     return {
+      firstBill: orThrow(billsOfDate[0], 'the first bill with a due date'),
       dueAt,
       earnsUntil: counting.lateAfter(counting.followsShown ? (voidedDueAt ?? ownDates.reduce(earliest)) : dueAt),
       countsAfter: findStartOfCounting(account, bills, counting),

@@ -128,33 +128,45 @@ export function calculateContinuableAmount(account: OpenAccount, bill: Item, red
   const takenBackAmount = sumBy(corrections, ({ left }) => left) - rebilledAmount;
   if (dueAt >= now) return takenBackAmount;
   const amountsNotRebilled = calculateAmountsNotRebilled(account, bill, corrections);
-  const overdueOrSettled = sumBy(corrections, (correction) => {
+  const claimed = new Map<string, number>();
+  const overdueOrSettled = sumBy(corrections.toReversed(), (correction) => {
     if (findSwappedDecision(account.items, correction)) return 0;
-    const harmlessAmount = calculateOverdueOrSettled(account, correction, dueAt, now);
-    return Math.min(amountsNotRebilled.get(correction.itemId) ?? 0, harmlessAmount);
+    const limit = amountsNotRebilled.get(correction.itemId) ?? 0;
+    return claimOverdueOrSettled(account, correction, { dueAt, limit, claimed }, now);
   });
   return Math.min(takenBackAmount, overdueOrSettled + reduction);
+}
+
+interface Claim {
+  readonly dueAt: Instant;
+  readonly limit: number;
+  /** How much of each credit is counted already. Several corrections can free one credit, but it pays only once. */
+  readonly claimed: Map<string, number>;
 }
 
 /**
  * Calculates how much of what a correction took off a bill was overdue already, or was settled by credits that can
  * settle it again. What was settled late counts as overdue once its payment or write-off is reversed.
  */
-function calculateOverdueOrSettled(account: OpenAccount, correction: Item, dueAt: Instant, now: Instant): number {
+function claimOverdueOrSettled(account: OpenAccount, correction: Item, claim: Claim, now: Instant): number {
+  const { dueAt, limit, claimed } = claim;
   const undoneMatches = listUndoneMatches(account, correction);
   const wasPastDue = (findIssueDate(correction) ?? now) > dueAt;
   const amountTakenOff = -correction.minor;
   const unpaidAmount = amountTakenOff - sumMinor(undoneMatches);
-  const overdueAmount = wasPastDue ? unpaidAmount : 0;
-  const settledAmount = sumBy(undoneMatches, ({ credit, minor }) => {
+  let total = wasPastDue ? Math.min(limit, unpaidAmount) : 0;
+  for (const { credit, minor } of undoneMatches) {
     const creditItem = getOrThrow(account.items, credit);
     const isOverdueAgain = creditItem.left === 0 && isPostedAfter(creditItem, dueAt);
-    if (isOverdueAgain) return minor;
     const spentElsewhere = sumMinor(listMatchesSince(account, credit, correction, now));
     const spentOnOverdue = wasPastDue ? sumMovedWithinChain(account, credit, correction) : 0;
-    return Math.min(minor, spareAmount(account, credit) + spentElsewhere + spentOnOverdue);
-  });
-  return overdueAmount + settledAmount;
+    const claimedBefore = claimed.get(credit) ?? 0;
+    const available = Math.max(0, spareAmount(account, credit) + spentElsewhere - claimedBefore);
+    const amount = Math.min(minor, limit - total, isOverdueAgain ? minor : available + spentOnOverdue);
+    claimed.set(credit, claimedBefore + Math.max(0, amount - spentOnOverdue));
+    total += amount;
+  }
+  return total;
 }
 
 /** What a credit that a correction freed has paid at once of other bills with the same due date. */
