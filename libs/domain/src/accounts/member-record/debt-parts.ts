@@ -10,7 +10,9 @@ import {
   latest,
   neutral,
   observedAt,
+  orThrow,
   paymentOutcome,
+  paymentOutcomeByDay,
   sumMinor,
   type Instant,
   type UnpaidPart,
@@ -27,6 +29,8 @@ import { findCountedDueDate, findVoidedDueDate, withTimeToPay, type Amount } fro
 
 /** What is due of a debt on one date. */
 export interface DebtPart {
+  /** The bill that first asked for it, which may have been voided since. */
+  readonly firstBill: Item;
   readonly dueAt: Instant;
   /** The end of the due day that it had before any reversal or voiding. Only a payment until then earns trust. */
   readonly earnsUntil: Instant;
@@ -53,6 +57,7 @@ export function listParts(account: OpenAccount, allBills: readonly Item[], count
     const amounts = listAmounts(account, bills, dueAt, counting);
     const ownDates = billsOfDate.map(({ dues, itemId }) => dues.findLast(({ by }) => by === itemId)?.dueAt ?? dueAt);
     return {
+      firstBill: orThrow(billsOfDate[0], 'the first bill with a due date'),
       dueAt,
       earnsUntil: counting.lateAfter(counting.followsShown ? (voidedDueAt ?? ownDates.reduce(earliest)) : dueAt),
       countsAfter: findStartOfCounting(account, bills, counting),
@@ -158,9 +163,6 @@ function withoutUnsigned(parts: ObservedPart[], { unsigned, minor: billed, dueAt
   });
 }
 
-/** The outcome of a payment that is too little late to show in six decimals. */
-const barelyLate = '0.999999';
-
 /** A write-off or a payment by somebody else counts as "0". A set-off in time says nothing about the member. */
 function observeAmount(amount: Amount, { graceDays }: DebtPart, { followsShown }: Counting): Observation {
   const { dueAt, lateAfter, by, settledAt: at } = amount;
@@ -172,9 +174,8 @@ function observeAmount(amount: Amount, { graceDays }: DebtPart, { followsShown }
   if (by.kind === 'OBLIGATION' && at <= (hasGrace ? endOfGrace : latest(dueAt, lateAfter)))
     return { outcome: neutral, observedAt: dueAt };
   if (at <= lateAfter) return { outcome: '1', observedAt: at, paidAt: at };
-  const outcome = paymentOutcome(earliest(dueAt, lateAfter), at, graceDays);
   return {
-    outcome: followsShown && outcome === '1' ? barelyLate : outcome,
+    outcome: followsShown ? paymentOutcomeByDay(lateAfter, at, graceDays) : paymentOutcome(dueAt, at, graceDays),
     observedAt: observedAt(dueAt, at, graceDays),
     paidAt: at,
     lateAfter,
