@@ -82,9 +82,9 @@ export interface News {
     | ('RECORD_ENTERED' | 'RECORDS_ENTERED' | 'RECORD_CORRECTED' | 'RECORD_UPHELD' | 'RECORD_REMOVED')
     | ('SPLIT_ENTERED' | 'SPLIT_CORRECTED' | 'SPLIT_REJECTED' | 'REPAYMENT_UNDONE')
     | ('ARRIVED' | 'CUT' | 'TOOK' | 'PAYMENT_RECEIVED' | 'INVOICE' | 'CREDIT_NOTE' | 'CREDIT_WRITTEN_OFF');
-  /** When goods arrived, a payment was made, or a booking was to begin. */
+  /** When goods arrived, a payment was made, or a booking or fair was to begin. */
   readonly at?: string;
-  /** Where and when members collect their goods. */
+  /** Where and when members collect their goods, or where a fair is. */
   readonly place?: string | null;
   /** The goods that were cut, weighed or handed out, beside what was ordered. */
   readonly cuts?: readonly { readonly name: string; readonly ordered: Quantity; readonly gets: Quantity }[];

@@ -48,14 +48,14 @@ test('A participant gets one message when the terms of a purchase or a campaign 
       target: birr(900),
       closesAt: '2026-06-01T00:00:00Z',
     });
-    await member?.by.does('pledge', { actionId: campaignId, enterpriseId: member.enterpriseId, amount: birr(300) });
+    await member?.by.does('pledge', { actionId: campaignId, enterpriseId: member.enterpriseId, amount: birr(450) });
     await coordinator.does('correctEntry', { id: campaignId, salesRule: 'Orders within a month' });
     await moveClock(server, '2026-02-13T11:00:00.000Z');
     await receivers.told(phone, 'which sales count');
     expect(receivers.posts.filter(({ to, text }) => to === phone && text.includes('required quality'))).toHaveLength(1);
   });
 
-  await step('is told the deal of a fair, and that it was corrected', async () => {
+  await step('is told the deal of a fair, its correction, and its day and place', async () => {
     const fair = { place: 'Town hall', heldAt: '2026-04-12', closesAt: '2026-03-01', minimumMembers: 4 };
     const budget = { lines: [{ name: 'Stand', amount: birr(900), alone: birr(400) }], evidence };
     const opened = await coordinator.does('openFair', { title: 'Expo', ...fair, ...budget }, `campaignId ${proposals}`);
@@ -69,12 +69,19 @@ test('A participant gets one message when the terms of a purchase or a campaign 
       campaignId,
       ...budget,
       assetIds: [],
-      fair: { ...fair, minimumMembers: 3 },
+      fair: { ...fair, minimumMembers: 2 },
     });
     await caughtUp(server);
     await moveClock(server, '2026-02-15T11:00:00.000Z');
     await receivers.told(phone, 'has changed');
     const texts = receivers.posts.map(({ text }) => text).filter((text) => text.includes('Expo'));
     expect(texts.join()).not.toMatch(/called off|cancelled/);
+
+    for (const { by, enterpriseId } of village.members)
+      await by.does('pledge', { actionId: campaignId, enterpriseId, amount: birr(450) });
+    await coordinator.does('closeFunding', { actionId: campaignId });
+    await caughtUp(server);
+    await moveClock(server, '2026-02-17T11:00:00.000Z');
+    await receivers.told(phone, 'The fair is on 12 April (Town hall).');
   });
 });

@@ -91,7 +91,7 @@ test.each([
   await choose(coordinator, 'Correct the fair');
   await correct({ Place: 'Market' });
   for (const button of ['Join, at most', 'Leave the fair', 'Join, at most', 'Leave the fair']) {
-    expect(await read(member, address)).toContain('Spring fair, Market');
+    expect(await read(member, address)).toMatch(/Spring fair\s+Market, 12[^]*Join by 9/);
     await submit(member, button);
   }
 
@@ -107,12 +107,18 @@ test.each([
   await moveClock(server, '2026-01-10T08:00:00Z');
   expect(await read(member, address)).toContain('Too few members joined');
   await read(coordinator, address);
-  await correct({ 'Join by': '2026-01-11' });
+  await correct({ 'Join by': '2026-01-10' });
   await joinOthers(id, 300);
   await read(member, address);
   await submit(member, 'Join, at most');
 
+  await moveClock(server, '2026-01-11T08:00:00Z');
+  const billedPage = await read(member, address);
+  expect(billedPage).toMatch(/Market, 12[^]*takes part[^]*Your share is due[^]*150[^]*How to pay/);
+  expect(billedPage).not.toMatch(/Spending|waiting for|Raised|Report sales/);
+
   await moveClock(server, '2026-01-13T08:00:00Z');
+  expect(await read(member, address)).toContain('Report sales');
   await read(treasurer, address);
   for (const [line, amount] of Object.entries({ Stand: stand, Van: van })) {
     await fill(rowOf(treasurer, line), { Amount: amount });
@@ -123,4 +129,6 @@ test.each([
   expect(await coordinator.getByRole('link', { name: /^Invoice \d/ }).count()).toBe(van ? 2 : 1);
   await submit(coordinator, 'Approve');
   expect(await read(member, address)).toMatch(new RegExp(`Your final share[^]{0,40}${share}`));
+  // The van's part of the share is 150 × 200 / 950.
+  expect(/Another \D*([\d.]+)/.exec(await read(member, address))?.[1]).toBe(van ? '31.58' : undefined);
 });

@@ -7,6 +7,8 @@ type Text = string | false | null | undefined;
 export interface Deal {
   /** "Sugar from North Mill" */
   readonly offer: string;
+  /** Replaces `offer` below the joint action's title. */
+  readonly subtitle?: string;
   /** "8.40 ETB" */
   readonly price?: Text;
   /** "per kg, at most 8.80" */
@@ -22,7 +24,7 @@ export interface Deal {
 export const DealCard = ({ deal, children }: WithChildren & { readonly deal: Deal }) => (
   <Card id="deal">
     <Stack isTight>
-      <h2>{deal.offer}</h2>
+      <h2>{deal.subtitle ?? deal.offer}</h2>
       {deal.price && <Figure value={deal.price} unit={deal.per} />}
       {deal.comparison && <p class="saving">{deal.comparison}</p>}
       <small>

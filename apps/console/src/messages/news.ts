@@ -58,8 +58,10 @@ export function newsAndTasks(visit: MemberVisit, input: MessageInput, tasks: rea
 /** These have a time to keep, or a deadline in their words, although they have no `dueAt`. */
 const newsWithTime: readonly News['became'][] = ['MEETING_MOVED', 'COLLECTION_CHANGED', 'TARGET_CORRECTED'];
 
-const hasFigures = ({ became, amount, dueAt, repriced, recordedParts, goods }: News): boolean =>
-  [amount, dueAt, repriced, recordedParts, goods].some(Boolean) || newsWithTime.includes(became);
+const hasFigures = ({ became, amount, dueAt, repriced, recordedParts, goods, at }: News): boolean =>
+  [amount, dueAt, repriced, recordedParts, goods].some(Boolean) ||
+  newsWithTime.includes(became) ||
+  (became === 'GOES_AHEAD' && Boolean(at));
 
 const withShortName = <Named extends { readonly name: string }>(named: Named): Named => ({
   ...named,
@@ -170,6 +172,8 @@ function writeParticulars(visit: MemberVisit, news: News, withAmounts: boolean):
         sentences: [place ? withFullStop(t('message.collectAt', { place })) : t('message.collectUnknown')],
         details: describeLines('message.cut'),
       };
+    case 'GOES_AHEAD':
+      return { sentences: [place && news.at && t('fair.heldAt', { place, day: format.day(news.at) })] };
     case 'RUN_MOVED':
       return { sentences: [withFullStop(t('message.runMoved', writeStartAndEnd(visit, news)))] };
     case 'USE_ENTERED':

@@ -24,6 +24,11 @@ export function FairFields({ fair }: { readonly fair?: Campaign['fair'] }) {
   );
 }
 
+export const listOwnPledges = ({ fundings }: Campaign, firm: Firm) =>
+  fundings
+    .flatMap(({ pledges }) => pledges)
+    .filter((pledge) => pledge.enterprise?.id === firm.id && isCountedPledge(pledge));
+
 export function FairOffer({ campaign, firm, deal }: CampaignProps & { readonly firm: Firm; readonly deal: Deal }) {
   const { t } = useVisit();
   const { fixedPledge, pledges } = campaign.fundings.at(-1) ?? {};

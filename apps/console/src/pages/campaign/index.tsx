@@ -1,9 +1,22 @@
-import { Badge, Card, Columns, DealCard, Facts, MenuFormWithReason, Stack, Stat, Stats, Steps } from '../../components';
+import {
+  Badge,
+  Card,
+  Columns,
+  DealCard,
+  Facts,
+  MenuFormWithReason,
+  Notice,
+  Stack,
+  Stat,
+  Stats,
+  Steps,
+} from '../../components';
 import { isStaff, useVisit, type Firm, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { Contribution } from '../../parts/funding/contribution';
 import { Contributors, loadFormOptions } from '../../parts/funding/contributors';
 import { Raised, waitsForWithdrawals } from '../../parts/funding/raised';
+import type { Pledge } from '../../parts/funding/query';
 import { maySend } from '../../api/mutations';
 import { FundingSteps, isFunded, isOpen, membersToPledgeFor } from '../../parts/funding/steps';
 import { ChangedBills, loadBillChanges } from '../../parts/money/bill-changes';
@@ -22,11 +35,11 @@ import { withHeader } from '../../parts/page-content';
 import { campaignList } from './list';
 import { forOfficersOfBook, route } from '../../page';
 import type { PageContent } from '../../frame';
-import { isAboveZero } from '../../parts/money/amounts';
+import { isAboveZero, subtract, sum } from '../../parts/money/amounts';
 import { listAssociationLines } from '../../parts/results/associations-part';
 import { describeFair } from '../../parts/deals/fair';
 import { GroupMessage } from '../../parts/deals/group-message';
-import { FairOffer } from './fair';
+import { FairOffer, listOwnPledges } from './fair';
 
 /** `/campaigns/…`: what the member pays, how the money is spent, who contributes, and what was saved. */
 export const campaign = route({ '': campaignList, new: forOfficersOfBook(startCampaign) }, oneCampaign);
@@ -49,6 +62,8 @@ async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent 
   const hasTooFewMembers = fair && campaign.phase === 'UNDERWAY' && !isFunded(campaign);
   const phase = needsMoney(campaign) || hasTooFewMembers ? 'FUNDING' : campaign.phase;
   const { stages, current } = campaignProgress(phase, visit);
+  const ownPledges = firm ? listOwnPledges(campaign, firm) : [];
+  const takesPart = firm && fair && phase === 'UNDERWAY' && ownPledges.length > 0;
   return withHeader(
     {
       back: [linkTo('campaigns'), t('navigation.to.campaigns')],
@@ -63,9 +78,10 @@ async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent 
       {deal ? (
         <FairOffer campaign={campaign} firm={firm} deal={deal} />
       ) : (
-        phase !== 'CANCELLED' && <Steps steps={stages} current={current} />
+        phase !== 'CANCELLED' && !takesPart && <Steps steps={stages} current={current} />
       )}
-      <Saved campaign={campaign} />
+      {takesPart && <Notice tone="good">{t('fair.takesPart', { firm: firm.name })}</Notice>}
+      <Saved campaign={campaign} ownPledges={ownPledges} />
       <ChangedBills of={await loadBillChanges(visit, id, firm?.id)} />
       {isOfficersView && <Figures campaign={campaign} />}
       <ProposalsToDecide all={proposalsAbout(id, data.proposals)} />
@@ -95,12 +111,13 @@ function CallOff({ campaign }: CampaignProps) {
 
 function ForMember({ campaign, firm }: CampaignProps & { readonly firm: Firm }) {
   if (describeFair(useVisit(), campaign)) return <Budget campaign={campaign} isFinished />;
+  const isBilledFair = campaign.fair && isFunded(campaign);
   return (
     <>
-      {!waitsForWithdrawals(campaign) && <Waiting of={campaign} />}
+      {!isBilledFair && !waitsForWithdrawals(campaign) && <Waiting of={campaign} />}
       <Contribution firm={firm} action={campaign} />
       <SalesReport firm={firm} campaign={campaign} />
-      <Raised action={campaign} />
+      {!isBilledFair && <Raised action={campaign} />}
       <Budget campaign={campaign} isFinished={isOver(campaign)} />
       <Contributors action={campaign} />
     </>
@@ -164,9 +181,15 @@ function Figures({ campaign }: CampaignProps) {
 }
 
 /** Shows what the campaign saved, with a note if it had a subsidy, and what the association kept or bore. */
-function Saved({ campaign: { results } }: CampaignProps) {
+function Saved({ campaign: { results }, ownPledges }: CampaignProps & { readonly ownPledges: readonly Pledge[] }) {
   const { t, format } = useVisit();
   const subsidy = results && isAboveZero(results.subsidy) ? format.money(results.subsidy) : undefined;
+  const share = sum(ownPledges.flatMap(({ borne }) => borne ?? []));
+  const uncompared = share && results && subtract(share, results.costTogether);
+  const notes = [
+    subsidy && t('campaign.subsidy', { subsidy }),
+    uncompared && isAboveZero(uncompared) && t('campaign.uncompared', { amount: format.money(uncompared) }),
+  ];
   const associationLines = results ? listAssociationLines(t, results) : [];
   return (
     <>
@@ -174,7 +197,7 @@ function Saved({ campaign: { results } }: CampaignProps) {
         of={realisedGain(results)}
         title={t(associationLines.length > 0 ? 'saving.membersSaved' : 'campaign.saved')}
         comparison="campaign.comparison"
-        note={subsidy && t('campaign.subsidy', { subsidy })}
+        note={notes.filter(Boolean).join(' ')}
       />
       {associationLines.length > 0 && (
         <Card>

@@ -52,9 +52,10 @@ export function Sales({ campaign }: CampaignProps) {
 
 /** The member reports what it sold because of the campaign. */
 export function SalesReport({ firm, campaign }: CampaignProps & { readonly firm: Firm }) {
-  const { t } = useVisit();
+  const { t, format } = useVisit();
   const { id, phase, currency, sales, salesRule } = campaign;
   if (phase === 'PLANNED' || phase === 'FUNDING' || !maySend(campaign, 'reportCampaignSales')) return null;
+  if (campaign.fair && campaign.fair.heldAt > format.now && !isOver(campaign)) return null;
   const reported = sales.find(({ enterprise }) => enterprise?.id === firm.id)?.amount;
   return (
     <Card title={t('campaign.reportedSales')} note={salesRule}>

@@ -43,12 +43,14 @@ export function describeFair(
   const saving = alone && subtract(alone, funding.fixedPledge);
   const savingText =
     saving && isAboveZero(saving) ? ` ${t('purchase.price.saving', { amount: format.money(saving) })}` : '';
+  const subtitle = `${fair.place}, ${format.day(fair.heldAt)}`;
   return {
-    offer: [title, fair.place, format.day(fair.heldAt)].join(', '),
+    offer: `${title}, ${subtitle}`,
+    subtitle,
     price: format.money(funding.fixedPledge),
     per: t('fair.atMost'),
     comparison: alone && t('fair.alone', { amount: format.money(alone) }) + savingText,
     note: t('fair.terms', { count: fair.minimumMembers }),
-    deadline: t('deal.answerBy', { day: format.deadline(funding.closesAt) }),
+    deadline: t('fair.joinBy', { day: format.deadline(funding.closesAt) }),
   };
 }

@@ -1,6 +1,6 @@
 // The card on which a member sees, makes or changes its pledge to a joint action's funding.
 import { maySend } from '../../api/mutations';
-import { Card, Facts, Figure, Form, MenuForm, RowMenu } from '../../components';
+import { Card, Facts, Figure, Form, LinkButton, MenuForm, Row, RowMenu } from '../../components';
 import { useVisit, type Firm, type Visit } from '../../visit';
 import {
   isCountedPledge,
@@ -48,6 +48,13 @@ export function Contribution({ firm, action }: { readonly firm: Firm; readonly a
   return (
     <Card title={statusInWords(visit, ownPledge, funding)} note={firm.name} action={menu}>
       <Figure value={latestAmount(ownPledge)} />
+      {ownPledge.called && (
+        <Row>
+          <LinkButton href={visit.linkTo('money')}>
+            {t(ownPledge.status === 'CALLED' ? 'funding.howToPay' : 'round.basket.viewAccount')}
+          </LinkButton>
+        </Row>
+      )}
     </Card>
   );
 }

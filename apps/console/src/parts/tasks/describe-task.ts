@@ -51,7 +51,7 @@ function chooseWords(visit: MemberVisit, task: Waiting): TaskWords {
   const subjectName = nameSubject(task);
   const request = enterprise ? t.optional(`request.${command}.action`) : undefined;
   const deal = findDeal(visit, task);
-  if (deal) return { title: subjectName, go: dealInWords(visit, deal) };
+  if (deal) return { title: subjectName, go: dealInWords(visit, { ...deal, offer: deal.subtitle ?? deal.offer }) };
   if (request) return { title: subjectName, go: joinWithDots(request, describeUnpriced(visit, task)) };
   const hasKnownBuyer = subject?.__typename === 'JointSale' && Boolean(subject.promisesDueAt);
   const saleTitle = hasKnownBuyer ? t.optional(`sale.task.${command}`) : undefined;

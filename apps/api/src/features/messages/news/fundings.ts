@@ -13,11 +13,15 @@ export const newsOfFundings: FindNews = async (member, models, viewer) => {
   const isReplaced = async ({ id, action, fixedPledge }: FundingDocument) =>
     fixedPledge && (await models.fundings.ofAction(action.id)).at(-1)?.id !== id;
   const toldFundings = await filterAsync(pledgedFundings, async (funding) => !(await isReplaced(funding)));
-  return mapAsync(toldFundings, async ({ action, outcome }) => ({
-    subjectId: action.id,
-    title: await loadActionTitle(action.id, viewer, models),
-    became: outcome === 'FAILED' || outcome === 'CANCELLED' ? outcome : 'GOES_AHEAD',
-  }));
+  return mapAsync(toldFundings, async ({ action, outcome, fixedPledge }) => {
+    const fair = fixedPledge && (await models.campaigns.campaignsById([action.id]))[0]?.fair;
+    return {
+      subjectId: action.id,
+      title: await loadActionTitle(action.id, viewer, models),
+      became: outcome === 'FAILED' || outcome === 'CANCELLED' ? outcome : 'GOES_AHEAD',
+      ...(fair && { place: fair.place, at: fair.heldAt }),
+    };
+  });
 };
 
 /**
