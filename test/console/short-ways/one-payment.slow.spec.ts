@@ -104,6 +104,10 @@ describeInBrowser('A member with several bills', () => {
       expect(await flawsOf(phone)).toEqual([]);
     });
 
+    await step('Tasks has one payment', async () => {
+      expect((await read(await open(member, '/tasks'))).match(/Pay [\d.]+/g)).toEqual(['Pay 351.00']);
+    });
+
     await step('messages have the total, the account and one reference', async () => {
       const find = (quoted: string) =>
         [...receivers.mails, ...receivers.posts].findLast(({ text }) => text.includes(quoted));
@@ -144,6 +148,8 @@ describeInBrowser('A member with several bills', () => {
       await treasurer.getByRole('button', { name: /^Enter/ }).click();
       expect([await loadToPay(0), await loadToPay(1)].map(({ amount }) => amount.amount)).toEqual(['0.00', '326.00']);
       expect(await read(await open(phone))).not.toContain(reference);
+      expect(await read(phone)).toContain('311.00 EUR has arrived');
+      expect(await read(await open(member, '/tasks'))).not.toMatch(/Pay \d/);
       await approvePayments(await open(coordinator, '/tasks'));
     });
 

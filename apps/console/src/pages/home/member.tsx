@@ -1,18 +1,17 @@
 // The home page of a member. It shows the member's tasks, what it owes, what it saved, and its record of kept
 // commitments.
-import { uniq } from 'es-toolkit';
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { LinkButton, Row } from '../../components';
 import type { PageContent } from '../../frame';
 import { followsClusters, type Firm, type MemberVisit } from '../../visit';
 import { PayTo } from '../../parts/money/pay-to';
-import { loadToPay, type ToPay } from '../../parts/money/to-pay.query';
-import { joinWithDots } from '../../texts/join';
+import { loadToPay } from '../../parts/money/to-pay.query';
 import { worthFields, WorthInBrief } from '../../parts/results/worth';
 import { RecordCard, loadRecord } from '../../parts/members/record';
 import { loadOwnTasks } from '../../parts/tasks/own';
-import { toToDo, type ToDo } from '../../parts/tasks/to-do';
+import { isPaidBy, nameBills } from '../../parts/tasks/payments';
+import type { ToDo } from '../../parts/tasks/to-do';
 import type { Waiting } from '../../parts/tasks/to-do.query';
 import { loadBaskets } from './baskets';
 import { loadSuggestions } from './suggestions';
@@ -73,7 +72,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm, forms: Suggeste
   const opened = await loadOpenedSuggestions(visit, forms, firm);
   const shares = await loadShares(visit, firm);
   const payments = await loadToPay(visit, firm.id);
-  const hasCard = (task: Waiting) => payments.some((payment) => isPaidBy(payment, firm, task));
+  const hasCard = (task: Waiting) => payments.some((payment) => isPaidBy(payment, task));
   const [data, { toDos, waiting }, firstSteps, record, enteredUses, baskets] = await Promise.all([
     visit.query(document, { firm: firm.id }),
     loadOwnTasks(visit, (task) => opened.keepsTask(task) && shares.keepsTask(task) && !hasCard(task)),
@@ -103,12 +102,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm, forms: Suggeste
       {payments.map((payment) => (
         <PayTo of={payment}>
           <a href={visit.linkAs(firm.id, 'money')}>{visit.t('benefits.seeBills')}</a>
-          <small>
-            {nameBills(
-              visit,
-              waiting.filter((task) => isPaidBy(payment, firm, task)),
-            )}
-          </small>
+          <small>{nameBills(visit, payment, waiting)}</small>
         </PayTo>
       ))}
       {baskets.count > 0 && (
@@ -156,14 +150,3 @@ const listGoodsToCollect = ({ t, linkAs }: MemberVisit, { firm, data }: Props): 
       href: linkAs(firm.id, 'purchases', id),
       icon: 'truck',
     }));
-
-/** Whether the task is to pay one of this payment's bills. Such a task names no command. */
-const isPaidBy = ({ book }: ToPay, firm: Firm, { command, subject, enterprise }: Waiting): boolean =>
-  !command && enterprise?.id === firm.id && subject?.__typename === 'AccountItem' && subject.book?.id === book?.id;
-
-const mostNamedBills = 4;
-
-function nameBills(visit: MemberVisit, bills: readonly Waiting[]): string {
-  const names = uniq(bills.map((bill) => toToDo(visit, bill)?.about));
-  return joinWithDots(...names.slice(0, mostNamedBills), names.length > mostNamedBills && '…');
-}

@@ -116,6 +116,25 @@ describe('The page for a member’s money', () => {
     expect(html).toContain(`Ask ${name} where to pay.`);
   });
 
+  it('names the first due day and a reported payment, until all the money has arrived', async () => {
+    const dueAt = '2099-02-05T00:00:00Z';
+    const bills = [
+      { id: 'a', open: etb('60.00'), dueAt, paymentNotice: { status: 'OPEN', amount: etb('60.00') } },
+      { id: 'b', open: etb('40.00'), dueAt: '2099-02-15T00:00:00Z' },
+    ];
+    const show = (amount: string, entered: string) => {
+      const amountsToPay = [{ amount: etb(amount), entered: etb(entered), owed: { open: etb('100.00') }, dueAt }];
+      return shown(
+        visitBy([], () => ({ enterprise: { bills, amountsToPay } }), { firm }),
+        'money',
+      );
+    };
+    expect(await show('100.00', '0.00')).toMatch(/First bill due[^]*You reported 60\.00 as paid[^]*I have paid/);
+    const arrived = await show('0.00', '100.00');
+    expect(arrived).toContain('has arrived and is being checked');
+    expect(arrived).not.toMatch(/You owe|I have paid/);
+  });
+
   it('shows a credit with the association while a consortium’s bill is open', async () => {
     const bills = [{ id: 'item_1', open: etb('500.00'), book: { id: 'consortium_1' } }];
     const answer = () => ({ enterprise: { bills }, latest: { nodes: [{ balance: etb('-80.00') }] } });

@@ -1,6 +1,6 @@
 import { renderSVG } from 'uqr';
 import { days } from '@jointly/kernel';
-import { Badge, Card, Figure, Notice, Row } from '../../components';
+import { Card, Figure, Notice, Row } from '../../components';
 import type { CardProps } from '../../components/layout';
 import { useVisit } from '../../visit';
 import { Due } from '../tasks/rows';
@@ -19,7 +19,11 @@ interface Props extends Pick<CardProps, 'children'> {
 /** All that a member needs to pay its bills in one book. The children say what the amount is for. */
 export function PayTo({ of: payment, isCodeOpen, children }: Props) {
   const { t, format } = useVisit();
-  const { book, amount, owed, entered, dueAt, epcCode } = payment;
+  const { book, amount, owed, entered, dueAt, epcCode, reportNote } = payment;
+  const enteredNotice = isAboveZero(entered) && (
+    <Notice tone="wait">{t('money.pay.entered', { amount: format.money(entered) })}</Notice>
+  );
+  if (payment.isAllEntered) return <>{enteredNotice}</>;
   const isAll = amount.amount === owed.open.amount;
   const isPayable = isAboveZero(amount);
   const plainAmount = format.number(amount.amount, {
@@ -36,13 +40,12 @@ export function PayTo({ of: payment, isCodeOpen, children }: Props) {
         </div>
         <Row>
           {!isAll && <small>{t('money.pay.inAll', { amount: format.exact(owed.open) })}</small>}
-          {dueAt && !isAboveZero(owed.overdue) && <Due at={dueAt} isByDay />}
+          {dueAt && !isAboveZero(owed.overdue) && <Due at={dueAt} isByDay isFirst={payment.hasLaterBills} />}
           <OwedParts of={owed} />
-          {isAboveZero(entered) && (
-            <Badge tone="wait">{t('money.pay.entered', { amount: format.exact(entered) })}</Badge>
-          )}
           {children}
         </Row>
+        {enteredNotice}
+        {isPayable && reportNote && <b>{reportNote}</b>}
         {isPayable && <Account of={payment} />}
         {isPayable && <Detail label={t('money.reference')} text={payment.reference} />}
         {epcCode && (

@@ -1,5 +1,6 @@
 import { graphql } from '../../api/graphql';
 import type { MemberVisit } from '../../visit';
+import { isAboveZero, sum } from './amounts';
 import { owedFields } from './owed';
 
 const document = graphql(
@@ -15,6 +16,20 @@ const document = graphql(
         }
       }
       enterprise(id: $firm) {
+        bills {
+          id
+          dueAt
+          book {
+            id
+          }
+          paymentNotice {
+            status
+            amount {
+              amount
+              currency
+            }
+          }
+        }
         amountsToPay {
           book {
             id
@@ -65,8 +80,16 @@ export async function loadToPay({ t, format, query, who }: MemberVisit, firm: st
       joinNames(book?.officers.filter(({ office }) => office === 'TREASURER')) ||
       joinNames(listHolders('TREASURER')) ||
       joinNames(listHolders('COORDINATOR'));
+    const bills = enterprise?.bills?.filter((bill) => bill.book?.id === book?.id) ?? [];
+    const reported = sum(
+      bills.flatMap(({ paymentNotice: notice }) => (notice?.status === 'OPEN' ? notice.amount : [])),
+    );
     return {
       ...payment,
+      bills,
+      hasLaterBills: new Set(bills.map(({ dueAt }) => dueAt && format.lastDay(dueAt))).size > 1,
+      isAllEntered: isAboveZero(payment.entered) && payment.entered.amount === payment.owed.open.amount,
+      reportNote: reported && t('money.pay.reported', { amount: format.exact(reported) }),
       account: account && { ...account, number: iban?.replace(/.{4}(?=.)/g, '$& ') ?? account.number },
       advice: book
         ? t('money.payConsortium', { title: book.title, names })

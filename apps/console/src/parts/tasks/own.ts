@@ -7,7 +7,8 @@ import { isSupplyTerms } from '../approvals/proposal';
 import { lostPhoneFields, lostPhoneToDos } from './lost-phones';
 import { identifySheet } from '../../cookies/sent-sheets';
 import { printedLinkFields, printedLinkToDos } from './printed-links';
-import { listToDos, type ToDo } from './to-do';
+import { loadToDos } from './payments';
+import type { ToDo } from './to-do';
 import { toDoFields, type Waiting } from './to-do.query';
 
 const document = graphql(
@@ -113,7 +114,7 @@ export async function loadOwnTasks(visit: MemberVisit, getsEntry: (task: Waiting
     ...lostPhoneToDos(visit, data.lostPhones),
     ...printedLinkToDos(visit, data.printedSignInLinks),
     ...listCodesToSend(visit, data),
-    ...listToDos(visit, waiting.filter(getsEntry)),
+    ...(await loadToDos(visit, waiting.filter(getsEntry))),
     ...listCodesToRenew(visit, data),
   ];
   return { waiting, toDos };

@@ -10,14 +10,18 @@ import type { ToDo } from './to-do';
 const urgentDays = 3;
 
 /** "Due 13 Nov". `at` is the first moment after the deadline. */
-export function Due({ at, isByDay }: { readonly at: string; readonly isByDay: boolean }) {
+export function Due({ at, isByDay, isFirst }: Readonly<{ at: string; isByDay: boolean; isFirst?: boolean }>) {
   const { t, format } = useVisit();
   const daysLeft = format.daysLeft(at);
   const day = format.shortDay(lastMomentBefore(at));
   const isOverdue = isByDay ? isPastDueDay(format, at) : daysLeft < 0;
   if (isOverdue) return <Badge tone="bad">{t('tasks.overdue', { day })}</Badge>;
-  if (isDueToday(format, at)) return <Badge tone="bad">{t('tasks.dueToday')}</Badge>;
-  return <Badge tone={daysLeft < urgentDays ? 'bad' : undefined}>{t('tasks.due', { day })}</Badge>;
+  if (!isFirst && isDueToday(format, at)) return <Badge tone="bad">{t('tasks.dueToday')}</Badge>;
+  return (
+    <Badge tone={daysLeft < urgentDays ? 'bad' : undefined}>
+      {t(isFirst ? 'tasks.firstDue' : 'tasks.due', { day })}
+    </Badge>
+  );
 }
 
 export const ToDos = ({ all: toDos }: { readonly all: readonly ToDo[] }) =>
@@ -25,9 +29,9 @@ export const ToDos = ({ all: toDos }: { readonly all: readonly ToDo[] }) =>
     <EmptyState icon="check" title={useVisit().t('tasks.none')} />
   ) : (
     <Tasks>
-      {toDos.map(({ due, isDueByDay = false, as, title, href, go, about, icon }) => (
+      {toDos.map(({ due, isDueByDay = false, hasLaterBills = false, as, title, href, go, about, icon }) => (
         <Task title={title} href={href} icon={icon ?? 'tasks'} note={joinWithDots(about ?? go, as)}>
-          {due && <Due at={due} isByDay={isDueByDay} />}
+          {due && <Due at={due} isByDay={isDueByDay} isFirst={hasLaterBills} />}
         </Task>
       ))}
     </Tasks>

@@ -13,6 +13,7 @@ export interface ToDo extends TaskWords {
   readonly due?: string | null;
   /** True if there is time until the end of the day of `due`, as for a bill. */
   readonly isDueByDay?: boolean;
+  readonly hasLaterBills?: boolean;
   readonly href: string;
   /** For an approval: the page that shows it and nothing else. Messages lead there. */
   readonly approvalHref?: string | undefined;
@@ -79,8 +80,12 @@ const linkToApproval = ({ linkTo }: MemberVisit, { subject }: Waiting): string |
   subject?.__typename === 'Proposal' ? linkTo(...getApprovalPath(subject)) : undefined;
 
 /** Single tasks in the order of the API, and then the groups. */
-export function listToDos(visit: MemberVisit, waiting: readonly Waiting[]): ToDo[] {
-  const singleEntries = waiting.filter((task) => !findGroup(task)).flatMap((task) => toToDo(visit, task) ?? []);
+export function listToDos(
+  visit: MemberVisit,
+  waiting: readonly Waiting[],
+  toEntry = (task: Waiting) => toToDo(visit, task),
+): ToDo[] {
+  const singleEntries = waiting.filter((task) => !findGroup(task)).flatMap((task) => toEntry(task) ?? []);
   const groupEntries = groups.flatMap(({ name, title, path, icon }) => {
     const tasks = waiting.filter((task) => findGroup(task) === name);
     const count = name === 'codes' ? sumBy(tasks, countCodes) : tasks.length;

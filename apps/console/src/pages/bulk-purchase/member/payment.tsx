@@ -110,6 +110,7 @@ export function Bill({
           </Badge>
         </Row>
       ))}
+      {openBills.length > 0 && <a href={linkAs(firm.id, 'money')}>{t('task.howToPay')}</a>}
       <InvoiceLinks of={invoices} />
     </Card>
   );

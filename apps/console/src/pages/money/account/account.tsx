@@ -60,7 +60,7 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
       {payments.map((payment) => (
         <>
           <PayTo of={payment} isCodeOpen />
-          <Bills firm={firm} book={payment.book} bills={bills.filter(({ book }) => book?.id === payment.book?.id)} />
+          <Bills firm={firm} payment={payment} bills={bills.filter(({ book }) => book?.id === payment.book?.id)} />
         </>
       ))}
       {memberDebts.cards}
@@ -91,9 +91,10 @@ function nameBill(visit: MemberVisit, { kind, ...bill }: Bill): string {
   return joinWithCommas(kindName, billFor(visit, bill)) || visit.t('money.entryKinds.CHARGE');
 }
 
-function Bills({ firm, book, bills }: { firm: Firm; book: ToPay['book']; bills: readonly Bill[] }) {
+function Bills({ firm, payment, bills }: { firm: Firm; payment: ToPay; bills: readonly Bill[] }) {
   const visit = useMemberVisit();
   const { t, linkAs } = visit;
+  const { book, isAllEntered } = payment;
   const menu = (bill: Bill) => (
     <>
       <ReportForms {...bill} />
@@ -116,7 +117,11 @@ function Bills({ firm, book, bills }: { firm: Firm; book: ToPay['book']; bills: 
           href: ({ memberInvoice }) => (memberInvoice ? linkAs(firm.id, 'invoices', memberInvoice.id) : undefined),
         },
         open: { label: t('money.columns.open'), value: 'open', place: 'key' },
-        report: { label: t('money.notice.title'), cell: (bill) => <ReportLink {...bill} />, place: 'end' },
+        report: !isAllEntered && {
+          label: t('money.notice.title'),
+          cell: (bill) => <ReportLink {...bill} />,
+          place: 'end',
+        },
       }}
       menu={menu}
     />

@@ -95,12 +95,14 @@ function sheetsPage(
   const mayReplace = keepsBooks(visit) && onlyInvoice && isInForce(onlyInvoice);
   const book = firmShown(visit) ? undefined : visit.book?.id;
   const actions = nextPageLink && <LinkButton href={nextPageLink}>{t('invoices.next')}</LinkButton>;
+  const isToPay = invoicesToPrint.some((invoice) => invoice.paymentReference && asksForPayment(invoice));
   return printPage(
     { title, back: [withQuery(linkTo('invoices'), { book }), t('invoices.title')], actions },
     // The address of a single invoice does not name its book. So the visit with that book is provided here, in place of
     // the visit that the surrounding page provides.
     <VisitContext.Provider value={visit}>
       {mayReplace && <Replace invoice={onlyInvoice} />}
+      {firmShown(visit) && isToPay && <p class="no-print">{t('invoices.bothReferences')}</p>}
       {invoicesToPrint.map((invoice) => (
         <InvoiceSheet invoice={invoice} />
       ))}

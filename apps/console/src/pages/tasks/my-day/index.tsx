@@ -5,7 +5,7 @@ import type { PageContent } from '../../../frame';
 import { loadMember } from '../../../member';
 import { takesPart, type Visit } from '../../../visit';
 import { chooseDay, Totals } from './totals';
-import { listToDos } from '../../../parts/tasks/to-do';
+import { loadToDos } from '../../../parts/tasks/payments';
 import { toDoFields } from '../../../parts/tasks/to-do.query';
 import { othersTaskFields, OthersTasks, listOthersTasks } from '../of-others';
 import { withHeader } from '../../../parts/page-content';
@@ -61,6 +61,7 @@ export async function myDay(visit: Visit, server: Server): Promise<PageContent> 
       ...(await associationVisit.query(document, { quarter: associationVisit.format.noonOf(day) })),
     })),
   );
+  const ownTasks = await Promise.all(groups.map(({ member, me }) => loadToDos(member, me?.toDo ?? [])));
   const othersTasks = groups.flatMap(({ member: associationVisit, name: association, stuck }) =>
     listOthersTasks(associationVisit, stuck).map((task) => ({ ...task, association })),
   );
@@ -71,11 +72,11 @@ export async function myDay(visit: Visit, server: Server): Promise<PageContent> 
         <Notice tone="bad">{t('waiting.incomplete.text')}</Notice>
       )}
       <TaskCard title={t('myDay.associations')} action={<a href="/enter">{t('myDay.signInElsewhere')}</a>}>
-        {groups.map(({ member: associationVisit, name, me }) => (
+        {groups.map(({ member: associationVisit, name }, index) => (
           <Task
             title={name}
             href={associationVisit.linkTo()}
-            note={t('myDay.taskCount', { count: listToDos(associationVisit, me?.toDo ?? []).length })}
+            note={t('myDay.taskCount', { count: ownTasks[index]?.length ?? 0 })}
           />
         ))}
       </TaskCard>

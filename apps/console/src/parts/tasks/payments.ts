@@ -1,0 +1,36 @@
+import { flatMapAsync, uniq } from 'es-toolkit';
+import { joinWithDots } from '../../texts/join';
+import type { MemberVisit } from '../../visit';
+import { isAboveZero } from '../money/amounts';
+import { loadToPay, type ToPay } from '../money/to-pay.query';
+import { listToDos, toToDo, type ToDo } from './to-do';
+import type { Waiting } from './to-do.query';
+
+/** The task to pay a bill names no command. */
+const findPayer = ({ command, subject, enterprise }: Waiting) =>
+  !command && subject?.__typename === 'AccountItem' ? enterprise?.id : undefined;
+
+export const isPaidBy = ({ bills }: ToPay, task: Waiting): boolean =>
+  !task.command && bills.some(({ id }) => id === task.subject?.id);
+
+const mostNamedBills = 4;
+
+export function nameBills(visit: MemberVisit, payment: ToPay, tasks: readonly Waiting[]): string {
+  const names = uniq(tasks.filter((task) => isPaidBy(payment, task)).map((bill) => toToDo(visit, bill)?.about));
+  return joinWithDots(...names.slice(0, mostNamedBills), names.length > mostNamedBills && '…');
+}
+
+/** Lists the tasks, with one payment in place of a member's bills in each book. */
+export async function loadToDos(visit: MemberVisit, tasks: readonly Waiting[]): Promise<ToDo[]> {
+  const payers = uniq(tasks.flatMap((task) => findPayer(task) ?? []));
+  const payments = await flatMapAsync(payers, (firm) => loadToPay(visit, firm));
+  return listToDos(visit, tasks, (task) => {
+    const toDo = toToDo(visit, task);
+    const payment = payments.find((candidate) => isPaidBy(candidate, task));
+    if (!toDo || !payment) return toDo;
+    const { amount, dueAt, hasLaterBills, reportNote } = payment;
+    if (!isAboveZero(amount) || task !== tasks.find((bill) => isPaidBy(payment, bill))) return undefined;
+    const title = visit.t('task.pay', { amount: visit.format.money(amount) });
+    return { ...toDo, title, about: reportNote ?? nameBills(visit, payment, tasks), due: dueAt, hasLaterBills };
+  });
+}
