@@ -2373,7 +2373,7 @@ export type introspection_types = {
       'invited': { name: 'invited'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'responded': { name: 'responded'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; }; } }; }; };
     'GainBacking': { name: 'GainBacking'; enumValues: 'MONEY' | 'PAPER' | 'WORD'; };
-    'GainDoubt': { name: 'GainDoubt'; enumValues: 'CASH' | 'OWN_DECISION' | 'SINGLED_OUT' | 'UNPAID'; };
+    'GainDoubt': { name: 'GainDoubt'; enumValues: 'CASH' | 'OWN_DECISION' | 'REDIRECTED' | 'SINGLED_OUT' | 'UNPAID'; };
     'GainProof': { name: 'GainProof'; enumValues: 'LACKS_PAPERS' | 'PROVEN' | 'REJECTED' | 'UNCHECKED'; };
     'GateCorrection': { kind: 'OBJECT'; name: 'GateCorrection'; fields: { 'alone': { name: 'alone'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'formerAlone': { name: 'formerAlone'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };

@@ -11,6 +11,7 @@ import { defineProjection, type Recorded, type StreamStates } from '@jointly/pro
 import { dataWithSealPlaces } from '../documents';
 import { hasId } from './documents';
 import { followPostings, noteBackground } from './gains/fold';
+import { followRecord } from './gains/records';
 import { mostSteps, observedKinds, type Observed } from './observed';
 import { observeApprovals, observeRules } from './observe/controls';
 import { observeMeter } from './observe/meters';
@@ -30,7 +31,7 @@ import { listObservedIds, tables, type Tables } from './tables';
  */
 export const findings = defineProjection({
   name: 'findings',
-  foldVersion: 14,
+  foldVersion: 15,
   categories: actingCategories,
   aggregates: [association, bulkPurchase],
   tables,
@@ -52,6 +53,7 @@ export const findings = defineProjection({
     followReversals(event as never, tables);
     followCorrectedDays(event as never, tables);
     followBills(event as never, tables);
+    followRecord(event as never, tables);
     noteBackground(event, tables);
     followPostings(event as never, tables);
   },

@@ -17,6 +17,7 @@ interface Line {
 }
 
 let officers: Officers;
+let lastRecord: object;
 const today = day(1, 5);
 
 /** Each line of this amount as its routine or group, its backing, and its doubts or marks. */
@@ -38,7 +39,8 @@ async function record(title: string, amount: number, changes: object) {
   const { supplierId } = await village.by.coordinator.does('registerSupplier', { name: `${title} Ltd` }, 'supplierId');
   const figures = { title, supplierId, amount: birr(amount), costs: undefined, happenedAt: today, comparedAt: today };
   const input = flour(village, { ...figures, settlement: 'BILLED', evidence: paper(title), ...changes });
-  await officers.do('recordJointAction', input, village.by.coordinator);
+  const { recordId } = await officers.do('recordJointAction', input, village.by.coordinator, 'recordId');
+  lastRecord = { ...input, corrects: recordId };
   return { kind: 'SUPPLIER', id: supplierId as string };
 }
 
@@ -175,5 +177,75 @@ test('The review shows what officers’ firms gain, also if a third officer appr
     await officers.goTo(4, 2);
     await officers.do('revokeRole', { personId: await personOf(treasurer), role: 'TREASURER' }, coordinator);
     expect(await linesOf(830)).toEqual(['WRITE_OFF WORD SINGLED_OUT']);
+  });
+});
+
+const correct = (changes: object) =>
+  officers.do('recordJointAction', { ...lastRecord, ...changes }, officers.village.by.coordinator);
+
+const outlay = (place: number, amount: number) => ({ ...officers.firm(place), amount: birr(amount) });
+const equalRows = (...places: number[]) => places.map((place) => ({ ...officers.firm(place), quantity: '1' }));
+
+async function payAll(...places: number[]): Promise<void> {
+  for (const party of places.map((place) => officers.party(place)))
+    for (const { open } of await officers.openItems(party.id)) await officers.pay(party, open, today, {});
+}
+
+test('The review follows records with tax, payers and corrections', async () => {
+  const server = await SpawnedServer.here(undefined, { JOINTLY_WORK_PER_PERSON: '1000000' });
+  afterTest(() => server.discard());
+  officers = await Officers.on(server, 4, true);
+  const { by, members, supplierId } = officers.village;
+  await officers.goTo(1, 6);
+  await officers.do('changeRules', { salesTax: '0.19', purchaseFee: '0.1', membersMayStart: true }, by.coordinator);
+  const rows = equalRows(0, 2, 3);
+
+  await step('tax, fees and commissions are no unpaid bills', async () => {
+    await record('Jars', 900, {
+      rows,
+      tax: birr(171),
+      salesTax: '0.19',
+      purchaseFee: '0.1',
+      paidBy: [outlay(0, 1071)],
+    });
+    await record('Tea', 100, { rows, tax: birr(19), salesTax: '0.07', purchaseFee: '0', paidBy: [outlay(0, 119)] });
+    expect(await linesOf(1071)).toEqual(['CREDIT PAPER']);
+    await payAll(2, 3);
+    await officers.pay(await sell('Figs', 1000, { tax: birr(190), commission: birr(100) }), 1190, today, {});
+    await officers.goTo(4, 1);
+    for (const amount of [1071, 119, 900]) expect(await linesOf(amount)).toEqual(['CREDIT MONEY']);
+  });
+
+  await step('a supplier with a stated interest is followed although a member paid it', async () => {
+    await officers.do('recordPartyInterest', { supplierId, reason: 'My husband owns it.' }, by.coordinator);
+    await record('Labels', 450, { supplierId, rows, paidBy: [outlay(2, 450)] });
+    expect(await linesOf(450, `inFavourOf: "${supplierId}"`)).toEqual(['OTHER PAPER OWN_DECISION']);
+  });
+
+  await step('an outlay that moves to an officer’s firm is marked, also after a change of its day', async () => {
+    await record('Lids', 660, { rows, paidBy: [outlay(2, 660)] });
+    const paidBy = [outlay(2, 220), outlay(1, 440)];
+    for (const happenedAt of [today, day(1, 6)]) {
+      await correct({ paidBy, happenedAt });
+      expect((await linesOf(440, 'isMarked: true')).join()).toMatch(/^CREDIT \w+ REDIRECTED$/);
+    }
+  });
+
+  await step('a repaid split is marked if it comes again as an expense or is billed', async () => {
+    const split = {
+      title: 'Toner',
+      paid: birr(240),
+      evidence: paper('Toner'),
+      rows: [1, 3].map((place) => officers.firm(place)),
+    };
+    const { recordId } = await officers.do('splitExpense', { ...split, ...officers.firm(1) }, by.treasurer, 'recordId');
+    await members[3]!.by.does('confirmRecordedAction', { recordId, ...officers.firm(3) });
+    const repayments = [{ debtorId: officers.party(3).id, total: birr(120) }];
+    await officers.do('markRepaid', { recordId, ...officers.firm(1), repayments });
+    expect(await linesOf(240)).toEqual([]);
+    await officers.spend('OFFICE', 240, day(3, 31), 'Toner', 'Toner');
+    expect(await linesOf(240)).toEqual(['EXPENSE PAPER_REUSED']);
+    await record('Toner', 240, { corrects: recordId, rows: equalRows(1, 3), paidBy: [outlay(1, 240)] });
+    expect(await linesOf(240)).toEqual(['CREDIT PAPER REDIRECTED', 'EXPENSE PAPER_REUSED']);
   });
 });

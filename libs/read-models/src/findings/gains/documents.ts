@@ -26,19 +26,22 @@ export interface FollowedPosting {
   readonly since: number;
   readonly at: Instant;
   readonly datedAt: Instant;
-  readonly dueAt: Instant | undefined;
+  readonly dueAt?: Instant | undefined;
   readonly book: string;
   readonly partyId: string;
-  readonly actionId: string | undefined;
+  readonly actionId?: string | undefined;
   /** The same for all postings that one command led to. */
   readonly decisionId: string;
   /** Those who entered or approved it, or the purchase behind it. */
   readonly personIds: readonly string[];
-  readonly undoes: string | undefined;
+  readonly undoes?: string | undefined;
   /** Below zero if the party owes less. */
   readonly amount: Money;
-  /** The ledger accounts of its double entry. */
+  /** The ledger accounts of its double entry. Empty if members paid the party directly. */
   readonly accounts: readonly string[];
+  /** Nobody owes a transfer, such as that of a tax or a fee. */
+  readonly isTransfer?: boolean;
+  readonly isRedirected?: boolean | undefined;
   readonly isPayout: boolean;
   readonly hasPaper: boolean;
   /** It is a supplier's bill with a paper, or pays only such bills. */
@@ -74,6 +77,8 @@ export const gainTables = {
   deciders: documents<{ readonly personIds: readonly string[] }>(),
   /** The commands that cited a paper. `memberId` is a member that was itself the supplier. */
   citations: documents<{ readonly memberId: string | undefined }>(),
+  /** Each member's first outlay or proceeds in a record, and who was repaid directly or took over another's. */
+  claims: documents<{ readonly first: Record<string, number>; readonly doubtedIds: readonly string[] }>(),
   agreements: documents<{ readonly supplierId: string }>(),
 };
 

@@ -64,6 +64,8 @@ function describePosting(event: Posted, tables: Tables): FollowedPosting {
     undoes,
     amount,
     accounts: lines.map(({ account }) => account),
+    isTransfer: event.data.kind === 'TRANSFER',
+    isRedirected: action && !isReversal && tables.claims.get(action.id)?.doubtedIds.includes(party.id),
     isPayout: !isReversal && sumMinor(lines.filter(({ account }) => isMoneyAccount(account))) < 0,
     settlements: [],
     ...findPapers(event, tables),

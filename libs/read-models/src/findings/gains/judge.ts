@@ -31,11 +31,14 @@ const isPooled = ({ accounts }: FollowedPosting): boolean => accounts.some((name
 function followFunding(gain: FollowedPosting, { related, asOf }: Surroundings) {
   // A dispute lowers a bill and leaves the credit, so its amount stays missing.
   const pooled = related.filter((posting) => isPooled(posting) && !isChangeByDispute({ itemId: posting.id }));
-  const byParty = groupBy(pooled, ({ partyId }) => partyId);
+  const [transfers, debts] = partition(pooled, ({ isTransfer }) => isTransfer === true);
+  // The tax office may refund more than the members are billed.
+  const tax = sumOwed(transfers.filter(({ accounts }) => accounts.includes('tax')));
+  const byParty = groupBy(debts, ({ partyId }) => partyId);
   const credit = -sumOwed(byParty.get(gain.partyId) ?? []);
   const bills = [...byParty.values()].filter((postings) => sumOwed(postings) > 0).flat();
   const billed = sumOwed(bills);
-  if (!isPooled(gain) || credit <= 0 || billed < credit) return undefined;
+  if (!isPooled(gain) || credit <= 0 || billed + tax < credit) return undefined;
   const settlements = bills.flatMap((bill) => bill.settlements).filter(({ datedAt }) => datedAt <= asOf);
   const [losses, payments] = partition(settlements, ({ isLost }) => isLost);
   const missing = billed - sumBy(payments, ({ minor }) => minor);
@@ -85,7 +88,9 @@ export function judgeGain(gain: FollowedPosting, surroundings: Surroundings) {
     if (surroundings.isOwnDecision && !isBanked) return 'OWN_DECISION';
     if (funding?.hasFailed) return 'UNPAID';
     if (movesMoney(gain)) return gain.isPayout && !hasPaper && gain.accounts.includes('cash') ? 'CASH' : undefined;
-    return !funding && isSingledOut(gain, surroundings) ? 'SINGLED_OUT' : undefined;
+    if (gain.isRedirected && isPooled(gain)) return 'REDIRECTED';
+    const isPaidFor = gain.accounts.length === 0 || (funding && !gain.undoes);
+    return !isPaidFor && isSingledOut(gain, surroundings) ? 'SINGLED_OUT' : undefined;
   }
 
   const doubt = findDoubt();

@@ -14,7 +14,7 @@ import { readTimeZone } from '../observe/periods';
 import { withSealPlaces } from '../../documents';
 import { addUp } from '../rules/rule';
 import type { Tables } from '../tables';
-import type { Entry } from './documents';
+import { toRecordEntryId, type Entry } from './documents';
 import type { ReviewMark } from './mark-documents';
 import { readMarkFacts } from './mark-facts';
 
@@ -76,6 +76,17 @@ function classifyFigure({ eventId, data }: Recorded): Partial<Entry> {
   };
 }
 
+/** A record's paper is compared like a bill. A correction with the same paper is no new use of it. */
+function classifyRecord(event: Recorded, { entries }: Tables): Partial<Entry> | undefined {
+  const { recordId, kind, settlement, receipt, evidence = receipt } = event.data;
+  if (!evidence || kind === 'SALE') return undefined;
+  const id = toRecordEntryId(recordId as string);
+  const paper = withSealPlaces(evidence, event) as Entry['paper'];
+  const earlier = entries.get(id);
+  const firstUse = earlier?.paper?.sha256 === paper?.sha256 && earlier;
+  return { id, paper, comparedAs: 'BILL', reference: undefined, ...firstUse, isOutside: settlement === 'OUTSIDE' };
+}
+
 const costEventTypes = /Cost(Recorded|Stated)$/;
 const reversalEventTypes = /(Invoice|Cost)Voided$|BatchReversalProposed/;
 
@@ -102,7 +113,8 @@ function classify(event: Recorded, proposal: Proposal | undefined): Partial<Entr
  */
 export function describeEntry(event: Recorded, proposal: Proposal | undefined, tables: Tables): Entry | undefined {
   const { entries } = tables;
-  const classification = classify(event, proposal);
+  const classification =
+    event.type === 'JointActionRecorded' ? classifyRecord(event, tables) : classify(event, proposal);
   if (!classification) return undefined;
   // Events have different names for the same thing. `readFirst` reads the first of these fields that has a value.
   const readFirst = <Value = string>(...fields: string[]) => {

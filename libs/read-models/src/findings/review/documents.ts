@@ -59,6 +59,8 @@ export interface ReviewLine extends EntryLine, Leaving {
 /** Gives the text of a sealed field, or null if it was erased. */
 export type Unseal = (text: SealedAt | string | undefined) => string | null;
 
+export const toRecordEntryId = (recordId: string): string => `${recordId} paper`;
+
 export const isOfSupplier = ({ partyId }: Entry): boolean => partyId?.startsWith('supplier_') === true;
 
 /** Something that a person entered or proposed. The rules on approvals read these too. */
@@ -86,6 +88,8 @@ export interface Entry extends Step, MarkFacts, Pick<EntryLine, 'kind' | 'datedA
   readonly earlierId?: string | undefined;
   /** The same for all parts of an invoice that covers several rounds. */
   readonly wholeId?: string | undefined;
+  /** It is a record that posts nothing. Two of these may share a receipt. */
+  readonly isOutside?: boolean;
   readonly priceListId?: string | undefined;
   /** For a price list: how its prices differ from the supplier's earlier prices. */
   readonly rise?: Rise | undefined;

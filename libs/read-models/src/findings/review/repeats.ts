@@ -107,7 +107,7 @@ const isOwnPaymentWithOlderSlip = ({ entry, mark }: Use, earlier: Use): boolean 
 
 function isRepeat(use: Use, earlier: Use): boolean {
   const areOfDifferentSeries = earlier.series && use.series && earlier.series !== use.series;
-  if (areOfDifferentSeries) return false;
+  if (areOfDifferentSeries || (use.entry.isOutside && earlier.entry.isOutside)) return false;
   const hoursApart = Math.abs(hoursBetween(earlier.entry.datedAt, use.entry.datedAt));
   return hoursApart < Math.min(earlier.hours, use.hours) || isOwnPaymentWithOlderSlip(use, earlier);
 }
