@@ -42,7 +42,9 @@ const listHiddenBills = ({ world }: Play) =>
     .flatMap((diary) => listShownDebts(diary, world.timeZone))
     .flatMap((debt) => {
       const bill = { ...debt.bills[0]!, whose: debt.today.account.whose };
-      return debt.listReopenings().flatMap(({ at }) => (debt.wasAllOverdueBefore(at) ? [] : { ...bill, key: `${bill.itemId} ${at}` }));
+      return debt
+        .listReopenings()
+        .flatMap(({ at }) => (debt.wasAllOverdueBefore(at) ? [] : { ...bill, key: `${bill.itemId} ${at}` }));
     });
 
 function exemptLaterDueDates(mended: Play, plain: Play): RegExp[] {

@@ -21,7 +21,8 @@ export async function requireNoTrust(papers: Case): Promise<void> {
   recorded.step('members confirm', (play) => confirmRows(play, confirming));
   const toldAt = listEvents(recorded.world, 'JointActionRecorded')[0]!.recordedAt;
   const shown = await readTrust(finishCase(papers, recorded));
-  const counted = recorded.now > daysAfter(toldAt, 90) ? papers.rows.map(({ enterpriseId }) => enterpriseId) : confirming;
+  const counted =
+    recorded.now > daysAfter(toldAt, 90) ? papers.rows.map(({ enterpriseId }) => enterpriseId) : confirming;
   const debtors = papers.bills === 'paid' || papers.kind === 'SALE' ? [] : counted;
   const idle = await readTrust(playCase(papers, noop));
   const reliability = idle.reliability.map((figure) => ({ ...figure, overdue: debtors.includes(figure.id) ? 1 : 0 }));
