@@ -15,7 +15,7 @@ import { approvePayments } from './payments';
 
 const euros = (amount: number) => ({ amount: String(amount), currency: 'EUR' });
 const iban = 'DE89370400440532013000';
-const read = async (page: Pick<Page, 'getByRole'>) =>
+const read = async (page: { getByRole(role: 'main'): { innerText(): Promise<string> } }) =>
   (await page.getByRole('main').innerText()).replaceAll(/\s+/g, ' ');
 
 /** Reads the code from a picture of the screen, with a decoder that shares nothing with the encoder. */

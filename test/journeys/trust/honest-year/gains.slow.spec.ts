@@ -16,9 +16,16 @@ interface Line {
   readonly markDetails: readonly { readonly mark: string; readonly doubt: string | null }[];
 }
 
+let server: SpawnedServer;
 let officers: Officers;
 let lastRecord: object;
 const today = day(1, 5);
+
+beforeEach(async () => {
+  server = await SpawnedServer.here(undefined, { JOINTLY_WORK_PER_PERSON: '1000000' });
+  afterTest(() => server.discard());
+  officers = await Officers.on(server, 4, true);
+});
 
 /** Each line of this amount as its routine or group, its backing, and its doubts or marks. */
 async function linesOf(amount: number, filter = ''): Promise<string[]> {
@@ -58,9 +65,6 @@ function enterBill(supplierId: string, amount: number, by = officers.village.by.
 }
 
 test('The review shows what officers’ firms gain, also if a third officer approves everything', async () => {
-  const server = await SpawnedServer.here(undefined, { JOINTLY_WORK_PER_PERSON: '1000000' });
-  afterTest(() => server.discard());
-  officers = await Officers.on(server, 4, true);
   const { village } = officers;
   const { coordinator, treasurer, cashier } = village.by;
   await officers.goTo(1, 6);
@@ -192,9 +196,6 @@ async function payAll(...places: number[]): Promise<void> {
 }
 
 test('The review follows records with tax, payers and corrections', async () => {
-  const server = await SpawnedServer.here(undefined, { JOINTLY_WORK_PER_PERSON: '1000000' });
-  afterTest(() => server.discard());
-  officers = await Officers.on(server, 4, true);
   const { by, members, supplierId } = officers.village;
   await officers.goTo(1, 6);
   await officers.do('changeRules', { salesTax: '0.19', purchaseFee: '0.1', membersMayStart: true }, by.coordinator);

@@ -1,7 +1,7 @@
 // The card on which a member sees, makes or changes its pledge to a joint action's funding.
 import { maySend } from '../../api/mutations';
 import { Card, Facts, Figure, Form, LinkButton, MenuForm, Row, RowMenu } from '../../components';
-import { useVisit, type Firm, type Visit } from '../../visit';
+import { useMemberVisit, useVisit, type Firm, type Visit } from '../../visit';
 import {
   isCountedPledge,
   isWrittenOff,
@@ -18,7 +18,7 @@ import { SinceLastChange } from './pledge-forms';
  * The member's contribution: the most that it may be until the funding is complete, and the exact amount afterwards.
  */
 export function Contribution({ firm, action }: { readonly firm: Firm; readonly action: Funded }) {
-  const visit = useVisit();
+  const visit = useMemberVisit();
   const { t } = visit;
   const funding = action.fundings.at(-1);
   const ownPledge = funding?.pledges.find((pledge) => pledge.enterprise?.id === firm.id && isCountedPledge(pledge));

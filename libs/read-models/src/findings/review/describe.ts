@@ -81,7 +81,7 @@ function classifyRecord(event: Recorded, { entries }: Tables): Partial<Entry> | 
   const { recordId, kind, settlement, receipt, evidence = receipt } = event.data;
   if (!evidence || kind === 'SALE') return undefined;
   const id = toRecordEntryId(recordId as string);
-  const paper = withSealPlaces(evidence, event) as Entry['paper'];
+  const paper = withSealPlaces<unknown>(evidence, event) as Entry['paper'];
   const earlier = entries.get(id);
   const firstUse = earlier?.paper?.sha256 === paper?.sha256 && earlier;
   return { id, paper, comparedAs: 'BILL', reference: undefined, ...firstUse, isOutside: settlement === 'OUTSIDE' };
