@@ -27,10 +27,11 @@ export function Contribution({ firm, action }: { readonly firm: Firm; readonly a
   const fields = <PledgeFields action={action} funding={funding} pledge={ownPledge} />;
   if (!ownPledge)
     return (
-      <Card title={t('funding.yourPledge')} note={firm.name}>
+      <Card title={t('funding.yourPledge')} note={t('funding.targetIs', { total: visit.format.money(funding.target) })}>
         <Form mutation="pledge" values={values} submit={t('funding.pledgeFor', { firm: firm.name })}>
           {fields}
         </Form>
+        <small>{t('funding.payLess')}</small>
       </Card>
     );
   const menu = (
@@ -63,7 +64,6 @@ export function PledgeFields({ action, funding, pledge }: FundingProps & { reado
   const { t, format } = useVisit();
   return (
     <>
-      <p>{t('funding.howShared', { total: format.money(funding.target) })}</p>
       <CorrectedInput
         name="amount"
         hint={t('funding.pledgeTerms', { day: format.lastDay(funding.closesAt) })}

@@ -45,6 +45,7 @@ export const suggestedPledge: SuggestedForm = async (visit, firm, id, { maximumT
         submit={t('funding.pledgeFor', { firm: firm.name })}
         look="plain"
       >
+        <p>{t('funding.howShared', { total: format.money(funding.target) })}</p>
         <PledgeFields action={action} funding={funding} pledge={undefined} />
       </Form>
     );
