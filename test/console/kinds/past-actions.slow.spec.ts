@@ -94,7 +94,7 @@ test('A record is approved, objected to, upheld, corrected and withdrawn on its 
     const [inspector, ...pages] = await signIn(server, village, [village.by.inspector, ...auditors]);
     for (const page of pages) {
       expect(await read(page, '/recorded')).toContain('Flour');
-      expect(await read(page, path)).toMatch(/Presser 1.*14 November 2025.*Billed in.*Almaz.*Earlier version 1/);
+      expect(await read(page, path)).toMatch(/Presser 1.*14 November 2025.*Billed to.*Almaz.*Earlier version 1/);
       expect(await menuEntries(page)).not.toContain('Correct');
     }
     const text = await read(inspector, path);

@@ -75,7 +75,7 @@ test('A bulk purchase that requires prepayment leaves members who have not paid 
     const [page] = members as [Page];
     await eventually(
       () => page.goto(`${server.url}/village`).then(() => page.locator('main').innerText()),
-      (text) => text.includes('4,750.00 ETB') && text.includes('1000 2000 3000'),
+      (text) => text.includes('4,750.00 ETB') && text.includes('1000 2000\u00a03000'),
     );
     await page.getByText('4,750.00 ETB').first().waitFor();
     await page.getByText('1000 2000 3000').waitFor();

@@ -49,7 +49,7 @@ describeInBrowser('A member asks who else needs sugar', () => {
     expect(await flawsOf(pages[0])).toEqual([]);
     const invitation = await read(member, home);
     expect(invitation).toMatch(/never pay more than 8\.80[^]*Order 30\skg, at most \D*264\.00/);
-    expect(invitation.match(/Sugar/g)).toHaveLength(1);
+    expect(invitation.match(/Sugar( from)?/g)).toEqual(['Sugar', 'Sugar from']);
     await submit(member, 'Order 30');
     expect(await read(member, home)).toMatch(/Sugar\s+You ordered 30\skg/);
     expect(await read(member, address)).toMatch(/You ordered 30\skg[^]*You pay at most\s*264/);
