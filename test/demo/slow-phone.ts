@@ -85,7 +85,7 @@ void atDemonstration(async (browser, purchase, links) => {
   await buyer.goto(purchase);
   await measure(browser, buyer, 'price');
   const shopper = await enter(browser, links['member who orders from a price list']!);
-  await shopper.getByRole('link', { name: 'Fill your basket' }).click();
+  await shopper.getByRole('listitem').filter({ hasText: 'Fill your basket' }).getByRole('link').click();
   await shopper.waitForURL(/\/rounds\//);
   await measure(browser, shopper, 'basket');
 });
