@@ -10,8 +10,11 @@ import type { ReadModels } from '@jointly/installation';
 import { described, money, moneySchema, orThrow } from '@jointly/kernel';
 import {
   defineDocument,
+  directory,
+  interestShape,
   orderRounds,
   priceListShape,
+  supplierShape,
   supplyAgreementShape,
   type SupplyAgreementDocument,
 } from '@jointly/read-models';
@@ -126,4 +129,13 @@ export const agreementActions = defineField(supplyAgreementShape, 'viewerActions
     const { priceListId } = orThrow(versions[0], 'the newest version of an agreement');
     return actionsOn(target, { agreementId: id, supplierId, priceListId }, viewer, models);
   },
+});
+
+export const supplierInterests = defineField(supplierShape, 'interests', {
+  description: 'The personal interests that officers have stated in it, also on its agreements. Empty for members.',
+  type: [interestShape],
+  cost: 5,
+  waitsFor: [directory],
+  answer: async (viewer, { id }, models) =>
+    filterAsync(await models.directory.interestsIn(id), ({ agreementId }) => seesAgreements(viewer, agreementId)),
 });

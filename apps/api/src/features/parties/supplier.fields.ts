@@ -1,15 +1,8 @@
 // The list of suppliers, and their contacts. Buyers are entered among the suppliers.
 
-import { filterAsync } from 'es-toolkit';
 import { limitedRoles } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import {
-  directory,
-  interestShape,
-  supplierContactsShape,
-  supplierShape,
-  type SupplierDocument,
-} from '@jointly/read-models';
+import { directory, supplierContactsShape, supplierShape, type SupplierDocument } from '@jointly/read-models';
 import { OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { defineFields } from '../../core/fields/define-fields';
@@ -21,7 +14,6 @@ import { pageToConnection, pageRequest } from '../../core/lists/paging';
 import { matchesSearch, matchingPage } from '../../core/lists/search';
 import { orderByName, readToSort, sortedPage } from '../../core/lists/sorting';
 import { loadBusinessOffices } from '../../core/rights/offices';
-import { seesAgreements } from '../order-round/reading';
 import { enterpriseOrders } from './enterprise-list.fields';
 
 const SupplierOrder = enumType('SupplierOrder', 'An order of suppliers.', { NAME: enterpriseOrders.NAME });
@@ -80,13 +72,4 @@ export const supplierContacts = defineFields(supplierShape, supplierContactsShap
     const { phone = null, email = null } = supplier ?? {};
     return { phone, email };
   },
-});
-
-export const supplierInterests = defineField(supplierShape, 'interests', {
-  description: 'The personal interests that officers have stated in it, also on its agreements. Empty for members.',
-  type: [interestShape],
-  cost: 5,
-  waitsFor: [directory],
-  answer: async (viewer, { id }, models) =>
-    filterAsync(await models.directory.interestsIn(id), ({ agreementId }) => seesAgreements(viewer, agreementId)),
 });
