@@ -39,6 +39,8 @@ function shapeOf(login: string, path: string): string {
   const page = pathname.replace(/^\/\w+/, '');
   const kind = page.replace(/_[^/]+|\/\d+/g, '');
   if (!search) return `${login} ${jointAction.test(page) ? page : kind}`;
+  // Both tabs of a new campaign have the same parameter, but each has its own mutation.
+  if (kind === '/campaigns/new') return `${login} ${kind} ${searchParams.get('way')}`;
   const view = searchParams.get('form') ?? `${kind} ${searchParams.get('kind') ?? [...searchParams.keys()].at(-1)}`;
   return `${login.includes('member') ? 'member' : 'officer'} ${view}`;
 }
