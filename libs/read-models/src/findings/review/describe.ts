@@ -5,6 +5,7 @@ import {
   categoryOfAccount,
   isMoneyAccount,
   type AccountEvent,
+  type Evidence,
   type Proposal,
   type RoundData,
 } from '@jointly/domain';
@@ -81,9 +82,9 @@ function classifyRecord(event: Recorded, { entries }: Tables): Partial<Entry> | 
   const { recordId, kind, settlement, receipt, evidence = receipt } = event.data;
   if (!evidence || kind === 'SALE') return undefined;
   const id = toRecordEntryId(recordId as string);
-  const paper = withSealPlaces<unknown>(evidence, event) as Entry['paper'];
+  const paper = withSealPlaces(evidence as Evidence, event);
   const earlier = entries.get(id);
-  const firstUse = earlier?.paper?.sha256 === paper?.sha256 && earlier;
+  const firstUse = earlier?.paper?.sha256 === paper.sha256 && earlier;
   return { id, paper, comparedAs: 'BILL', reference: undefined, ...firstUse, isOutside: settlement === 'OUTSIDE' };
 }
 
