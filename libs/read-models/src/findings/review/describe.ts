@@ -5,11 +5,18 @@ import {
   categoryOfAccount,
   isMoneyAccount,
   type AccountEvent,
-  type Evidence,
   type Proposal,
   type RoundData,
 } from '@jointly/domain';
-import { daysAfter, localDay, orThrow, type DataOfType, type Instant, type Money } from '@jointly/kernel';
+import {
+  daysAfter,
+  localDay,
+  orThrow,
+  type DataOfType,
+  type Instant,
+  type Money,
+  type SealedField,
+} from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { readTimeZone } from '../observe/periods';
 import { withSealPlaces } from '../../documents';
@@ -82,7 +89,7 @@ function classifyRecord(event: Recorded, { entries }: Tables): Partial<Entry> | 
   const { recordId, kind, settlement, receipt, evidence = receipt } = event.data;
   if (!evidence || kind === 'SALE') return undefined;
   const id = toRecordEntryId(recordId as string);
-  const paper = withSealPlaces(evidence as Evidence, event);
+  const paper = withSealPlaces(evidence as { uri: SealedField; sha256: string }, event);
   const earlier = entries.get(id);
   const firstUse = earlier?.paper?.sha256 === paper.sha256 && earlier;
   return { id, paper, comparedAs: 'BILL', reference: undefined, ...firstUse, isOutside: settlement === 'OUTSIDE' };
