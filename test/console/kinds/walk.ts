@@ -86,7 +86,8 @@ async function openNewForm(page: Page, isNew: (mutation: string) => boolean): Pr
   for (const link of selectAll(page, 'main a[href*="form="]:not(.danger)')) {
     const address = new URL(link.getAttribute('href') ?? '', page.url());
     const mutation = address.searchParams.get('form') ?? '';
-    if (!isNew(mutation) || endsStory.test(mutation)) continue;
+    // The text for the members' group is only copied, so it has no form to send.
+    if (mutation === 'tellGroup' || !isNew(mutation) || endsStory.test(mutation)) continue;
     await page.goto(address.href);
     return formsOn(page)[0];
   }
