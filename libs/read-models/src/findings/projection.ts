@@ -31,7 +31,7 @@ import { listObservedIds, tables, type Tables } from './tables';
  */
 export const findings = defineProjection({
   name: 'findings',
-  foldVersion: 15,
+  foldVersion: 16,
   categories: actingCategories,
   aggregates: [association, bulkPurchase],
   tables,

@@ -250,3 +250,59 @@ test('The review follows records with tax, payers and corrections', async () => 
     expect(await linesOf(240)).toEqual(['CREDIT PAPER REDIRECTED', 'EXPENSE PAPER_REUSED']);
   });
 });
+
+const gainsOf = (place: number, amount: number) => linesOf(amount, `inFavourOf: "${officers.party(place).id}"`);
+
+test('The review lists what a record gives without a posting', async () => {
+  await officers.goTo(1, 6);
+  await officers.do('changeRules', { salesTax: '0.19' }, officers.village.by.coordinator);
+  const rows = equalRows(0, 2, 3);
+
+  await step('a lower rate of tax on the same goods is marked until it is corrected', async () => {
+    const untaxed = [{ ...rows[0], taxRate: '0' }, ...rows.slice(1)];
+    await record('Sugar', 1500, { rows: untaxed, tax: birr(285), salesTax: '0.19' });
+    expect(await linesOf(95)).toEqual(['OTHER WORD SINGLED_OUT']);
+    await correct({ rows: rows.map((row) => ({ ...row, taxRate: '0.19' })) });
+    expect(await gainsOf(0, 95)).toEqual([]);
+  });
+
+  await step('the transfers of that tax are not listed', async () => {
+    expect(await linesOf(285)).toEqual([]);
+  });
+
+  await step('a lower rate on mixed goods is only listed', async () => {
+    const baskets = [
+      { ...outlay(0, 100), taxRate: '0.07' },
+      { ...outlay(2, 100), taxRate: '0.19' },
+    ];
+    await record('Groceries', 200, { rows: baskets, tax: birr(26), priceAlone: undefined });
+    expect(await gainsOf(0, 6)).toEqual(['OTHER WORD']);
+  });
+
+  await step('an outlay outside the books is listed, and marked if it was another member’s', async () => {
+    await record('Corks', 330, { rows, settlement: 'OUTSIDE', paidBy: [outlay(0, 330)] });
+    expect([await linesOf(330), await gainsOf(0, 330)]).toEqual([[], ['OTHER PAPER']]);
+    await correct({ paidBy: [outlay(0, 130), outlay(1, 200)] });
+    expect([await gainsOf(0, 330), await gainsOf(0, 130)]).toEqual([[], ['OTHER PAPER']]);
+    expect(await linesOf(200, 'isMarked: true')).toEqual(['OTHER PAPER REDIRECTED']);
+  });
+
+  await step('a replaced paper stays used, but not against its own record', async () => {
+    await record('Wax', 360, { rows });
+    for (const name of ['Other', 'Wax', 'Other']) await correct({ evidence: paper(name) });
+    await record('Candles', 390, { rows, evidence: paper('Wax') });
+    expect([await linesOf(360), await linesOf(390)]).toEqual([[], ['OTHER PAPER_REUSED']]);
+    await correct({ evidence: paper('Candles') });
+    expect(await linesOf(390)).toEqual([]);
+  });
+
+  await step('each firm’s part of a grant rests on a word until the grant comes', async () => {
+    const fair = { kind: 'CAMPAIGN', unit: undefined, rows: equalRows(0, 1, 3) };
+    await record('Show', 630, { ...fair, grant: birr(600) });
+    await officers.pay({ kind: 'BOOK', id: 'association' }, 600, today, {});
+    await record('Expo', 930, { ...fair, grant: birr(900), paidBy: [outlay(3, 930)] });
+    expect([await gainsOf(0, 300), await gainsOf(1, 300)]).toEqual([['OTHER WORD'], ['OTHER WORD']]);
+    await officers.goTo(4, 1);
+    expect([await gainsOf(0, 200), await linesOf(300)]).toEqual([['OTHER MONEY'], ['OTHER WORD UNPAID']]);
+  });
+});

@@ -125,10 +125,16 @@ function checkGains(
   postings: ReturnType<typeof listNumberedPostings>,
   [whole, ...periods]: Awaited<ReturnType<typeof readReviews>>,
 ): void {
+  const undoneIds = new Set(postings.map(({ undoes }) => undoes));
   for (const gains of [whole.gains, periods.flatMap((period) => period.gains)]) {
     const shown = indexBy(gains, 'since');
-    for (const { since, itemId, lines } of postings.filter(benefitsParty))
-      requireThat(shown.has(since), `The posting ${itemId} ${JSON.stringify(lines)} is not shown as a gain.`);
+    for (const posting of postings.filter(benefitsParty)) {
+      const subject = `The posting ${posting.itemId} ${JSON.stringify(posting.lines)}`;
+      const gain = shown.get(posting.since)?.gain;
+      requireThat(gain !== undefined, `${subject} is not shown as a gain.`);
+      const isWhole = (gain?.minor ?? 0) >= sumCredited(posting, partyAccounts);
+      requireThat(isWhole || undoneIds.has(posting.itemId), `${subject} is shown as a gain of only ${gain?.minor}.`);
+    }
   }
 }
 

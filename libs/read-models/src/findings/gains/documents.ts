@@ -2,7 +2,7 @@
 // interest counts as such a firm. Gains are found by the lines of the double entry, whatever command posted them.
 import type { Static } from '@sinclair/typebox';
 import { isMoneyAccount } from '@jointly/domain';
-import { enumSchema, type Instant, type Money } from '@jointly/kernel';
+import { enumSchema, latest, type Instant, type Money } from '@jointly/kernel';
 import { documents } from '@jointly/projections';
 import type { MarkDetail } from '../review/mark-documents';
 
@@ -37,11 +37,15 @@ export interface FollowedPosting {
   readonly undoes?: string | undefined;
   /** Below zero if the party owes less. */
   readonly amount: Money;
-  /** The ledger accounts of its double entry. Empty if members paid the party directly. */
+  /** By how much it lowers the party's debt or pays it, in minor units. */
+  readonly gained: number;
+  /** The ledger accounts of its double entry. Empty if it stands for what a record gives without a posting. */
   readonly accounts: readonly string[];
   /** Nobody owes a transfer, such as that of a tax or a fee. */
   readonly isTransfer?: boolean;
-  readonly isRedirected?: boolean | undefined;
+  readonly isGrant?: boolean;
+  /** A doubt that follows from its record. */
+  readonly doubt?: MarkDetail['doubt'];
   readonly isPayout: boolean;
   readonly hasPaper: boolean;
   /** It is a supplier's bill with a paper, or pays only such bills. */
@@ -56,17 +60,30 @@ export interface PostingNote extends Pick<FollowedPosting, 'since' | 'datedAt' |
   readonly isNeverRoutine?: boolean;
 }
 
+/** What the versions of a record have given to whom. */
+interface Claims {
+  /** Each member's first outlay or proceeds. */
+  readonly first: Record<string, number>;
+  /** Those who took over another's claim, and those who were repaid directly. */
+  readonly takerIds: readonly string[];
+  readonly repaidIds: readonly string[];
+  readonly unpostedIds: readonly string[];
+}
+
 export const gainTables = {
-  postings: documents<FollowedPosting, 'partyId' | 'actionId' | 'isPayout'>({
+  postings: documents<FollowedPosting, 'partyId' | 'actionId' | 'isPayout' | 'latestAt' | 'lostAt'>({
     columns: {
       partyId: 'partyId',
       actionId: ({ actionId = null }) => actionId,
       isPayout: ({ isPayout }) => Number(isPayout),
+      latestAt: ({ at, datedAt }) => latest(at, datedAt),
+      lostAt: ({ settlements }) => settlements.findLast(({ isLost }) => isLost)?.datedAt ?? null,
     },
     indexes: [
-      ['association', 'partyId'],
+      ['association', 'partyId', 'latestAt'],
       ['association', 'actionId'],
-      ['association', 'isPayout'],
+      ['association', 'isPayout', 'latestAt'],
+      ['association', 'lostAt'],
     ],
   }),
   /** Unlike the directory, this keeps the interests that have ended. */
@@ -77,8 +94,7 @@ export const gainTables = {
   deciders: documents<{ readonly personIds: readonly string[] }>(),
   /** The commands that cited a paper. `memberId` is a member that was itself the supplier. */
   citations: documents<{ readonly memberId: string | undefined }>(),
-  /** Each member's first outlay or proceeds in a record, and who was repaid directly or took over another's. */
-  claims: documents<{ readonly first: Record<string, number>; readonly doubtedIds: readonly string[] }>(),
+  claims: documents<Claims>(),
   agreements: documents<{ readonly supplierId: string }>(),
 };
 

@@ -50,6 +50,9 @@ function describePosting(event: Posted, tables: Tables): FollowedPosting {
   const subjectId = action && entry?.kind !== 'EXPENSE' ? action.id : id;
   const memberAsSupplier = party.kind === 'SUPPLIER' ? citations.get(decisionId)?.memberId : undefined;
   const isReversal = undoes !== undefined && !postings.get(undoes)?.undoes;
+  const isPayout = !isReversal && sumMinor(lines.filter(({ account }) => isMoneyAccount(account))) < 0;
+  // Even a bill can lower the debt, if it brings a larger write-off back into effect.
+  const credited = -sumMinor(lines.filter(({ account }) => account.startsWith('party:')));
   return {
     id,
     since: wasEnteredOnAccount ? entry.sequence : event.sequence,
@@ -63,13 +66,19 @@ function describePosting(event: Posted, tables: Tables): FollowedPosting {
     personIds: union(compact([entry?.by, actor]), deciders.get(subjectId)?.personIds ?? []),
     undoes,
     amount,
+    gained: isPayout ? Math.abs(amount.minor) : Math.max(0, -amount.minor, credited),
     accounts: lines.map(({ account }) => account),
     isTransfer: event.data.kind === 'TRANSFER',
-    isRedirected: action && !isReversal && tables.claims.get(action.id)?.doubtedIds.includes(party.id),
-    isPayout: !isReversal && sumMinor(lines.filter(({ account }) => isMoneyAccount(account))) < 0,
+    doubt: !isReversal && isRedirected(event, tables) ? 'REDIRECTED' : undefined,
+    isPayout,
     settlements: [],
     ...findPapers(event, tables),
   };
+}
+
+function isRedirected({ data: { kind, action, party } }: Posted, { claims }: Tables): boolean {
+  const { takerIds = [], repaidIds = [] } = (action && claims.get(action.id)) ?? {};
+  return kind === 'OBLIGATION' && [...takerIds, ...repaidIds].includes(party.id);
 }
 
 function findPapers({ data, metadata }: Posted, { entries, citations, postings }: Tables) {

@@ -17,6 +17,7 @@ const post = (partyId: string, minor: number, day: number): FollowedPosting => (
   personIds: [],
   undoes: undefined,
   amount: money(minor, 'ETB'),
+  gained: Math.max(0, -minor),
   accounts: ['action:sale'],
   isPayout: false,
   hasPaper: true,

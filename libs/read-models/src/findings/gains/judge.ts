@@ -26,19 +26,25 @@ const isPooled = ({ accounts }: FollowedPosting): boolean => accounts.some((name
 
 /**
  * If a joint action owes the firm on balance, as for proceeds or an outlay, others have to bring that money. This
- * follows their bills. It returns undefined if no such bills cover the gain.
+ * finds their bills, or none if they don't cover the gain. A grant is owed on the book's own account.
  */
-function followFunding(gain: FollowedPosting, { related, asOf }: Surroundings) {
+function findFundingBills(gain: FollowedPosting, related: readonly FollowedPosting[]) {
   // A dispute lowers a bill and leaves the credit, so its amount stays missing.
   const pooled = related.filter((posting) => isPooled(posting) && !isChangeByDispute({ itemId: posting.id }));
   const [transfers, debts] = partition(pooled, ({ isTransfer }) => isTransfer === true);
   // The tax office may refund more than the members are billed.
   const tax = sumOwed(transfers.filter(({ accounts }) => accounts.includes('tax')));
   const byParty = groupBy(debts, ({ partyId }) => partyId);
+  if (gain.isGrant) return byParty.get(gain.book) ?? [];
   const credit = -sumOwed(byParty.get(gain.partyId) ?? []);
   const bills = [...byParty.values()].filter((postings) => sumOwed(postings) > 0).flat();
+  return isPooled(gain) && credit > 0 && sumOwed(bills) + tax >= credit ? bills : [];
+}
+
+function followFunding(gain: FollowedPosting, { related, asOf }: Surroundings) {
+  const bills = findFundingBills(gain, related);
   const billed = sumOwed(bills);
-  if (!isPooled(gain) || credit <= 0 || billed + tax < credit) return undefined;
+  if (billed <= 0) return undefined;
   const settlements = bills.flatMap((bill) => bill.settlements).filter(({ datedAt }) => datedAt <= asOf);
   const [losses, payments] = partition(settlements, ({ isLost }) => isLost);
   const missing = billed - sumBy(payments, ({ minor }) => minor);
@@ -88,7 +94,7 @@ export function judgeGain(gain: FollowedPosting, surroundings: Surroundings) {
     if (surroundings.isOwnDecision && !isBanked) return 'OWN_DECISION';
     if (funding?.hasFailed) return 'UNPAID';
     if (movesMoney(gain)) return gain.isPayout && !hasPaper && gain.accounts.includes('cash') ? 'CASH' : undefined;
-    if (gain.isRedirected && isPooled(gain)) return 'REDIRECTED';
+    if (gain.doubt) return gain.doubt;
     const isPaidFor = gain.accounts.length === 0 || (funding && !gain.undoes);
     return !isPaidFor && isSingledOut(gain, surroundings) ? 'SINGLED_OUT' : undefined;
   }

@@ -1,6 +1,6 @@
 // Adds what the postings show to the lines of the review.
-import { union } from 'es-toolkit';
-import { indexBy } from '@jointly/kernel';
+import { partition, union } from 'es-toolkit';
+import { groupBy, indexBy } from '@jointly/kernel';
 import type { ReviewLine } from '../review/documents';
 import { noMarking } from '../review/mark-documents';
 import type { PostingNote } from './documents';
@@ -36,10 +36,12 @@ function withNote(line: ReviewLine, { detail, gain = line.gain, isNeverRoutine }
 export function addPostingNotes(reviewLines: readonly ReviewLine[], notes: readonly PostingNote[]) {
   const listed = indexBy(reviewLines, 'since');
   const noted = new Map(listed);
-  for (const note of notes) noted.set(note.since, withNote(noted.get(note.since) ?? newLine(note), note));
-  const lines = [...noted.values()];
-  return {
-    lines: lines.filter(({ since, marks }) => listed.has(since) || marks.length > 0),
-    gains: lines.filter(({ gain }) => gain),
-  };
+  for (const note of notes.filter(({ since, detail }) => listed.has(since) || detail))
+    noted.set(note.since, withNote(noted.get(note.since) ?? newLine(note), note));
+  // One record can favour several parties. Each gets a line with only its own gain.
+  const [gainNotes, otherNotes] = partition(notes, ({ gain }) => gain !== undefined);
+  const othersByLine = groupBy(otherNotes, ({ since }) => `${since}`);
+  const toGainLine = (note: PostingNote) =>
+    [note, ...(othersByLine.get(`${note.since}`) ?? [])].reduce(withNote, listed.get(note.since) ?? newLine(note));
+  return { lines: [...noted.values()], gains: gainNotes.map(toGainLine) };
 }

@@ -1,7 +1,7 @@
 // Reads the gains of officers' firms in a period, and the money that left without a paper or a receiver.
 import { compact, uniq } from 'es-toolkit';
 import { sql, type RawBuilder } from 'kysely';
-import { absoluteAmount, momentBefore } from '@jointly/domain';
+import { momentBefore } from '@jointly/domain';
 import { daysAfter, earliest, groupBy, money, type Instant } from '@jointly/kernel';
 import { isLate, mostOutflows, toReviewBounds, type ReviewPeriod } from '../../accounts/outflows/queries';
 import type { OfficerTest } from '../../facts/comparisons/officer-prices';
@@ -15,6 +15,7 @@ export interface GainRequest {
   readonly now: Instant;
   readonly firmIds: readonly string[];
   readonly isOfFirm: OfficerTest;
+  readonly mostPostings?: number;
 }
 
 /** An interest still counts for so many days after its end, so that ending it first hides nothing. */
@@ -25,26 +26,27 @@ function isInPeriod(period: ReviewPeriod, { since, datedAt, at }: FollowedPostin
   return [datedAt, at].some((time) => start <= time && time < end) || period.lateSequences?.includes(since) === true;
 }
 
-async function readPostings(reader: Reader<typeof findings>, period: ReviewPeriod, partyIds: readonly string[]) {
+async function readPostings(reader: Reader<typeof findings>, request: GainRequest, partyIds: readonly string[]) {
+  const { period, mostPostings = mostOutflows } = request;
   const { start, end } = toReviewBounds(period);
   const isKnown = sql`(min(document ->> 'at', document ->> 'datedAt') < ${end} OR ${isLate(period, 'since')})`;
   let isComplete = true;
-  async function read(condition: RawBuilder<unknown>, limit = mostOutflows) {
+  async function read(condition: RawBuilder<unknown>, limit = mostPostings) {
     const found = await reader.find('postings', {}, sql`AND ${condition} AND ${isKnown} LIMIT ${limit}`);
     isComplete &&= found.length < limit;
     return found;
   }
-  const own = await read(sql`"partyId" IN ${jsonList(partyIds)}`);
-  const credits = own.filter((posting) => posting.amount.minor < 0 && !movesMoney(posting));
+  const isOwn = sql`"partyId" IN ${jsonList(partyIds)}`;
+  // An earlier gain matters only if the money for it was given up since the period's start.
+  const actionsWithLoss = reader.from('postings').select('actionId').where('lostAt', '>=', start);
+  const own = [
+    ...(await read(sql`${isOwn} AND "latestAt" < ${start} AND "actionId" IN ${actionsWithLoss}`)),
+    ...(await read(sql`${isOwn} AND "latestAt" >= ${start}`)),
+  ];
+  const credits = own.filter((posting) => posting.gained > 0 && !movesMoney(posting));
   const actionIds = uniq(compact(credits.map(({ actionId }) => actionId)));
-  // Joint actions without a posting or a settlement since the period's start can add nothing to it.
-  const recentActions = reader
-    .from('postings')
-    .select('actionId')
-    .where(sql<boolean>`"actionId" IN ${jsonList(actionIds)}`)
-    .where(sql<boolean>`(document ->> 'at' >= ${start} OR document ->> '$.settlements[#-1].datedAt' >= ${start})`);
-  const related = await read(sql`"actionId" IN ${recentActions}`, 3 * mostOutflows);
-  const payouts = await read(sql`"isPayout" = 1 AND document ->> 'at' >= ${start}`);
+  const related = await read(sql`"actionId" IN ${jsonList(actionIds)}`, 3 * mostPostings);
+  const payouts = await read(sql`"isPayout" = 1 AND "latestAt" >= ${start}`);
   return { own, related, payouts, isComplete };
 }
 
@@ -57,10 +59,10 @@ export async function listPostingNotes(reader: Reader<typeof findings>, request:
     const { partyId: enterprise, book, actionId = book, datedAt: at, at: enteredAt } = posting;
     return findInterests(posting).length > 0 || isOfFirm({ enterprise, book, actionId, at, enteredAt });
   }
-  const { own, related, payouts, isComplete } = await readPostings(reader, period, [...firmIds, ...interests.keys()]);
+  const { own, related, payouts, isComplete } = await readPostings(reader, request, [...firmIds, ...interests.keys()]);
   const byAction = groupBy(related, ({ actionId = '' }) => actionId);
   const reversals = groupBy(own, ({ undoes = '' }) => undoes);
-  const gains = own.filter((posting) => (posting.isPayout || posting.amount.minor < 0) && isOfOfficer(posting));
+  const gains = own.filter((posting) => posting.gained > 0 && isOfOfficer(posting));
   const gainNotes = gains.flatMap((gain) =>
     noteGain(gain, reversals.get(gain.id) ?? [], period, {
       related: byAction.get(gain.actionId ?? '') ?? [gain],
@@ -82,10 +84,10 @@ function noteGain(
   period: ReviewPeriod,
   surroundings: Surroundings,
 ): PostingNote[] {
-  const { since, datedAt, partyId, amount } = posting;
-  const minor = Math.abs(sumOwed([posting, ...reversals]));
+  const { since, datedAt, partyId, amount, gained } = posting;
+  const minor = Math.max(0, gained - Math.abs(sumOwed(reversals)));
   const { backing, detail, loss } = judgeGain(posting, surroundings);
-  const note = { since, datedAt, amount: absoluteAmount(amount), detail: minor > 0 ? detail : undefined };
+  const note = { since, datedAt, amount: money(gained, amount.currency), detail: minor > 0 ? detail : undefined };
   const notes = isInPeriod(period, posting) ? [{ ...note, gain: { partyId, backing, minor } }] : [];
   if (!loss || loss.datedAt < toReviewBounds(period).start) return notes;
   return [...notes, { ...note, ...loss, amount: money(loss.minor, amount.currency) }];

@@ -172,6 +172,25 @@ it.each([
   },
 );
 
+it('The limit on the postings of officers’ firms counts only those of the period', async () => {
+  const story = new Story();
+  const pay = (...amounts: number[]) => amounts.map((minor) => story.pay(member, minor, { reference: `TX-${minor}` }));
+  pay(1, 2, 3);
+  wait(story, 400);
+  const periodStartsAt = story.world.now;
+  pay(4);
+  wait(story, 400);
+  const { now } = story.world;
+  pay(5, 6, 7);
+  const request = { now, firmIds: [member], isOfFirm: () => true, mostPostings: 3 };
+  const [ofYear, ofAllTime] = await lookAt(story, async ({ findings }) => [
+    await findings.postingNotes({ ...request, period: { periodStartsAt, periodEndsAt: now } }),
+    await findings.postingNotes({ ...request, period: { periodStartsAt: null, periodEndsAt: null } }),
+  ]);
+  expect(ofYear).toMatchObject({ notes: [{ gain: { minor: 4 } }], isComplete: true });
+  expect(ofAllTime).toMatchObject({ isComplete: false });
+});
+
 describe('In the audit review, value that is given up without a payment', () => {
   it('is listed for a waived small difference, withheld tax and a lowered bill', async () => {
     const story = new PurchaseStory({ rules: { smallDifferenceLimit: etb(1) } });

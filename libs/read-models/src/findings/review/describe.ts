@@ -92,7 +92,10 @@ function classifyRecord(event: Recorded, { entries }: Tables): Partial<Entry> | 
   const paper = withSealPlaces(evidence as { uri: SealedField; sha256: string }, event);
   const earlier = entries.get(id);
   const firstUse = earlier?.paper?.sha256 === paper.sha256 && earlier;
-  return { id, paper, comparedAs: 'BILL', reference: undefined, ...firstUse, isOutside: settlement === 'OUTSIDE' };
+  const uses = earlier ? [...(earlier.replaced ?? []), { sequence: earlier.sequence, paper: earlier.paper }] : [];
+  const replaced = uses.filter((use) => use.paper?.sha256 !== paper.sha256);
+  const isOutside = settlement === 'OUTSIDE';
+  return { id, paper, comparedAs: 'BILL', reference: undefined, ...firstUse, replaced, isOutside };
 }
 
 const costEventTypes = /Cost(Recorded|Stated)$/;

@@ -90,6 +90,8 @@ export interface Entry extends Step, MarkFacts, Pick<EntryLine, 'kind' | 'datedA
   readonly wholeId?: string | undefined;
   /** It is a record that posts nothing. Two of these may share a receipt. */
   readonly isOutside?: boolean;
+  /** The papers that earlier versions of a record cited. */
+  readonly replaced?: readonly Pick<Entry, 'sequence' | 'paper'>[];
   readonly priceListId?: string | undefined;
   /** For a price list: how its prices differ from the supplier's earlier prices. */
   readonly rise?: Rise | undefined;

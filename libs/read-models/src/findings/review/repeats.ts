@@ -138,8 +138,12 @@ function markFirstFee([first]: readonly Use[], routines: Routines): Repeat[] {
 
 /** Returns the repeats among the entries. `Routines` decides which of them are harmless, such as the monthly rent. */
 export function findRepeats(entries: readonly Entry[], unseal: Unseal): Repeat[] {
+  // A replaced paper stays used. It has no line, so only a later use shows a mark.
+  const replaced = entries.flatMap(
+    (entry) => entry.replaced?.map((use) => ({ ...entry, ...use, id: `${use.sequence}` })) ?? [],
+  );
   // The parts of an invoice for several rounds count as one entry.
-  const distinctEntries = uniqBy(inOrder(entries), ({ wholeId, id }) => wholeId ?? id);
+  const distinctEntries = uniqBy(inOrder([...entries, ...replaced]), ({ wholeId, id }) => wholeId ?? id);
   const comparedEntries = distinctEntries.filter(({ comparedAs }) => comparedAs);
   const routines = new Routines(comparedEntries, unseal);
   const uses = comparedEntries.flatMap((entry) => listUses(entry, unseal));
