@@ -7,14 +7,7 @@ import { birr, giveRole } from '../../../support/scenes/village';
 import { personOf } from '../../../support/scenes/workshop';
 import { agreeOnPrices } from './joint-actions';
 import { day, Officers, paper } from './officers';
-
-interface Line {
-  readonly amount: { readonly amount: string } | null;
-  readonly group: string;
-  readonly backing: string | null;
-  readonly routine: string | null;
-  readonly markDetails: readonly { readonly mark: string; readonly doubt: string | null }[];
-}
+import { readLines } from './review-lines';
 
 let server: SpawnedServer;
 let officers: Officers;
@@ -27,18 +20,7 @@ beforeEach(async () => {
   officers = await Officers.on(server, 4, true);
 });
 
-/** Each line of this amount as its routine or group, its backing, and its doubts or marks. */
-async function linesOf(amount: number, filter = ''): Promise<string[]> {
-  const { auditAccess } = await officers.village.by.cashier.ask(`{ auditAccess { fullReview(first: 100 ${filter}) {
-    nodes { amount { amount } group backing routine markDetails { mark doubt } } } } }`);
-  const lines: Line[] = auditAccess.fullReview.nodes;
-  return lines
-    .filter((line) => Number(line.amount?.amount) === amount)
-    .map(({ group, routine, backing, markDetails }) =>
-      [routine ?? group, backing ?? [], markDetails.map(({ mark, doubt }) => doubt ?? mark)].flat().join(' '),
-    )
-    .sort();
-}
+const linesOf = (amount: number, filter = '') => readLines(officers, amount, filter);
 
 /** Records a billed deal with a new outsider, and resolves to that party. */
 async function record(title: string, amount: number, changes: object) {
