@@ -23,7 +23,7 @@ const kinds = [
 async function serverWith(keptEvents?: number) {
   const directory = freshDirectory();
   await writeDataDirectory(play.fork(), directory, keptEvents);
-  const server = await SpawnedServer.start(directory, { JOINTLY_LOG_LEVEL: 'error' });
+  const server = await SpawnedServer.here(directory);
   await caughtUp(server);
   const client = await Client.of(server, reader, testAssociation);
   const { signInSheets } = await client.does('giveOwnSignInCode', {}, 'signInSheets { codes { half } }');

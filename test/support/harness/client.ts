@@ -217,14 +217,16 @@ export async function eventually<Answer>(
   satisfies: (answer: Answer) => boolean,
   timeoutMs = 120_000,
 ): Promise<Answer> {
-  const deadline = Date.now() + timeoutMs;
+  const startedAt = Date.now();
   for (;;) {
     const answer = await ask();
     if (satisfies(answer)) return answer;
-    if (Date.now() > deadline)
+    const waitedMs = Date.now() - startedAt;
+    if (waitedMs > timeoutMs)
       throw new Error(
         `This did not come true: ${satisfies.toString()}\nThe last answer was: ${inspect(answer, { depth: 6 })}`,
       );
-    await pause(30);
+    // Each question takes processor time from the work that it waits for.
+    await pause(Math.min(30 + waitedMs / 20, 500));
   }
 }

@@ -15,6 +15,9 @@ const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { script
 /** What `npm start` gives to node. */
 const startArguments = scripts.start.split(' ').slice(1);
 
+/** The options that save processor time in a run of Jest. Benches run without them. */
+export const nodeOptions = process.env['TEST_NODE_OPTIONS']?.split(' ') ?? [];
+
 const defaultSettings = { JOINTLY_PORT: '0', JOINTLY_CLOCK: 'controlled', JOINTLY_LOG_LEVEL: 'warn' };
 
 /** Holds a function to stop each server that this test file has started. */
@@ -32,7 +35,7 @@ export const spawnServer = (
   errors: 'inherit' | 'pipe' = 'inherit',
   wrapperCommand: readonly string[] = [],
 ) => {
-  const [command, ...args] = [...wrapperCommand, process.execPath, ...startArguments];
+  const [command, ...args] = [...wrapperCommand, process.execPath, ...nodeOptions, ...startArguments];
   const child = spawn(command!, args, {
     env: { PATH: process.env.PATH, ...defaultSettings, ...settings },
     stdio: ['ignore', 'pipe', 'pipe'],

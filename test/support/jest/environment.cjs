@@ -2,8 +2,11 @@ const { AsyncLocalStorage } = require('node:async_hooks');
 const vm = require('node:vm');
 const { TestEnvironment } = require('jest-environment-node');
 const { countCoverage, resetCoverage } = require('./coverage.cjs');
+const { usePlainExports } = require('./plain-exports.cjs');
 const { serverLog, takeLog } = require('./server-log.cjs');
 const { startTiming } = require('./spec-times.cjs');
+
+usePlainExports();
 
 const { exit } = process;
 

@@ -12,7 +12,7 @@ const roomIn = (path) => {
 const fastPlace = () => (existsSync('/dev/shm') && roomIn('/dev/shm') > 2 ** 31 ? '/dev/shm' : tmpdir());
 
 /**
- * Options of Node for Jest's workers. Tests make much garbage, and no core is idle to help collect it. Most of their
+ * Options of Node for Jest's workers and their servers. Tests make much garbage, and no core is idle to collect it. Most
  * code runs too briefly to repay optimising. Node 20 optimises sooner than later versions, which lack its option for that.
  */
 const workerOptions = [
@@ -30,6 +30,7 @@ const workerOptions = [
 module.exports = () => {
   execFileSync(process.execPath, ['scripts/build.mjs', '--no-bundle'], { stdio: 'inherit' });
   process.execArgv.push(...workerOptions);
+  process.env.TEST_NODE_OPTIONS = workerOptions.join(' ');
   // As in the shipped bundles. Otherwise, graphql makes a slow check of its own installation for each value.
   process.env.NODE_ENV = 'production';
   const folder = mkdtempSync(join(fastPlace(), 'jointly-test-'));
