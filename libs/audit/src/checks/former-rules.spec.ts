@@ -31,7 +31,8 @@ import {
   identityOf,
   treasurer,
 } from '@jointly/domain/testing';
-import type { PersonId, RecordedEvent } from '@jointly/kernel';
+import { buildFormulaNote, resultsFormulaVersion } from '@jointly/indicators';
+import { daysAfter, type PersonId, type RecordedEvent } from '@jointly/kernel';
 import { asOfEarlierRelease, entriesOf, exported, verified } from '../testing/story-log';
 
 /** Verifies a log in which another person wrote the event of this type. Resolves to its faults and notes. */
@@ -127,20 +128,44 @@ describe('The audit of a consortium’s accounts from an earlier release', () =>
 describe('An approval by an officer with an interest in the supplier', () => {
   const reason = 'My brother owns it.';
 
-  async function approvedAfter(stateInterest: (story: RoundStory) => unknown) {
+  const aFaultOfInterest = [[expect.stringContaining('personal interest')], []];
+
+  function noteFormula(events: readonly RecordedEvent[]): void {
+    for (const { metadata } of events)
+      Object.assign(metadata, { lookups: { ...metadata.lookups, ...buildFormulaNote(resultsFormulaVersion) } });
+  }
+
+  async function approvedAfter(stateInterest: (story: RoundStory) => unknown, isByNewServer = false) {
     const rounds = new RoundStory().agreed([article('SALT', '5')]);
     stateInterest(rounds);
     const story = new RecordStory({}, rounds.world);
     story.enters({}, treasurer);
     const earlierEvents = [...story.world.log];
     const approval = JSON.stringify(story.approves(secondTreasurer).events).replaceAll(secondTreasurer, coordinator);
-    const log = [...earlierEvents, ...(JSON.parse(approval) as RecordedEvent[])];
+    const forged = JSON.parse(approval) as RecordedEvent[];
+    if (isByNewServer) noteFormula(forged);
+    const log = [...earlierEvents, ...forged];
     const { faults, remarks } = await verified(exported(entriesOf(log)));
     return [faults, remarks].map((findings) => findings.map(({ says }) => says));
   }
 
   it('is only noted if the interest was stated on an agreement, as version 0.6 allowed it', async () => {
     expect(await approvedAfter((story) => story.does(StateSupplierInterest, { reason }))).toEqual(onlyANote);
+  });
+
+  it('is a fault if a later version wrote it', async () => {
+    expect(await approvedAfter((story) => story.does(StateSupplierInterest, { reason }), true)).toEqual(
+      aFaultOfInterest,
+    );
+  });
+
+  it('passes for one of version 0.6 only in the week after the upgrade', async () => {
+    const approvedOnDay = (day: number) =>
+      approvedAfter((story) => {
+        noteFormula(story.does(StateSupplierInterest, { reason }).events);
+        story.world.now = daysAfter(story.world.now, day);
+      });
+    expect([await approvedOnDay(7), await approvedOnDay(8)]).toEqual([onlyANote, aFaultOfInterest]);
   });
 
   it('is a fault if the interest was stated on the supplier', async () => {

@@ -28,7 +28,7 @@ export interface Command<Data = JsonObject> {
    */
   readonly isSecond?: true;
   /** Only an audit sets this, to ask whether version 0.6 allowed the command. Its rules read fewer streams. */
-  readonly asOfVersion06?: true;
+  readonly asOfVersion06?: boolean;
   readonly correlationId: string;
   readonly causationId: string;
   /** The event that the command follows from, if a process sends it. */

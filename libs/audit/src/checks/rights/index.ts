@@ -120,6 +120,7 @@ export class Rights {
   private judgeCommand(command: LoggedCommand): Remark[] {
     const [event] = command.events;
     const { actor } = event.metadata;
+    const asOfVersion06 = this.upgrades.mayBeOfVersion06(event);
     const input = rebuildInput(command);
     const replay = new Replay(command, input, this.recentStates.loadWith([]));
     const contradiction = findContradiction(command, input, replay);
@@ -128,8 +129,7 @@ export class Rights {
     const { refusals, isComplete } = findRefusalsOfSender(command, replay);
     if (!isComplete) this.noteUnchecked(command.sequence, event);
     if (!refusals[0]) return [];
-    // A log does not say whether version 0.6 or a later one wrote a command.
-    const formerly = findRefusalsOfSender(command, replay, { ...replay.command, asOfVersion06: true });
+    const formerly = findRefusalsOfSender(command, replay, { ...replay.command, asOfVersion06 });
     const refusal = formerly.refusals.find((candidate) => !wasAllowedFormerly(command, candidate, this.history));
     if (!refusal || this.stoodInFormerly(command))
       return [harmless(`${actor} did what only earlier releases allowed: ${refusals[0].message}`)];

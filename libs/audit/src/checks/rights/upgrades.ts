@@ -10,6 +10,17 @@ export class Upgrades {
   /** When each association's log got its first command with recorded ids. */
   private readonly times = new Map<AssociationId, Instant>();
   private hasOlderCommands = false;
+  /** When each association's log got its first command from a later version than 0.6. */
+  private readonly timesAfter06 = new Map<AssociationId, Instant>();
+
+  /** Notes the first event of a command. Later versions than 0.6 name their formula in every event. */
+  mayBeOfVersion06({ association, recordedAt, metadata }: RecordedEvent): boolean {
+    if (metadata.lookups?.['resultsVersion']) {
+      getOrAdd(this.timesAfter06, association, () => recordedAt);
+      return false;
+    }
+    return recordedAt <= later(this.timesAfter06.get(association) ?? recordedAt, longestUpgrade);
+  }
 
   /** Notes the first event of a command, and returns whether it lacks recorded ids although the upgrade is over. */
   lacksSentInput({ association, recordedAt, metadata }: RecordedEvent): boolean {
