@@ -110,9 +110,8 @@ export class ResultQueries {
   }
 
   /** Splits the saving of some lines by what backs it now, or did at `asOf`. */
-  backing(request: BackingRequest, asOf = this.limit.asOf) {
-    const knowledge = { ...this.limit, end: asOf && later(asOf, 1) };
-    return splitByBacking(request, () => new KnownRows(this.reader, knowledge));
+  backing(request: BackingRequest, asOf = this.limit.asOf, lateSequences = this.limit.lateSequences ?? []) {
+    return splitByBacking(request, new KnownRows(this.reader, { end: asOf && later(asOf, 1), lateSequences }));
   }
 
   /** Returns a member's facts. The list is cached until their number changes, since facts are only ever added. */

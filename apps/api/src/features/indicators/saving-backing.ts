@@ -15,7 +15,7 @@ const backingShape = defineDocument(
 );
 
 export const backingField = {
-  description: 'The realised saving by what backs it. Null if one joint action has over 200,000 entries.',
+  description: 'The realised saving by what backs it. Null if that needs over 200,000 entries.',
   type: backingShape,
   nullable: true,
   cost: 1_000,

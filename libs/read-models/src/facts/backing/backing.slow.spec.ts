@@ -4,6 +4,7 @@ import { delegateOf, etb, exporter, idIn, january, memberId, paper, price } from
 import { coordinator, SaleStory, verifier } from '@jointly/domain/testing';
 import { daysAfter, type Instant } from '@jointly/kernel';
 import { lookAt } from '../../testing/look-at';
+import { KnownRows } from '../comparisons/known-rows';
 
 const first = memberId(1);
 
@@ -64,6 +65,29 @@ describe('A record that saves 150, half of it for the first member,', () => {
     story.records({ kind: 'SALE', settlement: 'BILLED', ...sale });
     expect(story.owes(first)).toBe(0);
     expect((await readParts(story)).slice(0, 2)).toEqual([0, 0]);
+  });
+});
+
+describe('The work for the backing', () => {
+  afterEach(() => jest.restoreAllMocks());
+
+  it('is done once for a large joint action', async () => {
+    const story = new PurchaseStory({ members: 70, wants: Array<string>(70).fill('10') }).charge();
+    story.pay(first, story.owes(first));
+    const reading = jest.spyOn(KnownRows.prototype, 'facts');
+    await lookAt(story, async ({ results }) => {
+      const request = { lines: await results.lines(), currency: 'ETB', mandates: [] };
+      expect(await results.backing(request)).toEqual(await results.backing(request));
+    });
+    expect(reading).toHaveBeenCalledTimes(1);
+  });
+
+  it('has one limit for all joint actions', async () => {
+    const reading = jest.spyOn(KnownRows.prototype, 'notes');
+    await readParts(
+      new RecordStory().records().records({ title: 'Salt', evidence: { ...paper, sha256: 'd'.repeat(64) } }),
+    );
+    expect(new Set(reading.mock.contexts).size).toBe(1);
   });
 });
 

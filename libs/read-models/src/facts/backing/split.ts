@@ -1,4 +1,5 @@
 // Splits the realised saving by what backs it. Each amount counts once, under its best backing.
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { clamp, memoize, sumBy } from 'es-toolkit';
 import { bookOf } from '@jointly/domain';
 import { addUpResults, kindOfAction, locateBill, StandingFacts, type ResultLine } from '@jointly/indicators';
@@ -18,6 +19,8 @@ export interface BackingRequest {
 /** Two shares of a saving, each from 0 to 1. The rest has only the officers' word. */
 type Shares = Record<'paid' | 'confirmed', number>;
 type FindShares = (line: ResultLine) => Shares;
+
+const findWorth = ({ amounts }: ResultLine) => amounts.costAlone ?? amounts.incomeAlone;
 
 const toShare = (part: number, whole: number): number => (whole > 0 ? clamp(part / whole, 0, 1) : 0);
 
@@ -49,7 +52,7 @@ function createShareFinder(facts: StandingFacts, notes: Noted<BackingNote>[], is
  */
 function splitAction(lines: readonly ResultLine[], findShares: FindShares, currency: Currency) {
   const compared = lines.flatMap((line) => {
-    const worth = line.amounts.costAlone ?? line.amounts.incomeAlone;
+    const worth = findWorth(line);
     return worth ? { ...findShares(line), worth, saved: addUpResults([line], currency).saved.minor } : [];
   });
   const rest = addUpResults(lines, currency).saved.minor - sumBy(compared, ({ saved }) => saved);
@@ -60,15 +63,21 @@ function splitAction(lines: readonly ResultLine[], findShares: FindShares, curre
   return { paid: addUp(({ paid }) => paid), backed: addUp(({ paid, confirmed }) => paid + confirmed) };
 }
 
-/** @param openRows is called for each joint action, so that each has its own limit of rows */
-export async function splitByBacking({ lines, currency, mandates }: BackingRequest, openRows: () => KnownRows) {
-  const isOfOfficer = createOfficerTest(await openRows().notes<Offices>(subjects.offices), mandates);
+async function readEvidence(rows: KnownRows, actionId: string) {
+  const notes = await rows.notes<BackingNote>(toBackingSubject(actionId));
+  const facts = notes.some(({ paid }) => paid) ? (await rows.facts(actionId)).all : [];
+  return { notes, facts: new StandingFacts(facts.filter(({ fact }) => fact === 'item' || fact === 'invoiced')) };
+}
+
+export async function splitByBacking({ lines, currency, mandates }: BackingRequest, rows: KnownRows) {
+  const isOfOfficer = createOfficerTest(await rows.notes<Offices>(subjects.offices), mandates);
   const sums = { paid: 0, backed: 0 };
-  for (const [actionId, ownLines] of groupBy(lines, ({ action }) => action.id)) {
-    const rows = openRows();
-    const notes = await rows.notes<BackingNote>(toBackingSubject(actionId));
-    const facts = notes.some(({ paid }) => paid) ? await rows.facts(actionId) : new StandingFacts([]);
+  for (const [id, ownLines] of groupBy(lines, ({ action }) => action.id)) {
+    const { facts, notes } = ownLines.some(findWorth)
+      ? await rows.ofAction(id, '', (ownRows) => readEvidence(ownRows, id), toBackingSubject(id))
+      : { facts: new StandingFacts([]), notes: [] };
     if (rows.isExhausted) return null;
+    await nextTurn();
     const { paid, backed } = splitAction(ownLines, createShareFinder(facts, notes, isOfOfficer), currency);
     sums.paid += paid;
     sums.backed += backed;

@@ -47,21 +47,23 @@ export class KnownRows {
   /**
    * Computes something from the rows of one joint action. The result for a large one is kept until it has more rows.
    * @param version changes with everything else that `compute` uses
+   * @param subject names the notes that `compute` reads
    */
   async ofAction<Result>(
     actionId: string,
     version: string,
     compute: (rows: KnownRows) => Promise<Result>,
+    subject = actionId,
   ): Promise<Result> {
     const factCount = await this.reader.count('resultFacts', { actionId });
     if (factCount < fewestCachedFacts) return compute(this);
-    const noteCount = await this.reader.count('supplyNotes', { actionId });
+    const noteCount = await this.reader.count('supplyNotes', { actionId: subject });
     const read = async () => {
       const rows = new KnownRows(this.reader, this.knowledge);
       return { result: await compute(rows), rowCount: rows.rowCount };
     };
     const wholeVersion = JSON.stringify([factCount, noteCount, this.knowledge, version]);
-    const { result, rowCount } = await this.reader.cached(['comparisons', actionId], read, wholeVersion);
+    const { result, rowCount } = await this.reader.cached(['comparisons', subject], read, wholeVersion);
     this.rowCount += rowCount;
     return result;
   }
