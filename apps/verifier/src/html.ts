@@ -11,7 +11,7 @@ const policy =
   "default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval'; worker-src blob:; child-src blob:; frame-src 'none'; style-src 'unsafe-inline'; form-action 'none'; base-uri 'none'";
 
 /** Matches the keys of the texts that the verifier can show. */
-const verifierKeys = /^(verifier|record|recompute|year\.groups|code\.(income|expense)Category)\./;
+const verifierKeys = /^(verifier|record|recompute|audit\.backing|year\.groups|code\.(income|expense)Category)\./;
 
 function selectVerifierTexts(language: string) {
   const entries = Object.entries(readLanguageFile(language));

@@ -1,6 +1,6 @@
 // Writes the report's section about a period. An auditor's permit can be limited to a period. The export then has the
 // figures that the server showed for it (`shown`), and the verifier computes them again from the events (`recomputed`).
-import { formatCompared, isOfParty, type ComparedFigure, type RecomputedPeriod } from '@jointly/audit';
+import { describeBacking, formatCompared, isOfParty, type ComparedFigure, type RecomputedPeriod } from '@jointly/audit';
 import type { Key } from '@jointly/languages';
 import type { Translate } from './translate';
 
@@ -41,7 +41,7 @@ export function periodSection(period: RecomputedPeriod, t: Translate) {
       ...(period.start ? [t('recompute.given', period.given)] : []),
       ...listedFigures.map((comparison) => formatLine(comparison, period, t)),
       ...(unlistedCount > 0 ? [t('verifier.period.parties', { count: unlistedCount })] : []),
-      t('verifier.period.backing'),
+      ...(listedFigures.some(({ figure }) => figure === 'saved') ? describeBacking(period.backing, t) : []),
     ],
   };
 }

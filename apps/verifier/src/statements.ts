@@ -1,5 +1,5 @@
 // Writes the report's sections about recomputed figures: each closed statement, and the period of a permit.
-import { listStatementDays, selectReportedPeriod } from '@jointly/audit';
+import { describeBacking, listStatementDays, selectReportedPeriod } from '@jointly/audit';
 import type { ComparedLine, RecomputedStatement, Verdict } from '@jointly/audit';
 import { associationBook } from '@jointly/domain';
 import { formatFigure, money } from '@jointly/kernel';
@@ -32,6 +32,7 @@ function statementSection(statement: RecomputedStatement, isOfPeriod: boolean, t
       ...(reopenedAt ? [t('recompute.reopened')] : []),
       ...(isOfPeriod ? [t('verifier.statement.hidden'), t('recompute.onlyBalancesBefore')] : []),
       ...lines.map((line) => formatLine(line, statement, t)),
+      ...describeBacking(statement.backing, t),
     ],
   };
 }

@@ -2,6 +2,7 @@
 export * from './proofs/checkpoint';
 export * from './checks';
 export * from './entry';
+export { describeBacking } from './figures/backing';
 export * from './figures/explain';
 export * from './exports/export';
 export * from './figures/figures';

@@ -1,7 +1,8 @@
 // An auditor's permit can be limited to a period. This file prints the figures of that period as they were `recomputed`
 // from the exported events, and compares each with the figure that the server has `shown`. Earlier events are hidden
 // from the auditor, so the calculation starts from opening values that the server has `given`.
-import { formatCompared, isOfParty, type ComparedFigure, type RecomputedPeriod } from '@jointly/audit';
+import { describeBacking, formatCompared, isOfParty, type ComparedFigure, type RecomputedPeriod } from '@jointly/audit';
+import { translatorFor } from '@jointly/languages';
 
 const labels: Readonly<Record<ComparedFigure['figure'], string>> = {
   saved: 'Saved',
@@ -35,6 +36,9 @@ function describeComparison(compared: ComparedFigure, currency: RecomputedPeriod
   return `${sentence} The server shows ${format(shown)}, which differs by ${format(shown - recomputed)}.`;
 }
 
+export const backingInWords = ({ backing }: Pick<RecomputedPeriod, 'backing'>): string[] =>
+  describeBacking(backing, translatorFor('en')).map((line) => `  ${line}`);
+
 /**
  * Returns the lines of the report. The figure of a single member or supplier is listed only if the server's differs.
  */
@@ -48,6 +52,6 @@ export function periodInWords(period: RecomputedPeriod): string[] {
     ...(unlisted > 0
       ? [`  The server agrees on ${unlisted} figures of single members and suppliers. --json lists them.`]
       : []),
-    '  Savings may rest on the officers’ word alone. The server’s audit report shows how much was paid or confirmed.',
+    ...(figures.some(({ figure }) => figure === 'saved') ? backingInWords(period) : []),
   ];
 }

@@ -10,6 +10,7 @@ import {
 } from '@jointly/audit';
 import { formatMoney, money, platform } from '@jointly/kernel';
 import { nameStatementRow, translatorFor } from '@jointly/languages';
+import { backingInWords } from './period';
 
 function nameLine(line: ComparedLine, statement: RecomputedStatement, titles: StatementTitles): string {
   const t = translatorFor('en');
@@ -60,6 +61,7 @@ function* statementInWords(
   if (hasHiddenEvents) yield '  The year before has only its closing balances, unless your permit covers it too.';
   if (givenEventCount > 0)
     yield `  For ${givenEventCount} of the entries made after the year’s end, the effect on savings was taken from the server, since it depends on entries outside your permit.`;
+  yield* backingInWords(statement);
 }
 
 export function statementsInWords({ statements, associations }: Verdict, titles: StatementTitles): string[] {

@@ -18,6 +18,7 @@ import { PeriodReplay } from './replay';
 
 export interface RecomputedPeriod extends Pick<Opening, 'start' | 'end' | 'asOf' | 'sequence' | 'currency'> {
   readonly figures: readonly ComparedFigure[];
+  readonly backing?: ShownPeriod['backing'];
   /** The numbers of the opening values that were taken as given. */
   readonly given: { readonly balances: number; readonly actions: number; readonly commitments: number };
 }
@@ -132,14 +133,15 @@ export class PeriodCheck {
     }
   }
 
-  private compare({ opening, figures: shown, replay }: OpenedPeriod): RecomputedPeriod {
+  private compare({ opening, figures: shown, backing, replay }: OpenedPeriod): RecomputedPeriod {
     const { start, end, currency } = opening;
     // The server's figures can only be compared if the export has all events that they include.
     const isComplete = this.lastSequence === opening.sequence;
     const asOf = isComplete ? opening.asOf : replay.now;
     const comparableServerFigures = isComplete ? shown : null;
     const figures = compareFigures(replay.figures(asOf), comparableServerFigures, opening);
-    return { start, end, asOf, sequence: this.lastSequence, currency, figures, given: countOpeningValues(opening) };
+    const given = countOpeningValues(opening);
+    return { start, end, asOf, sequence: this.lastSequence, currency, figures, given, ...(isComplete && { backing }) };
   }
 
   private *remarksOnOpening({ opening: { balances, asOf, end, sequence }, replay }: OpenedPeriod): Generator<Remark> {

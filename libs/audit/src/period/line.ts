@@ -4,6 +4,7 @@ import { sumBy } from 'es-toolkit';
 import { allAggregates } from '@jointly/domain';
 import { resultsFormulaVersion } from '@jointly/indicators';
 import type { AssociationId } from '@jointly/kernel';
+import type { Backing } from '../figures/backing';
 import type { ShownFigure } from '../figures/figures';
 import type { PeriodFigures } from './figures';
 import { stateForm, type Opening } from './opening';
@@ -30,6 +31,7 @@ const ofRelease06 = { formula: 46, versions: { resultsVersion: 5, reliabilityVer
 export interface ShownPeriod {
   readonly opening: Opening;
   readonly figures: PeriodFigures;
+  readonly backing?: Backing;
 }
 
 export const hashText = (value: string): string => hash('sha256', value, 'base64url');
@@ -49,7 +51,7 @@ export const isUnchanged = ({ value = '', digest }: ShownFigure): boolean => has
 /** Parses the line. The result is undefined for another figure's line, or an unknown version. @throws SyntaxError */
 export function readPeriod({ figure, formula, value = '' }: ShownFigure): ShownPeriod | undefined {
   if (figure !== periodFigure || ![periodFormula, ofRelease06.formula].includes(formula)) return undefined;
-  const { opening, figures } = JSON.parse(value) as ShownPeriod;
+  const { opening, ...shown } = JSON.parse(value) as ShownPeriod;
   const versions = formula === periodFormula ? { resultsVersion: resultsFormulaVersion } : ofRelease06.versions;
-  return { opening: { ...opening, ...versions }, figures };
+  return { opening: { ...opening, ...versions }, ...shown };
 }

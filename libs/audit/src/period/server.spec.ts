@@ -12,7 +12,8 @@ const source: PeriodSource = {
   association: testAssociation,
   log: { rows: (_association, from, to) => entries.slice(from - 1, to) },
   indicators: { time: async () => ({ sequence }), memberships: async () => new FoldInParts(folds.memberships).state },
-  results: { lines: async () => [] },
+  results: { lines: async () => [], backing: async () => null },
+  directory: { mandates: async () => [] },
   accounts: { books: async () => ({ sequence, balances: [] }) },
 };
 

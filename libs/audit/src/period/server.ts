@@ -7,26 +7,29 @@ import { getOrAdd, instant, later, latest } from '@jointly/kernel';
 import type { AssociationId, Currency, Instant, Money } from '@jointly/kernel';
 import { parseEntry, type ParsedEntry } from '../entry';
 import { isShownUnder, type VisibleScope } from '../exports/scope';
+import type { BackingSource } from '../figures/backing';
 import type { ShownFigure } from '../figures/figures';
 import { CarryOver } from './carry-over';
 import { PeriodCheck } from './check';
 import { Effects } from './effects';
 import { isShown, type Counted } from './facts';
-import { groupBalances, periodFigures } from './figures';
+import { groupBalances, isInPeriod, periodFigures } from './figures';
 import { periodLine } from './line';
 import { postedLines } from './opening';
 
 /** An answer of a read model, with the number of the last event that it includes. */
 type Dated<Answer> = Answer & { readonly sequence: number };
 
-/** The log and three read models. `upTo` asks for an answer as it was after the event with that number. */
-export interface PeriodSource {
+/** The log and the read models. `upTo` asks for an answer as it was after the event with that number. */
+export interface PeriodSource extends BackingSource {
   readonly association: AssociationId;
   readonly log: {
     rows(association: AssociationId, from: number, to: number): Iterable<Pick<ParsedEntry, 'sequence' | 'body'>>;
   };
   readonly indicators: { time(): Promise<Dated<object>>; memberships(upTo: number): Promise<MembershipState> };
-  readonly results: { lines(scope: object, indicatorTime: { asOf: Instant; upTo: number }): Promise<ResultLine[]> };
+  readonly results: BackingSource['results'] & {
+    lines(scope: object, limit: { asOf?: Instant; upTo: number; version?: number }): Promise<ResultLine[]>;
+  };
   readonly accounts: {
     books(indicatorTime?: {
       upTo: number;
@@ -101,7 +104,7 @@ async function readOpening(source: PeriodSource, period: Period, pause?: Pause, 
 /** Builds the export's line with the opening values, from the log, and the server's figures, from its read models. */
 async function readPeriodLine(source: PeriodSource, period: Period, pause?: Pause, onEvent?: OnEvent) {
   const { opening, toStatement } = await readOpening(source, period, pause, onEvent);
-  const { sequence, asOf } = opening;
+  const { sequence, asOf, currency } = opening;
   const books = await source.accounts.books({ upTo: sequence });
   const closingBalances = new Map(books.balances.map(({ account, balance }) => [account, balance.minor]));
   const allJointActions = {};
@@ -111,7 +114,9 @@ async function readPeriodLine(source: PeriodSource, period: Period, pause?: Paus
     memberships: await source.indicators.memberships(sequence),
   };
   const figures = periodFigures(shownByServer, opening);
-  return { sequence, line: periodLine(source.association, { opening, figures }) };
+  const lines = shownByServer.lines.filter((line) => isInPeriod(line, opening));
+  const backing = await source.results.backing({ lines, currency, mandates: await source.directory.mandates() }, asOf);
+  return { sequence, line: periodLine(source.association, { opening, figures, backing }) };
 }
 
 /**

@@ -31,7 +31,7 @@ export interface ComparedLine extends Subject {
   readonly given: number;
 }
 
-const headFields = ['book', 'number', 'sequence', 'closedAt', 'reopenedAt', 'currency', 'timeZone'] as const;
+const headFields = ['backing', 'book', 'number', 'sequence', 'closedAt', 'reopenedAt', 'currency', 'timeZone'] as const;
 
 export interface RecomputedStatement extends FinancialYear, Pick<SignedStatement, (typeof headFields)[number]> {
   readonly agrees: boolean;

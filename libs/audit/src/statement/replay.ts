@@ -1,4 +1,4 @@
-import { associationBook, bookOf, type AccountEvent } from '@jointly/domain';
+import { associationBook, type AccountEvent } from '@jointly/domain';
 import { addUpResults, linesOfFacts, type ResultLine } from '@jointly/indicators';
 import { getOrAdd, type RecordedEvent, type ResultFact } from '@jointly/kernel';
 import type { ParsedEntry } from '../entry';
@@ -8,7 +8,7 @@ import { readBookId, ReplayedBook } from './book';
 import { FormerSavings } from './former-savings';
 import { nameSavings } from './lines';
 import { ResultFactReader } from './result-facts';
-import type { Column, SignedStatement } from './signed';
+import { selectLines, type Column, type SignedStatement } from './signed';
 import type { Amounts, ColumnSums, StatementSums } from './sums';
 
 /** Adds up the shown events of one association for its statements. It reads none of the signed amounts. */
@@ -53,15 +53,11 @@ export class StatementReplay {
     };
   }
 
-  /** The association's statement has the savings of all books. */
   private sumSavings({ book, currency, showsResults }: SignedStatement, column: Column, lines: readonly ResultLine[]) {
     const hasAllBooks = book === associationBook;
     if (!showsResults)
       return this.formerSavings?.sumColumn(column, currency, hasAllBooks ? undefined : this.getBook(book).actionIds);
-    const linesOfYear = lines
-      .filter(({ at }) => column.opening.until <= at && at < column.closing.until)
-      .filter(({ action }) => hasAllBooks || bookOf(action.id) === book);
-    const row = addUpResults(linesOfYear, currency);
+    const row = addUpResults(selectLines(lines, book, column), currency);
     return nameSavings((name) => row[name].minor);
   }
 

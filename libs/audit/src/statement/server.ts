@@ -1,4 +1,5 @@
 // What a server does with its whole log: it recomputes a statement for a page, and prepares statements for an export.
+import { earliest, later } from '@jointly/kernel';
 import { isInScope, type VisibleScope } from '../exports/scope';
 import type { ShownFigure } from '../figures/figures';
 import { readPeriod } from '../period/line';
@@ -8,7 +9,7 @@ import { shownFigures, type ServerQueries } from '../stored-log';
 import { statementsLine, type ShownStatement } from './export-line';
 import { compareStatement } from './lines';
 import { StatementReplay } from './replay';
-import type { SignedStatement } from './signed';
+import { selectLines, type SignedStatement } from './signed';
 import { subtractSums } from './sums';
 import { StatementTitles } from './titles';
 
@@ -47,6 +48,19 @@ async function addGivenSums(source: LogSource, { scope, statements, pause }: Exp
   return completed;
 }
 
+/** Adds what backed the year's saving at its closing. Payments that the permit hides don't count. */
+async function addBacking({ results, directory }: PeriodSource, statement: ShownStatement, scope: VisibleScope) {
+  const { book, year, currency, closedAt, sequence: upTo, resultsVersion: version } = statement;
+  if (!statement.showsResults) return statement;
+  const lines = selectLines(await results.lines({}, { upTo, version }), book, year);
+  const request = { lines, currency, mandates: await directory.mandates() };
+  const asOf = scope.end ? earliest(closedAt, later(scope.end, -1)) : closedAt;
+  const lateSequences = [...(scope.lateEvents?.values() ?? [])].flatMap(({ sequence }) =>
+    sequence < upTo ? sequence : [],
+  );
+  return { ...statement, backing: await results.backing(request, asOf, lateSequences) };
+}
+
 /** Returns the lines with the server's figures for an export: of all times or of a period, and of closed statements. */
 export async function readExportFigures(
   source: PeriodSource & ServerQueries,
@@ -59,5 +73,7 @@ export async function readExportFigures(
   if (!firstFigure || statements.length === 0) return figures;
   const period = readPeriod(firstFigure);
   const shownStatements = period ? await addGivenSums(source, request, period.opening) : statements;
-  return [...figures, statementsLine(source.association, shownStatements)];
+  const backed = [];
+  for (const statement of shownStatements) backed.push(await addBacking(source, statement, scope));
+  return [...figures, statementsLine(source.association, backed)];
 }

@@ -1,6 +1,8 @@
 // What a server says about a closed statement.
-import type { buildSections } from '@jointly/domain';
+import { associationBook, bookOf, type buildSections } from '@jointly/domain';
+import type { ResultLine } from '@jointly/indicators';
 import type { Currency, Instant, Money } from '@jointly/kernel';
+import type { Backing } from '../figures/backing';
 
 /** Selects the postings that are dated before `until`, and were recorded before the event with the number `sequence`. */
 export interface Cut {
@@ -42,10 +44,18 @@ export interface SignedStatement {
   readonly year: Column;
   readonly previousYear: Column;
   readonly figures: SignedFigures;
+  /** Only an export has this. Nobody signed it. */
+  readonly backing?: Backing;
   readonly countedAt: Instant;
   /** The cash in the books at the end of the day of the count, in minor units. */
   readonly cashInBooks: number;
 }
+
+/** The association's statement has the savings of all books. */
+export const selectLines = (lines: readonly ResultLine[], book: string, { opening, closing }: Column) =>
+  lines
+    .filter(({ at }) => opening.until <= at && at < closing.until)
+    .filter(({ action }) => book === associationBook || bookOf(action.id) === book);
 
 export const isBeforeCut = ({ date, sequence }: { date: Instant; sequence: number }, cut: Cut): boolean =>
   date < cut.until && sequence < (cut.sequence ?? Infinity);

@@ -10,7 +10,7 @@ import {
 import { testAssociation, type World } from '@jointly/domain/testing';
 import { registry } from '@jointly/installation';
 import { later, leafBody, type Instant } from '@jointly/kernel';
-import { AccountQueries, accounts, facts } from '@jointly/read-models';
+import { AccountQueries, accounts, directory, DirectoryQueries, facts } from '@jointly/read-models';
 import { isEqual, range, uniq } from 'es-toolkit';
 import { createFigureQueries, withReadModels } from '../figures';
 import { requireThat, type Law } from './law';
@@ -45,8 +45,12 @@ export const periodReplay: Law = {
   title: 'Law 9, an auditor of a period gets the same',
   isSlow: true,
   check: ({ play: { world }, history }) =>
-    withReadModels(world, [facts, accounts], async (open) => {
-      const models = { ...createFigureQueries(open(facts)), accounts: new AccountQueries(open(accounts)) };
+    withReadModels(world, [facts, accounts, directory], async (open) => {
+      const models = {
+        ...createFigureQueries(open(facts)),
+        accounts: new AccountQueries(open(accounts)),
+        directory: new DirectoryQueries(open(directory)),
+      };
       const source = { association: testAssociation, log: toAuditLog(world), ...models };
       const cuts = chooseCuts(world, history.seed);
       for (const [index, start] of cuts.entries()) {

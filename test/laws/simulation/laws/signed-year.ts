@@ -13,7 +13,7 @@ import {
 import { entriesOf } from '@jointly/audit/testing';
 import { CloseYear, getAccountingDate } from '@jointly/domain';
 import { etb, testAssociation, type World } from '@jointly/domain/testing';
-import { daysAfter, ifSet, type Instant, type RecordedEvent } from '@jointly/kernel';
+import { daysAfter, ifSet, sumMinor, type Instant, type RecordedEvent } from '@jointly/kernel';
 import {
   AccountQueries,
   accounts,
@@ -93,6 +93,11 @@ export function requireRecomputed({ scope, inputs, statementCount }: Export): vo
     [],
   );
   requireThat(statements.length === statementCount, `${subject}, a statement was not recomputed.`);
+  for (const { backing, lines: ownLines } of statements) {
+    const saved = ownLines.find(({ name }) => name === 'SAVED')?.signed ?? 0;
+    if (backing)
+      requireSame(`${subject}, the sum of what backs the saving`, [sumMinor(Object.values(backing))], [saved]);
+  }
   const givenAccounts = lines.filter(({ part, given }) => part !== 'notes' && given !== 0);
   if (!scope.start) requireSame(`${subject}, the balances that hidden events change`, givenAccounts, []);
 }

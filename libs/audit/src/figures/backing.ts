@@ -1,0 +1,29 @@
+// What backs a saving depends on payments and confirmations that an export may hide. So the server states it.
+import type { ResultLine } from '@jointly/indicators';
+import { formatFigure, type Currency, type Instant, type Money } from '@jointly/kernel';
+
+const parts = ['inBooks', 'confirmedByMembers', 'officersWord'] as const;
+
+/** Null if there was too much to read, and undefined in the exports of earlier releases. */
+export type Backing = Record<(typeof parts)[number], Money> | null | undefined;
+
+export interface BackingSource {
+  readonly directory: { mandates(): Promise<readonly object[]> };
+  readonly results: {
+    backing(
+      request: { lines: readonly ResultLine[]; currency: Currency; mandates: readonly object[] },
+      asOf: Instant,
+      lateSequences?: readonly number[],
+    ): Promise<Backing>;
+  };
+}
+
+type Text = `audit.backing.${(typeof parts)[number]}` | `verifier.backing.${'given' | 'unknown'}`;
+
+export function describeBacking(backing: Backing, t: (key: Text) => string): string[] {
+  if (!backing) return [t('verifier.backing.unknown')];
+  return [
+    t('verifier.backing.given'),
+    ...parts.map((part) => `${t(`audit.backing.${part}`)}: ${formatFigure(backing[part])}.`),
+  ];
+}
