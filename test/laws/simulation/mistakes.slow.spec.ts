@@ -1,4 +1,6 @@
-import { playHistory } from './history';
+import { daysAfter } from '@jointly/kernel';
+import { isMembersBill, listDebts } from './books';
+import { playHistory, playStep } from './history';
 import { requireNoTrace } from './laws/mended-mistake';
 import { mistakes } from './mistakes';
 import { listVariants } from './mistakes/erring';
@@ -28,6 +30,18 @@ describe('A simulated mistake that is corrected later', () => {
     const seed = 648242;
     const play = playHistory({ seed, steps: [['purchase', 'runs its course', 0, 'plainly']] });
     const name = 'a delivery to a sale moves to the right member';
+    expect(await requireNoTrace(play, name, 'mended late', seed)).toBe(true);
+  });
+
+  it.each([
+    ['a payment is entered for the wrong member', 'is paid in its extra week', 7],
+    ['a payment is entered for the wrong member', 'is still in its extra week', 10],
+    ['a payment is entered for the wrong member', 'stays unpaid', 35],
+    ['a write-off has a wrong reason', 'is written off again', 10],
+  ])('leaves only time to pay if %s over a due day, and the bill %s', async (name, _end, seed) => {
+    const play = new Play();
+    playStep(play, ['purchase', 'runs its course', 0, 'plainly']);
+    play.world.passTime(daysAfter(listDebts(play.world).find(isMembersBill)!.dues[0]!.dueAt, -5));
     expect(await requireNoTrace(play, name, 'mended late', seed)).toBe(true);
   });
 

@@ -12,10 +12,11 @@ import { listShownDebts } from './late/shown-debt';
 const matchReliability = (member: string) => new RegExp(`^${member} reliability$`);
 
 /** Matches the counts of a member's commitments in the joint action of this bill, and the reliability that follows. */
-const matchCommitments = ({ whose: { party }, action }: AccountItem): RegExp[] => [
-  new RegExp(`^${action?.id} ${party.id} (\\S+ )?(due|kept)$`),
+const matchCounts = ({ whose: { party }, action }: AccountItem, names: string): RegExp[] => [
+  new RegExp(`^${action?.id} ${party.id} (\\S+ )?(${names})$`),
   matchReliability(party.id),
 ];
+const matchCommitments = (bill: AccountItem): RegExp[] => matchCounts(bill, 'due|kept');
 
 /** Matches what a member has not paid in one joint action, or of its dues. Its total is still compared. */
 /** Law 3 names a figure with its day, and dues by their batch. Law 4 does neither. */
@@ -33,19 +34,37 @@ const isForSame = (bill: AccountItem, otherBill: AccountItem): boolean =>
  */
 const exemptTimeToPay = (mended: Play, plain: Play): RegExp[] => [
   ...exemptLaterDueDates(mended, plain),
-  ...differenceBy(listHiddenBills(mended), listHiddenBills(plain), ({ key }) => key).flatMap(matchCommitments),
+  ...exemptHiddenBills(listDebtsWithBill(mended), listDebtsWithBill(plain)),
 ];
 
-/** Lists the bills that were reopened, unless their whole amount had been overdue before. */
-const listHiddenBills = ({ world }: Play) =>
+const listDebtsWithBill = ({ world }: Play) =>
   listDiaries(world)
     .flatMap((diary) => listShownDebts(diary, world.timeZone))
-    .flatMap((debt) => {
-      const bill = { ...debt.bills[0]!, whose: debt.today.account.whose };
-      return debt
-        .listReopenings()
-        .flatMap(({ at }) => (debt.wasAllOverdueBefore(at) ? [] : { ...bill, key: `${bill.itemId} ${at}` }));
-    });
+    .map((debt) => ({ debt, bill: { ...debt.bills[0]!, whose: debt.today.account.whose } }));
+type Debts = ReturnType<typeof listDebtsWithBill>;
+
+/** Lists the bills that were reopened, unless their whole amount had been overdue before. */
+const listHiddenBills = (debts: Debts) =>
+  debts.flatMap(({ debt, bill }) =>
+    debt
+      .listReopenings()
+      .flatMap(({ at }) => (debt.wasAllOverdueBefore(at) ? [] : { debt, bill, key: `${bill.itemId} ${at}` })),
+  );
+
+/**
+ * The week matters only for a bill that is late or written off without the mistake. If the member has missed no deadline
+ * with it, that bill may count neither way. The number of kept commitments never differs.
+ */
+function exemptHiddenBills(mended: Debts, plain: Debts): RegExp[] {
+  const broken = plain.filter(
+    ({ debt }) => debt.listMissedDeadlines().length > 0 || debt.bills.some(({ lost }) => lost > 0),
+  );
+  return differenceBy(listHiddenBills(mended), listHiddenBills(plain), ({ key }) => key)
+    .filter(({ bill }) => broken.some((right) => isForSame(bill, right.bill)))
+    .flatMap(({ debt, bill }) =>
+      debt.listMissedDeadlines().length > 0 ? matchReliability(bill.whose.party.id) : matchCounts(bill, 'due'),
+    );
+}
 
 function exemptLaterDueDates(mended: Play, plain: Play): RegExp[] {
   const rightBills = listStandingBills(plain);
