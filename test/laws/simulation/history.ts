@@ -10,6 +10,7 @@ import { campaign } from './moves/campaign';
 import { consortium } from './moves/consortium';
 import { movesOf, type Detours, type Moves } from './moves/course';
 import { disputeMoves } from './moves/disputes';
+import { interestMoves } from './moves/interests';
 import { latenessMoves } from './moves/lateness';
 import { machine } from './moves/machine';
 import { payerMoves } from './moves/payers';
@@ -45,6 +46,7 @@ const subjects: Readonly<Record<string, Moves>> = {
   ...commonMoves,
   ...memberMoves,
   record: movesOf(record),
+  interests: interestMoves,
   lateness: latenessMoves,
   // Each step takes six hours. A saved history may need those alone.
   clock: { 'six hours pass': () => undefined },
@@ -156,8 +158,18 @@ function addLateness({ seed, steps }: History): History {
   return { seed, steps: [...steps, ...fc.sample(anyStepFrom(groups), { seed, numRuns: 10 })] };
 }
 
+/** A sixth of the histories repeat some moves while officers have interests. The steps before stay as they are. */
+function addInterests({ seed, steps }: History): History {
+  if (![3, 11].includes(seed % 12)) return { seed, steps };
+  const [inSupplier, inBuyer, ending] = listMoves('interests').map((move): Step => [...move, seed, 'plainly']);
+  const earlierMoves = steps.map(([subject, move]) => [subject, move] as const);
+  const groups = [earlierMoves, earlierMoves, listMoves('record'), listMoves('payments')];
+  const dealings = fc.sample(anyStepFrom(groups), { seed, numRuns: 8 });
+  return { seed, steps: [...steps, inSupplier!, inBuyer!, ...dealings.toSpliced(6, 0, ending!)] };
+}
+
 export const anyHistory = anyBeginning.map((beginning): History => ({
-  ...addLateness(addRecords(beginning)),
+  ...addInterests(addLateness(addRecords(beginning))),
   timeZone: chooseTimeZone(beginning.seed),
 }));
 

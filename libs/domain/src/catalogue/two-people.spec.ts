@@ -72,7 +72,6 @@ const otherwiseByTwo = {
     'ChangeBooking',
     'ChangeOwnContacts',
     'CorrectRunCost',
-    'OpenFair',
     'PledgeByPhone',
     'PromiseToSellByPhone',
     'RequestBookingByPhone',

@@ -14,6 +14,7 @@ import {
 } from '@jointly/kernel';
 import { Dice } from '../dice';
 import { playHistory, type History } from '../history';
+import { listInterests } from '../moves/interests';
 import type { Play } from '../play';
 import { Breach, type Law } from './law';
 
@@ -141,9 +142,31 @@ function reshuffleHistory({ seed, steps: moves }: History): History {
   return { seed, steps: again.map(([subject, move]) => [subject, move, dice.below(999_999), 'on paper']) };
 }
 
+/** Confirming what a member said or delivered is a dealing with that member. */
+const approvingCommands = new Set(
+  allCommands
+    .filter(({ isStep, findProposer, input }) => isStep && !findProposer && !('wordId' in input.properties))
+    .map(({ type }) => type),
+);
+
+/** No approval names a party in which its sender has an interest, or leads to a posting on that party's account. */
+export function checkInterests(play: Play): void {
+  const { log } = play.world;
+  const start = log.findIndex(({ type }) => type === 'PartyInterestStated');
+  for (const chain of start < 0 ? [] : groupByCause(log.slice(start))) {
+    const { actor, command = '' } = chain[0]!.metadata;
+    if (!approvingCommands.has(command)) continue;
+    const effects = JSON.stringify(chain.map(({ data }) => data));
+    for (const { personId, supplierId } of listInterests(log.slice(start, log.indexOf(chain[0]!))))
+      if (personId === actor && effects.includes(`"${supplierId}"`))
+        throw new Breach(`By ${command}, ${actor} approved a dealing with ${supplierId} despite an interest.`, play);
+  }
+}
+
 export const ownFirm: Law = {
   title: 'Law 6, nobody helps themselves',
   async check({ history, play }) {
+    checkInterests(play);
     for (const [officer, firm] of firmsOfOfficers) {
       const alone = play.fork();
       alone.onlyActor = officer;
