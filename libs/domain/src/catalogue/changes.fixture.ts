@@ -140,10 +140,6 @@ export const stories: Readonly<Record<string, () => Pick<Story, 'world'>>> = {
     story.sells(1, 5_000);
     return story;
   },
-  'a fair with its budget'() {
-    const closesAt = later(morning, days(10));
-    return new CampaignStory(undefined, { place: 'Quito', heldAt: inAYear, closesAt, minimumMembers: 2 });
-  },
   'votes that tellers counted'() {
     const story = new ConsortiumStory().knows(hawi);
     const [itemId] = story.begins(

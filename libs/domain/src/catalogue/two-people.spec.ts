@@ -5,8 +5,10 @@ import type { AnyCommandDefinition, RecordedEvent } from '@jointly/kernel';
 import { lookUp } from '../framework/proposals';
 import { enterpriseStream } from '../framework/streams';
 import {
+  CampaignStory,
   enterpriseRegistered,
   happened,
+  january,
   memberId,
   morning,
   paper,
@@ -18,7 +20,9 @@ import { allCommands, allProposals } from './catalogue';
 import { stories } from './changes.fixture';
 
 const golden = 'test/storage/golden-events';
+const fair = { place: 'Quito', heldAt: january(25, '00:00'), closesAt: january(20, '00:00'), minimumMembers: 2 };
 const events = [
+  ...new CampaignStory(undefined, fair).world.log,
   ...Object.values(stories).flatMap((story) => story().world.log),
   ...readdirSync(golden)
     .filter((name) => /\.v\d+\.json$/.test(name))
