@@ -153,7 +153,7 @@ describe('An auditor with a permit for only the second of three years', () => {
       const { code, out } = await audit('verify', contents);
       expect(out).toContain('The server’s opening values were taken as given');
       expect(out).toContain('Saved: 40.00 ETB. The server agrees.');
-      expect(out).toMatch(/not recomputed[^]*in the books: 40\.00 ETB[^]*officers’ word: 0\.00 ETB/);
+      expect(out).toMatch(/not recomputed[^]*in the books: 30\.00 ETB[^]*officers’ word: 10\.00 ETB/);
       expect(out).toContain('Commitments kept on time: 4. The server agrees.');
       expect(out).toContain('Balance, BANK: -525.18 ETB (opening -685.18 ETB). The server agrees.');
       expect(code).toBe(0);
@@ -165,7 +165,7 @@ describe('An auditor with a permit for only the second of three years', () => {
     expect(report).toMatch(
       /taken as given.*Realised saving: 40.00 ETB. The server agrees.*Balance, Rent and utilities: 40/,
     );
-    expect(report).toContain('Part backed by money in the books: 40.00 ETB.');
+    expect(report).toContain('Part backed by money in the books: 30.00 ETB.');
     const wrong = await inBrowserVerifier(tampered(({ figures }) => (figures.kept += 1)));
     expect(wrong.outcome).toBe('bad');
     expect(JSON.stringify(wrong)).toContain('kept on time: 4. The server shows 5, which differs by 1.');
