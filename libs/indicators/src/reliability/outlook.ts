@@ -2,7 +2,16 @@
 // "The figure" is that reliability, from 0 to 1. It is published only once enough obligations were observed.
 import { Type, type Static } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
-import { Decimal, money, moneySchema, named, nullable, orThrow, paymentOutcome, type Instant } from '@jointly/kernel';
+import {
+  Decimal,
+  money,
+  moneySchema,
+  named,
+  nullable,
+  orThrow,
+  paymentOutcomeByDay,
+  type Instant,
+} from '@jointly/kernel';
 import { count, decimal } from '../figure';
 import { isUnpaid, listLateParts, calculateOverdueMinor, type Obligation } from './obligations';
 import { isHighEnough, calculatePublishedFigure, type ReliabilityRules } from './reliability';
@@ -44,9 +53,9 @@ const requireValue = ({ value }: Obligation) => orThrow(value, 'the value of an 
  */
 function asIfPaid(asOf: Instant, obligation: Obligation): Obligation {
   const { graceDays, discharges } = obligation;
-  const latePayments = listLateParts(obligation, asOf).map(({ dueAt, lateAfter, minor }) => ({
+  const latePayments = listLateParts(obligation, asOf).map(({ lateAfter, minor }) => ({
     factId: '',
-    outcome: paymentOutcome(dueAt, asOf, graceDays),
+    outcome: paymentOutcomeByDay(lateAfter, asOf, graceDays),
     share: new Decimal(minor).div(requireValue(obligation).minor).toFixed(6),
     observedAt: asOf,
     paidAt: asOf,

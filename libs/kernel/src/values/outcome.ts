@@ -1,5 +1,5 @@
 // Outcomes say how well an obligation was kept, from 0 (not at all) to 1 (in full and on time).
-import { days, later, type Instant } from './clock';
+import { countDaysLate, days, daysAfter, later, type Instant } from './clock';
 import { Decimal } from './decimal';
 import { moneyToDecimal, type Money } from './money';
 import { quantityToDecimal, type Quantity } from './quantity';
@@ -19,6 +19,10 @@ export const shareDecimals = 6;
  */
 export const paymentOutcome = (dueAt: Instant, paidAt: Instant, graceDays: number): string =>
   lateOutcome(dueAt, paidAt, days(graceDays));
+
+/** The same in whole days after the due day, as a member's record shows them. */
+export const paymentOutcomeByDay = (lateAfter: Instant, paidAt: Instant, graceDays: number): string =>
+  paymentOutcome(lateAfter, daysAfter(lateAfter, countDaysLate(lateAfter, paidAt)), graceDays);
 
 /** The outcome of anything that can be late. For example, 3 days late with 12 days of grace gives "0.75". */
 export function lateOutcome(dueAt: Instant, at: Instant, graceMs: number): string {

@@ -12,6 +12,7 @@ import {
   observedAt,
   orThrow,
   paymentOutcome,
+  paymentOutcomeByDay,
   sumMinor,
   type Instant,
   type UnpaidPart,
@@ -162,9 +163,6 @@ function withoutUnsigned(parts: ObservedPart[], { unsigned, minor: billed, dueAt
   });
 }
 
-/** The outcome of a payment that is too little late to show in six decimals. */
-const barelyLate = '0.999999';
-
 /** A write-off or a payment by somebody else counts as "0". A set-off in time says nothing about the member. */
 function observeAmount(amount: Amount, { graceDays }: DebtPart, { followsShown }: Counting): Observation {
   const { dueAt, lateAfter, by, settledAt: at } = amount;
@@ -176,9 +174,8 @@ function observeAmount(amount: Amount, { graceDays }: DebtPart, { followsShown }
   if (by.kind === 'OBLIGATION' && at <= (hasGrace ? endOfGrace : latest(dueAt, lateAfter)))
     return { outcome: neutral, observedAt: dueAt };
   if (at <= lateAfter) return { outcome: '1', observedAt: at, paidAt: at };
-  const outcome = paymentOutcome(earliest(dueAt, lateAfter), at, graceDays);
   return {
-    outcome: followsShown && outcome === '1' ? barelyLate : outcome,
+    outcome: followsShown ? paymentOutcomeByDay(lateAfter, at, graceDays) : paymentOutcome(dueAt, at, graceDays),
     observedAt: observedAt(dueAt, at, graceDays),
     paidAt: at,
     lateAfter,

@@ -112,3 +112,13 @@ it.each([
     expect(judge(story)).toBe(verdict);
   },
 );
+
+it('Reliability counts the same whole days as the record for a lender', () => {
+  const story = new PurchaseStory();
+  const dueAt = later(endOfDueDay(daysAfter(story.world.now, 5), 'Africa/Addis_Ababa'), 1);
+  post(story, 100, { dueAt });
+  passDays(story, 20);
+  story.pay(member, 100_00, { paidAt: daysAfter(dueAt, 14) });
+  expect(judge(story)).toBe(late(15));
+  expect(story.world.facts().findLast(({ fact }) => fact === 'obligationDischarged')).toMatchObject({ outcome: '0.5' });
+});
