@@ -92,6 +92,7 @@ export type introspection_types = {
       'namedDebt': { name: 'namedDebt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Debt'; ofType: null; }; } };
       'open': { name: 'open'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'originalAmount': { name: 'originalAmount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'overduePart': { name: 'overduePart'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'paidAt': { name: 'paidAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'party': { name: 'party'; type: { kind: 'INTERFACE'; name: 'Party'; ofType: null; } };
       'payTo': { name: 'payTo'; type: { kind: 'OBJECT'; name: 'PaymentAccount'; ofType: null; } };

@@ -33,7 +33,7 @@ export { isLapsedNotice } from './notices/taking-up';
 export * from './years';
 export { endOfDueDay, findTimeZone } from './due-day';
 export { canRepeatReliability, getCounting } from './member-record/counting';
-export { listParts } from './member-record/debt-parts';
+export { listOpenAmounts, type OpenAmount } from './member-record/open-amounts';
 export { billsOfDebt } from './state/debts';
 export { billsCovering, findOpenDispute } from './state/disputed-bills';
 export { billsNamedBy } from './state/increases';

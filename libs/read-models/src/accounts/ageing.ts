@@ -1,8 +1,8 @@
 // Who owes how much, and for how long.
 import { idSchema } from '@jointly/domain';
-import { addMoney, described, groupBy, money, moneySchema, orThrow, type Instant } from '@jointly/kernel';
+import { addMoney, described, groupBy, money, moneySchema, subtractMoney } from '@jointly/kernel';
 import { defineDocument, type DocumentOf } from '../document';
-import { findDeadline, standingAt, type ItemDocument } from './documents';
+import { listOverdue, type ItemDocument } from './documents';
 import { overdueLongerThan, type DueClock } from './overdue';
 
 export const agedDebtShape = defineDocument(
@@ -25,24 +25,19 @@ export interface AgedDebt extends DocumentOf<typeof agedDebtShape> {
 
 const overdueAges = ['upTo30Days', 'upTo60Days', 'upTo90Days'] as const;
 
-/** @param limits the earliest due date of each of the `overdueAges` */
-function classifyAge(item: ItemDocument, clock: DueClock, limits: readonly Instant[]) {
-  if (standingAt(item, clock) !== 'OVERDUE') return 'notDue';
-  const dueAt = orThrow(findDeadline(item), 'the due date of an overdue item');
-  return overdueAges[limits.findIndex((limit) => dueAt >= limit)] ?? 'over90Days';
-}
-
 /** Adds up these open items of each party, by their age at a time. */
 export function agedDebts(openItems: readonly ItemDocument[], clock: DueClock): AgedDebt[] {
   const limits = [30, 60, 90].map((days) => overdueLongerThan(days, clock));
   return [...groupBy(openItems, ({ partyId }) => partyId)].map(([partyId, items]) => {
-    const zero = money(0, orThrow(items[0], 'the first item of a party').open.currency);
-    const sums = { notDue: zero, upTo30Days: zero, upTo60Days: zero, upTo90Days: zero, over90Days: zero };
-    for (const item of items) {
-      const age = classifyAge(item, clock, limits);
-      sums[age] = addMoney(sums[age], item.open);
+    const total = items.map(({ open }) => open).reduce(addMoney);
+    const zero = money(0, total.currency);
+    const sums = { notDue: total, upTo30Days: zero, upTo60Days: zero, upTo90Days: zero, over90Days: zero };
+    for (const { minor, dueAt } of items.flatMap((item) => listOverdue(item, clock))) {
+      const age = overdueAges[limits.findIndex((limit) => dueAt >= limit)] ?? 'over90Days';
+      sums[age] = addMoney(sums[age], money(minor, total.currency));
+      sums.notDue = subtractMoney(sums.notDue, money(minor, total.currency));
     }
     const since = items.reduce((first, item) => Math.min(first, item.since), Infinity);
-    return { partyId, ...sums, total: Object.values(sums).reduce(addMoney), since };
+    return { partyId, ...sums, total, since };
   });
 }

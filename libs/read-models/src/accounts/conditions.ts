@@ -79,7 +79,12 @@ export function isEntryWithin(period: InBook) {
 /** The SQL for a field of an item's stored document. A nested field is named by its path, such as `$.open.minor`. */
 export const itemField = <Value>(name: string) => sql<Value>`document ->> ${sql.lit(name)}`;
 
-export const deadline = sql`max(${itemField('dueAt')}, coalesce(${itemField('payBy')}, ''))`;
+export const deadline = sql`max(${itemField('dueAt')}, coalesce(${itemField('$.openAmounts[0].dueAt')}, ''))`;
+
+/** How much of an overdue item was due before this time. */
+export const amountDueBefore = (at: Instant) => sql`coalesce(
+  (SELECT sum(value ->> 'minor') FROM json_each(document, '$.openAmounts') WHERE value ->> 'dueAt' < ${at}),
+  ${itemField('$.open.minor')})`;
 
 export const isOverdue = ({ overdueBefore }: DueClock) =>
   sql`("isOpen" = 1 AND ${deadline} < ${overdueBefore} AND ${itemField('disputeId')} IS NULL)`;

@@ -1,6 +1,6 @@
 // The account knows which bills form one debt. Their documents repeat this, and name the dispute that holds them.
-import { billsOfDebt, findOpenDispute, getCounting, listParts, type OpenAccount } from '@jointly/domain';
-import { daysAfter, ifSet, orThrow } from '@jointly/kernel';
+import { billsOfDebt, findOpenDispute, listOpenAmounts, type AccountEvent, type OpenAccount } from '@jointly/domain';
+import { ifSet, orThrow } from '@jointly/kernel';
 import { wholeAssociation } from '@jointly/projections';
 import type { AccountTables, EventOfType } from './tables';
 
@@ -20,17 +20,16 @@ export function updateDebt(
 }
 
 /** Notes until when a member may pay the bills that were reopened in the week before their due dates, or later. */
-export function noteTimeToPay(
-  { data, recordedAt }: EventOfType<'ItemPosted'>,
-  account: OpenAccount,
-  tables: AccountTables,
-): void {
-  for (const { itemId, open, dueAt } of data.standing) {
-    const bill = account.items.get(itemId);
-    if (!bill?.shown || open === 0 || !dueAt || dueAt > daysAfter(recordedAt, 8)) continue;
-    const counting = getCounting(tables.timeZones.getOrThrow(wholeAssociation).timeZone);
-    const part = listParts(account, billsOfDebt(account.items, bill), counting).find((found) => found.dueAt === dueAt);
-    const payBy = part?.amounts.find(({ by }) => !by)?.dueAt;
-    tables.items.update(itemId, { payBy: payBy === dueAt ? undefined : payBy });
+export function noteTimeToPay({ data }: AccountEvent, account: OpenAccount, tables: AccountTables): void {
+  for (const bill of listChangedBills(data, account)) {
+    const amounts = listOpenAmounts(account, bill, tables.timeZones.getOrThrow(wholeAssociation).timeZone);
+    const isExtended = amounts.at(-1)?.dueAt !== tables.items.get(bill.itemId)?.dueAt;
+    tables.items.update(bill.itemId, { openAmounts: isExtended ? amounts : undefined });
   }
 }
+
+/** Lists a member's open bills of the debts that an event changed. A new debt is left out. */
+export const listChangedBills = (data: AccountEvent['data'], { items }: OpenAccount) =>
+  ('standing' in data ? data.standing : [])
+    .flatMap(({ itemId }) => billsOfDebt(items, orThrow(items.get(itemId), 'the item of an account’s event')))
+    .filter(({ open, shown, continues }) => open > 0 && shown && (shown.length > 1 || continues));

@@ -6,6 +6,7 @@ import {
   incomeCategorySchema,
   instantSchema,
   recordedAtSchema,
+  type OpenAmount,
 } from '@jointly/domain';
 import {
   Decimal,
@@ -156,6 +157,7 @@ export const itemShape = defineDocument(
     evidence: optional(evidence, 'The paper that was entered with it, such as a bank slip.'),
     dueAt: nullable(instantSchema, 'When it is due, if it is a debt.'),
     extendedDueAt: nullable(instantSchema, 'For a bill that was reopened late: when the member’s time to pay ends.'),
+    overduePart: nullable(moneySchema, 'What is overdue, if the member still has time for a reopened rest.'),
     standing: described(
       enumSchema('AccountItemStanding', 'The state of an account item.', {
         DUE: 'An amount is open and not overdue.',
@@ -218,7 +220,7 @@ export const itemShape = defineDocument(
 /** An item as it is stored. The omitted fields are computed for each query, from the time and the stored fields. */
 export interface ItemDocument extends Omit<
   DocumentOf<typeof itemShape>,
-  'standing' | 'extendedDueAt' | 'paymentReference' | 'isPrepayment' | 'foreignOpen'
+  'standing' | 'extendedDueAt' | 'overduePart' | 'paymentReference' | 'isPrepayment' | 'foreignOpen'
 > {
   /** The number of the supplier's invoice that it is from. */
   readonly invoiceNumber: string | null;
@@ -228,8 +230,8 @@ export interface ItemDocument extends Omit<
   readonly changedBy: CommandId | null;
   /** For an item in another currency: what `foreignAmount` was worth when it was recorded, in minor units. */
   readonly worth?: number;
-  /** For a bill that was reopened late: the end of the member's time to pay. */
-  readonly payBy?: Instant | undefined;
+  /** For a bill that was reopened late: what is open by the ends of its time to pay, the earliest first. */
+  readonly openAmounts?: readonly OpenAmount[] | undefined;
   /** For a debt that was corrected: the ids of all its bills, in the order of posting. */
   readonly debtBillIds?: readonly string[];
   /** For a payment: the ids of the bills that the member had reported as paid, and that this payment is for. */
@@ -257,7 +259,20 @@ export const isWriteOff = ({ kind }: ItemDocument): boolean => kind === 'WRITE_O
 export const areRemindersPaused = ({ paymentNotice }: ItemDocument, now: Instant): boolean =>
   paymentNotice?.pauseEndsAt ? now < paymentNotice.pauseEndsAt : false;
 
-export const findDeadline = ({ dueAt, payBy }: ItemDocument): Instant | null => dueAt && latest(dueAt, payBy ?? dueAt);
+export const findDeadline = ({ dueAt, openAmounts }: ItemDocument): Instant | null =>
+  dueAt && latest(dueAt, openAmounts?.[0]?.dueAt ?? dueAt);
+
+/** Lists what is overdue of an item. At a past date, more or less was open than its `openAmounts` say. */
+export function listOverdue(item: ItemDocument, clock: DueClock): OpenAmount[] {
+  if (!item.dueAt || standingAt(item, clock) !== 'OVERDUE') return [];
+  let rest = item.open.minor;
+  const amounts = item.openAmounts ?? [{ minor: rest, dueAt: item.dueAt }];
+  return amounts.flatMap((amount) => {
+    const minor = amount === amounts.at(-1) ? rest : Math.min(rest, amount.minor);
+    rest -= minor;
+    return minor > 0 && amount.dueAt < clock.overdueBefore ? { ...amount, minor } : [];
+  });
+}
 
 /** The status of an item at a point in time. */
 export const standingAt = (item: ItemDocument, clock: DueClock): ItemStanding => {

@@ -59,7 +59,7 @@ function retitleItems({ type, data }: Recorded<BatchEvent>, { items, retitledBat
 /** The read model of accounts: every item with its history, and every entry in the books. */
 export const accounts = defineProjection({
   name: 'accounts',
-  foldVersion: 38,
+  foldVersion: 39,
   categories: ['account', 'association', 'financialYears', 'batch'],
   aggregates: [account],
   tables,
@@ -69,6 +69,6 @@ export const accounts = defineProjection({
     else if (event.stream.startsWith('batch-')) retitleItems(event as Recorded<BatchEvent>, tables);
     else applyFold(folds, event as Recorded<AccountEvent>, tables);
     if (event.type === 'ItemPosted' || event.type === 'ItemDisputed') updateDebt(event, after as OpenAccount, tables);
-    if (event.type === 'ItemPosted') noteTimeToPay(event, after as OpenAccount, tables);
+    if (event.stream.startsWith('account-')) noteTimeToPay(event as AccountEvent, after as OpenAccount, tables);
   },
 });

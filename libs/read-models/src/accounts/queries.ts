@@ -18,7 +18,15 @@ import { mostOutflows, readOutflows, type ReviewPeriod } from './outflows/querie
 import { dueClockAt, type DueClock } from './overdue';
 import type { accounts } from './projection';
 import { readClosedBalances, YearQueries } from './years/queries';
-import { isOverdue, isWithin, itemField, matchesFilter, type InBook, type ItemFilter } from './conditions';
+import {
+  amountDueBefore,
+  isOverdue,
+  isWithin,
+  itemField,
+  matchesFilter,
+  type InBook,
+  type ItemFilter,
+} from './conditions';
 import { sumAccounts } from './sums';
 import { readStatement, type StatementRequest } from './party-statement';
 
@@ -146,7 +154,7 @@ export class AccountQueries {
     const open = itemField('$.open.minor');
     return this.itemsWhere({ book: null, open: true, inFavourOf: 'ASSOCIATION', party })
       .select([sql<string>`party`.as('party'), sql<number>`sum(${open})`.as('open')])
-      .select(sql<number>`sum(iif(${isOverdue(clock)}, ${open}, 0))`.as('overdue'))
+      .select(sql<number>`sum(iif(${isOverdue(clock)}, ${amountDueBefore(clock.overdueBefore)}, 0))`.as('overdue'))
       .select(sql<number>`sum(iif(${itemField('disputeId')} IS NULL, 0, ${open}))`.as('disputed'))
       .groupBy('party')
       .execute();

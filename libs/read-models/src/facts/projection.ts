@@ -33,7 +33,7 @@ import { totalSavingsOfAction } from './totals';
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 39,
+  foldVersion: 40,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,

@@ -1,4 +1,5 @@
 import {
+  account,
   actingCategories,
   association,
   bulkPurchase,
@@ -12,6 +13,7 @@ import { dataWithSealPlaces } from '../documents';
 import { hasId } from './documents';
 import { followPostings, noteBackground } from './gains/fold';
 import { followRecord } from './gains/records';
+import { followTimeToPay } from './gains/time-to-pay';
 import { mostSteps, observedKinds, type Observed } from './observed';
 import { observeApprovals, observeRules } from './observe/controls';
 import { observeMeter } from './observe/meters';
@@ -31,9 +33,9 @@ import { listObservedIds, tables, type Tables } from './tables';
  */
 export const findings = defineProjection({
   name: 'findings',
-  foldVersion: 15,
+  foldVersion: 16,
   categories: actingCategories,
-  aggregates: [association, bulkPurchase],
+  aggregates: [account, association, bulkPurchase],
   tables,
   fold(event: Recorded, tables, states: StreamStates) {
     const { category } = parseStreamId(event.stream);
@@ -56,6 +58,7 @@ export const findings = defineProjection({
     followRecord(event as never, tables);
     noteBackground(event, tables);
     followPostings(event as never, tables);
+    if (category === 'account') followTimeToPay(event as never, states.after as never, tables);
   },
 });
 

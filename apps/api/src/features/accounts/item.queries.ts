@@ -1,10 +1,11 @@
 // Account items as the API shows them.
 import { mapAsync, memoize } from 'es-toolkit';
 import { momentBefore, isLapsedNotice, isPrepayment, isWithin, makePaymentReference } from '@jointly/domain';
-import type { CommandId, Instant } from '@jointly/kernel';
+import { money, sumMinor, type CommandId, type Instant, type Money } from '@jointly/kernel';
 import {
   accounts,
   findDeadline,
+  listOverdue,
   openInForeignCurrency,
   standingAt,
   type ItemDocument,
@@ -21,6 +22,7 @@ export interface Item extends ItemDocument {
   /** Whether its amount is due, overdue or settled. Its `status` says whether the item counts yet. */
   readonly standing: ItemStanding;
   readonly extendedDueAt: Instant | null;
+  readonly overduePart: Money | null;
   readonly paymentReference: string | null;
   readonly isPrepayment: boolean;
 }
@@ -34,9 +36,14 @@ function markLapsedNotice({ paymentNotice: notice }: ItemDocument, now: Instant)
 /** Returns the function that adds to a stored item what the API computes, such as whether it is overdue at `now`. */
 export async function itemAt(now: Instant, models: ReadModels): Promise<(item: ItemDocument) => Item> {
   const dueClock = await models.accounts.dueClock(now);
+  function findOverduePart(item: ItemDocument): Money | null {
+    const minor = sumMinor(listOverdue(item, dueClock));
+    return minor > 0 && minor < item.open.minor ? money(minor, item.open.currency) : null;
+  }
   return (item) => ({
     standing: standingAt(item, dueClock),
-    extendedDueAt: item.payBy && item.open.minor > 0 ? findDeadline(item) : null,
+    extendedDueAt: item.open.minor > 0 && findDeadline(item) !== item.dueAt ? findDeadline(item) : null,
+    overduePart: findOverduePart(item),
     // An item can have been on the other side at a past date. It then has no stored reference.
     paymentReference: item.inFavourOf === 'ASSOCIATION' ? (item.billReference ?? makePaymentReference(item.id)) : null,
     isPrepayment: isPrepayment(item.id),

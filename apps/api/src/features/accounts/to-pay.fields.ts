@@ -64,7 +64,10 @@ async function sumUp(bills: readonly Item[], models: ReadModels) {
     amount,
     owed: {
       open: addUp(bills),
-      overdue: addUp(undisputed.filter(({ standing }) => standing === 'OVERDUE')),
+      overdue: addUp(
+        undisputed.filter(({ standing }) => standing === 'OVERDUE'),
+        ({ overduePart, open }) => (overduePart ?? open).minor,
+      ),
       disputed: addUp(bills.filter(({ disputeId }) => disputeId)),
     },
     entered: addUp(undisputed, (bill) => bill.open.minor - getRemainder(bill)),

@@ -2,7 +2,7 @@
 import { associationBook, momentBefore } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { earliest, later, latest, type Instant } from '@jointly/kernel';
-import { findDeadline, standingAt, wholeList, type BookMembership } from '@jointly/read-models';
+import { listOverdue, wholeList, type BookMembership } from '@jointly/read-models';
 import { findVisibleScope } from '../../core/rights/inspect';
 import { listLateSequences, withLateEvents } from '../../core/rights/late-entries';
 import type { Viewer } from '../../core/rights/viewer';
@@ -40,13 +40,10 @@ async function loadOverdue(periodEndsAt: Instant | null, { accounts, consortia, 
   const bills = [];
   for (const book of [associationBook, ...consortiumIds]) {
     const items = await accounts.yearsOfBook(toStoredBook(book)).openBefore(later(asOf, 1), mostOpenItems);
-    const debts = items.filter((item) => item.inFavourOf === 'ASSOCIATION' && standingAt(item, dueClock) === 'OVERDUE');
-    for (const debt of debts) {
-      const { partyId, actionId, open } = debt;
-      const dueAt = findDeadline(debt);
-      if (dueAt && partyId.startsWith('enterprise_'))
-        bills.push({ book, enterprise: partyId, actionId: actionId ?? book, dueAt, minor: open.minor });
-    }
+    const debts = items.filter((item) => item.inFavourOf === 'ASSOCIATION' && item.partyId.startsWith('enterprise_'));
+    for (const debt of debts)
+      for (const amount of listOverdue(debt, dueClock))
+        bills.push({ book, enterprise: debt.partyId, actionId: debt.actionId ?? book, ...amount });
   }
   return { asOf, bills };
 }

@@ -11,3 +11,7 @@ export const isPastDueDay = (format: Formatter, dueAt: string): boolean => count
 
 export const isDueToday = (format: Formatter, dueAt: string): boolean =>
   format.field(lastMomentBefore(dueAt)) === format.field(format.now);
+
+/** When the time to pay a bill ends. */
+export const findDeadline = (bill: Readonly<Record<'dueAt' | 'extendedDueAt', string | null>>): string | null =>
+  bill.extendedDueAt ?? bill.dueAt;

@@ -35,6 +35,7 @@ const document = graphql(`
         inFavourOf
         isReserved
         dueAt
+        extendedDueAt
         standing
         purpose
         reason

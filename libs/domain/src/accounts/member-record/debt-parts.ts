@@ -20,19 +20,21 @@ import {
 import { isOfRecord } from '../chart';
 import type { Item, OpenAccount } from '../state/account';
 import { settlingCredits } from '../state/balances';
-import { findChainId } from '../state/continued-bills';
+import { findChainId, firstBill as firstOfChain } from '../state/continued-bills';
+import { billsOfDebt } from '../state/debts';
 import { replacedReversalId } from '../state/item-ids';
-import { isRefundOfRound, requireItemDate } from '../state/items';
 import { findStartOfCounting } from '../state/records';
 import type { Counting } from './counting';
-import { findCountedDueDate, findVoidedDueDate, withTimeToPay, type Amount } from './time-to-pay';
+import { listFreedCredits, wasLoweredUnpaid } from './lowered-bills';
+import { dateSettlement, findCountedDueDate, isSettledLate, withTimeToPay, type Amount } from './time-to-pay';
 
 /** What is due of a debt on one date. */
 export interface DebtPart {
   /** The bill that first asked for it, which may have been voided since. */
   readonly firstBill: Item;
+  readonly bills: readonly Item[];
   readonly dueAt: Instant;
-  /** The end of the due day that it had before any reversal or voiding. Only a payment until then earns trust. */
+  /** The end of the due day that it had before any reversal or correction. Only a payment until then earns trust. */
   readonly earnsUntil: Instant;
   /** For an unconfirmed bill: when it begins to count against the member. Null while it does not. */
   readonly countsAfter: Instant | null | undefined;
@@ -50,24 +52,27 @@ export function listParts(account: OpenAccount, allBills: readonly Item[], count
   const findDueDate = (bill: Item) => findCountedDueDate(account.items, bill, counting);
   const standingBills = allBills.filter(({ left }) => left > 0);
   const dueDates = uniq(standingBills.flatMap((bill) => findDueDate(bill) ?? [])).sort();
-  const voidedDueAt = allBills[0] && findVoidedDueDate(account.items, allBills[0]);
   return dueDates.map((dueAt) => {
     const billsOfDate = allBills.filter((bill) => findDueDate(bill) === dueAt);
     const bills = billsOfDate.filter(({ left }) => left > 0);
-    const amounts = listAmounts(account, bills, dueAt, counting);
-    const ownDates = billsOfDate.map(({ dues, itemId }) => dues.findLast(({ by }) => by === itemId)?.dueAt ?? dueAt);
+    const firstBill = orThrow(billsOfDate[0], 'the first bill with a due date');
+    const loweredBills = billsOfDebt(account.items, firstBill).filter(
+      (bill) => bill.nth < firstOfChain(account.items, firstBill).nth && wasLoweredUnpaid(account, bill, counting),
+    );
+    const ownDates = [...loweredBills, ...billsOfDate].map(
+      ({ dues, itemId }) => dues.findLast(({ by }) => by === itemId)?.dueAt ?? dueAt,
+    );
     return {
-      firstBill: orThrow(billsOfDate[0], 'the first bill with a due date'),
+      firstBill,
+      bills,
       dueAt,
-      earnsUntil: counting.lateAfter(counting.followsShown ? (voidedDueAt ?? ownDates.reduce(earliest)) : dueAt),
+      earnsUntil: counting.lateAfter(counting.followsShown ? ownDates.reduce(earliest) : dueAt),
       countsAfter: findStartOfCounting(account, bills, counting),
       graceDays: bills[0]?.observed?.graceDays ?? 0,
       hasLapsed: bills.some(({ lapsed }) => lapsed === dueAt),
       minor: sumBy(bills, ({ left }) => left),
       unsigned: sumUnsigned(account, bills),
-      amounts: counting.followsShown
-        ? withTimeToPay(amounts, billsOfDate, counting.lateAfter(dueAt), counting)
-        : amounts,
+      amounts: listAmounts(account, billsOfDate, dueAt, counting),
     };
   });
 }
@@ -82,16 +87,19 @@ function listAmounts(account: OpenAccount, bills: readonly Item[], dueAt: Instan
     }),
   );
   const open = sumBy(bills, (bill) => bill.open);
-  return open > 0 ? [...settled, { minor: open, ...deadline }] : settled;
-}
-
-/** What is dated back counts from `countsFrom`. But a member must not pay for a treasurer who refunds crates late. */
-function dateSettlement(credit: Item, bill: Item, { followsShown, formulaVersion }: Counting): Instant {
-  const date = credit.paidAt ?? requireItemDate(credit);
-  if (followsShown && isRefundOfRound(credit))
-    return credit.action?.id === bill.action?.id ? requireItemDate(bill) : date;
-  const isBelieved = formulaVersion <= 3 && credit.kind === 'PAYMENT';
-  return isBelieved ? date : (credit.countsFrom ?? date);
+  const amounts = open > 0 ? [...settled, { minor: open, ...deadline }] : settled;
+  const [bill] = bills;
+  const hasChanged = bill && sumBy(bills, ({ shown = [] }) => shown.length) > 1;
+  const isAllInTime = amounts.every((amount: Amount) => amount.settledAt && !isSettledLate(amount));
+  if (!counting.followsShown || !hasChanged || isAllInTime) return amounts;
+  const freed = listFreedCredits(account, bills).map(({ credit, minor }): Amount => ({
+    minor,
+    by: credit,
+    isFreed: true,
+    settledAt: dateSettlement(credit, bill, counting),
+    ...deadline,
+  }));
+  return withTimeToPay([...amounts, ...freed], bills, deadline.lateAfter, counting).filter(({ isFreed }) => !isFreed);
 }
 
 /** Lowering a bill leaves its unsigned amount as it was, so a bill that continues it would count those goods twice. */

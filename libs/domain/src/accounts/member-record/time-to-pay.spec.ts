@@ -113,6 +113,34 @@ it.each([
   },
 );
 
+it.each([
+  [10, 25, kept],
+  [50, 55, neither],
+])('A bill that is lowered on day 2, raised on day %d and paid on day %d is %s', (raisedOn, paidOn, verdict) => {
+  const story = new PurchaseStory();
+  post(story, 100, { dueAt: daysAfter(story.world.now, 30) });
+  passDays(story, 2);
+  post(story, -99, { itemId: 'lowered', corrects: true });
+  story.pay(member, 1_00);
+  passDays(story, raisedOn - 2);
+  post(story, 99, { itemId: 'raised', corrects: true, dueAt: daysAfter(story.world.now, 30) });
+  passDays(story, paidOn - raisedOn);
+  story.pay(member, 99_00);
+  expect(judge(story)).toBe(verdict);
+});
+
+it('A reopened bill can be written off only after its extra week', () => {
+  const story = new PurchaseStory();
+  post(story, 100, { dueAt: daysAfter(story.world.now, 30) });
+  const slipId = idIn(story.pay(member, 100_00), 'itemId');
+  passDays(story, 70);
+  story.reverse(member, slipId);
+  passDays(story, 7);
+  expect(story.entersWriteOff(member, 'posted').refusal?.code).toBe('NOT_OVERDUE');
+  passDays(story, 1);
+  expect(story.entersWriteOff(member, 'posted').refusal).toBeUndefined();
+});
+
 it('Reliability counts the same whole days as the record for a lender', () => {
   const story = new PurchaseStory();
   const dueAt = later(endOfDueDay(daysAfter(story.world.now, 5), 'Africa/Addis_Ababa'), 1);

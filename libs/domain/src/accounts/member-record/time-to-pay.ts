@@ -2,8 +2,7 @@
 import { clamp, sortBy, sumBy, uniq } from 'es-toolkit';
 import { daysAfter, later, latest, sumMinor, type Instant } from '@jointly/kernel';
 import { currentDueDate, type Item, type Items } from '../state/account';
-import { billsOfDebt, hasOwnDispute } from '../state/debts';
-import { isPrepayment } from '../state/item-ids';
+import { isRefundOfRound, requireItemDate } from '../state/items';
 import type { Counting } from './counting';
 
 /** An amount of a bill that one credit settled, or that is open. */
@@ -15,6 +14,8 @@ export interface Amount {
   readonly by?: Item;
   /** Whether that item replaced a wrong entry. */
   readonly isCorrection?: boolean;
+  /** Set if a correction gave it back. It only proves that the member paid what it was shown. */
+  readonly isFreed?: true;
   /** When it counts as paid or set off. Absent if it is open or was written off. */
   readonly settledAt?: Instant;
 }
@@ -37,18 +38,13 @@ export function findCountedDueDate(items: Items, bill: Item, counting: Counting)
   return missed?.dueAt ?? dueAt;
 }
 
-/** Finds the first due date of a debt that was void on that date, and so got a new term. */
-export function findVoidedDueDate(items: Items, bill: Item): Instant | undefined {
-  const bills = billsOfDebt(items, bill);
-  const [first = bill] = bills;
-  const dueAt = currentDueDate(items, first);
-  if (!dueAt || isPrepayment(first.itemId) || bills.some(hasOwnDispute)) return undefined;
-  const wasVoid = bills.every(
-    ({ left, shown = [] }) =>
-      shown.every(({ at }) => at > dueAt) || (left === 0 && shown.every(({ at }) => at <= dueAt)),
-  );
-  const continuedAmount = sumBy(bills, (item) => (currentDueDate(items, item) === dueAt ? item.left : 0));
-  return first.left === 0 && wasVoid && continuedAmount < first.minor ? dueAt : undefined;
+/** What is dated back counts from `countsFrom`. But a member must not pay for a treasurer who refunds crates late. */
+export function dateSettlement(credit: Item, bill: Item, { followsShown, formulaVersion }: Counting): Instant {
+  const date = credit.paidAt ?? requireItemDate(credit);
+  if (followsShown && isRefundOfRound(credit))
+    return credit.action?.id === bill.action?.id ? requireItemDate(bill) : date;
+  const isBelieved = formulaVersion <= 3 && credit.kind === 'PAYMENT';
+  return isBelieved ? date : (credit.countsFrom ?? date);
 }
 
 const sumShown = (bills: readonly Item[], time: Instant): number =>
@@ -57,9 +53,8 @@ const sumShown = (bills: readonly Item[], time: Instant): number =>
 /** Gives more time for what the account did not show at `lateAfter`, or a week before. A member first pays what it sees. */
 export function withTimeToPay(amounts: Amount[], bills: readonly Item[], lateAfter: Instant, counting: Counting) {
   const [billedAt, ...changes] = bills.flatMap(({ shown = [] }) => shown.map(({ at }) => at)).sort();
-  const isAllInTime = amounts.every((amount) => amount.settledAt && !isSettledLate(amount));
   // An opening balance was known before it reached the account.
-  if (!billedAt || billedAt > lateAfter || changes.length === 0 || isAllInTime) return amounts;
+  if (!billedAt || billedAt > lateAfter) return amounts;
   const hiddenAt = (at: Instant) => calculateHidden(amounts, bills, at);
   const endOfDay = (at: Instant) => counting.lateAfter(later(at, 1));
   const weekBefore = endOfDay(latest(billedAt, daysAfter(lateAfter, -daysAfterReopening - 0.5)));

@@ -7,7 +7,7 @@ import type { AccountItemKind, ItemDocument } from '../documents';
 import type { EntryRow } from '../rows';
 import type { accounts } from '../projection';
 import type { Reader, Select } from '../../reader';
-import { deadline, isEntryWithin, isWithin, itemField, ownDate, type InBook } from '../conditions';
+import { amountDueBefore, deadline, isEntryWithin, isWithin, itemField, ownDate, type InBook } from '../conditions';
 import { readOpenItems, type OpenItemOptions } from '../open-in-past';
 import { sumAccounts, type AccountSum, type Counted } from '../sums';
 import { noYears } from './closings';
@@ -204,7 +204,9 @@ export class YearQueries {
       WHEN ${itemField('disputeId')} IS NOT NULL THEN 'DISPUTED_ITEMS'
       WHEN party = ${this.book ?? associationBook} AND ${itemField('categoryAccount')} IS NULL THEN 'UNNAMED_ITEMS'
       WHEN ${itemField('inFavourOf')} = 'ASSOCIATION' AND ${deadline} < ${endsAt} THEN 'OVERDUE_DEBTS' END`;
-    const minor = sql<number>`sum(iif(status = 'ENTERED', ${itemField('$.amount.minor')}, ${itemField('$.open.minor')}))`;
+    const minor = sql<number>`sum(CASE ${kind}
+      WHEN 'UNCONFIRMED_ENTRIES' THEN ${itemField('$.amount.minor')}
+      WHEN 'OVERDUE_DEBTS' THEN ${amountDueBefore(endsAt)} ELSE ${itemField('$.open.minor')} END)`;
     const rows = await this.reader
       .from('items', { book: this.book })
       .where(sql<boolean>`(status = 'ENTERED' OR "isOpen" = 1) AND ${itemField('datedAt')} < ${endsAt}`)

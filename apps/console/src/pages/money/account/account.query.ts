@@ -18,6 +18,10 @@ export const accountDocument = graphql(
           dueAt
           standing
           extendedDueAt
+          overduePart {
+            amount
+            currency
+          }
           dispute {
             id
           }

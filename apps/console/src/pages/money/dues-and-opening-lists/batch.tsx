@@ -66,6 +66,10 @@ const document = graphql(
               dueAt
               standing
               extendedDueAt
+              overduePart {
+                amount
+                currency
+              }
               dispute {
                 id
               }

@@ -22,6 +22,7 @@ export const debtFields = graphql(`
     bills {
       id
       dueAt
+      extendedDueAt
       dispute {
         id
       }

@@ -1,6 +1,7 @@
 // The forms on the page of an item, such as a bill or a payment. Their entries count once a second person approves
 // them.
 import { Card, Field, Form, Input, MenuForm, type WithChildren } from '../../../components';
+import { findDeadline } from '../../../parts/money/days-overdue';
 import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { isAboveZero } from '../../../parts/money/amounts';
@@ -75,7 +76,7 @@ export function WriteOffForm({ book, item, debt, then }: ItemProps & { readonly 
   const { t, format } = useVisit();
   const { id, inFavourOf } = item;
   if (debt.bills.some(({ dispute }) => dispute)) return <small>{t('money.writeOff.afterDispute')}</small>;
-  const [dueAt] = debt.bills.flatMap((bill) => (isAboveZero(bill.open) && bill.dueAt) || []).sort();
+  const [dueAt] = debt.bills.flatMap((bill) => (isAboveZero(bill.open) && findDeadline(bill)) || []).sort();
   const isNotDueYet = dueAt !== undefined && Date.parse(dueAt) > Date.parse(format.now);
   const amount = format.money(debt.open);
   return (

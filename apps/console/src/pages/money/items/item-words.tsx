@@ -1,6 +1,6 @@
 // The texts and badges with which lists and pages describe an item, such as a bill or a payment. They say whom the item
 // concerns, what it is for, and what its status is.
-import { countDaysOverdue, isDueToday } from '../../../parts/money/days-overdue';
+import { countDaysOverdue, findDeadline, isDueToday } from '../../../parts/money/days-overdue';
 import { Badge } from '../../../components';
 import { joinWithCommas } from '../../../texts/join';
 import { lastMomentBefore } from '../../../texts/moments';
@@ -75,18 +75,19 @@ export function describeCorrection({ t }: MemberVisit, { isCorrection, correctio
   return t(status === 'POSTED' ? 'money.correct.mark.corrected' : 'money.correct.mark.replaces');
 }
 
-type DueItem = Pick<Item, 'dueAt' | 'extendedDueAt' | 'standing' | 'dispute'>;
+type DueItem = Pick<Item, 'dueAt' | 'extendedDueAt' | 'overduePart' | 'standing' | 'dispute'>;
 
 /** "Due 13 Nov", "25 days overdue" or "In dispute". */
 export function dueInWords(
   { t, format }: Pick<MemberVisit, 't' | 'format'>,
-  { standing, dispute, ...dates }: DueItem,
+  { standing, dispute, overduePart, ...dates }: DueItem,
 ): string | undefined {
   if (dispute) return t('money.inDispute');
-  const dueAt = dates.extendedDueAt ?? dates.dueAt;
+  const dueAt = findDeadline(dates);
   if (!dueAt) return undefined;
   if (standing === 'DUE' && isDueToday(format, dueAt)) return t('tasks.dueToday');
   if (standing !== 'OVERDUE') return t('money.due', { day: format.shortDay(lastMomentBefore(dueAt)) });
+  if (overduePart) return t('people.members.overdue', { amount: format.money(overduePart) });
   return t('money.overdue', { days: countDaysOverdue(format, dueAt) });
 }
 

@@ -16,6 +16,10 @@ export const itemFields = graphql(`
     isCorrection
     standing
     extendedDueAt
+    overduePart {
+      amount
+      currency
+    }
     inFavourOf
     isPrepayment
     isOutlay

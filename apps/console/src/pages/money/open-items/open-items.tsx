@@ -63,7 +63,9 @@ export async function openItems(visit: MemberVisit, book: Book, side: Side): Pro
   const mainRows = rows.nodes.filter((row) => !rowsApart.includes(row));
   const addUpOpen = (items: readonly Row[]) => sumValues(items.map(({ open }) => open)) as Money | undefined;
   const openTotal = hasAllRows ? addUpOpen(mainRows) : undefined;
-  const overdueTotal = hasAllRows && addUpOpen(mainRows.filter(({ standing }) => standing === 'OVERDUE'));
+  const overdueRows = mainRows.filter(({ standing }) => standing === 'OVERDUE');
+  const overdueTotal =
+    hasAllRows && addUpOpen(overdueRows.map((row) => ({ ...row, open: row.overduePart ?? row.open })));
   const count = hasAllRows ? mainRows.length : rows.totalCount;
   const isFilteredOrPaged = ['q', 'show', 'after'].some((name) => address.searchParams.get(name));
   const isListEmpty = mainRows.length === 0 && !isFilteredOrPaged;

@@ -3,6 +3,7 @@
 // March, and a bill that was due on 5 March then looks paid late.
 import { days } from '@jointly/kernel';
 import { graphql } from '../../../api/graphql';
+import { findDeadline } from '../../../parts/money/days-overdue';
 import { readText } from '../../../forms/form-text';
 import { question, type Question } from '../../../forms/questions';
 import { shift } from '../../../texts/moments';
@@ -25,6 +26,7 @@ const document = graphql(`
       nodes {
         id
         dueAt
+        extendedDueAt
       }
     }
   }
@@ -52,7 +54,7 @@ export async function askAboutDate(form: FormData, { format, query }: MemberVisi
   const party = read('party.id');
   const { accountItems } = await query(document, { party, book });
   const bills = (accountItems?.nodes ?? []).filter(({ id }) => namedBillId === '' || id === namedBillId);
-  if (!bills.some(({ dueAt }) => dueAt !== null && dueAt < countsFrom)) return [];
+  if (!bills.some((bill) => (findDeadline(bill) ?? countsFrom) < countsFrom)) return [];
   return [
     question('DATE_WITHOUT_EVIDENCE', `${party} ${paidAt}`, { day: format.day(countsFrom) }, 'payments.0.paidAt'),
   ];

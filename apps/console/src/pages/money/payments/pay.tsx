@@ -1,6 +1,7 @@
 // The fields that all forms for a payment have.
 import { mapKeys, mapValues } from 'es-toolkit';
 import { Hidden, Input } from '../../../components';
+import { findDeadline } from '../../../parts/money/days-overdue';
 import { useVisit } from '../../../visit';
 import type { Book } from '../book';
 import type { Item } from '../items/items.query';
@@ -29,10 +30,14 @@ export const toPaymentValues = (
   );
 
 /** Whether a payment with today's date would count against a member's record. */
-export const isLateToday = ({ party, inFavourOf, dueAt }: MembersBill, now: string): boolean =>
-  party?.__typename === 'Enterprise' && inFavourOf === 'ASSOCIATION' && dueAt !== null && dueAt <= now;
+export function isLateToday({ party, inFavourOf, ...dates }: MembersBill, now: string): boolean {
+  const dueAt = findDeadline(dates);
+  return party?.__typename === 'Enterprise' && inFavourOf === 'ASSOCIATION' && dueAt !== null && dueAt <= now;
+}
 
-type MembersBill = Pick<Item, 'inFavourOf' | 'dueAt'> & { readonly party: { readonly __typename: string } | null };
+type MembersBill = Pick<Item, 'inFavourOf' | 'dueAt' | 'extendedDueAt'> & {
+  readonly party: { readonly __typename: string } | null;
+};
 
 interface PaymentFieldsProps {
   /** Leaves the day empty, so that a late entry does not pass for a late payment. */

@@ -2,6 +2,7 @@
 import { hash } from 'node:crypto';
 import { uniq } from 'es-toolkit';
 import { Checkbox, Field, Form, Hidden, Input, Table, type TableColumns } from '../../../components';
+import { findDeadline } from '../../../parts/money/days-overdue';
 import { RestsOn } from '../../../components/rests-on';
 import { nameDebtor, type OpenDebt } from '../../../parts/money/open-debts';
 import { joinWithCommas } from '../../../texts/join';
@@ -127,7 +128,8 @@ function buildColumns(visit: MemberVisit, props: Props): TableColumns<Debt> {
           required={false}
         />
       ),
-      note: (debt) => isLate(debt) && debt.dueAt && t('money.tick.overdue', { day: format.lastDay(debt.dueAt) }),
+      note: (debt) =>
+        isLate(debt) && t('money.tick.overdue', { day: format.lastDay(findDeadline(debt) ?? format.now) }),
     },
   };
 }

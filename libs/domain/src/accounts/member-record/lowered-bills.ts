@@ -1,0 +1,43 @@
+// What a correction took off a bill can be billed again. It then matters whether the member had paid it before.
+import { sumBy } from 'es-toolkit';
+import { groupBy, sumMinor } from '@jointly/kernel';
+import { getOrThrow } from '../../framework/get-or-throw';
+import { currentDueDate, type Item, type Match, type OpenAccount } from '../state/account';
+import { getMatches } from '../state/balances';
+import { billsOfChain } from '../state/continued-bills';
+import { isPrepayment } from '../state/item-ids';
+import { itemsOfAction, itemsOfDecisions } from '../state/items';
+import type { Counting } from './counting';
+import { dateSettlement } from './time-to-pay';
+
+/** Lists the credits that had settled these bills, as far as corrections gave them back to the member for good. */
+export function listFreedCredits(account: OpenAccount, bills: readonly Item[]) {
+  const { items } = account;
+  const action = bills[0]?.action;
+  // This saves a slow search. A bill that was lowered and restored was shown at least three times.
+  if (!action || bills.every(({ left, minor, shown = [] }) => left === minor && shown.length < 3)) return [];
+  const isRepeated = ({ by }: Match) => Boolean(items.get(by)?.continues ?? items.get(by)?.undoes);
+  const undone = itemsOfAction(items, action)
+    .flatMap(({ kind, undoes, changed }) => (kind === 'OBLIGATION' && undoes ? changed : []))
+    .filter((match) => !isRepeated(match) && bills.some(({ itemId }) => itemId === match.debit));
+  const regained = bills.flatMap(({ itemId }) => getMatches(account, itemId)).filter(isRepeated);
+  return [...groupBy([...undone, ...regained], ({ credit }) => credit)].flatMap(([id, changes]) => {
+    const credit = getOrThrow(items, id);
+    const minor = Math.min(credit.left, -sumMinor(changes));
+    return minor > 0 && credit.kind !== 'WRITE_OFF' ? { credit, minor } : [];
+  });
+}
+
+/** Whether officers took an amount off a bill that was not paid in time, and did not bill it again with the same due date. */
+export function wasLoweredUnpaid(account: OpenAccount, bill: Item, counting: Counting): boolean {
+  const dueAt = currentDueDate(account.items, bill);
+  if (!dueAt || bill.continues || bill.left === bill.minor || isPrepayment(bill.itemId)) return false;
+  const bills = billsOfChain(account.items, bill);
+  const decisions = itemsOfDecisions(account.items).filter(({ undoes }) =>
+    bills.some(({ itemId }) => itemId === undoes),
+  );
+  const paid = listFreedCredits(account, bills).filter(
+    ({ credit }) => dateSettlement(credit, bill, counting) <= counting.lateAfter(dueAt),
+  );
+  return sumBy([...bills, ...decisions], ({ left }) => left) + sumMinor(paid) < bill.minor;
+}
