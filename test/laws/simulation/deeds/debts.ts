@@ -6,7 +6,8 @@ import { buildMemberRecord, type ReliabilityRules } from '@jointly/indicators';
 import { daysAfter, sumMinor, type Instant } from '@jointly/kernel';
 import { isMembersBill, type AccountItem } from '../books';
 import { listDiaries } from '../laws/late/diary';
-import { expectOf, wasPaidAfterFirstDueDay, wasVoidWhenDue } from '../laws/late/expectation';
+import { expectOf } from '../laws/late/expectation';
+import { neededMoreTime } from '../laws/late/kept';
 import { listShownDebts, type ShownDebt } from '../laws/late/shown-debt';
 import type { SimulatedWorld } from '../simulated-world';
 import { findDueDate, findLastMoment, listCredits } from './due-days';
@@ -33,19 +34,19 @@ export function judgeDebts(world: SimulatedWorld, now: Instant, rules: Reliabili
     const bills = shown.bills.map((bill) => ({ ...bill, whose: account.whose })).filter(countsForTrust);
     const debt = judgeDebt(world, account, bills, now);
     if (!debt) return [];
+    if (debt.commitment?.isKept) return neededMoreTime(shown) ? { ...debt, commitment: undefined } : debt;
     return hadMoreTime(shown, debt) ? withResultOfRecord(debt, shown, now, rules) : debt;
   });
 }
 
 /** Whether the debt missed its due day while the account did not show all of it. */
 function hadMoreTime(shown: ShownDebt, { commitment, isInDefault }: Debt): boolean {
-  if (commitment?.isKept) return wasPaidAfterFirstDueDay(shown) || wasVoidWhenDue(shown);
   if (!commitment && !isInDefault) return false;
   const { mustBeLate, isGivenUp } = expectOf(shown);
   return shown.listReopenings().length > 0 || !(mustBeLate || isGivenUp);
 }
 
-/** Law 16 checks the result of such a debt. This law checks that all figures count that result. */
+/** Law 16 checks the result and the days late of such a debt. This law checks that all figures count that result. */
 function withResultOfRecord(debt: Debt, shown: ShownDebt, now: Instant, rules: ReliabilityRules): Debt {
   const { result, unpaid, daysLate } = shown.findEntry(buildMemberRecord(shown.today.obligations, now, rules)) ?? {};
   const isCounted = result !== undefined && result !== 'EXCUSED';

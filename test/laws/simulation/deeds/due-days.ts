@@ -34,7 +34,7 @@ export const listCredits = ({ items, matches }: PlainAccount, bill: Item) =>
     });
 
 /** What a round refunds on its own bill was never owed. */
-function findTrueDate({ kind, action, countsFrom, paidAt, datedAt }: Item, bill: Item): Instant {
+export function findTrueDate({ kind, action, countsFrom, paidAt, datedAt }: Item, bill: Item): Instant {
   if (kind !== 'OBLIGATION' || action?.kind !== 'orderRound') return countsFrom ?? paidAt ?? datedAt!;
   return action.id === bill.action?.id ? instant(0) : datedAt!;
 }

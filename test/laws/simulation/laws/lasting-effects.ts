@@ -7,6 +7,7 @@ import { isMembersBill, listItems, type AccountItem } from '../books';
 import type { Erring } from '../mistakes/erring';
 import type { Play } from '../play';
 import { listDiaries } from './late/diary';
+import { wasPutOffByCorrection } from './late/kept';
 import { listShownDebts } from './late/shown-debt';
 
 const matchReliability = (member: string) => new RegExp(`^${member} reliability$`);
@@ -36,12 +37,13 @@ const exemptTimeToPay = (mended: Play, plain: Play): RegExp[] => [
   ...differenceBy(listHiddenBills(mended), listHiddenBills(plain), ({ key }) => key).flatMap(matchCommitments),
 ];
 
-/** Lists the bills that were reopened, unless their whole amount had been overdue before. */
+/** Lists the bills that were put off or reopened, unless their whole amount had been overdue before. */
 const listHiddenBills = ({ world }: Play) =>
   listDiaries(world)
     .flatMap((diary) => listShownDebts(diary, world.timeZone))
     .flatMap((debt) => {
       const bill = { ...debt.bills[0]!, whose: debt.today.account.whose };
+      if (wasPutOffByCorrection(debt)) return { ...bill, key: `${bill.itemId} put off` };
       return debt
         .listReopenings()
         .flatMap(({ at }) => (debt.wasAllOverdueBefore(at) ? [] : { ...bill, key: `${bill.itemId} ${at}` }));

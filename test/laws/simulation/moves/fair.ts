@@ -12,7 +12,8 @@ const lines = [
   { name: 'Posters', amount: etb(200) },
 ];
 
-function holdFair(play: Play): void {
+/** Opens a fair, and bills the members for their pledges. */
+export function callFair(play: Play) {
   const { dice } = play;
   const terms = {
     place: 'Town hall',
@@ -29,9 +30,14 @@ function holdFair(play: Play): void {
   for (const enterpriseId of enterpriseIds)
     play.member(domain.Pledge, { actionId: campaignId, enterpriseId, amount: etb(500) });
   callPledges(play, campaignId);
+  return { campaignId, enterpriseIds };
+}
+
+function holdFair(play: Play): void {
+  const { campaignId, enterpriseIds } = callFair(play);
   const costs = lines.map(({ name: line, amount }) => ({
     line,
-    amount: dice.pick([amount, etb(250)]),
+    amount: play.dice.pick([amount, etb(250)]),
     supplierId,
     evidence: paper,
   }));

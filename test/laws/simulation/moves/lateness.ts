@@ -11,6 +11,8 @@ import { associationMoves } from './association';
 import { advance, reason, type Moves } from './course';
 import { dispute, disputeBill } from './disputes';
 import { enterAgain } from './entering-again';
+import { callFair } from './fair';
+import { loweredBillMoves } from './lowered-bills';
 import { pay, payIn } from './payments';
 import { buyAtKnownPrice } from './purchase-known-price';
 import { purchaseOf } from './purchase-settling';
@@ -40,6 +42,7 @@ function recordTrade(play: Play, kind: 'PURCHASE' | 'SALE', enterpriseId: Enterp
 
 const billOfPurchase = (play: Play) => anyBillOf(play, buyAtKnownPrice(play));
 const billOfRound = (play: Play) => anyBillOf(play, advance(play, round, round.open(play)));
+const billOfFair = (play: Play) => anyBillOf(play, callFair(play).campaignId);
 const billOfRecord = (play: Play) => anyBillOf(play, recordTrade(play, 'PURCHASE', play.dice.pick(members), 800_00));
 
 function duesOrOldBill(play: Play): AccountItem {
@@ -47,7 +50,8 @@ function duesOrOldBill(play: Play): AccountItem {
   return play.dice.pick(listOpenBills(play).filter(({ action }) => action));
 }
 
-const anyBill = (play: Play) => play.dice.pick([billOfPurchase, billOfRound, billOfRecord, duesOrOldBill])(play);
+const anyBill = (play: Play) =>
+  play.dice.pick([billOfPurchase, billOfRound, billOfRecord, duesOrOldBill, billOfFair])(play);
 
 /** Waits until some days after the bill's due date. */
 const waitPastDue = ({ world, dice }: Play, { dues }: AccountItem, days: readonly number[]) =>
@@ -236,4 +240,5 @@ export const latenessMoves: Moves = {
   'the increase of a record’s overdue bill is disputed': disputedIncrease(billOfRecord),
   'a payment is dated the day after its deadline': payOnNextDay,
   'proceeds settle an overdue bill': setOffLate,
+  ...loweredBillMoves,
 };

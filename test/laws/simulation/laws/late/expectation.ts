@@ -1,10 +1,10 @@
 // Says what a debt's diary proves. Money has no name: if parts of a bill were paid, reversed and lowered, the diary may
 // not say which part a later entry is for. So it gives bounds, which are equal in all plain cases.
-import { sumBy, uniq } from 'es-toolkit';
+import { sortBy, sumBy, uniq } from 'es-toolkit';
 import { billsCovering, findOpenDispute } from '@jointly/domain';
-import { daysAfter, later, sumMinor, type Instant } from '@jointly/kernel';
+import { countDaysLate, daysAfter, later, sumMinor, type Instant } from '@jointly/kernel';
 import { isOutlay } from '../../books';
-import { findDueDate, findLastMoment, listCredits } from '../../deeds/due-days';
+import { findDueDate, listCredits } from '../../deeds/due-days';
 import type { Item, Page } from './diary';
 import type { Deadline, ShownDebt } from './shown-debt';
 
@@ -19,6 +19,7 @@ export interface Expectation {
   /** Whether some of it is written off, or was paid by others. Law 11 judges that. */
   readonly isGivenUp: boolean;
   readonly overdue: Bounds;
+  readonly daysLate: Bounds;
 }
 
 const isOfRecord = ({ action }: Item): boolean => action?.kind === 'recordedAction';
@@ -90,11 +91,36 @@ function findOverdue(debt: ShownDebt, deadlines: readonly Deadline[]): Bounds {
   return [Math.max(0, least), Math.min(sumOf(uniq([...pastDue, ...missed]), 'open'), everShown)];
 }
 
+/** Counts the days until the member had paid what it owed at a deadline. It first pays what it was shown. */
+function countDaysUntilPaid(debt: ShownDebt, deadline: Deadline, [least, most]: Bounds): Bounds {
+  const { today } = debt;
+  const bills = listBillsOf(debt, deadline);
+  const credits = listAllCredits(today, bills).filter(
+    ({ at, credit }) => at > deadline.at && credit.kind !== 'WRITE_OFF',
+  );
+  function countDays(owed: number, settlements: typeof credits): number {
+    let rest = owed;
+    const last = sortBy(settlements, ['at']).find(({ minor }) => (rest -= minor) <= 0);
+    return owed > 0 ? countDaysLate(deadline.at, last?.at ?? today.to) : 0;
+  }
+  // A payment may be for another due date of the debt, or take the place of the entry that it corrects.
+  const isPlain = (bill: Item) => findDueDate(today.account, bill) === findDueDate(today.account, bills[0]!);
+  const hasCorrection = credits.some(({ credit }) => today.account.items.has(`${credit.itemId}_0`));
+  const all = sumMinor(credits) + sumBy(bills, ({ open, lost }) => open + lost);
+  return [
+    countDays(least, credits),
+    countDays(most > 0 && (hasCorrection || !bills.every(isPlain)) ? all : most, credits),
+  ];
+}
+
 export function expectOf(debt: ShownDebt): Expectation {
   const deadlines = debt.listMissedDeadlines();
   const owed = deadlines.map((deadline) => findReallyOwed(debt, deadline));
+  const delays = deadlines.map((deadline, nth) => countDaysUntilPaid(debt, deadline, owed[nth]!));
+  const findLongest = (side: 0 | 1) => Math.max(0, ...delays.map((delay) => delay[side]));
   return {
     debt,
+    daysLate: [findLongest(0), findLongest(1)],
     mustBeLate: owed.some(([least]) => least > 0),
     mayBeLate: owed.some(([, most]) => most > 0),
     isGivenUp: listAllCredits(debt.today, debt.bills).some(
@@ -103,18 +129,3 @@ export function expectOf(debt: ShownDebt): Expectation {
     overdue: findOverdue(debt, deadlines),
   };
 }
-
-/** Whether nothing of a debt stood on its first due date. */
-export function wasVoidWhenDue(debt: ShownDebt): boolean {
-  const dueAt = findDueDate(debt.today.account, debt.bills[0]!)!;
-  return debt.listBills(debt.findPage(dueAt)).every(({ bill }) => bill.left === 0);
-}
-
-/** Whether the member paid a bill after its first due day, although no mediator had given it more time. */
-export const wasPaidAfterFirstDueDay = ({ today: { account }, bills, timeZone }: ShownDebt): boolean =>
-  bills.every(({ decidedBy }) => !decidedBy?.length) &&
-  bills.some((bill) =>
-    listCredits(account, bill).some(
-      ({ credit, at }) => credit.paidAt && at > findLastMoment(bill.dues[0]!.dueAt, timeZone),
-    ),
-  );

@@ -1,14 +1,17 @@
 // Law 16. A member is late exactly if it was shown a debt, had its time to pay, and did not pay. The law keeps a diary
 // of each member's account, and compares the product with it before and after every change.
 import { sumBy } from 'es-toolkit';
-import { computeAccountFigures, getCounting, isPrepayment } from '@jointly/domain';
+import { computeAccountFigures, getCounting, isPrepayment, listOpenAmounts, wholeBillId } from '@jointly/domain';
 import { buildMemberRecord, calculateReliability, isHighEnough, reliabilityRules } from '@jointly/indicators';
 import type { MemberRecord, ReliabilityRules } from '@jointly/indicators';
-import type { EnterpriseId } from '@jointly/kernel';
+import { sumMinor, type EnterpriseId } from '@jointly/kernel';
+import { findLastMoment } from '../../deeds/due-days';
 import { requireThat, type Law } from '../law';
 import { listBeginnings, listDiaries, type Page } from './diary';
 import { checkOverdueOnAccounts } from './disputed-amounts';
-import { expectOf, isUnconfirmed, wasPaidAfterFirstDueDay, type Bounds, type Expectation } from './expectation';
+import { expectOf, isUnconfirmed, type Bounds, type Expectation } from './expectation';
+import { expectHighestBalance } from './highest-balance';
+import { mustBeKept, neededMoreTime } from './kept';
 import { listShownDebts, type ShownDebt } from './shown-debt';
 
 export const lateMeansLate: Law = {
@@ -21,7 +24,11 @@ export const lateMeansLate: Law = {
       const today = diary.at(-1)!;
       const expectations = listShownDebts(diary, world.timeZone).map(expectOf);
       const record = buildMemberRecord(today.obligations, today.to, rules);
-      for (const expectation of expectations) checkDebt(expectation, record);
+      for (const expectation of expectations) {
+        checkDebt(expectation, record);
+        checkDaysLate(expectation, record);
+        checkOpenAmounts(expectation);
+      }
       checkGoodRecord(today, expectations, rules);
       checkLendersRecord(today, expectations, world.timeZone);
     }
@@ -39,7 +46,8 @@ function requireWithin(subject: string, actual: number, [least, most]: Bounds): 
 /** Other debts are on a member's record only while they are unpaid. */
 const leavesMark = ({ bills, today }: ShownDebt): boolean =>
   bills.every(
-    ({ observed, itemId }) => observed && !isPrepayment(itemId) && !today.account.items.has(`${itemId}_owner`),
+    ({ observed, itemId }) =>
+      observed && !isPrepayment(itemId) && !today.account.items.has(`${wholeBillId(itemId)}_owner`),
   );
 
 function checkDebt({ debt, mustBeLate, mayBeLate, isGivenUp, overdue }: Expectation, record: MemberRecord): void {
@@ -52,9 +60,35 @@ function checkDebt({ debt, mustBeLate, mayBeLate, isGivenUp, overdue }: Expectat
   if (mustBeLate && leavesMark(debt))
     requireThat(isBroken, `${subject} is ${result}, but was shown and owed beyond its time.`);
   if (result === 'KEPT')
-    requireThat(!wasPaidAfterFirstDueDay(debt), `${subject} is KEPT, but was paid after its first due day.`);
+    requireThat(!neededMoreTime(debt), `${subject} is KEPT, but was paid after its first due day.`);
+  else if (leavesMark(debt) && !isGivenUp)
+    requireThat(!mustBeKept(debt), `${subject} is ${result}, but was paid in time.`);
   const writtenOff = sumBy(debt.bills, ({ lost }) => lost);
   requireWithin(`${subject}, the overdue amount`, entry?.unpaid?.minor ?? 0, [overdue[0], overdue[1] + writtenOff]);
+}
+
+/** Reliability loses an equal part for each day that the record shows. */
+function checkDaysLate({ debt, daysLate, isGivenUp }: Expectation, record: MemberRecord): void {
+  const entry = debt.findEntry(record);
+  if (!entry) return;
+  const subject = `${locate(debt.today)}, ${entry.lineId}`;
+  const least = leavesMark(debt) && !isGivenUp ? daysLate[0] : 0;
+  requireWithin(`${subject}, the number of days late`, entry.daysLate ?? 0, [least, daysLate[1]]);
+  if (entry.result !== 'LATE') return;
+  const { discharges, graceDays } = debt.today.obligations[entry.lineId]!;
+  const worst = Math.min(...discharges.flatMap(({ outcome, paidAt }) => (paidAt ? Number(outcome) : [])));
+  const days = Math.min(graceDays, entry.daysLate!);
+  requireWithin(`${subject}, the delay that reliability counts`, (1 - worst) * graceDays, [days - 0.001, days + 0.001]);
+}
+
+/** Lists, reminders and the guard of write-offs take their deadlines from these amounts. */
+function checkOpenAmounts({ debt, overdue }: Expectation): void {
+  const { today, bills, timeZone } = debt;
+  const amounts = bills.flatMap((bill) => listOpenAmounts(today.account, bill, timeZone));
+  const pastDue = sumMinor(amounts.filter(({ dueAt }) => findLastMoment(dueAt, timeZone) < today.to));
+  const unconfirmed = sumBy(bills, (bill) => (bill.open > 0 && isUnconfirmed(debt, bill) ? bill.open : 0));
+  const subject = `${locate(today)}, ${bills[0]!.itemId}, the overdue amount on the account`;
+  requireWithin(subject, pastDue, [overdue[0], overdue[1] + unconfirmed]);
 }
 
 function checkGoodRecord(today: Page, expectations: readonly Expectation[], rules: ReliabilityRules): void {
@@ -98,6 +132,16 @@ function checkLendersRecord(today: Page, expectations: readonly Expectation[], t
   );
   const isListed = (debt: ShownDebt) =>
     debt.bills.every((bill) => !isUnconfirmed(debt, bill) && bill.dues[0]!.dueAt >= paper.startsAt);
+  const debts = expectations.map(({ debt }) => debt);
+  check('the highest balance', toMinor(paper.highestBalance), ...expectHighestBalance(debts, paper.startsAt));
+  check(
+    'the sum of the days late',
+    sumBy(paper.bills, ({ daysPastDue, isWrittenOff, isPaidByOthers }) =>
+      isWrittenOff || isPaidByOthers ? 0 : daysPastDue,
+    ),
+    sum(({ debt, daysLate, isGivenUp }) => !isGivenUp && isListed(debt) && daysLate[0]),
+    sum(({ daysLate }) => daysLate[1]),
+  );
   check(
     'the number of late bills',
     paper.bills.filter(({ daysPastDue }) => daysPastDue > 0).length,

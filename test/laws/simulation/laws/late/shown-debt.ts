@@ -33,6 +33,12 @@ export class ShownDebt {
     return entries.find(({ lineId }) => this.bills.some(({ itemId }) => itemId === lineId));
   }
 
+  /** Finds the bill that first asked for the amount of this one. */
+  findOriginal({ itemId }: Pick<Item, 'itemId'>): Item {
+    const bill = this.today.account.items.get(itemId)!;
+    return bill.continues ? this.findOriginal({ itemId: bill.continues.billId }) : bill;
+  }
+
   findPage(at: Instant): Page {
     return this.diary.findLast(({ from }) => from <= at) ?? this.diary[0]!;
   }
@@ -87,7 +93,20 @@ export class ShownDebt {
   private sumShownForAWeek({ at, dueBy }: Omit<Deadline, 'shown'>): number {
     const pages = this.diary.filter((page) => page.from <= at && this.listDueBy(page, dueBy).length > 0);
     const weekBefore = pages.findLast(({ from }) => findEndOfWeek(from, this.timeZone) <= at) ?? pages[0]!;
-    return Math.min(this.sumOpen(weekBefore, dueBy), this.sumOpen(this.findPage(at), dueBy));
+    const lastWeek = pages.slice(pages.indexOf(weekBefore));
+    const paid = Math.max(...lastWeek.map((page) => this.sumPaidBeforeLowering(weekBefore, page, dueBy)));
+    return Math.min(this.sumOpen(weekBefore, dueBy) - paid, this.sumOpen(this.findPage(at), dueBy));
+  }
+
+  /** What the member really paid between two pages, if the next change lowered the debt. A refund does not undo that. */
+  private sumPaidBeforeLowering(start: Page, end: Page, dueBy: Instant): number {
+    const next = this.diary[this.diary.indexOf(end) + 1] ?? end;
+    const sumBilled = (page: Page) => sumBy(this.listDueBy(page, dueBy), ({ left }) => left);
+    if (sumBilled(next) >= sumBilled(end)) return 0;
+    const isNew = ({ itemId, kind }: Item) =>
+      kind !== 'WRITE_OFF' && !start.account.items.has(itemId) && this.today.account.items.get(itemId)!.left > 0;
+    const credits = this.listDueBy(end, dueBy).flatMap((bill) => listCredits(end.account, bill));
+    return sumMinor(credits.filter(({ credit }) => isNew(credit)));
   }
 
   /** The member knew an opening balance from the earlier books, so it can be overdue from the start. */

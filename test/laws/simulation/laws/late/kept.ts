@@ -1,0 +1,70 @@
+// Says when a debt must count as kept, and when it must not.
+import { sumBy, uniqBy } from 'es-toolkit';
+import { isChangeByDispute, isPrepayment } from '@jointly/domain';
+import { sumMinor, type Instant } from '@jointly/kernel';
+import { findLastMoment, findTrueDate, listCredits } from '../../deeds/due-days';
+import type { Item, Page } from './diary';
+import type { ShownDebt } from './shown-debt';
+
+/** The end of the due day that the bill or mediators named. A reversal does not move it. */
+const findOwnDeadline = ({ timeZone }: ShownDebt, { dues, itemId }: Item): Instant =>
+  findLastMoment(dues.findLast(({ by }) => by === itemId)!.dueAt, timeZone);
+
+/** Lists what settled the debt on a page, with what is known of each credit today. */
+export const listSettlements = (debt: ShownDebt, page: Page = debt.today) =>
+  debt.listBills(page).flatMap(({ bill }) =>
+    listCredits(page.account, bill).map(({ credit: { itemId }, minor }) => {
+      const credit = debt.today.account.items.get(itemId)!;
+      const at = findTrueDate(credit, bill);
+      return { bill, credit, minor, at, isInTime: at <= findOwnDeadline(debt, bill) };
+    }),
+  );
+
+/** Whether the member paid a part after a due day for which officers had lowered or voided the unpaid bill. */
+export function wasPutOffByCorrection(debt: ShownDebt): boolean {
+  const payments = listSettlements(debt).filter(({ credit }) => credit.paidAt);
+  return debt.bills.some((first) => {
+    if (first.continues || first.left === first.minor || isPrepayment(first.itemId)) return false;
+    const isPaidLater = payments.some(
+      ({ at, bill }) => at > findOwnDeadline(debt, first) && debt.findOriginal(bill).nth > first.nth,
+    );
+    return isPaidLater && !wasSettledAsFirstBilled(debt, first);
+  });
+}
+
+function wasSettledAsFirstBilled(debt: ShownDebt, first: Item): boolean {
+  const ids = debt.bills.filter((bill) => debt.findOriginal(bill) === first).map(({ itemId }) => itemId);
+  const reductions = [...debt.today.account.items.values()].filter(
+    (item) => isChangeByDispute(item) && ids.includes(item.undoes!),
+  );
+  return debt.diary.some((page) => {
+    const inTime = listSettlements(debt, page).filter(
+      ({ bill, credit, isInTime }) => isInTime && ids.includes(bill.itemId) && credit.kind !== 'WRITE_OFF',
+    );
+    const settled = sumBy(inTime, ({ minor, credit }) => Math.min(minor, credit.left));
+    return settled + sumBy(reductions, ({ left }) => left) >= first.minor;
+  });
+}
+
+/** Whether the member needed time that only a slip or a correction gave it. */
+export const neededMoreTime = (debt: ShownDebt): boolean =>
+  listSettlements(debt).some(({ credit, isInTime }) => credit.paidAt && !isInTime) || wasPutOffByCorrection(debt);
+
+/** Whether each payment was in time for the bill that it first settled, however the debt was billed again later. */
+function wasAlwaysPunctual(debt: ShownDebt): boolean {
+  const everSettled = debt.diary.flatMap((page) => listSettlements(debt, page));
+  return uniqBy(everSettled, ({ credit }) => credit.itemId).every(
+    ({ credit, isInTime }) => isInTime && credit.paidAt && credit.left === -credit.minor,
+  );
+}
+
+/** Whether all was settled in time, and the member paid some of it. Set-offs alone say nothing about a member. */
+export function mustBeKept(debt: ShownDebt): boolean {
+  if (debt.bills.some(({ open }) => open > 0)) return false;
+  const settlements = listSettlements(debt);
+  const payments = settlements.filter(({ credit, at }) => credit.paidAt && at <= debt.today.to);
+  if (sumMinor(payments) === 0 || wasPutOffByCorrection(debt)) return false;
+  return (
+    settlements.every(({ isInTime }) => isInTime) || (debt.listReopenings().length === 0 && wasAlwaysPunctual(debt))
+  );
+}
