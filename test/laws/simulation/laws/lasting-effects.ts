@@ -7,6 +7,7 @@ import { isMembersBill, listItems, type AccountItem } from '../books';
 import type { Erring } from '../mistakes/erring';
 import type { Play } from '../play';
 import { listDiaries } from './late/diary';
+import { wasPutOffByCorrection } from './late/kept';
 import { listShownDebts } from './late/shown-debt';
 
 const matchReliability = (member: string) => new RegExp(`^${member} reliability$`);
@@ -43,12 +44,14 @@ const listDebtsWithBill = ({ world }: Play) =>
     .map((debt) => ({ debt, bill: { ...debt.bills[0]!, whose: debt.today.account.whose } }));
 type Debts = ReturnType<typeof listDebtsWithBill>;
 
-/** Lists the bills that were reopened, unless their whole amount had been overdue before. */
+/** Lists the bills that were put off or reopened, unless their whole amount had been overdue before. */
 const listHiddenBills = (debts: Debts) =>
   debts.flatMap(({ debt, bill }) =>
-    debt
-      .listReopenings()
-      .flatMap(({ at }) => (debt.wasAllOverdueBefore(at) ? [] : { debt, bill, key: `${bill.itemId} ${at}` })),
+    wasPutOffByCorrection(debt)
+      ? { debt, bill, key: `${bill.itemId} put off` }
+      : debt
+          .listReopenings()
+          .flatMap(({ at }) => (debt.wasAllOverdueBefore(at) ? [] : { debt, bill, key: `${bill.itemId} ${at}` })),
   );
 
 /**
