@@ -7,7 +7,8 @@ import { isSupplyTerms } from '../approvals/proposal';
 import { lostPhoneFields, lostPhoneToDos } from './lost-phones';
 import { identifySheet } from '../../cookies/sent-sheets';
 import { printedLinkFields, printedLinkToDos } from './printed-links';
-import { loadToDos } from './payments';
+import { findPayer, loadToDos } from './payments';
+import { isAboveZero } from '../money/amounts';
 import type { ToDo } from './to-do';
 import { toDoFields, type Waiting } from './to-do.query';
 
@@ -15,6 +16,13 @@ const document = graphql(
   `
     query OwnTasks($keepsBooks: Boolean!) {
       me {
+        enterprises {
+          amountsToPay {
+            amount {
+              amount
+            }
+          }
+        }
         toDo {
           ...ToDoFields
         }
@@ -69,8 +77,10 @@ export const hasCard = (proposal: { readonly kind: string } & Parameters<typeof 
 /** Counts the approvals and the other tasks that the page of tasks shows. */
 export async function countOfTasks(visit: MemberVisit): Promise<number> {
   const isApproval = ({ subject }: Waiting) => subject?.__typename === 'Proposal' && hasCard(subject);
-  const { waiting, toDos } = await loadOwnTasks(visit, (task) => !isApproval(task));
-  return waiting.filter(isApproval).length + toDos.length;
+  const { waiting, toDos } = await loadOwnTasks(visit, (task) => !isApproval(task) && !findPayer(task));
+  const { me } = await loadTasks(visit);
+  const payments = me?.enterprises.flatMap(({ amountsToPay }) => amountsToPay ?? []) ?? [];
+  return waiting.filter(isApproval).length + toDos.length + payments.filter(({ amount }) => isAboveZero(amount)).length;
 }
 
 type OwnTasks = ResultOf<typeof document>;

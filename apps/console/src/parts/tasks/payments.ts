@@ -7,7 +7,7 @@ import { listToDos, toToDo, type ToDo } from './to-do';
 import type { Waiting } from './to-do.query';
 
 /** The task to pay a bill names no command. */
-const findPayer = ({ command, subject, enterprise }: Waiting) =>
+export const findPayer = ({ command, subject, enterprise }: Waiting) =>
   !command && subject?.__typename === 'AccountItem' ? enterprise?.id : undefined;
 
 export const isPaidBy = ({ bills }: ToPay, task: Waiting): boolean =>
