@@ -30,14 +30,20 @@ const document = graphql(`
   }
 `);
 
-/** What the whole group achieved, for a member's Home. Returns null while no finished quarter has anything to show. */
+function announceFigures({ t, format }: MemberVisit) {
+  const [year, month] = format.field(format.now).split('-');
+  const quarterEnd = ['03-31', '06-30', '09-30', '12-31'][Math.ceil(Number(month) / 3) - 1];
+  return <small>{t('home.group.notYet', { day: format.day(format.noonOf(`${year}-${quarterEnd}`)) })}</small>;
+}
+
+/** What the whole group achieved, for a member's Home. */
 export async function loadGroupFigures(visit: MemberVisit) {
   const { t, format, query } = visit;
   const { groupResults } = await query(document, {});
-  if (!groupResults) return null;
+  if (!groupResults) return announceFigures(visit);
   const { startsAt, endsAt, saved, softSaved, participants, kept } = groupResults;
   const saving = saved ?? softSaved;
-  if (!(saving ?? participants ?? kept)) return null;
+  if (!(saving ?? participants ?? kept)) return announceFigures(visit);
   const quarters = uniq([startsAt, lastMomentBefore(endsAt)].map((at) => nameQuarter(visit, at)));
   return (
     <Stats>

@@ -1,6 +1,7 @@
 import Decimal from 'decimal.js';
 import type { ResultOf } from 'gql.tada';
 import { present, type Deal } from '../../components';
+import type { Money } from '../../texts/formatter';
 import type { Visit } from '../../visit';
 import type { Waiting } from '../tasks/to-do.query';
 import type { purchaseDealFields, saleDealFields } from './deal.query';
@@ -74,10 +75,13 @@ export function dealInWords({ t }: Visit, { offer, price, per, comparison }: Dea
 }
 
 /** An order round and a funding have no single price. Their invitations name the supplier or the target instead. */
-export function describeUnpriced({ t, format }: Visit, { command, subject }: Waiting): string | undefined {
+export function describeUnpriced(visit: Visit, { command, subject }: Waiting): string | undefined {
   if (command === 'setBasket' && subject?.__typename === 'OrderRound')
-    return withOneStop(t('deal.supplier', { name: format.name(subject.supplier) }));
+    return withOneStop(visit.t('deal.supplier', { name: visit.format.name(subject.supplier) }));
   const isFunded = subject?.__typename === 'SharedAsset' || subject?.__typename === 'Consortium';
   const funding = command === 'pledge' && isFunded ? subject.fundings.at(-1) : undefined;
-  return funding && t('funding.howShared', { total: format.money(funding.target) });
+  return funding && describeTarget(visit, funding.target);
 }
+
+export const describeTarget = ({ t, format }: Visit, target: Money): string =>
+  `${t('funding.targetIs', { total: format.money(target) })} ${t('funding.payLess')}`;

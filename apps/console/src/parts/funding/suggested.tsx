@@ -3,7 +3,7 @@ import { Form } from '../../components';
 import type { SuggestedForm } from '../suggestions/opened.query';
 import { PledgeFields } from './contribution';
 import { JoinButton } from './join';
-import { dealInWords } from '../deals/deal';
+import { dealInWords, describeTarget } from '../deals/deal';
 import { describeFair, fairDealFields } from '../deals/fair';
 import { fundingFields } from './query';
 
@@ -45,17 +45,14 @@ export const suggestedPledge: SuggestedForm = async (visit, firm, id, { maximumT
         submit={t('funding.pledgeFor', { firm: firm.name })}
         look="plain"
       >
-        <p>{t('funding.howShared', { total: format.money(funding.target) })}</p>
+        <p>{describeTarget(visit, funding.target)}</p>
         <PledgeFields action={action} funding={funding} pledge={undefined} />
       </Form>
     );
   const deal = node?.__typename === 'Campaign' && describeFair(visit, node);
   const terms = deal
     ? [dealInWords(visit, deal), deal.note, deal.deadline]
-    : [
-        t('funding.howShared', { total: format.money(funding.target) }),
-        t('funding.pledgeTerms', { day: format.lastDay(funding.closesAt) }),
-      ];
+    : [describeTarget(visit, funding.target), t('funding.pledgeTerms', { day: format.lastDay(funding.closesAt) })];
   return (
     <>
       <p>{terms.join(' ')}</p>
