@@ -9,7 +9,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { flour, recordRows } from '../../support/scenes/flour';
 import { found } from '../../support/scenes/village';
 import { describeInBrowser, flawsOf, openPhoneLike } from '../browser/browser';
-import { confirmColumns, signIn } from '../driver';
+import { confirmColumns, paper, send, signIn } from '../driver';
 import type { HttpPage } from '../driver/http-page';
 import { approvePayments } from './payments';
 
@@ -73,6 +73,10 @@ describeInBrowser('A member with several bills', () => {
         }),
       );
     }
+    await step('Home says when the group’s figures come', async () => {
+      const [early] = await signIn(server, village, [members[3]!.by]);
+      expect(await read(await open(early))).toMatch(/group’s figures.*quarter ends on 31 Mar/);
+    });
     await moveClock(server, '2026-04-29T06:00:00Z');
     const [member, treasurer, coordinator] = await signIn(server, village, [
       members[0]!.by,
@@ -92,6 +96,17 @@ describeInBrowser('A member with several bills', () => {
       );
       return me.enterprises[0].amountsToPay[0];
     }
+    const countTasks = async () =>
+      (await member.locator('nav a[href$="/tasks"]').first().textContent())?.replace(/\D/g, '');
+    async function previewBankRows(lines: string) {
+      const buffer = Buffer.from(`Date,Text,Amount\n${lines}`);
+      await open(treasurer, '/money/bank');
+      await treasurer
+        .getByLabel(/^Choose the bank’s list/)
+        .setInputFiles({ name: 'a.csv', mimeType: 'text/csv', buffer });
+      await treasurer.getByRole('button', { name: 'Preview' }).click();
+      await confirmColumns(treasurer);
+    }
     const { reference } = await loadToPay(0);
     const { reference: otherReference } = await loadToPay(1);
 
@@ -106,6 +121,7 @@ describeInBrowser('A member with several bills', () => {
 
     await step('Tasks has one payment', async () => {
       expect((await read(await open(member, '/tasks'))).match(/Pay [\d.]+/g)).toEqual(['Pay 351.00']);
+      expect(await countTasks()).toBe('1');
     });
 
     await step('messages have the total, the account and one reference', async () => {
@@ -131,25 +147,21 @@ describeInBrowser('A member with several bills', () => {
         await button.getByText('Copied').waitFor();
         expect(await phone.evaluate(() => navigator.clipboard.readText())).toBe(text);
       }
+      expect(await read(phone)).toContain('I have paid 311.00');
       expect(await scan(phone)).toBe(`BCD\n002\n1\nSCT\n\nBäcker eG\n${iban}\nEUR311.00\n\n\n${reference}`);
     });
 
     await step('the bank import asks nothing about three bills, or about a part payment', async () => {
-      const buffer = Buffer.from(
-        `Date,Text,Amount\n2026-04-28,H BEKELE ${reference.replace(' ', '')},311.00\n2026-04-28,A TOLA ${otherReference},25.00`,
+      await previewBankRows(
+        `2026-04-28,H BEKELE ${reference.replace(' ', '')},311.00\n2026-04-28,A TOLA ${otherReference},25.00`,
       );
-      await open(treasurer, '/money/bank');
-      await treasurer
-        .getByLabel(/^Choose the bank’s list/)
-        .setInputFiles({ name: 'a.csv', mimeType: 'text/csv', buffer });
-      await treasurer.getByRole('button', { name: 'Preview' }).click();
-      await confirmColumns(treasurer);
       expect(await treasurer.getByRole('checkbox', { name: /Presser 0.*3 bills/ }).isChecked()).toBe(true);
       await treasurer.getByRole('button', { name: /^Enter/ }).click();
       expect([await loadToPay(0), await loadToPay(1)].map(({ amount }) => amount.amount)).toEqual(['0.00', '326.00']);
       expect(await read(await open(phone))).not.toContain(reference);
       expect(await read(phone)).toContain('311.00 EUR has arrived');
       expect(await read(await open(member, '/tasks'))).not.toMatch(/Pay \d/);
+      expect(await countTasks()).toBe('');
       await approvePayments(await open(coordinator, '/tasks'));
     });
 
@@ -157,6 +169,27 @@ describeInBrowser('A member with several bills', () => {
       expect(await read(await open(phone, '/money'))).toMatch(/You owe 40\.00 in all.*You paid/);
       expect(await read(await open(phone, `/print/statement/${members[0]!.enterpriseId}`))).toContain('You paid');
       expect(await (await phone.request.get(`${phone.url()}?download=csv`)).text()).toContain('Payment received');
+    });
+
+    await step('one payment is reported, dismissed and recorded as a whole, and the import finds it', async () => {
+      const [payer] = await signIn(server, village, [members[2]!.by]);
+      async function report(receipt?: typeof paper) {
+        await (await open(payer, '/money')).getByRole('link', { name: /^I have paid 351/ }).click();
+        if (receipt) await payer.getByLabel('Receipt or bank slip').setInputFiles(receipt);
+        await send(payer, 'Tell the treasurer');
+        expect(await read(payer)).toMatch(/you reported a payment of 351\.00.*You reported 351\.00 as paid/);
+        await (await open(treasurer, '/tasks')).getByRole('link', { name: /Check a payment/ }).click();
+      }
+      await report();
+      await send(treasurer, 'Tell the member', { 'Message to the member': 'Not here yet.' });
+      await report(paper);
+      await treasurer.getByLabel('Day on which the money came').fill('2026-04-29');
+      await treasurer.getByRole('button', { name: /^Record 351/ }).click();
+      expect(await read(await open(treasurer, '/tasks'))).not.toContain('Check a payment');
+      const toPay = await loadToPay(2);
+      expect(toPay.amount.amount).toBe('0.00');
+      await previewBankRows(`2026-04-29,C DESTA ${toPay.reference},351.00`);
+      expect(await read(treasurer)).toContain('Recorded already: Payment received, 351.00');
     });
   }, 180_000);
 });

@@ -52,7 +52,7 @@ interface TillProps {
   readonly book?: Book;
   readonly name: string;
   readonly label?: string;
-  readonly value?: string;
+  readonly value?: string | undefined;
 }
 
 /** The field that chooses a till. If a form has no such field, the API books its payment into the main bank account. */

@@ -1,6 +1,6 @@
 // A member's own money page. It shows which bills the member has to pay, where to pay them, and the history of the
 // member's account.
-import { days } from '@jointly/kernel';
+import { days, groupBy } from '@jointly/kernel';
 import { Card, EmptyState, LinkButton, MenuLink, Notice, Table, type TableColumns } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
@@ -14,7 +14,7 @@ import { Credit } from '../../../parts/money/owed';
 import { PayTo } from '../../../parts/money/pay-to';
 import { loadToPay, type ToPay } from '../../../parts/money/to-pay.query';
 import { ownCapital } from '../../../parts/money/own-capital';
-import { ReportForms, ReportLink, ReportStatus } from './report-payment';
+import { ReportAllForm, ReportForms, ReportLink, ReportStatus } from './report-payment';
 import { loadMemberDebts } from '../../../parts/member-debts/balances';
 import { withHeader } from '../../../parts/page-content';
 import { isAboveZero, isZero } from '../../../parts/money/amounts';
@@ -25,6 +25,8 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
   const { consortia, enterprise, latest, memberStatement } = await visit.query(accountDocument, variables);
   const bills = enterprise?.bills ?? [];
   const payments = await loadToPay(visit, firm.id);
+  const billsByOutcome = groupBy(bills, ({ paymentNotice: notice }) => `${notice?.status} ${notice?.reason}`);
+  const listBills = (payment: ToPay) => bills.filter(({ book }) => book?.id === payment.book?.id);
   // A correction can be booked in several steps, which `withJoinedSteps` joins into one entry. That function needs the
   // earliest entry first, but the API and the table have the latest entry first.
   const earliestFirst = (memberStatement?.nodes ?? []).toReversed();
@@ -48,8 +50,8 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
             {t('money.creditWrittenOff', { amount: visit.format.money(amount), day: visit.format.day(at) })}
           </Notice>
         ))}
-      {bills.map((bill) => (
-        <ReportStatus {...bill} name={nameBill(visit, bill)} />
+      {[...billsByOutcome.values()].map((group) => (
+        <ReportStatus bills={group} name={visit.format.list(group.map((bill) => nameBill(visit, bill)))} />
       ))}
       {bills.length === 0 && !memberDebts.owesMembers && (
         <Card isFlush>
@@ -60,7 +62,8 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
       {payments.map((payment) => (
         <>
           <PayTo of={payment} isCodeOpen />
-          <Bills firm={firm} payment={payment} bills={bills.filter(({ book }) => book?.id === payment.book?.id)} />
+          <ReportAllForm payment={payment} bills={listBills(payment).filter(({ dispute }) => !dispute)} />
+          <Bills firm={firm} payment={payment} bills={listBills(payment)} />
         </>
       ))}
       {memberDebts.cards}

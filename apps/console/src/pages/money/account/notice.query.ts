@@ -22,4 +22,6 @@ export const noticeFields = graphql(`
   }
 `);
 
+export const mostBillsInPayment = 50;
+
 export type PaymentNotice = ResultOf<typeof noticeFields>;

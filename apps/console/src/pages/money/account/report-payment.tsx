@@ -1,8 +1,10 @@
 // "I have paid": a member tells the treasurer of a payment that is not booked yet.
-import { addressWithForm, Input, MenuForm, Notice } from '../../../components';
+import { addressWithForm, Hidden, Input, MenuForm, Notice } from '../../../components';
+import { add, sum } from '../../../parts/money/amounts';
+import type { ToPay } from '../../../parts/money/to-pay.query';
 import type { Money } from '../../../texts/formatter';
 import { useVisit } from '../../../visit';
-import type { PaymentNotice } from './notice.query';
+import { mostBillsInPayment, type PaymentNotice } from './notice.query';
 import { writePaper } from '../correct/checks';
 import { TillField } from '../till';
 
@@ -24,11 +26,13 @@ export function ReportLink(bill: Bill) {
   );
 }
 
-/** Says what became of the member's report about one bill. */
-export function ReportStatus({ name, paymentNotice: notice }: Bill & { readonly name: string }) {
+/** Says what became of the member's reports. All of them have the same outcome. */
+export function ReportStatus({ name, bills }: { readonly name: string; readonly bills: readonly Bill[] }) {
   const { t, format } = useVisit();
+  const [notice, ...others] = bills.flatMap(({ paymentNotice }) => paymentNotice ?? []);
   if (!notice || notice.status === 'CONFIRMED' || notice.status === 'WITHDRAWN') return null;
-  const values = { bill: name, amount: format.exact(notice.amount), reason: notice.reason ?? '' };
+  const total = add(notice.amount, ...others.map(({ amount }) => amount));
+  const values = { bill: name, amount: format.exact(total), reason: notice.reason ?? '' };
   const hasFailed = notice.status === 'DISMISSED' || notice.status === 'LAPSED';
   return <Notice tone={hasFailed ? 'bad' : 'wait'}>{t(`money.notice.status.${notice.status}`, values)}</Notice>;
 }
@@ -59,7 +63,7 @@ export function ReportForms(bill: Bill) {
  */
 function CorrectForm({ itemId, notice }: { readonly itemId: string; readonly notice: PaymentNotice }) {
   const { t } = useVisit();
-  const { amount, paidAt, through, reference, evidence } = notice;
+  const { amount, evidence } = notice;
   return (
     <MenuForm
       mutation="reportPayment"
@@ -69,16 +73,13 @@ function CorrectForm({ itemId, notice }: { readonly itemId: string; readonly not
       done={t('money.notice.doneAgain')}
     >
       <Input name="amount" currency={amount.currency} value={amount} expected={null} size={14} />
-      <Input name="paidAt" day="start" value={paidAt} />
-      <TillField name="through" value={through} />
-      <Input name="reference" label={t('money.referenceIfAny')} value={reference} size={24} />
-      <Input name="evidence" label={t('money.evidence.receipt')} hint={evidence && t('money.correct.keepsPaper')} />
+      <PaymentFields {...notice} />
     </MenuForm>
   );
 }
 
 function ReportForm({ id: itemId, open: { amount, currency }, paymentNotice }: Bill) {
-  const { t, format } = useVisit();
+  const { t } = useVisit();
   return (
     <MenuForm
       mutation="reportPayment"
@@ -91,10 +92,43 @@ function ReportForm({ id: itemId, open: { amount, currency }, paymentNotice }: B
       done={t(paymentNotice ? 'money.notice.doneAgain' : 'money.notice.done')}
     >
       <Input name="amount" currency={currency} value={amount} size={14} />
-      <Input name="paidAt" day="start" value={format.now} />
-      <TillField name="through" />
-      <Input name="reference" label={t('money.referenceIfAny')} size={24} />
-      <Input name="evidence" label={t('money.evidence.receipt')} />
+      <PaymentFields />
     </MenuForm>
+  );
+}
+
+/** Gives each bill a notice. Their common reference tells the treasurer's page that they are one payment. */
+export function ReportAllForm({ payment, bills }: { readonly payment: ToPay; readonly bills: readonly Bill[] }) {
+  const { t, format } = useVisit();
+  const { amount, reference } = payment;
+  const isWholeAmount = bills.every(mayReport) && sum(bills.map(({ open }) => open))?.amount === amount.amount;
+  if (!isWholeAmount || bills.length < 2 || bills.length > mostBillsInPayment) return null;
+  return (
+    <MenuForm
+      mutation="reportPayment"
+      title={t('money.notice.paidAll', { amount: format.money(amount) })}
+      note={t('money.notice.help')}
+      button="plain"
+      values={{ 'else.reference': reference, 'amount.currency': amount.currency }}
+      submit={t('money.notice.submit')}
+      done={t('money.notice.doneAgain')}
+    >
+      {bills.map(({ id, open }, row) => (
+        <Hidden values={{ [`each..${row}.`]: `itemId=${id}&amount.amount=${format.typed(open.amount)}` }} />
+      ))}
+      <PaymentFields />
+    </MenuForm>
+  );
+}
+
+function PaymentFields({ paidAt, through, reference, evidence }: Partial<PaymentNotice>) {
+  const { t, format } = useVisit();
+  return (
+    <>
+      <Input name="paidAt" day="start" value={paidAt ?? format.now} />
+      <TillField name="through" value={through} />
+      <Input name="reference" label={t('money.referenceIfAny')} value={reference} size={24} />
+      <Input name="evidence" label={t('money.evidence.receipt')} hint={evidence && t('money.correct.keepsPaper')} />
+    </>
   );
 }

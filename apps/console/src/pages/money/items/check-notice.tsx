@@ -1,17 +1,48 @@
 // An officer checks a payment that a member has reported, and records or dismisses it.
-import { Card, Facts, Form, Input, MenuForm, PaperLink, Stack } from '../../../components';
+import { Card, Facts, Form, Hidden, Input, MenuForm, PaperLink, Stack } from '../../../components';
 import { AboutItem, type ItemProps } from './item-forms';
-import type { PaymentNotice } from '../account/notice.query';
+import { noticeFields, type PaymentNotice } from '../account/notice.query';
 import { toPaymentValues } from '../payments/pay';
-import { useVisit } from '../../../visit';
+import { graphql } from '../../../api/graphql';
+import { add } from '../../../parts/money/amounts';
+import { useVisit, type MemberVisit } from '../../../visit';
 import { TillField } from '../till';
 import { noReference } from '../../../parts/money/reference';
 
-type NoticeProps = ItemProps & { readonly notice: PaymentNotice };
+type NoticeProps = ItemProps & { readonly notice: PaymentNotice; readonly otherIds: readonly string[] };
 
-export function CheckNotice(props: NoticeProps) {
-  const { t, format } = useVisit();
+const document = graphql(
+  `
+    query ReportedBills($book: ID!, $partyId: ID) {
+      accountItems(book: $book, partyId: $partyId, open: true, first: 100) {
+        nodes {
+          id
+          paymentNotice {
+            ...NoticeFields
+          }
+        }
+      }
+    }
+  `,
+  [noticeFields],
+);
+
+/** Notices with the same day and reference are recorded as one payment, so that it matches the bank's one row. */
+export async function loadNoticeCheck({ query, format }: MemberVisit, props: Omit<NoticeProps, 'otherIds'>) {
   const { book, item, notice } = props;
+  const { accountItems } = await query(document, { book: book.id, partyId: item.party?.id ?? null });
+  const identify = (report: PaymentNotice | null) =>
+    report?.reference && [report.status, format.field(report.paidAt), report.through, report.reference].join();
+  const key = identify(notice);
+  const others =
+    accountItems?.nodes.filter((bill) => key && bill.id !== item.id && identify(bill.paymentNotice) === key) ?? [];
+  const amount = add(notice.amount, ...others.flatMap((bill) => bill.paymentNotice?.amount ?? []));
+  return <CheckNotice {...props} notice={{ ...notice, amount }} otherIds={others.map(({ id }) => id)} />;
+}
+
+function CheckNotice(props: NoticeProps) {
+  const { t, format } = useVisit();
+  const { book, item, notice, otherIds } = props;
   const { amount, paidAt, through, reference, evidence, reportedAt } = notice;
   return (
     <Card title={t('money.notice.check.title')} note={t('money.notice.check.help', { day: format.day(reportedAt) })}>
@@ -24,6 +55,7 @@ export function CheckNotice(props: NoticeProps) {
             [t('money.reference'), reference],
           ]}
         />
+        {otherIds.length > 0 && <b>{t('money.bank.paysBills', { count: otherIds.length + 1 })}</b>}
         {evidence?.path && <PaperLink href={evidence.path}>{t('print.receiptTitle')}</PaperLink>}
         {book.mayRecord && <RecordAsReported {...props} />}
         {book.mayRecord && (
@@ -32,11 +64,13 @@ export function CheckNotice(props: NoticeProps) {
             title={t('money.notice.check.notFound')}
             button="plain"
             note={<AboutItem book={book} item={item} />}
-            values={{ itemId: item.id }}
+            values={otherIds.length > 0 ? {} : { itemId: item.id }}
             submit={t('money.notice.check.dismiss')}
             done={t('money.notice.check.dismissed')}
             isDangerous
           >
+            {otherIds.length > 0 &&
+              [item.id, ...otherIds].map((id, row) => <Hidden values={{ [`each..${row}.`]: `itemId=${id}` }} />)}
             <Input name="reason" label={t('money.notice.check.reason')} size={40} />
           </MenuForm>
         )}
@@ -50,13 +84,14 @@ export function CheckNotice(props: NoticeProps) {
  * officer's own records show when the money came. The member's receipt becomes the evidence of the entry, so that the
  * second officer sees it too.
  */
-function RecordAsReported({ book, item, then, notice }: NoticeProps) {
+function RecordAsReported({ book, item, then, notice, otherIds }: NoticeProps) {
   const { t, format } = useVisit();
   const { amount, through, reference, evidence } = notice;
   // The member does not say which of several bank accounts it paid into.
   const asksForAccount = through === 'BANK' && book.hasSeveralBanks;
   const payment = {
     obligationId: item.id,
+    ...Object.fromEntries(otherIds.map((id, index) => [`furtherObligationIds.${index}`, id])),
     ...(!asksForAccount && { through }),
     reference: reference ?? noReference,
     'amount.amount': format.typed(amount.amount),

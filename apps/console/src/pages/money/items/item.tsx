@@ -8,7 +8,7 @@ import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
 import { isViewer, useMemberVisit, type MemberVisit } from '../../../visit';
 import { loadBook, withBookOwnerShown, type Book } from '../book';
-import { CheckNotice } from './check-notice';
+import { loadNoticeCheck } from './check-notice';
 import { differenceFields, factsOfDifference } from './difference';
 import { openFormByParameter } from '../../../parts/corrections/former-address';
 import { describeDays } from '../../../parts/money/entry-name';
@@ -150,7 +150,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
       {hasWaitingCorrection && <Notice tone="wait">{t('money.correct.waits')}</Notice>}
       {showFacts(visit, book, node, reversalReasons)}
       <OtherParts debt={node.debt} namedDebt={node.namedDebt} itemId={id} />
-      {isOpen && node.notice?.status === 'OPEN' && <CheckNotice {...props} notice={node.notice} />}
+      {isOpen && node.notice?.status === 'OPEN' && (await loadNoticeCheck(visit, { ...props, notice: node.notice }))}
       {isChangeable && node.countedAt && item.status === 'POSTED' && (
         <EvidenceForm {...props} isWaiting={node.addedEvidence !== null} />
       )}
