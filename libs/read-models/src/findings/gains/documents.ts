@@ -18,6 +18,8 @@ interface Settlement {
   readonly datedAt: Instant;
   readonly minor: number;
   readonly isLost: boolean;
+  /** As for savings, only money backs a gain. A member's set-off is neither money nor a loss. */
+  readonly isMoney: boolean;
 }
 
 export interface FollowedPosting {

@@ -97,7 +97,8 @@ function noteSettlements({ data }: Posted, { since, datedAt }: FollowedPosting, 
     const bill = postings.get(debit);
     const cover = postings.get(credit);
     if (!bill?.actionId || !cover || cover.undoes) continue;
-    const isLost = !movesMoney(cover) && (data.party.kind !== 'MEMBER' || cover.accounts.includes('loss'));
-    postings.update(debit, { settlements: [...bill.settlements, { since, datedAt, minor, isLost }] });
+    const isMoney = movesMoney(cover);
+    const isLost = !isMoney && (data.party.kind !== 'MEMBER' || cover.accounts.includes('loss'));
+    postings.update(debit, { settlements: [...bill.settlements, { since, datedAt, minor, isLost, isMoney }] });
   }
 }

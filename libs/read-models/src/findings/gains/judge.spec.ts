@@ -32,6 +32,16 @@ function findDoubt(day: number, correction: number) {
   return judgeGain(gain, { related, isOfOfficer: () => true, isOwnDecision: false, asOf: onDay(day) }).detail?.doubt;
 }
 
+it('A member’s set-off is no money behind a gain, and no reason for a mark', () => {
+  const gain = post('firm', -800_00, 0);
+  const verdicts = [true, false].map((isMoney) => {
+    const settlements = [{ since: 1, datedAt: onDay(1), minor: 800_00, isLost: false, isMoney }];
+    const related = [gain, { ...post('member', 800_00, 0), settlements }];
+    return judgeGain(gain, { related, isOfOfficer: () => true, isOwnDecision: false, asOf: onDay(90) });
+  });
+  expect(verdicts).toEqual([{ backing: 'MONEY' }, { backing: 'PAPER' }]);
+});
+
 describe('The credit of an officer’s firm for an unpaid sale', () => {
   it.each([1, -1, 900_00])('is marked after 30 days, although the bill was just corrected by %d', (correction) => {
     expect([findDoubt(20, correction), findDoubt(90, correction)]).toEqual([undefined, 'UNPAID']);

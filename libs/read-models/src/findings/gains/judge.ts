@@ -54,7 +54,9 @@ function followFunding(gain: FollowedPosting, { related, asOf }: Surroundings) {
     ({ amount, at, dueAt = at }) => amount.minor > 0 && asOf <= daysAfter(dueAt, patienceDays),
   );
   const isLate = missing - sumOwed(recentBills) > toleratedGap * billed;
-  return { isPaid, hasFailed: !isPaid && (isLate || loss !== undefined), missing, loss };
+  const received = sumBy(payments, ({ minor, isMoney }) => (isMoney ? minor : 0));
+  const isInBooks = billed - received <= toleratedGap * billed;
+  return { isInBooks, hasFailed: !isPaid && (isLate || loss !== undefined), missing, loss };
 }
 
 /** Whether the firm gains more than a usual correction, and over three times what its decision gives to others. */
@@ -86,7 +88,7 @@ export function judgeGain(gain: FollowedPosting, surroundings: Surroundings) {
   const hasPaper = gain.hasPaper || gain.hasInvoice;
 
   function findBacking(): NonNullable<PostingNote['gain']>['backing'] {
-    if (isBanked || funding?.isPaid) return 'MONEY';
+    if (isBanked || funding?.isInBooks) return 'MONEY';
     return hasPaper && !funding?.hasFailed ? 'PAPER' : 'WORD';
   }
 
