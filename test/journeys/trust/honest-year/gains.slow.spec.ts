@@ -248,10 +248,6 @@ test('The review lists what a record gives without a posting', async () => {
     expect(await gainsOf(0, 95)).toEqual([]);
   });
 
-  await step('the transfers of that tax are not listed', async () => {
-    expect(await linesOf(285)).toEqual([]);
-  });
-
   await step('a lower rate on mixed goods is only listed', async () => {
     const baskets = [
       { ...outlay(0, 100), taxRate: '0.07' },

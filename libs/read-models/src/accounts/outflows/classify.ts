@@ -98,8 +98,7 @@ function classifyTransfer(posting: Posting): Leaving | undefined {
   if (givenUp !== 0) return { group: isOfAsset ? 'WRITE_DOWN' : 'BORNE', moneyOut: 0, givenUp };
   // Wear that grants or the opening value bear is no cost of the book.
   if (posting.against === 'asset') return listWithoutAmounts('WRITE_DOWN');
-  const isRoutine =
-    posting.to === 'empties' || lines.some(({ account, minor }) => minor > 0 && routineAccounts.test(account));
+  const isRoutine = posting.to === 'empties' || sumNetDebit(posting, routineAccounts) > 0;
   return isRoutine || lines.length === 0 ? undefined : listWithoutAmounts('OTHER');
 }
 
