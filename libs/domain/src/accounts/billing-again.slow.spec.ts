@@ -119,7 +119,8 @@ describe('a bill of 9,000.00 that is voided and issued again', () => {
     expect(debts(story)).toEqual([[1_000_00, onDay(160)]]);
     expect(trustIn(story)).toMatchObject({ kept: before.kept, broken: before.broken, overdue: 0 });
     paysAll(story);
-    expect(trustIn(story).commitments).toEqual(before.commitments);
+    // A friend could have entered that credit note, so the bill counts neither way.
+    expect(trustIn(story).commitments).toMatchObject({ k: 0, n: 0 });
   });
 
   it('does not pass its due date on to a separate invoice for freight', () => {

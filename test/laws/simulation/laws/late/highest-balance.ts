@@ -9,7 +9,7 @@ import type { ShownDebt } from './shown-debt';
 
 /** A bill is owed since the member was first asked to pay something of its debt on that due date. */
 function listChanges({ today: { account }, bills }: ShownDebt, bill: Item) {
-  const first = bills.find((other) => findDueDate(account, other) === findDueDate(account, bill))!;
+  const first = bills.find((sibling) => findDueDate(account, sibling) === findDueDate(account, bill))!;
   const billedAt = (first.kind === 'OBLIGATION' ? first.countsFrom : undefined) ?? first.datedAt!;
   const credits = listCredits(account, bill).filter(({ credit }) => credit.kind !== 'WRITE_OFF');
   return [
