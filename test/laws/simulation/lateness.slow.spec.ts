@@ -21,7 +21,7 @@ const pastBreaches: Record<string, readonly [move: string, seed: number]> = {
     75,
   ],
   'a deadline at midnight ends the day before': ['a payment is dated the day after its deadline', 0],
-  'a punctual member keeps its record after a refund': ['a fair refunds a member, and then costs more', 0],
+  'a punctual member keeps its record after a refund': ['a purchase refunds a member, and then costs more', 0],
   'a lowered bill earns no trust': ['a friend lowers a fair’s bill over its due day', 0],
 };
 
