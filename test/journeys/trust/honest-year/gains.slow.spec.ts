@@ -281,6 +281,6 @@ test('The review lists what a record gives without a posting', async () => {
     await record('Expo', 930, { ...fair, grant: birr(900), paidBy: [outlay(3, 930)] });
     expect([await gainsOf(0, 300), await gainsOf(1, 300)]).toEqual([['OTHER WORD'], ['OTHER WORD']]);
     await officers.goTo(4, 1);
-    expect([await gainsOf(0, 200), await linesOf(300)]).toEqual([['OTHER MONEY'], ['OTHER WORD UNPAID']]);
+    expect([await gainsOf(0, 200), await linesOf(600)]).toEqual([['OTHER MONEY'], ['OTHER WORD UNPAID']]);
   });
 });

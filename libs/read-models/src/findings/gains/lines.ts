@@ -1,6 +1,6 @@
 // Adds what the postings show to the lines of the review.
-import { partition, union } from 'es-toolkit';
-import { groupBy, indexBy } from '@jointly/kernel';
+import { partition, sortBy, union } from 'es-toolkit';
+import { addMoney, groupBy, indexBy } from '@jointly/kernel';
 import type { ReviewLine } from '../review/documents';
 import { noMarking } from '../review/mark-documents';
 import type { PostingNote } from './documents';
@@ -32,16 +32,24 @@ function withNote(line: ReviewLine, { detail, gain = line.gain, isNeverRoutine }
   return { ...line, gain, routine: isNeverRoutine && line.routine === 'APPROVED_BILL' ? null : line.routine };
 }
 
+const bestBackingFirst = ['MONEY', 'PAPER', 'WORD'];
+
 /** Returns the review's `lines`, which get a new line only for a mark, and the lines of all `gains`. */
 export function addPostingNotes(reviewLines: readonly ReviewLine[], notes: readonly PostingNote[]) {
   const listed = indexBy(reviewLines, 'since');
   const noted = new Map(listed);
-  for (const note of notes.filter(({ since, detail }) => listed.has(since) || detail))
-    noted.set(note.since, withNote(noted.get(note.since) ?? newLine(note), note));
-  // One record can favour several parties. Each gets a line with only its own gain.
   const [gainNotes, otherNotes] = partition(notes, ({ gain }) => gain !== undefined);
+  // One record can favour several parties. Its new line has the sum of their marked gains, and the weakest backing.
+  const sortedGains = sortBy(gainNotes, [({ gain }) => bestBackingFirst.indexOf(gain?.backing ?? '')]);
+  for (const note of [...sortedGains, ...otherNotes].filter(({ since, detail }) => listed.has(since) || detail)) {
+    const line = noted.get(note.since) ?? newLine(note);
+    const isFurtherGain = line.gain && note.gain && !listed.has(note.since);
+    const amount = isFurtherGain && line.amount ? addMoney(line.amount, note.amount) : line.amount;
+    noted.set(note.since, withNote({ ...line, amount }, note));
+  }
+  // In `gains`, each party gets a line with only its own gain.
   const othersByLine = groupBy(otherNotes, ({ since }) => `${since}`);
   const toGainLine = (note: PostingNote) =>
     [note, ...(othersByLine.get(`${note.since}`) ?? [])].reduce(withNote, listed.get(note.since) ?? newLine(note));
-  return { lines: [...noted.values()], gains: gainNotes.map(toGainLine) };
+  return { lines: [...noted.values()], gains: gainNotes.map((note) => ({ ...toGainLine(note), amount: note.amount })) };
 }
