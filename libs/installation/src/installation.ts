@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { CommandExecutor, LogRows, openSqliteFeed, openSqliteSnapshots, type EventStore } from '@jointly/event-store';
-import type { Contact } from '@jointly/domain';
+import { rulesNote, type Contact } from '@jointly/domain';
 import { wallClock, type Clock } from '@jointly/kernel';
 import {
   accessTokens,
@@ -234,7 +234,7 @@ function openExecutor({ store, keys, clock, snapshotsPath, log }: ExecutorParts)
     sealer,
     clock,
     snapshots,
-    commonLookups: formulaNote,
+    commonLookups: { ...formulaNote, ...rulesNote },
   });
   return { executor, sealer, lostKeys, snapshots };
 }

@@ -7,6 +7,7 @@ import {
   ConfirmRole,
   GrantRole,
   RecordPartyInterest,
+  rulesNote,
   StateSupplierInterest,
 } from '@jointly/domain';
 import {
@@ -130,12 +131,11 @@ describe('An approval by an officer with an interest in the supplier', () => {
 
   const aFaultOfInterest = [[expect.stringContaining('personal interest')], []];
 
-  function noteFormula(events: readonly RecordedEvent[]): void {
-    for (const { metadata } of events)
-      Object.assign(metadata, { lookups: { ...metadata.lookups, ...buildFormulaNote(resultsFormulaVersion) } });
+  function addNote(events: readonly RecordedEvent[], note?: object): void {
+    for (const { metadata } of events) Object.assign(metadata, { lookups: { ...metadata.lookups, ...note } });
   }
 
-  async function approvedAfter(stateInterest: (story: RoundStory) => unknown, isByNewServer = false) {
+  async function approvedAfter(stateInterest: (story: RoundStory) => unknown, note?: object) {
     const rounds = new RoundStory().agreed([article('SALT', '5')]);
     stateInterest(rounds);
     const story = new RecordStory({}, rounds.world);
@@ -143,7 +143,7 @@ describe('An approval by an officer with an interest in the supplier', () => {
     const earlierEvents = [...story.world.log];
     const approval = JSON.stringify(story.approves(secondTreasurer).events).replaceAll(secondTreasurer, coordinator);
     const forged = JSON.parse(approval) as RecordedEvent[];
-    if (isByNewServer) noteFormula(forged);
+    addNote(forged, note);
     const log = [...earlierEvents, ...forged];
     const { faults, remarks } = await verified(exported(entriesOf(log)));
     return [faults, remarks].map((findings) => findings.map(({ says }) => says));
@@ -153,8 +153,13 @@ describe('An approval by an officer with an interest in the supplier', () => {
     expect(await approvedAfter((story) => story.does(StateSupplierInterest, { reason }))).toEqual(onlyANote);
   });
 
+  it('gets only a note if its server had the new formula, but not the new rules', async () => {
+    const note = buildFormulaNote(resultsFormulaVersion);
+    expect(await approvedAfter((story) => story.does(StateSupplierInterest, { reason }), note)).toEqual(onlyANote);
+  });
+
   it('is a fault if a later version wrote it', async () => {
-    expect(await approvedAfter((story) => story.does(StateSupplierInterest, { reason }), true)).toEqual(
+    expect(await approvedAfter((story) => story.does(StateSupplierInterest, { reason }), rulesNote)).toEqual(
       aFaultOfInterest,
     );
   });
@@ -162,7 +167,7 @@ describe('An approval by an officer with an interest in the supplier', () => {
   it('passes for one of version 0.6 only in the week after the upgrade', async () => {
     const approvedOnDay = (day: number) =>
       approvedAfter((story) => {
-        noteFormula(story.does(StateSupplierInterest, { reason }).events);
+        addNote(story.does(StateSupplierInterest, { reason }).events, rulesNote);
         story.world.now = daysAfter(story.world.now, day);
       });
     expect([await approvedOnDay(7), await approvedOnDay(8)]).toEqual([onlyANote, aFaultOfInterest]);

@@ -13,9 +13,9 @@ export class Upgrades {
   /** When each association's log got its first command from a later version than 0.6. */
   private readonly timesAfter06 = new Map<AssociationId, Instant>();
 
-  /** Notes the first event of a command. Later versions than 0.6 name their formula in every event. */
+  /** Notes the first event of a command. Later versions than 0.6 name their rules in every event. */
   mayBeOfVersion06({ association, recordedAt, metadata }: RecordedEvent): boolean {
-    if (metadata.lookups?.['resultsVersion']) {
+    if (metadata.lookups?.['rulesVersion']) {
       getOrAdd(this.timesAfter06, association, () => recordedAt);
       return false;
     }

@@ -22,6 +22,9 @@ import type { RecordedAction } from '../../kinds/recorded-action/state';
 import { everMandated } from '../../party-states/enterprise/state';
 import { listOutsideParties } from './parties';
 
+/** A server with this rule adds this to `metadata.lookups` of its events, so that an audit can hold it to the rule. */
+export const rulesNote = { rulesVersion: 7 };
+
 const lookUpStates = <State>(streams: StreamId[], known: AssociationLookups) =>
   Object.values(lookUpFurther<State>(known, Object.fromEntries(streams.entries()))).map(({ state }) => state);
 
