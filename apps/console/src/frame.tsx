@@ -1,5 +1,6 @@
 // The frame around every page. It has the HTML head, the navigation (`Shell`), the outcome of the form that was just
 // sent, and the page's own content.
+import { uniqBy } from 'es-toolkit';
 import { hasLimitedPermit } from './components/shell/sections';
 import type { FileContent } from './downloads/download';
 import type { ComponentChildren } from 'preact';
@@ -58,7 +59,7 @@ function Outcome() {
       {savedParts?.map((text) => (
         <p>{text}</p>
       ))}
-      {refused.reasons.map((reason) => (
+      {uniqBy(refused.reasons, (reason) => `${reason.about} ${format.refusal(reason)}`).map((reason) => (
         <p>
           {reason.about && `${reason.about}: `}
           {format.refusal(reason)}

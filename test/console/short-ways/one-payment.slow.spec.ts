@@ -191,5 +191,29 @@ describeInBrowser('A member with several bills', () => {
       await previewBankRows(`2026-04-29,C DESTA ${toPay.reference},351.00`);
       expect(await read(treasurer)).toContain('Recorded already: Payment received, 351.00');
     });
+
+    await step('a refusal is said once, and a bill that was reported meanwhile stays apart', async () => {
+      const { by: delegate } = members[4]!;
+      const [payer] = await signIn(server, village, [delegate]);
+      await (await open(payer, '/money')).getByRole('link', { name: /^I have paid 351/ }).click();
+      async function reportOn(day: string) {
+        await payer.locator('input[type=date]').fill(day);
+        await payer.getByRole('button', { name: 'Tell the treasurer' }).click();
+        return payer.getByRole('alert').first().innerText();
+      }
+      expect((await reportOn('2026-05-20')).match(/in the future/g)).toHaveLength(1);
+      const { myObligations } = await delegate.ask('{ myObligations { id } }');
+      const paid = {
+        amount: euros(7),
+        paidAt: '2026-04-29T05:00:00Z',
+        through: 'BANK',
+        reference: (await loadToPay(4)).reference,
+      };
+      const evidence = { uri: 'file:slip.pdf', sha256: 'b'.repeat(64) };
+      await delegate.does('reportPayment', { ...paid, itemId: myObligations[0].id, evidence });
+      expect(await reportOn('2026-04-29')).toContain('reported already');
+      expect(await read(payer)).toContain('You reported 158.00 as paid');
+      expect(await read(await open(treasurer, `/money/items/${myObligations[0].id}`))).toContain('Record 7.00');
+    });
   }, 180_000);
 });

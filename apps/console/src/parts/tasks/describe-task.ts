@@ -14,6 +14,8 @@ import { dealInWords, describeUnpriced, findDeal } from '../deals/deal';
 
 export interface TaskWords {
   readonly title: string | undefined;
+  /** Equal tasks with this id are shown once, although their pages differ. */
+  readonly groupId?: string | undefined;
   /** The member for which the viewer does it, or the joint action that it is about. */
   readonly as?: string | null | undefined;
   /** What a member is asked to do, if the title only names the joint action. */
@@ -170,7 +172,8 @@ function describeItem(visit: MemberVisit, command: string | null, item: Item): D
   }
   const path = ['money', 'items', item.id];
   const party = item.party?.name;
-  if (item.paymentNotice) return { title: t('task.checkNotice', { member: party ?? '' }), path };
+  if (item.paymentNotice)
+    return { title: t('task.checkNotice', { member: party ?? '' }), path, groupId: item.party?.id };
   // A cost can be recorded without a supplier.
   const title = party ? t('task.paySupplier', { amount, supplier: party }) : t('task.payCost', { amount });
   // A dividend's joint action is the consortium that owes it, and that name should not be shown twice.

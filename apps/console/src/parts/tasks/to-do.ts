@@ -129,9 +129,9 @@ export function toToDo(visit: MemberVisit, task: Waiting): ToDo | undefined {
 
 /** Shows equal tasks once, with their number: several answers from one paper are confirmed together. */
 function withoutRepeats(toDos: readonly ToDo[]): ToDo[] {
-  // The page of one approval also lists the others. That of a reported payment covers all its bills.
-  const toKey = ({ title, as, about, href }: ToDo) =>
-    JSON.stringify([title, as, about, href.replace(/\/(proposal|items\/charge)_.*/, '')]);
+  // The page of one approval also lists the others.
+  const toKey = ({ title, as, about, href, groupId }: ToDo) =>
+    JSON.stringify([title, as, about, groupId ?? href.replace(/\/proposal_.*/, '')]);
   const groupsOfEqualToDos = groupBy(toDos, toKey);
   return [...groupsOfEqualToDos.values()].map((group) => {
     const toDo = orThrow(group[0], 'the first task of a group');

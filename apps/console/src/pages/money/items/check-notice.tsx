@@ -27,12 +27,13 @@ const document = graphql(
   [noticeFields],
 );
 
-/** Notices with the same day and reference are recorded as one payment, so that it matches the bank's one row. */
+/** Notices with the same day, reference and receipt are recorded as one payment, so that it matches the bank's one row. */
 export async function loadNoticeCheck({ query, format }: MemberVisit, props: Omit<NoticeProps, 'otherIds'>) {
   const { book, item, notice } = props;
   const { accountItems } = await query(document, { book: book.id, partyId: item.party?.id ?? null });
   const identify = (report: PaymentNotice | null) =>
-    report?.reference && [report.status, format.field(report.paidAt), report.through, report.reference].join();
+    report?.reference &&
+    [report.status, format.field(report.paidAt), report.through, report.reference, report.evidence?.sha256].join();
   const key = identify(notice);
   const others =
     accountItems?.nodes.filter((bill) => key && bill.id !== item.id && identify(bill.paymentNotice) === key) ?? [];
