@@ -192,7 +192,7 @@ describeInBrowser('A member with several bills', () => {
       expect(await read(treasurer)).toContain('Recorded already: Payment received, 351.00');
     });
 
-    await step('a refusal is said once, and a bill that was reported meanwhile stays apart', async () => {
+    await step('a refusal is said once, and a part that was reported meanwhile stays apart', async () => {
       const { by: delegate } = members[4]!;
       const [payer] = await signIn(server, village, [delegate]);
       await (await open(payer, '/money')).getByRole('link', { name: /^I have paid 351/ }).click();
@@ -209,11 +209,10 @@ describeInBrowser('A member with several bills', () => {
         through: 'BANK',
         reference: (await loadToPay(4)).reference,
       };
-      const evidence = { uri: 'file:slip.pdf', sha256: 'b'.repeat(64) };
-      await delegate.does('reportPayment', { ...paid, itemId: myObligations[0].id, evidence });
+      await delegate.does('reportPayment', { ...paid, itemId: myObligations[0].id });
       expect(await reportOn('2026-04-29')).toContain('reported already');
       expect(await read(payer)).toContain('You reported 158.00 as paid');
       expect(await read(await open(treasurer, `/money/items/${myObligations[0].id}`))).toContain('Record 7.00');
     });
-  }, 180_000);
+  });
 });

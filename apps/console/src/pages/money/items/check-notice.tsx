@@ -17,6 +17,9 @@ const document = graphql(
       accountItems(book: $book, partyId: $partyId, open: true, first: 100) {
         nodes {
           id
+          open {
+            amount
+          }
           paymentNotice {
             ...NoticeFields
           }
@@ -31,12 +34,14 @@ const document = graphql(
 export async function loadNoticeCheck({ query, format }: MemberVisit, props: Omit<NoticeProps, 'otherIds'>) {
   const { book, item, notice } = props;
   const { accountItems } = await query(document, { book: book.id, partyId: item.party?.id ?? null });
-  const identify = (report: PaymentNotice | null) =>
+  // A payment fills its bills in turn, so a notice of a part stays on its own.
+  const identify = ({ amount: open }: { readonly amount: string }, report: PaymentNotice | null) =>
     report?.reference &&
+    report.amount.amount === open &&
     [report.status, format.field(report.paidAt), report.through, report.reference, report.evidence?.sha256].join();
-  const key = identify(notice);
-  const others =
-    accountItems?.nodes.filter((bill) => key && bill.id !== item.id && identify(bill.paymentNotice) === key) ?? [];
+  const key = identify(item.open, notice);
+  const otherBills = accountItems?.nodes.filter(({ id }) => id !== item.id) ?? [];
+  const others = otherBills.filter(({ open, paymentNotice }) => key && identify(open, paymentNotice) === key);
   const amount = add(notice.amount, ...others.flatMap((bill) => bill.paymentNotice?.amount ?? []));
   return <CheckNotice {...props} notice={{ ...notice, amount }} otherIds={others.map(({ id }) => id)} />;
 }
