@@ -5,7 +5,10 @@ import { listBrowserPlaces } from './browser-places';
 /** Chromium, Chrome or Edge as this machine has it. */
 export const executablePath = [...listBrowserPlaces(process.env), chromium.executablePath()].find(existsSync);
 
-export const openBrowser = (): Promise<Browser> => chromium.launch({ executablePath: executablePath! });
+/** No page needs a graphics card, and emulating one takes time. */
+const args = ['--disable-gpu', '--disable-software-rasterizer'];
+
+export const openBrowser = (): Promise<Browser> => chromium.launch({ executablePath: executablePath!, args });
 
 /** A phone with cookies and storage of its own. */
 export async function newPhone(browser: Browser, options: BrowserContextOptions = {}): Promise<Page> {

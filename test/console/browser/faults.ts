@@ -57,6 +57,19 @@ function visibleLines(): Line[] {
 const overlap = ({ box: a }: Line, { box: b }: Line): boolean =>
   Math.min(a.right, b.right) - Math.max(a.left, b.left) > 2 && Math.min(a.bottom, b.bottom) > Math.max(a.top, b.top);
 
+/** Goes down the page, and compares each line with those that reach its top. */
+function findOverlaps(lines: readonly Line[]): string[] {
+  const faults: string[] = [];
+  let nearby: Line[] = [];
+  for (const line of lines.toSorted((left, right) => left.box.top - right.box.top)) {
+    nearby = nearby.filter(({ box }) => box.bottom > line.box.top);
+    for (const above of nearby)
+      if (above.node !== line.node && overlap(above, line)) faults.push(`"${above.text}" overlaps "${line.text}"`);
+    nearby.push(line);
+  }
+  return faults;
+}
+
 /** Finds overflow and overlapping text. The window is as tall as the page, so that a sticky footer covers nothing. */
 export async function layoutFaultsOf(page: Page, width: number): Promise<string[]> {
   await page.setViewportSize({ width, height: 800 });
@@ -66,13 +79,8 @@ export async function layoutFaultsOf(page: Page, width: number): Promise<string[
   await page.setViewportSize({ width, height });
   const lines = await page.evaluate(visibleLines);
   const outside = lines.find(({ box, room }) => box.left < room.left - 1 || box.right > room.right + 1);
-  const overlapping = lines.flatMap((line) =>
-    lines
-      .filter((laterLine) => laterLine.node > line.node && overlap(line, laterLine))
-      .map(({ text }) => `"${line.text}" overlaps "${text}"`),
-  );
   const faults: string[] = [];
   if (pageWidth > width) faults.push(`the page is ${pageWidth} px wide`);
   if (outside) faults.push(`"${outside.text}" sticks out`);
-  return [...faults, ...overlapping.slice(0, 3)];
+  return [...faults, ...findOverlaps(lines).slice(0, 3)];
 }

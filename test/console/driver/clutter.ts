@@ -40,8 +40,9 @@ export function clutterIn(place: string, page: Element): string[] {
   ];
 }
 
+/** Pictures have no buttons, and take long to parse. */
 export const clutterOf = (place: string, html: string): string[] =>
-  clutterIn(place, parse(html.slice(html.indexOf('<main'))));
+  clutterIn(place, parse(html.slice(html.indexOf('<main')).replace(/<svg .*?<\/svg>/gs, '')));
 
 /** Runs in the browser. Measures the page with at most eight rows in each table. */
 export function heightWithEightRows(): number {
