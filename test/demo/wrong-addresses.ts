@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { routes, type Address } from '@jointly/console-contract';
 import { findBrokenText } from '../support/harness/broken-text';
 import { withoutIds, type Opened } from './every-page';
+import { isSoak } from '../support/harness/soak';
 
 interface Attempt {
   readonly path: string;
@@ -29,7 +30,11 @@ const oddTexts = fc.oneof(
   fc.string({ minLength: 1 }),
 );
 const unreadableDays = fc.constantFrom('2026-02-30', '2026-13-01', '2026-03-0', '20266-01-01', 'soon', '0000-01-01');
-const farDays = ['0001-01-01', '0226-03-01', '2022-01-01', '2926-03-01', '9999-12-30', '9999-12-31'];
+const farDays = [
+  '0001-01-01',
+  '9999-12-31',
+  ...(isSoak ? ['0226-03-01', '2022-01-01', '2926-03-01', '9999-12-30'] : []),
+];
 const dayNames = ['from', 'until', 'to', 'day', 'at'];
 
 /** The routes that no page of an association links to. */

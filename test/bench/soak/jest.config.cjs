@@ -1,4 +1,4 @@
-// `npm run soak`: the soak, and the specs that take a number of rounds, with many rounds.
+// `npm run soak`: the soak, and the specs that try more rounds, seeds or combinations there than in CI.
 const config = require('../../../jest.config.cjs');
 
 process.env.JOINTLY_SOAK_ROUNDS ??= '50';
@@ -10,6 +10,9 @@ const testMatch = [
   'laws/model/*.spec.ts',
   'security/hostile/*.spec.ts',
   'api/messages/kills.slow.spec.ts',
+  'laws/simulation/*.slow.spec.ts',
+  'console/frame/forms.slow.spec.ts',
+  'demo/demo.slow.spec.ts',
 ];
 
 module.exports = {

@@ -6,8 +6,9 @@ import { giveRole, type Village } from '../../support/scenes/village';
 import { releasedServer } from '../../released/release';
 import { oneFormOfEachKind, onePageOfEachKind } from './found-forms';
 import { checkGuards } from './guard-faults';
-import { eachField, findFaultsOfMissingFields } from './missing-fields';
+import { eachField, eachIdAndTheRest, findFaultsOfMissingFields } from './missing-fields';
 import { crawlOldData } from './old-pages';
+import { isSoak } from '../../support/harness/soak';
 
 test('On the data of release 0.2, the pages open, and their forms are guarded and give no server error', async () => {
   const { server } = await releasedServer('f4bd5063');
@@ -77,9 +78,9 @@ test('On the data of release 0.2, the pages open, and their forms are guarded an
     expect(guarded.size).toBeGreaterThan(20);
   });
 
-  await step('each form is answered without a fault if any one field is missing', async () => {
+  await step('each form is answered without a fault if fields are missing', async () => {
     const forms = await oneFormOfEachKind(pages);
     expect(forms.length).toBeGreaterThan(50);
-    expect(await findFaultsOfMissingFields(forms, eachField)).toEqual([]);
+    expect(await findFaultsOfMissingFields(forms, isSoak ? eachField : eachIdAndTheRest)).toEqual([]);
   });
 });

@@ -2,12 +2,15 @@ import { range, union } from 'es-toolkit';
 import { laws, quickLaws } from './laws';
 import { periodReplay } from './laws/period-replay';
 import { trySeed } from './search';
+import { isSoak } from '../../support/harness/soak';
 
 function chooseLaws(seed: number) {
   if (seed === 1) return laws;
   return seed <= 6 ? union(quickLaws, [periodReplay]) : quickLaws;
 }
 
-it.each(range(1, 13))('The simulation finds no broken invariant in the random history of seed %i', async (seed) => {
+const seeds = range(1, isSoak ? 13 : 5);
+
+it.each(seeds)('The simulation finds no broken invariant in the random history of seed %i', async (seed) => {
   expect(await trySeed(seed, chooseLaws(seed))).toBeUndefined();
 });

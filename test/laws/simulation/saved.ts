@@ -1,6 +1,12 @@
 // A saved history once broke a law. Moves and mistakes change, so its replay also checks that it still does its job.
+import { difference } from 'es-toolkit';
+import { isSoak } from '../../support/harness/soak';
 import { playHistory, playStep, type History, type Step } from './history';
 import { quickLaws } from './laws';
+import { anyDay } from './laws/any-day';
+import { anyWay } from './laws/any-way';
+import { besideThePoint } from './laws/beside-the-point';
+import { deedsAndDebts } from './laws/deeds-and-debts';
 import { requireThat, type Law } from './laws/law';
 import type { Play } from './play';
 import { findBreach } from './search';
@@ -33,11 +39,15 @@ function playSavedStep(play: Play, step: Step): void {
   );
 }
 
+/** These laws play a history again in other ways, which takes most of the time. */
+const replayingLaws = [...besideThePoint, deedsAndDebts, anyWay, anyDay];
+const usualLaws = isSoak ? quickLaws : difference(quickLaws, replayingLaws);
+
 /**
  * Checks the history's own law, and then the other ones.
  * @returns the report of the first breach, or undefined if all laws hold
  */
-export async function replaySaved({ law, ...history }: SavedHistory, otherLaws = quickLaws) {
+export async function replaySaved({ law, ...history }: SavedHistory, otherLaws = usualLaws) {
   const onNothingToCheck = () => requireThat(false, 'The history gives this law nothing to check.');
   const ownLaw: Law = { ...law, check: (played) => law.check({ ...played, onNothingToCheck }) };
   const laws = [ownLaw, ...otherLaws.filter(({ title }) => title !== law.title)];
