@@ -1,5 +1,6 @@
 import { lateMeansLate } from './laws/late';
 import { replaySaved } from './saved';
+import type { Step } from './history';
 
 /** Each has a move, and the seed for its choices. */
 const pastBreaches: Record<string, readonly [move: string, seed: number]> = {
@@ -27,5 +28,27 @@ const pastBreaches: Record<string, readonly [move: string, seed: number]> = {
 
 it.each(Object.entries(pastBreaches))('Late means late: %s', async (_title, [move, seed]) => {
   const steps = [['lateness', move, seed, 'plainly']] as const;
+  expect(await replaySaved({ law: lateMeansLate, seed: 0, steps }, [])).toBeUndefined();
+});
+
+it.each<[string, Step[]]>([
+  [
+    'dues that are approved after their due day leave time to pay',
+    [
+      ['association', 'dues are charged and taken back', 0, 'without approval'],
+      ['lateness', 'a payment is dated the day after its deadline', 0, 'plainly'],
+      ['association', 'officers decide on what has waited', 0, 'plainly'],
+    ],
+  ],
+  [
+    'a set-off that is entered again leaves the rest overdue',
+    [
+      ['campaign', 'a cost is corrected', 368941, 'plainly'],
+      ['machine', 'runs its course', 978384, 'plainly'],
+      ['payments', 'a payment is entered late', 67181, 'plainly'],
+      ['machine', 'a use was that of another member', 765699, 'plainly'],
+    ],
+  ],
+])('Late means late: %s', async (_title, steps) => {
   expect(await replaySaved({ law: lateMeansLate, seed: 0, steps }, [])).toBeUndefined();
 });

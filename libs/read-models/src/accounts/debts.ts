@@ -28,8 +28,11 @@ export function noteTimeToPay({ data }: AccountEvent, account: OpenAccount, tabl
   }
 }
 
-/** Lists a member's open bills of the debts that an event changed. A new debt is left out. */
+/** Lists a member's open bills of the debts that an event changed. A new debt that is not due yet is left out. */
 export const listChangedBills = (data: AccountEvent['data'], { items }: OpenAccount) =>
   ('standing' in data ? data.standing : [])
     .flatMap(({ itemId }) => billsOfDebt(items, orThrow(items.get(itemId), 'the item of an account’s event')))
-    .filter(({ open, shown, continues }) => open > 0 && shown && (shown.length > 1 || continues));
+    .filter(({ open, shown, continues, dues: [due] }) => {
+      if (open === 0 || !shown) return false;
+      return shown.length > 1 || continues || shown.some(({ at }) => due && at > due.dueAt);
+    });

@@ -168,8 +168,9 @@ export function computeAccountFigures(
 ): AccountFigures {
   const startsAt = later(now, -twoYears);
   const bills = listBills(account, startsAt, now, counting);
-  // The bill of a recorded action would raise the volume, and could lower the average delay.
+  // The bill of a recorded action must neither raise the volume nor lower the average delay.
   const ordinaryBills = bills.filter(({ item }) => !isOfRecord(item));
+  const delays = [averageDaysLate(ordinaryBills, now), counting.followsShown ? averageDaysLate(bills, now) : 0];
   const format = (minor: number): string => formatMoney(money(minor, currency));
   const formatTotal = (isCounted: (part: Part) => boolean) =>
     format(sumMinor(bills.flatMap(({ parts }) => parts).filter(isCounted)));
@@ -190,7 +191,7 @@ export function computeAccountFigures(
     arrearsTo60: openAndLateBy(31, 60),
     arrearsTo90: openAndLateBy(61, 90),
     arrearsOver90: openAndLateBy(91, Infinity),
-    daysLate: averageDaysLate(ordinaryBills, now),
+    daysLate: Decimal.max(...delays).toFixed(1),
     ...(isStrictFormula(counting) && {
       writtenOff: formatTotal(isWrittenOff),
       paidByOthers: formatTotal(isPaidByOthers),

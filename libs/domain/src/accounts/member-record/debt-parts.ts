@@ -22,11 +22,18 @@ import type { Item, OpenAccount } from '../state/account';
 import { settlingCredits } from '../state/balances';
 import { findChainId, firstBill as firstOfChain } from '../state/continued-bills';
 import { billsOfDebt } from '../state/debts';
-import { replacedReversalId } from '../state/item-ids';
 import { findStartOfCounting } from '../state/records';
 import type { Counting } from './counting';
 import { listFreedCredits, wasLoweredUnpaid } from './lowered-bills';
-import { dateSettlement, findCountedDueDate, isSettledLate, withTimeToPay, type Amount } from './time-to-pay';
+import {
+  dateSettlement,
+  findCountedDueDate,
+  findFirstDeadline,
+  replacesWrongEntry,
+  isSettledLate,
+  withTimeToPay,
+  type Amount,
+} from './time-to-pay';
 
 /** What is due of a debt on one date. */
 export interface DebtPart {
@@ -78,25 +85,25 @@ export function listParts(account: OpenAccount, allBills: readonly Item[], count
 }
 
 function listAmounts(account: OpenAccount, bills: readonly Item[], dueAt: Instant, counting: Counting): Amount[] {
-  const deadline = { dueAt, lateAfter: counting.lateAfter(dueAt) };
+  const firstBill = orThrow(bills[0], 'the first bill with a due date');
+  const deadline = findFirstDeadline(firstBill, dueAt, counting);
   const settled = bills.flatMap((bill) =>
     settlingCredits(account, bill).map(({ credit, minor }): Amount => {
       if (credit.kind === 'WRITE_OFF') return { minor, by: credit, ...deadline };
-      const isCorrection = account.items.has(replacedReversalId(credit.itemId));
+      const isCorrection = replacesWrongEntry(account.items, credit, bill, counting);
       return { minor, by: credit, isCorrection, settledAt: dateSettlement(credit, bill, counting), ...deadline };
     }),
   );
   const open = sumBy(bills, (bill) => bill.open);
   const amounts = open > 0 ? [...settled, { minor: open, ...deadline }] : settled;
-  const [bill] = bills;
-  const hasChanged = bill && sumBy(bills, ({ shown = [] }) => shown.length) > 1;
+  const hasChanged = sumBy(bills, ({ shown = [] }) => shown.length) > 1;
   const isAllInTime = amounts.every((amount: Amount) => amount.settledAt && !isSettledLate(amount));
   if (!counting.followsShown || !hasChanged || isAllInTime) return amounts;
   const freed = listFreedCredits(account, bills).map(({ credit, minor }): Amount => ({
     minor,
     by: credit,
     isFreed: true,
-    settledAt: dateSettlement(credit, bill, counting),
+    settledAt: dateSettlement(credit, firstBill, counting),
     ...deadline,
   }));
   return withTimeToPay([...amounts, ...freed], bills, deadline.lateAfter, counting).filter(({ isFreed }) => !isFreed);

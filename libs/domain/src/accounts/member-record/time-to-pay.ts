@@ -4,6 +4,7 @@ import { daysAfter, later, latest, sumMinor, type Instant } from '@jointly/kerne
 import { currentDueDate, type Item, type Items } from '../state/account';
 import { isRefundOfRound, requireItemDate } from '../state/items';
 import type { Counting } from './counting';
+import { replacedReversalId } from '../state/item-ids';
 
 /** An amount of a bill that one credit settled, or that is open. */
 export interface Amount {
@@ -47,6 +48,30 @@ export function dateSettlement(credit: Item, bill: Item, { followsShown, formula
   return isBelieved ? date : (credit.countsFrom ?? date);
 }
 
+/** Counting from noon, a change of the clocks can't add a day. */
+const findEndOfWeek = (endOfDay: Instant, counting: Counting): Instant =>
+  counting.lateAfter(daysAfter(endOfDay, daysAfterReopening - 0.5));
+
+/** Dues get their due date before their approval. If they are first shown after that day, the member gets a week. */
+export function findFirstDeadline(bill: Item, dueAt: Instant, counting: Counting) {
+  const lateAfter = counting.lateAfter(dueAt);
+  const shownAt = bill.shown?.[0]?.at ?? dueAt;
+  const isOfDues = bill.action?.kind === 'dues';
+  if (!counting.followsShown || !isOfDues || shownAt <= lateAfter) return { dueAt, lateAfter };
+  const endOfWeek = findEndOfWeek(counting.lateAfter(later(shownAt, 1)), counting);
+  return { dueAt: endOfWeek, lateAfter: endOfWeek };
+}
+
+/** Whether the credit replaces a wrong payment, or is a backdated set-off from the day on which the bill reopened. */
+export function replacesWrongEntry(items: Items, credit: Item, bill: Item, counting: Counting): boolean {
+  const { itemId, kind, countsFrom } = credit;
+  if (items.has(replacedReversalId(itemId))) return true;
+  if (kind !== 'OBLIGATION' || !countsFrom) return false;
+  const isSameDay = (at: Instant) => counting.lateAfter(at) === counting.lateAfter(countsFrom);
+  const { shown = [] } = bill;
+  return shown.some(({ at, open }, nth) => open > (shown[nth - 1]?.open ?? open) && isSameDay(at));
+}
+
 const sumShown = (bills: readonly Item[], time: Instant): number =>
   sumBy(bills, ({ shown }) => shown?.findLast(({ at }) => at <= time)?.open ?? 0);
 
@@ -67,8 +92,7 @@ export function withTimeToPay(amounts: Amount[], bills: readonly Item[], lateAft
     ({ settledAt }) => (settledAt ? Date.parse(settledAt) : Infinity),
   ]);
   for (const day of uniq(laterChanges.map(endOfDay))) {
-    // Counting from noon, a change of the clocks can't add a day.
-    const deadline = endOfDay(daysAfter(day, daysAfterReopening - 0.5));
+    const deadline = findEndOfWeek(day, counting);
     result = postponeLast(result, hidden, deadline);
     hidden = Math.min(hidden, Math.max(hiddenAt(day), hiddenAt(deadline)));
   }

@@ -56,14 +56,16 @@ export class ShownDebt {
     return this.listBills(page).flatMap(({ bill, endsAt }) => (endsAt <= at ? bill : []));
   }
 
-  /** Lists when an amount appeared again less than a week before its due day, or later. The member gets a week for it. */
+  /** Lists when an amount appeared after its due day, or again in the week before. The member gets a week for it. */
   readonly listReopenings = once(() =>
-    this.diary.slice(1).flatMap((page, index) => {
-      const before = this.diary[index]!;
-      if (this.listBills(before).length === 0) return [];
+    this.diary.flatMap((page, index) => {
+      const before = this.diary[index - 1];
+      const isNew = !before || this.listBills(before).length === 0;
+      if (isNew && (this.bills[0]!.against === 'opening' || this.listDueBy(page, page.from).length === 0)) return [];
       const at = findEndOfWeek(page.from, this.timeZone);
       const dueBy = later(at, -1);
-      const minor = this.sumOpen(page, dueBy) + this.sumNewPayments(page, dueBy) - this.sumOpen(before, dueBy);
+      const minor =
+        this.sumOpen(page, dueBy) + this.sumNewPayments(page, dueBy) - (before ? this.sumOpen(before, dueBy) : 0);
       return minor > 0 ? { dueBy, minor, at } : [];
     }),
   );
@@ -98,11 +100,12 @@ export class ShownDebt {
     return Math.min(this.sumOpen(weekBefore, dueBy) - paid, this.sumOpen(this.findPage(at), dueBy));
   }
 
-  /** What the member really paid between two pages, if the next change lowered the debt. A refund does not undo that. */
+  /** What the member really paid between two pages, if the next change lowered or reopened the debt. */
   private sumPaidBeforeLowering(start: Page, end: Page, dueBy: Instant): number {
     const next = this.diary[this.diary.indexOf(end) + 1] ?? end;
     const sumBilled = (page: Page) => sumBy(this.listDueBy(page, dueBy), ({ left }) => left);
-    if (sumBilled(next) >= sumBilled(end)) return 0;
+    const isReopened = this.sumOpen(next, dueBy) > this.sumOpen(end, dueBy);
+    if (sumBilled(next) >= sumBilled(end) && !isReopened) return 0;
     const isNew = ({ itemId, kind }: Item) =>
       kind !== 'WRITE_OFF' && !start.account.items.has(itemId) && this.today.account.items.get(itemId)!.left > 0;
     const credits = this.listDueBy(end, dueBy).flatMap((bill) => listCredits(end.account, bill));

@@ -113,6 +113,8 @@ export function LenderSheet({ record }: { readonly record: PaymentRecord }) {
       <Totals {...figures} />
       <small>{t('record.lender.explained')}</small>
       <Bills {...figures} />
+      {/* Earlier formulas have no balance, and other rules. */}
+      {figures.balance && <small>{t('record.lender.scope')}</small>}
     </PrintSheet>
   );
 }
