@@ -283,4 +283,19 @@ test('The review lists what a record gives without a posting', async () => {
     await officers.goTo(4, 1);
     expect([await gainsOf(0, 200), await linesOf(300)]).toEqual([['OTHER MONEY'], ['OTHER WORD UNPAID']]);
   });
+
+  await step('an outlay is unpaid only 30 days after the extra week of a reopened bill', async () => {
+    await record('Twine', 470, { rows: equalRows(2), paidBy: [outlay(0, 470)] });
+    const party = officers.party(2);
+    const bill = (await officers.openItems(party.id)).find(({ open }) => open === 470);
+    await officers.pay(party, 470, day(4, 1), { obligationId: bill!.id });
+    await officers.goTo(7, 1);
+    const query = `{ accountItems(first: 1, partyId: "${party.id}", kinds: [PAYMENT_IN]) { nodes { id } } }`;
+    const { accountItems } = await officers.village.by.treasurer.ask(query);
+    await officers.do('reverseItem', { itemId: accountItems.nodes[0].id, reason: 'Another member paid it.' });
+    await officers.goTo(8, 6);
+    expect(await linesOf(470)).not.toContain('CREDIT WORD UNPAID');
+    await officers.goTo(8, 9);
+    expect(await linesOf(470)).toContain('CREDIT WORD UNPAID');
+  });
 });

@@ -19,9 +19,8 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import { noSuch, refusal } from '../../framework/refusals';
 import { idSchema, instantSchema, reasonSchema } from '../../framework/schemas';
 import { startOfDay } from '../../parts/time-zone';
-import { listOpenAmounts } from '../member-record/open-amounts';
 import { buildReversal } from '../rules/postings';
-import { findItem, type AccountState, type Item } from '../state/account';
+import { currentDueDate, findItem, type AccountState, type Item } from '../state/account';
 import { isOnHold } from '../state/disputed-bills';
 import { billsNamedBy, reachesBeyondIncrease } from '../state/increases';
 import { dateField, dateRefusal } from '../state/dates';
@@ -62,15 +61,15 @@ function listBillsToWriteOff(state: AccountState, data: WritingOff): Item[] {
 const isOverdue: AccountRule<WritingOff & { readonly beforeDue?: boolean }> = ({ data, now }, state, known) => {
   const item = findItem(state, data.itemId);
   if (!item || item.undoes !== undefined || item.kind === 'WRITE_OFF') return noSuch('item', 'itemId');
-  const account = requireExisting(state);
+  const { items } = requireExisting(state);
   const bills = listBillsToWriteOff(state, data);
   const openBills = bills.filter(({ open }) => open > 0);
   if (openBills.length === 0) return refusal('NOTHING_OPEN');
-  if (bills.some((bill) => isOnHold(account.items, bill))) return refusal('ITEM_DISPUTED');
-  const { timeZone } = requireExisting(known.association.state);
-  const [dueAt] = openBills.flatMap((bill) => listOpenAmounts(account, bill, timeZone)[0]?.dueAt ?? []).sort();
+  if (bills.some((bill) => isOnHold(items, bill))) return refusal('ITEM_DISPUTED');
+  const [dueAt] = openBills.flatMap((bill) => currentDueDate(items, bill) ?? []).sort();
   if (dueAt === undefined || dueAt <= now || data.beforeDue) return undefined;
-  return refusal('NOT_OVERDUE', { due: lastLocalDay(dueAt, timeZone) });
+  const dueDay = lastLocalDay(dueAt, requireExisting(known.association.state).timeZone);
+  return refusal('NOT_OVERDUE', { due: dueDay });
 };
 
 const sumOpen = (state: AccountState, data: WritingOff): number =>

@@ -1,10 +1,22 @@
 import { daysAfter, daysBefore, later, systemActor } from '@jointly/kernel';
 import { RecordRoundEmpties } from '../../kinds/order-round';
-import { article, bills, etb, idIn, paper, price, PurchaseStory, RoundStory } from '../../testing';
+import {
+  article,
+  bills,
+  delegateOf,
+  Disputes,
+  etb,
+  idIn,
+  paper,
+  price,
+  PurchaseStory,
+  RoundStory,
+} from '../../testing';
 import { goods, voids } from '../billing-again.fixture';
 import { PostObligation } from '../commands/post-obligation';
 import { endOfDueDay } from '../due-day';
 import { memberParty } from '../settlement/postings';
+import { openItems } from '../state/balances';
 import { lenderFiguresIn, member, passDays, trustIn } from '../trust.fixture';
 
 type Step = (story: PurchaseStory, slips: string[]) => unknown;
@@ -113,6 +125,19 @@ it.each([
   },
 );
 
+it('A withdrawn dispute earns no trust for a bill that was void on its due day', () => {
+  const story = new PurchaseStory().order().deliver('600');
+  const invoiceId = story.invoice(goods(), 'A');
+  const disputes = new Disputes(story);
+  const { itemId: lineId, action } = openItems(story.account(member))[0]!;
+  const opened = disputes.opens({ enterpriseId: member, lineId, action: action! });
+  expect(disputes.withdraws(opened, delegateOf(member)).refusal).toBeUndefined();
+  voids(story.wait(2), invoiceId);
+  story.wait(50).invoice(goods(), 'B');
+  story.wait(5).pay(member, story.owes(member));
+  expect(judge(story)).toBe(neither);
+});
+
 it.each([
   [10, 25, kept],
   [50, 55, neither],
@@ -129,15 +154,12 @@ it.each([
   expect(judge(story)).toBe(verdict);
 });
 
-it('A reopened bill can be written off only after its extra week', () => {
+it('A reopened bill can be written off in its extra week, as released programs expect', () => {
   const story = new PurchaseStory();
   post(story, 100, { dueAt: daysAfter(story.world.now, 30) });
   const slipId = idIn(story.pay(member, 100_00), 'itemId');
   passDays(story, 70);
   story.reverse(member, slipId);
-  passDays(story, 7);
-  expect(story.entersWriteOff(member, 'posted').refusal?.code).toBe('NOT_OVERDUE');
-  passDays(story, 1);
   expect(story.entersWriteOff(member, 'posted').refusal).toBeUndefined();
 });
 

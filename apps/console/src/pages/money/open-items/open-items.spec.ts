@@ -18,6 +18,12 @@ describe('The list “To receive”', () => {
     expect(text).toMatch(/5 unpaid bills 200\.00 ETB is overdue.*February 10 days overdue.*Due Mar 31.*Total 500\.00/);
   });
 
+  it('calls only that part of a bill overdue whose time to pay has ended', async () => {
+    const bill = { ...due('Mill', 'OVERDUE', '2026-01-20T00:00:00Z'), overduePart: etb('60.00') };
+    const { text } = await opened(treasurerWith([bill]), 'receive');
+    expect(text).toMatch(/60\.00 ETB is overdue.*Mill 60\.00 ETB overdue.*Total 100\.00/);
+  });
+
   it('sorts bills with the same due day by the party’s name', async () => {
     const bills = ['Zewdu', 'Émile', 'Abebe', 'Fana'].map((name, n) => due(name, 'DUE', `2026-04-01T0${5 - n}:00:00Z`));
     const { text } = await opened(treasurerWith(bills), 'receive');
@@ -100,11 +106,14 @@ describe('The page of a bill or credit', () => {
     expect([await namesBill('DEPOSIT'), await namesBill('INVOICE')]).toEqual([false, true]);
   });
 
-  it('offers to write off a bill before its due date, and names that date', async () => {
-    const node = item({ dueAt: '2026-04-01T00:00:00Z' });
-    const { html } = await opened(treasurerWith([], { node }, '?form=writeOff'), 'items', 'item_1');
-    expect(html.match(/not due until March 31|beforeDue/g)).toEqual(['beforeDue', 'not due until March 31']);
-  });
+  it.each(['dueAt', 'extendedDueAt'])(
+    'offers to write off a bill before its %s, and names that date',
+    async (field) => {
+      const node = item({ dueAt: '2026-01-01T00:00:00Z', [field]: '2026-04-01T00:00:00Z' });
+      const { html } = await opened(treasurerWith([], { node }, '?form=writeOff'), 'items', 'item_1');
+      expect(html.match(/not due until March 31|beforeDue/g)).toEqual(['beforeDue', 'not due until March 31']);
+    },
+  );
 
   it('has no forms for an auditor', async () => {
     const { html } = await opened(
