@@ -5,6 +5,7 @@ import { currentDueDate, type Item, type Items } from '../state/account';
 import { isRefundOfRound, requireItemDate } from '../state/items';
 import type { Counting } from './counting';
 import { replacedReversalId } from '../state/item-ids';
+import { duesKind } from '../chart';
 
 /** An amount of a bill that one credit settled, or that is open. */
 export interface Amount {
@@ -56,7 +57,7 @@ const findEndOfWeek = (endOfDay: Instant, counting: Counting): Instant =>
 export function findFirstDeadline(bill: Item, dueAt: Instant, counting: Counting) {
   const lateAfter = counting.lateAfter(dueAt);
   const shownAt = bill.shown?.[0]?.at ?? dueAt;
-  const isOfDues = bill.action?.kind === 'dues';
+  const isOfDues = bill.action?.kind === duesKind;
   if (!counting.followsShown || !isOfDues || shownAt <= lateAfter) return { dueAt, lateAfter };
   const endOfWeek = findEndOfWeek(counting.lateAfter(later(shownAt, 1)), counting);
   return { dueAt: endOfWeek, lateAfter: endOfWeek };

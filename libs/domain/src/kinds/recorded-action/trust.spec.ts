@@ -65,6 +65,7 @@ describe('A bill of 255 that the member has not confirmed', () => {
     const overdue = Math.sign(daysPastDue);
     expect(trustIn(story)).toMatchObject({ overdue, byAccount: { overdue } });
     expect(lenderFiguresIn(story)).toMatchObject({ owed: '255.00', balance: '255.00', bills: [{ daysPastDue }] });
+    expect(lenderFiguresIn(story).daysLate).toBe(daysPastDue.toFixed(1));
   }
 
   it.each([
