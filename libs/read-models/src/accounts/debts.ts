@@ -34,5 +34,5 @@ export const listChangedBills = (data: AccountEvent['data'], { items }: OpenAcco
     .flatMap(({ itemId }) => billsOfDebt(items, orThrow(items.get(itemId), 'the item of an account’s event')))
     .filter(({ open, shown, continues, dues: [due] }) => {
       if (open === 0 || !shown) return false;
-      return shown.length > 1 || continues || shown.some(({ at }) => due && at > due.dueAt);
+      return shown.length > 1 || continues || shown.some(({ at }) => due && at >= due.dueAt);
     });

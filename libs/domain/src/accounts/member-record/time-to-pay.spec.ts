@@ -70,6 +70,7 @@ it.each<[string, Record<number, Step>, string]>([
   ['has a part payment entered again', { 5: slip(60), 70: reverse, 71: pay(60, 66), 72: pay(40) }, late(42)],
   ['has a part payment replaced', { 5: slip(60), 70: replace, 75: wait }, late(45)],
   ['is paid, and a slip ends in its last week', { 5: slip(40), 25: pay(60), 26: reverse, 33: pay(40) }, neither],
+  ['is partly paid, and hidden over its due day', { 26: pay(60), 28: slip(40), 32: reverse, 39: pay(40) }, neither],
   ['is set off in time', { 30: (story) => post(story, -100) }, neither],
   ['is set off later', { 40: (story) => post(story, -100) }, late(10)],
 ])('A bill of 100 that is due on day 30 %s', (_title, steps, verdict) => {

@@ -53,12 +53,12 @@ export function dateSettlement(credit: Item, bill: Item, { followsShown, formula
 const findEndOfWeek = (endOfDay: Instant, counting: Counting): Instant =>
   counting.lateAfter(daysAfter(endOfDay, daysAfterReopening - 0.5));
 
-/** Dues get their due date before their approval. If they are first shown after that day, the member gets a week. */
+/** Gives a week for a bill that is first shown after its due day: dues that were approved late, or a claim at midnight. */
 export function findFirstDeadline(bill: Item, dueAt: Instant, counting: Counting) {
   const lateAfter = counting.lateAfter(dueAt);
-  const shownAt = bill.shown?.[0]?.at ?? dueAt;
-  const isOfDues = bill.action?.kind === duesKind;
-  if (!counting.followsShown || !isOfDues || shownAt <= lateAfter) return { dueAt, lateAfter };
+  const shownAt = bill.shown?.[0]?.at ?? lateAfter;
+  const wasUnknown = bill.action?.kind === duesKind || (shownAt === dueAt && bill.against !== 'opening');
+  if (!counting.followsShown || !wasUnknown || shownAt <= lateAfter) return { dueAt, lateAfter };
   const endOfWeek = findEndOfWeek(counting.lateAfter(later(shownAt, 1)), counting);
   return { dueAt: endOfWeek, lateAfter: endOfWeek };
 }
@@ -92,10 +92,13 @@ export function withTimeToPay(amounts: Amount[], bills: readonly Item[], lateAft
     (amount) => (amount.isCorrection && isSettledLate(amount) ? 1 : 0),
     ({ settledAt }) => (settledAt ? Date.parse(settledAt) : Infinity),
   ]);
+  let deadlines = [lateAfter];
   for (const day of uniq(laterChanges.map(endOfDay))) {
     const deadline = findEndOfWeek(day, counting);
     result = postponeLast(result, hidden, deadline);
-    hidden = Math.min(hidden, Math.max(hiddenAt(day), hiddenAt(deadline)));
+    // What is hidden at a coming deadline waits for its next reopening.
+    deadlines = [...deadlines.filter((at) => at > day), deadline];
+    hidden = Math.min(hidden, Math.max(hiddenAt(day), ...deadlines.map(hiddenAt)));
   }
   return result;
 }
