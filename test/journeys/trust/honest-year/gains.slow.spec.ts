@@ -36,11 +36,6 @@ async function record(title: string, amount: number, changes: object) {
 const sell = (title: string, amount: number, changes: object = {}) =>
   record(title, amount, { kind: 'SALE', rows: recordRows(officers.village, 100), ...changes });
 
-async function writeOff({ id }: { readonly id: string }, by = officers.village.by.treasurer): Promise<void> {
-  const [bill] = await officers.openItems(id);
-  await officers.do('writeOff', { itemId: bill!.id, reason: 'It will never pay.' }, by);
-}
-
 function enterBill(supplierId: string, amount: number, by = officers.village.by.treasurer) {
   const bill = { account: 'expense:office', amount: birr(amount), paidAt: today, reason: 'Sacks', isUnpaid: true };
   return officers.do('enterIncomeOrExpense', { ...bill, supplierId, evidence: paper(`Sacks ${amount}`) }, by);
@@ -107,8 +102,8 @@ test('The review shows what officers’ firms gain, also if a third officer appr
     'a write-off marks the proceeds or the outlay that its bill should have paid, in either period',
     async () => {
       await officers.goTo(2, 10);
-      await writeOff(inventedBuyer);
-      await writeOff(officers.party(2));
+      await officers.writeOff(inventedBuyer);
+      await officers.writeOff(officers.party(2));
       for (const amount of [800, 820])
         expect(await linesOf(amount)).toEqual(['CREDIT WORD UNPAID', 'WRITE_OFF UNPAID']);
       expect(await linesOf(800, `periodEndsAt: "${day(2, 1)}"`)).toEqual(['CREDIT PAPER']);
@@ -122,7 +117,7 @@ test('The review shows what officers’ firms gain, also if a third officer appr
   });
 
   await step('relief for one firm is marked', async () => {
-    await writeOff(officers.party(1), cashier);
+    await officers.writeOff(officers.party(1), cashier);
     expect(await linesOf(830)).toEqual(['WRITE_OFF WORD SINGLED_OUT']);
   });
 

@@ -84,4 +84,9 @@ export class Officers {
   spend(category: string, amount: number, paidAt: string, reason: string, paperName: string): Promise<Payload> {
     return this.do('enterExpense', { category, amount: birr(amount), paidAt, reason, evidence: paper(paperName) });
   }
+
+  async writeOff({ id }: { readonly id: string }, by = this.village.by.treasurer): Promise<void> {
+    const [bill] = await this.openItems(id);
+    await this.do('writeOff', { itemId: bill!.id, reason: 'It will never pay.' }, by);
+  }
 }
