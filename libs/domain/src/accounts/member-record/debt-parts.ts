@@ -1,6 +1,6 @@
 // Divides a debt into parts by their due dates, and judges how each was paid. An outcome goes from "0" (not paid) to
 // "1" (paid in time). `neutral` counts neither for nor against the member. Amounts are in minor units.
-import { sortBy, sumBy, uniq } from 'es-toolkit';
+import { partition, sortBy, sumBy, uniq } from 'es-toolkit';
 import type { Discharge } from '@jointly/indicators';
 import {
   daysAfter,
@@ -59,29 +59,36 @@ export function listParts(account: OpenAccount, allBills: readonly Item[], count
   const findDueDate = (bill: Item) => findCountedDueDate(account.items, bill, counting);
   const standingBills = allBills.filter(({ left }) => left > 0);
   const dueDates = uniq(standingBills.flatMap((bill) => findDueDate(bill) ?? [])).sort();
-  return dueDates.map((dueAt) => {
+  // A confirmed bill and its unconfirmed increase can have the same due date, but count from different days.
+  const countsAtOnce = (bill: Item) => findStartOfCounting(account, [bill], counting) === undefined;
+  return dueDates.flatMap((dueAt) => {
     const billsOfDate = allBills.filter((bill) => findDueDate(bill) === dueAt);
-    const bills = billsOfDate.filter(({ left }) => left > 0);
-    const firstBill = orThrow(billsOfDate[0], 'the first bill with a due date');
-    const loweredBills = billsOfDebt(account.items, firstBill).filter(
-      (bill) => bill.nth < firstOfChain(account.items, firstBill).nth && wasLoweredUnpaid(account, bill, counting),
-    );
-    const ownDates = [...loweredBills, ...billsOfDate].map(
-      ({ dues, itemId }) => dues.findLast(({ by }) => by === itemId)?.dueAt ?? dueAt,
-    );
-    return {
-      firstBill,
-      bills,
-      dueAt,
-      earnsUntil: counting.lateAfter(counting.followsShown ? ownDates.reduce(earliest) : dueAt),
-      countsAfter: findStartOfCounting(account, bills, counting),
-      graceDays: bills[0]?.observed?.graceDays ?? 0,
-      hasLapsed: bills.some(({ lapsed }) => lapsed === dueAt),
-      minor: sumBy(bills, ({ left }) => left),
-      unsigned: sumUnsigned(account, bills),
-      amounts: listAmounts(account, billsOfDate, dueAt, counting),
-    };
+    const groups = partition(billsOfDate, countsAtOnce).filter((bills) => bills.some(({ left }) => left > 0));
+    return (groups.length > 1 ? groups : [billsOfDate]).map((bills) => toPart(account, bills, dueAt, counting));
   });
+}
+
+function toPart(account: OpenAccount, billsOfDate: readonly Item[], dueAt: Instant, counting: Counting): DebtPart {
+  const bills = billsOfDate.filter(({ left }) => left > 0);
+  const firstBill = orThrow(billsOfDate[0], 'the first bill with a due date');
+  const loweredBills = billsOfDebt(account.items, firstBill).filter(
+    (bill) => bill.nth < firstOfChain(account.items, firstBill).nth && wasLoweredUnpaid(account, bill, counting),
+  );
+  const ownDates = [...loweredBills, ...billsOfDate].map(
+    ({ dues, itemId }) => dues.findLast(({ by }) => by === itemId)?.dueAt ?? dueAt,
+  );
+  return {
+    firstBill,
+    bills,
+    dueAt,
+    earnsUntil: counting.lateAfter(counting.followsShown ? ownDates.reduce(earliest) : dueAt),
+    countsAfter: findStartOfCounting(account, bills, counting),
+    graceDays: bills[0]?.observed?.graceDays ?? 0,
+    hasLapsed: bills.some(({ lapsed }) => lapsed === dueAt),
+    minor: sumBy(bills, ({ left }) => left),
+    unsigned: sumUnsigned(account, bills),
+    amounts: listAmounts(account, billsOfDate, dueAt, counting),
+  };
 }
 
 function listAmounts(account: OpenAccount, bills: readonly Item[], dueAt: Instant, counting: Counting): Amount[] {

@@ -72,6 +72,14 @@ describe('A billed record with payers', () => {
     expect(lenderFiguresIn(story).bills.filter(({ daysPastDue }) => daysPastDue)).toEqual([]);
   });
 
+  it('tells a confirmed share from an unconfirmed increase with the same due date', () => {
+    const story = new RecordStory().records(untaxed);
+    confirm(story);
+    passDays(story, 2);
+    story.corrects({ ...untaxed, amount: etb(600), paidBy: [paid(2, 600)] });
+    expect(lenderFiguresIn(story)).toMatchObject({ owed: '200.00', unconfirmed: '160.00' });
+  });
+
   it('counts a refund that is not returned after 90 days', () => {
     const story = new RecordStory().saves(100_00).records(untaxed);
     story.pay(member, 50_00, { direction: 'OUT' });
