@@ -1,6 +1,6 @@
 // The one rule of lateness: a member is late if it was shown a debt, had its time to pay, and did not pay.
 import { clamp, sortBy, sumBy, uniq } from 'es-toolkit';
-import { daysAfter, later, latest, sumMinor, type Instant } from '@jointly/kernel';
+import { daysAfter, earliest, later, latest, sumMinor, type Instant } from '@jointly/kernel';
 import { currentDueDate, type Item, type Items } from '../state/account';
 import { isRefundOfRound, requireItemDate } from '../state/items';
 import type { Counting } from './counting';
@@ -43,8 +43,10 @@ export function findCountedDueDate(items: Items, bill: Item, counting: Counting)
 /** What is dated back counts from `countsFrom`. But a member must not pay for a treasurer who refunds crates late. */
 export function dateSettlement(credit: Item, bill: Item, { followsShown, formulaVersion }: Counting): Instant {
   const date = credit.paidAt ?? requireItemDate(credit);
-  if (followsShown && isRefundOfRound(credit))
-    return credit.action?.id === bill.action?.id ? requireItemDate(bill) : date;
+  if (followsShown && isRefundOfRound(credit)) {
+    const billDate = requireItemDate(bill);
+    return credit.action?.id === bill.action?.id ? earliest(billDate, bill.countsFrom ?? billDate) : date;
+  }
   const isBelieved = formulaVersion <= 3 && credit.kind === 'PAYMENT';
   return isBelieved ? date : (credit.countsFrom ?? date);
 }
