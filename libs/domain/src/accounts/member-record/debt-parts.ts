@@ -97,7 +97,7 @@ function listAmounts(account: OpenAccount, bills: readonly Item[], dueAt: Instan
   const settled = bills.flatMap((bill) =>
     settlingCredits(account, bill).map(({ credit, minor }): Amount => {
       if (credit.kind === 'WRITE_OFF') return { minor, by: credit, ...deadline };
-      const isCorrection = replacesWrongEntry(account.items, credit, bill, counting);
+      const isCorrection = replacesWrongEntry(account.items, credit, bills, counting);
       return { minor, by: credit, isCorrection, settledAt: dateSettlement(credit, bill, counting), ...deadline };
     }),
   );

@@ -2,6 +2,7 @@
 import { sumBy } from 'es-toolkit';
 import { groupBy, sumMinor } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
+import { isOfRecord } from '../chart';
 import { currentDueDate, type Item, type Match, type OpenAccount } from '../state/account';
 import { getMatches } from '../state/balances';
 import { billsOfChain } from '../state/continued-bills';
@@ -16,7 +17,10 @@ export function listFreedCredits(account: OpenAccount, bills: readonly Item[]) {
   const action = bills[0]?.action;
   // This saves a slow search. A bill that was lowered and restored was shown at least three times.
   if (!action || bills.every(({ left, minor, shown = [] }) => left === minor && shown.length < 3)) return [];
-  const isRepeated = ({ by }: Match) => Boolean(items.get(by)?.continues ?? items.get(by)?.undoes);
+  // A record whose day is corrected posts its bill again, without `continues`.
+  const laterIds = bills.slice(1).flatMap((bill) => (isOfRecord(bill) ? bill.itemId : []));
+  const isRepeated = ({ by }: Match) =>
+    laterIds.includes(by) || Boolean(items.get(by)?.continues ?? items.get(by)?.undoes);
   const undone = itemsOfAction(items, action)
     .flatMap(({ kind, undoes, changed }) => (kind === 'OBLIGATION' && undoes ? changed : []))
     .filter((match) => !isRepeated(match) && bills.some(({ itemId }) => itemId === match.debit));

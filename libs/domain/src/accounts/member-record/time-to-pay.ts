@@ -66,14 +66,19 @@ export function findFirstDeadline(bill: Item, dueAt: Instant, counting: Counting
 }
 
 /** Whether the credit replaces a wrong payment, or is a backdated set-off from the day on which the bill reopened. */
-export function replacesWrongEntry(items: Items, credit: Item, bill: Item, counting: Counting): boolean {
+export function replacesWrongEntry(items: Items, credit: Item, bills: readonly Item[], counting: Counting): boolean {
   const { itemId, kind, countsFrom } = credit;
   if (items.has(replacedReversalId(itemId))) return true;
   if (kind !== 'OBLIGATION' || !countsFrom) return false;
   const isSameDay = (at: Instant) => counting.lateAfter(at) === counting.lateAfter(countsFrom);
-  const { shown = [] } = bill;
-  return shown.some(({ at, open }, nth) => open > (shown[nth - 1]?.open ?? open) && isSameDay(at));
+  return listReopenings(bills).some(isSameDay);
 }
+
+const listReopenings = (bills: readonly Item[]): Instant[] =>
+  bills
+    .flatMap(({ shown = [] }) => shown.filter(({ open }, nth) => open > (shown[nth - 1]?.open ?? open)))
+    .map(({ at }) => at)
+    .sort();
 
 const sumShown = (bills: readonly Item[], time: Instant): number =>
   sumBy(bills, ({ shown }) => shown?.findLast(({ at }) => at <= time)?.open ?? 0);
@@ -107,12 +112,7 @@ export function withTimeToPay(amounts: Amount[], bills: readonly Item[], lateAft
 
 /** Calculates how much more was owed at a time than the account showed. */
 function calculateHidden(amounts: readonly Amount[], bills: readonly Item[], time: Instant): number {
-  const [reopenedAt = time] = bills
-    .flatMap(({ shown = [] }) =>
-      shown.filter(({ at, open }, nth) => at > time && open > (shown[nth - 1]?.open ?? open)),
-    )
-    .map(({ at }) => at)
-    .sort();
+  const reopenedAt = listReopenings(bills).find((at) => at > time) ?? time;
   const owedAmounts = amounts.filter(({ by, settledAt }) => {
     // A payment that was entered before the reopening paid what the account showed, whatever its date.
     const paysShown = by?.postedAt !== undefined && by.postedAt < reopenedAt;

@@ -80,6 +80,15 @@ describe('A billed record with payers', () => {
     expect(lenderFiguresIn(story)).toMatchObject({ owed: '200.00', unconfirmed: '160.00' });
   });
 
+  it('keeps the rest of a share overdue when its day is corrected', () => {
+    const terms = { ...untaxed, paidBy: [paid(2, 120)] };
+    const story = new RecordStory().records(terms);
+    passDays(story, 100);
+    story.pay(member, 30_00);
+    story.corrects({ ...terms, happenedAt: daysBefore(story.flour.happenedAt, 3) });
+    expect([trustIn(story).overdue, lenderFiguresIn(story).arrearsTo90]).toEqual([1, '10.00']);
+  });
+
   it('counts a refund that is not returned after 90 days', () => {
     const story = new RecordStory().saves(100_00).records(untaxed);
     story.pay(member, 50_00, { direction: 'OUT' });
