@@ -16,7 +16,7 @@ const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { script
 const startArguments = scripts.start.split(' ').slice(1);
 
 /** The options that save processor time in a run of Jest. Benches run without them. */
-export const nodeOptions = process.env['TEST_NODE_OPTIONS']?.split(' ') ?? [];
+const nodeOptions = process.env['TEST_NODE_OPTIONS']?.split(' ') ?? [];
 
 const defaultSettings = { JOINTLY_PORT: '0', JOINTLY_CLOCK: 'controlled', JOINTLY_LOG_LEVEL: 'warn' };
 

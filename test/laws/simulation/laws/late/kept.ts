@@ -11,7 +11,7 @@ const findOwnDeadline = ({ timeZone }: ShownDebt, { dues, itemId }: Item): Insta
   findLastMoment(dues.findLast(({ by }) => by === itemId)!.dueAt, timeZone);
 
 /** Lists what settled the debt on a page, with what is known of each credit today. */
-export const listSettlements = (debt: ShownDebt, page: Page = debt.today) =>
+const listSettlements = (debt: ShownDebt, page: Page = debt.today) =>
   debt.listBills(page).flatMap(({ bill }) =>
     listCredits(page.account, bill).map(({ credit: { itemId }, minor }) => {
       const credit = debt.today.account.items.get(itemId)!;
