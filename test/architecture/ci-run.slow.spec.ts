@@ -15,21 +15,26 @@ if [[ $* == *test* ]]; then echo 'Tests:  5 passed, 5 total'; fi`;
 
 const programs = ['install_programs', 'restore_driver', 'keep_driver'].map((name) => `${name}() { :; }`).join('\n');
 
-async function runCi(args: string[], failing = 'nothing') {
+async function runCi(args: string[], failing = 'nothing', minutesUsed = 0) {
   const script = readFileSync(join(root, '.ci/run'), 'utf8');
   const tree = await plant({ '.ci/run': script, '.ci/programs': programs, npm });
   afterTest(tree.remove);
   chmodSync(join(tree.path, 'npm'), 0o755);
-  const env = { PATH: `${tree.path}:${process.env['PATH']}`, FAILS: failing };
+  const env = { PATH: `${tree.path}:${process.env['PATH']}`, FAILS: failing, SECONDS: String(minutesUsed * 60) };
   const { status, stdout } = spawnSync('bash', ['.ci/run', ...args], { cwd: tree.path, env, encoding: 'utf8' });
   return { status, steps: stdout.match(/(?<=^ran: ).*/gm) ?? [], lastLines: stdout.trim().split('\n').slice(-2) };
 }
 
 describe('.ci/run', () => {
-  it('runs the static checks first, then all others, and counts the tests', async () => {
+  it('runs all checks, and counts the tests', async () => {
     const { status, steps, lastLines } = await runCi([]);
-    expect(steps).toEqual(['ci', 'run static', 'run bench -- --tiny', 'test', 'run test:slow -- --shard 1/1']);
+    expect(steps).toEqual(['ci', 'test', 'run test:slow -- --shard 1/1', 'run static', 'run bench -- --tiny']);
     expect([status, lastLines[1]]).toEqual([0, '10 passed, 0 failed']);
+  });
+
+  it('leaves out only the benches if time is short', async () => {
+    const { steps } = await runCi([], 'nothing', 80);
+    expect(steps).toEqual(['ci', 'test', 'run test:slow -- --shard 1/1', 'run static']);
   });
 
   it.each([2, 3, 4])('runs each check in exactly one of %i parts', async (count) => {

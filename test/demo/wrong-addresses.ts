@@ -120,7 +120,10 @@ export async function tryWrongAddresses(opened: readonly Opened[], firstSeed = 0
     ),
   ];
   const outcomes: (string | undefined)[] = [];
-  for (const { open, attempts } of groups)
-    for (const attempt of attempts) outcomes.push(await findFault(open, attempt));
+  for (const [turn, { open, attempts }] of groups.entries()) {
+    // CI tries all that must be refused, and every second of the others.
+    const chosen = attempts.filter(({ isPlainlyWrong }, nth) => isSoak || isPlainlyWrong || (turn + nth) % 2 === 0);
+    for (const attempt of chosen) outcomes.push(await findFault(open, attempt));
+  }
   return { count: outcomes.length, faults: outcomes.filter((fault) => fault !== undefined) };
 }

@@ -1,12 +1,6 @@
 // A saved history once broke a law. Moves and mistakes change, so its replay also checks that it still does its job.
-import { difference } from 'es-toolkit';
-import { isSoak } from '../../support/harness/soak';
 import { playHistory, playStep, type History, type Step } from './history';
-import { quickLaws } from './laws';
-import { anyDay } from './laws/any-day';
-import { anyWay } from './laws/any-way';
-import { besideThePoint } from './laws/beside-the-point';
-import { deedsAndDebts } from './laws/deeds-and-debts';
+import { usualLaws } from './laws';
 import { requireThat, type Law } from './laws/law';
 import type { Play } from './play';
 import { findBreach } from './search';
@@ -38,10 +32,6 @@ function playSavedStep(play: Play, step: Step): void {
     `The step "${subject}: ${move}" was saved as "${mark ?? 'accepted'}", and is now "${shortfalls[0] ?? 'accepted'}".`,
   );
 }
-
-/** These laws play a history again in other ways, which takes most of the time. */
-const replayingLaws = [...besideThePoint, deedsAndDebts, anyWay, anyDay];
-const usualLaws = isSoak ? quickLaws : difference(quickLaws, replayingLaws);
 
 /**
  * Checks the history's own law, and then the other ones.

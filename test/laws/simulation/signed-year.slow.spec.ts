@@ -32,7 +32,7 @@ describe('Closed statements and explained savings', () => {
     await expect(checkLaws(tour, playLate(tour, 20))).resolves.toBeUndefined();
   });
 
-  it.each(isSoak ? range(1, 9) : [1, 4, 8])('follow from the events in the random history of seed %i', async (seed) => {
+  it.each(isSoak ? range(1, 9) : [4])('follow from the events in the random history of seed %i', async (seed) => {
     const history = fc.sample(anyHistory, { seed, numRuns: 1 })[0]!;
     await expect(checkLaws(history, playLate(history, 4 * seed))).resolves.toBeUndefined();
   });

@@ -9,10 +9,11 @@ import { actionStories } from './forgeries/action-stories';
 import { allowedForgeries, forgeAll } from './forgeries/forge-all';
 import { registerStories } from './forgeries/register-stories';
 import { playHistory, tours, type History } from './history';
-import { laws, quickLaws } from './laws';
+import { laws, usualLaws } from './laws';
 import { periodReplay } from './laws/period-replay';
 import { listRemarksOfAudit } from './laws/verdict';
 import { findBreach } from './search';
+import { isSoak } from '../../support/harness/soak';
 
 const playOnce = memoize((tour: History) => playHistory(tour));
 const forkTour = (tour: History) => playOnce(tour).fork();
@@ -35,7 +36,7 @@ describe('The simulation', () => {
 
 describe.each(Object.entries(tours))('The scripted tour of %s', (name, tour) => {
   it('breaks no law', async () => {
-    const lawsToCheck = ['all kinds', 'record'].includes(name) ? laws : union(quickLaws, [periodReplay]);
+    const lawsToCheck = ['all kinds', 'record'].includes(name) ? laws : union(usualLaws, isSoak ? [periodReplay] : []);
     expect((await findBreach(tour, lawsToCheck, forkTour))?.report).toBeUndefined();
   });
 

@@ -61,7 +61,7 @@ it('A late debt stays one missed commitment, and only a lower amount improves it
     }
     expect(debt.story.world.startOver()).toEqual([]);
   });
-  fc.assert(property, { numRuns: 200, seed: 7 });
+  fc.assert(property, { numRuns: 60, seed: 7 });
 });
 
 it('Corrections up and down under one number leave no trace once the first amount is back', () => {

@@ -1,3 +1,5 @@
+import { difference } from 'es-toolkit';
+import { isSoak } from '../../../support/harness/soak';
 import { allIsListed } from './all-is-listed';
 import { anyDay } from './any-day';
 import { anyWay, anyWayInHledger } from './any-way';
@@ -61,3 +63,9 @@ export const laws: readonly Law[] = [
   lateMeansLate,
 ];
 export const quickLaws = laws.filter(({ isSlow }) => !isSlow);
+
+/** These laws play a history again in other ways, which takes most of the time. */
+const replayingLaws = [...besideThePoint, deedsAndDebts, anyWay, anyDay];
+
+/** The laws for saved histories, and for the tours of one kind. */
+export const usualLaws = isSoak ? quickLaws : difference(quickLaws, replayingLaws);
