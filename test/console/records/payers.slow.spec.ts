@@ -45,7 +45,7 @@ test('An officer records that one of three members paid 90 at the till', async (
     await page.getByLabel('Invoice or receipt').setInputFiles(paper);
     await page.getByLabel('Bill members').check();
     expect(await sendAndApprove()).toMatch(/The association bears the loss.*Paid by.*Presser 0\D+90.00/);
-    expect(await read(payer, `recorded/${recordId}`)).toMatch(/You paid for the group\D+90.00.*Is owed.*60.00/);
+    expect(await read(payer, `recorded/${recordId}`)).toMatch(/You paid for the group\D+90.00.*You are owed.*60.00/);
     expect(await read(payer, 'money')).toContain('Paid for the group');
     expect(await read(approver, `print/statement/${members[0]!.enterpriseId}`)).toContain('Paid for the group');
   });
