@@ -203,10 +203,12 @@ test('An association keeps its books for a year, reverses some entries, and cont
     await on('2026-07-16');
     await reversesLastPayment({ reason: 'It bounced.', datedAt: at('2026-06-04') });
     expect(await books()).toMatchObject({ bank: 9453, owed: [500, 0, 600], expenses: 0 });
+    expect(await recordOf(ama)).toMatchObject({ owed: '500.00', arrearsTo30: '0.00' });
+    await on('2026-08-07');
     expect(await recordOf(ama)).toMatchObject({ owed: '500.00', arrearsTo30: '500.00', goodRecord: false });
-    await pays(party(ama), 500.4, '2026-07-16');
+    await pays(party(ama), 500.4, '2026-08-07');
     expect(await books()).toMatchObject({ bank: 9953.4, owed: [0, 0, 600], income: 403.4 });
-    // 500.00 of 1,750.00 were 15 days late.
+    // 500.00 of 1,750.00 were paid 15 days after the week that a reopened bill gets.
     expect(await recordOf(ama)).toMatchObject({ owed: '0.00', daysLate: '4.3', kept: '3 of 4' });
   });
 

@@ -71,7 +71,8 @@ test('A volunteer creates the first association in a browser', async () => {
     await submit(page, { ...founding, 'treasurer.name': 'almaz teklé' });
     expect(await page.getByRole('alert').innerText()).toContain('Treasurer: Name another person');
     await submit(page, { ...founding, 'coordinator.email': 'chaltu@example.org', 'treasurer.phone': '+251911223344' });
-    expect((await page.getByRole('alert').innerText()).match(/The coordinator has this contact too/g)).toHaveLength(2);
+    expect((await page.getByRole('alert').innerText()).match(/The coordinator has this contact too/g)).toHaveLength(1);
+    expect(await page.locator('[name^="treasurer."][aria-invalid]').count()).toBe(2);
     await submit(page, {
       'coordinator.email': '',
       'coordinator.phone': '12',
