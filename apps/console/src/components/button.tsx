@@ -5,7 +5,7 @@ import { usePageState } from './page-state';
 export type Look = 'primary' | 'danger' | 'quiet' | 'plain';
 
 /** Returns the class for a look. Only the first button of a page that asks to be primary gets that look. */
-function useLook(look: Look = 'plain'): string | undefined {
+export function useLook(look: Look = 'plain'): string | undefined {
   const page = usePageState();
   const isPlain = look === 'plain' || (look === 'primary' && page.count('primary button') > 1);
   return isPlain ? undefined : look;

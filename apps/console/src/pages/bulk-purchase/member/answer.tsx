@@ -5,7 +5,7 @@
 import { orThrow } from '@jointly/kernel';
 import type { ComponentChildren } from 'preact';
 import { maySend } from '../../../api/mutations';
-import { Button, MutationForm, Notice, Hidden, Unmerged, type WithChildren } from '../../../components';
+import { Button, MutationForm, Notice, Hidden, Unmerged, useLook, type WithChildren } from '../../../components';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import type { MyPurchase, Parts } from './member.query';
 import type { Check } from '../../../forms/define-form';
@@ -187,15 +187,19 @@ function SendButton({ firm, purchase, quantity, quote }: Parts) {
     return (
       <>
         <PriceButton />
-        <button type="button" class="primary with-script" disabled>
-          {t('purchase.answer.enterQuantity')}
-        </button>
+        <WaitingButton />
       </>
     );
   const hasOrdered = purchase.part?.commitment?.status === 'BINDING';
   const text = hasOrdered ? 'purchase.answer.submitChange' : 'purchase.answer.submitOrder';
   return <Button look="primary">{t(text, { amount: format.quantity(quantity), firm: firm.name })}</Button>;
 }
+
+const WaitingButton = () => (
+  <button type="button" class={`${useLook('primary') ?? ''} with-script`} disabled>
+    {useVisit().t('purchase.answer.enterQuantity')}
+  </button>
+);
 
 /** Shows the price of the quantity in the field, and saves nothing. A script does so while the member types. */
 const PriceButton = () => (
