@@ -22,7 +22,10 @@ test('A consortium’s chair and treasurer start a joint sale, a fair campaign a
     await association.coordinator.goto(address);
     // Without a verifier, an impartial officer of the association may note what traders pay.
     const offered = association.coordinator.locator('main form input[name=do]:not([value=noteGatePrices])');
-    const offeredInMenus = association.coordinator.locator('main a[href*="form="]:not([href*=noteGatePrices])');
+    // The text for the members' group repeats the page, and changes nothing.
+    const offeredInMenus = association.coordinator.locator(
+      'main a[href*="form="]:not([href*=noteGatePrices]):not([href*=tellGroup])',
+    );
     expect([await offered.count(), await offeredInMenus.count()]).toEqual([0, 0]);
     return address;
   };
