@@ -2,7 +2,7 @@ import { caughtUp } from '../../support/harness/caught-up';
 import { proposals, verdict, type Client } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
-import { birr, found } from '../../support/scenes/village';
+import { birr, evidence, found } from '../../support/scenes/village';
 
 test('A split leaves no work for others after a withdrawal, an objection or an erasure', async () => {
   const server = await SpawnedServer.here();
@@ -43,6 +43,28 @@ test('A split leaves no work for others after a withdrawal, an objection or an e
     const rope = { ...rows[1], title: 'Rope', paid: birr(90), rows: rows.slice(1) };
     const { recordId } = await members[1]!.by.does('splitExpense', rope, 'recordId');
     expect(await ask(by.treasurer, `{ recordedAction(id: "${recordId}") { similarActions { id } } }`)).toContain('[]');
+  });
+
+  await step('officers bill several splits of one day under the members’ titles', async () => {
+    for (const [title, paid] of Object.entries({ Soap: birr(36), Salt: birr(72) })) {
+      const sharing = rows.slice(1).map((row) => ({ ...row, quantity: '1' }));
+      const terms = { title, happenedAt: '2026-01-02T09:00:00Z', rows: sharing };
+      const entered = await members[2]!.by.does(
+        'splitExpense',
+        { ...rows[2], ...terms, paid },
+        `recordId ${proposals}`,
+      );
+      await by.treasurer.does('decide', verdict(entered));
+      const bills = { kind: 'PURCHASE', settlement: 'BILLED', amount: paid, paidBy: [{ ...rows[2], amount: paid }] };
+      await by.coordinator.doesApproved('recordJointAction', {
+        ...terms,
+        ...bills,
+        evidence,
+        corrects: entered['recordId'],
+      });
+    }
+    const list = await ask(by.treasurer, '{ recordedActions(first: 9) { nodes { title settlement } } }');
+    for (const title of ['Soap', 'Salt']) expect(list).toContain(JSON.stringify({ title, settlement: 'BILLED' }));
   });
 
   await step('the author is erased', async () => {
