@@ -44,8 +44,8 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
     },
     <>
       {mayPromise ? <DealCard deal={describeSale(visit, sale)} /> : <SaleStages of={sale} />}
-      <ProposalsToDecide all={proposalsAbout(id, proposals)} />
       {mayPromise && <MyPromise firm={firm} sale={sale} />}
+      <ProposalsToDecide all={proposalsAbout(id, proposals)} />
       <Waiting of={sale} />
       {firm && <MovedDate firm={firm} sale={sale} />}
       <Credited sale={sale} />

@@ -42,6 +42,7 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
   const goods = isBuyer(purchase)
     ? visit.t('deal.from', { item: item.name, name: visit.format.name(award?.supplier) })
     : item.name;
+  const approvals = <ProposalsToDecide all={proposalsAbout(id, proposals)} />;
   const isUnsent = mayAnswer && !isAnswered(visit, pageData);
   return withHeader(
     {
@@ -54,13 +55,15 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
       {isOpen ? <DealCard deal={describePurchase(visit, purchase)} /> : <PurchaseStages of={purchase} />}
       {isBuyer(purchase) && <ExpectedDelivery purchase={purchase} />}
       <Ended purchase={purchase} />
-      <ProposalsToDecide all={proposalsAbout(id, proposals)} />
+      {!mayAnswer && approvals}
       <MaximumTooLow {...pageData} />
       <Bill {...pageData} invoices={invoices} credit={await loadCredit(visit, pageData)} isWrittenOff={isWrittenOff} />
       <ChangedBills of={billChanges} />
       {mayAnswer ? <Quantity {...pageData} /> : <FinalQuantity {...pageData} />}
       {!isUnsent && <AnswerForm {...pageData} />}
       {!isUnsent && <Price {...pageData} />}
+      {/* Nothing stands between the deal and its quantity. */}
+      {mayAnswer && approvals}
       {!showsOtherQuantity && <Prepayment {...pageData} isWrittenOff={isWrittenOff} />}
       {purchase.collection && isBuyer(purchase) && (
         <Card title={visit.t('purchase.collection.title')}>{purchase.collection}</Card>
