@@ -24,8 +24,8 @@ export function toTradeTerms(
   const currency = readRecordCurrency(record);
   return {
     ...pick(record, [...comparedFields, 'rows', 'settlement', 'splitBy']),
-    // All splits have the same neutral title, and keep it when officers bill them.
-    ...(record.title !== splitTitle && { title: record.title }),
+    // All splits have the same neutral title.
+    ...((!record.splitBy || record.title !== splitTitle) && { title: record.title }),
     minor: calculateRecordTotal(record, currency).minor,
     goods: calculateRecordTotal(omit(record, ['costs', 'tax']), currency).minor,
     ...ifSet({ paper: record.evidence?.sha256 }),

@@ -1,7 +1,7 @@
 // Refuses an invoice or a machine's use that a record and another action would both count. No single stream knows
 // both, so the server checks the read models, at the entry and again at the approval.
 import { once } from 'es-toolkit';
-import { deriveRecordId, recordRefusal, refusal, type RecordInput } from '@jointly/domain';
+import { deriveRecordId, recordRefusal, refusal, splitTitle, type RecordInput } from '@jointly/domain';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
 import type { ReadModels } from '@jointly/installation';
 import { ifSet, later, type JsonObject, type Refusal } from '@jointly/kernel';
@@ -62,6 +62,8 @@ async function countedRecordRefusal(record: RecordInput, models: ReadModels, isA
   const { kind, happenedAt, corrects } = record;
   const ownEntry = isApproval ? await models.trades.waiting(corrects ?? deriveRecordId(record)) : undefined;
   const isEarlier = comesBefore(record, ownEntry);
+  // A corrected split keeps the neutral title of all splits, which identifies nothing.
+  if (corrects && record.title === splitTitle) return repeatedRecordRefusal(record, models, isEarlier);
   const { identify } = await loadPartyNames(models);
   const identity = identify(record);
   const sameDay = await models.trades.within({ from: happenedAt, until: later(happenedAt, 1) }, { kind });
