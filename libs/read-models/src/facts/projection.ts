@@ -33,7 +33,7 @@ import { totalSavingsOfAction } from './totals';
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 40,
+  foldVersion: 41,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,

@@ -146,7 +146,7 @@ export function ComparisonTables({ of: comparisons }: { readonly of: Comparisons
       <MarkedComparisons of={comparisons} />
       <Table
         {...frame('members')}
-        note={t('review.compared.laterBills')}
+        note={`${t('review.compared.tax')} ${t('review.compared.laterBills')}`}
         rows={members}
         columns={memberColumns(visit)}
         download="reviewMembers"

@@ -212,7 +212,10 @@ export function reviewColumns(visit: AuditVisit): TableColumns<Line> {
     amount: {
       label: t('common.amount'),
       value: 'amount',
-      note: ({ backing }) => backing && t(`review.backing.${backing}`),
+      note: ({ backing, entry, cause }) =>
+        backing === 'WORD' && (entry.papers[0] ?? cause?.papers[0])
+          ? t('review.beyondPaper')
+          : backing && t(`review.backing.${backing}`),
       place: 'brief',
     },
     date: {

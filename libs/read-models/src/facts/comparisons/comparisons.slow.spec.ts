@@ -281,3 +281,13 @@ it('An officer’s small share in a split is no better price', async () => {
   expect(story.approves().refusal ?? story.confirms(2).refusal).toBeUndefined();
   expect(await marksOf(story)).toEqual([]);
 });
+
+it('Only the removed row of a split is withdrawn, although the others must confirm again', async () => {
+  const story = new SplitStory();
+  story.splits();
+  expect(story.approves().refusal ?? story.confirms(2).refusal ?? story.confirms(3).refusal).toBeUndefined();
+  const rows = [1, 3].map((member) => ({ enterpriseId: memberId(member), quantity: '1' }));
+  const paidBy = [{ enterpriseId: memberId(1), amount: etb(120) }];
+  story.corrects({ amount: etb(120), costs: undefined, rows, paidBy });
+  expect(await marksOf(story)).toEqual(['GOODS WITHDRAWN 40']);
+});

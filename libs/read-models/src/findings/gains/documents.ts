@@ -1,7 +1,7 @@
 // A "gain" is a posting that lowers the debt of an officer's firm or pays it. A party in which an officer has stated an
 // interest counts as such a firm. Gains are found by the lines of the double entry, whatever command posted them.
 import type { Static } from '@sinclair/typebox';
-import { isMoneyAccount } from '@jointly/domain';
+import { isMoneyAccount, type RecordVersion } from '@jointly/domain';
 import { enumSchema, latest, type Instant, type Money } from '@jointly/kernel';
 import { documents } from '@jointly/projections';
 import type { MarkDetail } from '../review/mark-documents';
@@ -63,10 +63,14 @@ export interface PostingNote extends Pick<FollowedPosting, 'since' | 'datedAt' |
 }
 
 /** What the versions of a record have given to whom. */
-interface Claims {
-  /** Each member's first outlay or proceeds. */
-  readonly first: Record<string, number>;
-  /** Those who took over another's claim, and those who were repaid directly. */
+export interface Claims extends Pick<RecordVersion, 'happenedAt' | 'total'> {
+  readonly isBilled: boolean;
+  /** `gained` is the rise from the member's worst position. `unposted` is the part that began outside the books. */
+  readonly positions: Record<string, Record<'minor' | 'gained' | 'unposted', number>>;
+  readonly hasLoser: boolean;
+  /** Those who objected outside the books, and have not confirmed since. */
+  readonly objectorIds: readonly string[];
+  /** Those who gained at another's cost, and those who were repaid directly. */
   readonly takerIds: readonly string[];
   readonly repaidIds: readonly string[];
   readonly unpostedIds: readonly string[];

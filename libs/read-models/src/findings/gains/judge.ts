@@ -16,7 +16,7 @@ export interface Surroundings {
 /** Withheld tax and bank charges leave up to this part of a deal unpaid. */
 const toleratedGap = 0.05;
 /** Short weights and rounding lower a bill by up to this part. */
-const usualReduction = 0.1;
+export const usualReduction = 0.1;
 const patienceDays = 30;
 
 export const sumOwed = (postings: readonly FollowedPosting[]): number => sumBy(postings, ({ amount }) => amount.minor);

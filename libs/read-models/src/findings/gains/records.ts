@@ -1,42 +1,49 @@
-// What the postings of a recorded action don't show: its paper, its earlier payers, and unposted gains.
-import { union } from 'es-toolkit';
+// What the postings of a recorded action don't show: its paper, whom its corrections favour, and unposted gains.
+import { union, without } from 'es-toolkit';
 import { associationBook, type RecordedActionEvent, type RecordVersion } from '@jointly/domain';
 import { idsOf, money } from '@jointly/kernel';
-import type { Recorded, RecordedOfType } from '@jointly/projections';
+import type { Recorded } from '@jointly/projections';
 import { toRecordEntryId } from '../review/documents';
 import type { Tables } from '../tables';
-import { listClaims, listUnpostedGains } from './unposted';
+import { movePositions } from './positions';
+import { listUnpostedGains } from './unposted';
 
 export function followRecord(event: Recorded<RecordedActionEvent>, tables: Tables): void {
   const { claims, entries } = tables;
   const { recordId } = event.data;
   if (event.type === 'JointActionRecorded') {
     noteClaims(event.data, tables);
-    noteUnposted(event, tables);
+    noteUnposted(event, event.data, tables);
   }
+  if (event.type === 'RecordedActionObjectedTo' && !claims.get(recordId)?.isBilled)
+    claims.update(recordId, ({ objectorIds }) => ({ objectorIds: union(objectorIds, [event.data.enterpriseId]) }));
+  if (event.type === 'RecordedActionConfirmed')
+    claims.update(recordId, ({ objectorIds }) => ({ objectorIds: without(objectorIds, event.data.enterpriseId) }));
   if (event.type === 'RepaymentMarked')
     claims.update(recordId, ({ repaidIds }) => ({ repaidIds: union(repaidIds, [event.data.enterpriseId]) }));
   if (event.type !== 'RecordedActionWithdrawn') return;
-  cancelUnposted(recordId, tables);
+  claims.update(recordId, (earlier) => movePositions(earlier, undefined));
+  noteUnposted(event, undefined, tables);
   const entry = entries.get(toRecordEntryId(recordId));
   // A paper that members have paid for stays used.
   if (entry && !claims.get(recordId)?.repaidIds.length) entries.update(entry.id, { undoneAt: entry.at });
 }
 
 function noteClaims(record: RecordVersion, { claims }: Tables): void {
-  const present = listClaims(record);
-  const earlier = claims.get(record.recordId) ?? { first: {}, takerIds: [], repaidIds: [], unpostedIds: [] };
-  const { first, takerIds } = earlier;
-  const hasLoser = Object.entries(first).some(([id, minor]) => (present[id] ?? 0) < minor);
-  const gainerIds = Object.entries(present).flatMap(([id, minor]) => (hasLoser && minor > (first[id] ?? 0) ? id : []));
-  claims.put(record.recordId, { ...earlier, first: { ...present, ...first }, takerIds: union(takerIds, gainerIds) });
+  const { recordId, happenedAt, total, splitBy, isCorrectedByOfficers } = record;
+  const earlier = claims.get(recordId);
+  // The author of a split may give up its own claims, and the others must confirm higher ones.
+  const moved = movePositions(splitBy && !isCorrectedByOfficers ? undefined : earlier, record);
+  claims.put(recordId, { objectorIds: [], repaidIds: [], unpostedIds: [], ...earlier, ...moved, happenedAt, total });
 }
 
 /** The record stands for the postings that these gains lack. */
-function noteUnposted(event: RecordedOfType<RecordedActionEvent, 'JointActionRecorded'>, tables: Tables): void {
-  const { recordId, happenedAt, total } = event.data;
-  cancelUnposted(recordId, tables);
-  const gains = listUnpostedGains(event.data, tables.claims.getOrThrow(recordId).takerIds);
+function noteUnposted(event: Recorded<RecordedActionEvent>, record: RecordVersion | undefined, tables: Tables): void {
+  const { recordId } = event.data;
+  const claims = tables.claims.getOrThrow(recordId);
+  const { happenedAt, total, unpostedIds } = claims;
+  for (const id of unpostedIds) tables.postings.update(id, { gained: 0 });
+  const gains = listUnpostedGains(record, claims).map((gain) => ({ ...gain, id: `${recordId} ${gain.partyId}` }));
   tables.claims.update(recordId, { unpostedIds: idsOf(gains) });
   for (const gain of gains)
     tables.postings.put(gain.id, {
@@ -54,8 +61,4 @@ function noteUnposted(event: RecordedOfType<RecordedActionEvent, 'JointActionRec
       hasInvoice: false,
       settlements: [],
     });
-}
-
-function cancelUnposted(recordId: string, { claims, postings }: Tables): void {
-  for (const id of claims.get(recordId)?.unpostedIds ?? []) postings.update(id, { gained: 0 });
 }

@@ -1,7 +1,8 @@
 // What a record gives to a party without a posting: money outside the books, and a share that is billed lower.
 import { compact, sumBy, uniq } from 'es-toolkit';
 import type { RecordVersion } from '@jointly/domain';
-import type { FollowedPosting } from './documents';
+import { indexBy } from '@jointly/kernel';
+import type { Claims, FollowedPosting } from './documents';
 
 /** Each member's outlay or proceeds. */
 export const listClaims = ({ kind, parts, paidBy = [] }: RecordVersion): Record<string, number> =>
@@ -17,26 +18,36 @@ function listTaxReliefs({ rows, parts }: RecordVersion): Map<string, number> {
   return new Map(relieved.map((part) => [part.enterpriseId, Math.round(rate * part.amount.minor) - part.tax.minor]));
 }
 
-export function listUnpostedGains(record: RecordVersion, takerIds: readonly string[]) {
-  const { recordId, kind, settlement, parts, paidBy, total, evidence } = record;
+function listStatedGains(record: RecordVersion) {
+  const { kind, settlement, parts, paidBy, total, evidence } = record;
   const isPaidDirectly = kind !== 'SALE' && (settlement === 'OUTSIDE' || paidBy?.length);
   const supplierId = isPaidDirectly ? (record.partyMemberId ?? record.supplierId) : undefined;
   const isByOfficers = !record.splitBy || record.isCorrectedByOfficers;
   const claims = settlement === 'OUTSIDE' && isByOfficers ? listClaims(record) : {};
   const taxReliefs = listTaxReliefs(record);
-
-  function findDoubt(partyId: string): FollowedPosting['doubt'] {
-    if (claims[partyId] && takerIds.includes(partyId)) return 'REDIRECTED';
-    // Mixed goods have no quantity, and often differ in their rates.
-    return taxReliefs.has(partyId) && taxReliefs.size <= 2 && parts[0]?.quantity ? 'SINGLED_OUT' : undefined;
-  }
-
+  // Mixed goods have no quantity, and often differ in their rates.
+  const isReliefRare = taxReliefs.size <= 2 && Boolean(parts[0]?.quantity);
   const partyIds = compact([supplierId, ...Object.keys(claims), ...parts.map(({ enterpriseId }) => enterpriseId)]);
-  return uniq(partyIds).flatMap((partyId) => {
+  return uniq(partyIds).map((partyId) => {
     const paid = partyId === supplierId ? total.minor : (claims[partyId] ?? 0);
     const granted = parts.find(({ enterpriseId }) => enterpriseId === partyId)?.subsidy.minor ?? 0;
     const gained = paid + granted + (taxReliefs.get(partyId) ?? 0);
-    const backing = { hasPaper: Boolean(evidence) && gained === paid, isGrant: gained === granted };
-    return gained > 0 ? { id: `${recordId} ${partyId}`, partyId, gained, doubt: findDoubt(partyId), ...backing } : [];
+    const doubt: FollowedPosting['doubt'] = isReliefRare && taxReliefs.has(partyId) ? 'SINGLED_OUT' : undefined;
+    return { partyId, gained, doubt, hasPaper: Boolean(evidence) && gained === paid, isGrant: gained === granted };
+  });
+}
+
+/** Adds what corrections gave to what the record itself states. Without `record`, it is withdrawn. */
+export function listUnpostedGains(record: RecordVersion | undefined, { positions, takerIds, isBilled }: Claims) {
+  const stated = indexBy(record ? listStatedGains(record) : [], 'partyId');
+  const claims = record ? listClaims(record) : {};
+  return uniq([...stated.keys(), ...Object.keys(positions)]).flatMap((partyId) => {
+    const gain = stated.get(partyId) ?? { partyId, gained: 0, hasPaper: false };
+    // An outlay or proceeds are listed in full already.
+    const relief = Math.max(0, (positions[partyId]?.unposted ?? 0) - (claims[partyId] ?? 0));
+    const relieved = relief > 0 ? { ...gain, gained: gain.gained + relief, hasPaper: false, isGrant: false } : gain;
+    if (relieved.gained <= 0) return [];
+    const isTaken = takerIds.includes(partyId) && (relief > 0 || !isBilled);
+    return isTaken ? { ...relieved, doubt: 'REDIRECTED' as const } : relieved;
   });
 }

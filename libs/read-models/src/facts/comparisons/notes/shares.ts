@@ -20,7 +20,7 @@ export function noteProceeds(sale: Sale, enterprise: EnterpriseId): Note<Supply>
 const recordKinds = { PURCHASE: 'GOODS', SALE: 'SALE', CAMPAIGN: 'STAND', MACHINE: 'USE' } as const;
 
 export function noteRecordPart(record: RecordedAction, enterprise: EnterpriseId): Note<Supply>[] {
-  const current = findCountedVersion(record);
+  const { current } = record;
   const part = current?.parts.find(({ enterpriseId }) => enterpriseId === enterprise);
   if (!current || !part) return [{ id: enterprise, isWithdrawn: true }];
   const kind = recordKinds[current.kind];
@@ -29,7 +29,9 @@ export function noteRecordPart(record: RecordedAction, enterprise: EnterpriseId)
   const quantity = record.split && !current.unit ? 0 : Number(part.quantity ?? (kind === 'STAND' ? 1 : 0));
   const lines = [{ quantity, unit: current.unit, minor }];
   const amounts = { worth: minor, billed: minor, isOpen: minor === 0 && part.subsidy.minor === 0 };
-  return [{ id: enterprise, kind, enterprise, at: current.happenedAt, ...amounts, lines, isWithdrawn: false }];
+  const note = { id: enterprise, enterprise, at: current.happenedAt, ...amounts, lines, isWithdrawn: false };
+  // A split's part is compared once it has counted. A confirmation that lapses later does not withdraw it.
+  return [findCountedVersion(record)?.parts.includes(part) ? { ...note, kind } : note];
 }
 
 export function noteDues(event: BatchEvent, { batches }: Batches): Note<DuesRun>[] {
