@@ -1,5 +1,5 @@
 // Gives a member a history of payments, for specs about paying ahead.
-import { days, later, money, systemActor, type EnterpriseId } from '@jointly/kernel';
+import { days, later, money, systemActor, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { PostObligation } from '../accounts';
 import type { Story } from './story';
 
@@ -13,8 +13,18 @@ export function bills(
   dueInDays: number,
   itemId = `bill${dueInDays}`,
 ): void {
+  const { world } = story;
+  const { now } = world;
+  const dueAt = later(now, days(dueInDays));
+  // A bill is overdue only if the account showed it on its due day.
+  if (dueAt < now) world.now = dueAt;
+  postBill(story, id, minor, dueAt, itemId);
+  world.now = now;
+}
+
+function postBill(story: AnyStory, id: EnterpriseId, minor: number, dueAt: Instant, itemId: string): void {
   const action = { kind: 'orderRound', id: `round_${itemId}` };
-  const bill = { itemId, action, amount: money(minor, story.currency), dueAt: later(story.world.now, days(dueInDays)) };
+  const bill = { itemId, action, amount: money(minor, story.currency), dueAt };
   story.world.ask(PostObligation, { party: { kind: 'MEMBER', id }, ...bill }, systemActor);
 }
 
@@ -26,8 +36,9 @@ export function withGoodRecord<SomeStory extends AnyStory>(
 ): SomeStory {
   for (const [index, minor] of amounts.entries()) {
     const dueInDays = 31 * (index - amounts.length);
-    bills(story, id, minor, dueInDays);
-    story.pay(id, minor, { paidAt: later(story.world.now, days(dueInDays)), evidence: receipt });
+    const dueAt = later(story.world.now, days(dueInDays));
+    postBill(story, id, minor, dueAt, `bill${dueInDays}`);
+    story.pay(id, minor, { paidAt: dueAt, evidence: receipt });
   }
   return story;
 }

@@ -93,7 +93,7 @@ function toPart(account: OpenAccount, billsOfDate: readonly Item[], dueAt: Insta
 
 function listAmounts(account: OpenAccount, bills: readonly Item[], dueAt: Instant, counting: Counting): Amount[] {
   const firstBill = orThrow(bills[0], 'the first bill with a due date');
-  const deadline = findFirstDeadline(firstBill, dueAt, counting);
+  const deadline = findFirstDeadline(account.items, firstBill, dueAt, counting);
   const settled = bills.flatMap((bill) =>
     settlingCredits(account, bill).map(({ credit, minor }): Amount => {
       if (credit.kind === 'WRITE_OFF') return { minor, by: credit, ...deadline };

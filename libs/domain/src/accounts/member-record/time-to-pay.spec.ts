@@ -1,5 +1,6 @@
 import { daysAfter, daysBefore, later, systemActor } from '@jointly/kernel';
 import { RecordRoundEmpties } from '../../kinds/order-round';
+import { ConfirmRecordedAction } from '../../kinds/recorded-action';
 import {
   article,
   bills,
@@ -10,10 +11,12 @@ import {
   paper,
   price,
   PurchaseStory,
+  RecordStory,
   RoundStory,
 } from '../../testing';
 import { goods, voids } from '../billing-again.fixture';
 import { PostObligation } from '../commands/post-obligation';
+import { RedateItems } from '../commands/redate-items';
 import { endOfDueDay } from '../due-day';
 import { memberParty } from '../settlement/postings';
 import { openItems } from '../state/balances';
@@ -27,6 +30,7 @@ const slip =
     slips.push(idIn(story.pay(member, birr * 100), 'itemId'));
 const reverse: Step = (story, slips) => story.reverse(member, slips.pop()!);
 const reverseWithTime: Step = (story, slips) => story.reverse(member, slips.pop()!, daysAfter(story.world.now, 30));
+const reverseDatedBack: Step = (story, slips) => story.reverse(member, slips.pop()!, daysBefore(story.world.now, 60));
 const pay =
   (birr = 100, daysAgo = 0): Step =>
   (story) =>
@@ -62,6 +66,9 @@ it.each<[string, Record<number, Step>, string]>([
   ['is reopened just before its due day', { 5: slip(), 27: reverse, 36: pay() }, late(2)],
   ['is hidden only for a day of its last week', { 28: slip(), 29: reverse, 31: pay() }, late(1)],
   ['gets a new due date', { 5: slip(), 70: reverseWithTime, 95: pay() }, neither],
+  ['gets a due date in the past', { 5: slip(), 10: reverseDatedBack, 17: pay() }, kept],
+  ['gets a due date in the past, and is paid after a week', { 5: slip(), 10: reverseDatedBack, 19: pay() }, late(2)],
+  ['was overdue, and gets a due date in the past', { 35: slip(), 70: reverseDatedBack, 71: pay() }, late(41)],
   ['is partly hidden', { 5: slip(40), 20: pay(60), 70: reverse, 71: pay(40) }, neither],
   ['is partly hidden, with a slow treasurer', { 5: slip(40), 35: pay(60, 9), 70: reverse, 71: pay(40) }, neither],
   ['is partly hidden, and the rest is late', { 5: slip(40), 32: pay(60), 70: reverse, 71: pay(40) }, late(2)],
@@ -173,4 +180,53 @@ it('Reliability counts the same whole days as the record for a lender', () => {
   story.pay(member, 100_00, { paidAt: daysAfter(dueAt, 14) });
   expect(judge(story)).toBe(late(15));
   expect(story.world.facts().findLast(({ fact }) => fact === 'obligationDischarged')).toMatchObject({ outcome: '0.5' });
+});
+
+describe.each([
+  ['at once, at midnight', 0],
+  ['20 days before it is shown', 20],
+])('A debt that is due %s', (_title, daysAgo) => {
+  it.each([
+    [7, neither],
+    [8, late(1)],
+  ])('and is paid after %d days is %s', (paidOn, verdict) => {
+    const story = new PurchaseStory();
+    story.world.now = later(endOfDueDay(story.world.now, 'Africa/Addis_Ababa'), 1);
+    post(story, 100, { dueAt: daysBefore(story.world.now, daysAgo) });
+    story.wait(paidOn).pay(member, 100_00);
+    expect(judge(story)).toBe(verdict);
+  });
+});
+
+it('Returned crates stay out of the highest balance if their bill is moved to a later day', () => {
+  const story = new PurchaseStory();
+  const action = { kind: 'orderRound', id: 'round_1' };
+  const from = daysBefore(story.world.now, 1);
+  post(story, 100, { action, datedAt: from, dueAt: daysAfter(from, 30) });
+  post(story.wait(3), -20, { action, itemId: 'crates' });
+  const moves = [{ sourceId: 'posted', from, to: story.world.now }];
+  expect(story.does(RedateItems, { party: memberParty(member), action, moves }, systemActor).events).toHaveLength(2);
+  expect(lenderFiguresIn(story).highestBalance).toBe('80.00');
+});
+
+it('The rest of a bill stays overdue if a set-off is replaced while the bill is issued again', () => {
+  const story = new PurchaseStory();
+  const credit = { action: { kind: 'sharedAsset', id: 'asset_2' }, datedAt: story.world.now };
+  post(story, 100, { dueAt: daysAfter(story.world.now, 30) });
+  post(story, -40, { ...credit, itemId: 'wrong' });
+  post(story.wait(50), 40, { ...credit, itemId: 'withdrawn', undoes: 'wrong' });
+  post(story, -100, { itemId: 'voided', corrects: true });
+  post(story, 100, { itemId: 'again', corrects: true, dueAt: daysAfter(story.world.now, 30) });
+  post(story, -40, { ...credit, itemId: 'right' });
+  expect(lenderFiguresIn(story)).toMatchObject({ owed: '60.00', arrearsTo30: '60.00' });
+});
+
+it('The rest of a partly paid record stays overdue when its day is corrected', () => {
+  const story = new RecordStory().records({ settlement: 'BILLED' });
+  story.does(ConfirmRecordedAction, { enterpriseId: member }, delegateOf(member));
+  passDays(story, 40);
+  story.pay(member, 200_00);
+  passDays(story, 10);
+  story.corrects({ settlement: 'BILLED', happenedAt: daysAfter(story.flour.happenedAt, 1) });
+  expect(lenderFiguresIn(story)).toMatchObject({ owed: '55.00', arrearsTo30: '55.00', bills: [{ daysPastDue: 20 }] });
 });

@@ -5,7 +5,7 @@ import { currentDueDate, type Item, type Items } from '../state/account';
 import { isRefundOfRound, requireItemDate } from '../state/items';
 import type { Counting } from './counting';
 import { replacedReversalId } from '../state/item-ids';
-import { duesKind } from '../chart';
+import { billsOfDebt } from '../state/debts';
 
 /** An amount of a bill that one credit settled, or that is open. */
 export interface Amount {
@@ -55,14 +55,24 @@ export function dateSettlement(credit: Item, bill: Item, { followsShown, formula
 const findEndOfWeek = (endOfDay: Instant, counting: Counting): Instant =>
   counting.lateAfter(daysAfter(endOfDay, daysAfterReopening - 0.5));
 
-/** Gives a week for a bill that is first shown after its due day: dues that were approved late, or a claim at midnight. */
-export function findFirstDeadline(bill: Item, dueAt: Instant, counting: Counting) {
+/** Finds when the account first showed this due date for the bill's debt, and the date that it replaced. */
+function findAnnouncement(items: Items, bill: Item, dueAt: Instant) {
+  const isThatDate = (due: Item['dues'][number]) => due.dueAt === dueAt;
+  const { dues, shown } = billsOfDebt(items, bill).find((item) => item.dues.some(isThatDate)) ?? bill;
+  const nth = dues.findIndex(isThatDate);
+  if (nth > 0) return { shownAt: items.get(dues[nth]?.by ?? '')?.postedAt, formerDueAt: dues[nth - 1]?.dueAt };
+  // The member knew an opening balance from the earlier books.
+  return bill.against === 'opening' ? {} : { shownAt: shown?.[0]?.at };
+}
+
+/** Gives a week if the due day was over when it was first shown, but no more time than a former due date gave. */
+export function findFirstDeadline(items: Items, bill: Item, dueAt: Instant, counting: Counting) {
   const lateAfter = counting.lateAfter(dueAt);
-  const shownAt = bill.shown?.[0]?.at ?? lateAfter;
-  const wasUnknown = bill.action?.kind === duesKind || (shownAt === dueAt && bill.against !== 'opening');
-  if (!counting.followsShown || !wasUnknown || shownAt <= lateAfter) return { dueAt, lateAfter };
+  const { shownAt = lateAfter, formerDueAt } = findAnnouncement(items, bill, dueAt);
+  if (!counting.followsShown || shownAt <= lateAfter) return { dueAt, lateAfter };
   const endOfWeek = findEndOfWeek(counting.lateAfter(later(shownAt, 1)), counting);
-  return { dueAt: endOfWeek, lateAfter: endOfWeek };
+  const end = formerDueAt ? earliest(endOfWeek, counting.lateAfter(formerDueAt)) : endOfWeek;
+  return end > lateAfter ? { dueAt: end, lateAfter: end } : { dueAt, lateAfter };
 }
 
 /** Whether the credit replaces a wrong payment, or is a backdated set-off from the day on which the bill reopened. */
