@@ -1,4 +1,9 @@
+import { PostObligation } from '@jointly/domain';
+import { etb, memberId } from '@jointly/domain/testing';
+import { systemActor } from '@jointly/kernel';
+import { withFigures } from './figures';
 import { lateMeansLate } from './laws/late';
+import { Play } from './play';
 import { replaySaved } from './saved';
 import type { Step } from './history';
 
@@ -51,4 +56,19 @@ it.each<[string, Step[]]>([
   ],
 ])('Late means late: %s', async (_title, steps) => {
   expect(await replaySaved({ law: lateMeansLate, seed: 0, steps }, [])).toBeUndefined();
+});
+
+it('Late means late: a set-off that is mostly withdrawn before the due day has not paid the bill', async () => {
+  const history = { seed: 0, steps: [] };
+  const play = new Play(history);
+  function post(itemId: string, assetId: string, birr: number, more: object = {}): void {
+    const item = { itemId, action: { kind: 'sharedAsset', id: assetId }, amount: etb(birr), ...more };
+    const party = { kind: 'MEMBER', id: memberId(1) } as const;
+    expect(play.world.ask(PostObligation, { party, ...item }, systemActor).refusal).toBeUndefined();
+    play.wait(2);
+  }
+  post('bill', 'asset_1', 100, { dueAt: play.inDays(5) });
+  post('credit', 'asset_2', -100);
+  post('withdrawn', 'asset_2', 90, { undoes: 'credit' });
+  await withFigures(play.world, async (figures) => lateMeansLate.check({ history, play, figures }));
 });

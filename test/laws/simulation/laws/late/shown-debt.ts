@@ -106,10 +106,27 @@ export class ShownDebt {
     const sumBilled = (page: Page) => sumBy(this.listDueBy(page, dueBy), ({ left }) => left);
     const isReopened = this.sumOpen(next, dueBy) > this.sumOpen(end, dueBy);
     if (sumBilled(next) >= sumBilled(end) && !isReopened) return 0;
-    const isNew = ({ itemId, kind }: Item) =>
-      kind !== 'WRITE_OFF' && !start.account.items.has(itemId) && this.today.account.items.get(itemId)!.left > 0;
+    const isNew = ({ itemId, kind }: Item) => kind !== 'WRITE_OFF' && !start.account.items.has(itemId);
     const credits = this.listDueBy(end, dueBy).flatMap((bill) => listCredits(end.account, bill));
-    return sumMinor(credits.filter(({ credit }) => isNew(credit)));
+    const newCredits = credits.filter(({ credit }) => isNew(credit));
+    return sumBy(Object.entries(groupBy(newCredits, ({ credit }) => credit.itemId)), ([creditId, entries]) =>
+      Math.min(sumMinor(entries), this.sumReallyPaid(creditId, end)),
+    );
+  }
+
+  /** What a credit still settles of the debt, or got back from a lowered bill. The rest of it only hid the debt. */
+  private sumReallyPaid(creditId: string, since: Page): number {
+    if (this.today.account.items.get(creditId)!.left === 0) return 0;
+    const states = this.diary.slice(this.diary.indexOf(since)).map((page) => {
+      const bills = this.listBills(page).map(({ bill }) => bill);
+      const credits = bills.flatMap((bill) => listCredits(page.account, bill));
+      const settled = sumMinor(credits.filter(({ credit }) => credit.itemId === creditId));
+      return { settled, billed: sumBy(bills, ({ left }) => left) };
+    });
+    const givenBack = sumBy(states.slice(1), ({ settled, billed }, nth) =>
+      Math.max(0, Math.min(states[nth]!.settled - settled, states[nth]!.billed - billed)),
+    );
+    return states.at(-1)!.settled + givenBack;
   }
 
   /** The member knew an opening balance from the earlier books, so it can be overdue from the start. */
