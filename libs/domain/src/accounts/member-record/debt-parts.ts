@@ -29,7 +29,7 @@ import {
   dateSettlement,
   findCountedDueDate,
   findFirstDeadline,
-  replacesWrongEntry,
+  findReplaced,
   isSettledLate,
   withTimeToPay,
   type Amount,
@@ -97,8 +97,8 @@ function listAmounts(account: OpenAccount, bills: readonly Item[], dueAt: Instan
   const settled = bills.flatMap((bill) =>
     settlingCredits(account, bill).map(({ credit, minor }): Amount => {
       if (credit.kind === 'WRITE_OFF') return { minor, by: credit, ...deadline };
-      const isCorrection = replacesWrongEntry(account.items, credit, bills, counting);
-      return { minor, by: credit, isCorrection, settledAt: dateSettlement(credit, bill, counting), ...deadline };
+      const replaced = findReplaced(account.items, credit, bills);
+      return { minor, by: credit, replaced, settledAt: dateSettlement(credit, bill, counting), ...deadline };
     }),
   );
   const open = sumBy(bills, (bill) => bill.open);

@@ -14,8 +14,8 @@ export interface Amount {
   readonly dueAt: Instant;
   readonly lateAfter: Instant;
   readonly by?: Item;
-  /** Whether that item replaced a wrong entry. */
-  readonly isCorrection?: boolean;
+  /** Set if that item replaced a wrong entry: how much the entry had hidden and, for a payment, since when. */
+  readonly replaced?: { readonly minor: number; readonly since: Instant | undefined } | undefined;
   /** Set if a correction gave it back. It only proves that the member paid what it was shown. */
   readonly isFreed?: true;
   /** When it counts as paid or set off. Absent if it is open or was written off. */
@@ -23,6 +23,8 @@ export interface Amount {
 }
 
 const daysAfterReopening = 7;
+/** The postings of one correction reach the account within this time. */
+const postingDelayMs = 3_600_000;
 
 export const isSettledLate = ({ settledAt, lateAfter }: Amount): boolean =>
   settledAt !== undefined && settledAt > lateAfter;
@@ -75,20 +77,22 @@ export function findFirstDeadline(items: Items, bill: Item, dueAt: Instant, coun
   return end > lateAfter ? { dueAt: end, lateAfter: end } : { dueAt, lateAfter };
 }
 
-/** Whether the credit replaces a wrong payment, or is a backdated set-off from the day on which the bill reopened. */
-export function replacesWrongEntry(items: Items, credit: Item, bills: readonly Item[], counting: Counting): boolean {
-  const { itemId, kind, countsFrom } = credit;
-  if (items.has(replacedReversalId(itemId))) return true;
-  if (kind !== 'OBLIGATION' || !countsFrom) return false;
-  const isSameDay = (at: Instant) => counting.lateAfter(at) === counting.lateAfter(countsFrom);
-  return listReopenings(bills).some(isSameDay);
+/** A credit replaces the wrong payment that it names. A backdated set-off replaces what was withdrawn with its entry. */
+export function findReplaced(items: Items, credit: Item, bills: readonly Item[]): Amount['replaced'] {
+  const reversal = items.get(replacedReversalId(credit.itemId));
+  const replacedAt = credit.kind === 'OBLIGATION' ? credit.countsFrom : reversal?.postedAt;
+  if (!replacedAt) return undefined;
+  const postedBy = later(replacedAt, postingDelayMs);
+  const minor = sumMinor(listReopenings(bills).filter(({ at }) => at >= replacedAt && at < postedBy));
+  return reversal || minor > 0 ? { minor, since: items.get(reversal?.undoes ?? '')?.postedAt } : undefined;
 }
 
-const listReopenings = (bills: readonly Item[]): Instant[] =>
-  bills
-    .flatMap(({ shown = [] }) => shown.filter(({ open }, nth) => open > (shown[nth - 1]?.open ?? open)))
-    .map(({ at }) => at)
-    .sort();
+function listReopenings(bills: readonly Item[]) {
+  const changes = bills.flatMap(({ shown = [] }) =>
+    shown.map(({ at, open }, nth) => ({ at, minor: open - (shown[nth - 1]?.open ?? open) })),
+  );
+  return sortBy(changes, ['at']).filter(({ minor }) => minor > 0);
+}
 
 const sumShown = (bills: readonly Item[], time: Instant): number =>
   sumBy(bills, ({ shown }) => shown?.findLast(({ at }) => at <= time)?.open ?? 0);
@@ -106,7 +110,7 @@ export function withTimeToPay(amounts: Amount[], bills: readonly Item[], lateAft
   if (hidden <= 0) return amounts;
   // A late correction takes the place of the entry that hid the amount.
   let result = sortBy(amounts, [
-    (amount) => (amount.isCorrection && isSettledLate(amount) ? 1 : 0),
+    (amount) => (amount.replaced && isSettledLate(amount) ? 1 : 0),
     ({ settledAt }) => (settledAt ? Date.parse(settledAt) : Infinity),
   ]);
   let deadlines = [lateAfter];
@@ -122,14 +126,19 @@ export function withTimeToPay(amounts: Amount[], bills: readonly Item[], lateAft
 
 /** Calculates how much more was owed at a time than the account showed. */
 function calculateHidden(amounts: readonly Amount[], bills: readonly Item[], time: Instant): number {
-  const reopenedAt = listReopenings(bills).find((at) => at > time) ?? time;
+  const reopenedAt = listReopenings(bills).find(({ at }) => at > time)?.at ?? time;
   const owedAmounts = amounts.filter(({ by, settledAt }) => {
     // A payment that was entered before the reopening paid what the account showed, whatever its date.
     const paysShown = by?.postedAt !== undefined && by.postedAt < reopenedAt;
     const endedAt = paysShown ? by.postedAt : (settledAt ?? by?.postedAt);
     return !endedAt || endedAt > time;
   });
-  return sumMinor(owedAmounts) - sumShown(bills, time);
+  // What a wrong entry hid needs no more time if the right entry settled it in time.
+  const corrected = sumBy(owedAmounts, (amount) => {
+    const { minor = 0, since = time } = amount.replaced ?? {};
+    return since <= time && !isSettledLate(amount) ? Math.min(minor, amount.minor) : 0;
+  });
+  return sumMinor(owedAmounts) - corrected - sumShown(bills, time);
 }
 
 /** Moves the deadline of so many minor units, taken from the end of the list. */
