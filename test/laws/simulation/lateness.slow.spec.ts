@@ -1,6 +1,6 @@
-import { PostObligation } from '@jointly/domain';
+import { ChangeRules, PostObligation } from '@jointly/domain';
 import { etb, memberId } from '@jointly/domain/testing';
-import { systemActor } from '@jointly/kernel';
+import { daysAfter, systemActor } from '@jointly/kernel';
 import { withFigures } from './figures';
 import { lateMeansLate } from './laws/late';
 import { Play } from './play';
@@ -58,17 +58,40 @@ it.each<[string, Step[]]>([
   expect(await replaySaved({ law: lateMeansLate, seed: 0, steps }, [])).toBeUndefined();
 });
 
-it('Late means late: a set-off that is mostly withdrawn before the due day has not paid the bill', async () => {
+/** Posts a bill or a credit to the first member's account. */
+function post(play: Play, itemId: string, birr: number, more: object = {}): void {
+  const item = { itemId, action: { kind: 'sharedAsset', id: 'asset_1' }, amount: etb(birr), ...more };
+  const party = { kind: 'MEMBER', id: memberId(1) } as const;
+  expect(play.world.ask(PostObligation, { party, ...item }, systemActor).refusal).toBeUndefined();
+}
+
+const credit = (itemId: string, birr: number) => (play: Play) =>
+  post(play, itemId, -birr, { action: { kind: 'sharedAsset', id: `asset_${itemId}` }, datedAt: play.inDays(-1) });
+const withdraw = (birr: number) => (play: Play) =>
+  post(play, 'withdrawn', birr, { action: { kind: 'sharedAsset', id: 'asset_wrong' }, undoes: 'wrong' });
+
+function raiseWithLessGrace(play: Play): void {
+  play.officer(ChangeRules, { graceDays: 5 });
+  post(play, 'increase', 50, { corrects: true, dueAt: play.inDays(30) });
+}
+
+it.each<[string, Record<number, (play: Play) => void>]>([
+  ['is hidden by a set-off that is mostly withdrawn', { 26: credit('wrong', 100), 28: withdraw(90) }],
+  ['is settled as shown after a reopening', { 5: credit('wrong', 40), 26: withdraw(40), 27: credit('right', 60) }],
+  [
+    'is settled as shown just before it reopens',
+    { 5: credit('wrong', 40), 26: credit('right', 60), 26.25: withdraw(40) },
+  ],
+  ['is raised with a shorter grace period', { 5: credit('first', 100), 6: raiseWithLessGrace, 39: credit('rest', 50) }],
+])('Late means late: a bill of 100 that is due on day 30 %s', async (_title, steps) => {
   const history = { seed: 0, steps: [] };
   const play = new Play(history);
-  function post(itemId: string, assetId: string, birr: number, more: object = {}): void {
-    const item = { itemId, action: { kind: 'sharedAsset', id: assetId }, amount: etb(birr), ...more };
-    const party = { kind: 'MEMBER', id: memberId(1) } as const;
-    expect(play.world.ask(PostObligation, { party, ...item }, systemActor).refusal).toBeUndefined();
-    play.wait(2);
+  post(play, 'bill', 100, { dueAt: play.inDays(30) });
+  const billedAt = play.now;
+  for (const [day, step] of Object.entries(steps)) {
+    play.world.passTime(daysAfter(billedAt, Number(day)));
+    step(play);
   }
-  post('bill', 'asset_1', 100, { dueAt: play.inDays(5) });
-  post('credit', 'asset_2', -100);
-  post('withdrawn', 'asset_2', 90, { undoes: 'credit' });
+  play.wait(5);
   await withFigures(play.world, async (figures) => lateMeansLate.check({ history, play, figures }));
 });

@@ -91,13 +91,6 @@ function findOverdue(debt: ShownDebt, deadlines: readonly Deadline[]): Bounds {
   return [Math.max(0, least), Math.min(sumOf(uniq([...pastDue, ...missed]), 'open'), everShown)];
 }
 
-/** Whether a credit was entered together with the reversal of a wrong one. */
-const isReplacement = ({ account: { items } }: Page, { itemId, countsFrom, action }: Item): boolean =>
-  items.has(`${itemId}_0`) ||
-  items.some(
-    (item) => Boolean(item.undoes && countsFrom) && item.countsFrom === countsFrom && item.action?.id === action?.id,
-  );
-
 /** Counts the days until the member had paid what it owed at a deadline. It first pays what it was shown. */
 function countDaysUntilPaid(debt: ShownDebt, deadline: Deadline, [least, most]: Bounds): Bounds {
   const { today } = debt;
@@ -112,7 +105,7 @@ function countDaysUntilPaid(debt: ShownDebt, deadline: Deadline, [least, most]: 
   }
   // A payment may be for another due date of the debt, or take the place of the entry that it corrects.
   const isPlain = (bill: Item) => findDueDate(today.account, bill) === findDueDate(today.account, bills[0]!);
-  const hasCorrection = credits.some(({ credit }) => isReplacement(today, credit));
+  const hasCorrection = credits.some(({ credit }) => debt.listReplacedIds(credit).length > 0);
   const all = sumMinor(credits) + sumBy(bills, ({ open, lost }) => open + lost);
   return [
     countDays(least, credits),

@@ -77,8 +77,12 @@ function checkDaysLate({ debt, daysLate, isGivenUp }: Expectation, record: Membe
   if (entry.result !== 'LATE') return;
   const { discharges, graceDays } = debt.today.obligations[entry.lineId]!;
   const worst = Math.min(...discharges.flatMap(({ outcome, paidAt }) => (paidAt ? Number(outcome) : [])));
-  const days = Math.min(graceDays, entry.daysLate!);
-  requireWithin(`${subject}, the delay that reliability counts`, (1 - worst) * graceDays, [days - 0.001, days + 0.001]);
+  // An increase has its own grace period if the rules have changed since the first bill.
+  const days = debt.bills.map(
+    ({ observed }) => graceDays * Math.min(1, entry.daysLate! / (observed?.graceDays ?? graceDays)),
+  );
+  const bounds = [Math.min(...days) - 0.001, Math.max(...days) + 0.001] as const;
+  requireWithin(`${subject}, the delay that reliability counts`, (1 - worst) * graceDays, bounds);
 }
 
 /** Lists, reminders and the guard of write-offs take their deadlines from these amounts. */

@@ -39,6 +39,14 @@ export class ShownDebt {
     return bill.continues ? this.findOriginal({ itemId: bill.continues.billId }) : bill;
   }
 
+  /** Lists the wrong entries that were reversed together with the entry of a credit. */
+  listReplacedIds({ itemId, countsFrom, action }: Item): string[] {
+    const isEnteredTogether = (item: Item) =>
+      item.itemId === `${itemId}_0` ||
+      (countsFrom !== undefined && item.countsFrom === countsFrom && item.action?.id === action?.id);
+    return [...this.today.account.items.values()].filter(isEnteredTogether).flatMap(({ undoes }) => undoes ?? []);
+  }
+
   findPage(at: Instant): Page {
     return this.diary.findLast(({ from }) => from <= at) ?? this.diary[0]!;
   }
@@ -96,8 +104,20 @@ export class ShownDebt {
     const pages = this.diary.filter((page) => page.from <= at && this.listDueBy(page, dueBy).length > 0);
     const weekBefore = pages.findLast(({ from }) => findEndOfWeek(from, this.timeZone) <= at) ?? pages[0]!;
     const lastWeek = pages.slice(pages.indexOf(weekBefore));
-    const paid = Math.max(...lastWeek.map((page) => this.sumPaidBeforeLowering(weekBefore, page, dueBy)));
+    const paid = Math.max(
+      this.sumPaidInLastWeek(weekBefore, { at, dueBy }),
+      ...lastWeek.map((page) => this.sumPaidBeforeLowering(weekBefore, page, dueBy)),
+    );
     return Math.min(this.sumOpen(weekBefore, dueBy) - paid, this.sumOpen(this.findPage(at), dueBy));
+  }
+
+  /** A member first pays what it has seen for a week, also if more was reopened before its payment. */
+  private sumPaidInLastWeek(start: Page, { at, dueBy }: Omit<Deadline, 'shown'>): number {
+    const end = this.findPage(at);
+    return sumBy(this.listDueBy(end, dueBy), (bill) => {
+      const credits = listCredits(end.account, bill).filter((entry) => findEndOfWeek(entry.at, this.timeZone) > at);
+      return Math.min(start.account.items.get(bill.itemId)?.open ?? 0, this.sumNewCredits(credits, start, end));
+    });
   }
 
   /** What the member really paid between two pages, if the next change lowered or reopened the debt. */
@@ -106,23 +126,32 @@ export class ShownDebt {
     const sumBilled = (page: Page) => sumBy(this.listDueBy(page, dueBy), ({ left }) => left);
     const isReopened = this.sumOpen(next, dueBy) > this.sumOpen(end, dueBy);
     if (sumBilled(next) >= sumBilled(end) && !isReopened) return 0;
-    const isNew = ({ itemId, kind }: Item) => kind !== 'WRITE_OFF' && !start.account.items.has(itemId);
     const credits = this.listDueBy(end, dueBy).flatMap((bill) => listCredits(end.account, bill));
+    return this.sumNewCredits(credits, start, end);
+  }
+
+  /** A replacement is new only as far as it settles more than the wrong entry did. */
+  private sumNewCredits(credits: ReturnType<typeof listCredits>, start: Page, end: Page): number {
+    const isNew = ({ itemId, kind }: Item) => kind !== 'WRITE_OFF' && !start.account.items.has(itemId);
     const newCredits = credits.filter(({ credit }) => isNew(credit));
-    return sumBy(Object.entries(groupBy(newCredits, ({ credit }) => credit.itemId)), ([creditId, entries]) =>
-      Math.min(sumMinor(entries), this.sumReallyPaid(creditId, end)),
-    );
+    return sumBy(Object.entries(groupBy(newCredits, ({ credit }) => credit.itemId)), ([creditId, entries]) => {
+      const replaced = sumBy(this.listReplacedIds(entries[0]!.credit), (id) => this.sumSettledBy(id, start));
+      return Math.max(0, Math.min(sumMinor(entries), this.sumReallyPaid(creditId, end)) - replaced);
+    });
+  }
+
+  private sumSettledBy(creditId: string, page: Page): number {
+    const credits = this.listBills(page).flatMap(({ bill }) => listCredits(page.account, bill));
+    return sumMinor(credits.filter(({ credit }) => credit.itemId === creditId));
   }
 
   /** What a credit still settles of the debt, or got back from a lowered bill. The rest of it only hid the debt. */
   private sumReallyPaid(creditId: string, since: Page): number {
     if (this.today.account.items.get(creditId)!.left === 0) return 0;
-    const states = this.diary.slice(this.diary.indexOf(since)).map((page) => {
-      const bills = this.listBills(page).map(({ bill }) => bill);
-      const credits = bills.flatMap((bill) => listCredits(page.account, bill));
-      const settled = sumMinor(credits.filter(({ credit }) => credit.itemId === creditId));
-      return { settled, billed: sumBy(bills, ({ left }) => left) };
-    });
+    const states = this.diary.slice(this.diary.indexOf(since)).map((page) => ({
+      settled: this.sumSettledBy(creditId, page),
+      billed: sumBy(this.listBills(page), ({ bill }) => bill.left),
+    }));
     const givenBack = sumBy(states.slice(1), ({ settled, billed }, nth) =>
       Math.max(0, Math.min(states[nth]!.settled - settled, states[nth]!.billed - billed)),
     );
