@@ -78,7 +78,7 @@ it.each<[string, Record<number, Step>, string]>([
   ['has a part payment replaced', { 5: slip(60), 70: replace, 75: wait }, late(45)],
   ['is paid, and a slip ends in its last week', { 5: slip(40), 25: pay(60), 26: reverse, 33: pay(40) }, neither],
   ['is partly paid, and hidden over its due day', { 26: pay(60), 28: slip(40), 32: reverse, 39: pay(40) }, neither],
-  ['has a part payment replaced in its last week', { 5: slip(40), 28: replace, 32: wait }, late(2)],
+  ['has a part payment replaced in its last week', { 5: slip(50), 28: replace, 32: wait }, late(2)],
   ['has a payment replaced by a lower one in its last week', { 5: slip(), 28: replace, 35: pay(50) }, neither],
   ['is paid as shown by a replacement', { 5: slip(50), 25: slip(50), 26: replace, 29: reverse, 36: pay(50) }, neither],
   ['is set off in time', { 30: (story) => post(story, -100) }, neither],
