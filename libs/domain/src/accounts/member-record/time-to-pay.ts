@@ -5,7 +5,7 @@ import { currentDueDate, type Item, type Items } from '../state/account';
 import { isRefundOfRound, requireItemDate } from '../state/items';
 import type { Counting } from './counting';
 import { replacedReversalId } from '../state/item-ids';
-import { duesKind } from '../chart';
+import { billsOfDebt } from '../state/debts';
 
 /** An amount of a bill that one credit settled, or that is open. */
 export interface Amount {
@@ -14,8 +14,8 @@ export interface Amount {
   readonly dueAt: Instant;
   readonly lateAfter: Instant;
   readonly by?: Item;
-  /** Whether that item replaced a wrong entry. */
-  readonly isCorrection?: boolean;
+  /** Set if that item replaced a wrong entry: how much the entry had hidden and, for a payment, since when. */
+  readonly replaced?: { readonly minor: number; readonly since: Instant | undefined } | undefined;
   /** Set if a correction gave it back. It only proves that the member paid what it was shown. */
   readonly isFreed?: true;
   /** When it counts as paid or set off. Absent if it is open or was written off. */
@@ -23,6 +23,8 @@ export interface Amount {
 }
 
 const daysAfterReopening = 7;
+/** The postings of one correction reach the account within this time. */
+const postingDelayMs = 3_600_000;
 
 export const isSettledLate = ({ settledAt, lateAfter }: Amount): boolean =>
   settledAt !== undefined && settledAt > lateAfter;
@@ -55,30 +57,42 @@ export function dateSettlement(credit: Item, bill: Item, { followsShown, formula
 const findEndOfWeek = (endOfDay: Instant, counting: Counting): Instant =>
   counting.lateAfter(daysAfter(endOfDay, daysAfterReopening - 0.5));
 
-/** Gives a week for a bill that is first shown after its due day: dues that were approved late, or a claim at midnight. */
-export function findFirstDeadline(bill: Item, dueAt: Instant, counting: Counting) {
+/** Finds when the account first showed this due date for the bill's debt, and the date that it replaced. */
+function findAnnouncement(items: Items, bill: Item, dueAt: Instant) {
+  const isThatDate = (due: Item['dues'][number]) => due.dueAt === dueAt;
+  const { dues, shown } = billsOfDebt(items, bill).find((item) => item.dues.some(isThatDate)) ?? bill;
+  const nth = dues.findIndex(isThatDate);
+  if (nth > 0) return { shownAt: items.get(dues[nth]?.by ?? '')?.postedAt, formerDueAt: dues[nth - 1]?.dueAt };
+  // The member knew an opening balance from the earlier books.
+  return bill.against === 'opening' ? {} : { shownAt: shown?.[0]?.at };
+}
+
+/** Gives a week if the due day was over when it was first shown, but no more time than a former due date gave. */
+export function findFirstDeadline(items: Items, bill: Item, dueAt: Instant, counting: Counting) {
   const lateAfter = counting.lateAfter(dueAt);
-  const shownAt = bill.shown?.[0]?.at ?? lateAfter;
-  const wasUnknown = bill.action?.kind === duesKind || (shownAt === dueAt && bill.against !== 'opening');
-  if (!counting.followsShown || !wasUnknown || shownAt <= lateAfter) return { dueAt, lateAfter };
+  const { shownAt = lateAfter, formerDueAt } = findAnnouncement(items, bill, dueAt);
+  if (!counting.followsShown || shownAt <= lateAfter) return { dueAt, lateAfter };
   const endOfWeek = findEndOfWeek(counting.lateAfter(later(shownAt, 1)), counting);
-  return { dueAt: endOfWeek, lateAfter: endOfWeek };
+  const end = formerDueAt ? earliest(endOfWeek, counting.lateAfter(formerDueAt)) : endOfWeek;
+  return end > lateAfter ? { dueAt: end, lateAfter: end } : { dueAt, lateAfter };
 }
 
-/** Whether the credit replaces a wrong payment, or is a backdated set-off from the day on which the bill reopened. */
-export function replacesWrongEntry(items: Items, credit: Item, bills: readonly Item[], counting: Counting): boolean {
-  const { itemId, kind, countsFrom } = credit;
-  if (items.has(replacedReversalId(itemId))) return true;
-  if (kind !== 'OBLIGATION' || !countsFrom) return false;
-  const isSameDay = (at: Instant) => counting.lateAfter(at) === counting.lateAfter(countsFrom);
-  return listReopenings(bills).some(isSameDay);
+/** A credit replaces the wrong payment that it names. A backdated set-off replaces what was withdrawn with its entry. */
+export function findReplaced(items: Items, credit: Item, bills: readonly Item[]): Amount['replaced'] {
+  const reversal = items.get(replacedReversalId(credit.itemId));
+  const replacedAt = credit.kind === 'OBLIGATION' ? credit.countsFrom : reversal?.postedAt;
+  if (!replacedAt) return undefined;
+  const postedBy = later(replacedAt, postingDelayMs);
+  const minor = sumMinor(listReopenings(bills).filter(({ at }) => at >= replacedAt && at < postedBy));
+  return reversal || minor > 0 ? { minor, since: items.get(reversal?.undoes ?? '')?.postedAt } : undefined;
 }
 
-const listReopenings = (bills: readonly Item[]): Instant[] =>
-  bills
-    .flatMap(({ shown = [] }) => shown.filter(({ open }, nth) => open > (shown[nth - 1]?.open ?? open)))
-    .map(({ at }) => at)
-    .sort();
+function listReopenings(bills: readonly Item[]) {
+  const changes = bills.flatMap(({ shown = [] }) =>
+    shown.map(({ at, open }, nth) => ({ at, minor: open - (shown[nth - 1]?.open ?? open) })),
+  );
+  return sortBy(changes, ['at']).filter(({ minor }) => minor > 0);
+}
 
 const sumShown = (bills: readonly Item[], time: Instant): number =>
   sumBy(bills, ({ shown }) => shown?.findLast(({ at }) => at <= time)?.open ?? 0);
@@ -96,7 +110,7 @@ export function withTimeToPay(amounts: Amount[], bills: readonly Item[], lateAft
   if (hidden <= 0) return amounts;
   // A late correction takes the place of the entry that hid the amount.
   let result = sortBy(amounts, [
-    (amount) => (amount.isCorrection && isSettledLate(amount) ? 1 : 0),
+    (amount) => (amount.replaced && isSettledLate(amount) ? 1 : 0),
     ({ settledAt }) => (settledAt ? Date.parse(settledAt) : Infinity),
   ]);
   let deadlines = [lateAfter];
@@ -112,14 +126,19 @@ export function withTimeToPay(amounts: Amount[], bills: readonly Item[], lateAft
 
 /** Calculates how much more was owed at a time than the account showed. */
 function calculateHidden(amounts: readonly Amount[], bills: readonly Item[], time: Instant): number {
-  const reopenedAt = listReopenings(bills).find((at) => at > time) ?? time;
+  const reopenedAt = listReopenings(bills).find(({ at }) => at > time)?.at ?? time;
   const owedAmounts = amounts.filter(({ by, settledAt }) => {
     // A payment that was entered before the reopening paid what the account showed, whatever its date.
     const paysShown = by?.postedAt !== undefined && by.postedAt < reopenedAt;
     const endedAt = paysShown ? by.postedAt : (settledAt ?? by?.postedAt);
     return !endedAt || endedAt > time;
   });
-  return sumMinor(owedAmounts) - sumShown(bills, time);
+  // What a wrong entry hid needs no more time if the right entry settled it in time.
+  const corrected = sumBy(owedAmounts, (amount) => {
+    const { minor = 0, since = time } = amount.replaced ?? {};
+    return since <= time && !isSettledLate(amount) ? Math.min(minor, amount.minor) : 0;
+  });
+  return sumMinor(owedAmounts) - corrected - sumShown(bills, time);
 }
 
 /** Moves the deadline of so many minor units, taken from the end of the list. */
