@@ -1,8 +1,10 @@
-import { ChangeRules, PostObligation } from '@jointly/domain';
+import { ChangeRules, EnterPayment, PostObligation, ProposeDisputeOutcome } from '@jointly/domain';
 import { etb, memberId } from '@jointly/domain/testing';
 import { daysAfter, systemActor } from '@jointly/kernel';
+import { listDebts } from './books';
 import { withFigures } from './figures';
 import { lateMeansLate } from './laws/late';
+import { disputeBill } from './moves/disputes';
 import { Play } from './play';
 import { replaySaved } from './saved';
 import type { Step } from './history';
@@ -58,10 +60,11 @@ it.each<[string, Step[]]>([
   expect(await replaySaved({ law: lateMeansLate, seed: 0, steps }, [])).toBeUndefined();
 });
 
+const party = { kind: 'MEMBER', id: memberId(1) } as const;
+
 /** Posts a bill or a credit to the first member's account. */
 function post(play: Play, itemId: string, birr: number, more: object = {}): void {
   const item = { itemId, action: { kind: 'sharedAsset', id: 'asset_1' }, amount: etb(birr), ...more };
-  const party = { kind: 'MEMBER', id: memberId(1) } as const;
   expect(play.world.ask(PostObligation, { party, ...item }, systemActor).refusal).toBeUndefined();
 }
 
@@ -70,9 +73,19 @@ const credit = (itemId: string, birr: number) => (play: Play) =>
 const withdraw = (birr: number) => (play: Play) =>
   post(play, 'withdrawn', birr, { action: { kind: 'sharedAsset', id: 'asset_wrong' }, undoes: 'wrong' });
 
+const pay = (birr: number) => (play: Play) =>
+  play.officer(EnterPayment, { party, direction: 'IN', amount: etb(birr), paidAt: play.now });
+const raise = (play: Play) => post(play, 'increase', 50, { corrects: true, dueAt: play.inDays(30) });
+
+const excuse = (billId: string) => (play: Play) => {
+  const bill = listDebts(play.world).find(({ itemId }) => itemId === billId)!;
+  const { left: _, ...disputed } = disputeBill(play, bill);
+  play.officer(ProposeDisputeOutcome, { ...disputed, excused: true, grounds: 'The road was closed.' });
+};
+
 function raiseWithLessGrace(play: Play): void {
   play.officer(ChangeRules, { graceDays: 5 });
-  post(play, 'increase', 50, { corrects: true, dueAt: play.inDays(30) });
+  raise(play);
 }
 
 it.each<[string, Record<number, (play: Play) => void>]>([
@@ -83,6 +96,8 @@ it.each<[string, Record<number, (play: Play) => void>]>([
     { 5: credit('wrong', 40), 26: credit('right', 60), 26.25: withdraw(40) },
   ],
   ['is raised with a shorter grace period', { 5: credit('first', 100), 6: raiseWithLessGrace, 39: credit('rest', 50) }],
+  ['is paid, and its excused increase is late', { 5: pay(100), 6: raise, 7: excuse('increase'), 50: pay(50) }],
+  ['is partly paid, and its excused rest is late', { 5: pay(60), 7: excuse('bill'), 50: pay(40) }],
 ])('Late means late: a bill of 100 that is due on day 30 %s', async (_title, steps) => {
   const history = { seed: 0, steps: [] };
   const play = new Play(history);

@@ -1,6 +1,6 @@
 // Says when a debt must count as kept, and when it must not.
 import { sumBy, uniqBy } from 'es-toolkit';
-import { isChangeByDispute, isPrepayment } from '@jointly/domain';
+import { billsCovering, isChangeByDispute, isPrepayment } from '@jointly/domain';
 import { sumMinor, type Instant } from '@jointly/kernel';
 import { findLastMoment, findTrueDate, listCredits } from '../../deeds/due-days';
 import type { Item, Page } from './diary';
@@ -46,9 +46,15 @@ function wasSettledAsFirstBilled(debt: ShownDebt, first: Item): boolean {
   });
 }
 
+/** An increase that mediators excused counts neither way, and the rest of the debt is judged without it. */
+const isExcusedIncrease = ({ today }: ShownDebt, bill: Item): boolean =>
+  billsCovering(today.account.items, bill).some(({ excused, isIncreaseOnly }) => excused && isIncreaseOnly);
+
 /** Whether the member needed time that only a slip or a correction gave it. */
 export const neededMoreTime = (debt: ShownDebt): boolean =>
-  listSettlements(debt).some(({ credit, isInTime }) => credit.paidAt && !isInTime) || wasPutOffByCorrection(debt);
+  listSettlements(debt).some(
+    ({ bill, credit, isInTime }) => credit.paidAt && !isInTime && !isExcusedIncrease(debt, bill),
+  ) || wasPutOffByCorrection(debt);
 
 /** Whether each payment was in time for the bill that it first settled, however the debt was billed again later. */
 function wasAlwaysPunctual(debt: ShownDebt): boolean {
