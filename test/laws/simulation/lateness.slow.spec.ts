@@ -1,10 +1,11 @@
-import { ChangeRules, EnterPayment, PostObligation, ProposeDisputeOutcome } from '@jointly/domain';
+import { ChangeRules, PostObligation, ProposeDisputeOutcome } from '@jointly/domain';
 import { etb, memberId } from '@jointly/domain/testing';
 import { daysAfter, systemActor } from '@jointly/kernel';
 import { listDebts } from './books';
 import { withFigures } from './figures';
 import { lateMeansLate } from './laws/late';
 import { disputeBill } from './moves/disputes';
+import { payIn } from './moves/payments';
 import { Play } from './play';
 import { replaySaved } from './saved';
 import type { Step } from './history';
@@ -73,8 +74,7 @@ const credit = (itemId: string, birr: number) => (play: Play) =>
 const withdraw = (birr: number) => (play: Play) =>
   post(play, 'withdrawn', birr, { action: { kind: 'sharedAsset', id: 'asset_wrong' }, undoes: 'wrong' });
 
-const pay = (birr: number) => (play: Play) =>
-  play.officer(EnterPayment, { party, direction: 'IN', amount: etb(birr), paidAt: play.now });
+const pay = (birr: number) => (play: Play) => payIn(play, party.id, birr);
 const raise = (play: Play) => post(play, 'increase', 50, { corrects: true, dueAt: play.inDays(30) });
 
 const excuse = (billId: string) => (play: Play) => {
