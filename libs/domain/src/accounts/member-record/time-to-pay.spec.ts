@@ -21,6 +21,7 @@ import { endOfDueDay } from '../due-day';
 import { memberParty } from '../settlement/postings';
 import { openItems } from '../state/balances';
 import { lenderFiguresIn, member, passDays, trustIn } from '../trust.fixture';
+import { duesKind } from '../chart';
 
 type Step = (story: PurchaseStory, slips: string[]) => unknown;
 
@@ -232,4 +233,29 @@ it('The rest of a partly paid record stays overdue when its day is corrected', (
   passDays(story, 10);
   story.corrects({ settlement: 'BILLED', happenedAt: daysAfter(story.flour.happenedAt, 1) });
   expect(lenderFiguresIn(story)).toMatchObject({ owed: '55.00', arrearsTo30: '55.00', bills: [{ daysPastDue: 20 }] });
+});
+
+it.each([0, 60_000])(
+  'A debt that is due at once gets a week if a slip hides it after %d ms, for an hour',
+  (delayMs) => {
+    const story = new PurchaseStory();
+    const slips: string[] = [];
+    post(story, 100, { dueAt: story.world.now });
+    story.world.now = later(story.world.now, delayMs);
+    slip()(story, slips);
+    story.world.now = later(story.world.now, 3_600_000);
+    reverse(story, slips);
+    story.wait(8).pay(member, 100_00);
+    expect(judge(story)).toBe(late(1));
+  },
+);
+
+it('Dues that ran past their extra week stay late if a reversal postpones them', () => {
+  const story = new PurchaseStory();
+  const slips: string[] = [];
+  post(story, 100, { action: { kind: duesKind, id: 'dues_1' }, dueAt: daysBefore(story.world.now, 20) });
+  slip()(story.wait(9), slips);
+  reverseWithTime(story.wait(1), slips);
+  story.pay(member, 100_00);
+  expect(lenderFiguresIn(story).bills).toMatchObject([{ daysPastDue: 3 }]);
 });

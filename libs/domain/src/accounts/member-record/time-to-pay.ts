@@ -35,7 +35,7 @@ export function findCountedDueDate(items: Items, bill: Item, counting: Counting)
   const dueAt = currentDueDate(items, bill);
   if (!counting.followsShown || observed) return dueAt;
   const missed = dues.slice(0, -1).find((due, nth) => {
-    const lateAfter = counting.lateAfter(due.dueAt);
+    const { lateAfter } = findFirstDeadline(items, bill, due.dueAt, counting);
     const { undoes, postedAt = lateAfter } = items.get(dues[nth + 1]?.by ?? '') ?? {};
     return undoes && postedAt > lateAfter && sumShown([bill], lateAfter) > 0;
   });
@@ -104,9 +104,14 @@ export function withTimeToPay(amounts: Amount[], bills: readonly Item[], lateAft
   if (!billedAt || billedAt > lateAfter) return amounts;
   const hiddenAt = (at: Instant) => calculateHidden(amounts, bills, at);
   const endOfDay = (at: Instant) => counting.lateAfter(later(at, 1));
-  const weekBefore = endOfDay(latest(billedAt, daysAfter(lateAfter, -daysAfterReopening - 0.5)));
-  const laterChanges = changes.filter((at) => at > weekBefore);
-  let hidden = Math.max(hiddenAt(weekBefore), hiddenAt(lateAfter));
+  const weekBefore = latest(billedAt, endOfDay(daysAfter(lateAfter, -daysAfterReopening - 0.5)));
+  // A bill with less than a week to pay must be shown for all of its first day.
+  const firstDayEndsAt = latest(weekBefore, endOfDay(billedAt));
+  const gaps = listReopenings(bills).flatMap(({ at }) =>
+    at > weekBefore && at <= firstDayEndsAt ? later(at, -1) : [],
+  );
+  const laterChanges = changes.filter((at) => at > (gaps[0] ?? firstDayEndsAt));
+  let hidden = Math.max(...[...gaps, firstDayEndsAt, lateAfter].map(hiddenAt));
   if (hidden <= 0) return amounts;
   // A late correction takes the place of the entry that hid the amount.
   let result = sortBy(amounts, [

@@ -6,9 +6,12 @@ import { findLastMoment, findTrueDate, listCredits } from '../../deeds/due-days'
 import type { Item, Page } from './diary';
 import type { ShownDebt } from './shown-debt';
 
-/** The end of the due day that the bill or mediators named. A reversal does not move it. */
-const findOwnDeadline = ({ timeZone }: ShownDebt, { dues, itemId }: Item): Instant =>
-  findLastMoment(dues.findLast(({ by }) => by === itemId)!.dueAt, timeZone);
+/** The end of the due day that the bill or mediators named. A reversal does not move it, even if the bill is issued again. */
+function findOwnDeadline(debt: ShownDebt, { dues, itemId, continues }: Item): Instant {
+  const { dueAt } = dues.findLast(({ by }) => by === itemId)!;
+  const former = continues && debt.today.account.items.get(continues.billId);
+  return former?.dues.at(-1)?.dueAt === dueAt ? findOwnDeadline(debt, former) : findLastMoment(dueAt, debt.timeZone);
+}
 
 /** Lists what settled the debt on a page, with what is known of each credit today. */
 const listSettlements = (debt: ShownDebt, page: Page = debt.today) =>

@@ -102,8 +102,15 @@ export class ShownDebt {
 
   private sumShownForAWeek({ at, dueBy }: Omit<Deadline, 'shown'>): number {
     const pages = this.diary.filter((page) => page.from <= at && this.listDueBy(page, dueBy).length > 0);
-    const weekBefore = pages.findLast(({ from }) => findEndOfWeek(from, this.timeZone) <= at) ?? pages[0]!;
-    const lastWeek = pages.slice(pages.indexOf(weekBefore));
+    const weekBefore = pages.findLast(({ from }) => findEndOfWeek(from, this.timeZone) <= at);
+    // A bill with less than a week to pay must be shown for all of its first day.
+    const isOnFirstDay = ({ from }: Page) => from <= findLastMoment(later(pages[0]!.from, 1), this.timeZone);
+    const starts = weekBefore ? [weekBefore] : pages.filter(isOnFirstDay);
+    return Math.min(...starts.map((start) => this.sumShownOn(pages.slice(pages.indexOf(start)), { at, dueBy })));
+  }
+
+  private sumShownOn(lastWeek: readonly Page[], { at, dueBy }: Omit<Deadline, 'shown'>): number {
+    const weekBefore = lastWeek[0]!;
     const paid = Math.max(
       this.sumPaidInLastWeek(weekBefore, { at, dueBy }),
       ...lastWeek.map((page) => this.sumPaidBeforeLowering(weekBefore, page, dueBy)),
