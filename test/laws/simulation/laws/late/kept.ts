@@ -1,5 +1,5 @@
 // Says when a debt must count as kept, and when it must not.
-import { sumBy, uniqBy } from 'es-toolkit';
+import { partition, sumBy, uniqBy } from 'es-toolkit';
 import { billsCovering, isChangeByDispute, isPrepayment } from '@jointly/domain';
 import { sumMinor, type Instant } from '@jointly/kernel';
 import { findLastMoment, findTrueDate, listCredits } from '../../deeds/due-days';
@@ -23,9 +23,10 @@ const listSettlements = (debt: ShownDebt, page: Page = debt.today) =>
     }),
   );
 
+const listPayments = (debt: ShownDebt) => listSettlements(debt).filter(({ credit }) => credit.paidAt);
+
 /** Whether the member paid a part after a due day for which officers had lowered or voided the unpaid bill. */
-export function wasPutOffByCorrection(debt: ShownDebt): boolean {
-  const payments = listSettlements(debt).filter(({ credit }) => credit.paidAt);
+export function wasPutOffByCorrection(debt: ShownDebt, payments = listPayments(debt)): boolean {
   return debt.bills.some((first) => {
     if (first.continues || first.left === first.minor || isPrepayment(first.itemId)) return false;
     const isPaidLater = payments.some(
@@ -54,10 +55,13 @@ const isExcusedIncrease = ({ today }: ShownDebt, bill: Item): boolean =>
   billsCovering(today.account.items, bill).some(({ excused, isIncreaseOnly }) => excused && isIncreaseOnly);
 
 /** Whether the member needed time that only a slip or a correction gave it. */
-export const neededMoreTime = (debt: ShownDebt): boolean =>
-  listSettlements(debt).some(
-    ({ bill, credit, isInTime }) => credit.paidAt && !isInTime && !isExcusedIncrease(debt, bill),
-  ) || wasPutOffByCorrection(debt);
+export function neededMoreTime(debt: ShownDebt): boolean {
+  const [inTime, late] = partition(listPayments(debt), ({ isInTime }) => isInTime);
+  const unexcused = late.filter(({ bill }) => !isExcusedIncrease(debt, bill));
+  // Goods that the member did not sign for count neither way, however late it pays them.
+  const unsigned = sumBy(debt.bills, ({ left, observed }) => Math.min(left, observed?.unsigned ?? 0));
+  return sumMinor(unexcused) > unsigned || wasPutOffByCorrection(debt, inTime);
+}
 
 /** Whether each payment was in time for the bill that it first settled, however the debt was billed again later. */
 function wasAlwaysPunctual(debt: ShownDebt): boolean {
