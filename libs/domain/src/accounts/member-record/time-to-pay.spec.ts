@@ -250,12 +250,18 @@ it.each([0, 60_000])(
   },
 );
 
-it('Dues that ran past their extra week stay late if a reversal postpones them', () => {
+it.each<[string, number, Record<number, Step>, number]>([
+  ['the week after their approval', -20, { 9: slip(), 10: reverseWithTime, 11: pay() }, 4],
+  ['the week after a reopening', 14, { 1: slip(), 20: reverse, 30: slip(), 31: reverseWithTime, 32: pay() }, 5],
+  ['no deadline', 14, { 1: slip(), 12: reverse, 16: slip(), 17: reverseWithTime, 40: pay() }, 0],
+])('A reversal that postpones dues keeps their delay if they missed %s', (_title, dueOn, steps, daysPastDue) => {
   const story = new PurchaseStory();
+  const billedAt = story.world.now;
   const slips: string[] = [];
-  post(story, 100, { action: { kind: duesKind, id: 'dues_1' }, dueAt: daysBefore(story.world.now, 20) });
-  slip()(story.wait(9), slips);
-  reverseWithTime(story.wait(1), slips);
-  story.pay(member, 100_00);
-  expect(lenderFiguresIn(story).bills).toMatchObject([{ daysPastDue: 3 }]);
+  post(story, 100, { action: { kind: duesKind, id: 'dues_1' }, dueAt: daysAfter(billedAt, dueOn) });
+  for (const [day, step] of Object.entries(steps)) {
+    story.world.now = daysAfter(billedAt, Number(day));
+    step(story, slips);
+  }
+  expect(lenderFiguresIn(story).bills).toMatchObject([{ daysPastDue }]);
 });

@@ -37,9 +37,19 @@ export function findCountedDueDate(items: Items, bill: Item, counting: Counting)
   const missed = dues.slice(0, -1).find((due, nth) => {
     const { lateAfter } = findFirstDeadline(items, bill, due.dueAt, counting);
     const { undoes, postedAt = lateAfter } = items.get(dues[nth + 1]?.by ?? '') ?? {};
-    return undoes && postedAt > lateAfter && sumShown([bill], lateAfter) > 0;
+    return undoes && listMissedDeadlines(bill, lateAfter, counting).some((at) => at < postedAt);
   });
   return missed?.dueAt ?? dueAt;
+}
+
+/** Lists the ends of the due day and of extra weeks at which the bill was shown as open, as it was a week before. */
+function listMissedDeadlines(bill: Item, lateAfter: Instant, counting: Counting): Instant[] {
+  const billedAt = bill.shown?.[0]?.at ?? lateAfter;
+  const isShown = (at: Instant) => sumShown([bill], at) > 0;
+  const endsOfWeeks = listReopenings([bill]).map(({ at }) => findEndOfWeek(at, counting));
+  return [lateAfter, ...endsOfWeeks].filter(
+    (at) => at >= lateAfter && isShown(at) && isShown(latest(billedAt, findWeekBefore(at, counting))),
+  );
 }
 
 /** What is dated back counts from `countsFrom`. But a member must not pay for a treasurer who refunds crates late. */
@@ -53,9 +63,14 @@ export function dateSettlement(credit: Item, bill: Item, { followsShown, formula
   return isBelieved ? date : (credit.countsFrom ?? date);
 }
 
+const findEndOfDay = (at: Instant, counting: Counting): Instant => counting.lateAfter(later(at, 1));
+
 /** Counting from noon, a change of the clocks can't add a day. */
-const findEndOfWeek = (endOfDay: Instant, counting: Counting): Instant =>
-  counting.lateAfter(daysAfter(endOfDay, daysAfterReopening - 0.5));
+const findEndOfWeek = (at: Instant, counting: Counting): Instant =>
+  counting.lateAfter(daysAfter(findEndOfDay(at, counting), daysAfterReopening - 0.5));
+
+const findWeekBefore = (deadline: Instant, counting: Counting): Instant =>
+  counting.lateAfter(daysAfter(deadline, -daysAfterReopening - 0.5));
 
 /** Finds when the account first showed this due date for the bill's debt, and the date that it replaced. */
 function findAnnouncement(items: Items, bill: Item, dueAt: Instant) {
@@ -72,7 +87,7 @@ export function findFirstDeadline(items: Items, bill: Item, dueAt: Instant, coun
   const lateAfter = counting.lateAfter(dueAt);
   const { shownAt = lateAfter, formerDueAt } = findAnnouncement(items, bill, dueAt);
   if (!counting.followsShown || shownAt <= lateAfter) return { dueAt, lateAfter };
-  const endOfWeek = findEndOfWeek(counting.lateAfter(later(shownAt, 1)), counting);
+  const endOfWeek = findEndOfWeek(shownAt, counting);
   const end = formerDueAt ? earliest(endOfWeek, counting.lateAfter(formerDueAt)) : endOfWeek;
   return end > lateAfter ? { dueAt: end, lateAfter: end } : { dueAt, lateAfter };
 }
@@ -103,8 +118,8 @@ export function withTimeToPay(amounts: Amount[], bills: readonly Item[], lateAft
   // An opening balance was known before it reached the account.
   if (!billedAt || billedAt > lateAfter) return amounts;
   const hiddenAt = (at: Instant) => calculateHidden(amounts, bills, at);
-  const endOfDay = (at: Instant) => counting.lateAfter(later(at, 1));
-  const weekBefore = latest(billedAt, endOfDay(daysAfter(lateAfter, -daysAfterReopening - 0.5)));
+  const endOfDay = (at: Instant) => findEndOfDay(at, counting);
+  const weekBefore = latest(billedAt, findWeekBefore(lateAfter, counting));
   // A bill with less than a week to pay must be shown for all of its first day.
   const firstDayEndsAt = latest(weekBefore, endOfDay(billedAt));
   const gaps = listReopenings(bills).flatMap(({ at }) =>
