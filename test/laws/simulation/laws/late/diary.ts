@@ -16,6 +16,8 @@ export interface Page {
   readonly account: PlainAccount;
   /** The records that bill the member, with its answers. */
   readonly records: readonly RecordedAction[];
+  /** The records to which the member objected at its first moment. Officers may have answered at once. */
+  readonly objectedIds: readonly unknown[];
   /** The product's word. No expectation is taken from it. */
   readonly obligations: Obligations;
 }
@@ -30,7 +32,12 @@ export function listDiaries(world: SimulatedWorld): Diary[] {
     .map((stream) => writeDiary(world, stream, world.state(stream)));
 }
 
-function writeDiary(world: SimulatedWorld, stream: string, { items }: PlainAccount): Diary {
+const listObjectedIds = (events: SimulatedWorld['log'], memberId: unknown) =>
+  events
+    .filter(({ type, data }) => type === 'RecordedActionObjectedTo' && data['enterpriseId'] === memberId)
+    .map(({ data }) => data['recordId']);
+
+function writeDiary(world: SimulatedWorld, stream: string, { items, whose }: PlainAccount): Diary {
   const actionIds = new Set<unknown>([...items.values()].flatMap(({ action }) => action?.id ?? []));
   const isOfRecord = (event: RecordedEvent) =>
     event.stream.startsWith('recordedAction-') && actionIds.has(event.stream.split('.').at(-1));
@@ -53,6 +60,7 @@ function writeDiary(world: SimulatedWorld, stream: string, { items }: PlainAccou
       ...times,
       account: account as PlainAccount,
       records: Object.values(records) as RecordedAction[],
+      objectedIds: listObjectedIds(eventsOfMoment, whose.party.id),
       obligations,
     };
   });

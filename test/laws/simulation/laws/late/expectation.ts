@@ -35,11 +35,13 @@ const findAnswer = ({ records, account }: Page, { action }: Item) =>
     .find(({ recordId }) => recordId === action?.id)
     ?.current?.parts.find(({ enterpriseId }) => enterpriseId === account.whose.party.id)?.answer;
 
-/** A member confirms what it was billed by then, and not a later increase. */
+/** A member confirms what it was billed by then, and not a later increase. An objection takes that back. */
 export function isUnconfirmed({ diary, today }: ShownDebt, bill: Item): boolean {
   if (!isOfRecord(bill)) return false;
   if (isOutlay(bill) || findAnswer(today, bill) === 'OBJECTED') return true;
-  return !diary.some((page) => page.to >= findTellingDate(bill) && findAnswer(page, bill) === 'CONFIRMED');
+  const lastObjection = diary.findLastIndex(({ objectedIds }) => objectedIds.includes(bill.action?.id));
+  const pagesSince = diary.slice(Math.max(0, lastObjection));
+  return !pagesSince.some((page) => page.to >= findTellingDate(bill) && findAnswer(page, bill) === 'CONFIRMED');
 }
 
 const findTellingDate = ({ countsFrom, datedAt }: Item): Instant => countsFrom ?? datedAt!;
