@@ -28,7 +28,8 @@ export async function checkOverdueOnAccounts(world: SimulatedWorld, diaries: rea
       const { party, book = null } = diary.at(-1)!.account.whose;
       const filter = { party: party.id, book, open: true, inFavourOf: 'ASSOCIATION' } as const;
       const { entries } = await queries.items({ first: 500 }, filter);
-      const ages = agedDebts(entries, await queries.dueClock(world.now));
+      // To a list, midnight itself is still the end of the day before.
+      const ages = agedDebts(entries, await queries.dueClock(later(world.now, 1)));
       const overdue = sumBy(ages, ({ total, notDue }) => total.minor - notDue.minor);
       const undisputed = sumBy(listShownDebts(diary, world.timeZone), sumUndisputed);
       requireThat(
