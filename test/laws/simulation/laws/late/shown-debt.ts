@@ -40,10 +40,9 @@ export class ShownDebt {
   }
 
   /** Lists the wrong entries that were reversed together with the entry of a credit. */
-  listReplacedIds({ itemId, countsFrom, action }: Item): string[] {
+  listReplacedIds({ itemId, countsFrom }: Item): string[] {
     const isEnteredTogether = (item: Item) =>
-      item.itemId === `${itemId}_0` ||
-      (countsFrom !== undefined && item.countsFrom === countsFrom && item.action?.id === action?.id);
+      item.itemId === `${itemId}_0` || (countsFrom !== undefined && item.countsFrom === countsFrom);
     return [...this.today.account.items.values()].filter(isEnteredTogether).flatMap(({ undoes }) => undoes ?? []);
   }
 
