@@ -265,3 +265,17 @@ it.each<[string, number, Record<number, Step>, number]>([
   }
   expect(lenderFiguresIn(story).bills).toMatchObject([{ daysPastDue }]);
 });
+
+it('A share that was confirmed before it was billed stays confirmed when it is raised', () => {
+  const story = new RecordStory().records({ settlement: 'BILLED' });
+  story.does(ConfirmRecordedAction, { enterpriseId: member }, delegateOf(member));
+  for (const settlement of ['OUTSIDE', 'BILLED'] as const) {
+    passDays(story, 1);
+    story.corrects({ settlement });
+  }
+  passDays(story, 1);
+  story.corrects({ settlement: 'BILLED', amount: etb(2_000) });
+  const { owed, unconfirmed } = lenderFiguresIn(story);
+  expect(Number(unconfirmed)).toBeGreaterThan(0);
+  expect(Number(owed) - Number(unconfirmed)).toBeCloseTo(255);
+});

@@ -93,9 +93,10 @@ function withDispute(
 function withAnswer(before: OpenAccount, { data }: RecordedAccountEvent<'RecordAnswerNoted'>): OpenAccount {
   const { action, isConfirmed, isObjected = false } = data;
   const toggle = (isListed: boolean, ids = Set<string>()) => (isListed ? ids.add(action.id) : ids.delete(action.id));
-  const bills = isConfirmed || isObjected ? billsForSameThing(before.items, data) : [];
+  const isAnswered = isConfirmed || isObjected || before.confirmedRecords?.has(action.id);
+  const bills = isAnswered ? billsForSameThing(before.items, data) : [];
   return {
-    ...bills.reduce((account, { itemId }) => withChangedItem(account, itemId, { isConfirmed }), before),
+    ...bills.reduce((account, { itemId }) => withChangedItem(account, itemId, { isConfirmed: !isObjected }), before),
     confirmedRecords: toggle(isConfirmed, before.confirmedRecords),
     objectedRecords: toggle(isObjected, before.objectedRecords),
   };
