@@ -30,10 +30,16 @@ const sumUnsigned = (bills: readonly Item[]) =>
 const listAllCredits = ({ account }: Page, bills: readonly Item[]) =>
   bills.flatMap((bill) => listCredits(account, bill));
 
-const findAnswer = ({ records, account }: Page, { action }: Item) =>
+const findPart = ({ records, account }: Page, { action }: Item) =>
   records
     .find(({ recordId }) => recordId === action?.id)
-    ?.current?.parts.find(({ enterpriseId }) => enterpriseId === account.whose.party.id)?.answer;
+    ?.current?.parts.find(({ enterpriseId }) => enterpriseId === account.whose.party.id);
+
+/** If officers uphold the very row that the member had confirmed, that confirmation holds again. */
+function findAnswer(page: Page, bill: Item) {
+  const { answer, confirmed } = findPart(page, bill) ?? {};
+  return answer === 'UPHELD' && confirmed ? 'CONFIRMED' : answer;
+}
 
 /** A member confirms what it was billed by then, and not a later increase. An objection takes that back. */
 export function isUnconfirmed({ diary, today }: ShownDebt, bill: Item): boolean {
