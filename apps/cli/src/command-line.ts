@@ -11,6 +11,7 @@ import { startCommand } from './commands/start';
 import { storeCommand } from './commands/store';
 import { tokenCommand } from './commands/token';
 import { removeEmptySettings } from './options';
+import { withRequireCurrent } from './store/catch-up';
 
 /** `jointly`, with all its commands. */
 export const commandLine = (): Command => {
@@ -33,10 +34,10 @@ export const commandLine = (): Command => {
       .addCommand(associationCommand())
       .addCommand(signInCommand())
       .addCommand(tokenCommand())
-      .addCommand(projectionsCommand())
+      .addCommand(withRequireCurrent(projectionsCommand()))
       .addCommand(backupCommand())
-      .addCommand(storeCommand())
-      .addCommand(auditCommand())
+      .addCommand(withRequireCurrent(storeCommand(), (name) => name === 'verify'))
+      .addCommand(withRequireCurrent(auditCommand(), (name) => name !== 'key'))
       .addCommand(keysCommand())
   );
 };

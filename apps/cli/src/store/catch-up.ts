@@ -2,15 +2,30 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DatabaseInspection, LogLocked, openSqliteFeed, type EventFeed, type Position } from '@jointly/event-store';
+import { Failure } from '@jointly/terminal';
+import type { Command } from 'commander';
 import { isInstallation } from '../audit/owner';
 import { withProgress } from '../with-progress';
 import { embedded, openOnDatabase } from './places';
 
 const maxStandstillMs = 15_000;
 
+/** Whether the running command was given `--require-current`. */
+let requiresCurrent = false;
+
+/** Gives the option `--require-current` to those subcommands of the group that catch up. */
+export function withRequireCurrent(group: Command, catchesUp: (name: string) => boolean = () => true): Command {
+  for (const command of group.commands.filter((subcommand) => catchesUp(subcommand.name())))
+    command.option('--require-current', 'fail if the copy of a log on EventStoreDB can’t catch up');
+  return group.hook('preAction', (_group, command) => {
+    requiresCurrent = Boolean(command.opts()['requireCurrent']);
+  });
+}
+
 /**
  * Brings the local copy of a log on EventStoreDB up to date. Any other log is left alone. If the copy can't catch up,
  * this only prints a warning: after a loss of the database, the copy may be all that is left to read.
+ * @throws Failure instead, with `--require-current`
  */
 export async function catchUp(directory: string, url: string): Promise<void> {
   const isCopy = basename(resolve(directory)) === 'log-copy' && existsSync(join(directory, 'log.db'));
@@ -19,7 +34,9 @@ export async function catchUp(directory: string, url: string): Promise<void> {
     if (url === embedded) throw new Error('Set JOINTLY_EVENT_STORE_URL, so that it can catch up.');
     await advanceTo(await readEndOfOriginal(directory, url), directory, url);
   } catch (error) {
-    console.error(`Warning: ${directory} is a copy, and may lack the newest events. ${(error as Error).message}`);
+    const message = `${directory} is a copy, and may lack the newest events. ${(error as Error).message}`;
+    if (requiresCurrent) throw new Failure(message);
+    console.error(`Warning: ${message}`);
   }
 }
 

@@ -4,7 +4,7 @@ import { Worker } from 'node:worker_threads';
 import type { KeyRecord } from '@jointly/kernel';
 import { LogStopped } from '../errors';
 import { ChangeSignal } from '../follow';
-import { CallDenied, CallFailed, CopyStopped, LogRefused } from './errors';
+import { CallDenied, CallFailed, CopyStopped, LogRefused, missingRights, NodeStarting, stillStarting } from './errors';
 import type { CallName, Calls, ClientStart, FaultKind, FromClient, ToClient } from './messages';
 import type { KeyTaker } from './options';
 import type { LogStatus } from '../status';
@@ -18,9 +18,10 @@ const longestPauseMs = 5_000;
 /** This is long enough to start a thread on a busy machine. */
 const startTimeoutMs = 30_000;
 
-const errorsByKind: Record<FaultKind, (call: CallName, why: string) => Error> = {
+const errorsByKind: Record<FaultKind | 'starting', (call: CallName, why: string) => Error> = {
   unanswered: (call, why) => new CallFailed(call, why),
   denied: (call, why) => new CallDenied(call, why),
+  starting: (call) => new NodeStarting(call, stillStarting),
   refused: (call, why) => new LogRefused(call, why),
   lost: (call, why) => (call === 'check' ? new CopyStopped(why) : new LogStopped('the database has lost events')),
 };
@@ -51,6 +52,8 @@ export class ClientThread {
   /** Why no thread accepts calls: the cause of the last thread's death or, if none has died, a slow start. */
   private lastDeath = 'it takes too long';
   private lastStatus: LogStatus = { state: 'catching-up', progressAt: Date.now(), failedAttempts: 0 };
+  /** When a call or the copy last failed for another reason than a denial. */
+  private lastOutageAt = 0;
   /** The copy that every thread keeps up to date, and the log that it is a copy of. */
   private followed: readonly [directory: string, logId: string] | undefined;
   /** Stores the encryption keys for personal data that other servers made, when the thread reports them. */
@@ -58,7 +61,7 @@ export class ClientThread {
 
   constructor(
     private readonly start: ClientStart,
-    private readonly listeners: StatusListeners,
+    private readonly options: StatusListeners & { readonly accessPatience: number },
   ) {
     this.spawn();
   }
@@ -163,14 +166,26 @@ export class ClientThread {
   private receive(message: FromClient): void {
     if (message === 'up') return this.started();
     if ('worksOn' in message) return void this.pending.get(message.worksOn)?.timer.refresh();
-    // A fault that had stopped the copy is over.
-    if ('mended' in message) return this.listeners.onMended(message.mended);
-    if ('status' in message) return this.updateStatus(message.status);
+    if ('mended' in message) return this.options.onMended(message.mended);
+    if ('status' in message) {
+      const { status } = message;
+      return this.updateStatus(
+        this.noteFault(status.error) === 'starting' ? { ...status, error: stillStarting } : status,
+      );
+    }
     if ('keys' in message) return this.storeKeys(message.keys);
     const pending = this.takePending(message.id);
     if ('answer' in message) return pending?.resolve(message.answer);
-    const createError = errorsByKind[message.kind];
+    const createError = errorsByKind[this.noteFault(message.fault) ?? message.kind];
     pending?.reject(createError(pending.call, message.fault));
+  }
+
+  /** A node denies access for some seconds after its start. So a denial soon after an outage says nothing about rights. */
+  private noteFault(fault: string | undefined): 'starting' | undefined {
+    if (fault === missingRights)
+      return Date.now() < this.lastOutageAt + this.options.accessPatience ? 'starting' : undefined;
+    if (fault) this.lastOutageAt = Date.now();
+    return undefined;
   }
 
   private storeKeys(keys: readonly KeyRecord[]): void {
@@ -191,7 +206,7 @@ export class ClientThread {
 
   private updateStatus(status: LogStatus): void {
     this.lastStatus = status;
-    this.listeners.onStatus(status);
+    this.options.onStatus(status);
   }
 
   /** Removes a call from the pending ones and returns it. The caller resolves or rejects it. */

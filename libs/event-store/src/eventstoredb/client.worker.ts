@@ -80,7 +80,7 @@ const calls: Calls = {
       onKeys: sendKeys,
       onEvents: () => commits.postMessage(null),
       onStatus: (status) => send({ status }),
-      onMended: (pastFault) => send({ mended: pastFault }),
+      onMended: (mended) => send({ mended }),
     });
     following = { mirror, continuity, follower, commits };
     void follower.run();

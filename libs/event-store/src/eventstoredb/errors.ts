@@ -22,6 +22,11 @@ export const missingRights =
 /** The server denied the user a call. It may allow it in a moment, so this counts as a call without an answer. */
 export class CallDenied extends CallFailed {}
 
+export const stillStarting = 'EventStoreDB is still starting.';
+
+/** The server denied a call soon after an outage, as a node does until it has read its rules. */
+export class NodeStarting extends CallFailed {}
+
 /**
  * The server refused a call, and would refuse it again: the password is wrong, a stream was deleted, or an event is
  * not ours. It is also thrown if the server still denies the user access when the time for opening the log is over.

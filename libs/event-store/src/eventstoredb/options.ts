@@ -29,7 +29,7 @@ export interface EventStoreDbOptions {
   readonly callTimeout?: number;
   /** The milliseconds during which a command or a query is repeated while the server does not answer. */
   readonly patience?: number;
-  /** The milliseconds for which a start waits while the server denies the user access. */
+  /** The milliseconds for which a node that has started may deny the user access. Opening the log waits that long. */
   readonly accessPatience?: number;
   /** The milliseconds of silence after which the feed checks whether it misses events. */
   readonly quiet?: number;
@@ -59,8 +59,8 @@ export interface EventStoreDbOptions {
   readonly onStatus?: (status: LogStatus) => void;
   /** Called with advice when a command or a query has failed because the server kept denying the user access. */
   readonly onDenied?: (advice: string) => void;
-  /** Called with a fault that is over, for the server's log output. */
-  readonly onMended?: (fault: string) => void;
+  /** Called when the copy was repaired, for the server's log output. */
+  readonly onMended?: (repair: string) => void;
 }
 
 export interface KeyTaker {

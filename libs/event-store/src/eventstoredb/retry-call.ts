@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { CallDenied, CallFailed, missingRights } from './errors';
+import { CallDenied, CallFailed, missingRights, NodeStarting } from './errors';
 import type { EventStoreDbOptions } from './options';
 
 const firstPauseMs = 20;
@@ -27,14 +27,15 @@ export async function retryCall<Answer>({ patience, onDenied }: Patience, ask: (
   }
 }
 
-/** Repeats a call while the server denies it, for the given milliseconds. @throws CallDenied after that time */
+/** Repeats a call while the server denies it, for the given milliseconds. @throws the last denial */
 export async function whenAllowed<Answer>(milliseconds: number, ask: () => Promise<Answer>): Promise<Answer> {
   const deadline = Date.now() + milliseconds;
   for (;;) {
     try {
       return await ask();
     } catch (fault) {
-      if (!(fault instanceof CallDenied) || Date.now() > deadline) throw fault;
+      const isDenied = fault instanceof CallDenied || fault instanceof NodeStarting;
+      if (!isDenied || Date.now() > deadline) throw fault;
     }
   }
 }

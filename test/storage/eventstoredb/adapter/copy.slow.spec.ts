@@ -134,12 +134,12 @@ describe('The local copy of an EventStoreDB log', () => {
   });
 
   test('stores an event that is delivered twice only once, without resubscribing', async () => {
-    const mended: string[] = [];
-    const log = await open({ onMended: (what) => mended.push(what) });
+    const errors: string[] = [];
+    const log = await open({ onStatus: ({ error }) => error && errors.push(error) });
     standIn.faults.deliveries = 2;
     await log.append(exampleAppend(sesame, noStream, 5));
     expect((await deliveredAfter(log)).events).toHaveLength(5);
-    expect(mended).toEqual([]);
+    expect(errors).toEqual([]);
   });
 
   test('copies both events if EventStoreDB holds one event id in two streams', async () => {

@@ -30,12 +30,15 @@ const written = (): string[] =>
 
 describe('An acknowledged event that the EventStoreDB subscription skips', () => {
   test('is fetched again before later events are copied, also if its stream gets no more events', async () => {
-    const log = await open();
+    const repairs: string[] = [];
+    const log = await open({ onMended: (repair) => repairs.push(repair) });
     await until(() => log.status().state === 'running');
     standIn.faults.withhold = 1;
     await log.append(exampleAppend(sesame));
     await log.append(exampleAppend(linseed));
     expect(await read(log)).toEqual([`${sesame}/0`, `${linseed}/0`]);
+    await until(() => repairs.length > 0);
+    expect(repairs).toEqual([expect.stringContaining('left an event out')]);
   });
 
   test('is always fetched again, also with concurrent writers and repeated gaps', async () => {

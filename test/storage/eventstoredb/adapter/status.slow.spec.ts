@@ -1,6 +1,6 @@
 import { renameSync } from 'node:fs';
 import { openDatabase } from '@jointly/sqlite';
-import { noStream, type EventStoreDbOptions, type LogStatus } from '@jointly/event-store';
+import { LogUnreachable, noStream, type EventStoreDbOptions, type LogStatus } from '@jointly/event-store';
 import { deliveredAfter, exampleAppend, sesame } from '../../contract/example-events';
 import { copyPath } from './copies';
 import { Nodes, until, type Log } from '../nodes';
@@ -41,10 +41,26 @@ describe('The status of the local copy of an EventStoreDB log', () => {
     standIn.cutSubscriptions('unavailable');
     await until(() => log.status().failedAttempts === 4);
     expect(log.status()).toMatchObject({ state: 'retrying', error: expect.stringMatching(/\w/) as string });
-    expect(mended).toEqual([]);
     await until(() => stateOf(log) === 'running');
-    expect(mended).toHaveLength(1);
+    expect(mended).toEqual([]);
     expect(log.status()).toMatchObject({ failedAttempts: 0 });
+  });
+
+  test.each([
+    ['that a restarted node is still starting', 600_000, /still starting/, false],
+    ['that rights are missing if a restarted node keeps denying access', 100, /may read \$all/, true],
+  ])('says %s', async (_, accessPatience, reason, isDenialReported) => {
+    const onDenied = jest.fn();
+    const log = await open({ accessPatience, patience: 1_000, onDenied });
+    await until(() => stateOf(log) === 'running');
+    standIn.faults.denying = true;
+    await standIn.restart();
+    await until(() => reason.test(log.status().error ?? ''));
+    await expect(log.head()).rejects.toThrow(LogUnreachable);
+    expect(onDenied.mock.calls.length > 0).toBe(isDenialReported);
+    standIn.faults.denying = false;
+    await until(() => stateOf(log) === 'running');
+    expect(mended).toEqual([]);
   });
 
   test('is "stopped" at a foreign event in one of our streams, and names that event', async () => {
@@ -84,11 +100,12 @@ describe('The status of the local copy of an EventStoreDB log', () => {
   });
 
   test('is "running" again with a new client after the client died', async () => {
-    const log = await open();
+    const errors: string[] = [];
+    const log = await open({ onStatus: ({ error = '' }) => errors.push(error) });
     await until(() => stateOf(log) === 'running');
     standIn.faults.onAppend('not leader, unexplained');
     await log.append(exampleAppend(sesame));
-    await until(() => mended.some((what) => what.includes('client died')));
+    await until(() => errors.some((error) => error.includes('client died')));
     await until(() => stateOf(log) === 'running');
     expect((await deliveredAfter(log)).events).toHaveLength(1);
   });
@@ -105,10 +122,9 @@ describe('The status of the local copy of an EventStoreDB log', () => {
       state: 'retrying',
       error: expect.stringMatching(/does not exist/) as string,
     });
-    expect(mended).toEqual([]);
     renameSync(`${directory}-away`, directory);
     await until(() => stateOf(log) === 'running');
-    expect(mended).toHaveLength(1);
+    expect(mended).toEqual([]);
   });
 
   test('is "retrying" while the database client keeps crashing, and "running" once one works', async () => {
@@ -120,8 +136,7 @@ describe('The status of the local copy of an EventStoreDB log', () => {
       state: 'retrying',
       error: expect.stringMatching(/client died/) as string,
     });
-    expect(mended).toEqual([]);
     await until(() => stateOf(log) === 'running');
-    expect(mended).toEqual([expect.stringMatching(/client died/)]);
+    expect(mended).toEqual([]);
   });
 });

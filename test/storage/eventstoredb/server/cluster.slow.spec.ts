@@ -105,13 +105,13 @@ describe('While a node of an EventStoreDB cluster hangs or is slow', () => {
   });
 
   it('a server keeps using a leader that answers slowly, and sends its append only once', async () => {
-    const mended: string[] = [];
-    const log = await open({ ...endless, onMended: (what) => mended.push(what) });
+    const errors: string[] = [];
+    const log = await open({ ...endless, onStatus: ({ error }) => error && errors.push(error) });
     await isComplete(log);
     const { append } = first.calls;
     first.faults.delay = 1_500;
     await log.append(exampleAppend(sesame));
-    expect({ appends: first.calls.append - append, mended }).toEqual({ appends: 1, mended: [] });
+    expect({ appends: first.calls.append - append, errors }).toEqual({ appends: 1, errors: [] });
   });
 });
 
@@ -180,7 +180,7 @@ describe('If the EventStoreDB user permanently lacks rights', () => {
 
   it('a running server reports the missing rights, refuses requests, and works again once they are granted', async () => {
     const denials: string[] = [];
-    const log = await open({ patience: 1_000, onDenied: (why) => denials.push(why) });
+    const log = await open({ patience: 1_000, accessPatience: 0, onDenied: (why) => denials.push(why) });
     first.faults.denying = true;
     await expect(log.head()).rejects.toThrow(LogUnreachable);
     await expect(log.append(exampleAppend(sesame))).rejects.toThrow(OutcomeUnknown);

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { cpSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { jointly } from '../../../support/harness/command-line';
 import { SpawnedServer } from '../../../support/harness/spawned-server';
@@ -55,10 +55,28 @@ describe('On a copy of the log that lags', () => {
     expect((await exportWith('')).out).toContain(supplierId);
   });
 
+  it.each([
+    'audit export village --to <data>/required.jsonl',
+    'audit checkpoint village',
+    'audit verify <data>',
+    'audit prove <data> village/1 --to <data>/required.jsonl',
+    'audit explain <data> anybody',
+    'audit forecasts <data>',
+    'audit replay <data> anything',
+    'audit names <data>',
+    'store verify',
+    'projections status',
+    'projections rebuild',
+  ])('`%s --require-current` fails without output if the copy can’t catch up', async (command) => {
+    const ran = await run(`${command} --require-current`, { JOINTLY_EVENT_STORE_URL: 'esdb:' });
+    expect(ran).toEqual({ code: 1, out: '', err: expect.stringContaining('may lack the newest events') });
+    expect(existsSync(join(lagging, 'required.jsonl'))).toBe(false);
+  });
+
   it('an export has the newest names, and verifies although the read models lag', async () => {
     await register('Mill');
     const file = join(nodes.newDirectory(), 'village.jsonl');
-    await run(`audit export village --names --to ${file}`);
+    await run(`audit export village --names --require-current --to ${file}`);
     expect((await run(`audit names ${file}`)).out).toContain('"Mill"');
     expect(await run(`audit verify ${file}`)).toMatchObject({ code: 0, err: '' });
   });

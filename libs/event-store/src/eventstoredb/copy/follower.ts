@@ -215,6 +215,7 @@ export class Follower {
   }
 
   private progressed(): void {
+    if (this.gapsInARow > 0) this.options.onMended('The feed left an event out, which was read again.');
     this.gapsInARow = 0;
     this.statusRecord.progressed();
   }

@@ -2,8 +2,8 @@ import type { LogStatus } from '../../status';
 
 export interface StatusListeners {
   onStatus(status: LogStatus): void;
-  /** Called with the message of a fault that is over. A fault is over when the follower makes progress again. */
-  onMended(fault: string): void;
+  /** Called when the copy was repaired. A connection that works again is no repair. */
+  onMended(repair: string): void;
 }
 
 /** The milliseconds between two reports that contain only progress. */
@@ -59,11 +59,9 @@ export class StatusRecord {
   }
 
   progressed(): void {
-    const pastFault = this.error;
     this.error = undefined;
     this.failedAttempts = 0;
     this.progressAt = Date.now();
-    if (pastFault !== undefined) this.listeners.onMended(pastFault);
     this.report();
   }
 
