@@ -11,6 +11,7 @@ import { PartiesModule } from './features/parties/parties.module';
 import { SignInModule } from './features/sign-in/sign-in.module';
 import { SessionsModule } from './features/sessions/sessions.module';
 import { NetworkModule } from './features/network/network.module';
+import { LeavingModule } from './features/leaving/leaving.module';
 import { ProgrammeModule } from './features/programme/programme.module';
 import { JointActionsModule } from './features/joint-actions/joint-actions.module';
 import { PhoneOrdersModule } from './features/phone-orders/phone-orders.module';
@@ -72,6 +73,7 @@ import { DemoClockModule, OperationsModule } from './features/operations/operati
     SignInModule,
     SessionsModule,
     NetworkModule,
+    LeavingModule,
     ProgrammeModule,
 
     // What all kinds of joint action share

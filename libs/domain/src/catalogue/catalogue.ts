@@ -32,6 +32,7 @@ import { platformEvents } from '../party-states/platform/state';
 import { PoolProgressTold } from '../parts/progress';
 import { restores } from '../parts/restores';
 import * as associationEvents from '../party-states/association/events';
+import * as leavingEvents from '../party-states/association/leaving';
 import * as contactEvents from '../party-states/contact/events';
 import * as enterpriseEvents from '../party-states/enterprise/events';
 import * as identityEvents from '../parties/identity/events';
@@ -51,6 +52,7 @@ import { supplier } from '../parties/supplier/commands';
 import { supplierEvents } from '../party-states/supplier/state';
 import { changeEvents } from '../framework/proposed-changes';
 import { withStandIn } from '../authority/stand-in';
+import { withClosing } from './closed';
 import { withInterestRule } from './interests/rule';
 import { ownFirmProposals } from './own-firm/changes';
 import { withOwnFirmRule } from './own-firm/rule';
@@ -64,6 +66,7 @@ import { withPhoneOrders } from './phone-orders/aggregate';
 export const allEvents: readonly EventDefinition[] = collectEvents(
   platformEvents,
   associationEvents,
+  leavingEvents,
   clusterEvents,
   enterpriseEvents,
   networkEvents,
@@ -120,7 +123,8 @@ export const allAggregates: readonly AnyAggregate[] = [
       .map(withInterestRule)
       .map(withKeptValues),
   }))
-  .map(withPhoneOrders);
+  .map(withPhoneOrders)
+  .map(withClosing);
 
 /** All rules by which an event of one stream leads to commands on others. */
 export const allProcesses = [

@@ -65,6 +65,11 @@ export const commonRefusals = {
   // An id is used only once. The same sentence is used when somebody enters the first person of an association that
   // already exists.
   ASSOCIATION_EXISTS: ['This id is in use already. Choose another one.', 'associationId'],
+  ASSOCIATION_CLOSED: [
+    'The association is closed, so nothing can be changed. Two officers can reopen it.',
+    'ASK_SOMEBODY',
+  ],
+  NOT_READY_TO_LEAVE: ['This is not possible yet. First {step}.', 'ASK_SOMEBODY'],
   UNKNOWN_CURRENCY: ['This is not a currency code of ISO 4217. Enter a code such as ETB or XOF.', 'currency'],
   UNKNOWN_TIME_ZONE: ['This is not an IANA time zone. Enter a name such as Africa/Addis_Ababa.', 'timeZone'],
   MEETING_NOT_NEAR: ['Codes can be valid for 31 days at most. Enter a day within the next 31 days.', 'expiresAt'],

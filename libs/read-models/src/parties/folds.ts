@@ -71,6 +71,14 @@ const associationFolds: FoldsInto<DirectoryTables, AssociationEvent> = {
     associations.put(wholeAssociation, { association, ...stored, paymentAccount: null, grants: [], agents: [] });
   },
   RulesProposed: documentsUnchanged,
+  // The steps of leaving are read from the association's state.
+  ArchiveAllowed: documentsUnchanged,
+  ArchiveTaken: documentsUnchanged,
+  AssociationClosed: documentsUnchanged,
+  AssociationReopened: documentsUnchanged,
+  ErasureAllowed: documentsUnchanged,
+  LeavingConsentWithdrawn: documentsUnchanged,
+  AssociationErased: documentsUnchanged,
   TitleCorrected: (event, tables) => {
     const { stream, data } = event;
     const { subjectId, title: name } = data;

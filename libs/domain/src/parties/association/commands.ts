@@ -14,6 +14,7 @@ import {
   type StreamState,
 } from '@jointly/kernel';
 import { personIsKnown, requiresOperator, type PersonLookups, type PlatformLookups } from '../../authority';
+import { collectCommands } from '../../framework/collect';
 import { refusal, noSuch } from '../../framework/refusals';
 import {
   currencySchema,
@@ -27,6 +28,7 @@ import { personStream, platformStream } from '../../framework/streams';
 import { timeZoneRefusal } from '../../parts/time-zone';
 import type { PersonState } from '../../party-states/person/state';
 import { ChangeLanguage, localeRefusal } from './language';
+import * as leaving from './leaving';
 import { ConfirmRole, GrantRole, RevokeRole } from './officers';
 import { ConfirmPaymentAccount, ProposePaymentAccount, RejectPaymentAccount } from './payment-account';
 import { roleField } from '../../party-states/association/roles';
@@ -128,5 +130,6 @@ export const association: Aggregate<AssociationState, AssociationEvent> = {
     RejectPaymentAccount,
     ConfirmRules,
     RejectRules,
+    ...collectCommands(leaving),
   ],
 };

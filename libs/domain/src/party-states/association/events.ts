@@ -13,6 +13,7 @@ import {
   type FieldValues,
 } from '../../framework/schemas';
 import type { TitleEvent } from '../entry/events';
+import type { LeavingEvent } from './leaving';
 import { grantedScopeSchema, limitFields, roleSchema } from './roles';
 import { rulesSchema, someRulesSchema } from './rules';
 
@@ -106,4 +107,4 @@ export const PaymentAccountRejected = defineEvent(
   { paymentAccountId: idSchema },
 );
 
-export type AssociationEvent = EventOf<typeof import('./events')> | TitleEvent;
+export type AssociationEvent = EventOf<typeof import('./events')> | TitleEvent | LeavingEvent;

@@ -1,13 +1,15 @@
 // The state of an association.
+import { union } from 'es-toolkit';
 import { orThrow, type Currency, type Instant, type PersonId } from '@jointly/kernel';
-import { evolveByType, unchanged } from '../../framework/fold-table';
+import { evolveByType, unchanged, type FoldTable } from '../../framework/fold-table';
+import type { Closing, Leaving, LeavingEvent } from './leaving';
 import { withGrants, type WithGrants } from './leaving-office';
 import { withConfirmedRole, withRole, withoutRole, type RoleGrant } from './roles';
 import type { AssociationRules, SomeRules } from './rules';
 import type { AccountDetails, AssociationEvent } from './events';
 import type { Absent } from '../../framework/existing';
 
-export interface ActiveAssociation {
+export interface ActiveAssociation extends Leaving {
   readonly status: 'ACTIVE';
   readonly currency: Currency;
   /** The name in the IANA time zone database. */
@@ -38,6 +40,33 @@ export const grantsIn = (association: AssociationState): readonly RoleGrant[] =>
 /** The rules that were in force at that time. */
 export const rulesAt = ({ rules, formerRules }: ActiveAssociation, at: Instant): AssociationRules =>
   formerRules.find(({ until }) => at < until)?.rules ?? rules;
+
+const withClosing = (association: ActiveAssociation, change: Partial<Closing>): ActiveAssociation => ({
+  ...association,
+  closed: { ...orThrow(association.closed, 'the closing'), ...change },
+});
+
+const leavingFolds: FoldTable<AssociationState, LeavingEvent> = {
+  ArchiveAllowed: (association, { recordedAt }) => ({ ...association, archiveAllowedAt: recordedAt }),
+  ArchiveTaken(before, { recordedAt, metadata: { actor } }) {
+    const association = { ...before, archiveTakenAt: recordedAt };
+    const { closed } = association;
+    return closed ? withClosing(association, { archiveHolders: union(closed.archiveHolders, [actor]) }) : association;
+  },
+  AssociationClosed: (association, { data, recordedAt: at, metadata: { actor } }) => ({
+    ...association,
+    archiveAllowedAt: association.archiveAllowedAt ?? at,
+    closed: { at, by: [data.proposedBy, actor], archiveHolders: [] },
+  }),
+  AssociationReopened: (association, { recordedAt }) => ({ ...association, closed: undefined, reopenedAt: recordedAt }),
+  ErasureAllowed: (association, { data, metadata: { actor } }) =>
+    withClosing(association, { erasureAllowedBy: [data.proposedBy, actor] }),
+  LeavingConsentWithdrawn: (association) =>
+    association.closed
+      ? withClosing(association, { erasureAllowedBy: undefined })
+      : { ...association, archiveAllowedAt: undefined },
+  AssociationErased: (association, { recordedAt: erasedAt }) => withClosing(association, { erasedAt }),
+};
 
 export const evolveAssociation = evolveByType<AssociationState, AssociationEvent>({
   AssociationFounded: {
@@ -74,4 +103,5 @@ export const evolveAssociation = evolveByType<AssociationState, AssociationEvent
     return { ...association, paymentAccount: { provider, number, holder } };
   },
   PaymentAccountRejected: ({ proposedAccount: _, ...association }) => association,
+  ...leavingFolds,
 });

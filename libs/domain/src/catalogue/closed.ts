@@ -1,0 +1,62 @@
+// A closed association takes only commands about people, signing in and audits.
+import {
+  daysAfter,
+  lookUpFurther,
+  parseStreamId,
+  systemActor,
+  type AnyAggregate,
+  type AnyCommandDefinition,
+  type Command,
+  type Instant,
+  type StreamId,
+  type StreamState,
+} from '@jointly/kernel';
+import { refusal } from '../framework/refusals';
+import { associationStream } from '../framework/streams';
+import { findClosing } from '../parties/association/leaving';
+import type { AssociationState } from '../party-states/association/state';
+
+const openCategories =
+  'auditPermit feedReader finding identity messages paymentRecord platform programKeys signIn'.split(' ');
+
+/** These stay open with their approvals and rejections, as do all commands on a person's own stream. */
+const openCommands = `
+  GrantRole ConfirmRole RevokeRole AppointDelegate ConfirmMandate EndMandate EraseEntry
+  TakeArchive ReopenAssociation AllowErasure WithdrawLeavingConsent`.split(/\s+/);
+
+type Known = Readonly<Record<string, StreamState>>;
+
+function isClosed({ association }: Command, known: Known): boolean {
+  const lookups =
+    'association' in known ? known : lookUpFurther(known, { association: associationStream(association) });
+  return findClosing(lookups['association']?.state as AssociationState) !== undefined;
+}
+
+function withClosedRule(definition: AnyCommandDefinition): AnyCommandDefinition {
+  if (openCommands.includes(definition.type.replace(/^(Approve|Reject)/, ''))) return definition;
+  const isOpen = (command: Command, _state: unknown, known: Known) => {
+    // The system finishes what follows from the last commands before the closing.
+    if (command.actor === systemActor || !isClosed(command, known)) return undefined;
+    const isAboutPerson = parseStreamId(definition.stream(command)).category === 'person';
+    return isAboutPerson ? undefined : refusal('ASSOCIATION_CLOSED');
+  };
+  return { ...definition, policies: [isOpen, ...definition.policies] };
+}
+
+export const withClosing = (aggregate: AnyAggregate): AnyAggregate =>
+  openCategories.includes(aggregate.category)
+    ? aggregate
+    : { ...aggregate, commands: aggregate.commands.map(withClosedRule) };
+
+const never = '9999-12-31T23:59:59.999Z' as Instant;
+
+/**
+ * Finds the time before which no deadline of a stream passes. After a reopening, accounts wait another day, so that
+ * their debts are postponed before any of them lapses.
+ */
+export function findEndOfPause(stream: StreamId, association: AssociationState): Instant | undefined {
+  if (association.status === 'ABSENT') return undefined;
+  const { closed, reopenedAt } = association;
+  if (closed) return never;
+  return reopenedAt && parseStreamId(stream).category === 'account' ? daysAfter(reopenedAt, 1) : undefined;
+}
