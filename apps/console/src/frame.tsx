@@ -11,6 +11,7 @@ import { renderWithMenus } from './components/menu/render';
 import { Languages, RoleSwitch, Shell } from './components/shell/shell';
 import { assets, styleCookie } from './look/assets';
 import { style, styleHash } from './look/style';
+import { describeClosing } from './parts/closing';
 import { isOnlyAuditor, useVisit, type MemberVisit, type Visit } from './visit';
 
 /** The content of a page inside the frame. */
@@ -115,6 +116,9 @@ function Page({ title, body, isForWall, isNarrow }: PageContent) {
           </p>
           {hasShell && <RoleSwitch />}
           {isSignedIn(visit) && needsPermitNotice(visit) && <Notice>{t('frame.underPermit')}</Notice>}
+          {hasShell && visit.who.association?.closing && (
+            <Notice tone="wait">{describeClosing(visit).join(' ')}</Notice>
+          )}
           {visit.answers?.areIncomplete && <Notice tone="bad">{t('waiting.incomplete.text')}</Notice>}
           <Outcome />
           <WrongValues />

@@ -42,6 +42,7 @@ export interface MessageInput {
    */
   readonly withAmounts: boolean;
   readonly isAboutLostPhone: boolean;
+  readonly isAboutClosing?: boolean;
   /** The message tells the person that these sign-in links were printed on the server's command line. */
   readonly printedLinkIds: readonly string[];
   readonly news: readonly News[];

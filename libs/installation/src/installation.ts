@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { CommandExecutor, LogRows, openSqliteFeed, openSqliteSnapshots, type EventStore } from '@jointly/event-store';
-import { rulesNote, type Contact } from '@jointly/domain';
+import { findEndOfPause, rulesNote, type Contact } from '@jointly/domain';
 import { wallClock, type Clock } from '@jointly/kernel';
 import {
   accessTokens,
@@ -234,6 +234,7 @@ function openExecutor({ store, keys, clock, snapshotsPath, log }: ExecutorParts)
     sealer,
     clock,
     snapshots,
+    findEndOfPause,
     commonLookups: { ...formulaNote, ...rulesNote },
   });
   return { executor, sealer, lostKeys, snapshots };

@@ -9,6 +9,7 @@ import {
   ControlledClock,
   erasure,
   ProcessDatabase,
+  resumingTimers,
   startProcesses,
   Timers,
   type AwaitReadModels,
@@ -83,6 +84,7 @@ export async function runProcesses({
     database,
     processes: [
       timers,
+      resumingTimers(timers),
       // Personal data is erased by destroying the key that encrypts it.
       erasure((association, subject) => {
         keys.store.destroy(association, subject);

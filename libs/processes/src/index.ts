@@ -9,3 +9,4 @@ export { ProcessDatabase } from './process-database';
 export { startProcesses, type RunningProcesses } from './run';
 export { Timers, type TimersOptions } from './timers';
 export type { AwaitReadModels } from './portions';
+export { resumingTimers } from './reopening';

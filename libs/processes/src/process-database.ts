@@ -1,5 +1,5 @@
 import type { Database, Statement } from '@jointly/sqlite';
-import type { Deadline, EventId, StoredEvent, StreamId } from '@jointly/kernel';
+import type { Deadline, EventId, Instant, StoredEvent, StreamId } from '@jointly/kernel';
 import { openDisposable, type LogIdentity, type Position } from '@jointly/event-store';
 
 /** An event that could not be handled, or a later event of the same stream. */
@@ -147,6 +147,10 @@ export class ProcessDatabase {
     return previous
       ? this.selectNextTimer.get(previous.due, previous.stream, previous.name)
       : this.selectNextTimer.get('', '', '');
+  }
+
+  listStreamsDueAt(due: Instant): StreamId[] {
+    return this.db.prepare<[Instant], StreamId>('SELECT stream FROM timers WHERE due = ?').pluck().all(due);
   }
 
   close(): void {

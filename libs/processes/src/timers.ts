@@ -1,12 +1,15 @@
 import { mapAsync } from 'es-toolkit';
 import {
+  endOfTime,
   indexBy,
   NamedError,
   orThrow,
   parseStreamId,
   type AnyAggregate,
+  type AssociationId,
   type Clock,
   type Deadline,
+  type Instant,
   type RecordedEvent,
   type StreamId,
   type StreamState,
@@ -26,8 +29,8 @@ export interface TimersOptions {
    * deadline of a new event would be missed in an older state.
    */
   readonly load: (stream: StreamId, atLeast: number) => Promise<StreamState>;
-  /** Makes a stream record the deadlines that are due. */
-  readonly tick: (stream: StreamId) => Promise<void>;
+  /** Makes a stream record the deadlines that are due. If they are paused, it returns the end of the pause. */
+  readonly tick: (stream: StreamId) => Promise<Instant | void>;
   /** Called when a stream could not be woken. Its timers wait for the stream's next event or the next start. */
   readonly onFault: (timer: Timer, error: unknown) => void;
 }
@@ -118,6 +121,16 @@ export class Timers implements Process {
     return turn;
   }
 
+  /** Stores the real deadlines of an association again, in place of those that were paused without an end. */
+  async resume(association: AssociationId): Promise<void> {
+    // A stream that is being woken may still be paused.
+    await this.firing;
+    const streams = this.options.database.listStreamsDueAt(endOfTime);
+    const ownStreams = streams.filter((stream) => parseStreamId(stream).association === association);
+    await this.refresh(new Map(ownStreams.map((stream) => [stream, 0])));
+    this.scheduleNext();
+  }
+
   /** Begins to wake streams when their deadlines are due. With a controlled clock, call `runDue` instead. */
   start(): void {
     this.scheduleNext();
@@ -135,11 +148,12 @@ export class Timers implements Process {
   }
 
   private async wakeStream(timer: Timer): Promise<void> {
-    const { tick, onFault } = this.options;
+    const { tick, onFault, database } = this.options;
     const retry = <Result>(attempt: () => Promise<Result>): Promise<Result> =>
       retryTransientFaults(attempt, this.stopping.signal, ignoreFailure);
     try {
-      await retry(() => tick(timer.stream));
+      const pausedUntil = await retry(() => tick(timer.stream));
+      if (pausedUntil) return database.replaceTimers(new Map([[timer.stream, { ...timer, due: pausedUntil }]]));
       // After `tick`, the state from `load` is new enough in any case. So no revision has to be asked for.
       const anyRevision = new Map([[timer.stream, 0]]);
       const deadlinesByStream = await retry(() => this.refresh(anyRevision));

@@ -10,6 +10,11 @@ export const frame = graphql(`
       name
       currency
       timeZone
+      closing {
+        at
+        erasableAt
+        isArchiveWithOthers
+      }
       rules {
         salesTax
         membersMayStart

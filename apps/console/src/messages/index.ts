@@ -7,11 +7,13 @@ import type { Asker, MessageInput, BidReminderParts, CodeParts } from '@jointly/
 import { shorten, textMessage, type Letter } from '@jointly/messages';
 import { graphql } from '../api/graphql';
 import { loadMember } from '../member';
+import { describeClosing } from '../parts/closing';
 import { lostPhoneFields, lostPhoneToDos } from '../parts/tasks/lost-phones';
 import { printedLinkFields, printedLinkInWords } from '../parts/tasks/printed-links';
 import { toDoFields } from '../parts/tasks/to-do.query';
 import { Formatter } from '../texts/formatter';
-import { withFullStop, writeLetter } from './letter';
+import type { MemberVisit } from '../visit';
+import { withFullStop, writeLetter, type Paragraph } from './letter';
 import { newsAndTasks } from './news';
 import { withPayments } from './payments';
 import { tasksInWords } from './tasks';
@@ -85,8 +87,17 @@ export async function messageOf(server: Asker, input: MessageInput): Promise<Let
       href: member.linkTo('people', 'lost-phone'),
     }));
   const tasks = tasksInWords(member, me?.toDo ?? [], input);
-  const paragraphs = [...lostPhoneWarnings, ...printedLinkWarnings, ...newsAndTasks(member, input, tasks)];
+  const closings = input.isAboutClosing ? writeClosing(member) : [];
+  const paragraphs = [...lostPhoneWarnings, ...printedLinkWarnings, ...closings, ...newsAndTasks(member, input, tasks)];
   return paragraphs.length > 0 ? writeLetter(member, await withPayments(member, paragraphs, input), input) : undefined;
+}
+
+function writeClosing(visit: MemberVisit): Paragraph[] {
+  const sentences = describeClosing(visit);
+  if (sentences.length === 0) return [];
+  return [
+    { headline: visit.t('leaving.headline'), sentences, brief: sentences, hasFigures: true, href: visit.linkTo() },
+  ];
 }
 
 /** Puts each part on one line. Otherwise a name with a line break could pass for a line that the association wrote. */

@@ -27,17 +27,18 @@ export function lenderRecordRemarks(event: RecordedEvent, history: History): Rem
   );
   if (hasAccountChanged)
     return [harmless('the account changed while this payment record was made, so its figures were not compared')];
-  const { rules, currency, timeZone } = history.at(associationStream(association)).state as ActiveAssociation;
+  const { rules, currency, timeZone, closed } = history.at(associationStream(association)).state as ActiveAssociation;
+  const asOf = closed?.at ?? recordedAt;
   const { reliability = null, formulaVersion, ...statedTotals } = data.figures;
   const counting = getCounting(timeZone, formulaVersion);
   const computedReliability = computePaymentReliability(
     account as AccountState,
     data.enterpriseId,
-    recordedAt,
+    asOf,
     rules,
     counting,
   );
-  const computedTotals = computeAccountFigures(account as AccountState, currency, recordedAt, counting);
+  const computedTotals = computeAccountFigures(account as AccountState, currency, asOf, counting);
   if (canonicalJson(statedTotals) !== canonicalJson(computedTotals))
     return [fault('the payment record states other bills or totals than the member’s account holds')];
   if (!canRepeatReliability(formulaVersion))

@@ -15,16 +15,14 @@ import {
   spreadOverInvitations,
   type Invitations,
 } from '@jointly/indicators';
-import type { AccountEvent, AssociationRules } from '@jointly/domain';
+import { advanceTime, type AccountEvent, type AssociationRules, type FigureTime } from '@jointly/domain';
 import {
   addTo,
   canonicalJson,
-  latest,
   money,
   orThrow,
   type AssociationId,
   type Fact,
-  type Instant,
   type RecordedEvent,
   type ResultFact,
 } from '@jointly/kernel';
@@ -79,12 +77,12 @@ export class Figures {
   private readonly minorByAccount = new Map<string, number>();
   private readonly resultFacts: ResultFact[] = [];
   private readonly years = new ClosedYears();
-  private asOf: Instant | undefined;
+  private time: FigureTime | undefined;
 
   /** Adds an event. `facts` and `resultFacts` say what the event means for the indicators and for the results. */
   take(event: RecordedEvent, facts: readonly Fact[], resultFacts: readonly ResultFact[] = []): void {
     this.resultFacts.push(...resultFacts);
-    this.asOf = latest(this.asOf ?? event.recordedAt, event.recordedAt);
+    this.time = advanceTime(this.time, event);
     const invitations = {
       get: (id: string) => this.invitations.get(id),
       put: this.invitations.set.bind(this.invitations),
@@ -103,7 +101,7 @@ export class Figures {
   /** All figures as they are shown, by name. */
   all(rules: AssociationRules) {
     const { folded } = this;
-    const asOf = orThrow(this.asOf, 'the time of the last event');
+    const { asOf } = orThrow(this.time, 'the time of the last event');
     const balances = sortBy([...this.minorByAccount], [([key]) => key]).map(([key, minor]) => {
       const [account, currency] = key.split(' ');
       return { account: orThrow(account, 'the account'), balance: money(minor, orThrow(currency, 'the currency')) };

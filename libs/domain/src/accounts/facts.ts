@@ -23,6 +23,7 @@ export const accountFacts: FactTable<AccountState, AccountEvent> = {
   ItemRejected: factsAboutChangedItems,
   AdvancesFreed: factsAboutChangedItems,
   ItemDisputed: factsAboutChangedItems,
+  DebtsPostponed: factsAboutChangedItems,
   ItemRedated: noFacts,
   ReductionReplaced: noFacts,
   PaymentEvidenceAdded: noFacts,
@@ -45,7 +46,7 @@ export const accountFacts: FactTable<AccountState, AccountEvent> = {
 
 function factsAboutChangedItems(
   _before: AccountState,
-  event: RecordedAccountEvent<'ItemPosted' | 'ItemRejected' | 'AdvancesFreed' | 'ItemDisputed'>,
+  event: RecordedAccountEvent<'ItemPosted' | 'ItemRejected' | 'AdvancesFreed' | 'ItemDisputed' | 'DebtsPostponed'>,
   account: OpenAccount,
   ...formula: Parameters<typeof getCounting>
 ) {

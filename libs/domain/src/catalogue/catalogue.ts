@@ -7,6 +7,7 @@ import {
   type EventDefinition,
   type RefusalTable,
 } from '@jointly/kernel';
+import { reopeningProcess } from '../accounts/commands/postpone-debts';
 import { paperEvents } from '../authority/unconfirmed-commands';
 import { association } from '../parties/association/commands';
 import { auditPermit } from '../parties/audit-permit/commands';
@@ -133,6 +134,7 @@ export const allProcesses = [
   loginProcess,
   spendingProcess,
   repeatingRoundsProcess,
+  reopeningProcess,
 ];
 
 /** What a second person decides on: the events that open it, the commands that decide, the events that end it. */

@@ -1,19 +1,20 @@
 // A closed association takes only commands about people, signing in and audits.
 import {
   daysAfter,
+  endOfTime,
   lookUpFurther,
   parseStreamId,
   systemActor,
   type AnyAggregate,
   type AnyCommandDefinition,
   type Command,
-  type Instant,
   type StreamId,
   type StreamState,
 } from '@jointly/kernel';
 import { refusal } from '../framework/refusals';
 import { associationStream } from '../framework/streams';
 import { findClosing } from '../parties/association/leaving';
+import type { Leaving } from '../party-states/association/leaving';
 import type { AssociationState } from '../party-states/association/state';
 
 const openCategories =
@@ -48,15 +49,13 @@ export const withClosing = (aggregate: AnyAggregate): AnyAggregate =>
     ? aggregate
     : { ...aggregate, commands: aggregate.commands.map(withClosedRule) };
 
-const never = '9999-12-31T23:59:59.999Z' as Instant;
-
 /**
  * Finds the time before which no deadline of a stream passes. After a reopening, accounts wait another day, so that
  * their debts are postponed before any of them lapses.
  */
-export function findEndOfPause(stream: StreamId, association: AssociationState): Instant | undefined {
-  if (association.status === 'ABSENT') return undefined;
-  const { closed, reopenedAt } = association;
-  if (closed) return never;
-  return reopenedAt && parseStreamId(stream).category === 'account' ? daysAfter(reopenedAt, 1) : undefined;
+export async function findEndOfPause(stream: StreamId, load: (stream: StreamId) => Promise<StreamState>) {
+  const { association, category } = parseStreamId(stream);
+  const { closed, reopenedAt } = (await load(associationStream(association))).state as Leaving;
+  if (closed) return endOfTime;
+  return reopenedAt && category === 'account' ? daysAfter(reopenedAt, 1) : undefined;
 }

@@ -41,6 +41,7 @@ export class CommandTask implements Task<Answer> {
   private known: Record<string, StreamState> = {};
   /** The streams that a rule asked for during an earlier attempt to decide, beside the declared lookups. */
   readonly furtherStreams = new Set<StreamId>();
+  private areDeadlinesPaused = false;
 
   /** @param input the command's input as canonical JSON, whose hash is recorded to recognise a repeat */
   constructor(
@@ -49,6 +50,7 @@ export class CommandTask implements Task<Answer> {
     readonly input: string,
     private readonly clock: Clock,
     private readonly loadStream: LoadStream,
+    private readonly findPause: (log: StreamReader) => Promise<Instant | undefined>,
     readonly asOf: Position | undefined,
   ) {}
 
@@ -72,6 +74,7 @@ export class CommandTask implements Task<Answer> {
     const statesByName: Record<string, StreamState> = {};
     for (const [index, [name]] of lookups.entries()) statesByName[name] = orThrow(states[index], 'a looked-up stream');
     this.known = withFurther(statesByName, furtherStates);
+    this.areDeadlinesPaused = (await this.findPause(log)) !== undefined;
   }
 
   /**
@@ -89,7 +92,7 @@ export class CommandTask implements Task<Answer> {
     const eventCountBefore = pending.events.length;
     const now = pending.recordingTime(this.clock.now());
     // If more deadlines are due than fit in one batch, they are written first.
-    const hasAddedAllDeadlines = pending.addDueDeadlines(now);
+    const hasAddedAllDeadlines = this.areDeadlinesPaused || pending.addDueDeadlines(now);
     if (!hasAddedAllDeadlines) return decideLater;
 
     const timedCommand = withRecordingTime(this.command, now);

@@ -90,7 +90,7 @@ export interface FutureState {
   readonly state: unknown;
 }
 
-const endOfTime = '9999-12-31T23:59:59.999Z' as Instant;
+export const endOfTime = '9999-12-31T23:59:59.999Z' as Instant;
 
 /** The states of a stream after each of its next deadlines, up to `limit`, if nobody does anything. */
 export function* futureStates(

@@ -6,8 +6,11 @@ import { localDay, type Instant } from '@jointly/kernel';
 import { wholeAssociation, type Recorded } from '@jointly/projections';
 import type { AccountTables } from './tables';
 
-export function noteTimeZone(event: Recorded<AssociationEvent>, { timeZones }: AccountTables): void {
+/** Notes the association's time zone, and since when it is closed. */
+export function noteCalendar(event: Recorded<AssociationEvent>, { timeZones }: AccountTables): void {
   if (event.type === 'AssociationFounded') timeZones.put(wholeAssociation, { timeZone: event.data.timeZone });
+  if (event.type === 'AssociationClosed') timeZones.update(wholeAssociation, { closedAt: event.recordedAt });
+  if (event.type === 'AssociationReopened') timeZones.update(wholeAssociation, { closedAt: undefined });
 }
 
 /** The day, such as "2026-12-31". */

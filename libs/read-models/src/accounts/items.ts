@@ -150,7 +150,7 @@ export function rejectItem(event: EventOfType<'ItemRejected'>, tables: AccountTa
  * with its amounts after the event. A write-off has no open amount, since nobody owes it.
  */
 export function updateOpenAmounts(
-  event: EventOfType<'ItemPosted' | 'ItemRejected' | 'AdvancesFreed' | 'ItemDisputed'>,
+  event: EventOfType<'ItemPosted' | 'ItemRejected' | 'AdvancesFreed' | 'ItemDisputed' | 'DebtsPostponed'>,
   tables: AccountTables,
 ): void {
   const { data, occurredAt } = event;

@@ -6,7 +6,7 @@ import { applyFold, documentsUnchanged, type FoldsInto } from '../documents';
 import { enterItem, freeAdvances, postItem, rejectItem, updateOpenAmounts, redateItem } from './items';
 import { noteTimeToPay, updateDebt } from './debts';
 import { enterIntoBooks } from './books';
-import { noteTimeZone } from './days';
+import { noteCalendar } from './days';
 import { updateAnsweredNotices, noticeFolds } from './notices';
 import { noteOutflow } from './outflows/fold';
 import { evidenceFolds } from './payment-evidence';
@@ -37,6 +37,7 @@ const folds: FoldsInto<AccountTables, AccountEvent> = {
   },
   AdvancesFreed: freeAdvances,
   ItemDisputed: updateOpenAmounts,
+  DebtsPostponed: updateOpenAmounts,
   ReductionReplaced: documentsUnchanged,
   ...evidenceFolds,
   ...noticeFolds,
@@ -64,7 +65,7 @@ export const accounts = defineProjection({
   aggregates: [account],
   tables,
   fold(event: Recorded<AccountEvent | AssociationEvent | YearEvent | BatchEvent>, tables, { after }: StreamStates) {
-    if (event.stream.startsWith('association-')) noteTimeZone(event as Recorded<AssociationEvent>, tables);
+    if (event.stream.startsWith('association-')) noteCalendar(event as Recorded<AssociationEvent>, tables);
     else if (event.stream.startsWith('financialYears-')) applyFold(yearFolds, event as Recorded<YearEvent>, tables);
     else if (event.stream.startsWith('batch-')) retitleItems(event as Recorded<BatchEvent>, tables);
     else applyFold(folds, event as Recorded<AccountEvent>, tables);

@@ -2,7 +2,7 @@
 // debt, a payment, a write-off or a transfer. It is ENTERED by one person, and counts once it is POSTED. Its `since` is
 // the number of the first event about it, and its `moved` says how much money it moves in each money account.
 import { uniq } from 'es-toolkit';
-import { ifSet, money, sumMinor, type Instant } from '@jointly/kernel';
+import { earliest, ifSet, money, sumMinor, type Instant } from '@jointly/kernel';
 import { wholeAssociation } from '@jointly/projections';
 import { sql } from 'kysely';
 import { parseDocument } from '../documents';
@@ -69,9 +69,10 @@ export class AccountQueries {
     return new YearQueries(this.reader, book);
   }
 
+  /** No bill becomes overdue while the association is closed. */
   async dueClock(now: Instant): Promise<DueClock> {
-    const { timeZone = 'UTC' } = (await this.reader.get('timeZones', wholeAssociation)) ?? {};
-    return dueClockAt(now, timeZone);
+    const { timeZone = 'UTC', closedAt = now } = (await this.reader.get('timeZones', wholeAssociation)) ?? {};
+    return dueClockAt(earliest(now, closedAt), timeZone);
   }
 
   yearsOfAllBooks() {

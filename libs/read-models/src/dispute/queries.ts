@@ -6,8 +6,8 @@ import type { disputes } from './projection';
 export class DisputeQueries {
   constructor(private readonly reader: Reader<typeof disputes>) {}
 
-  /** The disputes about a joint action, or those that wait for a mediator, the oldest first. */
-  disputes(filter: { readonly action: string } | { readonly status: 'OPENED' }) {
+  /** The disputes about a joint action, or the open ones with this status, the oldest first. */
+  disputes(filter: { readonly action: string } | { readonly status: 'OPENED' | 'MEDIATION' }) {
     return this.reader.find('disputes', filter, sql`ORDER BY since`);
   }
 

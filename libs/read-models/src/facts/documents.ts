@@ -2,7 +2,7 @@
 // is what an event means for participation, savings or reliability. "The association's time" is the latest time at
 // which any of its events was recorded, so it never runs backwards.
 import type { CountTimeline, SavingsSums, FormulaChange } from '@jointly/indicators';
-import type { AssociationRules, OrderOutcome } from '@jointly/domain';
+import type { AssociationRules, FigureTime, OrderOutcome } from '@jointly/domain';
 import type { EnterpriseId, Instant } from '@jointly/kernel';
 
 /** A stored fact; `body` is the whole fact as JSON. */
@@ -78,10 +78,8 @@ export interface OutcomeDocument extends Omit<OrderOutcome, 'isKept'> {
 }
 
 /** The last event of an association, and the rules that applied then. Every indicator is computed with them. */
-export interface AssociationTime {
+export interface AssociationTime extends FigureTime {
   readonly sequence: number;
-  /** The latest time at which an event was recorded. Indicators use it as the current time. */
-  readonly asOf: Instant;
   /** Null before the association was founded. */
   readonly rules: AssociationRules | null;
   readonly timeZone?: string | undefined;

@@ -10,9 +10,10 @@ import {
   findOrderOutcome,
   findTimeZone,
   translateToResultFacts,
+  advanceTime,
   type AssociationEvent,
 } from '@jointly/domain';
-import { latest, type DomainEvent, type Fact, type Instant } from '@jointly/kernel';
+import { type DomainEvent, type Fact, type Instant } from '@jointly/kernel';
 import {
   defineProjection,
   wholeAssociation,
@@ -77,14 +78,13 @@ function noteOutcome(event: Recorded, after: unknown, outcomes: Documents<Outcom
   outcomes.putLazily([outcome.actionId, outcome.of], () => ({ ...outcome, isKept: outcome.isKept() }));
 }
 
-/** Stores the association's last event, time, rules, time zone and formulas. The time never runs backwards. */
+/** Stores the association's last event, time, rules, time zone and formulas. */
 function noteTime(event: Recorded, times: Documents<AssociationTime>): AssociationTime {
-  const { sequence, recordedAt } = event;
   const previous = times.get(wholeAssociation);
-  const asOf = previous ? latest(previous.asOf, recordedAt) : recordedAt;
+  const moment = { sequence: event.sequence, ...advanceTime(previous, event) };
   const timeZone = previous?.timeZone ?? findTimeZone(event);
-  const formulaChanges = withNotedFormula(previous?.formulaChanges, event.metadata.lookups, asOf);
-  const time = { sequence, asOf, rules: findRules(event) ?? previous?.rules ?? null, timeZone, formulaChanges };
+  const formulaChanges = withNotedFormula(previous?.formulaChanges, event.metadata.lookups, moment.asOf);
+  const time = { ...moment, rules: findRules(event) ?? previous?.rules ?? null, timeZone, formulaChanges };
   times.put(wholeAssociation, time);
   return time;
 }

@@ -13,7 +13,7 @@ import {
   type MemberRecord,
   type Reliability,
 } from '@jointly/indicators';
-import { orThrow, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { earliest, orThrow, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { Reader } from '../reader';
 import type { LogTime } from './past';
 import type { facts } from './projection';
@@ -38,12 +38,13 @@ export class RecordQueries {
    * had been recorded by its moment, and the association's present rules.
    */
   async overTime(enterprise: EnterpriseId, moments: readonly Instant[]): Promise<(Reliability & LogTime)[]> {
-    const { rules } = await this.currentTimeAndRules();
+    const { rules, ...time } = await this.currentTimeAndRules();
     const recordedFacts = await this.obligationFacts(enterprise, moments.at(-1));
     return [...obligationsAt(recordedFacts, moments)].map((obligations, index) => {
       const asOf = orThrow(moments[index], 'the moment of a figure');
       const sequence = recordedFacts.findLast(({ recordedAt }) => recordedAt <= asOf)?.since ?? 0;
-      return { ...calculateReliability({ [enterprise]: obligations }, enterprise, asOf, rules), sequence };
+      const judgedAt = time.isClosed ? earliest(asOf, time.asOf) : asOf;
+      return { ...calculateReliability({ [enterprise]: obligations }, enterprise, judgedAt, rules), asOf, sequence };
     });
   }
 

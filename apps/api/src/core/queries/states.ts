@@ -14,6 +14,7 @@ import {
   type BulkPurchaseState,
   type ConsortiumState,
   type EnterpriseState,
+  type Leaving,
   type PersonState,
   type RecordedActionState,
   type SharedAssetState,
@@ -44,6 +45,9 @@ export async function loadPurchaseTax(id: string, models: ReadModels): Promise<s
   const rules = getRules(await models.load<AssociationState>(associationStream(models.association)));
   return findOutputTax(purchase, rules) ?? null;
 }
+
+export const loadLeaving = async ({ association, load }: ReadModels): Promise<Leaving> =>
+  (await load<Leaving>(associationStream(association))).state;
 
 export const loadSignIn = async ({ association, load }: ReadModels): Promise<SignInState> =>
   (await load<SignInState>(signInStream(association))).state;

@@ -4,6 +4,7 @@ import { foreseenRefusal, optional, nullable, described } from '@jointly/kernel'
 import { directory, fundings, defineDocument } from '@jointly/read-models';
 import { flatMapAsync, sortBy } from 'es-toolkit';
 import { fieldName } from '../../core/graphql/types/field-name';
+import { loadLeaving } from '../../core/queries/states';
 import { defineQuery, type WaitsFor } from '../../core/queries/query';
 import { draftCommand } from '../../core/queries/refusal';
 import { kinds, readModelsOfKinds } from './kinds';
@@ -71,6 +72,10 @@ export const toDo = defineQuery({
       findFundingTasks,
       ...kinds().flatMap(({ tasks }) => tasks),
     ];
-    return sortBy(await collectTasks(finders, { viewer, own, models }), [({ dueAt }) => dueAt ?? afterEveryDate]);
+    const tasks = await collectTasks(finders, { viewer, own, models });
+    // In a closed association, people only decide on its officers and its end.
+    const { closed } = await loadLeaving(models);
+    const possibleTasks = closed ? tasks.filter(({ command }) => command === 'decide') : tasks;
+    return sortBy(possibleTasks, [({ dueAt }) => dueAt ?? afterEveryDate]);
   },
 });

@@ -1,3 +1,4 @@
+import { uniqBy } from 'es-toolkit';
 import {
   AllowArchive,
   AllowErasure,
@@ -5,12 +6,33 @@ import {
   ReopenAssociation,
   WithdrawLeavingConsent,
 } from '@jointly/domain';
+import { accounts } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
+import { defineQuery } from '../../core/queries/query';
+import { listOpenOfMembers, requireClosable } from './obstacles';
+
+/** Nothing is posted while an association is closed, so this list is still right when the reopening is approved. */
+const debtors = defineQuery({
+  waitsFor: [accounts],
+  latest: true,
+  async answer(_viewer, _args: object, models) {
+    const debts = await listOpenOfMembers('ASSOCIATION', models);
+    const owners = debts.map(({ partyId, bookId }) => ({ enterpriseId: partyId, ...(bookId && { book: bookId }) }));
+    return uniqBy(owners, ({ enterpriseId, book }) => `${enterpriseId} ${book}`);
+  },
+});
 
 export const leavingMutations = [
   mutation(AllowArchive),
-  mutation(CloseAssociation),
-  mutation(ReopenAssociation, { handle: ({ send }) => send(ReopenAssociation, { debtors: [] }) }),
+  mutation(CloseAssociation, {
+    async handle(context, data) {
+      await requireClosable(context, CloseAssociation, data);
+      return context.send(CloseAssociation, data);
+    },
+  }),
+  mutation(ReopenAssociation, {
+    handle: async ({ send, ask }) => send(ReopenAssociation, { debtors: await ask(debtors, {}) }),
+  }),
   mutation(AllowErasure),
   mutation(WithdrawLeavingConsent),
 ];

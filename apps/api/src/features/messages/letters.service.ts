@@ -85,6 +85,7 @@ export class Letters {
         stop: `${origin}/my-messages/${links.choicePage}`,
         shortLink: `${origin}/-/${association}/${person.slice(-personIdLengthInLink)}${code}`,
         isAboutLostPhone: newTopics.some(({ lostPhone }) => lostPhone),
+        isAboutClosing: newTopics.some(({ isAboutClosing }) => isAboutClosing),
         printedLinkIds: newTopics.flatMap(({ printedLinkId }) => printedLinkId ?? []),
         news: newTopics.flatMap(({ news }) => news ?? []),
         tasks: newTopics.flatMap(({ key, task }) =>

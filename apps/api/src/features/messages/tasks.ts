@@ -1,11 +1,12 @@
 // What messages tell a person: their tasks, and what has happened to the members for which they act.
 import { flatMapAsync } from 'es-toolkit';
 import type { MessageInput, News } from '@jointly/console-contract';
-import { mostInMessage, type Task } from '@jointly/domain';
+import { mostInMessage, type Closing, type Task } from '@jointly/domain';
 import { localDay, type EnterpriseId, type PersonId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import { memberInvoices, standingAt } from '@jointly/read-models';
 import { readModelNames } from '../../core/queries/query';
+import { loadLeaving } from '../../core/queries/states';
 import { Viewer } from '../../core/rights/viewer';
 import { toDo } from '../joint-actions/to-do.queries';
 import type { ToDo } from '../joint-actions/tasks';
@@ -16,7 +17,7 @@ import { isReminderHeldBack } from './held-back';
 import type { FindNews, FoundNews } from '../joint-actions/news';
 
 /**
- * One thing that a message can tell. Its key begins with the id of what it is about. Exactly one of the four fields
+ * One thing that a message can tell. Its key begins with the id of what it is about. Exactly one of the fields
  * below is set.
  */
 export interface Topic extends Task {
@@ -26,6 +27,7 @@ export interface Topic extends Task {
   readonly lostPhone?: string;
   /** The id of a sign-in link that was newly printed. */
   readonly printedLinkId?: string;
+  readonly isAboutClosing?: true;
 }
 
 /** Waits until the read models from which messages are written have reached this position, for a minute at most. */
@@ -50,14 +52,23 @@ export async function topicsFor(
   const printedLinks = links
     .filter(({ isNew }) => isNew)
     .map(({ id }) => ({ key: id, dueAt: null, printedLinkId: id }));
-  const finders = ownEnterprises.length > 0 ? await chooseFinders() : [];
+  const { closed } = await loadLeaving(models);
+  const closings = closed && (isDelegateOrOfficer || viewer.permit) ? [toClosingTopic(closed)] : [];
+  const finders = ownEnterprises.length > 0 && !closed ? await chooseFinders() : [];
   const news = await findNewsTopics(finders, ownEnterprises, viewer, models);
   const openTasks = await toDo.answer(viewer, {}, models);
   const tasks = await flatMapAsync(openTasks, (task) => toTopics(task, viewer, models));
-  return [...lostPhones, ...printedLinks, ...news, ...tasks].slice(0, mostInMessage);
+  return [...lostPhones, ...printedLinks, ...closings, ...news, ...tasks].slice(0, mostInMessage);
 }
 
 const joinKey = (...parts: readonly (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' ');
+
+/** People are told of a closing once, and again when the erasure is allowed. */
+const toClosingTopic = ({ at, erasureAllowedBy }: Closing): Topic => ({
+  key: joinKey('closed', at, erasureAllowedBy && 'erasable'),
+  dueAt: null,
+  isAboutClosing: true,
+});
 
 /** Finds all news of these members, as topics. */
 const findNewsTopics = (

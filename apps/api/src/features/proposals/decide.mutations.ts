@@ -5,6 +5,7 @@ import { Type, type Static } from '@sinclair/typebox';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
 import {
   buyerResultField,
+  CloseAssociation,
   ConfirmFirstContacts,
   ConfirmJoin,
   ConfirmMandate,
@@ -18,6 +19,7 @@ import { described, enumSchema, ifSet, named, optional } from '@jointly/kernel';
 import type { ProposalDocument } from '@jointly/read-models';
 import { defineMutation } from '../../core/commands/define-mutation';
 import { hasOpenVote, noteNetAssets } from '../consortium/books.fields';
+import { requireClosable } from '../leaving/obstacles';
 import { seesContacts } from '../parties/association.fields';
 import { requireNoHistory } from '../parties/duplicates.mutations';
 import { hashLogin, login } from '../parties/people';
@@ -127,6 +129,7 @@ async function decideOnOne(
     const { repeated } = await context.rehearsed().send({ type }, input);
     if (!repeated) await requireNoHistory(context, proposal.subjectId);
   }
+  if (type === `Approve${CloseAssociation.type}`) await requireClosable(context, { type }, input);
   const outcome = await sendUnlessCounted(context, { type }, await withInvitedMembers(type, input, context.ask));
   // A consortium's net assets limit what its meeting can pay out. The approved entry may have changed them, so they are
   // recorded again while a meeting still has something to decide.

@@ -81,6 +81,7 @@ const aboutAssociation: readonly Destination[] = [
   { name: 'revokeRole', path: 'people', users: coordinators, pick: 'row' },
   { name: 'renameAssociation', path: 'people/settings', users: coordinators, pick: 'menu' },
   { name: 'changeRules', path: 'people/settings', users: coordinators },
+  { name: 'allowArchive', path: 'people/leaving', users: bookkeepers },
   { name: 'prepareSignInSheet', path: 'people/codes', users: bookkeepers },
   {
     name: 'reportLostPhone',

@@ -4,6 +4,11 @@ import { sendChanges } from '../../parts/members/send-changes';
 import { requireTicked } from '../../parts/lists/require-ticked';
 
 export const settingsForms = [
+  defineForm('allowArchive', { unguarded: 'takesStep' }),
+  defineForm('allowErasure', { unguarded: 'takesStep' }),
+  defineForm('closeAssociation', { unguarded: 'takesStep' }),
+  defineForm('reopenAssociation', { unguarded: 'takesStep' }),
+  defineForm('withdrawLeavingConsent', { unguarded: 'takesStep' }),
   defineForm('cancelLostPhone', { unguarded: 'takesStep' }),
   defineForm('changeLanguage', { unguarded: 'statesChoice' }),
   defineForm('changeOwnContacts', {

@@ -30,6 +30,7 @@ function SettingsTabs() {
     isCoordinator(visit) && { href: linkTo('people', 'messages'), label: t('people.messages.title') },
     uses(visit, 'clusters') && { href: linkTo('people', 'clusters'), label: t('people.clusters.title') },
     mayAudit(visit) && { href: linkTo('people', 'keys'), label: t('keys.title') },
+    mayAudit(visit) && { href: linkTo('people', 'leaving'), label: t('leaving.title') },
   ];
   return <Tabs label={t('navigation.to.people')} tabs={tabs} />;
 }

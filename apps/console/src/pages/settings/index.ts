@@ -1,6 +1,7 @@
 import { route } from '../../page';
 import { clusters } from './clusters';
 import { codes } from './codes';
+import { leaving } from './leaving';
 import { lostPhone } from './lost-phone';
 import { messages } from './messages';
 import { myDetails } from './my-details';
@@ -18,4 +19,5 @@ export const people = route({
   messages,
   me: myDetails,
   clusters,
+  leaving,
 });

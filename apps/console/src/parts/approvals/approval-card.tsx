@@ -115,9 +115,11 @@ export function ApprovalCard({ proposal, action, aside, doubt, ...shown }: CardP
   // Only a basket binds by silence. Any other order by phone has the effect of a signed paper.
   const isLikePaper = kind === 'PHONE_ORDER' && !proposal.round;
   const fairPrice = changes?.find(({ field }) => field === 'fixedPledge');
+  const command = getNewValue(changes ?? [], 'command')[0]?.text;
   const effect = fairPrice
     ? t(fairPrice.before.length > 0 ? 'fair.correctionEffect' : 'done.openFair')
-    : t.optional(`approval.effect.${isLikePaper ? 'WORD' : getQuestion(proposal)}`);
+    : (t.optional(`approval.effect.${isLikePaper ? 'WORD' : getQuestion(proposal)}`) ??
+      t.optional(`approval.effect.${command}`));
   const unchangedTerms = changes?.filter((change) => isUnchangedTerm(change, changes)) ?? [];
   const shownChanges = changes && difference(changes, unchangedTerms);
   // Before such a proposal is approved, its joint action's prices are checked for unlikely savings.

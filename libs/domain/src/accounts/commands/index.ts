@@ -15,3 +15,4 @@ export { ReverseMovedPayment } from './replacing';
 export * from './waiver';
 export * from '../notices/commands';
 export * from './redate-items';
+export { PostponeDebts } from './postpone-debts';

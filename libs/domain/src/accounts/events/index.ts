@@ -236,6 +236,12 @@ export const ItemDisputed = defineEvent(
   },
 );
 
+export const DebtsPostponed = defineEvent(
+  'DebtsPostponed',
+  'A member’s open debts got a later due date, because the association had been closed.',
+  { ...ofAccount, dueAt: instantSchema, ...effects },
+);
+
 export const ReductionReplaced = defineEvent(
   'ReductionReplaced',
   'A later decision on a dispute replaced a reduction that was not in force, because its bill was voided or credited. The reduction is not repeated on a later bill.',

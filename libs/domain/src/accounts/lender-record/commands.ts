@@ -113,14 +113,15 @@ export const IssuePaymentRecord = defineCommand<
   policies: [isOwnDelegate, statesOwnRegistrationNumber],
   decide({ data, now }, record, { association, account }) {
     if (isCurrent(record, account, now)) return refuse(refusal('RECORD_IS_CURRENT'));
-    const { rules, currency, timeZone } = requireExisting(association.state);
+    const { rules, currency, timeZone, closed } = requireExisting(association.state);
+    const asOf = closed?.at ?? now;
     const counting = getCounting(timeZone);
-    const figures = computeAccountFigures(account.state, currency, now, counting);
+    const figures = computeAccountFigures(account.state, currency, asOf, counting);
     if (figures.bills.length > maxBills) return refuse(refusal('TOO_MANY_BILLS', { most: maxBills }));
     const { expected, formulaVersion } = computePaymentReliability(
       account.state,
       data.enterpriseId,
-      now,
+      asOf,
       rules,
       counting,
     );

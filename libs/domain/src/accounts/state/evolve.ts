@@ -131,6 +131,7 @@ const applyEvent = evolveByType<AccountState, AccountEvent>({
     withEffects({ ...account, entered: entered.delete(itemId), rejected: rejected.set(itemId, true) }, effects),
   AdvancesFreed: (account, { data: { action, ...effects } }) => withEffects(withoutBinding(account, action), effects),
   ItemDisputed: withDispute,
+  DebtsPostponed: (account, { data }) => withEffects(account, data),
   ItemRedated: (account, { data: { itemId, step, datedAt } }) =>
     step === 'ON' ? { ...account, items: withItemDate(account.items, itemId, datedAt) } : account,
   ReductionReplaced: (account, { data: { itemId } }) => withChangedItem(account, itemId, { replaced: true }),

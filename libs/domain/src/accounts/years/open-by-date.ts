@@ -25,7 +25,9 @@ export interface OpenLedger {
   listChanges(id: string): OpenChange[];
 }
 
-export type MatchingEvent = RecordedAccountEvent<'ItemPosted' | 'ItemRejected' | 'AdvancesFreed' | 'ItemDisputed'>;
+export type MatchingEvent = RecordedAccountEvent<
+  'ItemPosted' | 'ItemRejected' | 'AdvancesFreed' | 'ItemDisputed' | 'DebtsPostponed'
+>;
 type Match = MatchingEvent['data']['matches'][number];
 
 const isOfRecord = (actionId?: string | null): boolean => actionId?.startsWith('recorded_') === true;

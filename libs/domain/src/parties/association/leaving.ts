@@ -77,7 +77,7 @@ export const ReopenAssociation = needsSecondPerson(
   command({
     type: 'ReopenAssociation',
     description:
-      'A coordinator or treasurer reopens the closed association. Members’ open debts are postponed by the time for which it was closed. It takes two people.',
+      'A coordinator or treasurer reopens the closed association. Members get a week to pay what fell due meanwhile. It takes two people.',
     fields: { debtors: debtorsSchema },
     foundByServer: ['debtors'],
     rules: [...mayKeepBooks, isClosed],

@@ -1,13 +1,22 @@
 // The steps by which an association leaves its host: it takes an archive, closes, and is erased.
 import { Type } from '@sinclair/typebox';
-import { defineEvent, described, type EventOf, type Instant, type PersonId } from '@jointly/kernel';
+import {
+  defineEvent,
+  described,
+  latest,
+  optional,
+  type EventOf,
+  type Instant,
+  type PersonId,
+  type RecordedEvent,
+} from '@jointly/kernel';
 import { enterpriseIdSchema, idSchema, instantSchema, objectSchema, personIdSchema } from '../../framework/schemas';
 
 const proposedBy = described(personIdSchema, 'The officer who proposed it. The actor approved it.');
 
 export const debtorsSchema = described(
-  Type.Array(objectSchema({ enterpriseId: enterpriseIdSchema, book: idSchema })),
-  'The members with open debts, each with the book in which it owes them.',
+  Type.Array(objectSchema({ enterpriseId: enterpriseIdSchema, book: optional(idSchema) })),
+  'The members with open debts, each with the consortium that it owes, if it is not the association.',
 );
 
 export const ArchiveAllowed = defineEvent('ArchiveAllowed', 'Two officers made the archive available.', {});
@@ -44,6 +53,25 @@ export const AssociationErased = defineEvent(
 );
 
 export type LeavingEvent = EventOf<typeof import('./leaving')>;
+
+/** An association's present time, by which its figures are judged. */
+export interface FigureTime {
+  readonly asOf: Instant;
+  readonly isClosed?: boolean | undefined;
+}
+
+/** That time is when its last event was recorded. It never runs backwards, and stands still while it is closed. */
+export function advanceTime(
+  time: FigureTime | undefined,
+  event: Pick<RecordedEvent, 'type' | 'recordedAt'>,
+): FigureTime {
+  const { type, recordedAt } = event;
+  if (time?.isClosed && type !== AssociationReopened.type) return { asOf: time.asOf, isClosed: true };
+  return {
+    asOf: latest(recordedAt, time?.asOf ?? recordedAt),
+    ...(type === AssociationClosed.type && { isClosed: true }),
+  };
+}
 
 export interface Closing {
   readonly at: Instant;

@@ -1,0 +1,48 @@
+import { Type } from '@sinclair/typebox';
+import { calculateErasureTime, instantSchema, isArchiveWithOthers } from '@jointly/domain';
+import { described, nullable } from '@jointly/kernel';
+import { accounts, associationShape, defineDocument, disputes } from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+import { forbidden } from '../../core/http/fault';
+import { loadLeaving } from '../../core/queries/states';
+import { closingObstacles } from './obstacles';
+
+export const closing = defineField(associationShape, 'closing', {
+  description: 'Null unless the association is closed. People can then read, but nothing is recorded in its books.',
+  type: defineDocument('AssociationClosing', 'The closing of an association.', {
+    at: described(instantSchema, 'When it was closed. Debts are judged as they stood then.'),
+    erasableAt: nullable(instantSchema, 'From when the operator may erase it. Null until two officers allow that.'),
+    isArchiveWithOthers: described(
+      Type.Boolean(),
+      'Whether somebody who decided on neither closing nor erasure has downloaded the archive since. The erasure needs that.',
+    ),
+  }),
+  nullable: true,
+  waitsFor: [],
+  async answer(_viewer, _args, models) {
+    const { closed } = await loadLeaving(models);
+    if (!closed) return null;
+    const erasableAt = closed.erasureAllowedBy ? calculateErasureTime(closed) : null;
+    return { at: closed.at, erasableAt, isArchiveWithOthers: isArchiveWithOthers(closed) };
+  },
+});
+
+/** @throws Fault FORBIDDEN */
+export const leaving = defineField('Query', 'leaving', {
+  description: 'Whether the archive is available, and what prevents a closing. For coordinators and treasurers.',
+  type: defineDocument('Leaving', 'What an association has to do before it can close.', {
+    isArchiveAllowed: described(Type.Boolean(), 'Whether officers and auditors can download the archive.'),
+    openDisputes: described(Type.Integer(), 'The number of open disputes, in all books.'),
+    hasCreditOutsideArchive: described(
+      Type.Boolean(),
+      'Whether members have credit, and no archive was downloaded since the last posting.',
+    ),
+  }),
+  cost: 300,
+  waitsFor: [accounts, disputes],
+  async answer(viewer, args, models) {
+    if (!viewer.isCoordinatorOrTreasurer) throw forbidden('Only coordinators and treasurers see this.');
+    const { archiveAllowedAt } = await loadLeaving(models);
+    return { isArchiveAllowed: Boolean(archiveAllowedAt), ...(await closingObstacles.answer(viewer, args, models)) };
+  },
+});
