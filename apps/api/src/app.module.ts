@@ -39,6 +39,7 @@ import { QualityMarkModule } from './features/quality-mark/quality-mark.module';
 import { IndicatorsModule } from './features/indicators/indicators.module';
 import { AuditModule } from './features/audit/audit.module';
 import { PapersModule } from './features/papers/papers.module';
+import { ArchiveModule } from './features/archive/archive.module';
 import { LogExportModule } from './features/log-export/log-export.module';
 import { LenderRecordModule } from './features/lender-record/lender-record.module';
 import { MessagesModule } from './features/messages/messages.module';
@@ -108,6 +109,7 @@ import { DemoClockModule, OperationsModule } from './features/operations/operati
     ListsModule,
     SearchModule,
     LogExportModule,
+    ArchiveModule,
     PapersModule,
 
     // How people are reached

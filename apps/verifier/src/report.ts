@@ -100,9 +100,9 @@ function describeUnchecked(result: Result, t: Translate): string[] {
   return keepLines(
     !hasKey && t('verifier.not.signatures'),
     kept.length === 0 && t('verifier.not.checkpoint'),
-    ...listAssociations(result).flatMap(({ confirmed, events, hidden }) => [
+    ...listAssociations(result).flatMap(({ confirmed, events, hidden, hidesVotes }) => [
       confirmed > 0 && confirmed < events && t('verifier.not.later', { count: events - confirmed }),
-      hidden > 0 && t('verifier.not.hidden', { count: hidden }),
+      hidden > 0 && t(hidesVotes ? 'verifier.not.votes' : 'verifier.not.hidden', { count: hidden }),
     ]),
     verdict.figures === 0 && t('verifier.not.figures'),
     verdict.period !== undefined && verdict.period.start !== null && t('verifier.not.opening'),

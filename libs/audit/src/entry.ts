@@ -23,6 +23,8 @@ export interface ParsedEntry {
   readonly place: EventPlace;
   /** Absent if the event is hidden. */
   readonly event?: StoredEvent;
+  /** Set if the export says that it hides the event because it shows how a member voted. */
+  readonly isVote?: boolean | undefined;
 }
 
 export interface Entry extends ParsedEntry {

@@ -12,6 +12,7 @@ import {
   type StreamState,
 } from '@jointly/kernel';
 import type { ParsedEntry } from './entry';
+import { takesBallots } from './exports/votes';
 
 const aggregates = indexBy(allAggregates, 'category');
 export const findAggregate = (stream: StreamId): AnyAggregate | undefined =>
@@ -69,7 +70,8 @@ export class History {
 
   /**
    * Prepares the entry's stream for `add`, and returns whether the entry can be added. If the entry is hidden, or an
-   * earlier event of its stream is missing, the stream is marked as hidden.
+   * earlier event of its stream is missing, the stream is marked as hidden. But a hidden vote only takes up its revision,
+   * since the count that follows states all that the votes brought about.
    */
   admit(entry: ParsedEntry): entry is Required<ParsedEntry> {
     const { stream, revision } = entry.place;
@@ -80,8 +82,12 @@ export class History {
       this.hidden.delete(stream);
       this.known.set(stream, openingState);
     }
-    const nextRevision = (this.known.get(stream)?.revision ?? -1) + 1;
-    const followsGap = revision !== nextRevision;
+    const known = this.known.get(stream);
+    const followsGap = revision !== (known?.revision ?? -1) + 1;
+    if (entry.isVote && !followsGap && known && takesBallots(known.state)) {
+      this.known.set(stream, { ...known, revision });
+      return false;
+    }
     if (!isShown || followsGap) this.hide(stream);
     return !this.isHidden(stream);
   }

@@ -15,6 +15,7 @@ export * from './papers';
 export * from './period';
 export * from './proofs/proof';
 export * from './exports/scope';
+export { withoutVote } from './exports/votes';
 export * from './rules-apart';
 export * from './statement';
 export * from './stored-log';

@@ -10,8 +10,10 @@ import type { AuditInput } from './input';
 import { checkEntry, checkFigure, isForChecks } from './run-checks';
 
 /** An event is sent as text, which is quicker to parse again than its objects are to copy. */
+type EventMessage = { readonly is: 'event' } & Pick<ParsedEntry, 'sequence' | 'body' | 'isVote'>;
+
 export type RulesMessage =
-  | { readonly is: 'event'; readonly sequence: number; readonly body: string }
+  | EventMessage
   | { readonly is: 'changed'; readonly place: EventPlace }
   | { readonly is: 'skipped' }
   | ShownFigure;
@@ -24,14 +26,14 @@ export interface RulesResult {
 export function toRulesMessage(input: AuditInput): RulesMessage {
   if (input.is === 'shown' && isForChecks(input)) return input;
   if (input.is !== 'event') return { is: 'skipped' };
-  const { sequence, body, place } = input.entry;
-  return input.fault === undefined ? { is: 'event', sequence, body } : { is: 'changed', place };
+  const { sequence, body, place, isVote } = input.entry;
+  return input.fault === undefined ? { is: 'event', sequence, body, isVote } : { is: 'changed', place };
 }
 
 /** Reads a body as the end of an export's line. In a forged line, further fields can follow the event. */
-function parseBody(sequence: number, body: string): ParsedEntry {
+function parseBody({ sequence, body, isVote }: EventMessage): ParsedEntry {
   const { data } = JSON.parse(`{"data":${body}}`) as { readonly data: ParsedEntry['read'] };
-  return parseEntry(sequence, body, data);
+  return Object.assign(parseEntry(sequence, body, data), { isVote });
 }
 
 export class RulesApart {
@@ -45,7 +47,7 @@ export class RulesApart {
   take(message: RulesMessage): void {
     const { check, findings } = this;
     findings.beginNextInput();
-    if (message.is === 'event') checkEntry([check], parseBody(message.sequence, message.body), findings);
+    if (message.is === 'event') checkEntry([check], parseBody(message), findings);
     if (message.is === 'changed') check.changed?.(message.place);
     if (message.is === 'shown') checkFigure([check], message, findings);
   }

@@ -25,6 +25,8 @@ export interface Verified {
   readonly events: number;
   /** The number of events whose content an export hides. Only their place in the log is shown. */
   readonly hidden: number;
+  /** Set if hidden events are marked as votes, as in the archive of coordinators and treasurers. */
+  readonly hidesVotes?: true;
   readonly first: Instant;
   readonly last: Instant;
   /** The root of the tree in base64. */
@@ -180,9 +182,10 @@ export class Verification {
     if (hasOtherId(logId, key, this.kept) && this.otherLogIds.size < maxListed) this.otherLogIds.add(logId);
   }
 
-  private count({ event, place: { association, recordedAt } }: Entry): void {
-    const { events, hidden, first } = this.seen.get(association) ?? { events: 0, hidden: 0, first: recordedAt };
-    this.seen.set(association, { events: events + 1, hidden: hidden + (event ? 0 : 1), first, last: recordedAt });
+  private count({ event, isVote, place: { association, recordedAt } }: Entry): void {
+    const seen = this.seen.get(association) ?? { events: 0, hidden: 0, first: recordedAt };
+    const counts = { events: seen.events + 1, hidden: seen.hidden + (event ? 0 : 1), last: recordedAt };
+    this.seen.set(association, { ...seen, ...counts, ...(isVote && { hidesVotes: true }) });
   }
 }
 

@@ -5,7 +5,7 @@ import { createGunzip, createGzip } from 'node:zlib';
 import { Decrypter, type Encrypter } from 'age-encryption';
 import { extract, pack, type Pack } from 'tar-stream';
 import { NamedError } from '@jointly/kernel';
-import { BackupFailed } from './failure';
+import { BackupFailed, WrongSecret } from './failure';
 
 export type Bytes = AsyncIterable<Uint8Array>;
 
@@ -59,6 +59,7 @@ async function fill(tar: Pack, entries: AsyncIterable<Entry>): Promise<void> {
 /**
  * Gives each file to `handleFile`, which has to read it to its end. The backup is known to be whole only when this
  * resolves.
+ * @param secret a secret key of age, or a passphrase
  * @throws BackupFailed
  */
 export async function readArchive(bytes: Bytes, secret: string, handleFile: FileHandler): Promise<void> {
@@ -66,7 +67,8 @@ export async function readArchive(bytes: Bytes, secret: string, handleFile: File
   const tar = extract();
   try {
     const decrypter = new Decrypter();
-    decrypter.addIdentity(secret);
+    if (secret.startsWith('AGE-SECRET-KEY-1')) decrypter.addIdentity(secret);
+    else decrypter.addPassphrase(secret);
     const decoding = pipeline(await decrypter.decrypt(toWebStream(source)), createGunzip(), asStream(tar));
     // If the decoding or the handler fails, the other one fails too. A fault of the storage is reported first, so that
     // a full disk is not taken for a damaged file.
@@ -99,7 +101,7 @@ const isStorageFault = (error: Error): boolean => error instanceof NamedError ||
 function explainError(error: Error): Error {
   if (isStorageFault(error)) return error;
   if (error.message.includes('no identity matched'))
-    return new BackupFailed(
+    return new WrongSecret(
       'This secret does not open the backup. Use the secret whose public key was set when the backup was made.',
     );
   return new BackupFailed(

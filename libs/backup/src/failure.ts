@@ -4,6 +4,8 @@ import { NamedError } from '@jointly/kernel';
 /** A backup can't be made, read or restored. The message says what to do, and has no password. */
 export class BackupFailed extends NamedError {}
 
+export class WrongSecret extends BackupFailed {}
+
 /** Another process makes a backup of the same data directory. */
 export class BackupRuns extends BackupFailed {
   constructor() {

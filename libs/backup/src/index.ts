@@ -1,9 +1,10 @@
 // Whole backups of an installation: one encrypted file with the log, the keys, the papers and the sealed bids.
+export type { Bytes, Entry } from './archive';
 export { createBackup } from './create';
 export { DailyBackup } from './daily';
 export { BackupFailed, BackupRuns } from './failure';
 export { findLostLog } from './lost-log';
-export { findLostPapers, stateOfPaper, type LostPaper } from './lost-papers';
+export { findLostPapers, findReferences, openAddress, stateOfPaper, type LostPaper } from './lost-papers';
 export type { Manifest } from './manifest';
 export { findBackup, openPlace } from './places/find';
 export { listStoredBackups } from './places/place';
@@ -13,3 +14,4 @@ export * from './settings';
 export { backupState, type BackupState } from './state';
 export { storedFiles } from './stored-files';
 export { verifyBackup } from './unpack';
+export * from './with-passphrase';

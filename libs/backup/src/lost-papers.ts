@@ -67,7 +67,7 @@ function* eventsWithPapers(directory: string): Iterable<{ event: StoredEvent; se
 }
 
 /** Finds the references to papers in an event's data, at any depth. */
-function findReferences(value: JsonValue): { readonly uri: JsonValue; readonly sha256: string }[] {
+export function findReferences(value: JsonValue): { readonly uri: JsonValue; readonly sha256: string }[] {
   if (typeof value !== 'object' || value === null) return [];
   const { uri, sha256 } = value as Readonly<Record<string, JsonValue>>;
   return uri && typeof sha256 === 'string' ? [{ uri, sha256 }] : Object.values(value).flatMap(findReferences);
@@ -77,7 +77,7 @@ function findReferences(value: JsonValue): { readonly uri: JsonValue; readonly s
 const noAddress = '';
 
 /** Decrypts a paper's address. The result is undefined if the key for it is missing. */
-function openAddress(uri: JsonValue, event: StoredEvent, keys: Keys | undefined): string | undefined {
+export function openAddress(uri: JsonValue, event: StoredEvent, keys: Keys | undefined): string | undefined {
   if (!isSealed(uri)) return typeof uri === 'string' ? uri : noAddress;
   if (!keys) return undefined;
   let isKeyLost = false;

@@ -60,7 +60,7 @@ export async function skip(content: Bytes): Promise<void> {
   for await (const chunk of content) void chunk;
 }
 
-async function store(path: string, content: Bytes): Promise<void> {
+export async function store(path: string, content: Bytes): Promise<void> {
   mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
   await writeFile(path, content, { mode: 0o600, flush: true });
 }

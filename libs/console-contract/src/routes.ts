@@ -23,6 +23,9 @@ export const setupPath = '/enter/setup';
 /** The path of the log's export within an association. The API streams it, and a page links to it. */
 export const logExportPath = ['audit', 'export', 'log'] as const;
 
+/** The path of an association's archive, which the API streams too. */
+export const archivePath = ['settings', 'leaving', 'archive'] as const;
+
 /** The first route that fits a path answers it. */
 export const routes = {
   // The page for a sealed bid. Two people each send a supplier one half of its link. The route is kept out of the

@@ -1,8 +1,7 @@
 import type { KeyObject } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { openName, type Entry, type OpenedName } from '@jointly/audit';
-import { isSealed } from '@jointly/kernel';
+import { findName, type Entry, type OpenedName } from '@jointly/audit';
 import { createSealer, openKeys } from '@jointly/privacy';
 import { Failure } from '@jointly/terminal';
 import { keyDirectory, masterKeySetting } from '../options';
@@ -24,14 +23,10 @@ export function operatorAccess(dataDir: string): OperatorAccess {
   if (!isInstallation(dataDir))
     throw new Failure(`There are no keys in ${dataDir}. Only the operator of the installation can sign its log.`);
   const { store, secrets } = openKeys(keyDirectory(dataDir), masterKeySetting());
-  const { keyTo } = createSealer(store, secrets);
+  const opener = createSealer(store, secrets);
   return {
     signingKey: secrets.checkpoint,
-    nameIn({ event }) {
-      const name = event?.data['name'];
-      const key = event && isSealed(name) ? keyTo(name, event) : undefined;
-      return key && openName(event, key);
-    },
+    nameIn: ({ event }) => findName(event, opener),
     close: () => store.close(),
   };
 }

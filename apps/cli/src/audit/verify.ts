@@ -165,8 +165,11 @@ function* verdictInWords(
   for (const mismatch of unmet) yield `Wrong: ${mismatch}`;
   if (faultsInAll + unmet.length > 0) return;
   const hasHiddenEvents = associations.some(({ association, hidden }) => association !== platform && hidden > 0);
+  const whyHidden = associations.some(({ hidesVotes }) => hidesVotes)
+    ? 'They are marked as votes, which officers don’t get: who voted, and how, is unknown. An auditor’s archive shows them.'
+    : 'A permit in the log leaves them out; --permit checks that it is yours.';
   yield hasHiddenEvents
-    ? 'No fault was found: no event is missing or changed. What hidden events contain could not be checked. A permit in the log leaves them out; --permit checks that it is yours.'
+    ? `No fault was found: no event is missing or changed. What hidden events contain could not be checked. ${whyHidden}`
     : 'No fault was found: no event is missing or changed, everybody was allowed to do what they did, and all amounts add up.';
   if (figures === 0) yield 'No figures of the server were compared.';
   if (!isExport) yield 'The signature was not checked, since only exports are signed.';

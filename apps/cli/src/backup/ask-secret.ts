@@ -18,25 +18,23 @@ const pasteMs = 300;
  * @throws BackupFailed, Failure
  */
 export async function askSecret({ secretFile }: SecretOptions): Promise<string> {
-  if (secretFile === undefined) {
-    const readFromInput = process.stdin.isTTY ? prompt : readPipedInput;
-    return readSecret(process.env['JOINTLY_BACKUP_SECRET'] ?? (await readFromInput()));
-  }
+  if (secretFile === undefined) return readSecret(process.env['JOINTLY_BACKUP_SECRET'] ?? (await readUnseen('secret')));
   // The user has passed the secret itself in place of a file's name.
   if (extractBackupSecret(secretFile))
     throw new Failure('--secret-file names a file. Without it, the command asks for the secret.');
   return readSecret(readFileSync(secretFile, 'utf8'));
 }
 
-const readPipedInput = (): Promise<string> => text(process.stdin);
+/** Reads standard input. `what` is the word with which a terminal asks for it. */
+export const readUnseen = (what: string): Promise<string> => (process.stdin.isTTY ? prompt(what) : text(process.stdin));
 
 /**
  * Asks for the secret in the terminal. It reads all pasted lines, so that none of them reaches the shell. The interface
  * has no `output`, so the secret is not echoed.
  */
-function prompt(): Promise<string> {
+function prompt(what: string): Promise<string> {
   const terminal = createInterface({ input: process.stdin, terminal: true });
-  process.stderr.write('Paste the secret and press Enter. It is not shown: ');
+  process.stderr.write(`Paste the ${what} and press Enter. It is not shown: `);
   let pasted = '';
   let timer: NodeJS.Timeout | undefined;
   terminal.on('SIGINT', () => process.exit(1));

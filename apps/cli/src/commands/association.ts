@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { orThrow } from '@jointly/kernel';
 import { Command } from 'commander';
 import { GraphQLClient } from '@jointly/terminal';
+import { unpackCommand } from '../association/unpack';
 import { dataDirectory, forgetDefaultUrl, serverUrl } from '../options';
 import { reachServer, warnOfLocalLinks, type ReachedServer, type ServerOptions } from '../server';
 
@@ -27,34 +28,37 @@ const dayInSeconds = 86_400;
 
 /** `jointly association create` founds an association. */
 export const associationCommand = (): Command =>
-  new Command('association').description('create associations').addCommand(
-    new Command('create')
-      .description(
-        'create an association on the running server; print a sign-in link for each of its first two people, and a token for its coordinator',
-      )
-      .argument('<id>', 'its id, of lower-case letters and digits, such as reop; it can’t be changed later')
-      .requiredOption('--name <name>', 'its name')
-      .requiredOption('--currency <code>', 'the currency it keeps its books in, such as ETB')
-      .requiredOption('--time-zone <zone>', 'its IANA time zone, such as Africa/Addis_Ababa')
-      .requiredOption('--coordinator <name>', 'the name of its first coordinator')
-      .requiredOption('--subject <subject>', 'the `sub` of the coordinator’s token')
-      .requiredOption('--treasurer <name>', 'the name of its first treasurer; later roles need this second person')
-      .requiredOption('--treasurer-subject <subject>', 'the `sub` of the treasurer’s token')
-      .option('--language <tag>', 'the language of its messages, such as fr or fr-SN; English without it')
-      .option('--coordinator-phone <number>', 'the coordinator’s telephone number, for messages')
-      .option('--coordinator-email <address>', 'the coordinator’s e-mail address, for messages')
-      .option('--treasurer-phone <number>', 'the treasurer’s telephone number, for messages')
-      .option('--treasurer-email <address>', 'the treasurer’s e-mail address, for messages')
-      .option(
-        '--operator <subject>',
-        'the `sub` of the operator’s token',
-        process.env['JOINTLY_OPERATOR_SUBJECT'] ?? 'operator',
-      )
-      .addOption(serverUrl())
-      .hook('preAction', forgetDefaultUrl)
-      .addOption(dataDirectory())
-      .action(create),
-  );
+  new Command('association')
+    .description('create associations')
+    .addCommand(
+      new Command('create')
+        .description(
+          'create an association on the running server; print a sign-in link for each of its first two people, and a token for its coordinator',
+        )
+        .argument('<id>', 'its id, of lower-case letters and digits, such as reop; it can’t be changed later')
+        .requiredOption('--name <name>', 'its name')
+        .requiredOption('--currency <code>', 'the currency it keeps its books in, such as ETB')
+        .requiredOption('--time-zone <zone>', 'its IANA time zone, such as Africa/Addis_Ababa')
+        .requiredOption('--coordinator <name>', 'the name of its first coordinator')
+        .requiredOption('--subject <subject>', 'the `sub` of the coordinator’s token')
+        .requiredOption('--treasurer <name>', 'the name of its first treasurer; later roles need this second person')
+        .requiredOption('--treasurer-subject <subject>', 'the `sub` of the treasurer’s token')
+        .option('--language <tag>', 'the language of its messages, such as fr or fr-SN; English without it')
+        .option('--coordinator-phone <number>', 'the coordinator’s telephone number, for messages')
+        .option('--coordinator-email <address>', 'the coordinator’s e-mail address, for messages')
+        .option('--treasurer-phone <number>', 'the treasurer’s telephone number, for messages')
+        .option('--treasurer-email <address>', 'the treasurer’s e-mail address, for messages')
+        .option(
+          '--operator <subject>',
+          'the `sub` of the operator’s token',
+          process.env['JOINTLY_OPERATOR_SUBJECT'] ?? 'operator',
+        )
+        .addOption(serverUrl())
+        .hook('preAction', forgetDefaultUrl)
+        .addOption(dataDirectory())
+        .action(create),
+    )
+    .addCommand(unpackCommand());
 
 async function create(associationId: string, founding: Founding): Promise<void> {
   const { name, currency, timeZone, coordinator, subject, operator } = founding;

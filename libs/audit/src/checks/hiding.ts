@@ -2,6 +2,7 @@
 // content of all other events. This file checks that the export hides no event that the permit covers.
 // An export does not name its permit, but its events include all permits. A permit is usually given after the events
 // that it covers, so the check decides only after the last event.
+// The archive of coordinators and treasurers needs no permit. It may hide votes, and nothing else.
 import { sortBy } from 'es-toolkit';
 import { associationStream, isInForce, isWithin, type AssociationState, type Permit } from '@jointly/domain';
 import { getOrAdd, ifSet, platform, type AssociationId, type Instant, type StreamId } from '@jointly/kernel';
@@ -14,6 +15,7 @@ interface HiddenEvent {
   readonly sequence: number;
   readonly stream: StreamId;
   readonly recordedAt: Instant;
+  readonly isVote: boolean | undefined;
 }
 
 const hiddenRightsMessage =
@@ -48,14 +50,16 @@ class ExportedAssociation {
   private readonly shown = new Map<string, { readonly firstAt: Instant; readonly lastAt: Instant }>();
   /** The time of the last event so far. */
   private end = '' as Instant;
+  private isArchiveAllowed = false;
 
   constructor(private readonly association: AssociationId) {}
 
-  take({ sequence, event, place: { stream, recordedAt } }: ParsedEntry): void {
+  take({ sequence, event, isVote, place: { stream, recordedAt } }: ParsedEntry): void {
     this.end = recordedAt;
+    this.isArchiveAllowed ||= event?.type === 'ArchiveAllowed';
     if (event && stream === associationStream(this.association)) this.fold(event);
     if (!event) {
-      this.hidden.push({ sequence, stream, recordedAt });
+      this.hidden.push({ sequence, stream, recordedAt, isVote });
       return;
     }
     // Earlier releases exported the events about people and enterprises from any time, whatever the permit's period
@@ -71,6 +75,7 @@ class ExportedAssociation {
    * hidden events counts. If no permit fits, every hidden event is reported.
    */
   findWronglyHidden(auditor: string | undefined): Finding[] {
+    if (!auditor && this.isArchiveAllowed && this.hidden.every(({ isVote }) => isVote)) return [];
     const fittingPermits = this.listPermitsInForce().filter((permit) =>
       auditor ? permit.personId === auditor : this.coversShown(permit),
     );

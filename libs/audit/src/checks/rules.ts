@@ -6,8 +6,9 @@ import {
   translateToResultFacts,
   type ActiveAssociation,
 } from '@jointly/domain';
-import { getOrAdd, type AssociationId, type RecordedEvent } from '@jointly/kernel';
+import { getOrAdd, type AssociationId, type RecordedEvent, type StreamId } from '@jointly/kernel';
 import { hashFigure, Figures, findFormulaVersion, toHashedForm, type ShownFigure } from '../figures/figures';
+import { rejectsUnknownPaper } from '../exports/votes';
 import { History } from '../history';
 import { Causes } from './causes';
 import { fault, harmless, type Check, type Remark } from './check';
@@ -32,25 +33,31 @@ export function rules(hasServerFigures: boolean): Check {
   const figures = new Map<AssociationId, Figures>();
   /** The associations that have a changed event, so that their figures can't be computed. */
   const associationsWithChangedEvents = new Set<AssociationId>();
+  /** The consortia that have hidden votes, each with its association. */
+  const withHiddenVotes = new Map<StreamId, AssociationId>();
   const check: Check = (entry) => {
     const remarks: Remark[] = rights.judgeBefore(entry);
+    const { association, stream } = entry.place;
     // An event is not admitted if it or an earlier event of its stream is hidden or missing.
     if (!history.admit(entry)) {
-      causes.noteGap(entry.place.association);
+      if (history.isHidden(stream)) causes.noteGap(association);
+      else withHiddenVotes.set(stream, association);
+      if (entry.isVote && history.isHidden(stream)) remarks.push(fault('it is hidden as a vote, but no vote was open'));
       if (entry.event) rights.noteUnchecked(entry.sequence, entry.event);
       return remarks;
     }
-    const { event, place } = entry;
     try {
-      const currentEvent = history.upcast(event);
-      rights.take(entry.sequence, currentEvent);
+      const currentEvent = history.upcast(entry.event);
+      const rejectsVote = withHiddenVotes.has(stream) && rejectsUnknownPaper(currentEvent, history.at(stream).state);
+      if (rejectsVote) rights.noteUnchecked(entry.sequence, currentEvent);
+      else rights.take(entry.sequence, currentEvent);
       remarks.push(...readOrderFaults(currentEvent, history), ...causes.check(currentEvent));
       remarks.push(...lenderRecordRemarks(currentEvent, history), ...checkRecordedAction(currentEvent));
       remarks.push(...repaymentRemarks(currentEvent, history));
       remarks.push(...suggestionRemarks(currentEvent, history));
       const { before, after } = history.add(currentEvent);
       if (hasServerFigures) {
-        const associationFigures = getOrAdd(figures, place.association, () => new Figures());
+        const associationFigures = getOrAdd(figures, association, () => new Figures());
         const indicatorFacts = translateToStoredFacts(before, currentEvent, after, history.timeZoneOf(currentEvent));
         const resultFacts = translateToResultFacts(before, currentEvent, after);
         associationFigures.take(currentEvent, indicatorFacts, resultFacts);
@@ -59,7 +66,7 @@ export function rules(hasServerFigures: boolean): Check {
         for (const violation of findViolations(currentEvent as never, after as never))
           remarks.push(fault(`${violation}, but ${ruleText}`));
     } catch (error) {
-      history.hide(place.stream);
+      history.hide(stream);
       remarks.push(fault(`it is impossible after the events before it: ${(error as Error).message}`));
     }
     return remarks;
@@ -78,6 +85,8 @@ export function rules(hasServerFigures: boolean): Check {
       return [harmless(`version ${formula} of the formula of ${figure} was used, which this build can’t compare`)];
     if (associationsWithChangedEvents.has(association))
       return [harmless(`${figure} can’t be compared, since an earlier event was changed`)];
+    if (figure === 'results' && [...withHiddenVotes.values()].includes(association))
+      return [harmless('the results by joint action can’t be compared, since they count who voted')];
     return compareWithLog(shownFigure, figures.get(association), history);
   };
   return check;

@@ -64,7 +64,7 @@ const unnamedFormulas: Readonly<Record<string, number>> = { participation: 2, sa
  * Writes the line of an event. Its `data` is exactly the text that was hashed, so that a reader can check the hash
  * without formatting the data again.
  */
-function eventLine(log: Log, { sequence, body, leaf, place, event }: Entry): string {
+function eventLine(log: Log, { sequence, body, leaf, place, event, isVote }: Entry): string {
   const attributes = {
     specversion: '1.0',
     source: originName({ ...log, association: place.association }),
@@ -74,6 +74,7 @@ function eventLine(log: Log, { sequence, body, leaf, place, event }: Entry): str
     subject: place.stream,
     time: event?.occurredAt ?? place.recordedAt,
     leaf: leaf.toString('base64url'),
+    vote: isVote,
   };
   const jsonWithoutClosingBrace = JSON.stringify(attributes).slice(0, -1);
   return `${jsonWithoutClosingBrace},"data":${body}}`;
@@ -88,6 +89,7 @@ interface ParsedLine {
   readonly sequence: string;
   readonly type: string;
   readonly leaf: string;
+  readonly vote?: unknown;
   readonly formula?: number;
   readonly value?: string;
   /** Its form depends on `type`. `never` lets each reader pass it on without a cast. */
@@ -178,6 +180,7 @@ function readParsed(line: string, parsed: ParsedLine, log: Log, place: Position,
   const dataKey = '"data":';
   const body = line.slice(line.indexOf(dataKey) + dataKey.length, -1);
   const entry = parseLogEntry(Number(sequence), body, data);
+  if (parsed.vote && !entry.event) Object.assign(entry, { isVote: true });
   const logId = logIds.noteEvent(log.logId, { association: entry.place.association, sequence: entry.sequence });
   const isLineUnchanged = line === eventLine({ ...log, logId }, entry);
   if (isLineUnchanged) return { is: 'event', entry };

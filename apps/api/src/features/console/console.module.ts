@@ -5,6 +5,8 @@ import { embeddedLog, type Installation } from '@jointly/installation';
 import { WorkBudget } from '../../core/graphql/limits/work-budget';
 import { INSTALLATION, SETTINGS } from '../../core/installation/tokens';
 import type { Settings } from '../../core/settings/settings';
+import { ArchiveModule } from '../archive/archive.module';
+import { Archives } from '../archive/archives.service';
 import { LogExportModule } from '../log-export/log-export.module';
 import { LogExports } from '../log-export/log-exports.service';
 import { MessagePages } from '../messages/message-pages.service';
@@ -20,7 +22,9 @@ import { TenderModule } from '../tender/tender.module';
 import { consolePages } from './pages';
 
 /** Serves the pages of apps/console. */
-@Module({ imports: [LogExportModule, MessagesModule, PapersModule, SessionsModule, SetupModule, TenderModule] })
+@Module({
+  imports: [ArchiveModule, LogExportModule, MessagesModule, PapersModule, SessionsModule, SetupModule, TenderModule],
+})
 export class ConsoleModule implements OnModuleInit {
   constructor(
     @Inject(INSTALLATION) private readonly installation: Installation,
@@ -32,12 +36,13 @@ export class ConsoleModule implements OnModuleInit {
     private readonly messages: MessagePages,
     private readonly bidding: Bidding,
     private readonly exports: LogExports,
+    private readonly archives: Archives,
     private readonly setup: Setup,
   ) {}
 
   /** The pages are a plugin and not a controller, so that no other route accepts cookies or forms. */
   onModuleInit(): void {
-    const { installation, settings, budget, sessions, papers, messages, bidding, exports, setup } = this;
+    const { installation, settings, budget, sessions, papers, messages, bidding, exports, archives, setup } = this;
     const pages = consolePages({
       budget,
       sessions,
@@ -49,6 +54,7 @@ export class ConsoleModule implements OnModuleInit {
       ...(installation.models.contacts.length > 0 && { messages }),
       bidding,
       exports,
+      archives,
       setup,
     });
     void this.host.httpAdapter.getInstance<FastifyInstance>().register(pages);

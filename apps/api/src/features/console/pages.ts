@@ -4,12 +4,12 @@ import cookies from '@fastify/cookie';
 import type { FastifyInstance, FastifyPluginAsync, FastifyReply, FastifyRequest } from 'fastify';
 import { holderOfSession } from '@jointly/installation';
 import { maxPaperBytes } from '@jointly/papers';
-import { logExportPath, routes, type Address } from '@jointly/console-contract';
+import { archivePath, logExportPath, routes, type Address } from '@jointly/console-contract';
 import { Fault } from '../../core/http/fault';
 import { sendFault } from '../../core/http/respond';
 import { asRequest, openConsole, sendPage } from '../../core/pages/console';
 import { answeringEarly } from './long-import';
-import { serverFor, type ConsoleParts, type PageRequest } from './server';
+import { serverFor, type ConsoleParts, type Download, type PageRequest } from './server';
 
 const formTypes = ['application/x-www-form-urlencoded', 'multipart/form-data'];
 
@@ -25,8 +25,8 @@ export function consolePages(parts: ConsoleParts): FastifyPluginAsync {
       done(null, body),
     );
     const answer = createPageHandler(parts, http);
-    const exportUrl = `/:association/${logExportPath.join('/')}`;
-    http.get(exportUrl, { exposeHeadRoute: false }, (request: PageRequest, reply) => sendExport(parts, request, reply));
+    addDownloadRoute(http, logExportPath, parts.exports, parts);
+    addDownloadRoute(http, archivePath, parts.archives, parts);
     const addresses = Object.values<readonly Address[]>(routes).flat();
     for (const address of addresses) addPageRoute(http, address, parts, answer);
   };
@@ -99,12 +99,14 @@ function addPageRoute(
   });
 }
 
-/** Streams the export of the log. Without a session, it redirects to the export's page, which asks for a sign-in. */
-async function sendExport({ sessions, exports }: ConsoleParts, request: PageRequest, reply: FastifyReply) {
-  const { association = '' } = request.params;
-  const grant = await sessions.holderOf(request.cookies['session'], association);
-  if (!grant) return reply.redirect('../export', 303);
-  return exports.send({ holder: holderOfSession(grant), correlationId: request.id, association }, reply);
+/** Streams a file. Without a session, it redirects to the page above the file's path, which asks for a sign-in. */
+function addDownloadRoute(http: FastifyInstance, path: readonly string[], file: Download, { sessions }: ConsoleParts) {
+  http.get(`/:association/${path.join('/')}`, { exposeHeadRoute: false }, async (request: PageRequest, reply) => {
+    const { association = '' } = request.params;
+    const grant = await sessions.holderOf(request.cookies['session'], association);
+    if (!grant) return reply.redirect(`../${path.at(-2)}`, 303);
+    return file.send({ holder: holderOfSession(grant), correlationId: request.id, association }, reply);
+  });
 }
 
 /** The answer to a form that was sent from another origin. @throws Fault if no browser has sent it */

@@ -30,8 +30,11 @@ export interface ConsoleParts {
   readonly messages?: MessagePages;
   readonly bidding: Bidding;
   readonly setup: SetupServer;
-  readonly exports: Pick<LogExports, 'send'>;
+  readonly exports: Download;
+  readonly archives: Download;
 }
+
+export type Download = Pick<LogExports, 'send'>;
 
 export type PageRequest = FastifyRequest<{ Params: { association?: string } }>;
 

@@ -1,0 +1,25 @@
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { Command } from 'commander';
+import { unpackWithPassphrase } from '@jointly/backup';
+import { Failure } from '@jointly/terminal';
+import { readUnseen } from '../backup/ask-secret';
+import { withAdvice } from '../backup/with-advice';
+
+export const unpackCommand = (): Command =>
+  new Command('unpack')
+    .description('open the archive of an association without a server; it asks for the passphrase')
+    .argument('<file>', 'the archive')
+    .requiredOption('--to <folder>', 'a new folder for its files')
+    .action(withAdvice(unpack));
+
+async function unpack(file: string, { to }: { readonly to: string }): Promise<void> {
+  if (!existsSync(file)) throw new Failure(`There is no ${file}. Name the archive that you downloaded.`);
+  if (existsSync(to)) throw new Failure(`${to} exists already. Name a new folder.`);
+  await unpackWithPassphrase(file, await readUnseen('passphrase'), resolve(to));
+  const missing = join(to, 'missing-papers.txt');
+  if (existsSync(missing)) console.log(`Some papers are not in the archive. ${missing} names them.`);
+  const quote = (name: string) => `"${join(to, name)}"`;
+  console.log(`The archive was unpacked. README.txt explains its files. Verify it now:
+npx jointly audit verify ${quote('log.ndjson')} --key ${quote('log.key')} --evidence ${quote('papers')}`);
+}
