@@ -1,6 +1,7 @@
 // Reads what people type and bring: lists in files and pasted text, figures, and days.
 export * from './cell';
 export * from './choices';
+export * from './csv';
 export * from './day';
 export { decodeText } from './decoded';
 export * from './figure';

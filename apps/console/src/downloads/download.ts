@@ -2,8 +2,9 @@
 import { ReadableStream } from 'node:stream/web';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { chunk } from 'es-toolkit';
+import { writeCsvRow } from '@jointly/tables';
 import { writeWorkbook } from './workbook';
-import type { Batches, Sheet, SheetCell, SheetRow } from './sheet';
+import type { Batches, Sheet, SheetRow } from './sheet';
 
 export const formats = { xlsx: 'Excel', csv: 'CSV' } as const;
 export type Format = keyof typeof formats;
@@ -19,30 +20,14 @@ const contentTypes = {
   csv: 'text/csv; charset=utf-8',
 };
 
-/** In a CSV file, a spreadsheet runs text that begins like this as a formula. An apostrophe before it prevents this. */
-const formulaStart = /^[=+\-@\t\r]/;
-
-function writeCsvCell(cell: SheetCell, decimalMark: string): string {
-  if (typeof cell === 'number') return `${cell}`.replace('.', decimalMark);
-  // Spreadsheets of all countries read a day in the order of ISO 8601.
-  if (typeof cell === 'object' && cell)
-    return 'day' in cell ? cell.day.replace('T', ' ') : cell.amount.replace('.', decimalMark);
-  if (!cell) return '';
-  const text = formulaStart.test(cell) ? `'${cell}` : cell;
-  const needsQuotes = /[",;\r\n]/.test(text);
-  return needsQuotes ? `"${text.replaceAll('"', '""')}"` : text;
-}
-
 /**
- * Writes a CSV file with the decimal mark and the separator of the reader's country. Where decimals have a comma, Excel
- * expects semicolons between cells. With the wrong marks, it puts each row into one cell, and reads 12.5 as a date.
+ * Writes a CSV file with the decimal mark and the separator of the reader's country. With the wrong marks, Excel puts
+ * each row into one cell, and reads 12.5 as a date.
  */
 async function* writeCsv(sheet: Sheet, readersLocale: string): AsyncGenerator<string> {
   const locale = sheet.isForPrograms ? 'en' : readersLocale;
   const decimalMark = new Intl.NumberFormat(locale, { numberingSystem: 'latn' }).format(0.5).charAt(1);
-  const separator = decimalMark === ',' ? ';' : ',';
-  const writeCell = (cell: SheetCell): string => writeCsvCell(cell, decimalMark);
-  const writeRow = (row: SheetRow): string => `${row.map(writeCell).join(separator)}\r\n`;
+  const writeRow = (row: SheetRow): string => writeCsvRow(row, decimalMark);
   // Without the byte-order mark, Excel misreads accents.
   yield (sheet.isForPrograms ? '' : '\uFEFF') + writeRow(sheet.head);
   for await (const rows of inBatches(sheet)) yield rows.map(writeRow).join('');

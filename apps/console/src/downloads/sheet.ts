@@ -1,15 +1,10 @@
 // What a download consists of.
+import type { SheetRow } from '@jointly/tables';
+
+export type { SheetCell, SheetRow } from '@jointly/tables';
 
 /** Rows that are loaded when they are needed, some at a time. */
 export type Batches<Row> = AsyncIterable<readonly Row[]>;
-
-/**
- * A cell of a spreadsheet. `day` is local time, such as "2026-12-31" or "2026-12-31T14:05". `amount` is decimal text,
- * which is shown with all its decimals.
- */
-export type SheetCell = string | number | { readonly day: string } | { readonly amount: string } | null | undefined;
-
-export type SheetRow = readonly SheetCell[];
 
 /** A list for a spreadsheet. */
 export interface Sheet {

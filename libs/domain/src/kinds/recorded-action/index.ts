@@ -14,7 +14,7 @@ export {
 } from './answers';
 export { listDebtChanges } from './billing';
 export { findCountedVersion } from './counted-parts';
-export { withWholeDays } from './dates';
+export { ageRefusal as recordAgeRefusal, withWholeDays } from './dates';
 export * from './events';
 export { recordFiguresRefusal } from './figures';
 export { listConcernedMembers } from './interests';

@@ -1,0 +1,65 @@
+// Writes the open items of each book as an opening list, and notes the balances that such a list can't state.
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { classOfAccount, isMoneyAccount } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { getOrAdd, ifSet } from '@jointly/kernel';
+import { wholeList } from '@jointly/read-models';
+import type { SheetRow } from '@jointly/tables';
+import { readTitles } from '../../financial-years/statement-names';
+import type { ArchiveLists } from './lists';
+
+const head = ['Name', 'Member number', 'Debit', 'Credit', 'Due date', 'Invoice'];
+
+/** An opening list has 3,000 lines, and the typed balances count too. */
+const mostItems = 2_900;
+
+export async function addOpeningLists(lists: ArchiveLists, models: ReadModels): Promise<void> {
+  const { entries: consortia } = await models.consortia.consortia(wholeList);
+  const books = [{ id: null, title: lists.association.name }, ...consortia];
+  for (const [index, { id, title }] of books.entries()) {
+    const name = id ? `consortium-${index}-opening-balances` : 'opening-balances';
+    await lists.add(name, head, await listOpenItems(id, title, lists, models), mostItems);
+    await noteOtherAccounts(id, `${title} (${name})`, lists, models);
+  }
+}
+
+/** Groups the rows by party, since a further opening list can't repeat a party's amount. */
+async function listOpenItems(book: string | null, title: string, lists: ArchiveLists, models: ReadModels) {
+  const rowsByParty = new Map<string, SheetRow[]>();
+  const { entries: items } = await models.accounts.items(wholeList, { book, open: true });
+  for (const { partyId, inFavourOf, open, dueAt, paymentReference } of items) {
+    const party = lists.party(partyId);
+    const isDebit = inFavourOf === 'ASSOCIATION';
+    const sides = isDebit ? [lists.amount(open.minor), ''] : ['', lists.amount(open.minor)];
+    const row = [...party, ...sides, dueAt && lists.day(dueAt), paymentReference];
+    if (party[0]) getOrAdd(rowsByParty, partyId, () => []).push(row);
+    else lists.note(isDebit ? 'Owed by no named party' : 'Owed to no named party', title, open.minor);
+    await nextTurn();
+  }
+  const { entries: waiting } = await models.accounts.items(wholeList, { book, status: 'ENTERED' });
+  for (const { partyId, kind, amount } of waiting)
+    lists.note('Not approved', `${title}: ${kind}`, amount.minor, partyId);
+  return [...rowsByParty.values()];
+}
+
+async function noteOtherAccounts(book: string | null, title: string, lists: ArchiveLists, models: ReadModels) {
+  for (const { account, balance } of await models.accounts.balances(ifSet({ book: book ?? undefined }))) {
+    const accountClass = classOfAccount(account, balance.minor);
+    if (!balance.minor || account.startsWith('party:') || ['INCOME', 'EXPENSE'].includes(accountClass)) continue;
+    const isTyped = isMoneyAccount(account) || ['equity', 'loan'].includes(account);
+    const titles = await readTitles(account.split(':').slice(2), undefined, models);
+    const details = [title, account, ...titles.values()].join(': ');
+    const minor = accountClass === 'ASSET' ? balance.minor : -balance.minor;
+    lists.note(isTyped ? 'Type into the opening list' : `Other ${accountClass.toLowerCase()}`, details, minor);
+  }
+}
+
+/** These debts are in no book. */
+export async function noteDebtsBetweenMembers(lists: ArchiveLists, models: ReadModels): Promise<void> {
+  for (const { id } of (await models.directory.enterprises(wholeList)).entries) {
+    for (const { debtorId, creditorId, open } of await models.recordedActions.debtsOfMember(id))
+      if (debtorId === id && open > 0)
+        lists.note('Owed to another member', lists.party(creditorId).join(' '), open, id);
+    await nextTurn();
+  }
+}

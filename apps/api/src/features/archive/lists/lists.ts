@@ -1,0 +1,62 @@
+// Collects the files of the lists, and writes parties, days and amounts in the same way in all of them.
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { chunk, memoize } from 'es-toolkit';
+import { localTime } from '@jointly/domain';
+import { formatMoney, money, type Instant } from '@jointly/kernel';
+import type { AssociationDocument } from '@jointly/read-models';
+import { writeCsvRow, type SheetRow } from '@jointly/tables';
+
+/** Other requests are answered between this many rows. */
+export const rowsAtOnce = 500;
+
+/**
+ * Amounts have a decimal point in every country, since the language of the page that will import them is unknown. An
+ * English page would read "1,250" dinars as 1250.
+ */
+const writeRow = (row: SheetRow): string => writeCsvRow(row, '.');
+
+export class ArchiveLists {
+  readonly files: { name: string; text: string }[] = [];
+  /** What no import takes. */
+  readonly notImported: SheetRow[] = [];
+  /** The ids of the parties that a row names. */
+  readonly namedIds = new Set<string>();
+  readonly day = memoize((at: Instant) => localTime(at, this.association.timeZone).toPlainDate().toString());
+
+  /** @param names the name and the member number of each party, by its id */
+  constructor(
+    readonly association: AssociationDocument,
+    private readonly names: ReadonlyMap<string, SheetRow>,
+  ) {}
+
+  /** Returns two cells, with a name and a member number. They are empty for the book's own account. */
+  party(id: string): SheetRow {
+    this.namedIds.add(id);
+    return this.names.get(id) ?? ['', ''];
+  }
+
+  amount(minor: number) {
+    return { amount: formatMoney(money(minor, this.association.currency)) };
+  }
+
+  /** Notes an amount that no import takes. */
+  note(what: string, details: string, minor: number, partyId = '', day = ''): void {
+    this.notImported.push([what, details, ...this.party(partyId), day, this.amount(minor)]);
+  }
+
+  /** Adds as many numbered files as the import's limit on rows needs. The rows of a group stay in one file. */
+  async add(name: string, head: SheetRow, groups: readonly SheetRow[][], mostRows = Infinity): Promise<void> {
+    const parts: SheetRow[][] = [];
+    for (const group of groups) {
+      const part = parts.at(-1);
+      if (part && part.length + group.length <= mostRows) part.push(...group);
+      else parts.push([...group]);
+    }
+    for (const [index, rows] of parts.entries()) {
+      // Without the byte-order mark, Excel misreads accents.
+      let text = `\uFEFF${writeRow(head)}`;
+      for (const batch of chunk(rows, rowsAtOnce)) text += await nextTurn(batch.map(writeRow).join(''));
+      this.files.push({ name: index > 0 ? `${name}-part-${index + 1}.csv` : `${name}.csv`, text });
+    }
+  }
+}
