@@ -21,7 +21,7 @@ const mayImport = {
   'bank-statements': ['kernel', 'domain', 'tables'],
   messages: ['kernel', 'domain'],
   papers: ['kernel', 'domain', 'event-store', 'privacy'],
-  backup: ['kernel', 'event-store', 'privacy', 'papers'],
+  backup: ['kernel', 'domain', 'event-store', 'privacy', 'papers'],
   'console-contract': ['languages', 'tables', 'messages'],
   installation: [
     'kernel',
@@ -33,6 +33,7 @@ const mayImport = {
     'read-models',
     'messages',
     'papers',
+    'backup',
   ],
 };
 

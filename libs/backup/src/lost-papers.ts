@@ -2,6 +2,7 @@
 // and its address (`uri`), which may be encrypted. The address says whether the paper was uploaded or is kept
 // elsewhere.
 import { createHash } from 'node:crypto';
+import { AssociationErased, associationStream } from '@jointly/domain';
 import { LogRows } from '@jointly/event-store';
 import { isSealed, readLeafBody, type JsonValue, type StoredEvent } from '@jointly/kernel';
 import { listScheme, paperFileName, paperScheme } from '@jointly/papers';
@@ -29,7 +30,7 @@ export async function stateOfPaper(name: string, content: Bytes | readonly Buffe
   return name.endsWith(hash.digest('hex')) ? 'intact' : 'damaged';
 }
 
-/** The uploaded papers that events name, and that are missing or damaged. Papers of erased people are not needed. */
+/** The uploaded papers that events name, and that are missing or damaged. Papers of erased people and associations are not needed. */
 export async function findLostPapers(
   logDirectory: string,
   keys: Keys | undefined,
@@ -58,9 +59,12 @@ export async function findLostPapers(
 function* eventsWithPapers(directory: string): Iterable<{ event: StoredEvent; sequence: number }> {
   const log = new LogRows(directory);
   try {
-    for (const { association } of log.trees())
+    for (const { association } of log.trees()) {
+      const ownEvents = log.inStream(associationStream(association));
+      if (ownEvents.some(({ body }) => readLeafBody(body).type === AssociationErased.type)) continue;
       for (const { body, sequence } of log.rows(association))
         if (body.includes('"sha256":')) yield { event: readLeafBody(body), sequence };
+    }
   } finally {
     log.close();
   }

@@ -10,7 +10,7 @@ export type SharedKind = (typeof sharedKinds)[number];
 
 /** Names are paths that begin with the kind, such as `evidence/reop/<hash>`. */
 export interface StoredFiles {
-  names(kind: SharedKind | 'auth'): AsyncIterable<string>;
+  names(folder: string): AsyncIterable<string>;
   /** Undefined if there is no such file. */
   read(name: string): Promise<Buffer | undefined>;
 }
@@ -34,8 +34,8 @@ function inBucket(address: string): StoredFiles {
   const client = new BucketClient(address, 60_000);
   const bucket = Bucket.at(address);
   return {
-    async *names(kind) {
-      for await (const { name } of listBucketObjects(client.ask.bind(client), client.address, `${kind}/`)) yield name;
+    async *names(folder) {
+      for await (const { name } of listBucketObjects(client.ask.bind(client), client.address, `${folder}/`)) yield name;
     },
     read: (name) => bucket.read(name),
   };

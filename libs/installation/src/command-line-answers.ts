@@ -23,6 +23,7 @@ export interface SignInLink {
 export interface CommandLineAnswers {
   readonly 'setup-link': { readonly path: string };
   readonly subject: { readonly isLinked: boolean };
+  readonly erase: { readonly name: string; readonly papers: number; readonly bids: number };
   readonly officers: readonly ListedOfficer[];
   readonly 'sign-in-links': readonly SignInLink[];
 }

@@ -21,6 +21,7 @@ import { openReadModels, type Load } from './read-models';
 import { embeddedLog, type InstallationSettings } from './settings';
 import { aggregates, registry } from './catalogue';
 import { makeDataDirectory } from './data-directory';
+import { Eraser } from './eraser';
 import { FirstData } from './log/first-data';
 import { EmbeddedHealth } from './health/health';
 import { openClock } from './log/open-clock';
@@ -102,6 +103,7 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
     status: projections.status,
     head: () => store.head(),
     opener: sealer,
+    isErased: (association) => keys.store.erasedAssociations.has(association),
     load,
     // Queries use the machine's clock, even if commands refuse it.
     clock: clock instanceof ControlledClock ? clock : wallClock,
@@ -119,12 +121,14 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
   const readModelNames = readModels.map(({ name }) => name);
   /** Resolves when the read models contain everything that is in the log by now. */
   const waitForReadModels = async () => projections.status.waitFor(readModelNames, await store.head(), maxMoveMs);
+  const eraser = new Eraser(keys, filesOf, settings.papersDir ?? settings.dataDir);
   const runningProcesses = await runProcesses({
     endAtStart,
     executor,
     clock,
     feed,
     keys,
+    eraseAssociation: (association) => eraser.erase(association),
     log,
     path: inDataDir('processes.db'),
     waitForReadModels,
@@ -168,6 +172,7 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
     carryOut: runningProcesses.carryOut,
     keys,
     filesOf,
+    eraser,
     tokens: consistencyTokens(keys.secrets.token, store.identity),
     models,
     channels,

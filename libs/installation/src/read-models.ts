@@ -35,6 +35,8 @@ export interface SharedSources {
   readonly head: () => Promise<Position>;
   /** Loads a stream's current state. It serves computed values, whereas lists come from the read models. */
   readonly load: Load;
+  /** Whether the association's keys are destroyed. Its streams stay in the log, but nobody may be shown them. */
+  readonly isErased: (association: AssociationId) => boolean;
   readonly clock: Clock;
   readonly legalIdentityKey: Secrets['legalIdentityKey'];
   readonly signInCode: Secrets['signInCode'];
@@ -65,7 +67,7 @@ export function openReadModels(
 ): AllReadModels {
   // The status is passed twice, as it has two jobs. It says how far the read models are. It is also told of damaged
   // files, so that they are made again.
-  const files = openFiles(directory, parts.status, parts.status);
+  const files = openFiles(directory, parts.status, parts.status, parts.isErased);
   const sharedSources: SharedSources = {
     ...parts,
     name: (sealed) => sealed && textOrNull(opener.openText(sealed.field, sealed.place)),
@@ -82,6 +84,8 @@ export function openReadModels(
   const modelsByAssociation = new LRUCache<AssociationId, ReadModels>({ max: 1_000, memoMethod: bind });
   const of = (association: AssociationId, acceptsGap?: AcceptsGap): ReadModels => {
     const models = modelsByAssociation.memo(association);
+    // An erased association has no rows, like one that never existed.
+    if (parts.isErased(association)) return { ...models, ...files.of('' as AssociationId) };
     if (!acceptsGap || !parts.status.hasGaps(association)) return models;
     // Nothing is cached, or the next reader would take an incomplete answer for a whole one.
     return {

@@ -1,7 +1,7 @@
 // Runs what happens without a command of a person: deadlines, and rules between streams.
 import type { CommandExecutor, CommandRequest, EventFeed, Position } from '@jointly/event-store';
 import { allProcesses } from '@jointly/domain';
-import type { Clock, Instant } from '@jointly/kernel';
+import type { AssociationId, Clock, Instant } from '@jointly/kernel';
 import type { Keys } from '@jointly/privacy';
 import {
   advance,
@@ -34,6 +34,7 @@ interface ProcessParts {
   /** The end of the log when the server started. */
   readonly endAtStart: Position;
   readonly keys: Keys;
+  readonly eraseAssociation: (association: AssociationId) => Promise<void>;
   readonly log: Logger;
   /** The file of the processes' database. */
   readonly path: string;
@@ -53,6 +54,7 @@ export async function runProcesses({
   feed,
   endAtStart,
   keys,
+  eraseAssociation,
   log,
   path,
   waitForReadModels,
@@ -89,7 +91,7 @@ export async function runProcesses({
       erasure((association, subject) => {
         keys.store.destroy(association, subject);
         return keys.settled();
-      }),
+      }, eraseAssociation),
       ...consequences.processes,
       // This process carries out what follows when a member leaves the association.
       consequences.leaving(database),

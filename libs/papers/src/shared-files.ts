@@ -1,5 +1,6 @@
 import { join } from 'node:path';
-import { SharedFolder, type SharedFiles } from '@jointly/privacy';
+import type { AssociationId } from '@jointly/kernel';
+import { SharedFolder, type Secrets, type SharedFiles } from '@jointly/privacy';
 import { Bucket } from './bucket';
 
 export interface PaperSettings {
@@ -15,6 +16,10 @@ export interface PaperSettings {
  * - `first-data`: a copy of what was computed from the log, with which a new server starts.
  */
 export type FilesOf = (kind: 'evidence' | 'bids' | 'sign-in' | 'first-data') => SharedFiles;
+
+/** The name of the file of kind `sign-in` that lists a person's sessions. */
+export const sessionsFileName = (secrets: Secrets, association: AssociationId, person: string): string =>
+  `sessions/${secrets.fingerprint(`sessions of ${association} ${person}`)}`;
 
 /** Whether a place for files is the address of a bucket. Any other is a directory. */
 export const isBucket = (place: string): boolean => /^https?:/.test(place);

@@ -12,6 +12,7 @@ export class AcrossAssociations {
     private readonly parties: Kysely<SchemaOf<typeof directory>>,
     private readonly marks: Kysely<SchemaOf<typeof qualityMarks>>,
     private readonly status?: ProjectionStatus,
+    private readonly isErased?: (association: AssociationId) => boolean,
   ) {}
 
   async associationIds(): Promise<AssociationId[]> {
@@ -19,7 +20,7 @@ export class AcrossAssociations {
     const listedIds = rows.map(({ key }) => key as AssociationId);
     // The directory may have stopped at the very event that founded an association.
     const stoppedIds = this.status?.stoppedAssociations(directory.name).filter((id) => id !== platform) ?? [];
-    return union(listedIds, stoppedIds);
+    return union(listedIds, stoppedIds).filter((id) => !this.isErased?.(id));
   }
 
   /** A person who checks a licence knows only its code. */

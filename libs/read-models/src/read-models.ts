@@ -146,6 +146,7 @@ export function openReadModels(
   path: string,
   status: Pick<ProjectionStatus, 'position'>,
   repairs?: ProjectionStatus,
+  isErased?: (association: AssociationId) => boolean,
 ): ReadModelFiles {
   const cache = new AnswerCache(status);
   const files = new Map(readModels.map((model) => [model, openReadModel(path, model, repairs)]));
@@ -160,7 +161,7 @@ export function openReadModels(
       });
       return Object.fromEntries(queryGroups) as ReadModels;
     },
-    acrossAssociations: new AcrossAssociations(fileFor(directory), fileFor(qualityMarks), repairs),
+    acrossAssociations: new AcrossAssociations(fileFor(directory), fileFor(qualityMarks), repairs, isErased),
     async close() {
       for (const file of files.values()) await file.destroy();
     },

@@ -80,6 +80,7 @@ class Store {
       return error(503, 'SlowDown');
     }
     if (!isSigned(request)) return error(403, 'SignatureDoesNotMatch');
+    if (url.startsWith('/papers?list-type=2')) return this.list(new URLSearchParams(url).get('prefix') ?? '');
     if (!url.startsWith('/papers/')) return error(404, 'NoSuchBucket');
     if (method === 'PUT') return this.put(url, request.headers, body);
     return method === 'DELETE' ? this.delete(url) : this.get(url);
@@ -89,6 +90,14 @@ class Store {
     const object = this.objects.get(url);
     if (object) return [200, object, { etag: `"${sha256(object)}"`, ...this.metadata.get(object) }];
     return this.faults.denies.includes('s3:ListBucket') ? error(403, 'AccessDenied') : error(404, 'NoSuchKey');
+  }
+
+  private list(prefix: string): Answer {
+    const names = [...this.objects.keys()].map((url) => url.slice('/papers/'.length));
+    const contents = names
+      .filter((name) => name.startsWith(prefix))
+      .map((name) => `<Contents><Key>${name}</Key></Contents>`);
+    return [200, `<ListBucketResult><IsTruncated>false</IsTruncated>${contents.join('')}</ListBucketResult>`];
   }
 
   private delete(url: string): Answer {

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { orThrow } from '@jointly/kernel';
 import { Command } from 'commander';
 import { GraphQLClient } from '@jointly/terminal';
+import { eraseCommand } from '../association/erase';
 import { unpackCommand } from '../association/unpack';
 import { dataDirectory, forgetDefaultUrl, serverUrl } from '../options';
 import { reachServer, warnOfLocalLinks, type ReachedServer, type ServerOptions } from '../server';
@@ -58,6 +59,7 @@ export const associationCommand = (): Command =>
         .addOption(dataDirectory())
         .action(create),
     )
+    .addCommand(eraseCommand())
     .addCommand(unpackCommand());
 
 async function create(associationId: string, founding: Founding): Promise<void> {

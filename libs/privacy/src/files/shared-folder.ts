@@ -52,7 +52,7 @@ export class SharedFolder implements SharedFiles {
   }
 
   remove(name: string): Promise<void> {
-    return this.inTurn(() => rm(this.pathOf(name), { force: true }));
+    return this.inTurn(() => rm(this.pathOf(name), { force: true, recursive: true }));
   }
 
   private inTurn(work: () => Promise<void>): Promise<void> {

@@ -1,8 +1,11 @@
 // The tables in which `SqliteKeyStore` keeps the wrapped keys.
 import { canonicalJson, type AssociationId } from '@jointly/kernel';
 
+/** Destroying the key of this subject destroys all keys of its association, also those that come later. */
+export const allSubjects = '*';
+
 // Destroying a key empties its row and keeps the row. So an erased field can be distinguished from one whose key was
-// lost.
+// lost. The trigger holds for every way in which a key can arrive: made here, shared by a server, or from a backup.
 export const keyTables = `
   CREATE TABLE IF NOT EXISTS keys (
     association TEXT NOT NULL,
@@ -11,6 +14,9 @@ export const keyTables = `
     wrapped BLOB,
     PRIMARY KEY (association, subject)
   ) STRICT, WITHOUT ROWID;
+  CREATE TRIGGER IF NOT EXISTS erase_association AFTER INSERT ON keys
+  WHEN EXISTS (SELECT 1 FROM keys WHERE association = NEW.association AND subject = '${allSubjects}')
+  BEGIN UPDATE keys SET wrapped = NULL WHERE association = NEW.association AND wrapped IS NOT NULL; END;
   CREATE TABLE IF NOT EXISTS log_secret (only INTEGER PRIMARY KEY CHECK (only = 1), wrapped BLOB NOT NULL) STRICT;`;
 
 /** A row of the table `keys`. */

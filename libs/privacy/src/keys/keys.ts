@@ -2,14 +2,13 @@
 import { chmodSync, existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { syncDirectory } from './durable-file';
-import type { KeyStore } from './key-store';
 import { createMasterKey, masterKeyBytes, readMasterKey, UnusableMasterKey } from './master-key';
 import { deriveKey, deriveSecrets, type Secrets } from './secrets';
 import { SqliteKeyStore, WrongMasterKey, type KeyStoreOptions } from './sqlite-key-store';
 
 /** The secrets of an installation: the keys of all subjects, and the secrets that are derived from the log's secret. */
 export interface Keys {
-  readonly store: KeyStore;
+  readonly store: SqliteKeyStore;
   readonly secrets: Secrets;
   /** Whether nothing has been sealed yet, as for a log that is still to be created. */
   readonly unused: boolean;

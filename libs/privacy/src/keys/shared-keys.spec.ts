@@ -43,6 +43,26 @@ describe('Encryption keys that servers share through EventStoreDB', () => {
     return keys;
   }
 
+  it('are all destroyed with their association, also a key that another server makes meanwhile', async () => {
+    const [one, other] = [await open('one', true), await open('other')];
+    const early = one.store.keyFor(reop, 'early');
+    const neighbour = one.store.keyFor(associationId('reop_2'), 'early');
+    await one.settled();
+    await other.fetch([early.id]);
+    expect(other.store.find(early.id)).not.toBe('destroyed');
+    const late = other.store.keyFor(reop, 'late');
+    one.store.destroyAll(reop);
+    await one.settled();
+    await other.settled();
+    await one.fetch([late.id]);
+    for (const { store } of [one, other, await open('new'), await open('one')]) {
+      expect([store.find(early.id), store.find(late.id)]).toEqual(['destroyed', 'destroyed']);
+      expect(() => store.keyFor(reop, 'next')).toThrow(SubjectErased);
+      expect(store.find(neighbour.id)).not.toBe('destroyed');
+      expect([...store.erasedAssociations]).toEqual([reop]);
+    }
+  });
+
   it('are the same on every server, also when two begin at once', async () => {
     const [one, other] = await Promise.all([open('one', true), open('other', true)]);
     const key = one.store.keyFor(reop, 'person');

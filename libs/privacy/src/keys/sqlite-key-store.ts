@@ -7,7 +7,7 @@ import { LRUCache } from 'lru-cache';
 import { getOrAdd, NamedError, orThrow, upToEntries, type AssociationId, type KeyRecord } from '@jointly/kernel';
 import { unwrap, wrap } from '../gcm';
 import { keyIdOf, newDataKey, SubjectErased, UnknownKey, type DataKey, type KeyStore } from './key-store';
-import { keyTables, rowBinding, type Row } from './key-table';
+import { allSubjects, keyTables, rowBinding, type Row } from './key-table';
 import { isLogSecret, logSecretPurpose, logSecretRecord } from './log-secret';
 
 /** The key store was written with another master key, so that nothing in it can be opened. */
@@ -41,6 +41,8 @@ const cachedKeys = 10_000;
 export class SqliteKeyStore implements KeyStore {
   /** The secret from which all keyed hashes in the log are derived. */
   readonly logSecret: Buffer;
+  /** The associations whose keys were all destroyed. */
+  readonly erasedAssociations: Set<string>;
   private readonly db: Database;
   /** Called with each key that is made or destroyed here. */
   onChange: (record: KeyRecord) => void = () => undefined;
@@ -75,6 +77,8 @@ export class SqliteKeyStore implements KeyStore {
     this.db.exec(keyTables);
     this.logSecret = this.openLogSecret(path, logSecret);
     this.emptyWriteAheadLog(); // a process that was killed may have left a destroyed key there
+    const selectAssociations = this.db.prepare<[string], string>('SELECT association FROM keys WHERE subject = ?');
+    this.erasedAssociations = new Set(selectAssociations.pluck().all(allSubjects));
     this.bySubject = this.db.prepare('SELECT * FROM keys WHERE association = ? AND subject = ?');
     this.byId = this.db.prepare('SELECT * FROM keys WHERE id = ?');
     this.insert = this.db.prepare('INSERT INTO keys VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING');
@@ -153,6 +157,14 @@ export class SqliteKeyStore implements KeyStore {
     if (!wasDestroyed) this.announce(association, subject);
   }
 
+  /** Destroys all keys of an association for good. It may be repeated. @returns the subjects that had a key */
+  destroyAll(association: AssociationId): string[] {
+    this.take([{ association, subject: allSubjects, id: association + allSubjects, wrapped: null, by: '' }]);
+    const rows = this.db.prepare<[string], Row>('SELECT * FROM keys WHERE association = ?').all(association);
+    for (const row of rows) this.onChange(this.recordOf(row));
+    return rows.map(({ subject }) => subject);
+  }
+
   fault(): string | undefined {
     if (!this.lastWriteFailed) return undefined;
     try {
@@ -204,6 +216,9 @@ export class SqliteKeyStore implements KeyStore {
     const isDestroyed = wrapped === null;
     if (before && (isDestroyed || before.id !== id)) this.openedKeys.delete(before.id);
     this.replace.run(association, subject, id, isDestroyed ? null : Buffer.from(wrapped, 'base64'));
+    if (subject !== allSubjects) return;
+    this.erasedAssociations.add(association);
+    this.openedKeys.clear();
   }
 
   /** Passes the subject's stored key to `onChange`, and returns its row. */

@@ -123,6 +123,7 @@ export class Viewers {
   private async findSignedIn(holder: TokenHolder, association: AssociationId): Promise<SignedIn | undefined> {
     // A key is never a person, even if somebody has registered it as a login.
     if (holder.issuer === keyIssuer) throw keysOnlyRead();
+    if (this.installation.models.isErased(association)) return undefined;
     const stream = this.getIdentityStream(holder, association);
     const { executor } = this.installation;
     const asOf = await executor.head();

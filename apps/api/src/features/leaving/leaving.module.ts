@@ -1,8 +1,9 @@
 import { Module } from '@nestjs/common';
 import { collectFields } from '../../core/fields/define-field';
+import { ErasureController } from './erasure.controller';
 import * as leavingFields from './leaving.fields';
 import { leavingMutations } from './leaving.mutations';
 
 /** The steps by which an association leaves its host. */
-@Module({ providers: [...leavingMutations, ...collectFields(leavingFields)] })
+@Module({ controllers: [ErasureController], providers: [...leavingMutations, ...collectFields(leavingFields)] })
 export class LeavingModule {}

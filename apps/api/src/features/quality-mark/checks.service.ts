@@ -27,7 +27,7 @@ export class MarkChecks {
     const settings = holder && (await models.of(holder.association).directory.association());
     const timeZone = settings?.timeZone ?? 'UTC';
     const time = at === undefined ? now : parsePastTime(at, now, isForPage ? timeZone : 'UTC');
-    const licence = holder && licenceAt(holder.licences, time);
+    const licence = holder && settings && licenceAt(holder.licences, time);
     if (!licence)
       throw new Fault(
         'NOT_FOUND',
@@ -36,7 +36,7 @@ export class MarkChecks {
       );
     const { association, markId, enterpriseId } = holder;
     const { directory, qualityMarks } = models.of(association);
-    const { name: givenBy } = orThrow(settings, 'the association');
+    const { name: givenBy } = settings;
     const [mark] = await qualityMarks.marksById([markId]);
     const [enterprise] = await directory.enterprisesById([enterpriseId]);
     const { standing, products, decidedAt, endsAt, criteriaVersion } = licence;

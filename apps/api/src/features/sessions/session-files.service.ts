@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Instant } from '@jointly/kernel';
+import { sessionsFileName } from '@jointly/papers';
 import { unwrap, wrap, type SharedFiles } from '@jointly/privacy';
 import type { Installation } from '@jointly/installation';
 import { INSTALLATION } from '../../core/installation/tokens';
@@ -57,6 +58,6 @@ export class SessionFiles {
   }
 
   private fileName({ association, person }: Owner): string {
-    return `sessions/${this.installation.keys.secrets.fingerprint(`sessions of ${association} ${person}`)}`;
+    return sessionsFileName(this.installation.keys.secrets, association, person);
   }
 }

@@ -33,7 +33,9 @@ export class Sessions {
   }
 
   async hasEnded(session: Session): Promise<boolean> {
-    return hasSessionEnded(await this.loadPerson(session), session);
+    return (
+      this.installation.models.isErased(session.association) || hasSessionEnded(await this.loadPerson(session), session)
+    );
   }
 
   /** Whether the person has this session, or had it until they ended it. */
@@ -92,6 +94,7 @@ export class Sessions {
   /** Ends a session for the person who has it. */
   async end(session: SessionKey): Promise<void> {
     const { association, person: actor, id: sessionId } = session;
+    if (this.installation.models.isErased(association)) return;
     const request = { association, actor, idempotencyKey: randomUUID(), data: { sessionId } };
     await this.installation.executor.execute({ type: EndSession.type, ...request });
     await this.unlist(session);
