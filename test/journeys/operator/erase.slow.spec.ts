@@ -85,8 +85,10 @@ const keepShared = (names: readonly string[]): string[] =>
   names.filter((name) => /\/(evidence|bids|sign-in\/sessions)\//.test(name)).sort();
 
 async function expectRestToWork(): Promise<void> {
-  for (const command of ['store verify', `audit verify ${server.directory}`, 'projections rebuild directory'])
-    expect(await run(command)).toMatchObject({ code: 0, err: expect.not.stringContaining('missing') });
+  for (const command of ['store verify', `audit verify ${server.directory}`, 'projections rebuild directory']) {
+    const { code, out, err } = await run(command);
+    expect(code === 0 ? err : out + err).toBe('');
+  }
   const neighbour = await Client.of(server, 'coordinator@village_2', 'village_2');
   await neighbour.does('registerSupplier', { name: 'New Mill' });
   expect((await neighbour.ask('{ me { person { name } } }')).me.person.name).toBe('Almaz');
@@ -107,7 +109,7 @@ async function prepareWaysIn({ by, members, ...village }: Village, bidLink: stri
     refresh: (await refresh(server, app)).status === 200,
     key: await answers(key, '{ eventFeed { __typename } }'),
     calendar: (await fetch(server.url + calendarFeed.path)).ok,
-    bid: (await fetch(server.url + bidLink)).ok,
+    bid: (await (await fetch(server.url + bidLink)).text()).includes('Niger seed'),
     officers: (await run('sign-in')).out.includes('village/'),
   });
 }
