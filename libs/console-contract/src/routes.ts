@@ -24,7 +24,7 @@ export const setupPath = '/enter/setup';
 export const logExportPath = ['audit', 'export', 'log'] as const;
 
 /** The path of an association's archive, which the API streams too. */
-export const archivePath = ['settings', 'leaving', 'archive'] as const;
+export const archivePath = ['people', 'leaving', 'archive'] as const;
 
 /** The first route that fits a path answers it. */
 export const routes = {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 export const referenceFolder = join(__dirname, '../../../docs/reference/api').replace('/dist/docs/', '/docs/');
 
 /** The reference names these once, on its first page. */
-export const givenByAll = ['IDEMPOTENCY_KEY_REUSED', 'INVALID_INPUT', 'NOT_PERMITTED'];
+export const givenByAll = ['ASSOCIATION_CLOSED', 'IDEMPOTENCY_KEY_REUSED', 'INVALID_INPUT', 'NOT_PERMITTED'];
 
 let lists: Map<string, string> | undefined;
 

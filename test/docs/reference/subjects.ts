@@ -22,6 +22,7 @@ const contents: Readonly<Record<string, string>> = {
   'Cluster programmes': 'programme cluster',
   'Savings and reliability': 'indicators lenderRecord paymentRecord',
   Audits: 'audit findings finding logExport',
+  'Moving and closing': 'leaving archive',
   'Programs and operators': 'eventFeed programKeys operations',
 };
 

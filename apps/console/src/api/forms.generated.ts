@@ -748,6 +748,10 @@ export const forms = {
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'withdraws', type: 'Boolean' },
   ] as Fields,
+  allowArchive: [
+  ] as Fields,
+  allowErasure: [
+  ] as Fields,
   answerBidder: [
     { name: 'answer', type: 'String', isRequired: true },
     { name: 'purchaseId', type: 'ID', isRequired: true },
@@ -989,6 +993,8 @@ export const forms = {
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'placeId', type: 'ID', isRequired: true },
     { name: 'roundId', type: 'ID', isRequired: true },
+  ] as Fields,
+  closeAssociation: [
   ] as Fields,
   closeDemand: [
     { name: 'purchaseId', type: 'ID', isRequired: true },
@@ -2251,6 +2257,8 @@ export const forms = {
     { name: 'reason', type: 'String', isRequired: true },
     { name: 'twinningId', type: 'ID', isRequired: true },
   ] as Fields,
+  reopenAssociation: [
+  ] as Fields,
   reopenYear: [
     { name: 'book', type: 'ID' },
     { name: 'reason', type: 'String', isRequired: true },
@@ -2670,6 +2678,8 @@ export const forms = {
   withdrawInvitation: [
     { name: 'purchaseId', type: 'ID', isRequired: true },
     { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  withdrawLeavingConsent: [
   ] as Fields,
   withdrawMaintenanceRecord: [
     { name: 'maintenanceId', type: 'ID', isRequired: true },

@@ -1,3 +1,4 @@
+import type { JSX } from 'preact';
 import { findFormat, formats } from '../downloads/download';
 import type { Sheet } from '../downloads/sheet';
 import { useVisit, withParameter, type Visit } from '../visit';
@@ -13,6 +14,13 @@ export function sendIfAsked({ address, onDownload }: Visit, makeSheet: () => She
   onDownload(makeSheet(), format);
   return true;
 }
+
+export const SaveLink = ({ children, ...attributes }: JSX.IntrinsicElements['a']) => (
+  <a class="btn" download {...attributes}>
+    <Icon name="download" />
+    {children}
+  </a>
+);
 
 interface DownloadProps {
   readonly sheet: () => Sheet;

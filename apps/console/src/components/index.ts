@@ -5,7 +5,7 @@ export { BarChart } from './bar-chart';
 export { GoalChart, LineChart } from './chart';
 export * from './choices';
 export * from './deal';
-export { Download, DownloadMenu } from './download';
+export { Download, DownloadMenu, SaveLink } from './download';
 export { Expected, type GivenFigure } from './expected';
 export * from './fields';
 export * from './figures';

@@ -33,12 +33,13 @@ function isClosed({ association }: Command, known: Known): boolean {
   return findClosing(lookups['association']?.state as AssociationState) !== undefined;
 }
 
-function withClosedRule(definition: AnyCommandDefinition): AnyCommandDefinition {
+function withClosedRule(definition: AnyCommandDefinition, { category }: AnyAggregate): AnyCommandDefinition {
   if (openCommands.includes(definition.type.replace(/^(Approve|Reject)/, ''))) return definition;
   const isOpen = (command: Command, _state: unknown, known: Known) => {
     // The system finishes what follows from the last commands before the closing.
     if (command.actor === systemActor || !isClosed(command, known)) return undefined;
-    const isAboutPerson = parseStreamId(definition.stream(command)).category === 'person';
+    // Corrections are listed with people, but are decided on the stream of whatever they correct.
+    const isAboutPerson = category === 'person' && parseStreamId(definition.stream(command)).category === 'person';
     return isAboutPerson ? undefined : refusal('ASSOCIATION_CLOSED');
   };
   return { ...definition, policies: [isOpen, ...definition.policies] };
@@ -47,7 +48,7 @@ function withClosedRule(definition: AnyCommandDefinition): AnyCommandDefinition 
 export const withClosing = (aggregate: AnyAggregate): AnyAggregate =>
   openCategories.includes(aggregate.category)
     ? aggregate
-    : { ...aggregate, commands: aggregate.commands.map(withClosedRule) };
+    : { ...aggregate, commands: aggregate.commands.map((command) => withClosedRule(command, aggregate)) };
 
 /**
  * Finds the time before which no deadline of a stream passes. After a reopening, accounts wait another day, so that

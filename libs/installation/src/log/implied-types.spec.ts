@@ -1,4 +1,4 @@
-import { ChangeRules } from '@jointly/domain';
+import { AllowArchive, ChangeRules, CloseAssociation } from '@jointly/domain';
 import { CampaignStory, coordinator, etb, january, memberId, RecordStory, SplitStory } from '@jointly/domain/testing';
 import { listImpliedTypes } from './implied-types';
 
@@ -33,4 +33,9 @@ it.each([
   const { events } = new RecordStory().world.ask(ChangeRules, { membersMayStart }, coordinator);
   expect(events).toHaveLength(1);
   expect(events.flatMap(listImpliedTypes)).toEqual(types);
+});
+
+it.each([AllowArchive, CloseAssociation])('The proposal $type waits', (definition) => {
+  const { events } = new RecordStory().world.ask(definition, {}, coordinator);
+  expect(events.flatMap(listImpliedTypes)).toEqual(['AssociationClosed.v1']);
 });

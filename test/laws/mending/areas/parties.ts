@@ -6,6 +6,12 @@ const changesNothing = final('It only notes that somebody has looked or signed i
 export const parties: Area = {
   AppointOperator: final('The installation’s own command line does it, and gives no right in any association.'),
   CreateAssociation: by('CorrectEntry', 'ChangeRules', 'ChangeLanguage', 'RevokeRole'),
+  AllowArchive: by('WithdrawLeavingConsent'),
+  TakeArchive: final('A file that was downloaded can’t be taken back.'),
+  CloseAssociation: by('ReopenAssociation'),
+  ReopenAssociation: by('CloseAssociation'),
+  AllowErasure: by('WithdrawLeavingConsent'),
+  WithdrawLeavingConsent: by('AllowArchive', 'AllowErasure'),
   ChangeRules: sentAgain(),
   ChangeLanguage: sentAgain(),
   ProposePaymentAccount: sentAgain(),

@@ -1,7 +1,7 @@
 // Short histories about people, firms and clusters. They have the commands that no tour and no released log has.
 import { personStream } from '@jointly/domain';
 import * as cast from '@jointly/domain/testing';
-import { hawi, memberId, morning, Story, treasurer } from '@jointly/domain/testing';
+import { bills, hawi, memberId, morning, Story, treasurer } from '@jointly/domain/testing';
 import { daysAfter, deadlineEventId, logStream, systemActor } from '@jointly/kernel';
 import { bothWays, playLines, type Line } from './script';
 
@@ -26,6 +26,27 @@ const officers = () =>
     ['InspectLog', { at: 'CHECKPOINT' }, hawi],
     ...bothWays('RevokeRole'),
   );
+
+function leaving() {
+  const story = withHawi();
+  const permit = { ...person, role: 'AUDITOR', scope: { purpose: 'The end' }, end: nextYear };
+  bills(story as never, member.enterpriseId, 100_00, 3);
+  playLines(
+    story,
+    ['GrantRole', permit],
+    'ConfirmRole',
+    ...bothWays('AllowArchive'),
+    'WithdrawLeavingConsent',
+    ...bothWays('CloseAssociation'),
+    ...bothWays('ReopenAssociation', { debtors: [member] }),
+    'CloseAssociation',
+    'ApproveCloseAssociation',
+    ['TakeArchive', {}, hawi],
+    ...bothWays('AllowErasure'),
+  );
+  story.world.now = daysAfter(morning, 90);
+  return playLines(story, 'EraseAssociation');
+}
 
 const correct = (fields: object): Line => ['CorrectEntry', { id: hawi, ...fields }];
 
@@ -154,6 +175,7 @@ function programKey() {
 
 export const registerStories = {
   officers,
+  leaving,
   people,
   firms,
   suggestion,

@@ -3,9 +3,9 @@
 import { logExportPath } from '@jointly/console-contract';
 import { orThrow } from '@jointly/kernel';
 import type { ResultOf } from 'gql.tada';
-import type { ComponentChildren, JSX } from 'preact';
+import type { ComponentChildren } from 'preact';
 import { graphql } from '../../api/graphql';
-import { Card, Checks, Columns, Icon, Notice, Row, Stack } from '../../components';
+import { Card, Checks, Columns, Notice, Row, SaveLink, Stack } from '../../components';
 import { assets, verifierPath } from '../../look/assets';
 import { keepsBooks, useMemberVisit } from '../../visit';
 import { inAuditFrame, type AuditPage, type Access } from './frame';
@@ -34,13 +34,6 @@ const document = graphql(
     }
   `,
   [logCheckFields],
-);
-
-const SaveLink = ({ children, ...attributes }: JSX.IntrinsicElements['a']) => (
-  <a class="btn" download {...attributes}>
-    <Icon name="download" />
-    {children}
-  </a>
 );
 
 /**

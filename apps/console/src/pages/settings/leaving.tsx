@@ -1,6 +1,7 @@
 // The page on which an association takes its archive, closes, and lets its host erase it.
 import { archivePath } from '@jointly/console-contract';
-import { graphql, type ResultOf } from '../../api/graphql';
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
 import { Card, Form, Notice, SaveLink } from '../../components';
 import type { PageContent } from '../../frame';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';

@@ -1,0 +1,131 @@
+import { isReachedBy, Receivers } from '../../api/messages/receivers';
+import { caughtUp } from '../../support/harness/caught-up';
+import { eventually, moveClock, proposals, verdict } from '../../support/harness/client';
+import { jointly } from '../../support/harness/command-line';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { agreed, billed, opened } from '../../support/scenes/mill';
+import { birr, evidence, found, giveRole, opening } from '../../support/scenes/village';
+import { send, signIn, type Page } from '../driver';
+
+test('An association closes, nobody becomes late meanwhile, and it is reopened', async () => {
+  const receivers = await Receivers.start();
+  const server = await SpawnedServer.here(undefined, { ...receivers.settings });
+  afterTest(async () => {
+    await server.discard();
+    await receivers.stop();
+  });
+  const village = await found(server, 'village', 2);
+  const { by, members } = village;
+  const [debtor, other] = members as [(typeof members)[0], (typeof members)[0]];
+  const { enterpriseId } = debtor;
+  const permit = { role: 'AUDITOR', scope: { purpose: 'The end' }, end: '2027-01-01T00:00:00Z' };
+  const auditor = await giveRole(server, village, 'auditor', permit, { email: 'auditor@example.org' });
+  await isReachedBy(village, debtor.personId, { phone: '+251911000001' });
+  for (const name of ['one', 'two']) await giveRole(server, village, name, { role: 'MEDIATOR' });
+  const roundId = await opened(village, (await agreed(village)).agreementId, 1);
+  await debtor.by.does('setBasket', { roundId, enterpriseId, lines: [{ article: 'S1', quantity: '100' }] });
+  await billed(village, roundId);
+  const { purchaseId } = await by.coordinator.does('openBulkPurchase', opening(village), 'purchaseId');
+
+  const loadBill = async () =>
+    (await debtor.by.ask('{ myObligations { id standing dueAt lapsedAt } }')).myObligations[0];
+  const loadStatus = async () =>
+    (await by.coordinator.ask(`{ bulkPurchase(id: "${purchaseId}") { status } }`)).bulkPurchase.status;
+  const loadReliability = async () =>
+    (await debtor.by.ask(`{ reliability(enterpriseId: "${enterpriseId}") { overdue commitments { k n } } }`))
+      .reliability;
+  const bill = await eventually(loadBill, Boolean);
+  const status = await loadStatus();
+  const open = async (page: Page, path = 'people/leaving') => {
+    await caughtUp(server);
+    await page.goto(`${server.url}/village/${path}`);
+    return (await page.locator('main').innerText()).replaceAll(/\s+/g, ' ');
+  };
+
+  await step('A dispute that is opened while the closing waits prevents its approval', async () => {
+    const closing = verdict(await by.coordinator.does('closeAssociation', {}, proposals));
+    const claim = { enterpriseId, lineId: bill.id, reason: 'WRONG_FIGURE', statement: 'Too much.' };
+    const { disputeId } = await debtor.by.does('openDispute', claim, 'disputeId');
+    const { userErrors } = await by.treasurer.say('decide', closing);
+    expect(userErrors).toMatchObject([{ code: 'NOT_READY_TO_LEAVE', message: expect.stringContaining('disputes') }]);
+    expect(await debtor.by.isRefused('closeAssociation', {})).toBe('NOT_PERMITTED');
+    await debtor.by.does('withdrawDispute', { disputeId });
+  });
+
+  await step('Credit needs an archive that is newer than the last posting', async () => {
+    const party = { kind: 'MEMBER', id: other.enterpriseId };
+    const payment = {
+      party,
+      direction: 'IN',
+      amount: birr(40),
+      paidAt: '2026-01-05T08:00:00Z',
+      reference: 'R',
+      evidence,
+    };
+    const entered = await by.treasurer.does('enterPayments', { payments: [payment] }, proposals);
+    await by.coordinator.doesApproved('allowArchive', {});
+    const download = async () => {
+      const headers = { authorization: `Bearer ${await server.token('auditor')}`, 'jointly-association': 'village' };
+      await (await fetch(`${server.url}/association-archive`, { headers })).arrayBuffer();
+    };
+    const lacksCredit = async () =>
+      (await by.coordinator.ask('{ leaving { hasCreditOutsideArchive } }')).leaving.hasCreditOutsideArchive;
+    await download();
+    await moveClock(server, '2026-01-06T08:00:00Z');
+    await by.cashier.does('decide', verdict(entered));
+    expect(await by.coordinator.isRefused('closeAssociation', {})).toBe('NOT_READY_TO_LEAVE');
+    await download();
+    await eventually(lacksCredit, (lacks) => !lacks);
+  });
+
+  await step('Two officers close it on its page, and members and the auditor are told', async () => {
+    const [coordinator, treasurer, member] = await signIn(server, village, [by.coordinator, by.treasurer, debtor.by]);
+    await open(coordinator);
+    await send(coordinator, 'Close the association');
+    expect(await open(treasurer, 'tasks')).toMatch(
+      /Close the association\?.*Nobody can order, book or record payments/,
+    );
+    await send(treasurer, 'Approve');
+    expect(await open(member, '')).toMatch(/The association was closed on .*2026/);
+    await moveClock(server, '2026-01-07T08:00:00Z');
+    for (const to of ['+251911000001', 'auditor@example.org'])
+      await receivers.told(to, 'The association was closed on');
+  });
+
+  await step('Half a year later, no deadline has passed, and nobody is late or reminded', async () => {
+    await caughtUp(server);
+    const sentBefore = receivers.posts.length;
+    await moveClock(server, '2026-07-01T08:00:00Z');
+    expect(await by.coordinator.isRefused('inviteEnterprises', { purchaseId, enterpriseIds: [enterpriseId] })).toBe(
+      'ASSOCIATION_CLOSED',
+    );
+    await debtor.by.does('issuePaymentRecord', { enterpriseId });
+    const record = `{ paymentRecord(enterpriseId: "${enterpriseId}") { figures { bills { daysPastDue } } } }`;
+    expect((await debtor.by.ask(record)).paymentRecord.figures.bills).toEqual([{ daysPastDue: 0 }]);
+    expect([await loadBill(), await loadStatus()]).toEqual([bill, status]);
+    expect(await loadReliability()).toMatchObject({ overdue: 0 });
+    expect((await debtor.by.ask('{ me { toDo { command } } }')).me.toDo).toEqual([]);
+    expect((await auditor.ask('{ association { closing { erasableAt } } }')).association.closing).toEqual({
+      erasableAt: null,
+    });
+    await by.coordinator.doesApproved('allowErasure', {});
+    await moveClock(server, '2026-07-02T08:00:00Z');
+    await receivers.told('+251911000001', 'it may be erased for good');
+    expect(receivers.posts.length).toBe(sentBefore + 1);
+  });
+
+  await step('After the reopening, the member has a week, and the other deadlines pass', async () => {
+    await by.coordinator.doesApproved('reopenAssociation', {});
+    await moveClock(server, '2026-07-05T08:00:00Z');
+    expect(await loadBill()).toEqual({ ...bill, dueAt: '2026-07-09T08:00:00.000Z' });
+    expect(await loadStatus()).not.toBe(status);
+    expect(await loadReliability()).toMatchObject({ overdue: 0, commitments: { n: 0 } });
+    await moveClock(server, '2026-08-10T08:00:00Z');
+    expect(await loadBill()).toMatchObject({ standing: 'OVERDUE', lapsedAt: '2026-08-08T08:00:00.000Z' });
+  });
+
+  await step('The log passes an audit', async () => {
+    expect(await jointly(server.directory, ['audit', 'verify', server.directory])).toMatchObject({ code: 0, err: '' });
+  });
+});
