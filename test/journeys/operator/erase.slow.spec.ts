@@ -151,7 +151,7 @@ test('The operator erases a closed association, and nothing of another one', asy
     expect([listFiles(), listAssociationsWithKeys(server)]).toEqual([filesOfNeighbour, ['village_2']]);
     const filesWithNames = listFolder(directory).filter((file) => /Almaz|Presser 0/.test(readFileSync(file, 'latin1')));
     expect(filesWithNames).toEqual([]);
-    await expect(found(server, 'village', 0)).rejects.toThrow(/ALREADY/);
+    await expect(found(server, 'village', 0)).rejects.toThrow('ASSOCIATION_EXISTS');
   });
 
   await step('The next start finishes an erasure that was killed right after its event', async () => {
