@@ -2,6 +2,7 @@ import { isReachedBy, Receivers } from '../../api/messages/receivers';
 import { caughtUp } from '../../support/harness/caught-up';
 import { eventually, moveClock, proposals, verdict } from '../../support/harness/client';
 import { jointly } from '../../support/harness/command-line';
+import { freePort } from '../../support/harness/free-port';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { agreed, billed, opened } from '../../support/scenes/mill';
@@ -10,7 +11,9 @@ import { send, signIn, type Page } from '../driver';
 
 test('An association closes, nobody becomes late meanwhile, and it is reopened', async () => {
   const receivers = await Receivers.start();
-  const server = await SpawnedServer.here(undefined, { ...receivers.settings });
+  const port = String(await freePort());
+  const settings = { ...receivers.settings, JOINTLY_PORT: port, JOINTLY_PUBLIC_URL: `http://127.0.0.1:${port}` };
+  const server = await SpawnedServer.here(undefined, settings);
   afterTest(async () => {
     await server.discard();
     await receivers.stop();
@@ -31,7 +34,7 @@ test('An association closes, nobody becomes late meanwhile, and it is reopened',
   const loadBill = async () =>
     (await debtor.by.ask('{ myObligations { id standing dueAt lapsedAt } }')).myObligations[0];
   const loadStatus = async () =>
-    (await by.coordinator.ask(`{ bulkPurchase(id: "${purchaseId}") { status } }`)).bulkPurchase.status;
+    (await by.coordinator.ask(`{ bulkPurchase(id: "${purchaseId}") { phase } }`)).bulkPurchase.phase;
   const loadReliability = async () =>
     (await debtor.by.ask(`{ reliability(enterpriseId: "${enterpriseId}") { overdue commitments { k n } } }`))
       .reliability;

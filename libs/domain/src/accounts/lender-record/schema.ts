@@ -48,7 +48,10 @@ export const paymentFiguresSchema = named(
   objectSchema({
     currency: described(currencySchema, 'The currency of all amounts, ISO 4217.'),
     startsAt: described(instantSchema, 'The beginning of the 24 months.'),
-    issuedAt: described(instantSchema, 'When the record was made. The period ends then.'),
+    issuedAt: described(
+      instantSchema,
+      'When the record was made or, if the association was closed then, the time of its closing. The period ends then.',
+    ),
     bills: described(listSchema(billSchema, maxBills), 'The bills, the earliest due first.'),
     billed: amount('The sum of the bills.'),
     highestBalance: amount('The most that was unpaid of these bills at one time.'),
