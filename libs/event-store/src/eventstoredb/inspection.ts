@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { retry } from 'es-toolkit';
 import type { LogIdentity, Position } from '../port';
 import { logPath } from '../sqlite/log-file';
 import { LogReader } from '../sqlite/log-reader';
@@ -8,7 +9,7 @@ import { checkConnectionString, readAddress } from './client/connection-string';
 import { NodeClient } from './client/node-client';
 import { HeadSearch } from './copy/heads';
 import { eventIdAt } from './copy/overlap';
-import { CopyDamaged } from './errors';
+import { CopyDamaged, stillStarting } from './errors';
 import { defaults } from './options';
 import { identityStream, readIdentity } from './own-streams/identity';
 
@@ -44,8 +45,12 @@ export class DatabaseInspection {
   /** @throws Error unless the user may read $all and write. The append has no events, so it changes nothing. */
   async requireRights(): Promise<void> {
     const unreachedRevision = 2 ** 30;
-    await this.connection.readBackwards(undefined, 1).catch(throwWithAdvice);
-    await this.connection.appendEvents(identityStream, unreachedRevision, []).catch(throwWithAdvice);
+    const readAndWrite = async (): Promise<void> => {
+      await this.connection.readBackwards(undefined, 1);
+      await this.connection.appendEvents(identityStream, unreachedRevision, []);
+    };
+    // A node denies access for some seconds after its start.
+    await retry(readAndWrite, { retries: 10, delay: 1_000, shouldRetry: isDenial }).catch(throwWithAdvice);
   }
 
   /** @throws Error if the directory has a copy that the database's log does not continue */
@@ -71,7 +76,7 @@ export class DatabaseInspection {
       return node
         .lastEvents(identityStream, 1)
         .then(() => [])
-        .catch((error: Error) => [`${host} (${describe(error).trim()})`])
+        .catch((error: Error) => [`${host} (${isDenial(error) ? stillStarting : describe(error).trim()})`])
         .finally(() => node.close());
     });
     return (await Promise.all(faults)).flat();

@@ -55,6 +55,16 @@ describe('While no server runs, the doctor', () => {
     expect(await databaseLine()).toMatch(/^failure .*may read \$all and may read and write/);
   });
 
+  it('does not blame the rights for nodes that are starting', async () => {
+    const [leader, follower] = cluster.nodes;
+    for (const node of [leader, follower]) node.faults.denying = true;
+    const { read } = leader.calls;
+    const line = databaseLine();
+    await Promise.race([line, until(() => leader.calls.read > read + 1)]);
+    leader.faults.denying = false;
+    expect(await line).toMatch(/^warning .*still starting/);
+  });
+
   it('fails with a wrong password or certificate, and shows no password', async () => {
     const right = makeCertificate('right.pem');
     const pem = readFileSync(right);
