@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { examine } from '../../../../apps/api/src/doctor/examine';
 import { exampleAppend, sesame } from '../../contract/example-events';
-import { isComplete, Nodes } from '../nodes';
+import { isComplete, Nodes, until } from '../nodes';
 import { startCluster, startStandIn } from '../stand-in/stand-in';
 
 let servers: Nodes;
