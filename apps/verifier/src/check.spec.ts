@@ -50,6 +50,20 @@ it('The verifier’s report begins with a note if the log’s id differs from th
   expect(sections[0]!.lines).toEqual(['verifier.otherId {"id":"log2"}']);
 });
 
+it('The verifier’s report says that the hidden entries of an officer’s archive are votes, and were not checked', () => {
+  const counts = { events: 12, hidden: 2, hidesVotes: true, confirmed: 0 } as const;
+  const association = {
+    association: checkpoint.association,
+    first: '' as never,
+    last: '' as never,
+    root: '',
+    ...counts,
+  };
+  const verdict = { associations: [association], faults: [], faultsInAll: 0, remarks: [], unmet: [], figures: 0 };
+  const result = { verdict, kept: [], hasKey: true, papers: { named: 0, found: 0, unknown: [] } };
+  expect(buildVerifierReport(result, String).sections.at(-1)!.lines).toContain('verifier.not.votes');
+});
+
 it('The verifier reads an export that Windows saved as UTF-16', async () => {
   const lines: string[] = [];
   const file = new Blob([Buffer.from('\ufeff{"a":"é"}\r\n\r\n{"b":1}', 'utf16le')]);
