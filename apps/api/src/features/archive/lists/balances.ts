@@ -2,7 +2,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { classOfAccount, isMoneyAccount } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { getOrAdd, ifSet } from '@jointly/kernel';
+import { getOrAdd, ifSet, later } from '@jointly/kernel';
 import { wholeList } from '@jointly/read-models';
 import type { SheetRow } from '@jointly/tables';
 import { readTitles } from '../../financial-years/statement-names';
@@ -31,7 +31,7 @@ async function listOpenItems(book: string | null, title: string, lists: ArchiveL
     const party = lists.party(partyId);
     const isDebit = inFavourOf === 'ASSOCIATION';
     const sides = isDebit ? [lists.amount(open.minor), ''] : ['', lists.amount(open.minor)];
-    const row = [...party, ...sides, dueAt && lists.day(dueAt), paymentReference];
+    const row = [...party, ...sides, dueAt && lists.day(later(dueAt, -1)), paymentReference];
     if (party[0]) getOrAdd(rowsByParty, partyId, () => []).push(row);
     else lists.note(isDebit ? 'Owed by no named party' : 'Owed to no named party', title, open.minor);
     await nextTurn();

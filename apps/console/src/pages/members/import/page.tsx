@@ -9,6 +9,7 @@ import { ListForm } from '../../../parts/lists/list-form';
 import { ListPreview } from '../../../parts/lists/list-preview';
 import { loadList } from '../../../parts/lists/load-list';
 import { linkToHomeAfterImport } from '../../../parts/members/import-outcome';
+import { Cluster, loadClusters } from '../../../parts/pickers/clusters';
 import type { Page } from '../../../page';
 import type { MemberVisit } from '../../../visit';
 import { compareMembers, type Compared } from './changes';
@@ -22,9 +23,6 @@ const document = graphql(`
     association {
       timeZone
       locale
-    }
-    clusters(first: 1) {
-      totalCount
     }
   }
 `);
@@ -61,7 +59,8 @@ const outcomes = ['UNCLEAR', 'CHANGED', 'NEW', 'LEFT', 'UNCHANGED'];
 /** Returns the preview of the list that was sent, or else the fault that kept it from being read. */
 async function loadPreview(visit: MemberVisit) {
   const { t } = visit;
-  const { association, clusters } = await visit.query(document);
+  const { association } = await visit.query(document);
+  const clusters = await loadClusters(visit);
   const country = countryOf(orThrow(association, 'the association'));
   // The API takes 2,000 members at once.
   const list = await loadList(visit, members, country, { mostRows: 2_000 });
@@ -105,7 +104,8 @@ async function loadPreview(visit: MemberVisit) {
         <Notice tone="wait">{t('people.import.unanswered', { count: count('UNCLEAR') })}</Notice>
       )}
       {count('LEFT') > 0 && <Notice>{t('people.import.leftHelp')}</Notice>}
-      {clusters?.totalCount === 0 && <Input name="sector" required />}
+      {clusters.length === 0 && <Input name="sector" required />}
+      <Cluster of={clusters} />
       {namesPeople && (
         <Input name="evidence" label={t('people.import.paper')} hint={t('people.import.paperHelp')} required />
       )}
