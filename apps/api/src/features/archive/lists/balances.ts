@@ -8,7 +8,7 @@ import type { SheetRow } from '@jointly/tables';
 import { readTitles } from '../../financial-years/statement-names';
 import type { ArchiveLists } from './lists';
 
-const head = ['Name', 'Member number', 'Debit', 'Credit', 'Due date', 'Invoice'];
+const head = ['Name', 'Member number', 'Debit', 'Credit', 'Due date'];
 
 /** An opening list has 3,000 lines, and the typed balances count too. */
 const mostItems = 2_900;
@@ -27,11 +27,12 @@ export async function addOpeningLists(lists: ArchiveLists, models: ReadModels): 
 async function listOpenItems(book: string | null, title: string, lists: ArchiveLists, models: ReadModels) {
   const rowsByParty = new Map<string, SheetRow[]>();
   const { entries: items } = await models.accounts.items(wholeList, { book, open: true });
-  for (const { partyId, inFavourOf, open, dueAt, paymentReference } of items) {
+  for (const { partyId, inFavourOf, open, dueAt } of items) {
     const party = lists.party(partyId);
     const isDebit = inFavourOf === 'ASSOCIATION';
     const sides = isDebit ? [lists.amount(open.minor), ''] : ['', lists.amount(open.minor)];
-    const row = [...party, ...sides, dueAt && lists.day(later(dueAt, -1)), paymentReference];
+    // A bill is due at the first moment after its last day.
+    const row = [...party, ...sides, dueAt && lists.day(later(dueAt, -1))];
     if (party[0]) getOrAdd(rowsByParty, partyId, () => []).push(row);
     else lists.note(isDebit ? 'Owed by no named party' : 'Owed to no named party', title, open.minor);
     await nextTurn();

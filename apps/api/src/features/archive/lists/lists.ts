@@ -9,10 +9,7 @@ import { writeCsvRow, type SheetRow } from '@jointly/tables';
 /** Other requests are answered between this many rows. */
 export const rowsAtOnce = 500;
 
-/**
- * Amounts have a decimal point in every country, since the language of the page that will import them is unknown. An
- * English page would read "1,250" dinars as 1250.
- */
+/** Files are the same in every country, since the language of the page that will import them is unknown. */
 const writeRow = (row: SheetRow): string => writeCsvRow(row, '.');
 
 export class ArchiveLists {
@@ -35,8 +32,9 @@ export class ArchiveLists {
     return this.names.get(id) ?? ['', ''];
   }
 
+  /** Three decimals get a fourth, since "1.250" could be read as 1250, and "1.2500" can't. */
   amount(minor: number) {
-    return { amount: formatMoney(money(minor, this.association.currency)) };
+    return { amount: formatMoney(money(minor, this.association.currency)).replace(/\.\d{3}$/, '$&0') };
   }
 
   /** Notes an amount that no import takes. */

@@ -47,7 +47,7 @@ export async function addMemberLists(lists: ArchiveLists, viewer: Viewer, models
     const files = new Map<string, SheetRow[][]>();
     for (const { id, membership, village } of enterprises) {
       if (membership !== 'MEMBER' && !lists.namedIds.has(id)) continue;
-      const [person = [], ...others] = await listContactPersons(id, viewer, models);
+      const [person = personHead.map(() => ''), ...others] = await listContactPersons(id, viewer, models);
       const row = [...lists.party(id), models.name(village), cluster, ...person];
       getOrAdd(files, membership === 'MEMBER' ? 'members' : 'former-members', () => []).push([row]);
       for (const other of others)

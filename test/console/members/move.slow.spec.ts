@@ -1,0 +1,134 @@
+import { caughtUp } from '../../support/harness/caught-up';
+import { moveClock, type Client } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { flour } from '../../support/scenes/flour';
+import { birr, evidence, found, giveRole, type Village } from '../../support/scenes/village';
+import { signIn } from '../driver';
+import { approveAll, importList, readFigures, takeLists } from './move';
+
+const officers = ['coordinator', 'treasurer'] as const;
+const weavers = { name: 'Weavers', sector: 'Cloth', territory: 'Dorze', stage: 'PRE_CLUSTER' };
+const hana = { person: 'Hana', phones: ['+251911223344', '+251911223355'], email: 'hana@example.org' };
+
+async function readPeople(officer: Client) {
+  const { enterprises } = await officer.ask(`{ enterprises(first: 9) { nodes { memberNumber
+    mandates { person { name phone otherPhones email sex yearOfBirth } } } } }`);
+  return (enterprises.nodes as { memberNumber: string }[]).find(({ memberNumber }) => memberNumber === '007');
+}
+
+async function findId(officer: Client, memberNumber: string): Promise<string> {
+  const { enterprises } = await officer.ask('{ enterprises(first: 9) { nodes { id memberNumber } } }');
+  return enterprises.nodes.find((member: { memberNumber: string }) => member.memberNumber === memberNumber).id;
+}
+
+async function enterMembers(server: SpawnedServer, village: Village): Promise<string[]> {
+  const { coordinator } = village.by;
+  const { clusterId } = await coordinator.does('createCluster', weavers, 'clusterId');
+  const members = [
+    { name: '=Loom; "A", B', memberNumber: '007', village: 'Chencha', sex: 'FEMALE', yearOfBirth: '1985', ...hana },
+    { name: 'Total Repairs', memberNumber: '8' },
+    { name: 'Total Repairs', memberNumber: '9' },
+    { name: 'Gone', memberNumber: '10' },
+  ];
+  await coordinator.does('registerEnterprises', { members, clusterId, evidence });
+  await approveAll(server, village);
+  return Promise.all(members.map(({ memberNumber }) => findId(coordinator, memberNumber)));
+}
+
+async function act(village: Village, [loom, repairs, namesake, gone]: string[]): Promise<void> {
+  const { coordinator } = village.by;
+  const record = (changes: object) => coordinator.doesApproved('recordJointAction', flour(village, changes));
+  const byAmounts = { amount: undefined, costs: undefined, priceAlone: undefined, unit: undefined };
+  const row = (enterpriseId: unknown, amount: string, alone?: string) => ({
+    enterpriseId,
+    amount: birr(amount),
+    alone: alone && birr(alone),
+  });
+  await record({ settlement: 'BILLED', tax: birr('76.50') });
+  const withoutPapers = { ...byAmounts, evidence: undefined, comparisonEvidence: undefined, comparedAt: undefined };
+  const estimate = (changes: object) => record({ ...withoutPapers, isEstimate: true, ...changes });
+  await estimate({ reference: 'A-2', rows: [row(repairs, '10', '7.01'), row(namesake, '20')] });
+  // In Addis Ababa, this is the first day of 2026.
+  await estimate({
+    kind: 'SALE',
+    title: '@Cloth',
+    happenedAt: '2025-12-31T22:00:00Z',
+    rows: [row(loom, '90', '70'), row(gone, '9', '8')],
+  });
+  await estimate({ kind: 'MACHINE', title: 'Van', happenedAt: '2021-01-20T09:00:00Z', rows: [row(loom, '5', '9')] });
+  const lines = [
+    { kind: 'PAYABLE', party: { kind: 'MEMBER', id: namesake }, amount: birr('12.34') },
+    { kind: 'CASH', amount: birr(50) },
+  ];
+  await coordinator.doesApproved('proposeOpeningList', { datedAt: '2024-12-31T09:00:00Z', lines });
+  for (const enterpriseId of [village.members[1]!.enterpriseId, gone])
+    await coordinator.doesApproved('endMembership', { enterpriseId, reason: 'Closed.' });
+  await coordinator.does('eraseEntry', { id: gone, reason: 'NO_LONGER_NEEDED' });
+}
+
+test('An association starts anew from its archive, with the same members, balances and savings', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const old = await found(server, 'village', 2, officers);
+  await act(old, await enterMembers(server, old));
+  await moveClock(server, '2026-02-01T09:00:00Z');
+  await old.by.coordinator.doesApproved('allowArchive', {});
+  await caughtUp(server);
+  const lists = await takeLists(server, 'village', 'coordinator@village', old.by.coordinator);
+
+  await step('the archive says what no list carries, and shows an auditor no contacts', async () => {
+    expect(lists['not-imported.csv']).toMatch(/Type into the opening list,.*cash,,,,50.00/);
+    expect(lists['not-imported.csv']).toMatch(/Saving outside the last five years,Van,"'=Loom.*,007,2021-01-20,4.00/);
+    const auditor = await giveRole(server, old, 'auditor', {
+      role: 'AUDITOR',
+      scope: { purpose: 'Leaving' },
+      end: '2026-03-01T00:00:00Z',
+    });
+    const { 'members-2.csv': members } = await takeLists(server, 'village', 'auditor', auditor);
+    expect(members).toContain('Chencha,Weavers,Hana,,,,\r\n');
+  });
+
+  const anew = await found(server, 'anew', 0, officers);
+  await step('the pages import the lists without a question', async () => {
+    const { coordinator } = anew.by;
+    await coordinator.does('createCluster', weavers);
+    const [page] = await signIn(server, anew, [coordinator]);
+    const send = (path: string, name: string, fill?: (isPreview: boolean) => unknown) =>
+      importList(page, `${server.url}/anew/${path}`, lists[`${name}.csv`]!, fill);
+    await send('members/import', 'members-1');
+    await send('members/import', 'former-members-1');
+    const chooseWeavers = (isPreview: boolean) =>
+      isPreview && page.locator('select[name=clusterId]').selectOption('Weavers');
+    await send('members/import', 'members-2', chooseWeavers);
+    await send('members/import', 'former-members-2', chooseWeavers);
+    await send(
+      'money/opening',
+      'opening-balances',
+      (isPreview) => isPreview || page.getByLabel('Balances at the end of').fill('2026-01-31'),
+    );
+    await send('recorded/import', 'past-actions');
+    await approveAll(server, anew);
+    for (const number of [/M-\d/.exec(lists['former-members-1.csv']!)![0], '10'])
+      await coordinator.doesApproved('endMembership', {
+        enterpriseId: await findId(coordinator, number),
+        reason: 'Left.',
+      });
+  });
+
+  await step('both have the same figures', async () => {
+    const figures = await readFigures(anew.by.coordinator, [2025, 2026]);
+    expect(figures).toEqual(await readFigures(old.by.coordinator, [2025, 2026]));
+    expect(figures).toMatchObject([
+      { name: '=Loom; "A", B', owes: 0, saved: { 2026: 2000 } },
+      { name: 'Erased member', owes: 0, saved: { 2026: 100 } },
+      { name: 'Presser 0', owes: 35190, saved: { 2025: 2400 } },
+      { name: 'Presser 1', owes: 23460, saved: { 2025: 1600 }, membership: 'FORMER' },
+      { name: 'Total Repairs', owes: -1234, saved: undefined },
+      { name: 'Total Repairs', owes: 0, saved: { 2025: -299 } },
+    ]);
+    expect(await readPeople(anew.by.coordinator)).toEqual(await readPeople(old.by.coordinator));
+    const { trialBalance } = await anew.by.coordinator.ask('{ trialBalance { account balance { amount } } }');
+    expect(trialBalance).toContainEqual({ account: `party:${anew.supplierId}`, balance: { amount: '-586.50' } });
+  });
+});
