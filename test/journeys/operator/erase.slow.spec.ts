@@ -18,10 +18,15 @@ import { found, type Village } from '../../support/scenes/village';
 let server: SpawnedServer;
 let settings: Record<string, string>;
 
-async function start(directory?: string): Promise<SpawnedServer> {
+async function startAnother(directory?: string): Promise<SpawnedServer> {
   const started = await SpawnedServer.here(directory, settings);
   afterTest(() => started.stop().then(() => rmSync(started.directory, { recursive: true, force: true })));
   return started;
+}
+
+async function start(newSettings: typeof settings, directory?: string): Promise<void> {
+  settings = newSettings;
+  server = await startAnother(directory);
 }
 
 const run = (command: string, more = {}) => jointly(server.directory, command.split(' '), { ...settings, ...more });
@@ -115,8 +120,7 @@ async function prepareWaysIn({ by, members, ...village }: Village, bidLink: stri
 }
 
 test('The operator erases a closed association, and nothing of another one', async () => {
-  settings = {};
-  server = await start();
+  await start({});
   const { directory } = server;
   const listFiles = () => keepShared(listFolder(directory));
   const { village, bidLink, filesOfNeighbour } = await foundBoth(listFiles);
@@ -158,7 +162,7 @@ test('The operator erases a closed association, and nothing of another one', asy
     await server.stop();
     for (const part of ['keys', 'processes.db']) rmSync(join(directory, part), { recursive: true });
     cpSync(before, directory, { recursive: true });
-    server = await start(directory);
+    await start({}, directory);
     await eventually(
       async () => listFiles(),
       (files) => files.join() === filesOfNeighbour.join(),
@@ -168,6 +172,9 @@ test('The operator erases a closed association, and nothing of another one', asy
 
   await step('Checks and backups miss nothing', async () => {
     await expectRestToWork();
+    // Without keys, every paper is looked for, also the one that the neighbour keeps elsewhere.
+    const { err } = await run('store verify', { JOINTLY_MASTER_KEY: randomBytes(32).toString('base64') });
+    expect(err.match(/evidence\/\w+/g)).toEqual(['evidence/village_2']);
     const { publicKey } = await newSecret();
     const backup = await run(`backup create ${before}/backups`, { JOINTLY_BACKUP_PUBLIC_KEY: publicKey });
     expect(backup).toMatchObject({ code: 0, err: '' });
@@ -177,16 +184,15 @@ test('The operator erases a closed association, and nothing of another one', asy
 test('Servers on EventStoreDB and a bucket erase an association together, after a fault too', async () => {
   const [database, bucket] = [await startStandIn(), await startBucket()];
   for (const standIn of [database, bucket]) afterTest(() => standIn.stop());
-  settings = {
+  await start({
     JOINTLY_EVENT_STORE_URL: database.url,
     JOINTLY_MASTER_KEY: randomBytes(32).toString('base64'),
     JOINTLY_PAPERS_DIR: bucket.setting,
-  };
-  server = await start();
+  });
   const listFiles = () => keepShared([...bucket.objects.keys()]);
   const { village, filesOfNeighbour } = await foundBoth(listFiles);
   await closeAndAllowErasure(village);
-  const other = await start();
+  const other = await startAnother();
   expect(listAssociationsWithKeys(other)).toEqual(['village', 'village_2']);
 
   bucket.faults.denies = ['s3:DeleteObject'];
