@@ -6,6 +6,7 @@ import type { FormDeclaration } from './define-form';
 import { firstValuesField, subjectField } from './first-values';
 import { readText } from './form-text';
 import { checkPremises, premisesField } from './premises';
+import { refuse } from './refuse';
 import { answerOnce } from './resent';
 import { findDeclaration, sendForm, type Outcome, type Sender } from './send-form';
 import { askAboutRepeat, identifySending, readSentBefore, writeSentCookie } from './sent-before';
@@ -35,7 +36,7 @@ export async function receiveForm(
   if (!declaration) return undefined;
   // The server keeps the attachments of a refused form for a while. `lostFiles` names a field whose files are gone.
   if (sentForm.has('lostFiles'))
-    return { form: sentForm, reasons: [{ ...unclear('ATTACHMENT_LOST', {}), path: readText(sentForm, 'lostFiles') }] };
+    return { form: sentForm, reasons: [refuse('ATTACHMENT_LOST', readText(sentForm, 'lostFiles'))] };
   return answerOnce(sentForm, member, () => mergeAndSend(sender, declaration, request, sentForm, render));
 }
 

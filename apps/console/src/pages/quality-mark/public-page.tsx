@@ -1,11 +1,11 @@
 import { findLanguage, translatorFor } from '@jointly/languages';
 import type { Licence, NoLicence } from '@jointly/console-contract';
 import { Card, Field, Notice, PageHeader } from '../../components';
+import { refuse } from '../../forms/refuse';
 import { renderPage } from '../../frame';
 import { languageOfBrowser } from '../../texts/language';
 import { Formatter } from '../../texts/formatter';
 import { useVisit } from '../../visit';
-import { unclear } from '../../texts/typed';
 
 /**
  * The page for somebody who looks up the code on a product: the holder, the products, and whether the licence is valid.
@@ -45,7 +45,7 @@ function refuseDay({ searchParams }: URL) {
   const typed = searchParams.get('at') ?? '';
   const form = new FormData();
   form.set('at', typed);
-  return { form, reasons: [{ ...unclear('NOT_A_PAST_DAY', { typed }), path: 'at' }] };
+  return { form, reasons: [refuse('NOT_A_PAST_DAY', 'at', { typed })] };
 }
 
 function LicenceDetails({ licence }: { readonly licence: Licence }) {

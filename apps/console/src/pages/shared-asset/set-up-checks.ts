@@ -2,11 +2,11 @@
 import type { Ask, Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { listAttached } from '../../forms/kept-values';
+import { refuse } from '../../forms/refuse';
 import { toForm } from '../../forms/requests';
 import { citeEarlierPaper, citingEarlierPaper } from '../../parts/corrections/earlier-paper';
 import { askAboutGaps } from '../../parts/prices-alone/gaps';
 import { readPrice } from '../../parts/prices-alone/questions';
-import { unclear } from '../../texts/typed';
 
 const choiceField = 'acquisition.isAlreadyOwned';
 const figureFields = ['acquisition.price.amount', 'tariff.member.amount', 'hireRate.rate.amount'];
@@ -44,9 +44,9 @@ const completeSetUp: Check = (form) => {
   const choice = readText(form, choiceField);
   const isPlan = choice === 'plan' || (!choice && !figureFields.some((name) => isFilled(form, name)));
   if (isPlan) return toForm([...form].filter(([name]) => !setUpFieldPattern.test(name)));
-  if (!choice) return { ...unclear('ORIGIN_NEEDED', {}), path: choiceField };
+  if (!choice) return refuse('ORIGIN_NEEDED', choiceField);
   const path = findMissingField(form);
-  return path ? { ...unclear('SET_UP_INCOMPLETE', {}), path } : withUsualValues(form);
+  return path ? refuse('SET_UP_INCOMPLETE', path) : withUsualValues(form);
 };
 
 export const setUpChecks = [citeEarlierPaper, citingEarlierPaper('comparisonEvidence'), completeSetUp];

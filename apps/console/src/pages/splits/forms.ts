@@ -1,6 +1,7 @@
 // The rules of this folder's form. forms/define-form.ts says which forms need a line here.
 import { defineForm, type Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
+import { refuse } from '../../forms/refuse';
 import { toForm } from '../../forms/requests';
 import { wantsSecondOne } from '../../forms/sent-before';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
@@ -15,11 +16,11 @@ const mostMembers = 30;
 /** A member who was named but not ticked would be left out, and the others would pay its share. */
 const requireTicks: Check = (form) => {
   if (!form.has('listed')) return form;
-  if (readText(form, 'search').trim()) return { ...unclear('SPLIT_SEARCH_OPEN', {}), path: 'search' };
+  if (readText(form, 'search').trim()) return refuse('SPLIT_SEARCH_OPEN', 'search');
   const rows = readRows(form);
   const index = rows.findIndex((row) => !row.isTicked && hasFigure(row));
   const field = rows[index]?.amount ? 'amount' : 'quantity';
-  if (index >= 0) return { ...unclear('SPLIT_NOT_TICKED', {}), path: `rows.${index}.${field}` };
+  if (index >= 0) return refuse('SPLIT_NOT_TICKED', `rows.${index}.${field}`);
   const ticked = rows.filter(({ isTicked }) => isTicked);
   if (ticked.length > mostMembers) return unclear('SPLIT_TOO_MANY', { most: String(mostMembers) });
   return ticked.some(({ id }) => id !== form.get('enterpriseId')) ? form : unclear('SPLIT_WITH_NOBODY', {});

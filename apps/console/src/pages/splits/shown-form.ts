@@ -2,10 +2,10 @@
 import { compact, intersection, uniq, uniqBy } from 'es-toolkit';
 import type { Refusal } from '@jointly/console-contract';
 import { readText } from '../../forms/form-text';
+import { refuse } from '../../forms/refuse';
 import { toForm } from '../../forms/requests';
 import type { loadMemberNames } from '../../parts/pickers/member-names';
 import { loadLatestSplits, type LatestSplits } from '../../parts/splits/latest';
-import { unclear } from '../../texts/typed';
 import type { Firm, MemberVisit } from '../../visit';
 import { toTypedForm, type OwnSplit } from './earlier';
 import { hasFigure, mostRowsInForm, readRows, toBlankRow, withRows, type TypedRow } from './typed';
@@ -82,7 +82,7 @@ export function prepareForm({ refused }: MemberVisit, typed: FormData, setting: 
   const form = search(typed, setting);
   const unknownNames = readText(form, 'search').trim();
   const reasons: Refusal[] = [];
-  if (unknownNames) reasons.push({ ...unclear('SPLIT_NO_MATCH', { typed: unknownNames }), path: 'search' });
-  if (form.has('lostFiles')) reasons.push({ ...unclear('ATTACHMENT_LOST', {}), path: 'evidence' });
+  if (unknownNames) reasons.push(refuse('SPLIT_NO_MATCH', 'search', { typed: unknownNames }));
+  if (form.has('lostFiles')) reasons.push(refuse('ATTACHMENT_LOST', 'evidence'));
   return { form, reasons };
 }

@@ -1,11 +1,11 @@
 import { defineForm, type Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
-import { unclear } from '../../texts/typed';
+import { refuse } from '../../forms/refuse';
 
 /** The browser can't require the unit, since a machine or a fair needs no quantity. */
 const requireUnit: Check = (form) => {
   const lacksUnit = readText(form, 'quantity.value').trim() !== '' && readText(form, 'quantity.unit').trim() === '';
-  return lacksUnit ? { ...unclear('UNIT_NEEDED', {}), path: 'quantity.unit' } : form;
+  return lacksUnit ? refuse('UNIT_NEEDED', 'quantity.unit') : form;
 };
 
 export const suggestionForms = [

@@ -5,10 +5,10 @@ import { Input } from '../../../components';
 import type { Ask, Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { listAttached } from '../../../forms/kept-values';
+import { refuse } from '../../../forms/refuse';
 import { toForm } from '../../../forms/requests';
 import { sum } from '../../../parts/money/amounts';
 import { SellerWarning } from '../../../parts/money/seller-warning';
-import { unclear } from '../../../texts/typed';
 import { useVisit } from '../../../visit';
 import { CostInputs } from '../cost-inputs';
 import type { OfPurchase, StaffPurchase } from '../staff/data';
@@ -78,8 +78,7 @@ const hasNumber = (form: FormData): boolean => readText(form, 'invoice.number').
 export const completeInvoice: Check = (form, { t }) => {
   const isSent = hasNumber(form);
   const hasPaper = listAttached(form, 'invoice.evidence').length > 0;
-  if (isSent !== hasPaper)
-    return { ...unclear('HALF_AN_INVOICE', {}), path: isSent ? 'invoice.evidence' : 'invoice.number' };
+  if (isSent !== hasPaper) return refuse('HALF_AN_INVOICE', isSent ? 'invoice.evidence' : 'invoice.number');
   if (isSent && form.get('isLast') !== 'false') form.set('notice.done', t('purchase.known.billed'));
   return toForm([...form].filter(([name]) => isSent || !name.startsWith(prefix)));
 };

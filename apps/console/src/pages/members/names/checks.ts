@@ -2,8 +2,8 @@ import { graphql } from '../../../api/graphql';
 import type { Ask, Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { question } from '../../../forms/questions';
+import { refuse } from '../../../forms/refuse';
 import { toForm } from '../../../forms/requests';
-import { unclear } from '../../../texts/typed';
 import { isCoordinator, type MemberVisit } from '../../../visit';
 import { comparable, listDoubtfulNames, readNames } from './read-names';
 
@@ -44,7 +44,7 @@ export const sendNames: Check = async (form, visit) => {
   const text = readText(form, 'names');
   const names = text.length > mostNames * longestName ? [] : readNames(text);
   if (names.length === 0 || names.length > mostNames || names.some(({ length }) => length > longestName))
-    return { ...unclear('NAME_PER_LINE', { most: `${mostNames}`, letters: `${longestName}` }), path: 'names' };
+    return refuse('NAME_PER_LINE', 'names', { most: `${mostNames}`, letters: `${longestName}` });
   const members = (await compareWithMembers(names, visit)).map(({ row }) => row);
   const otherFields = [...form].filter(([field]) => field !== 'names');
   return toForm([...otherFields, ['packed.members', JSON.stringify(members)]]);

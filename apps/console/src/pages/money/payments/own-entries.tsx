@@ -3,8 +3,8 @@ import { Card, Checkbox, CheckboxWithFields, Form, Input } from '../../../compon
 import { readText } from '../../../forms/form-text';
 import type { Ask, Check } from '../../../forms/define-form';
 import { question } from '../../../forms/questions';
+import { refuse } from '../../../forms/refuse';
 import { loadActiveSuppliers } from '../../../parts/pickers/parties';
-import { unclear } from '../../../texts/typed';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { listCategories } from '../categories';
@@ -24,7 +24,7 @@ export const askAboutCountInBank: Ask = (form) =>
 export const requireTickForUnpaid: Check = (form) => {
   const filledField = ['dueAt.end', 'supplierId'].find((name) => readText(form, name) !== '');
   if (!filledField || form.has('isUnpaid')) return form;
-  return { ...unclear('UNPAID_NOT_TICKED', {}), path: filledField.replace('.end', '') };
+  return refuse('UNPAID_NOT_TICKED', filledField.replace('.end', ''));
 };
 
 /**

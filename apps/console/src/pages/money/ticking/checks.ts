@@ -2,6 +2,7 @@
 import { flatMapAsync, uniqBy } from 'es-toolkit';
 import type { Ask, Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
+import { refuse } from '../../../forms/refuse';
 import { fieldsAfter, toForm } from '../../../forms/requests';
 import { unclear } from '../../../texts/typed';
 import { askAboutDate } from '../payments/late-entry';
@@ -25,7 +26,7 @@ export const requireTickedDays: Check = (sentForm) => {
   for (const prefix of listTickedPrefixes(form)) {
     const day = readDay(form, prefix);
     const name = new URLSearchParams(readText(form, prefix)).get('about') ?? '';
-    if (!day) return { ...unclear('PAYMENT_DAY_MISSING', { name }), path: `${prefix}paidAt` };
+    if (!day) return refuse('PAYMENT_DAY_MISSING', `${prefix}paidAt`, { name });
     form.set(`${prefix}paidAt.start`, day);
   }
   return form;

@@ -3,7 +3,8 @@ import { range } from 'es-toolkit';
 import { Card, FieldGroup, Hidden, Input, type Column } from '../../../components';
 import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
-import { negativeMarks, unclear } from '../../../texts/typed';
+import { refuse } from '../../../forms/refuse';
+import { negativeMarks } from '../../../texts/typed';
 import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { useVisit } from '../../../visit';
 import { LinesTable } from './lines-table';
@@ -139,5 +140,5 @@ export const requireKindOfCredit: Check = (form) => {
       read('borneBy') === 'ASSOCIATION' && read('amount.amount').search(negativeMarks) >= 0 && read('isRebate') === ''
     );
   });
-  return unclearRow ? { ...unclear('KIND_OF_CREDIT', {}), path: `${unclearRow}.isRebate` } : form;
+  return unclearRow ? refuse('KIND_OF_CREDIT', `${unclearRow}.isRebate`) : form;
 };

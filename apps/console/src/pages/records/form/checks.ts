@@ -3,10 +3,11 @@ import type { Refusal } from '@jointly/console-contract';
 import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { listAttached } from '../../../forms/kept-values';
+import { refuse } from '../../../forms/refuse';
 import { citeEarlierPaper, citingEarlierPaper } from '../../../parts/corrections/earlier-paper';
 import { loadSupplierNames } from './choices';
 import { namePayers } from './payer-checks';
-import { refuse, refuseMember, refuseShared } from './refusals';
+import { refuseMember, refuseShared } from './refusals';
 import type { Names } from '../../../parts/pickers/names';
 import {
   hasFigures,

@@ -2,10 +2,11 @@
 import type { Refusal } from '@jointly/console-contract';
 import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
+import { refuse } from '../../../forms/refuse';
 import { loadMemberNames } from '../../../parts/pickers/member-names';
 import type { Names } from '../../../parts/pickers/names';
 import { loadCorrected } from './correction';
-import { refuse, refuseMember } from './refusals';
+import { refuseMember } from './refusals';
 import { loadPaidAmounts } from './shares';
 import { readSentPayers, withPayers, type TypedPayer } from './typed-payers';
 

@@ -1,11 +1,6 @@
 import type { Refusal } from '@jointly/console-contract';
+import { refuse } from '../../../forms/refuse';
 import type { Names } from '../../../parts/pickers/names';
-import { unclear } from '../../../texts/typed';
-
-export const refuse = (code: Parameters<typeof unclear>[0], path: string | null, values = {}): Refusal => ({
-  ...unclear(code, values),
-  path,
-});
 
 export function refuseMember(typed: string, path: string, members: Names): Refusal {
   if (!typed) return refuse('ROW_WITHOUT_MEMBER', path);

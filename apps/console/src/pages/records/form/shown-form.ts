@@ -2,7 +2,7 @@
 import { dropRightWhile, pickBy, range } from 'es-toolkit';
 import type { Refusal } from '@jointly/console-contract';
 import { readText } from '../../../forms/form-text';
-import { unclear } from '../../../texts/typed';
+import { refuse } from '../../../forms/refuse';
 import type { MemberVisit } from '../../../visit';
 import { listUnknownMembers } from './checks';
 import type { Choices } from './choices';
@@ -76,6 +76,6 @@ export function prepareForm(visit: MemberVisit, typed: FormData, choices: Choice
   const reasons: Refusal[] = [...(visit.refused?.reasons ?? []), ...listUnknownMembers(rows, choices.members)];
   if (refusal) reasons.push(refusal);
   else form.delete('pasted');
-  if (form.has('lostFiles')) reasons.push({ ...unclear('ATTACHMENT_LOST', {}), path: readText(form, 'lostFiles') });
+  if (form.has('lostFiles')) reasons.push(refuse('ATTACHMENT_LOST', readText(form, 'lostFiles')));
   return { form, reasons };
 }
