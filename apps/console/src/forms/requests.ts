@@ -112,6 +112,10 @@ export function toForm(fields: readonly Field[]): FormData {
   return form;
 }
 
+/** Returns a copy of the form without the fields whose names match. */
+export const withoutFields = (form: FormData, pattern: RegExp): FormData =>
+  toForm([...form].filter(([name]) => !pattern.test(name)));
+
 /** The fields whose names begin with this prefix, without it. */
 export const fieldsAfter = (prefix: string, form: FormData): Field[] =>
   [...form].filter(([name]) => name.startsWith(prefix)).map(([name, value]) => [name.slice(prefix.length), value]);
@@ -120,7 +124,7 @@ export const fieldsAfter = (prefix: string, form: FormData): Field[] =>
 function unpack(form: FormData): FormData {
   const lists = new Set(fieldsAfter('packed.', form).map(([list]) => list));
   if (lists.size === 0) return form;
-  const unpackedForm = toForm([...form].filter(([name]) => !name.startsWith('packed.')));
+  const unpackedForm = withoutFields(form, /^packed\./);
   for (const list of lists) {
     const rows = form.getAll(`packed.${list}`).flatMap((part) => parsedField(part) as Packed[]);
     for (const [index, row] of rows.entries())

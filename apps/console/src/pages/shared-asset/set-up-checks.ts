@@ -3,7 +3,7 @@ import type { Ask, Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { listAttached } from '../../forms/kept-values';
 import { refuse } from '../../forms/refuse';
-import { toForm } from '../../forms/requests';
+import { toForm, withoutFields } from '../../forms/requests';
 import { citeEarlierPaper, citingEarlierPaper } from '../../parts/corrections/earlier-paper';
 import { askAboutGaps } from '../../parts/prices-alone/gaps';
 import { readPrice } from '../../parts/prices-alone/questions';
@@ -43,7 +43,7 @@ const completeSetUp: Check = (form) => {
   if (!form.has('acquisition.price.amount')) return form;
   const choice = readText(form, choiceField);
   const isPlan = choice === 'plan' || (!choice && !figureFields.some((name) => isFilled(form, name)));
-  if (isPlan) return toForm([...form].filter(([name]) => !setUpFieldPattern.test(name)));
+  if (isPlan) return withoutFields(form, setUpFieldPattern);
   if (!choice) return refuse('ORIGIN_NEEDED', choiceField);
   const path = findMissingField(form);
   return path ? refuse('SET_UP_INCOMPLETE', path) : withUsualValues(form);

@@ -1,6 +1,6 @@
 // The rows of the form as they were typed. The field `listed` names the member of each row, ticked or not.
 import { readText } from '../../forms/form-text';
-import { toForm } from '../../forms/requests';
+import { withoutFields } from '../../forms/requests';
 
 export interface TypedRow {
   readonly id: string;
@@ -25,7 +25,7 @@ export const readRows = (form: FormData): TypedRow[] =>
 
 /** Returns a copy of the form with these rows in place of its own. */
 export function withRows(form: FormData, rows: readonly TypedRow[]): FormData {
-  const copy = toForm([...form].filter(([name]) => !name.startsWith('rows.')));
+  const copy = withoutFields(form, /^rows\./);
   copy.set('listed', rows.map(({ id }) => id).join(' '));
   for (const [index, { id, isTicked, quantity, amount }] of rows.entries()) {
     if (isTicked) copy.set(`rows.${index}.enterpriseId`, id);

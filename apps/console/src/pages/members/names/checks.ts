@@ -3,7 +3,7 @@ import type { Ask, Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { question } from '../../../forms/questions';
 import { refuse } from '../../../forms/refuse';
-import { toForm } from '../../../forms/requests';
+import { toForm, withoutFields } from '../../../forms/requests';
 import { isCoordinator, type MemberVisit } from '../../../visit';
 import { comparable, listDoubtfulNames, readNames } from './read-names';
 
@@ -46,8 +46,7 @@ export const sendNames: Check = async (form, visit) => {
   if (names.length === 0 || names.length > mostNames || names.some(({ length }) => length > longestName))
     return refuse('NAME_PER_LINE', 'names', { most: `${mostNames}`, letters: `${longestName}` });
   const members = (await compareWithMembers(names, visit)).map(({ row }) => row);
-  const otherFields = [...form].filter(([field]) => field !== 'names');
-  return toForm([...otherFields, ['packed.members', JSON.stringify(members)]]);
+  return toForm([...withoutFields(form, /^names$/), ['packed.members', JSON.stringify(members)]]);
 };
 
 export const askAboutDoubtfulNames: Ask = (form, visit) => {

@@ -4,7 +4,7 @@ import { graphql } from '../../../api/graphql';
 import type { Ask } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { question } from '../../../forms/questions';
-import { toForm } from '../../../forms/requests';
+import { withoutFields } from '../../../forms/requests';
 import { askAboutGaps } from '../../../parts/prices-alone/gaps';
 import { countDecimals } from '../../../texts/decimals';
 import type { Money } from '../../../texts/formatter';
@@ -108,7 +108,7 @@ export async function loadPaidAmounts(visit: MemberVisit, form: FormData): Promi
   const payers = readSentPayers(form);
   if (payers.every(({ amount }) => amount)) return payers;
   // Without the association's fee, the shares add up to the invoice.
-  const { shares } = await loadShares(visit, toForm([...form].filter(([name]) => name !== 'purchaseFee.percent')));
+  const { shares } = await loadShares(visit, withoutFields(form, /^purchaseFee\.percent$/));
   const total = sumAmounts(shares.flatMap(({ amount, tax, subsidy }) => [amount, tax, subsidy]));
   return payers.map(({ name, amount }) => ({ name, amount: amount || visit.format.typed(total.toFixed()) }));
 }

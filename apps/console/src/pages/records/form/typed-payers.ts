@@ -1,7 +1,7 @@
 // The members that paid the supplier, as they were typed. A single payer needs no amount, since it paid the total.
 import { range } from 'es-toolkit';
 import { readText } from '../../../forms/form-text';
-import { toForm } from '../../../forms/requests';
+import { toForm, withoutFields } from '../../../forms/requests';
 import { readKind } from './typed';
 
 /** The API's limit for one record. */
@@ -23,7 +23,7 @@ export const readSentPayers = (form: FormData): TypedPayer[] => (readKind(form) 
 /** Returns a copy of the form with these payers in place of its own. */
 export const withPayers = (form: FormData, payers: readonly TypedPayer[]): FormData =>
   toForm([
-    ...[...form].filter(([name]) => !name.startsWith('paidBy.')),
+    ...withoutFields(form, /^paidBy\./),
     ...payers.map(({ name }, index) => [`paidBy.${index}.name`, name] as const),
     ...payers.map(({ amount }, index) => [`paidBy.${index}.amount.amount`, amount] as const),
   ]);

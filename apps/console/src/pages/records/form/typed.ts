@@ -1,7 +1,7 @@
 // The form as it was typed. It keeps the fields of all kinds, so that a change of the kind loses nothing.
 import { mapValues, range } from 'es-toolkit';
 import { readText } from '../../../forms/form-text';
-import { toForm } from '../../../forms/requests';
+import { withoutFields } from '../../../forms/requests';
 import type { Names } from '../../../parts/pickers/names';
 
 export const kinds = ['PURCHASE', 'SALE', 'CAMPAIGN', 'MACHINE'] as const;
@@ -73,7 +73,7 @@ export function readRows(form: FormData): TypedRow[] {
 
 /** Returns a copy of the form with these rows in place of its own. */
 export function withRows(form: FormData, rows: readonly TypedRow[]): FormData {
-  const copy = toForm([...form].filter(([name]) => !name.startsWith('rows.')));
+  const copy = withoutFields(form, /^rows\./);
   copy.set('rowCount', String(rows.length));
   for (const [index, row] of rows.entries()) {
     for (const key of Object.keys(rowFields) as (keyof TypedRow)[])
