@@ -1,6 +1,7 @@
 // What officers can do if the buyer has paid only a part of a lot: share what came, or give up the rest.
 import { hasRightTo } from '../../parts/funding/rights';
-import { Card, Hidden, Input, MenuForm, Notice, Row, RowMenu } from '../../components';
+import { Card, Hidden, Input, MenuForm, Row, RowMenu } from '../../components';
+import { WaitingEntries } from '../../parts/money/waiting-entries';
 import { useVisit } from '../../visit';
 import type { OfSale, StaffSale } from './staff.query';
 
@@ -80,16 +81,6 @@ function GiveUpForm({ bill }: OfBill) {
   );
 }
 
-/** Says that a write-off or a payment of the bill waits for approval. */
-function WaitingEntries({ bill }: OfBill) {
-  const { t, format } = useVisit();
-  return bill.waiting.map(({ kind, amount }) => (
-    <Notice tone="wait">
-      {t('money.item.waiting', { kind: t(`money.entryKinds.${kind}`), amount: format.money(amount) })}
-    </Notice>
-  ));
-}
-
 export function PartPayments({ sale }: OfSale) {
   const { t } = useVisit();
   const lots = sale.unsettledLots.filter((lot) => Number(lot.paid.amount) > 0 || isShared(lot));
@@ -107,7 +98,7 @@ export function PartPayments({ sale }: OfSale) {
       ))}
       {Number(sale.terms.taxRate) > 0 && <small>{t('sale.tax.partPayment')}</small>}
       {lots.some(isShared) && <small>{t('sale.gainCountsLater')}</small>}
-      {lots.flatMap(({ openBills }) => openBills.map((bill) => <WaitingEntries bill={bill} />))}
+      {lots.flatMap(({ openBills }) => openBills.map((bill) => <WaitingEntries of={bill.waiting} />))}
       <Row>
         <ShareForm sale={sale} lots={lots} />
       </Row>

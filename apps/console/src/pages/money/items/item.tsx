@@ -26,6 +26,7 @@ import { waitingFor, loadWaiting } from './waiting';
 import { withHeader } from '../../../parts/page-content';
 import { nameTill, toTill } from '../till';
 import { getReference } from '../../../parts/money/reference';
+import { WaitingEntries } from '../../../parts/money/waiting-entries';
 
 const document = graphql(
   `
@@ -101,7 +102,7 @@ type ItemDetails = Extract<ResultField<typeof document, 'node'>, { __typename: '
 const isReduced = ({ amount, originalAmount }: ItemDetails): boolean => amount.amount !== originalAmount.amount;
 
 export async function itemPage(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
-  const { t, format } = visit;
+  const { t } = visit;
   const { node } = await visit.query(document, { id });
   if (node?.__typename !== 'AccountItem') return undefined;
   const book = await loadBook(visit, node.book?.id);
@@ -135,11 +136,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
       isNarrow: true,
     },
     <>
-      {waitingEntries.map((entry) => (
-        <Notice tone="wait">
-          {t('money.item.waiting', { kind: t(`money.entryKinds.${entry.kind}`), amount: format.money(entry.amount) })}
-        </Notice>
-      ))}
+      <WaitingEntries of={waitingEntries} />
       {node.waitsForMember && <Notice tone="wait">{t('money.item.memberApproves')}</Notice>}
       {item.status === 'ENTERED' && isViewer(visit.who, node.enteredBy) && (
         <Notice tone="wait">

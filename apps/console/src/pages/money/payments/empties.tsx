@@ -1,8 +1,9 @@
 // The deposits that suppliers owe for the empties in the store, and the form that gives them up or records their payment.
 import { withQuery } from '../../../address/with-query';
 import { graphql } from '../../../api/graphql';
-import { Card, Form, Input, Notice, Stat, Stats } from '../../../components';
+import { Card, Form, Input, Stat, Stats } from '../../../components';
 import { withoutSign } from '../../../parts/money/amounts';
+import { WaitingEntries } from '../../../parts/money/waiting-entries';
 import { withHeader } from '../../../parts/page-content';
 import type { Money } from '../../../texts/formatter';
 import { useVisit, type MemberVisit } from '../../../visit';
@@ -49,7 +50,7 @@ function DepositsForm({ book, claim }: InBook & { readonly claim: Money }) {
 }
 
 export async function depositsOnEmpties(visit: MemberVisit, book: Book) {
-  const { t, format } = visit;
+  const { t } = visit;
   const { trialBalance } = await visit.query(document, { book: book.id });
   const nothing = { amount: '0', currency: book.currency };
   const claim = trialBalance?.find(({ account }) => account === 'empties')?.balance ?? nothing;
@@ -61,11 +62,7 @@ export async function depositsOnEmpties(visit: MemberVisit, book: Book) {
       <Stats>
         <Stat label={label} value={withoutSign(claim)} />
       </Stats>
-      {waiting.map(({ kind, amount }) => (
-        <Notice tone="wait">
-          {t('money.item.waiting', { kind: t(`money.entryKinds.${kind}`), amount: format.money(amount) })}
-        </Notice>
-      ))}
+      <WaitingEntries of={waiting} />
       {book.mayRecord && Number(claim.amount) > 0 && <DepositsForm book={book} claim={claim} />}
       <a href={withQuery(book.linkTo('payments'), { show: 'corrections' })}>{t('money.empties.earlier')}</a>
     </>,
