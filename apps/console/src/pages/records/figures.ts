@@ -1,5 +1,5 @@
 // The figures of one version of a record, as its page and a replay show them.
-import { present, type TableColumns } from '../../components';
+import { present, type Column, type TableColumns } from '../../components';
 import type { SummaryFigure } from '../../parts/joint-actions/summary';
 import { nameColumn } from '../../parts/members/member-column';
 import { isAboveZero } from '../../parts/money/amounts';
@@ -108,12 +108,16 @@ export function partColumns(visit: Visit, version: AnyVersion): TableColumns<Par
     alone: isCompared && { label: t('recorded.page.alone'), value: 'alone', total: true },
     saved: isCompared && { label: nameSaving(visit, version), value: (part) => findSaving(version, part) },
     answer: parts.some(({ answer }) => answer !== 'NONE') && {
-      label: t('recorded.page.answer'),
-      value: ({ answer }) => t(`recorded.answers.${answer}`),
-      tone: ({ answer }) => answerTones[answer],
+      ...answerColumn(visit),
       note: ({ objection }) => objection,
       place: 'full',
-      isSelfExplanatory: true,
     },
   };
 }
+
+export const answerColumn = ({ t }: Visit): Column<Part> => ({
+  label: t('recorded.page.answer'),
+  value: ({ answer }) => t(`recorded.answers.${answer}`),
+  tone: ({ answer }) => answerTones[answer],
+  isSelfExplanatory: true,
+});

@@ -1,9 +1,10 @@
 // A split as its author sees it: where it stands, who has answered, and how to mend it.
 import { withQuery } from '../../address/with-query';
 import { MenuForm, MenuLink, Notice, Table } from '../../components';
+import { nameColumn } from '../../parts/members/member-column';
 import { add } from '../../parts/money/amounts';
 import { useMemberVisit } from '../../visit';
-import { answerTones } from './figures';
+import { answerColumn } from './figures';
 import { OwnPart } from './own-part';
 import type { Part, RecordProps, ShownRecord } from './query';
 import { Saving } from './standing';
@@ -47,7 +48,8 @@ const mayCorrect = ({ viewerActions }: ShownRecord): boolean =>
   );
 
 export function OwnSplit({ record, part }: RecordProps & { readonly part: Part | undefined }) {
-  const { t, format, linkTo } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t, linkTo } = visit;
   const { id, phase, parts, payTo } = record;
   const form = linkTo('splits', 'new');
   const isApproved = phase === 'RECORDED';
@@ -64,17 +66,9 @@ export function OwnSplit({ record, part }: RecordProps & { readonly part: Part |
         note={isApproved && t('split.counts')}
         rows={parts}
         columns={{
-          member: {
-            label: t('common.member'),
-            value: ({ enterprise }) => format.name(enterprise),
-          },
+          member: nameColumn(visit),
           share: { label: t('common.amount'), value: ({ amount, tax }) => add(amount, tax), place: 'key' },
-          answer: isApproved && {
-            label: t('recorded.page.answer'),
-            value: ({ answer }) => t(`recorded.answers.${answer}`),
-            tone: ({ answer }) => answerTones[answer],
-            isSelfExplanatory: true,
-          },
+          answer: isApproved && answerColumn(visit),
         }}
         empty={false}
       />

@@ -1,5 +1,6 @@
 import { PrintSheet, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
+import { nameColumn } from '../../../parts/members/member-column';
 import { joinWithDots } from '../../../texts/join';
 import type { MemberVisit } from '../../../visit';
 import { priceToSign } from '../staff/held-back';
@@ -14,7 +15,7 @@ import { beforeTax } from '../../../parts/money/registered';
  * what its member signs, so that the list can be cut into slips if members shall not see what others buy.
  */
 export async function listToSign(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
-  const { t, format, linkTo, who } = visit;
+  const { t, linkTo, who } = visit;
   const purchase = (await loadStaffData(visit, id, 'NAME'))?.purchase;
   if (!purchase) return undefined;
   const { title, item } = purchase;
@@ -34,8 +35,7 @@ export async function listToSign(visit: MemberVisit, id: string): Promise<PageCo
         pageSize={Infinity}
         columns={{
           name: {
-            label: t('common.member'),
-            value: ({ enterprise }) => format.name(enterprise),
+            ...nameColumn(visit),
             note: (member) => describeSlip(visit, purchase, member),
           },
           quantity: {
