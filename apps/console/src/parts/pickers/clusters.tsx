@@ -6,9 +6,15 @@ import type { Named } from './parties';
 
 export type Clusters = readonly Named[];
 
+interface Props {
+  readonly label?: string;
+  readonly of: Clusters;
+  readonly value?: string | null | undefined;
+}
+
 /** The choice of a cluster. It is shown only if there are several. */
-export const Cluster = ({ label, of: clusters }: { readonly label?: string; readonly of: Clusters }) =>
-  clusters.length > 1 ? <Input name="clusterId" label={label} options={clusters} /> : null;
+export const Cluster = ({ label, of: clusters, value }: Props) =>
+  clusters.length > 1 ? <Input name="clusterId" label={label} options={clusters} value={value} /> : null;
 
 const document = graphql(`
   query ClustersByName($after: String) {

@@ -10,6 +10,7 @@ import { TaxRateFields } from '../terms-fields';
 import type { Earlier } from './earlier';
 import { findAddedSupplier } from '../add-supplier';
 import { beforeTax, isRegistered } from '../../../parts/money/registered';
+import { Cluster } from '../../../parts/pickers/clusters';
 
 interface FieldsProps {
   readonly earlier: Earlier;
@@ -183,9 +184,7 @@ export function RareFields({ earlier, members, clusters }: FieldsProps) {
       <summary>{t('purchase.known.more')}</summary>
       <Stack>
         <Input name="title" value={title} />
-        {clusters.length > 1 && (
-          <Input name="clusterId" label={t('purchase.open.cluster')} options={clusters} value={earlier.clusterId} />
-        )}
+        <Cluster label={t('purchase.open.cluster')} of={clusters} value={earlier.clusterId} />
         <Input name="supplierMemberId" options={members} value={supplierMemberId} blank="" />
         <Input name="payment" options={paymentTimes} value={earlier.payment} blank="" />
         <Input name="minimumMembers" value={minimumMembers} />

@@ -2,6 +2,7 @@
 import { range } from 'es-toolkit';
 import { FieldGroup, Hidden, Input } from '../../../components';
 import { quantitySteps } from '../../../parts/joint-actions/item-fields';
+import { Cluster } from '../../../parts/pickers/clusters';
 import { useMemberVisit, useVisit } from '../../../visit';
 import { TaxNote } from '../tax-note';
 import type { Opening } from './query';
@@ -14,9 +15,7 @@ export function GoodsFields({ earlier, clusters }: Opening) {
   const { t } = useVisit();
   return (
     <>
-      {clusters.length > 1 && (
-        <Input name="clusterId" label={t('purchase.open.cluster')} options={clusters} value={earlier?.cluster?.id} />
-      )}
+      <Cluster label={t('purchase.open.cluster')} of={clusters} value={earlier?.cluster?.id} />
       <Input name="item.name" label={t('purchase.open.item')} value={earlier?.item.name} />
       <div class="pair">
         <Input

@@ -5,7 +5,7 @@ import { maySend } from '../../../api/mutations';
 import { Card, Form, Input, MenuForm, MenuLink, Notice, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { formPage } from '../../../parts/page-content';
-import { loadClusters } from '../../../parts/pickers/clusters';
+import { Cluster, loadClusters } from '../../../parts/pickers/clusters';
 import { joinWithDots } from '../../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import type { AgreementProps } from './agreement.query';
@@ -133,9 +133,7 @@ export async function rhythmPage(visit: MemberVisit, agreement: Agreement): Prom
         hint={t('round.rhythm.deliveryHint')}
         value={deliveryAt}
       />
-      {clusters.length > 1 && (
-        <Input name="clusterId" label={t('round.open.cluster')} options={clusters} value={clusterId} />
-      )}
+      <Cluster label={t('round.open.cluster')} of={clusters} value={clusterId} />
       {isFirstRound && (
         <Input name="pickUp" label={t('round.pickUp')} hint={t('round.open.pickUpHint')} value={rhythm?.pickUp} />
       )}
