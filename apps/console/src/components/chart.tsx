@@ -1,6 +1,7 @@
 // Draws charts over time as SVG, and offers the same figures as a table. Horizontal positions are shares of the width,
 // so that text keeps its size on any screen. Vertical positions are pixels from the top.
 import type { ComponentChildren } from 'preact';
+import { millisecondsBetween } from '@jointly/kernel';
 import { lastMomentBefore } from '../texts/moments';
 import { nameQuarter } from './quarter-name';
 import { useVisit, type Visit } from '../visit';
@@ -217,7 +218,7 @@ export function GoalChart({ start, goal, ...chart }: GoalChartProps) {
   const { format } = useVisit();
   const moments = chart.months.map(({ endsAt }) => endsAt);
   const end = moments.findLast((at) => at > goal.at) ?? goal.at;
-  const sinceStart = (at: string) => Math.max(Date.parse(at) - Date.parse(start.at), 0);
+  const sinceStart = (at: string) => Math.max(millisecondsBetween(start.at, at), 0);
   const place = (at = start.at) => sinceStart(at) / (sinceStart(end) || 1);
   const nameMonth = (at: string) => `${format.month(at)} ${format.field(at).slice(0, 4)}`;
   const draw = ({ y, height }: Scale) => (

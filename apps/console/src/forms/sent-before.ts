@@ -13,7 +13,7 @@ const secondsRemembered = 3_600;
 const ignoredFields =
   /^(idempotencyKey|agreed|asked|expected|firstValues|firstLines|premises|subjectField|then|followUp|notice\..*|keptFiles\..*)$/;
 
-const shortHash = (value: unknown): string => hash('sha256', JSON.stringify(value), 'hex').slice(0, 12);
+export const shortHash = (value: unknown): string => hash('sha256', JSON.stringify(value), 'hex').slice(0, 12);
 
 /** Identifies one submission of a form. */
 export interface Sending {

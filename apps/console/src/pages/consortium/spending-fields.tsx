@@ -1,5 +1,5 @@
 // The fields of a budget, and of a motion to spend.
-import { days } from '@jointly/kernel';
+import { days, millisecondsBetween } from '@jointly/kernel';
 import { Temporal } from 'temporal-polyfill';
 import { Input } from '../../components';
 import type { Check } from '../../forms/define-form';
@@ -19,7 +19,7 @@ const lastQuarterMs = days(90);
 export function BudgetEnd({ name, of: data }: { readonly name: string; readonly of: MeetingCallData }) {
   const { t, format } = useVisit();
   const endOfYear = data.consortium?.years?.[0]?.endsAt ?? format.now;
-  const isYearAlmostOver = Date.parse(endOfYear) - Date.parse(format.now) < lastQuarterMs;
+  const isYearAlmostOver = millisecondsBetween(format.now, endOfYear) < lastQuarterMs;
   const localEnd = Temporal.Instant.from(endOfYear).toZonedDateTimeISO(format.timeZone);
   const end = isYearAlmostOver ? localEnd.add({ years: 1 }) : localEnd;
   const label = t('meeting.call.budgetUntil');

@@ -1,5 +1,6 @@
 import type { ResultOf } from 'gql.tada';
 import { countBy, maxBy, uniqBy } from 'es-toolkit';
+import { days, millisecondsBetween } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
 import { Task, TaskCard } from '../../components';
 import { isCoordinator, useVisit, type MemberVisit } from '../../visit';
@@ -90,7 +91,7 @@ const daysAsNewGroup = 30;
 /** Some members never sign in, and answer on paper. So Home stops asking a group that is at work and no longer new. */
 function isEstablished({ format }: MemberVisit, { association, underWay }: Setup): boolean {
   if (!association || !underWay?.nodes.length) return false;
-  return Date.parse(format.now) - Date.parse(association.foundedAt) > daysAsNewGroup * 86_400_000;
+  return millisecondsBetween(association.foundedAt, format.now) > days(daysAsNewGroup);
 }
 
 /** What one person can do alone to see the first figures. */

@@ -7,7 +7,7 @@ import { listHeadings } from '../../downloads/columns';
 import { findFormat } from '../../downloads/download';
 import type { Batches, Sheet, SheetRow } from '../../downloads/sheet';
 import { moneyFields } from '../../parts/joint-actions/summary';
-import { add } from '../../parts/money/amounts';
+import { add, sum } from '../../parts/money/amounts';
 import { nameParty } from '../../parts/records/listed';
 import type { MemberVisit } from '../../visit';
 import { nameSettlement } from './figures';
@@ -50,8 +50,8 @@ function listMemberCells({ t }: MemberVisit, record: RecordWithShares, memberId:
   const amounts = [part?.amount, part?.tax, part && add(part.amount, part.tax), outlay?.amount, part?.alone];
   const answer = part && t(`recorded.answers.${part.answer}`);
   const counts = part && t(isCounted(record, part.answer) ? 'code.true' : 'code.false');
-  const repayment = (['repaid', 'offset', 'open'] as const).map((field) =>
-    debts.length > 0 ? debts.map((debt) => debt[field]).reduce((sum, amount) => add(sum, amount)) : null,
+  const repayment = (['repaid', 'offset', 'open'] as const).map(
+    (field) => sum(debts.map((debt) => debt[field])) ?? null,
   );
   return [...quantity, ...amounts, record.currency, answer, counts, part?.fee, part?.subsidy, ...repayment, record.id];
 }

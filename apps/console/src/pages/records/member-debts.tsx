@@ -68,14 +68,13 @@ function isOwedBack(claim: Debt, debts: readonly Debt[], firm: Firm | undefined)
 function describeOwnDebt(visit: Visit, debt: Debt): string[] {
   const { t, format } = visit;
   const name = format.name(debt.creditor);
-  const sentences = [
+  return compact([
     isOpen(debt) && t('memberDebts.youOwe', { name, amount: format.money(debt.open) }),
     isUnconfirmed(debt) && sayWhatConfirmingAdds(visit, debt),
     !isOpen(debt) && !isUnconfirmed(debt) && t('memberDebts.youOweNothing', { name }),
     sayWhereToPay(visit, debt),
     explainDebt(visit, { ...debt, unconfirmed: { ...debt.unconfirmed, amount: '0' } }),
-  ];
-  return sentences.flatMap((sentence) => sentence || []);
+  ]);
 }
 
 /** Says for each creditor what it is owed, and what confirmations will add. */

@@ -1,5 +1,5 @@
 import { renderSVG } from 'uqr';
-import { days } from '@jointly/kernel';
+import { days, millisecondsBetween } from '@jointly/kernel';
 import { Card, Figure, Notice, Row } from '../../components';
 import type { CardProps } from '../../components/layout';
 import { useVisit } from '../../visit';
@@ -63,7 +63,7 @@ function Account({ of: { account, iban, advice } }: Props) {
   const { t, format } = useVisit();
   if (!account) return <p>{advice}</p>;
   const { provider, number, holder, confirmedAt, before } = account;
-  const isNew = Date.parse(format.now) - Date.parse(confirmedAt) < warningPeriod;
+  const isNew = millisecondsBetween(confirmedAt, format.now) < warningPeriod;
   // The last group of digits never stands alone on a line.
   const shownNumber = number.replace(/ (?=\S+$)/, '\u00A0');
   return (

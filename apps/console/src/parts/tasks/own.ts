@@ -1,6 +1,6 @@
 // Everything that the viewer has to do: the API's tasks, lost phones, and codes to sign in.
 import type { ResultOf } from 'gql.tada';
-import { days } from '@jointly/kernel';
+import { days, millisecondsBetween } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
 import { isStaff, keepsBooks, type MemberVisit } from '../../visit';
 import { isSupplyTerms } from '../approvals/proposal';
@@ -106,7 +106,7 @@ function listCodesToSend({ t, linkTo, sentSheets }: MemberVisit, { signInSheets 
 function listCodesToRenew({ t, format, linkTo }: MemberVisit, { expiredSignInCodes }: OwnTasks): ToDo[] {
   const { expiredAt, persons = [] } = expiredSignInCodes ?? {};
   if (!expiredAt || persons.length === 0) return [];
-  const expiredLately = Date.parse(format.now) - Date.parse(expiredAt) < renewalMs;
+  const expiredLately = millisecondsBetween(expiredAt, format.now) < renewalMs;
   if (!expiredLately) return [];
   return [
     { href: linkTo('people', 'codes'), icon: 'phone', title: t('people.codes.renew', { count: persons.length }) },

@@ -9,6 +9,7 @@ import { refuse } from '../../../forms/refuse';
 import { toForm } from '../../../forms/requests';
 import { sum } from '../../../parts/money/amounts';
 import { SellerWarning } from '../../../parts/money/seller-warning';
+import { countDecimals } from '../../../texts/decimals';
 import { useVisit } from '../../../visit';
 import { CostInputs } from '../cost-inputs';
 import type { OfPurchase, StaffPurchase } from '../staff/data';
@@ -37,7 +38,7 @@ export function MissingGoods({ purchase }: OfPurchase) {
 function listExpectedCosts(purchase: StaffPurchase) {
   const missingValue = calculateMissingQuantity(purchase).times(purchase.confirmation?.unitPrice.amount ?? 0);
   return purchase.uninvoiced.map(({ kind, amount: { amount, currency } }) => {
-    const decimals = amount.split('.')[1]?.length ?? 0;
+    const decimals = countDecimals(amount);
     const expected = new Decimal(amount).minus(kind === 'GOODS' ? missingValue : 0);
     return { kind, amount: { amount: expected.toFixed(decimals), currency } };
   });

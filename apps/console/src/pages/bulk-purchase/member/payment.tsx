@@ -6,7 +6,7 @@ import type { Parts } from './member.query';
 import { type MemberInvoice, hasBill } from '../outcome.query';
 import { useVisit, useMemberVisit, type MemberVisit, type Visit } from '../../../visit';
 import { isAboveZero, isZero, sum } from '../../../parts/money/amounts';
-import { isPastDueDay } from '../../../parts/money/days-overdue';
+import { findDeadline, isPastDueDay } from '../../../parts/money/days-overdue';
 import { loadOpenDebts } from '../../../parts/money/open-debts';
 import type { Money } from '../../../texts/formatter';
 
@@ -56,7 +56,7 @@ type Allocation = NonNullable<Parts['purchase']['part']>['allocations'][number];
 function listOpenAmounts({ amount, charge, dueAt }: Allocation) {
   if (!charge) return [{ open: amount, dueAt }];
   const openParts = [charge, ...charge.furtherParts].filter(({ open }) => !isZero(open));
-  return openParts.map((part) => ({ open: part.open, dueAt: part.extendedDueAt ?? part.dueAt ?? dueAt }));
+  return openParts.map((part) => ({ open: part.open, dueAt: findDeadline(part) ?? dueAt }));
 }
 
 /** What the member has paid too much after a bill was lowered. The credit is on a payment, which may name no action. */

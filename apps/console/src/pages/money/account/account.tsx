@@ -1,6 +1,6 @@
 // A member's own money page. It shows which bills the member has to pay, where to pay them, and the history of the
 // member's account.
-import { days, groupBy } from '@jointly/kernel';
+import { days, groupBy, millisecondsBetween } from '@jointly/kernel';
 import { Card, EmptyState, LinkButton, MenuLink, Notice, Table, type TableColumns } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
@@ -86,7 +86,7 @@ const isCreditWrittenOff = ({ format }: MemberVisit, { kind, amount, item, at }:
   kind === 'WRITE_OFF' &&
   isAboveZero(amount) &&
   isAboveZero(item?.amount) &&
-  Date.parse(format.now) - Date.parse(at) < days(90);
+  millisecondsBetween(at, format.now) < days(90);
 
 /** Returns the name of a bill, which says what it is for. A joining fee and an opening balance also name their kind. */
 function nameBill(visit: MemberVisit, { kind, ...bill }: Bill): string {

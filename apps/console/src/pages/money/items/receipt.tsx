@@ -9,6 +9,7 @@ import { billFor } from '../../../parts/money/bill';
 import { printPage } from '../../../parts/page-content';
 import { isZero } from '../../../parts/money/amounts';
 import { getReference } from '../../../parts/money/reference';
+import { isCredit } from './item-words';
 
 const document = graphql(
   `
@@ -69,7 +70,7 @@ export async function receipt(visit: MemberVisit, id: string): Promise<PageConte
   // The amount of a payment that was reversed is zero.
   if (isZero(item.amount)) return undefined;
   const { party, amount, paidAt, kind, action, settles, book, enteredBy, decidedBy } = item;
-  const isIn = kind === 'PAYMENT_IN' || kind === 'DEPOSIT';
+  const isIn = isCredit({ kind });
   const message = t('money.cash.receiptMessage', {
     who: format.name(party),
     amount: format.money(amount),

@@ -1,4 +1,5 @@
 // The pages on which a bookkeeper ticks what was paid: in one joint action, or on one side of a book.
+import { readParameter } from '../../../address/parameters';
 import { Card, EmptyState, Field, Notice } from '../../../components';
 import { findConsortiumId } from '../../../parts/joint-actions/book';
 import { add, isAboveZero } from '../../../parts/money/amounts';
@@ -44,11 +45,11 @@ interface Listing {
 const longestShortList = 20;
 
 async function tickPage(visit: MemberVisit, { book, debts, back, actionId }: Listing) {
-  const { t, address } = visit;
+  const { t } = visit;
   if (!book.mayRecord) return undefined;
   const unentered = debts.filter(isLeftToEnter);
   const offered = unentered.filter(({ foreignOpen }) => !foreignOpen);
-  const search = address.searchParams.get('q')?.trim() ?? '';
+  const search = readParameter(visit, 'q');
   const rows = (book.consortium ? offered : await withCostNotes(visit, offered)).filter((debt) =>
     `${nameDebtor(visit, debt)} ${describeDebt(visit, debt)}`.toLowerCase().includes(search.toLowerCase()),
   );

@@ -16,7 +16,7 @@ import { invoiceCorrectionPage } from './invoice-correction';
 import { draftDocument } from './invoice.query';
 import type { StaffProps } from './query';
 import { isReturn } from './return';
-import { isPlainDecimal } from '../../../texts/decimals';
+import { countDecimals, isPlainDecimal } from '../../../texts/decimals';
 
 const document = graphql(
   `
@@ -121,7 +121,7 @@ function PriceForm({ round: { id, currency, billedAt }, paper, draft, line }: Pr
   const valuesBefore = {
     'was.price': format.typed(line.unitPrice.amount),
     'was.total': format.typed(draft.total.amount),
-    'was.decimals': draft.total.amount.split('.')[1]?.length ?? 0,
+    'was.decimals': countDecimals(draft.total.amount),
   };
   const then = linkTo('rounds', id);
   const done = t('purchase.correct.done');

@@ -1,11 +1,11 @@
 // Fills the form with the record that is corrected, and notices if that record changes while the form is open.
-import { hash } from 'node:crypto';
 import { differenceBy } from 'es-toolkit';
 import { graphql } from '../../../api/graphql';
 import type { Ask } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { question } from '../../../forms/questions';
 import { toForm } from '../../../forms/requests';
+import { shortHash } from '../../../forms/sent-before';
 import { earlierPaperFields } from '../../../parts/corrections/earlier-paper';
 import type { MemberVisit } from '../../../visit';
 import { loadChoices, type Choices } from './choices';
@@ -44,7 +44,7 @@ export async function loadCorrected(visit: MemberVisit, id: string) {
   const { correction, phase, splitBy, parts, proposals, ...ownStatement } = recordedAction;
   const statement = correction ?? ownStatement;
   const objections = phase === 'RECORDED' ? parts.filter(({ answer }) => answer === 'OBJECTED') : [];
-  const version = hash('sha256', JSON.stringify([statement, objections, phase === 'WITHDRAWN']), 'hex').slice(0, 12);
+  const version = shortHash([statement, objections, phase === 'WITHDRAWN']);
   const upheldIds = proposals
     .flatMap(({ changes }) => changes ?? [])
     .filter(({ field }) => field === 'upholds')
