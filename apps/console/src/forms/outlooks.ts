@@ -1,6 +1,6 @@
 // A page shows no form that its viewer can't send, and a form says when it needs a third person. The API knows both.
 // So a page is rendered to find its forms, and rendered again if the API has something to say about one of them.
-import { groupBy } from '@jointly/kernel';
+import { groupBy, idsOf } from '@jointly/kernel';
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../api/graphql';
 import { refusalFields } from '../api/refusal.query';
@@ -83,7 +83,7 @@ async function loadOutlooks(visit: MemberVisit, drafts: Draft[], html: string): 
 /** Keeps the cases of the firms and officers that the form is about, or has among its rows and options. */
 function keepPossible(cases: readonly Case[], { mutation, ids }: Draft, html: string): Case[] {
   if (cases.length === 0) return [];
-  const marks = [`name="do" value="${mutation}"`, ...ids.map(({ id }) => id)];
+  const marks = [`name="do" value="${mutation}"`, ...idsOf(ids)];
   const forms = html.match(/<form .*?<\/form>/gs)?.filter((form) => marks.every((mark) => form.includes(mark))) ?? [];
   // Links name the viewer's own firm in `for`.
   const content = forms.join().replace(/\bfor=\w+/g, '');

@@ -3,7 +3,7 @@
 // accounts. A case names its ratio in `of`, and says in `counts` whether it went well.
 import { endOfDueDay } from '@jointly/domain';
 import type { Observed, Period } from '@jointly/indicators';
-import { daysAfter, daysBefore, latest, type Instant } from '@jointly/kernel';
+import { daysAfter, daysBefore, idsOf, latest, type Instant } from '@jointly/kernel';
 import { wholeAssociation } from '@jointly/projections';
 import { sql } from 'kysely';
 import { parseFields, selectFields } from '../some-fields';
@@ -95,6 +95,6 @@ export class PromptnessQueries {
       .where('lastAt', '>=', daysBefore(from, daysToPay))
       .where(sql<boolean>`${itemField('actionId')} GLOB 'recorded_*'`)
       .execute();
-    return new Set(rows.map(({ id }) => id));
+    return new Set(idsOf(rows));
   }
 }

@@ -9,7 +9,7 @@ import {
   type GraphQLSchema,
 } from 'graphql';
 import { bidSchema, type Evidence } from '@jointly/domain';
-import { getOrAdd, orThrow, type JsonObject } from '@jointly/kernel';
+import { getOrAdd, idsOf, orThrow, type JsonObject } from '@jointly/kernel';
 import { asSignedList, buildPaperReference, joinedPaper, maxScanBytes, UnsupportedPaper } from '@jointly/papers';
 import type { ApiError, BidLink, Refusal, Sent, Server } from '@jointly/console-contract';
 import { withEmptyFieldsCleared } from '../../core/commands/kept-fields';
@@ -68,7 +68,7 @@ export function sendingForms(schema: GraphQLSchema, ask: Server['ask'], cookies:
     return {
       refused: userErrors.map(parsed.placeInForm),
       awaitsApproval: areProposalsUnknown ? 'unknown' : findAwaitedApproval(proposals),
-      waitingIds: waiting.map(({ id }) => id),
+      waitingIds: idsOf(waiting),
       waitingKinds: waiting.map(({ kind }) => kind),
       createdId,
       secret,

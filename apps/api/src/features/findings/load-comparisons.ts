@@ -1,7 +1,7 @@
 // Loads the comparisons of the review, as far as the viewer's permit covers them.
 import { associationBook, momentBefore } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { earliest, later, latest, type Instant } from '@jointly/kernel';
+import { earliest, idsOf, later, latest, type Instant } from '@jointly/kernel';
 import { listOverdue, wholeList, type BookMembership } from '@jointly/read-models';
 import { findVisibleScope } from '../../core/rights/inspect';
 import { listLateSequences, withLateEvents } from '../../core/rights/late-entries';
@@ -36,7 +36,7 @@ const mostOpenItems = 20_000;
 async function loadOverdue(periodEndsAt: Instant | null, { accounts, consortia, clock }: ReadModels) {
   const asOf = periodEndsAt ? earliest(momentBefore(periodEndsAt), clock.now()) : clock.now();
   const dueClock = await accounts.dueClock(asOf);
-  const consortiumIds = (await consortia.consortia(wholeList)).entries.map(({ id }) => id);
+  const consortiumIds = idsOf((await consortia.consortia(wholeList)).entries);
   const bills = [];
   for (const book of [associationBook, ...consortiumIds]) {
     const items = await accounts.yearsOfBook(toStoredBook(book)).openBefore(later(asOf, 1), mostOpenItems);

@@ -14,7 +14,7 @@ import {
   type Sale,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { parseStreamId, type EnterpriseId } from '@jointly/kernel';
+import { idsOf, parseStreamId, type EnterpriseId } from '@jointly/kernel';
 import { wholeList } from '@jointly/read-models';
 import { actionStream } from '../../core/rights/permit';
 
@@ -59,7 +59,7 @@ async function listPledgers(actionId: string, { association, load }: ReadModels)
 export async function listParticipants(actionId: string | undefined, models: ReadModels): Promise<string[]> {
   if (!actionId) {
     const { entries } = await models.directory.enterprises(wholeList, { membership: 'MEMBER' });
-    return entries.map(({ id }) => id);
+    return idsOf(entries);
   }
   const stream = actionStream(models.association, actionId);
   if (!stream) return [];

@@ -1,4 +1,4 @@
-import { orThrow } from '@jointly/kernel';
+import { idsOf, orThrow } from '@jointly/kernel';
 import type { ComponentChildren } from 'preact';
 import { unlessWithheld } from '../../api/withheld';
 import { DownloadMenu, LinkButton, Notice, PrintButton, Report } from '../../components';
@@ -51,11 +51,7 @@ interface PeriodPage {
 
 async function loadPeriodPage(visit: MemberVisit, { part, startOfResults, clusters, notice }: PeriodPage) {
   const { t, who } = visit;
-  const clusterId = readChoice(
-    visit,
-    'cluster',
-    clusters.map(({ id }) => id),
-  );
+  const clusterId = readChoice(visit, 'cluster', idsOf(clusters));
   const cluster = clusters.find(({ id }) => id === clusterId);
   const kind = readChoice(visit, 'kind', kinds);
   const starts = { startOfResults, defaultStart: await loadDefaultStart(visit, !part) };

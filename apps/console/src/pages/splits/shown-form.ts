@@ -1,6 +1,7 @@
 // Prepares the form that the page shows: a new one, or the one that was sent, with the members that were searched for.
 import { compact, intersection, uniq, uniqBy } from 'es-toolkit';
 import type { Refusal } from '@jointly/console-contract';
+import { idsOf } from '@jointly/kernel';
 import { readText } from '../../forms/form-text';
 import { refuse } from '../../forms/refuse';
 import { toForm } from '../../forms/requests';
@@ -59,7 +60,7 @@ export async function beginForm(
 
 /** A whole name or a member's number comes first, so that longer names can't crowd it out. */
 const findMembers = ({ members, presentIds }: Setting, name: string): string[] =>
-  intersection(compact([members.findId(name), ...members.suggest(name).map(({ id }) => id)]), presentIds);
+  intersection(compact([members.findId(name), ...idsOf(members.suggest(name))]), presentIds);
 
 /** The matches replace the unticked rows. Only the names that nobody has stay in the search field. */
 function search(typed: FormData, setting: Setting): FormData {

@@ -1,4 +1,5 @@
 // The rows of the form as they were typed. The field `listed` names the member of each row, ticked or not.
+import { idsOf } from '@jointly/kernel';
 import { readText } from '../../forms/form-text';
 import { withoutFields } from '../../forms/requests';
 
@@ -26,7 +27,7 @@ export const readRows = (form: FormData): TypedRow[] =>
 /** Returns a copy of the form with these rows in place of its own. */
 export function withRows(form: FormData, rows: readonly TypedRow[]): FormData {
   const copy = withoutFields(form, /^rows\./);
-  copy.set('listed', rows.map(({ id }) => id).join(' '));
+  copy.set('listed', idsOf(rows).join(' '));
   for (const [index, { id, isTicked, quantity, amount }] of rows.entries()) {
     if (isTicked) copy.set(`rows.${index}.enterpriseId`, id);
     copy.set(`rows.${index}.quantity`, quantity);

@@ -1,4 +1,5 @@
 // `/tasks`: what the viewer has to approve, their other tasks, and what others have to do.
+import { idsOf } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Card, Notice, PageHeader, Tabs, TaskCard } from '../../components';
@@ -62,7 +63,7 @@ async function ownTasksPage(visit: MemberVisit): Promise<PageContent> {
   const withCards = (proposals ?? []).filter(hasCard);
   const records = await loadRecordRequests(visit);
   const approvals = [...withCards, ...records.flatMap((request) => request.proposals)];
-  const approvalIds = new Set(approvals.map(({ id }) => id));
+  const approvalIds = new Set(idsOf(approvals));
   // A proposal with a card is not listed among the other tasks again.
   const { toDos, waiting } = await loadOwnTasks(visit, ({ subject }) => !approvalIds.has(subject?.id ?? ''));
   const skip = readSkippedEntries(visit);

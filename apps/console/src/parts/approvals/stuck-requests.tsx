@@ -1,4 +1,5 @@
 // The requests that are no officer's task: nobody can approve them, or they wait for a member's contact person.
+import { idsOf } from '@jointly/kernel';
 import { graphql, type ResultRow } from '../../api/graphql';
 import { Notice, RowMenu, Task } from '../../components';
 import { joinWithCommas } from '../../texts/join';
@@ -52,7 +53,7 @@ async function loadLists({ query }: MemberVisit) {
 export async function loadStuckRequests(visit: MemberVisit, tasks: readonly OfficersTask[]) {
   const lists = await loadLists(visit);
   const subjectIds = new Set(tasks.map(({ subject }) => subject?.id));
-  const officerIds = new Set(tasks.flatMap(({ persons }) => persons.map(({ id }) => id)));
+  const officerIds = new Set(tasks.flatMap(({ persons }) => idsOf(persons)));
   const requests = lists.flat().filter(({ id, noApprover, waitsFor, recordedAction }) => {
     if (noApprover) return true;
     // An officer's tasks name only the first records of a long list.

@@ -1,6 +1,7 @@
 // What each party still owes or is still owed, in a joint action or in a whole book.
 import { chunk, groupBy, sortBy } from 'es-toolkit';
 import type { VariablesOf } from 'gql.tada';
+import { idsOf } from '@jointly/kernel';
 import { loadAll } from '../../api/all';
 import { graphql, type ResultRow } from '../../api/graphql';
 import type { MemberVisit } from '../../visit';
@@ -103,7 +104,7 @@ function toDebt(first: Item, later: readonly Item[]) {
     direction: first.inFavourOf === 'PARTY' ? ('OUT' as const) : ('IN' as const),
     open: add(first.open, ...later.map(({ open }) => open)),
     leftToEnter: add(first.leftToEnter, ...later.map(({ leftToEnter }) => leftToEnter)),
-    billIds: [first, ...later].filter(isBill).map(({ id }) => id),
+    billIds: idsOf([first, ...later].filter(isBill)),
   };
 }
 

@@ -1,7 +1,7 @@
 // Adds up what mediators of disputes took off members' bills for shared costs. The books have these amounts in the
 // account `loss`, together with write-offs. They are told apart by the item that caused each loss.
 import { findCauseOfLoss, isChangeByDispute } from '@jointly/domain';
-import { ifSet, sumMinor } from '@jointly/kernel';
+import { idsOf, ifSet, sumMinor } from '@jointly/kernel';
 import { sql } from 'kysely';
 import { unindexed, type Reader } from '../../reader';
 import type { accounts } from '../projection';
@@ -19,6 +19,6 @@ export async function sumMediated(reader: Reader<typeof accounts>, book: string 
   const causesByDispute = (await reader.byIds('items', causeIds)).filter(({ id, undoesId }) =>
     isChangeByDispute({ itemId: id, ...ifSet({ undoes: undoesId ?? undefined }) }),
   );
-  const mediatedIds = new Set(causesByDispute.map(({ id }) => id));
+  const mediatedIds = new Set(idsOf(causesByDispute));
   return sumMinor(losses.filter(({ itemId }) => mediatedIds.has(findCauseOfLoss(itemId) ?? '')));
 }

@@ -1,4 +1,5 @@
 // An officer checks a payment that a member has reported, and records or dismisses it.
+import { idsOf } from '@jointly/kernel';
 import { Card, Facts, Form, Hidden, Input, MenuForm, PaperLink, Stack } from '../../../components';
 import { AboutItem, type ItemProps } from './item-forms';
 import { noticeFields, type PaymentNotice } from '../account/notice.query';
@@ -43,7 +44,7 @@ export async function loadNoticeCheck({ query, format }: MemberVisit, props: Omi
   const otherBills = accountItems?.nodes.filter(({ id }) => id !== item.id) ?? [];
   const others = otherBills.filter(({ open, paymentNotice }) => key && identify(open, paymentNotice) === key);
   const amount = add(notice.amount, ...others.flatMap((bill) => bill.paymentNotice?.amount ?? []));
-  return <CheckNotice {...props} notice={{ ...notice, amount }} otherIds={others.map(({ id }) => id)} />;
+  return <CheckNotice {...props} notice={{ ...notice, amount }} otherIds={idsOf(others)} />;
 }
 
 function CheckNotice(props: NoticeProps) {

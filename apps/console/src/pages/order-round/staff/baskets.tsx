@@ -1,6 +1,6 @@
 // Two tabs of a round for officers. One lists the members that have answered, with their baskets. The other lists the
 // members that have not answered.
-import { orThrow } from '@jointly/kernel';
+import { idsOf, orThrow } from '@jointly/kernel';
 import { maySend } from '../../../api/mutations';
 import { unlessWithheld } from '../../../api/withheld';
 import { Card, EmptyState, MenuLink, Table, type TableColumns } from '../../../components';
@@ -63,7 +63,7 @@ async function previewWithout(
     id: enterpriseIdOf(answer),
     name: visit.format.name(answer.enterprise),
   }));
-  const leftOutIds = leftOut.map(({ id }) => id);
+  const leftOutIds = idsOf(leftOut);
   const reducedRound = orThrow(await loadRound(visit, round.id, { without: leftOutIds }), 'the round');
   return subpage(
     visit,
