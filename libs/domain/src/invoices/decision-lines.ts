@@ -1,7 +1,7 @@
 // When mediators change a bill, they decide on an amount that includes tax. The credit note or invoice for it has to
 // state that tax, at the rates of the bill. So a reduction of 121 on a bill with 21 % tax is 100 net and 21 tax.
 import { Map } from 'immutable';
-import { sumBy, compact, maxBy } from 'es-toolkit';
+import { compact, maxBy } from 'es-toolkit';
 import { allocate, Decimal, ifSet, partId, sumMinor, type Money } from '@jointly/kernel';
 import { isPrepayment } from '../accounts/state/item-ids';
 import type { AssociationRules } from '../party-states/association/rules';
@@ -98,8 +98,7 @@ export function buildDecisionContent(
   total: Money,
   amountsByRate: GrossAmounts,
 ): Pick<MemberInvoice, 'lines' | 'taxes'> {
-  if (sumBy(amountsByRate, ({ minor }) => minor) === 0)
-    return { lines: [{ kind: 'DECISION', minor: total.minor }], taxes: [] };
+  if (sumMinor(amountsByRate) === 0) return { lines: [{ kind: 'DECISION', minor: total.minor }], taxes: [] };
   const shares = amountsByRate.map(({ minor, taxRate = '' }) => ({ id: taxRate, weight: new Decimal(minor) }));
   const parts = [...allocate(total, shares, { action: 'decision', line: 'tax' })]
     .filter(([, gross]) => gross.minor !== 0)

@@ -2,10 +2,11 @@
 import { uniq } from 'es-toolkit';
 import { addUpResults, type Period } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
+import { sumMinor } from '@jointly/kernel';
 import { facts } from '@jointly/read-models';
 import { requireAssociation } from '../../core/queries/states';
 import { readClusterFinder, readRecordedSavings } from './recorded-savings';
-import { addUp, keepShownActions, listParticipants, listSavings, type ActionSaving } from './saving-groups';
+import { keepShownActions, listParticipants, listSavings, type ActionSaving } from './saving-groups';
 
 async function calculateQuarter(period: Period, own: readonly string[], models: ReadModels) {
   const { currency } = await requireAssociation(models);
@@ -15,8 +16,8 @@ async function calculateQuarter(period: Period, own: readonly string[], models: 
   const shownIds = new Set(keepShown(listSavings(lines, currency, 'due')).map(({ actionId }) => actionId));
   const shownLines = lines.filter(({ action }) => shownIds.has(action.id));
   return {
-    saved: addUp(keepShown(await readRecordedSavings(period, models))),
-    softSaved: addUp(keepShown(await readRecordedSavings(period, models, 'softSaved'))),
+    saved: sumMinor(keepShown(await readRecordedSavings(period, models))),
+    softSaved: sumMinor(keepShown(await readRecordedSavings(period, models, 'softSaved'))),
     participants: uniq(listParticipants(await readRecordedSavings(period, models, 'deeds'))),
     kept: addUpResults(shownLines, currency).kept,
   };

@@ -1,7 +1,7 @@
 // Decides which sums of savings can be shown without giving one member's saving away.
 import { partition, sortBy, sumBy } from 'es-toolkit';
 import { addUpResults, type ResultLine } from '@jointly/indicators';
-import { groupBy, type Currency } from '@jointly/kernel';
+import { groupBy, sumMinor, type Currency } from '@jointly/kernel';
 import { isFew, isLargeGroup } from '../../core/rights/small-groups';
 
 export interface Saving {
@@ -29,11 +29,9 @@ export const listSavings = (lines: readonly ResultLine[], currency: Currency, me
     })),
   );
 
-export const addUp = (savings: readonly Saving[]): number => sumBy(savings, ({ minor }) => minor);
-
 /** Lists those with a part in the sum. A member whose savings add up to zero hides nobody else in it. */
 export const listSavers = (savings: readonly Saving[]): string[] =>
-  [...groupBy(savings, ({ member }) => member)].filter(([, parts]) => addUp(parts) !== 0).map(([member]) => member);
+  [...groupBy(savings, ({ member }) => member)].filter(([, parts]) => sumMinor(parts) !== 0).map(([member]) => member);
 
 /**
  * Adds savings up. Returns null if fewer than three members have a part in the sum.
@@ -41,7 +39,7 @@ export const listSavers = (savings: readonly Saving[]): string[] =>
  */
 export function sumOfLargeGroup(savings: readonly Saving[], own: readonly string[]): number | null {
   const members = listSavers(savings).filter((member) => member !== '');
-  return isLargeGroup(members, own) ? addUp(savings) : null;
+  return isLargeGroup(members, own) ? sumMinor(savings) : null;
 }
 
 /**
@@ -86,7 +84,7 @@ export const keepShownActions = (
 /** Lists the members with deeds in a joint action of at least three. */
 export const listParticipants = (deeds: readonly ActionSaving[]): string[] =>
   [...groupByAction(deeds).values()].flatMap((ofAction) => {
-    const members = [...groupBy(ofAction, ({ member }) => member)].filter(([, own]) => addUp(own) > 0);
+    const members = [...groupBy(ofAction, ({ member }) => member)].filter(([, own]) => sumMinor(own) > 0);
     return isFew(members.length) ? [] : members.map(([member]) => member);
   });
 

@@ -1,6 +1,6 @@
 // What people see of a recorded action that waits for approval. A delegate who stands in for an officer is a
 // competitor. That delegate sees the price and the officers' rows, and no total from which other rows would follow.
-import { mapAsync, sumBy } from 'es-toolkit';
+import { mapAsync } from 'es-toolkit';
 import {
   associationStream,
   calculateRecordShares,
@@ -18,7 +18,7 @@ import {
   type TypedValue,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { Decimal } from '@jointly/kernel';
+import { Decimal, sumAmounts, sumDecimalsBy } from '@jointly/kernel';
 import type { ProposalDocument } from '@jointly/read-models';
 import { loadEnterprise, loadRecordedAction } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
@@ -126,7 +126,7 @@ function describePrice(statement: RecordStatement | undefined, officersFirms: re
   const shares = calculateRecordShares(statement, currency).filter(
     (share) => !officersFirms.includes(share.enterpriseId),
   );
-  const quantity = Decimal.sum(0, ...shares.map((share) => share.quantity ?? 0));
-  const minor = new Decimal(sumBy(shares, ({ amount }) => amount.minor));
+  const quantity = sumDecimalsBy(shares, (share) => share.quantity ?? 0);
+  const minor = new Decimal(sumAmounts(shares));
   return quantity.isZero() ? {} : { priceOfOthers: pricePerUnit(minor, quantity, currency) };
 }

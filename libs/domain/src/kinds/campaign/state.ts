@@ -4,6 +4,7 @@ import { Map } from 'immutable';
 import { omit, sumBy } from 'es-toolkit';
 import {
   ifSet,
+  sumAmounts,
   type Currency,
   type EnterpriseId,
   type EventId,
@@ -131,8 +132,7 @@ const listCountingCosts = ({ costs }: Campaign, name: string): CampaignCost[] =>
   [...costs.values()].filter(({ line, awaitsApproval, voided }) => line === name && !awaitsApproval && !voided);
 
 /** What was spent on a budget line so far, with tax, in minor units. */
-export const spentOn = (campaign: Campaign, name: string): number =>
-  sumBy(listCountingCosts(campaign, name), ({ amount }) => amount.minor);
+export const spentOn = (campaign: Campaign, name: string): number => sumAmounts(listCountingCosts(campaign, name));
 
 /**
  * Adds up the budget lines that have a price alone and on which money was spent. `alone` is what one member would pay

@@ -1,5 +1,5 @@
 // What a billed record makes each party owe, and when a record may be billed.
-import { groupBy, partition, sumBy } from 'es-toolkit';
+import { groupBy, partition } from 'es-toolkit';
 import {
   ifSet,
   inputRefusal,
@@ -7,6 +7,7 @@ import {
   money,
   newId,
   orThrow,
+  sumMinor,
   type AssociationId,
   type CommandId,
   type Currency,
@@ -68,7 +69,7 @@ export function listDebtChanges({ before, after, currency }: RecordChange): Debt
   const reversals = listDebts(before, currency).map((debt) => ({ ...debt, minor: -debt.minor }));
   const versionsByDebt = groupBy([...reversals, ...listDebts(after, currency)], identifyDebt);
   const changes = Object.values(versionsByDebt)
-    .map((debts) => ({ ...orThrow(debts[0], 'a debt'), minor: sumBy(debts, ({ minor }) => minor) }))
+    .map((debts) => ({ ...orThrow(debts[0], 'a debt'), minor: sumMinor(debts) }))
     .filter(({ minor }) => minor !== 0);
   return partition(changes, ({ isOutlay }) => !isOutlay).flat();
 }

@@ -1,6 +1,14 @@
 // Members can pay the supplier for the others. What such a payer paid is its outlay.
-import { isEqual, sumBy } from 'es-toolkit';
-import { allocate, Decimal, inputRefusal, type Currency, type EnterpriseId, type Refusal } from '@jointly/kernel';
+import { isEqual } from 'es-toolkit';
+import {
+  allocate,
+  Decimal,
+  inputRefusal,
+  sumAmounts,
+  type Currency,
+  type EnterpriseId,
+  type Refusal,
+} from '@jointly/kernel';
 import { findFirstRefusal } from '../../framework/first-refusal';
 import { moneyRefusal } from '../../joint-action/amounts';
 import { refusal } from './refusals';
@@ -47,7 +55,7 @@ export function payersRefusal(statement: RecordStatement, currency: Currency): R
   if (grant?.minor && settlement === 'OUTSIDE')
     return inputRefusal('settlement', 'must be BILLED if members paid and there is a grant. No member owes the grant');
   const total = calculateRecordTotal(statement, currency);
-  const addsUp = sumBy(paidBy, ({ amount }) => amount.minor) === total.minor;
+  const addsUp = sumAmounts(paidBy) === total.minor;
   return outlaysRefusal(statement, currency) ?? (addsUp ? undefined : refusal('PAYERS_DO_NOT_ADD_UP', { total }));
 }
 

@@ -1,5 +1,5 @@
 // A record states the invoice's whole tax. Rows with a rate bear their own part of it, and all else shares the rest.
-import { Decimal, money, type Currency, type Refusal } from '@jointly/kernel';
+import { Decimal, money, sumDecimalsBy, type Currency, type Refusal } from '@jointly/kernel';
 import { refusal } from './refusals';
 import type { RecordRow, RecordStatement } from './statement';
 import { amountToShare, sumOwnAmounts, weighForRest } from './totals';
@@ -13,7 +13,7 @@ export function createTaxWeigher(statement: RecordStatement) {
   const valueOf = (rows: readonly RecordRow[]) =>
     weighForRest(rest, rows).times(restPerWeight).plus(sumOwnAmounts(rows));
   return (rows: readonly RecordRow[]) => ({
-    taxByRates: Decimal.sum(0, ...rows.map((row) => valueOf([row]).times(row.taxRate ?? 0))),
+    taxByRates: sumDecimalsBy(rows, (row) => valueOf([row]).times(row.taxRate ?? 0)),
     valueWithoutRate: valueOf(rows.filter(({ taxRate }) => taxRate === undefined)),
   });
 }

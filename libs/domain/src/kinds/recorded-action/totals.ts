@@ -1,12 +1,12 @@
 // The sums of a record's figures.
 import { sumBy } from 'es-toolkit';
-import { Decimal, money, type Currency, type Money } from '@jointly/kernel';
+import { Decimal, money, sumDecimalsBy, type Currency, type Money } from '@jointly/kernel';
 import type { RecordRow, RecordStatement } from './statement';
 
 export const sumOwnAmounts = (rows: readonly RecordRow[]): number => sumBy(rows, ({ amount }) => amount?.minor ?? 0);
 
 export const sumRowQuantities = (rows: readonly RecordRow[]): Decimal =>
-  Decimal.sum(0, ...rows.map(({ quantity }) => quantity ?? 0));
+  sumDecimalsBy(rows, ({ quantity }) => quantity ?? 0);
 
 /** The part of the amount that neither a grant nor a row's own amount covers, in minor units. A discount is negative. */
 export const amountToShare = ({ amount, grant, rows }: RecordStatement): number =>

@@ -1,7 +1,7 @@
 // Decides what stands behind a gain of an officer's firm, and whether it deserves a mark.
 import { partition, sumBy } from 'es-toolkit';
 import { isChangeByDispute, paymentOfDifference } from '@jointly/domain';
-import { daysAfter, groupBy, money, type Instant } from '@jointly/kernel';
+import { daysAfter, groupBy, money, sumAmounts, sumMinor, type Instant } from '@jointly/kernel';
 import type { MarkDetail } from '../review/mark-documents';
 import { movesMoney, type FollowedPosting, type PostingNote } from './documents';
 
@@ -19,7 +19,7 @@ const toleratedGap = 0.05;
 export const usualReduction = 0.1;
 const patienceDays = 30;
 
-export const sumOwed = (postings: readonly FollowedPosting[]): number => sumBy(postings, ({ amount }) => amount.minor);
+export const sumOwed = (postings: readonly FollowedPosting[]): number => sumAmounts(postings);
 
 /** Whether it is posted against what the parties of a joint action share among themselves. */
 const isPooled = ({ accounts }: FollowedPosting): boolean => accounts.some((name) => name.startsWith('action:'));
@@ -47,9 +47,9 @@ function followFunding(gain: FollowedPosting, { related, asOf }: Surroundings) {
   if (billed <= 0) return undefined;
   const settlements = bills.flatMap((bill) => bill.settlements).filter(({ datedAt }) => datedAt <= asOf);
   const [losses, payments] = partition(settlements, ({ isLost }) => isLost);
-  const missing = billed - sumBy(payments, ({ minor }) => minor);
+  const missing = billed - sumMinor(payments);
   const isPaid = missing <= toleratedGap * billed;
-  const loss = sumBy(losses, ({ minor }) => minor) > toleratedGap * billed ? losses.at(-1) : undefined;
+  const loss = sumMinor(losses) > toleratedGap * billed ? losses.at(-1) : undefined;
   const recentBills = bills.filter(
     ({ amount, at, dueAt = at }) => amount.minor > 0 && asOf <= daysAfter(dueAt, patienceDays),
   );

@@ -1,7 +1,7 @@
 // What a record gives to a party without a posting: money outside the books, and a share that is billed lower.
 import { compact, sumBy, uniq } from 'es-toolkit';
 import type { RecordVersion } from '@jointly/domain';
-import { indexBy } from '@jointly/kernel';
+import { indexBy, sumAmounts } from '@jointly/kernel';
 import type { Claims, FollowedPosting } from './documents';
 
 /** Each member's outlay or proceeds. An outlay that was repaid before its entry is no claim. */
@@ -15,7 +15,7 @@ export const listClaims = ({ kind, parts, paidBy = [], isRepaid }: RecordVersion
 /** The members that pay less tax than at the record's average rate. One percentage point is left for rounding. */
 function listTaxReliefs({ rows, parts }: RecordVersion): Map<string, number> {
   if (!rows.some(({ taxRate }) => taxRate)) return new Map();
-  const rate = sumBy(parts, ({ tax }) => tax.minor) / sumBy(parts, ({ amount }) => amount.minor);
+  const rate = sumBy(parts, ({ tax }) => tax.minor) / sumAmounts(parts);
   const relieved = parts.filter(({ amount, tax }) => tax.minor < Math.floor((rate - 0.01) * amount.minor));
   return new Map(relieved.map((part) => [part.enterpriseId, Math.round(rate * part.amount.minor) - part.tax.minor]));
 }

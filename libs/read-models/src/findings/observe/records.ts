@@ -7,7 +7,7 @@ import {
   type RecordPart,
   type RecordVersion,
 } from '@jointly/domain';
-import { Decimal, localMonth, type Instant } from '@jointly/kernel';
+import { Decimal, localMonth, sumDecimalsBy, type Instant } from '@jointly/kernel';
 import { wholeAssociation, type Recorded } from '@jointly/projections';
 import { toStep, withStep, type PaperUse, type PastAction } from '../observed';
 import { observation, type Tables } from '../tables';
@@ -73,7 +73,7 @@ function describeRecord(version: RecordVersion, earlier: PastAction | undefined,
 function describePrices({ recordId, unit = '', parts, total }: RecordVersion, hasSealedGoods: boolean) {
   const isMixed = hasSealedGoods || parts.every(({ quantity }) => quantity === undefined);
   function priceOf(group: readonly RecordPart[], minorOf: (part: RecordPart) => number) {
-    const quantity = isMixed ? new Decimal(1) : Decimal.sum(0, ...group.map((part) => part.quantity ?? 0));
+    const quantity = isMixed ? new Decimal(1) : sumDecimalsBy(group, (part) => part.quantity ?? 0);
     const minor = sumBy(group, minorOf);
     return minor > 0 && quantity.gt(0) ? pricePerUnit(new Decimal(minor), quantity, total.currency) : undefined;
   }
