@@ -6,19 +6,18 @@ import {
   bookOf,
   bookkeepingRoles,
   consortiumStream,
-  enterpriseStream,
   everMandated,
   haveAllActedFor,
   mayTakePart,
   ownsBook,
   type AnyAction,
   type ConsortiumState,
-  type EnterpriseState,
   type ThirdPersonRule,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import type { JsonObject } from '@jointly/kernel';
 import { findIdsOfWhole } from '../../core/commands/parts';
+import { loadEnterprise } from '../../core/queries/states';
 import { actionStream } from '../../core/rights/permit';
 import type { Viewer } from '../../core/rights/viewer';
 import { lacksStandIn } from '../proposals/stand-ins';
@@ -95,7 +94,7 @@ async function loadStakes(book: string, viewer: Viewer, models: ReadModels) {
     book !== associationBook && (await models.load<ConsortiumState>(consortiumStream(viewer.association, book)));
   const firmIds = uniq(mandates.map(({ enterpriseId }) => enterpriseId));
   return flatMapAsync(firmIds, async (enterpriseId) => {
-    const { state } = await models.load<EnterpriseState>(enterpriseStream(viewer.association, enterpriseId));
+    const state = await loadEnterprise(enterpriseId, models);
     const impartial = keepers.filter((keeper) => !everMandated(state, keeper));
     if (impartial.length === keepers.length || (owner && ownsBook({ owner }, enterpriseId))) return [];
     const helpers = difference(viewer.bookkeepers, keepers).filter((helper) => !everMandated(state, helper));

@@ -5,21 +5,18 @@ import {
   associationBook,
   bookOf,
   bookkeepingRoles,
-  bulkPurchaseStream,
-  enterpriseStream,
   everMandated,
   findLeaderId,
   jointSaleStream,
   listThirdPersonRules,
   networkStream,
   offices,
-  type BulkPurchaseState,
-  type EnterpriseState,
   type JointSaleState,
   type NetworkState,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { ifSet } from '@jointly/kernel';
+import { loadEnterprise, loadPurchase } from '../../core/queries/states';
 import { loadHeldOffices } from '../../core/rights/offices';
 import type { Viewer } from '../../core/rights/viewer';
 import { lacksAwardApprovers, lacksStandIn } from '../proposals/stand-ins';
@@ -55,7 +52,7 @@ async function findConcernedIds(
     return isSetUp ? {} : ifSet({ ownerId: asset?.owner.enterpriseId });
   }
   if (purchaseId && type === 'RecordInvoice') {
-    const { state } = await models.load<BulkPurchaseState>(bulkPurchaseStream(association, purchaseId));
+    const state = await loadPurchase(purchaseId, models);
     return state.status === 'ABSENT' ? {} : ifSet({ supplierMemberId: state.knownPrice?.supplierMemberId });
   }
   if (!networkId || type !== 'DismissLeader') return {};
@@ -67,7 +64,7 @@ async function findConcernedIds(
 async function listMandateCases({ ids: { enterpriseId } }: Draft, viewer: Viewer, models: ReadModels) {
   const officers = viewer.officersAs(offices);
   if (!enterpriseId || officers.length !== 2) return [];
-  const { state } = await models.load<EnterpriseState>(enterpriseStream(viewer.association, enterpriseId));
+  const state = await loadEnterprise(enterpriseId, models);
   if (state.status !== 'REGISTERED' || !everMandated(state, viewer.person)) return [];
   const hasNobody = state.mandates.every(
     ({ personId }) => officers.includes(personId) || !actsFor(state, personId, models.clock.now()),
@@ -77,7 +74,7 @@ async function listMandateCases({ ids: { enterpriseId } }: Draft, viewer: Viewer
 
 async function listSplitCases({ ids: { enterpriseId } }: Draft, viewer: Viewer, models: ReadModels) {
   if (!enterpriseId) return [];
-  const { state } = await models.load<EnterpriseState>(enterpriseStream(viewer.association, enterpriseId));
+  const state = await loadEnterprise(enterpriseId, models);
   if (!actsFor(state, viewer.person, models.clock.now())) return [];
   if (viewer.bookkeepers.some((officer) => !everMandated(state, officer))) return [];
   return [{ rule: 'SPLIT', enterpriseId, isNamed: true, hasNobody: await lacksStandIn(viewer, models) }];
