@@ -1,5 +1,5 @@
 // What is still owed: in a whole book, or by single enterprises.
-import { described, later, money, moneySchema, orThrow } from '@jointly/kernel';
+import { described, later, money, moneySchema } from '@jointly/kernel';
 import {
   accounts,
   associationShape,
@@ -13,6 +13,7 @@ import { flatMapAsync, sortBy } from 'es-toolkit';
 import { badInput } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { upToPage, type ListPage } from '../../core/lists/paging';
+import { requireAssociation } from '../../core/queries/states';
 import { association } from '../parties/association.fields';
 import { BookStateArgs, toStoredBook } from './book.args';
 import { requireBookkeeper } from './book-rights';
@@ -95,7 +96,7 @@ export const owedBy = defineField(enterpriseShape, 'owed', {
     if (!(await viewer.sees(id))) return null;
     const [debts] = await models.accounts.owed(models.clock.now(), id);
     const { open = 0, overdue = 0, disputed = 0 } = debts ?? {};
-    const { currency } = orThrow(await models.directory.association(), 'the association');
+    const { currency } = await requireAssociation(models);
     return { open: money(open, currency), overdue: money(overdue, currency), disputed: money(disputed, currency) };
   },
 });

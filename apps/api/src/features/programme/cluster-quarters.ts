@@ -2,7 +2,7 @@
 import { mapAsync, memoize, uniq } from 'es-toolkit';
 import { addUpResults, linesByEnd, type Period, type Ratio, type ResultLine } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
-import { earliest, money, orThrow, type Money } from '@jointly/kernel';
+import { earliest, money, type Money } from '@jointly/kernel';
 import { requireAssociation } from '../../core/queries/states';
 import { exposesMember } from '../../core/rights/small-groups';
 import type { Viewer } from '../../core/rights/viewer';
@@ -20,7 +20,7 @@ export interface Quarter extends Period {
 
 /** Reads all quarters since the founding or an earlier result. Only those who see totals get the running one. */
 export async function readQuarters(viewer: Viewer, clusterId: string, models: ReadModels): Promise<Quarter[]> {
-  const { foundedAt } = orThrow(await models.directory.association(), 'the association');
+  const { foundedAt } = await requireAssociation(models);
   const scope = await withoutWithheld(viewer, await findClusterScope(viewer, clusterId, models), models);
   const lines = await models.results.lines(scope);
   const periods = await listQuartersSince(lines.map(({ at }) => at).reduce(earliest, foundedAt), models);

@@ -1,10 +1,11 @@
 // The group's three figures, for its members.
 import { mapAsync, sumBy, union, uniq } from 'es-toolkit';
 import { ratio, ratioShape } from '@jointly/indicators';
-import { described, instantSchema, money, moneySchema, nullable, orThrow } from '@jointly/kernel';
+import { described, instantSchema, money, moneySchema, nullable } from '@jointly/kernel';
 import { defineDocument, directory, facts, history, wholeList } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { listMembersDuring } from '../../core/queries/members-during';
+import { requireAssociation } from '../../core/queries/states';
 import { readGroupQuarter } from './group-quarter';
 import { followsCluster, lastQuarterEnd, listQuartersSince } from './quarters';
 
@@ -26,7 +27,7 @@ export const groupResults = defineField('Query', 'groupResults', {
   cost: 1_000,
   waitsFor: [facts, directory, history],
   async answer(viewer, _args, models) {
-    const { foundedAt, currency } = orThrow(await models.directory.association(), 'the association');
+    const { foundedAt, currency } = await requireAssociation(models);
     const periods = (await listQuartersSince(foundedAt, models)).slice(-5, -1);
     const own = await viewer.ownEnterprises();
     const isMember = (await models.directory.enterprisesById(own)).some(({ memberships }) =>

@@ -4,7 +4,7 @@ import { sortBy, uniqBy } from 'es-toolkit';
 import { covers, instantSchema } from '@jointly/domain';
 import { ratio, ratioShape } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
-import { daysAfter, described, earliest, later, latest, orThrow, type Instant } from '@jointly/kernel';
+import { daysAfter, described, earliest, later, latest, type Instant } from '@jointly/kernel';
 import { clusterShape, defineDocument, directory, type Scope, type Tie, suggestions } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
@@ -92,7 +92,7 @@ export const hasHadAgent = defineField(clusterShape, 'hasHadAgent', {
   type: Type.Boolean(),
   waitsFor: [directory],
   async answer(_viewer, { id }, models) {
-    const { agents } = orThrow(await models.directory.association(), 'the association');
+    const { agents } = await requireAssociation(models);
     return agents.some((term) => covers(term, [id]));
   },
 });

@@ -4,12 +4,13 @@ import { orThrow } from '@jointly/kernel';
 import { directory, recordedActions, recordedActionShape, type RecordedActionDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
+import { requireAssociation } from '../../core/queries/states';
 
 const proofOfPapers = defineQuery({
   waitsFor: [recordedActions, directory],
   async answer(_viewer, { id }: { readonly id: string }, models) {
     const record = orThrow((await models.recordedActions.recordsById([id]))[0], 'the record');
-    const association = orThrow(await models.directory.association(), 'the association');
+    const association = await requireAssociation(models);
     const oneApproverWithoutFirm = [[]];
     return {
       byPapers: judgeRecordProof(

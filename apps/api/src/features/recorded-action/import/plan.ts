@@ -10,10 +10,11 @@ import {
   type RecordInput,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { getOrAdd, inputRefusals, orThrow, type Refusal } from '@jointly/kernel';
+import { getOrAdd, inputRefusals, type Refusal } from '@jointly/kernel';
 import { recordedActions, type RecordedActionDocument } from '@jointly/read-models';
 import type { ListedAction, Question } from '@jointly/tables';
 import { refusalNow } from '../../../core/queries/refusal';
+import { requireAssociation } from '../../../core/queries/states';
 import type { Viewer } from '../../../core/rights/viewer';
 import { completeRecord } from '../record.mutations';
 import { modelsOfRepeats, repeatedRecordRefusal } from '../repeats/refusing';
@@ -133,7 +134,7 @@ async function loadCheck(viewer: Viewer, models: ReadModels) {
 /** Each action passes the checks of `recordJointAction`, and is compared with the list's earlier ones. @throws UnreadableTable */
 export async function planImport(viewer: Viewer, list: SentList, models: ReadModels) {
   const reading = await readActions(list, models);
-  const association = orThrow(await models.directory.association(), 'the association');
+  const association = await requireAssociation(models);
   const toRecord = recordMaker(association);
   const { currency } = association;
   const records = await loadRecordFinder(models);

@@ -3,10 +3,11 @@ import { memoize } from 'es-toolkit';
 import { Temporal } from 'temporal-polyfill';
 import type { RecordInput } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { currencyDigits, Decimal, ifSet, instant, orThrow, roundMoney, type EnterpriseId } from '@jointly/kernel';
+import { currencyDigits, Decimal, ifSet, instant, roundMoney, type EnterpriseId } from '@jointly/kernel';
 import { wholeList } from '@jointly/read-models';
 import { pastActions, readListInThread, type ListChoices, type ListedAction } from '@jointly/tables';
 import { decodeContent } from '../../../core/fields/list-choices';
+import { requireAssociation } from '../../../core/queries/states';
 
 export interface SentList {
   readonly text?: string | null;
@@ -17,7 +18,7 @@ export interface SentList {
 
 /** Former members are known too, since they may have taken part before they left. @throws UnreadableTable */
 export async function readActions(list: SentList, models: ReadModels) {
-  const { currency } = orThrow(await models.directory.association(), 'the association');
+  const { currency } = await requireAssociation(models);
   const { entries: enterprises } = await models.directory.enterprises(wholeList);
   const { entries: suppliers } = await models.directory.suppliers(wholeList);
   const known = {
