@@ -21,7 +21,7 @@ import type { ToDo } from '../joint-actions/tasks';
 import { toDo } from '../joint-actions/to-do.queries';
 import { findGivenAnswer } from './given-answer';
 import { proposeAnswer, type Interest } from './proposed-answer';
-import { seesSuggestions, suggestionModels } from './sight';
+import { requireSuggestion, seesSuggestions, suggestionModels } from './sight';
 
 const openedShape = defineDocument('OpenedSuggestion', 'A suggestion’s joint action, with the viewer’s next step.', {
   suggestionId: described(idSchema, 'What a member asked. Null if it was closed, and is now hidden from the viewer.'),
@@ -123,7 +123,7 @@ export const wasCalledOff = defineField(suggestionShape, 'wasCalledOff', {
   type: Type.Boolean(),
   waitsFor: suggestionModels,
   async answer(_viewer, { id }, models) {
-    const { actionId } = orThrow((await models.suggestions.byIds([id]))[0], 'the suggestion');
+    const { actionId } = await requireSuggestion(id, models);
     return actionId ? hasFallenThrough(await loadEnd(actionId, models)) : false;
   },
 });
@@ -133,7 +133,7 @@ export const viewerMayOpen = defineField(suggestionShape, 'viewerMayOpen', {
   type: Type.Boolean(),
   waitsFor: suggestionModels,
   async answer(viewer, { id }, models) {
-    const suggestion = orThrow((await models.suggestions.byIds([id]))[0], 'the suggestion');
+    const suggestion = await requireSuggestion(id, models);
     const isRecent = suggestion.expiresAt > daysBefore(models.clock.now(), suggestionDays);
     return isRecent && mayOpen(viewer, suggestion, models);
   },

@@ -1,6 +1,7 @@
 // Who sees a suggestion, and who sees its answers.
 import { isMember } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
+import { orThrow } from '@jointly/kernel';
 import { directory, suggestions, type SuggestionDocument } from '@jointly/read-models';
 import { filterAsync } from '../../core/queries/filter-async';
 import { loadEnterprise } from '../../core/queries/states';
@@ -41,3 +42,6 @@ export async function suggestionsShownTo(viewer: Viewer, ids: readonly string[],
     return hasExpired ? { ...suggestion, status: 'EXPIRED' } : suggestion;
   });
 }
+
+export const requireSuggestion = async (id: string, models: ReadModels): Promise<SuggestionDocument> =>
+  orThrow((await models.suggestions.byIds([id]))[0], 'the suggestion');

@@ -1,6 +1,6 @@
 import { Type } from '@sinclair/typebox';
 import { CloseSuggestion } from '@jointly/domain';
-import { described, nullable, orThrow, quantityValueSchema, sumDecimalsBy } from '@jointly/kernel';
+import { described, nullable, quantityValueSchema, sumDecimalsBy } from '@jointly/kernel';
 import { suggestionAnswerShape, suggestionShape, wholeList } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { defineFields } from '../../core/fields/define-fields';
@@ -9,7 +9,7 @@ import { connectionType } from '../../core/graphql/types/connection';
 import { pageRequest, pageToConnection } from '../../core/lists/paging';
 import { defineQuery } from '../../core/queries/query';
 import { refusalNow } from '../../core/queries/refusal';
-import { seesAllAnswers, seesSuggestions, suggestionModels as waitsFor } from './sight';
+import { requireSuggestion, seesAllAnswers, seesSuggestions, suggestionModels as waitsFor } from './sight';
 
 const openSuggestions = defineQuery({
   waitsFor,
@@ -66,7 +66,7 @@ const detailsShape = Type.Object({
 export const details = defineFields(suggestionShape, detailsShape, {
   waitsFor,
   async answer(viewer, { id }, models) {
-    const { enterpriseId, status } = orThrow((await models.suggestions.byIds([id]))[0], 'the suggestion');
+    const { enterpriseId, status } = await requireSuggestion(id, models);
     const refusal = await refusalNow(CloseSuggestion, { suggestionId: id, enterpriseId }, viewer, models);
     const viewerMayClose = status !== 'CLOSED' && !refusal;
     if (!(await seesAllAnswers(viewer, id, models))) return { viewerMayClose, totalQuantity: null };
