@@ -43,8 +43,8 @@ const completedRecord = defineQuery({
 });
 
 /** Sends a record for approval, with all the checks of the server. */
-const sendRecord = async (work: MutationContext, record: SentRecord, keySuffix?: string): Promise<Outcome> =>
-  sendUnlessCounted(work, RecordJointAction, await work.ask(completedRecord, record), keySuffix);
+const sendRecord = async (work: MutationContext, record: SentRecord): Promise<Outcome> =>
+  sendUnlessCounted(work, RecordJointAction, await work.ask(completedRecord, record));
 
 export const recordMutation = mutation(RecordJointAction, {
   returns,
