@@ -1,20 +1,17 @@
 // A corrected time of weighing moves all that was dated by it: the advance, the lot's bill and tax, costs and proceeds.
 import { compact } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
-import type { Action } from '../../accounts/events';
 import { followLast, moveDays, withMovedDay } from '../../accounts/settlement/moved-days';
 import type { DayChange, MovedDays, PossibleMove } from '../../accounts/settlement/moved-days';
 import { creditor, memberParty, supplierParty } from '../../accounts/settlement/postings';
 import type { SaleData } from './events';
-import type { Delivery, Lot, Sale } from './state';
+import { actionOf, type Delivery, type Lot, type Sale } from './state';
 import { getOrThrow } from '../../framework/get-or-throw';
 
 type Weighing = Pick<SaleData<'SaleDelivered'>, 'corrects' | 'movedFrom' | 'weighedAt' | 'quantity'>;
 
 /** The time of each delivery before and after the correction. */
 type Weighings = ReadonlyMap<string, DayChange>;
-
-const actionOf = ({ saleId }: Sale): Action => ({ kind: 'jointSale', id: saleId });
 
 export function followWeighing(sale: Sale, { corrects, movedFrom, weighedAt, quantity }: Weighing) {
   const wrongId = corrects ?? movedFrom;

@@ -6,7 +6,7 @@ import type { ResultTable } from '../../framework/fact-table';
 import type { JointSaleEvent, SaleData } from './events';
 import { describeInterimProceeds, hasInterimProceeds, listGateBaselines, sumCommission } from './interim-proceeds';
 import { isOpen, isPaidAsBilled } from './phase';
-import { creditedTo, latestShares, type JointSaleState, type Sale } from './state';
+import { actionOf, creditedTo, latestShares, type JointSaleState, type Sale } from './state';
 import { isGainProven } from './proof';
 
 export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
@@ -50,8 +50,6 @@ export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
   SalePromiseExcused: interimProceeds,
   SaleWeighingClosed: endedDeliveries,
 };
-
-const actionOf = ({ saleId: id }: Sale) => ({ kind: 'jointSale', id });
 
 function happened(sale: Sale): ResultFact[] {
   const times = [...sale.deliveries.values()].map(({ weighedAt }) => weighedAt);

@@ -223,3 +223,5 @@ export interface DatedSharing extends Required<TradeDay> {
   readonly lotIds: readonly string[];
   readonly commission: number;
 }
+
+export const actionOf = ({ saleId: id }: Sale) => ({ kind: 'jointSale', id });

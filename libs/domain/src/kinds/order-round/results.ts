@@ -3,6 +3,7 @@ import type { ResultTable } from '../../framework/fact-table';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { bookOf } from '../../framework/streams';
 import { baselineClass } from '../../joint-action/baseline';
+import { actionOf } from './action';
 import type { RoundEvent } from './events';
 import { isDepositOnly } from './extras/articles';
 import { listTakenQuantities } from './rules/quantities';
@@ -68,8 +69,6 @@ function calculateFurtherRelief(lines: MemberBill['lines'], { covered, goods }: 
   const shareOfComparedGoods = covered / goods;
   return Math.round(furtherRelief * shareOfComparedGoods);
 }
-
-const actionOf = ({ roundId: id }: Round) => ({ kind: 'orderRound', id });
 
 /** States when the goods arrived and who gets any. It states nothing until all that arrived is allotted. */
 function receiptFacts(round: Round): ResultFact[] {

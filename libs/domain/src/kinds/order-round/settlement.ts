@@ -1,10 +1,10 @@
 import { money, partId, sumMinor } from '@jointly/kernel';
 import { postSupplierInvoice, postVoidedInvoice } from '../../billing/supplier-invoice';
 import { defineSettlement, onlyMovesDays } from '../../accounts/settlement/trade-day';
-import type { Action } from '../../accounts/events';
 import { memberParty, noteWaiver, postDebt } from '../../accounts/settlement/postings';
 import type { Reaction } from '../../framework/process-manager';
 import { postOwnShare } from '../../accounts/settlement/own-share';
+import { actionOf } from './action';
 import type { AgreementEvent } from './agreement/events';
 import type { RoundData, RoundEvent } from './events';
 import { isApartFromBill } from './rules/refunds';
@@ -53,8 +53,6 @@ export const roundSettlementProcess = defineSettlement<RoundEvent | AgreementEve
 interface OfRound {
   readonly roundId: string;
 }
-
-const actionOf = ({ roundId }: OfRound): Action => ({ kind: 'orderRound', id: roundId });
 
 const countOrder = ({ roundId, agreementId }: OfRound & { readonly agreementId?: string }): Reaction[] =>
   agreementId === undefined ? [] : [{ type: 'CountRoundOrder', data: { agreementId, roundId } }];

@@ -3,6 +3,7 @@ import type { AccountEvent, Action, Party } from '../../accounts/events';
 import { memberParty, ownAccount, postDebt, postTransfer } from '../../accounts/settlement/postings';
 import { isChangeByDispute } from '../../accounts/state/item-ids';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
+import { actionOf } from './counted-parts';
 import type { RecordedActionEvent, RecordVersion } from './events';
 
 /** Posts what a billed record, its correction or its withdrawal changes on each account. It never posts a payment. */
@@ -27,8 +28,6 @@ const moveDisputedLoss = (action: Action, parties: readonly Party[]): Reaction[]
     .map(({ id: memberId }) => ({ type: 'MoveDisputedLoss', data: { party: ownAccount(), action, memberId } }));
 
 type OfRecord = Pick<RecordVersion, 'recordId'>;
-
-const actionOf = ({ recordId: id }: OfRecord) => ({ kind: 'recordedAction', id });
 
 const followRecord = (record: OfRecord, parties: readonly Party[]): Reaction[] =>
   parties.map((party) => ({ type: 'FollowRecord', data: { party, action: actionOf(record) } }));

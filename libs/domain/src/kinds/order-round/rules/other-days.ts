@@ -6,6 +6,7 @@ import type { DatedPart } from '../../../accounts/settlement/own-share';
 import type { AccountState } from '../../../accounts/state/account';
 import { requireItemDate, signedAmountLeft, type Item } from '../../../accounts/state/items';
 import { listLostDeposits, listOtherLeftovers } from '../../../accounts/state/store';
+import { actionOf } from '../action';
 import type { RoundData } from '../events';
 import type { Round } from '../state';
 import { listDepositCredits } from './deposit-claim';
@@ -31,9 +32,9 @@ function subtractParts(parts: readonly DatedPart[], earlierParts: readonly Dated
     .filter(({ minor }) => minor !== 0);
 }
 
-function listRecovered({ roundId: id }: Round, { shelf }: Figures, account: AccountState, tradedAt: Instant) {
+function listRecovered(round: Round, { shelf }: Figures, account: AccountState, tradedAt: Instant) {
   if (shelf.recovered === 0) return [];
-  const writeOffs = listOtherLeftovers(account, { kind: 'orderRound', id });
+  const writeOffs = listOtherLeftovers(account, actionOf(round));
   return takeBack(writeOffs, shelf.recovered - shelf.unsold, tradedAt).map(({ datedAt, minor }): DatedPart => ({
     kind: 'leftovers',
     datedAt,

@@ -3,6 +3,7 @@
 import { clamp, sumBy } from 'es-toolkit';
 import type { AccountState } from '../../../accounts/state/account';
 import { sumOtherLeftovers } from '../../../accounts/state/store';
+import { actionOf } from '../action';
 import type { Round } from '../state';
 import { calculateLeftovers, sumFromShelf, type Bills } from './stock';
 
@@ -24,7 +25,7 @@ function calculateRecovered(round: Round, sales: number, account: AccountState):
   if (sales === 0) return 0;
   const last = round.billing?.shelf ?? { sales: sumShelfSales(round, [...round.bills.values()]), recovered: 0 };
   const most = last.recovered + Math.max(0, sales - last.sales);
-  const writtenOff = sumOtherLeftovers(account, { kind: 'orderRound', id: round.roundId });
+  const writtenOff = sumOtherLeftovers(account, actionOf(round));
   return Math.min(sales, clamp(writtenOff, last.recovered, most));
 }
 
