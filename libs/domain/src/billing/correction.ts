@@ -1,7 +1,7 @@
 // Calculates the document that corrects a member's bill. The document takes back each line that changed, and states the
 // line again with its right figures. If 5 kg were billed and the member took 4 kg, it has a line of -5 kg and a line of
 // 4 kg.
-import { uniq, compact } from 'es-toolkit';
+import { partition, uniq, compact } from 'es-toolkit';
 import { Decimal, groupBy, indexBy, orThrow, sumMinor } from '@jointly/kernel';
 import { computeTaxes, type BilledLine, type BilledTax } from '../invoices/content';
 
@@ -17,8 +17,7 @@ const buildLineKey = ({ kind, code, name, taxRate }: BilledLine): string =>
  * come first and stay as they are, since a bill has each article once.
  */
 export function mergeBilledLines(lines: readonly BilledLine[]): BilledLine[] {
-  const goods = lines.filter(({ kind }) => kind === 'GOODS');
-  const charges = lines.filter(({ kind }) => kind !== 'GOODS');
+  const [goods, charges] = partition(lines, ({ kind }) => kind === 'GOODS');
   const mergedCharges = [...groupBy(charges, buildLineKey).values()]
     .map((group) => ({ ...orThrow(group[0], 'the first line of a group'), minor: sumMinor(group) }))
     .filter(({ minor }) => minor !== 0);

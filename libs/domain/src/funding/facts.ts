@@ -74,7 +74,7 @@ export const fundingFacts: FactTable<FundingState, FundingEvent> = {
 const getFunding = (state: FundingState, { fundingId }: OfFunding): Funding =>
   getOrThrow(requireExisting(state).fundings, fundingId);
 
-const listPledgers = ({ contributions }: Funding): EnterpriseId[] => [
+export const listPledgers = ({ contributions }: Funding): EnterpriseId[] => [
   ...contributions.filter(({ pledged }) => pledged.minor > 0).keys(),
 ];
 

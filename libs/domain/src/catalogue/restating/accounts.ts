@@ -1,6 +1,6 @@
 // A corrected entry stays in its bank account.
 import { EnterIncomeOrExpense, EnterPayment, EnterTransfer } from '../../accounts';
-import { isAddedBankAccount } from '../../accounts/chart';
+import { isAddedBankAccount, isBankAccount } from '../../accounts/chart';
 import { accountOfReplaced } from '../../accounts/commands/replacing';
 import { findItem } from '../../accounts/state/account';
 import { keeps } from './keeping';
@@ -31,7 +31,7 @@ export const ofAccounts = [
       const replaced = findItem(account, replaces);
       const sides = [replaced?.against, replaced?.to];
       // If only one side was in the bank, a correction of the direction takes its account to the other side.
-      const banks = sides.filter((side) => side === 'bank' || isAddedBankAccount(side));
+      const banks = sides.filter(isBankAccount);
       const [source, target] = from === to ? sides : [banks.at(0), banks.at(-1)];
       return { fromBankAccount: ifStillInBank(source, from), toBankAccount: ifStillInBank(target, to) };
     },

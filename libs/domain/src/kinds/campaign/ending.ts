@@ -35,6 +35,7 @@ import type { Campaign } from './state';
 import { findOpenFunding } from '../../funding/holds';
 import { moveDays } from '../../accounts/settlement/moved-days';
 import { creditor } from '../../accounts/settlement/postings';
+import { listPledgers } from '../../funding/facts';
 import { areValidCosts, finalCostsSchema, listOverspentCosts, recordFinalCosts, withFinalCosts } from './final-costs';
 
 type MoneyLookups = AssociationLookups & FundingLookups & { readonly pool: StreamState<PoolTotalsState> };
@@ -46,7 +47,7 @@ const nothingWaits: CampaignRule = ({ costs }) =>
 const listJoined = ({ fair }: Campaign, { funding }: FundingLookups): EnterpriseId[] =>
   openOrRaisedFundings(funding.state)
     .filter(({ isRaised }) => fair && isRaised)
-    .flatMap(({ contributions }) => [...contributions.filter(({ pledged }) => pledged.minor > 0).keys()]);
+    .flatMap(listPledgers);
 
 /** Without a reason, a cancelled campaign would count as held. Only a billed fair can be restored in this way. */
 const repeatsTheReason: CampaignRule<{ readonly reason?: string }, MoneyLookups> = (campaign, { data }, known) =>

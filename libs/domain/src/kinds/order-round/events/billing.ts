@@ -21,6 +21,7 @@ import {
   instantSchema,
   nameSchema,
   objectSchema,
+  optionalFlag,
   reasonSchema,
   shareSchema,
 } from '../../../framework/schemas';
@@ -44,7 +45,7 @@ const freeGoodsSchema = objectSchema({
   ...articleQuantitySchema.properties,
   unitDecimals: articleSchema.properties.unitDecimals,
   /** Set if they first go to the members that would get less than was ordered for them. Absent up to 0.6. */
-  fillsOrders: optional(Type.Literal(true)),
+  fillsOrders: optionalFlag(),
 });
 export type FreeGoods = Static<typeof freeGoodsSchema>;
 
@@ -60,7 +61,7 @@ export const RoundReceiptRecorded = defineEvent(
     freeGoods: optional(Type.Array(freeGoodsSchema)),
     /** The articles that are allotted again. */
     replanned: Type.Array(articleCodeSchema),
-    isCorrection: optional(Type.Literal(true), 'The earlier count was wrong, and no goods came late.'),
+    isCorrection: optionalFlag('The earlier count was wrong, and no goods came late.'),
     arrivedAt: optional(instantSchema, 'The corrected time of arrival.'),
     ...movedDaysField,
     evidence: optional(evidenceAbout('supplierId')),
@@ -269,8 +270,8 @@ export const RoundMemberBilled = defineEvent('RoundMemberBilled', 'A member got 
   /** What this document changes in the amount for goods that the member did not agree to, in minor units. */
   unsigned: optional(Type.Integer()),
   /** Set on a credit note that has further goods, and is a credit only because of returned empties. */
-  isForEmpties: optional(Type.Literal(true)),
-  recountsEmpties: optional(Type.Literal(true), 'It corrects the empties that were deducted on the member’s bill.'),
+  isForEmpties: optionalFlag(),
+  recountsEmpties: optionalFlag('It corrects the empties that were deducted on the member’s bill.'),
   lowersRefund: optional(idSchema, 'The billing that refunded too many empties.'),
   /** The refunds of empties that are taken back together with the whole bill. */
   cancelsRefunds: optional(Type.Array(objectSchema({ billingId: idSchema, minor: Type.Integer() }))),
