@@ -38,7 +38,7 @@ export class Sample {
 
   /** The columns that headings or the person propose for these meanings. */
   headed(...meanings: readonly Meaning[]): number[] {
-    return meanings.flatMap((meaning) => this.table.columns[meaning] ?? []);
+    return this.table.columnsFor(...meanings);
   }
 
   /** The columns that the person chose for these meanings, or whose whole heading is a known term for one of them. */

@@ -6,7 +6,7 @@ import type { BankLine, BankTable, Meaning } from './meanings';
 import { directionInCell } from './sides';
 
 export function sums(table: BankTable, { currency, decimals }: Books): Sums<Meaning> {
-  const columns = (['amount', 'in', 'out', 'net', 'fee'] as const).flatMap((meaning) => table.columns[meaning] ?? []);
+  const columns = table.columnsFor('amount', 'in', 'out', 'net', 'fee');
   const read = numberReader(table, columns, decimals);
   const scale = table.report.given('AMOUNTS_IN') === 'CENTS' ? 10 ** decimals : 1;
   function readSigned(line: BankLine): number {

@@ -84,6 +84,11 @@ export class ListTable<Meaning extends string> implements FoundTable<Meaning> {
     return this.headingOf(this.columns[meaning]?.[0] ?? -1);
   }
 
+  /** The indexes of the columns that have one of these meanings. */
+  columnsFor(...meanings: readonly Meaning[]): number[] {
+    return meanings.flatMap((meaning) => this.columns[meaning] ?? []);
+  }
+
   /** Whether a column or a constant has this meaning. */
   has(meaning: Meaning): boolean {
     return Boolean(this.columns[meaning] ?? this.constants[meaning]);

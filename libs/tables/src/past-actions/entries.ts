@@ -6,10 +6,10 @@ import { isTick, saysNo } from './ticks';
 
 /** Whether a row is a note or a heading between the actions, such as "March". */
 export function isNote(line: Line): boolean {
-  const { date = [], title = [], share = [], outlay = [] } = line.table.columns;
+  const { date = [], title = [] } = line.table.columns;
   const isNamed = line.text(date[0]) && line.text(title[0]);
-  const figures = [...figureMeanings, 'end' as const].flatMap((meaning) => line.table.columns[meaning] ?? []);
-  return !isNamed && ['member' as const, ...figures, ...share, ...outlay].every((at) => isBlank(line.text(at)));
+  const figures = line.table.columnsFor(...figureMeanings, 'end', 'share', 'outlay');
+  return !isNamed && ['member' as const, ...figures].every((at) => isBlank(line.text(at)));
 }
 
 /** Whether a row was prepared and never used. It lacks a title or a date, and has at most a price. */

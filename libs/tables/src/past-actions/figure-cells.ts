@@ -57,7 +57,7 @@ export class FigureCells {
     private readonly known: PastActionsKnown,
   ) {
     // A long list repeats most of its figures, so each is read only once. A typed price shows nothing about the list.
-    const indexes = ([...figureMeanings, 'share', 'start', 'end'] as const).flatMap((at) => table.columns[at] ?? []);
+    const indexes = table.columnsFor(...figureMeanings, 'share', 'start', 'end');
     this.readMoney = memoize(figureReader(table.cells(...moneyMeanings), known.decimals, table.language, table.report));
     // A quantity can have three decimals. So "1.250" is asked about in any language, unless other cells show the mark.
     const anyLanguage = undefined;

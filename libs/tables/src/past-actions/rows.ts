@@ -28,14 +28,14 @@ const saysCancelled = /\b(?:cancell?ed|annul[ée]|anulad[oa])/i;
 function isTooLong(table: Table): boolean {
   const lines = table.lines.filter((line) => !line.isTotal);
   const countFigures = (index: number) => lines.filter((line) => /[1-9]/.test(`${line.cell(index)}`)).length;
-  const memberColumns = table.has('member') ? [] : (table.columns.share ?? []);
+  const memberColumns = table.has('member') ? [] : table.columnsFor('share');
   return lines.length > pastActionLimits.rows || sumBy(memberColumns, countFigures) > pastActionLimits.figures;
 }
 
 /** A list of deliveries or hours may have no price. The person types one, which is for the first row's unit. */
 function typedPriceReader(table: Table) {
   const { columns, report } = table;
-  const moneyColumns = [columns.price, columns.amount, columns.total].flatMap((indexes) => indexes ?? []);
+  const moneyColumns = table.columnsFor('price', 'amount', 'total');
   // An unknown column may still turn out to be the price.
   const isSettled = report.questions.every(({ code, answer }) => answer ?? !code.startsWith('UNUSED_FIGURES'));
   const needsPrice = isSettled && report.mayAsk('ALL:price') && table.cells(...moneyColumns).length === 0;

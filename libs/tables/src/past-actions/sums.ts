@@ -28,10 +28,8 @@ const hasRefusedFigure = ({ remarks }: Line): boolean =>
   remarks.some(({ code }) => code === 'NOT_A_FIGURE' || code === 'NO_BOOK_AMOUNT');
 
 export function sums(table: Table, { currency, decimals }: PastActionsKnown): Sums<Meaning> {
-  const shares = table.has('member') ? [] : (table.columns.share ?? []);
-  const columns = [...moneyMeanings, 'quantity' as const]
-    .flatMap((meaning) => table.columns[meaning] ?? [])
-    .concat(shares);
+  const shares = table.has('member') ? [] : table.columnsFor('share');
+  const columns = table.columnsFor(...moneyMeanings, 'quantity').concat(shares);
   const read = numberReader(table, columns, decimals);
   const firstLines = findFirstLines(listAllLines(table));
   const findAnswer = memoize((code: string) => table.report.given(forSheet(code, table)));

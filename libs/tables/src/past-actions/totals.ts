@@ -39,12 +39,12 @@ function listBalances({ share = [], outlay = [] }: Table['columns'], lines: read
   return lastCost < 0 ? [] : lines.slice(lastCost + 1).filter((line) => !line.text('member') && hasDebt(line));
 }
 
-export function findTotals({ columns, report }: Table, lines: readonly Line[]): Set<Line> {
-  const balances = listBalances(columns, lines);
-  if (balances[0]) report.note('OPEN_BALANCES', { row: balances[0].place });
+export function findTotals(table: Table, lines: readonly Line[]): Set<Line> {
+  const balances = listBalances(table.columns, lines);
+  if (balances[0]) table.report.note('OPEN_BALANCES', { row: balances[0].place });
   const named = new Set([...lines.filter(isNamedTotal), ...balances]);
   const rest = lines.filter((line) => !named.has(line));
   if (!rest.some(isUnnamed)) return named;
-  const indexes = [columns.quantity, columns.amount, columns.total, columns.share].flatMap((found) => found ?? []);
+  const indexes = table.columnsFor('quantity', 'amount', 'total', 'share');
   return new Set([...named, ...indexes.flatMap((index) => listSums(rest, index))]);
 }

@@ -72,7 +72,7 @@ export class Figures {
     private readonly currency: string,
     private readonly isPreview = false,
   ) {
-    const cells = uniq(table.cells(...meaningsWithFigures.flatMap((meaning) => table.columns[meaning] ?? [])));
+    const cells = uniq(table.cells(...table.columnsFor(...meaningsWithFigures)));
     const { maximumFractionDigits } = new Intl.NumberFormat('en', { style: 'currency', currency }).resolvedOptions();
     const unknownLanguage = undefined;
     // A price for one unit can have more decimals than its currency.

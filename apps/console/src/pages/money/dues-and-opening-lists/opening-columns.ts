@@ -161,10 +161,7 @@ const listSearchedColumns = ({ heading }: Table): number[] =>
 const isWholeAmount = (text: string): boolean => isFigure(text) && !/^(?:\+|0\d|20[1-4]\d$)|\d{8}/.test(text);
 
 export const listUnusedColumns = (table: Table): number[] =>
-  difference(
-    listSearchedColumns(table),
-    meanings.flatMap((meaning) => table.columns[meaning] ?? []),
-  );
+  difference(listSearchedColumns(table), table.columnsFor(...meanings));
 
 /** Whole numbers before the names count the rows. */
 const hasAmounts = (table: Table, column: number): boolean =>

@@ -34,7 +34,7 @@ export function readSide(text: string): 1 | -1 | undefined {
  */
 function createAmountReader(table: ListTable<Meaning>, { currency, language }: Known) {
   const decimals = currencyDigits(currency);
-  const indexes = amountColumns.flatMap((meaning) => table.columns[meaning] ?? []);
+  const indexes = table.columnsFor(...amountColumns);
   const readFigure = figureReader(table.cells(...indexes), decimals, language, table.report);
   return (line: Line, meaning: Meaning, sign: number, column = table.columns[meaning]?.[0]): Decimal => {
     if (column === undefined || isBlank(line.text(column))) return new Decimal(0);

@@ -111,11 +111,11 @@ function skipSettled(line: Line): Error {
 
 function sums(table: ListTable<Meaning>, { currency, parties }: Known): Sums<Meaning> {
   const decimals = currencyDigits(currency);
-  const columns = amountColumns.flatMap((meaning) => table.columns[meaning] ?? []);
+  const columns = table.columnsFor(...amountColumns);
   const read = numberReader(table, columns, decimals);
   const findParties = nameFinder(parties);
   function amountOf(line: Line): number {
-    const add = (meaning: Meaning) => sumBy(table.columns[meaning] ?? [], (index) => read(line.cell(index)));
+    const add = (meaning: Meaning) => sumBy(table.columnsFor(meaning), (index) => read(line.cell(index)));
     if (add('receivable') || add('payable'))
       return add('receivable') + add('payable') * (table.report.given('WHO_OWES') === 'MEMBER' ? 1 : -1);
     const open = table.has('balance') ? add('balance') : add('amount') + add('charge') - add('paid');
