@@ -46,9 +46,7 @@ function findUse(table: Table, allIndexes: readonly number[]): Found {
     .flatMap((meaning) => [table.headed[meaning] ?? [], table.proposed[meaning] ?? []].flat());
   const indexes = allIndexes.filter((index) => !moneyColumns.includes(index));
   const find = (word: 'start' | 'end' | 'duration', test: (text: string) => unknown) =>
-    indexes.find(
-      (index) => mentions(table.headingOf(index), word) && table.hasMostly(index, (text) => Boolean(test(text))),
-    );
+    indexes.find((index) => mentions(table.headingOf(index), word) && table.hasMostly(index, test));
   function findReadings(test: (text: string) => unknown) {
     const start = find('start', test);
     const end = find('end', test);
@@ -106,7 +104,7 @@ function listPossibleMeanings(
   { index, content }: UnusedColumn,
   known: PastActionsKnown,
 ): readonly Meaning[] {
-  const hasMostly = (test: (text: string) => unknown) => table.hasMostly(index, (text) => Boolean(test(text)));
+  const hasMostly = (test: (text: string) => unknown) => table.hasMostly(index, test);
   const hasPrice = table.has('price');
   if (content === 'FIGURES' && table.heading.row === 0) return figureMeanings;
   if (content === 'UNITS') return ['unit'];
