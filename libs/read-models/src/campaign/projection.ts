@@ -20,7 +20,7 @@ import {
 import { bookIdOf } from '../document';
 import { dataWithSealPlaces, listed, withChangesWhere } from '../documents';
 import type { CampaignDocument, CampaignPhase } from './documents';
-import { union } from 'es-toolkit';
+import { union, without } from 'es-toolkit';
 
 type LaterEventType = Exclude<CampaignEvent['type'], 'CampaignOpened'>;
 
@@ -178,6 +178,6 @@ function withOpenAmount(
   itemId: string,
   openMinor: number,
 ): Partial<CampaignDocument> {
-  const otherItemIds = storedCampaign.open.filter((openItemId) => openItemId !== itemId);
+  const otherItemIds = without(storedCampaign.open, itemId);
   return { open: openMinor > 0 ? [...otherItemIds, itemId] : otherItemIds };
 }

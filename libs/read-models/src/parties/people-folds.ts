@@ -10,7 +10,7 @@ import {
 } from '@jointly/domain';
 import { ifSet, parseStreamId } from '@jointly/kernel';
 import { wholeAssociation, type Recorded, type Change } from '@jointly/projections';
-import { omit, uniq } from 'es-toolkit';
+import { omit, uniq, without } from 'es-toolkit';
 import { changeFolds, dataWithSealPlaces, documentsUnchanged, type FoldsInto } from '../documents';
 import type { WithCorrections } from './corrections';
 import type { PersonDocument } from './documents';
@@ -63,7 +63,7 @@ const contactFolds: FoldsInto<DirectoryTables, ContactEvent> = changeFolds(updat
   ContactRejected: ({ data }) => (data.contact === 'PHONE' ? { newPhone: null } : { newEmail: null }),
   ContactRemoved: ({ data }, { confirmedContacts }) => ({
     ...(data.contact === 'PHONE' ? { phone: null, newPhone: null } : { email: null, newEmail: null }),
-    confirmedContacts: confirmedContacts.filter((confirmedContact) => confirmedContact !== data.contact),
+    confirmedContacts: without(confirmedContacts, data.contact),
   }),
 });
 

@@ -1,5 +1,5 @@
 // Lists what joint actions of all kinds bought and sold, so that a record which repeats one of them is found by an index.
-import { omit, sumBy } from 'es-toolkit';
+import { difference, omit, sumBy } from 'es-toolkit';
 import {
   batchCategory,
   joinInput,
@@ -108,7 +108,7 @@ class TradeWriter {
 
   addMembers(newIds: readonly string[]): void {
     const { ids = [] } = this.tables.members.get(this.actionId) ?? {};
-    this.tables.members.put(this.actionId, { ids: ids.concat(newIds.filter((id) => !ids.includes(id))) });
+    this.tables.members.put(this.actionId, { ids: ids.concat(difference(newIds, ids)) });
   }
 
   private increase(name: string, terms: TradeTerms): void {

@@ -1,5 +1,5 @@
 // Finds the columns whose headings count only together with their cells: payers, lists of names and meter readings.
-import { intersection } from 'es-toolkit';
+import { difference, intersection } from 'es-toolkit';
 import { textIn } from '../cell';
 import { writtenDay } from '../day';
 import { writtenFigure } from '../figure';
@@ -44,7 +44,7 @@ function findUse(table: Table, allIndexes: readonly number[]): Found {
   const moneyColumns = figureMeanings
     .filter((meaning) => meaning !== 'quantity')
     .flatMap((meaning) => [table.headed[meaning] ?? [], table.proposed[meaning] ?? []].flat());
-  const indexes = allIndexes.filter((index) => !moneyColumns.includes(index));
+  const indexes = difference(allIndexes, moneyColumns);
   const find = (word: 'start' | 'end' | 'duration', test: (text: string) => unknown) =>
     indexes.find((index) => mentions(table.headingOf(index), word) && table.hasMostly(index, test));
   function findReadings(test: (text: string) => unknown) {

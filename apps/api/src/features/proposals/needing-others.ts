@@ -1,4 +1,4 @@
-import { flatMapAsync, partition } from 'es-toolkit';
+import { flatMapAsync, intersection, partition } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import type { ProposalDocument } from '@jointly/read-models';
 import type { Viewer } from '../../core/rights/viewer';
@@ -34,6 +34,6 @@ export async function createNeedFilter({ bookkeepers }: Viewer, models: ReadMode
   return async (proposals: readonly ProposalDocument[]) => {
     const [records, others] = partition(proposals, isAboutRecord);
     const kept = [...(await keep(others)), ...(await keepRecords(records))];
-    return proposals.filter((proposal) => kept.includes(proposal));
+    return intersection(proposals, kept);
   };
 }

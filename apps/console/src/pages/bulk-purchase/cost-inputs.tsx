@@ -1,3 +1,4 @@
+import { difference } from 'es-toolkit';
 import { FieldGroup, Hidden, Input } from '../../components';
 import { RecordedFigure } from '../../parts/corrections/compared-figures';
 import { withoutSign } from '../../parts/money/amounts';
@@ -43,7 +44,7 @@ const buildTaxLabel = ({ t }: Visit, kind: CostKind): string =>
 export function CostInputs({ list, kinds, costs = [], currency, rates = {}, isCredit }: CostInputsProps) {
   const visit = useVisit();
   const standardRows = kinds.map((kind): Cost => costs.find((cost) => cost.kind === kind) ?? { kind });
-  const furtherRows = costs.filter((cost) => !standardRows.includes(cost));
+  const furtherRows = difference(costs, standardRows);
   const rows = [...standardRows, ...furtherRows];
   const agreedRate = (kind: CostKind) => (kind === 'GOODS' ? rates.taxRate : (rates.freightTaxRate ?? rates.taxRate));
   const fields = rows.map(({ kind, amount, description, taxRate = agreedRate(kind) }, row) => (

@@ -1,5 +1,5 @@
 // What a development agent or the agency sees of its clusters on the home page.
-import { mapAsync } from 'es-toolkit';
+import { difference, mapAsync } from 'es-toolkit';
 import { orThrow } from '@jointly/kernel';
 import { withQuery } from '../../address/with-query';
 import { graphql } from '../../api/graphql';
@@ -40,7 +40,7 @@ export async function loadClusters(visit: MemberVisit) {
   const { clusters, chosen } = await loadFollowedClusters(visit);
   if (clusters.length === 0) return <NoCluster />;
   const shownClusters = chosen ? [chosen] : clusters.slice(0, maxShownClusters);
-  const furtherClusters = clusters.filter((cluster) => !shownClusters.includes(cluster));
+  const furtherClusters = difference(clusters, shownClusters);
   return (
     <>
       <QuarterRule until={shownClusters.find(({ visibleUntil }) => visibleUntil)?.visibleUntil} />

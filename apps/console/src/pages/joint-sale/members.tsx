@@ -2,7 +2,7 @@
 // delivered. `Shares` shows each member's share of the money that the buyer paid. A `part` has one member's promises
 // and deliveries.
 import Decimal from 'decimal.js';
-import { partition } from 'es-toolkit';
+import { intersection, partition } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { Table } from '../../components';
 import type { Quantity } from '../../texts/formatter';
@@ -186,7 +186,7 @@ export function Shares({ sale: { shares, phase }, isFolded }: TableProps) {
   const sortedShares = sharesToShow(shares);
   // The download keeps the order in which programs have always got it.
   const isFile = visit.address.searchParams.has('shares.download');
-  const rows = isFile ? shares.filter((share) => sortedShares.includes(share)) : sortedShares;
+  const rows = isFile ? intersection(shares, sortedShares) : sortedShares;
   const warnsOfOvercredit = ['COLLECTING', 'DELIVERED'].includes(phase) && rows.some(isOvercredited);
   const warning = warnsOfOvercredit && visit.t('sale.shares.overcredited');
   const amount = writeValue(sumValues(rows.map(({ due }) => due)), visit.format);

@@ -2,6 +2,7 @@
 // - A billed record above the limit for direct awards needs as many approvals as an award.
 // - If the officers have a stake of their own, somebody without a stake must approve too, except for an estimate.
 // - A member's split needs one officer, or two for a shop price. An officer who is its author counts as one.
+import { without } from 'es-toolkit';
 import type { EnterpriseId, Instant, PersonId } from '@jointly/kernel';
 import type { ActiveAssociation } from '../../party-states/association/state';
 import { everMandated, type EnterpriseState } from '../../party-states/enterprise/state';
@@ -90,7 +91,7 @@ export function foreseesThirdPerson(
   officers: readonly PersonId[],
   firmsOf: FirmsOf,
 ): boolean {
-  const others = officers.filter((officer) => officer !== by);
+  const others = without(officers, by);
   const isNotEnough = (officer: PersonId) =>
     lacksImpartialApproval({ change, proposal: { by }, approvedBy: [officer] }, firmsOf);
   return others.length > 0 && others.every(isNotEnough);

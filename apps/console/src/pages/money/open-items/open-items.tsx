@@ -1,5 +1,6 @@
 // The tabs "To receive" and "To pay" of a book. Each lists the open items of one side. Advances and next year's bills
 // are not in the total. If the list fits on one page, they stand apart in a second table.
+import { difference } from 'es-toolkit';
 import { lastLocalDay } from '@jointly/kernel';
 import { withQuery } from '../../../address/with-query';
 import { graphql } from '../../../api/graphql';
@@ -60,7 +61,7 @@ export async function openItems(visit: MemberVisit, book: Book, side: Side): Pro
   const { t, format, address } = visit;
   const { rows, limit, hasAllRows, summary } = await loadRows(visit, book, side);
   const rowsApart = hasAllRows && !isDownload(visit) ? rows.nodes.filter((row) => row.apart) : [];
-  const mainRows = rows.nodes.filter((row) => !rowsApart.includes(row));
+  const mainRows = difference(rows.nodes, rowsApart);
   const addUpOpen = (items: readonly Row[]) => sumValues(items.map(({ open }) => open)) as Money | undefined;
   const openTotal = hasAllRows ? addUpOpen(mainRows) : undefined;
   const overdueRows = mainRows.filter(({ standing }) => standing === 'OVERDUE');

@@ -2,6 +2,7 @@
 // that invoice. The form sends the whole invoice again in hidden fields, and only the one price can be changed. A paper
 // is an invoice, or a credit note whose `creditsId` names its invoice.
 import { Decimal } from 'decimal.js';
+import { without } from 'es-toolkit';
 import { graphql, type ResultField } from '../../../api/graphql';
 import { Button, Card, FollowUpButton, Hidden, MutationForm, Row } from '../../../components';
 import type { Check } from '../../../forms/define-form';
@@ -117,7 +118,7 @@ function PriceForm({ round: { id, currency, billedAt }, paper, draft, line }: Pr
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
   // The line to correct comes first, so that its fields are always `lines.0.…`.
-  const lines = [line, ...draft.lines.filter((draftLine) => draftLine !== line)];
+  const lines = [line, ...without(draft.lines, line)];
   const valuesBefore = {
     'was.price': format.typed(line.unitPrice.amount),
     'was.total': format.typed(draft.total.amount),

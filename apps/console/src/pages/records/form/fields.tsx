@@ -1,4 +1,5 @@
 // The parts of the form outside of its rows. Each kind has its own words for them.
+import { difference } from 'es-toolkit';
 import { Checkbox, Field, Hidden, Input, Notice, Stack } from '../../../components';
 import { readText } from '../../../forms/form-text';
 import { EarlierPaper } from '../../../parts/corrections/earlier-paper';
@@ -160,11 +161,9 @@ export function Objections({ corrected }: PartProps) {
   const { objections, upholdable, splitBy } = corrected;
   return (
     <>
-      {objections
-        .filter((part) => !upholdable.includes(part))
-        .map(({ enterprise, objection }) => (
-          <Notice title={t('recorded.page.objects', { name: format.name(enterprise) })}>{objection}</Notice>
-        ))}
+      {difference(objections, upholdable).map(({ enterprise, objection }) => (
+        <Notice title={t('recorded.page.objects', { name: format.name(enterprise) })}>{objection}</Notice>
+      ))}
       {upholdable.length > 0 && (
         <fieldset>
           <legend>{t('recorded.form.objections')}</legend>
