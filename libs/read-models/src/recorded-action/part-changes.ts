@@ -1,7 +1,7 @@
 // Finds what each decision on a record meant for each member, so that only those concerned are told.
 import { differenceBy, isEqual, omit, pick } from 'es-toolkit';
 import { listAskedMembers, recordShareFields } from '@jointly/domain';
-import type { Instant } from '@jointly/kernel';
+import { indexBy, type Instant } from '@jointly/kernel';
 import type { RecordedActionDocument, RecordVersionDocument as Version } from './documents';
 
 type Part = Version['parts'][number];
@@ -58,7 +58,7 @@ export function listPartChanges(record: RecordedActionDocument): PartChange[] {
     const { approvedAt: at, parts } = version;
     if (!at) return [];
     const earlierParts = versions[index - 1]?.parts ?? [];
-    const earlierByMember = new Map(earlierParts.map((part) => [part.enterpriseId, part]));
+    const earlierByMember = indexBy(earlierParts, 'enterpriseId');
     const subject = pick(version, ['title', 'kind', 'happenedAt', 'unit', 'splitBy', 'sealedTexts']);
     const isTold = (part: Part) => !version.splitBy || isToldOfSplit(part, version, versions.slice(0, index));
     const asked = listAskedMembers(version);

@@ -10,7 +10,7 @@ import {
   type RecordShare,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { enumSchema } from '@jointly/kernel';
+import { enumSchema, indexBy } from '@jointly/kernel';
 import { toNumberKey, wholeList, type RecordedActionDocument, type RecordVersionDocument } from '@jointly/read-models';
 import { loadPartyNames } from '../repeats/parties';
 
@@ -45,7 +45,7 @@ export async function loadRecordFinder(models: ReadModels) {
   );
   // Deriving an identity is slow, and needless for a day without records.
   const days = new Set(records.flatMap(listVersions).map(({ happenedAt }) => happenedAt));
-  const byId = new Map(records.map((record) => [record.id, record]));
+  const byId = indexBy(records, 'id');
   const find = (input: RecordInput, id = deriveRecordId(input)) =>
     byId.get(id) ?? (days.has(input.happenedAt) ? byIdentity.get(identify(input)) : undefined);
   /** The key is empty without a party or a number, since such actions never count as one invoice. */

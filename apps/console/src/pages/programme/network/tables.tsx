@@ -1,3 +1,4 @@
+import { indexBy } from '@jointly/kernel';
 import { Table } from '../../../components';
 import { useMemberVisit } from '../../../visit';
 import { memberCounts, roleNames, roles, type Compared, type Member, type Network, type Numbers } from './query';
@@ -42,8 +43,8 @@ interface MembersProps extends Compared {
 
 export function MembersTable({ current, previous, members, numbers }: MembersProps) {
   const { t, linkTo } = useMemberVisit();
-  const now = new Map(current.nodes.map((member) => [member.id, member]));
-  const before = new Map(previous.nodes.map((member) => [member.id, member]));
+  const now = indexBy(current.nodes, 'id');
+  const before = indexBy(previous.nodes, 'id');
   const listRoles = (member: Member) => roleNames.filter((role) => now.has(member.id) && roles[role](member));
   const describe = (member: Member) => {
     if (!now.has(member.id)) return t('programme.network.left');
