@@ -3,17 +3,13 @@ import { Decimal } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { ProposeSupplyTerms, RecordRoundInvoice, RecordRoundReceipt } from '../../kinds/order-round';
 import { findInvoice } from '../../kinds/order-round/commands/deciding-invoices';
+import type { Count } from '../../kinds/order-round/commands/goods';
 import type { InvoiceInput } from '../../kinds/order-round/commands/invoice-input';
 import { resolveAliases } from '../../kinds/order-round/commands/round-command';
 import type { ArticleQuantity } from '../../kinds/order-round/events/billing';
 import { getOrderedQuantity, getReceivedQuantity } from '../../kinds/order-round/rules/quantities';
 import type { Round, SupplierInvoice } from '../../kinds/order-round/state';
 import { ifExisting, keeps } from './keeping';
-
-interface Count {
-  readonly lines: readonly ArticleQuantity[];
-  readonly freeGoods?: readonly ArticleQuantity[];
-}
 
 /** An article without a line arrived as ordered. Free goods that came on top of the order still count. */
 function countUnlisted(round: Round, { article, quantity: free }: ArticleQuantity): string {

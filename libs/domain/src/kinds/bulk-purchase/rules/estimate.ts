@@ -1,6 +1,6 @@
 import { quantityToDecimal, type EnterpriseId, type Money, type Quantity, Decimal } from '@jointly/kernel';
 import { type Pool, estimateBill } from './pricing';
-import type { Purchase } from '../state/purchase';
+import { type Purchase, type Share } from '../state/purchase';
 import { toMoney } from './bounds';
 import { isBanded, quotedPool, awardedOffer, requireAwardedOffer } from './pool';
 
@@ -13,11 +13,6 @@ export function estimatedCost(purchase: Purchase, enterprise: EnterpriseId, quan
   const wantedQuantity = quantityToDecimal(quantity);
   const pool = quotedPool(purchase, enterprise, wantedQuantity, isBanded(purchase));
   return toMoney(estimateBill(requireAwardedOffer(purchase), purchase, pool, wantedQuantity).landed, purchase);
-}
-
-interface Share {
-  readonly quantity: Quantity;
-  readonly cost: Money;
 }
 
 /** What a cost without tax is multiplied by, to include the tax that the association can't reclaim. */

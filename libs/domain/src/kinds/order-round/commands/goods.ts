@@ -55,7 +55,7 @@ const hasValidReceiptLines: RoundRule<{ readonly lines: readonly ArticleQuantity
 const hasPossibleArrival: RoundRule<{ readonly arrivedAt?: Instant }> = ({ order }, { data, now }) =>
   dateRefusal(data.arrivedAt, now, order?.orderedAt, 'arrivedAt');
 
-interface Count {
+export interface Count {
   readonly lines: readonly ArticleQuantity[];
   readonly freeGoods?: readonly ArticleQuantity[];
 }
