@@ -12,7 +12,7 @@ import {
 } from '../../components';
 import type { Money } from '../../texts/formatter';
 import { useVisit, type Visit } from '../../visit';
-import { isAboveZero, plus, padToCurrencyDigits, subtract, withoutSign } from '../../parts/money/amounts';
+import { isAboveZero, isBelowZero, plus, padToCurrencyDigits, subtract, withoutSign } from '../../parts/money/amounts';
 import type { Campaign, CampaignData, CampaignProps } from './query';
 import type { Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
@@ -51,7 +51,7 @@ export function listBudgetFigures({ t }: Visit, campaign: Budgeted): (readonly [
   const plannedAmount = sumAmounts(campaign, campaign.budget.lines);
   const spent = calculateSpent(campaign);
   const remainingAmount = subtract(plannedAmount, spent);
-  const isOverBudget = Number(remainingAmount.amount) < 0;
+  const isOverBudget = isBelowZero(remainingAmount);
   return present([
     [t('campaign.budget'), plannedAmount],
     [t('campaign.spent'), spent],

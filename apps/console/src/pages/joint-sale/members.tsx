@@ -150,7 +150,7 @@ export function shareColumns(visit: Visit, shares: readonly Share[]): TableColum
     value: name,
     total: true as const,
   });
-  const hasAmountsToCredit = shares.some(({ amount }) => Number(amount.amount) !== 0);
+  const hasAmountsToCredit = shares.some(({ amount }) => !isZero(amount));
   return {
     name: nameColumn(visit),
     quantity: buildTotalColumn('quantity'),

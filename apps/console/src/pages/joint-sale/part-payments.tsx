@@ -1,13 +1,14 @@
 // What officers can do if the buyer has paid only a part of a lot: share what came, or give up the rest.
 import { hasRightTo } from '../../parts/funding/rights';
 import { Card, Hidden, Input, MenuForm, Row, RowMenu } from '../../components';
+import { isAboveZero } from '../../parts/money/amounts';
 import { WaitingEntries } from '../../parts/money/waiting-entries';
 import { useVisit } from '../../visit';
 import type { OfSale, StaffSale } from './staff.query';
 
 type Lot = StaffSale['unsettledLots'][number];
 
-const isShared = ({ shared }: Lot): boolean => Number(shared.amount) > 0;
+const isShared = ({ shared }: Lot): boolean => isAboveZero(shared);
 
 function LotStanding({ lot }: { readonly lot: Lot }) {
   const { t, format } = useVisit();
@@ -83,7 +84,7 @@ function GiveUpForm({ bill }: OfBill) {
 
 export function PartPayments({ sale }: OfSale) {
   const { t } = useVisit();
-  const lots = sale.unsettledLots.filter((lot) => Number(lot.paid.amount) > 0 || isShared(lot));
+  const lots = sale.unsettledLots.filter((lot) => isAboveZero(lot.paid) || isShared(lot));
   const keepsBooks = hasRightTo(sale, 'shareSaleProceeds', 'NOTHING_TO_SHARE', 'ABOVE_PAID_FOR_LOT', 'SAME_PERSON');
   if (lots.length === 0 || !keepsBooks) return null;
   return (

@@ -15,7 +15,7 @@ import { Retirement } from './retirement';
 import { loadSavings } from './savings';
 import { loadSuppliersForOfficer } from './set-up';
 import { rateInWords } from './tariff';
-import { withoutSign, isZero } from '../../parts/money/amounts';
+import { isBelowZero, withoutSign, isZero } from '../../parts/money/amounts';
 import { findAuditedPeriod } from '../../components/shell/sections';
 
 /**
@@ -91,7 +91,7 @@ export function listStatementFigures(
     hasRatio && {
       label: t('equipment.figures.recovery'),
       value: format.wholePercent(recovery, 'floor'),
-      note: t(Number(result.amount) < 0 ? 'equipment.figures.short' : 'equipment.figures.surplus', { amount }),
+      note: t(isBelowZero(result) ? 'equipment.figures.short' : 'equipment.figures.surplus', { amount }),
     },
   ]);
 }

@@ -5,7 +5,7 @@ import { InvoiceLinks } from '../invoice-links';
 import type { Parts } from './member.query';
 import { type MemberInvoice, hasBill } from '../outcome.query';
 import { useVisit, useMemberVisit, type MemberVisit, type Visit } from '../../../visit';
-import { isAboveZero, isZero, sum } from '../../../parts/money/amounts';
+import { isAboveZero, isBelowZero, isZero, sum } from '../../../parts/money/amounts';
 import { findDeadline, isPastDueDay } from '../../../parts/money/days-overdue';
 import { loadOpenDebts } from '../../../parts/money/open-debts';
 import type { Money } from '../../../texts/formatter';
@@ -61,7 +61,7 @@ function listOpenAmounts({ amount, charge, dueAt }: Allocation) {
 
 /** What the member has paid too much after a bill was lowered. The credit is on a payment, which may name no action. */
 export async function loadCredit(visit: MemberVisit, { firm, purchase }: Parts) {
-  const wasLowered = purchase.part?.allocations.some(({ amount }) => Number(amount.amount) < 0);
+  const wasLowered = purchase.part?.allocations.some(({ amount }) => isBelowZero(amount));
   if (!wasLowered) return undefined;
   const credits = await loadOpenDebts(visit, {
     partyId: firm.id,
@@ -92,7 +92,7 @@ export function Bill({
   const settledTitle = wasSettledByPaying ? 'purchase.allPaid' : 'money.empty.payables';
   const titleWithoutDebt = credit ? 'purchase.dueBack' : settledTitle;
   // A complaint about the purchase is about the whole debt, which an increase would not name.
-  const firstBill = latestBill.charge?.debt.bills.find(({ amount }) => Number(amount.amount) > 0) ?? latestBill.charge;
+  const firstBill = latestBill.charge?.debt.bills.find(({ amount }) => isAboveZero(amount)) ?? latestBill.charge;
   const footer = (
     <>
       <a href={linkAs(firm.id, 'why', purchase.id)}>{t('purchase.explainSaving')}</a>

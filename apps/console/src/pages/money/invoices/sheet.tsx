@@ -6,7 +6,7 @@ import { graphql } from '../../../api/graphql';
 import { Facts, PrintSheet, Table } from '../../../components';
 import { lastMomentBefore } from '../../../texts/moments';
 import { useVisit, type Visit } from '../../../visit';
-import { padToCurrencyDigits } from '../../../parts/money/amounts';
+import { isBelowZero, padToCurrencyDigits } from '../../../parts/money/amounts';
 import { Party } from '../../../parts/print/party';
 import { nameEmpties } from '../../../parts/rounds/empties-name';
 
@@ -142,7 +142,7 @@ function describeUse({ t, format }: Visit, { name, isCorrection, amount }: Line)
   const utcFormat = format.inZone('UTC');
   const time = `${utcFormat.dayAndYear(start)}, ${utcFormat.span({ start, end })}`;
   // Older invoices don't mark their corrections.
-  return t(isCorrection || Number(amount.amount) < 0 ? 'invoices.correctedUse' : 'invoices.use', { time });
+  return t(isCorrection || isBelowZero(amount) ? 'invoices.correctedUse' : 'invoices.use', { time });
 }
 
 export function describeLine(visit: Visit, line: Line): string {

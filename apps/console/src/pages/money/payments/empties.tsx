@@ -2,7 +2,7 @@
 import { withQuery } from '../../../address/with-query';
 import { graphql } from '../../../api/graphql';
 import { Card, Form, Input, Stat, Stats } from '../../../components';
-import { withoutSign } from '../../../parts/money/amounts';
+import { isAboveZero, isBelowZero, withoutSign } from '../../../parts/money/amounts';
 import { WaitingEntries } from '../../../parts/money/waiting-entries';
 import { withHeader } from '../../../parts/page-content';
 import type { Money } from '../../../texts/formatter';
@@ -55,7 +55,7 @@ export async function depositsOnEmpties(visit: MemberVisit, book: Book) {
   const nothing = { amount: '0', currency: book.currency };
   const claim = trialBalance?.find(({ account }) => account === 'empties')?.balance ?? nothing;
   const waiting = (await loadWaiting(visit, book.id, book.id)).filter(({ fromAccount }) => fromAccount === 'empties');
-  const label = t(Number(claim.amount) < 0 ? 'year.liabilities.EMPTIES' : 'year.assets.EMPTIES');
+  const label = t(isBelowZero(claim) ? 'year.liabilities.EMPTIES' : 'year.assets.EMPTIES');
   return withHeader(
     { back: book.back, title: t('year.groups.EMPTIES'), note: t('money.empties.help'), isNarrow: true },
     <>
@@ -63,7 +63,7 @@ export async function depositsOnEmpties(visit: MemberVisit, book: Book) {
         <Stat label={label} value={withoutSign(claim)} />
       </Stats>
       <WaitingEntries of={waiting} />
-      {book.mayRecord && Number(claim.amount) > 0 && <DepositsForm book={book} claim={claim} />}
+      {book.mayRecord && isAboveZero(claim) && <DepositsForm book={book} claim={claim} />}
       <a href={withQuery(book.linkTo('payments'), { show: 'corrections' })}>{t('money.empties.earlier')}</a>
     </>,
   );

@@ -1,6 +1,7 @@
 // What a book owes the tax office, and the form that records a payment or a refund. Both are transfers.
 import { graphql } from '../../../api/graphql';
 import { Card, Form, Input, Notice, Stat, Stats, Tabs } from '../../../components';
+import { isAboveZero } from '../../../parts/money/amounts';
 import { withHeader } from '../../../parts/page-content';
 import type { Money } from '../../../texts/formatter';
 import { useVisit, withParameter, type MemberVisit } from '../../../visit';
@@ -74,7 +75,7 @@ export async function taxOffice(visit: MemberVisit, book: Book) {
   }));
   const entries = await loadWaiting(visit, book.id, book.id);
   const waiting = entries.filter(({ fromAccount, toAccount }) => fromAccount === 'tax' || toAccount === 'tax');
-  const proposesAmount = direction === due.direction && waiting.length === 0 && Number(due.amount.amount) > 0;
+  const proposesAmount = direction === due.direction && waiting.length === 0 && isAboveZero(due.amount);
   const title = t('money.transfer.TAX');
   return withHeader(
     { back: book.back, title, note: t('money.tax.help'), isNarrow: true },

@@ -12,6 +12,7 @@ import {
   Stack,
 } from '../../../components';
 import { KeepingTyped } from '../../../parts/lists/list-preview';
+import { isZero } from '../../../parts/money/amounts';
 import { SellerWarning } from '../../../parts/money/seller-warning';
 import { loadActiveSuppliers } from '../../../parts/pickers/parties';
 import { subpage, type RoundPage } from './head';
@@ -75,7 +76,7 @@ export function InvoiceForm({ round }: StaffProps) {
   // before, or if the association would bear a cost or gain. The officer has to see those cases on the billing tab
   // first.
   const isReadyForFirstBilling = billing && !billingRefusal && !round.billedAt;
-  const mayBillAtOnce = isReadyForFirstBilling && Number(billing.borne.amount) === 0;
+  const mayBillAtOnce = isReadyForFirstBilling && isZero(billing.borne);
   return (
     <Card
       title={t('step.recordRoundInvoice.title')}
