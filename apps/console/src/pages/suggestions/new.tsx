@@ -24,7 +24,7 @@ export const newSuggestion: Page = async (visit) => {
   const { association } = await visit.query(document);
   const header = { title: t('suggestion.start'), back: [linkTo(), t('navigation.to.home')] } as const;
   if (!association?.rules.membersMayStart) return withHeader(header, <Notice>{t('suggestion.new.turnedOff')}</Notice>);
-  const options = Object.fromEntries(kinds.map((kind) => [kind, t(`suggestion.kind.${kind}`)]));
+  const options = t.labels('suggestion.kind', kinds);
   return formPage(
     { ...header, note: t('suggestion.new.note', { name: firm.name }) },
     <Form
