@@ -1,11 +1,12 @@
 // Prepares the form that the page shows: a new one, or the one that was sent, with the members that were searched for.
 import { compact, intersection, uniq, uniqBy } from 'es-toolkit';
 import type { Refusal } from '@jointly/console-contract';
+import { idsOf } from '@jointly/kernel';
 import { readText } from '../../forms/form-text';
+import { refuse } from '../../forms/refuse';
 import { toForm } from '../../forms/requests';
 import type { loadMemberNames } from '../../parts/pickers/member-names';
 import { loadLatestSplits, type LatestSplits } from '../../parts/splits/latest';
-import { unclear } from '../../texts/typed';
 import type { Firm, MemberVisit } from '../../visit';
 import { toTypedForm, type OwnSplit } from './earlier';
 import { hasFigure, mostRowsInForm, readRows, toBlankRow, withRows, type TypedRow } from './typed';
@@ -59,7 +60,7 @@ export async function beginForm(
 
 /** A whole name or a member's number comes first, so that longer names can't crowd it out. */
 const findMembers = ({ members, presentIds }: Setting, name: string): string[] =>
-  intersection(compact([members.findId(name), ...members.suggest(name).map(({ id }) => id)]), presentIds);
+  intersection(compact([members.findId(name), ...idsOf(members.suggest(name))]), presentIds);
 
 /** The matches replace the unticked rows. Only the names that nobody has stay in the search field. */
 function search(typed: FormData, setting: Setting): FormData {
@@ -82,7 +83,7 @@ export function prepareForm({ refused }: MemberVisit, typed: FormData, setting: 
   const form = search(typed, setting);
   const unknownNames = readText(form, 'search').trim();
   const reasons: Refusal[] = [];
-  if (unknownNames) reasons.push({ ...unclear('SPLIT_NO_MATCH', { typed: unknownNames }), path: 'search' });
-  if (form.has('lostFiles')) reasons.push({ ...unclear('ATTACHMENT_LOST', {}), path: 'evidence' });
+  if (unknownNames) reasons.push(refuse('SPLIT_NO_MATCH', 'search', { typed: unknownNames }));
+  if (form.has('lostFiles')) reasons.push(refuse('ATTACHMENT_LOST', 'evidence'));
   return { form, reasons };
 }

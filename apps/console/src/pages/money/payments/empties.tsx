@@ -1,8 +1,9 @@
 // The deposits that suppliers owe for the empties in the store, and the form that gives them up or records their payment.
 import { withQuery } from '../../../address/with-query';
 import { graphql } from '../../../api/graphql';
-import { Card, Form, Input, Notice, Stat, Stats } from '../../../components';
-import { withoutSign } from '../../../parts/money/amounts';
+import { Card, Form, Input, Stat, Stats } from '../../../components';
+import { isAboveZero, isBelowZero, withoutSign } from '../../../parts/money/amounts';
+import { WaitingEntries } from '../../../parts/money/waiting-entries';
 import { withHeader } from '../../../parts/page-content';
 import type { Money } from '../../../texts/formatter';
 import { useVisit, type MemberVisit } from '../../../visit';
@@ -49,24 +50,20 @@ function DepositsForm({ book, claim }: InBook & { readonly claim: Money }) {
 }
 
 export async function depositsOnEmpties(visit: MemberVisit, book: Book) {
-  const { t, format } = visit;
+  const { t } = visit;
   const { trialBalance } = await visit.query(document, { book: book.id });
   const nothing = { amount: '0', currency: book.currency };
   const claim = trialBalance?.find(({ account }) => account === 'empties')?.balance ?? nothing;
   const waiting = (await loadWaiting(visit, book.id, book.id)).filter(({ fromAccount }) => fromAccount === 'empties');
-  const label = t(Number(claim.amount) < 0 ? 'year.liabilities.EMPTIES' : 'year.assets.EMPTIES');
+  const label = t(isBelowZero(claim) ? 'year.liabilities.EMPTIES' : 'year.assets.EMPTIES');
   return withHeader(
     { back: book.back, title: t('year.groups.EMPTIES'), note: t('money.empties.help'), isNarrow: true },
     <>
       <Stats>
         <Stat label={label} value={withoutSign(claim)} />
       </Stats>
-      {waiting.map(({ kind, amount }) => (
-        <Notice tone="wait">
-          {t('money.item.waiting', { kind: t(`money.entryKinds.${kind}`), amount: format.money(amount) })}
-        </Notice>
-      ))}
-      {book.mayRecord && Number(claim.amount) > 0 && <DepositsForm book={book} claim={claim} />}
+      <WaitingEntries of={waiting} />
+      {book.mayRecord && isAboveZero(claim) && <DepositsForm book={book} claim={claim} />}
       <a href={withQuery(book.linkTo('payments'), { show: 'corrections' })}>{t('money.empties.earlier')}</a>
     </>,
   );
