@@ -29,6 +29,19 @@ describe('The lists of an archive', () => {
     expect(summary).toMatchObject([{ parts: [{ amount: `${Number(amount)}`, alone }] }]);
   });
 
+  it('keep the savings of a member that is named Total', async () => {
+    const lists = listsIn('EUR');
+    const rows = [
+      ['Elm', '2'],
+      ['Total', '3'],
+    ].map((member) => ['2026-01-02', 'Purchase', 'Oil', ...member, '10']);
+    await lists.add('actions', ['Date', 'Kind', 'Title', 'Member', 'Member number', 'Amount'], [rows]);
+    const members = [elm, { id: 'total', name: 'Total', memberNumber: '3' }];
+    const known = { currency: 'EUR', decimals: 2, members, suppliers: [] };
+    const { summary } = await readList(pastActions, { content: lists.files[0]!.text, known, choices: {} });
+    expect(summary).toMatchObject([{ parts: [{ amount: '10' }, { amount: '10' }] }]);
+  });
+
   it('are divided at an import’s limit, but not within a group of rows', async () => {
     const lists = listsIn('EUR');
     const groups = [2, 1, 2, 2].map((length, group) => range(length).map(() => [group]));

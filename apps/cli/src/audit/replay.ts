@@ -17,7 +17,9 @@ export async function replay(path: string, stream: string, { to }: { to?: string
   if (!foundStream)
     throw new Failure(`There are no events of ${stream} up to that time. Give an id, or the name of a stream.`);
   if (history.isHidden(foundStream))
-    throw new Failure(`Some events of ${stream} are hidden here, so its state is unknown. Export without --permit, or use an auditor’s archive.`);
+    throw new Failure(
+      `Some events of ${stream} are hidden here, so its state is unknown. Export without --permit, or use an auditor’s archive.`,
+    );
   console.log(JSON.stringify(history.at(foundStream), null, 2));
 }
 

@@ -2,6 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { AllowArchive, allCommands, CastBallot, CountVotes, RecordMinutes } from '@jointly/domain';
 import { ConsortiumStory, coordinator, idIn, memberId, paper, treasurer } from '@jointly/domain/testing';
 import { hideEntry, readExport, RulesApart, toRulesMessage, withoutVote, type Entry } from '..';
+import { Explained } from '../figures/explain';
+import { ForecastReplay } from '../figures/forecasts';
 import { entriesOf, exported, verified } from '../testing/story-log';
 
 /** A meeting with ballots of delegates, and with ballots on paper that are confirmed, rejected and replaced. */
@@ -44,6 +46,16 @@ describe('The log in the archive of coordinators and treasurers', () => {
     expect(faults).toEqual([]);
     expect(remarks.map(({ says }) => says)).toEqual([expect.stringContaining('(such as WordTurnedDown)')]);
     expect(associations).toMatchObject([{ hidden: 7, hidesVotes: true }]);
+  });
+
+  it('explains figures and replays forecasts, since votes change none', () => {
+    const explained = new Explained(memberId(1), ({ type }) => type);
+    const forecasts = new ForecastReplay();
+    for (const entry of entries) {
+      explained.take({ is: 'event', entry });
+      forecasts.take(entry);
+    }
+    expect([explained.hidden, forecasts.hidden]).toEqual([0, 0]);
   });
 
   it('verifies in a second thread too', async () => {

@@ -189,7 +189,7 @@ export class Explained {
   }
 
   private takeEvent(entry: Entry): void {
-    if (!entry.event && entry.place.association !== platform) this.hidden++;
+    if (!entry.event && !entry.isVote && entry.place.association !== platform) this.hidden++;
     // An account's opening state has only the items that the period's own events need.
     const end = this.period.opening?.end;
     if (end && entry.place.recordedAt >= end && entry.place.stream.startsWith('account-')) return;

@@ -28,7 +28,7 @@ export class ForecastReplay {
   take(entry: Entry): void {
     if (entry.place.association === platform) return;
     if (!this.history.admit(entry)) {
-      this.hidden++;
+      if (!entry.isVote) this.hidden++;
       return;
     }
     const { sequence, event, place } = entry;

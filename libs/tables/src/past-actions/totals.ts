@@ -8,7 +8,7 @@ const endsAsTotal = (text: string): boolean => isTotalWord(text.split(' ').at(-1
 
 /** A row with a member's name or a date is no total, even if it begins like "Total Energy". */
 function isNamedTotal(line: Line): boolean {
-  if (line.text('member')) return isTotalWord(line.text('member'));
+  if (line.text('member')) return isTotalWord(line.text('member')) && !line.text('memberNumber');
   const date = line.text(line.table.columns.date?.[0]);
   if (looksLikeTotal([date]) || endsAsTotal(date) || endsAsTotal(line.text('title'))) return true;
   // In a list without dates, "Total Energy" is an action if members shared it.
