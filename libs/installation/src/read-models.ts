@@ -1,6 +1,15 @@
 import type { KeyObject } from 'node:crypto';
 import type { CommandExecutor, LogRows, Position } from '@jointly/event-store';
-import type { AssociationId, Clock, SealedAt, StreamId, StreamState } from '@jointly/kernel';
+import {
+  parseStreamId,
+  platform,
+  streamId,
+  type AssociationId,
+  type Clock,
+  type SealedAt,
+  type StreamId,
+  type StreamState,
+} from '@jointly/kernel';
 import { AnswerCache, type AcceptsGap, type ProjectionStatus } from '@jointly/projections';
 import type { Contact } from '@jointly/domain';
 import type { Opener, SealedFiles, Secrets, SharedFiles } from '@jointly/privacy';
@@ -35,7 +44,7 @@ export interface SharedSources {
   readonly head: () => Promise<Position>;
   /** Loads a stream's current state. It serves computed values, whereas lists come from the read models. */
   readonly load: Load;
-  /** Whether the association's keys are destroyed. Its streams stay in the log, but nobody may be shown them. */
+  /** Whether the association's keys are destroyed. Its streams and rows stay, but are read as empty here. */
   readonly isErased: (association: AssociationId) => boolean;
   readonly clock: Clock;
   readonly legalIdentityKey: Secrets['legalIdentityKey'];
@@ -70,6 +79,11 @@ export function openReadModels(
   const files = openFiles(directory, parts.status, parts.status, parts.isErased);
   const sharedSources: SharedSources = {
     ...parts,
+    load(stream, asOf) {
+      const { category, association } = parseStreamId(stream);
+      // An erased association's stream is replaced by one that has no events, so no key, code or link of it works.
+      return parts.load(parts.isErased(association) ? streamId(category, platform, 'erased') : stream, asOf);
+    },
     name: (sealed) => sealed && textOrNull(opener.openText(sealed.field, sealed.place)),
     uncachedName: (sealed) => sealed && textOrNull(opener.open(sealed.field, sealed.place)),
   };

@@ -182,7 +182,8 @@ test('The operator erases a closed association, and nothing of another one', asy
 });
 
 test('Servers on EventStoreDB and a bucket erase an association together, after a fault too', async () => {
-  const [database, bucket] = [await startStandIn(), await startBucket()];
+  const database = await startStandIn();
+  const bucket = await startBucket();
   for (const standIn of [database, bucket]) afterTest(() => standIn.stop());
   await start({
     JOINTLY_EVENT_STORE_URL: database.url,

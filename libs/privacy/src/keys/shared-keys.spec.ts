@@ -44,7 +44,8 @@ describe('Encryption keys that servers share through EventStoreDB', () => {
   }
 
   it('are all destroyed with their association, also a key that another server makes meanwhile', async () => {
-    const [one, other] = [await open('one', true), await open('other')];
+    const one = await open('one', true);
+    const other = await open('other');
     const early = one.store.keyFor(reop, 'early');
     const neighbour = one.store.keyFor(associationId('reop_2'), 'early');
     await one.settled();

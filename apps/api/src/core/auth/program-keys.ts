@@ -67,7 +67,7 @@ export async function requireActiveKey({ subject }: TokenHolder, models: AllRead
   const [association, requestedHash] = subject.split(' ');
   const keys = await loadKeys(models.of(association as AssociationId));
   const key = keys.find(({ secretHash }) => secretHash === requestedHash);
-  if (!key || models.isErased(key.association)) throw unknownKey();
+  if (!key) throw unknownKey();
   if (key.status !== 'ACTIVE') throw new BadToken(inactiveKeyMessages[key.status]);
   return key;
 }

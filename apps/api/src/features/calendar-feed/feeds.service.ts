@@ -25,7 +25,7 @@ export class CalendarFeeds {
   /** The text of the calendar. Undefined if the address is invalid, or its creator has lost the right to it. */
   async read(token: string): Promise<string | undefined> {
     const grant = this.tokens.decode(token);
-    if (!grant || this.installation.models.isErased(grant.association)) return undefined;
+    if (!grant) return undefined;
     const models = this.installation.models.of(grant.association);
     const viewer = await loadFeedViewer(grant, models);
     if (!viewer) return undefined;

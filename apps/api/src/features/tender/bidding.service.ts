@@ -159,7 +159,7 @@ export class Bidding {
     const association = associationText as AssociationId;
     const { state } = await this.models.load<BulkPurchaseState>(bulkPurchaseStream(association, purchaseId));
     const tender = state.status === 'ABSENT' ? undefined : state.tender;
-    if (!tender?.approvedById || this.models.isErased(association)) return undefined;
+    if (!tender?.approvedById) return undefined;
     // The halves may come in either order.
     const joinSorted = (someHalves: readonly string[]) => [...someHalves].sort().join();
     const givenLink = joinSorted(halves);
