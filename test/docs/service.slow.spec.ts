@@ -115,9 +115,9 @@ describe('The `jointly` command that "Put it on a server" installs', () => {
 
 itWith(['a second user'], 'The service runs as one process of a user without rights, and ends on SIGTERM', async () => {
   const port = await freePort();
-  const { home, jointly, variables } = install((folder) =>
-    replaced(fileOnPage('/etc/jointly/settings.env'), { '/var/lib/jointly': folder, '=4000': `=${port}` }),
-  );
+  const settingsFor = (folder: string): string =>
+    replaced(fileOnPage('/etc/jointly/settings.env'), { '/var/lib/jointly': folder, '=4000': `=${port}` });
+  const { home, jointly, variables } = install(settingsFor);
   const service = spawn('setpriv', [...asNobody, '--no-new-privs', ...execStart], {
     cwd: '/',
     env: { ...env, ...variables },
@@ -132,6 +132,16 @@ itWith(['a second user'], 'The service runs as one process of a user without rig
     );
   await eventually(isReady, Boolean);
   expect(readFileSync(`/proc/${service.pid}/task/${service.pid}/children`, 'utf8')).toBe('');
+
+  await step('the update block runs the new program with the settings of the installed command', () => {
+    const { command } = install(() => settingsFor(home), '/opt/jointly/dist/apps/cli/src/main.js');
+    const [preparation = ''] = /sed .+ projections prepare/.exec(serverPage) ?? [];
+    const script = replaced(preparation, { '/usr/local/bin/jointly': command, '/opt/jointly.new': process.cwd() });
+    expect(spawnSync('sh', ['-c', script], { env, encoding: 'utf8' })).toMatchObject({
+      status: 0,
+      stdout: expect.stringContaining('The upgrade is prepared. Changed read models: 0.'),
+    });
+  });
 
   await step('the command finds its data, and leaves no file of root', () => {
     expect(jointly('store', 'verify').stdout).toContain('unchanged');

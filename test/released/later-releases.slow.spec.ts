@@ -3,11 +3,13 @@ import { join } from 'node:path';
 import { omit } from 'es-toolkit';
 import { buildSchema } from 'graphql';
 import { Receivers } from '../api/messages/receivers';
+import { eventually } from '../support/harness/client';
 import { jointly } from '../support/harness/command-line';
 import { freshDirectory } from '../support/harness/spawned-server';
 import { afterTest, step } from '../support/harness/story';
 import { failuresIn } from './failures';
 import { differencesOfPages } from './pages';
+import { expectPreparedFilesTaken, listSupersededFiles, prepareUpgrade } from './prepared-upgrade';
 import { Program } from './program/program';
 import {
   corrected,
@@ -34,7 +36,7 @@ async function startWithGateway(release: Release) {
   const receivers = await Receivers.start();
   afterTest(() => receivers.stop());
   const settings = omit(receivers.settings, ['JOINTLY_SMTP_URL', 'JOINTLY_MAIL_FROM']);
-  const started = await releasedServer(release, releasedData(release), settings);
+  const started = await releasedServer(release, await prepareUpgrade(releasedData(release)), settings);
   afterTest(() => started.server.discard());
   return started;
 }
@@ -68,6 +70,8 @@ describe.each(laterReleases)('After an upgrade from commit %s,', (release) => {
 
     await step('every process runs', () => expectRunningProcesses(health));
 
+    await step('the server takes over what was prepared', () => expectPreparedFilesTaken(server.directory));
+
     await step('the log has the same tables as a new one', () => expectTablesOfNewLog(server.directory));
 
     await step('routes, queries, pages, downloads and mutations answer as they did', async () => {
@@ -91,6 +95,13 @@ describe.each(laterReleases)('After an upgrade from commit %s,', (release) => {
     });
 
     await step('the old and new events pass "jointly audit verify"', () => expectNoFault(server.directory));
+
+    await step('the earlier read models are deleted', async () => {
+      await eventually(
+        async () => listSupersededFiles(server.directory),
+        (files) => files.length === 0,
+      );
+    });
   });
 
   test('its audit export still verifies', () => expectSoundExport(unpack(release), association));

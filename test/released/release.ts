@@ -8,6 +8,7 @@ import { caughtUp, type Health } from '../support/harness/caught-up';
 import { Client } from '../support/harness/client';
 import { copyOfOncePerRun } from '../support/harness/once-per-run';
 import { freshDirectory, SpawnedServer } from '../support/harness/spawned-server';
+import { prepareUpgrade } from './prepared-upgrade';
 import type { Recording } from './program/recording';
 
 /** The commits of the releases 0.1 to 0.6, each with a time just after the last event of its data. Each has a folder here. */
@@ -60,10 +61,10 @@ export async function releasedServer(
   return { server, health: await caughtUp(server) };
 }
 
-/** A copy of the data after its first start, which happens once in a run. */
+/** A copy of the data after a prepared upgrade, which happens once in a run. */
 async function foldedData(release: Release): Promise<string> {
   const copy = await copyOfOncePerRun(release, async (folder) => {
-    const { server } = await releasedServer(release, releasedData(release, folder));
+    const { server } = await releasedServer(release, await prepareUpgrade(releasedData(release, folder)));
     await server.stop();
   });
   return copy.folder;

@@ -8,6 +8,7 @@ import { findChangedCells, findLostValues } from './contents';
 import { failuresIn, people } from './failures';
 import { differencesOfPages } from './pages';
 import { expectPinnedValues } from './pinned';
+import { expectPreparedFilesTaken, prepareUpgrade } from './prepared-upgrade';
 import { differencesAt, earlyReleases, questionsOf, releasedData, releasedServer } from './release';
 import {
   expectNoFault,
@@ -40,8 +41,8 @@ test.each(earlyReleases)(
   'The data that commit %s wrote still opens, verifies and gives the same answers',
   async (release) => {
     // Several specs share the read models of f4bd5063. test/storage/backup asks its questions after a cold start.
-    const coldData = release === 'f4bd5063' ? undefined : releasedData(release);
-    const { server, health } = await releasedServer(release, coldData);
+    const ownData = release === 'f4bd5063' ? undefined : await prepareUpgrade(releasedData(release));
+    const { server, health } = await releasedServer(release, ownData);
     afterTest(() => rmSync(server.directory, { recursive: true }));
     afterTest(() => server.stop());
     const expectSameAnswers = async (at: SpawnedServer): Promise<void> => {
@@ -51,6 +52,8 @@ test.each(earlyReleases)(
     };
 
     await step('opens with every process running', () => expectRunningProcesses(health));
+
+    await step('takes over what was prepared', () => expectPreparedFilesTaken(server.directory));
 
     await step('has the same tables as a new log', () => expectTablesOfNewLog(server.directory));
 

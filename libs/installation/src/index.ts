@@ -14,3 +14,4 @@ export * from './health/time-zone-data';
 export * from './sign-in/tokens';
 export { MovableClock } from './run-processes';
 export * from './settings';
+export { prepareProcesses } from './upgrade';

@@ -32,6 +32,7 @@ import { reportFaults } from './report-faults';
 import { reportPreparation } from './report-preparation';
 import { runProcesses } from './run-processes';
 import { shareFirstData } from './log/share-first-data';
+import { preparedProcessesPath, tidyAfterUpgrade } from './upgrade';
 
 export type Installation = Awaited<ReturnType<typeof openInstallation>>;
 
@@ -95,6 +96,7 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
   );
   const preparationReporter = reportPreparation(projections.status, log);
   const faultReporter = reportFaults(projections.status, log);
+  const tidying = tidyAfterUpgrade(readDirectory, projections.status, log);
   const anyRevision = undefined;
   const load: Load = (stream, asOf) => executor.load(stream, anyRevision, asOf);
   const channels = openChannels(settings);
@@ -127,6 +129,7 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
     keys,
     log,
     path: inDataDir('processes.db'),
+    preparedPath: preparedProcessesPath(settings.dataDir),
     waitForReadModels,
     // Read models that have stopped or are far behind must not hold up the books.
     keepPaceWithReadModels: (position) =>
@@ -183,6 +186,7 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
     async close(): Promise<void> {
       preparationReporter.stop();
       faultReporter.stop();
+      tidying.stop();
       await firstDataSharing.stop();
       await runningProcesses.stop();
       await models.close();

@@ -36,6 +36,8 @@ interface ProcessParts {
   readonly log: Logger;
   /** The file of the processes' database. */
   readonly path: string;
+  /** The file that `jointly projections prepare` may have left for new processes. */
+  readonly preparedPath: string;
   /** Resolves when the read models contain everything that is in the log by now. */
   readonly waitForReadModels: () => Promise<void>;
   readonly keepPaceWithReadModels: AwaitReadModels;
@@ -54,11 +56,13 @@ export async function runProcesses({
   keys,
   log,
   path,
+  preparedPath,
   waitForReadModels,
   keepPaceWithReadModels,
   listening,
 }: ProcessParts) {
   const database = new ProcessDatabase(path);
+  database.takeOver(preparedPath);
   const timers = new Timers({
     database,
     aggregates,

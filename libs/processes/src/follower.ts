@@ -46,7 +46,7 @@ export class Follower {
     private readonly feed: EventFeed,
     private readonly onFault: (status: ProcessStatus, error: unknown) => void,
   ) {
-    this.parking = new Parking(process.name, database);
+    this.parking = new Parking(nameCheckpoint(process), database);
   }
 
   /**
@@ -208,4 +208,4 @@ const isAbort = (error: unknown): boolean =>
   typeof error === 'object' && error !== null && 'name' in error && error.name === 'AbortError';
 
 /** Release 0.6 told accounts nothing of objections. Under a new name, the process reads the log once more, and does so. */
-const nameCheckpoint = ({ name }: Process): string => (name === 'record-settlement' ? `${name} 2` : name);
+export const nameCheckpoint = ({ name }: Process): string => (name === 'record-settlement' ? `${name} 2` : name);

@@ -4,6 +4,7 @@ export { Consequences, hasConsequences } from './consequences';
 export { erasure } from './erasure';
 export type { ProcessStatus } from './follower';
 export { ownFirst } from './own-first';
+export { prepareNewProcesses } from './prepare';
 export { createManagerProcess, type Process, type ProcessManager } from './process';
 export { ProcessDatabase } from './process-database';
 export { startProcesses, type RunningProcesses } from './run';

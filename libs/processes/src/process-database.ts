@@ -1,6 +1,7 @@
-import type { Database, Statement } from '@jointly/sqlite';
+import { existsSync } from 'node:fs';
+import { openDatabase, type Database, type Statement } from '@jointly/sqlite';
 import type { Deadline, EventId, StoredEvent, StreamId } from '@jointly/kernel';
-import { openDisposable, type LogIdentity, type Position } from '@jointly/event-store';
+import { openDisposable, removeDatabase, type LogIdentity, type Position } from '@jointly/event-store';
 
 /** An event that could not be handled, or a later event of the same stream. */
 export interface Parked {
@@ -49,6 +50,12 @@ const schema = `
     PRIMARY KEY (enterprise, command)
   ) STRICT, WITHOUT ROWID;
   CREATE INDEX IF NOT EXISTS timers_by_due ON timers (due, stream, name);`;
+
+const copyPrepared = `
+  INSERT INTO parked (process, event, error)
+    SELECT process, event, error FROM prepared.parked
+    WHERE process NOT IN (SELECT process FROM main.checkpoints) ORDER BY id;
+  INSERT OR IGNORE INTO checkpoints SELECT * FROM prepared.checkpoints;`;
 
 interface CheckpointRow {
   readonly log_id: string;
@@ -99,6 +106,22 @@ export class ProcessDatabase {
 
   saveCheckpoint(process: string, { logId, restoreEpoch, position, eventId }: Checkpoint): void {
     this.upsertCheckpoint.run(process, logId, restoreEpoch, position.toString(), eventId);
+  }
+
+  /**
+   * Takes over the checkpoints and parked events of new processes from a file that was prepared for an upgrade, and
+   * deletes that file. Processes that have a checkpoint here keep it.
+   */
+  takeOver(preparedPath: string): void {
+    if (!existsSync(preparedPath)) return;
+    try {
+      this.db.prepare('ATTACH ? AS prepared').run(preparedPath);
+      this.inTransaction(() => this.db.exec(copyPrepared));
+      this.db.exec('DETACH prepared');
+      removeDatabase(preparedPath);
+    } catch {
+      // The file only saves time. Without it, the new processes begin at the first event.
+    }
   }
 
   /** Runs several writes in one transaction. That saves time, since a transaction takes ten times as long as a row. */
@@ -165,5 +188,16 @@ export class ProcessDatabase {
         if (timer) insert.run(stream, timer.name, timer.due);
       }
     });
+  }
+}
+
+/** Lists the processes that have a checkpoint in a database. It changes nothing, so a server may run on the file. */
+export function listCheckpointNames(path: string): string[] {
+  if (!existsSync(path)) return [];
+  const db = openDatabase(path, { readonly: true });
+  try {
+    return db.prepare<[], string>('SELECT process FROM checkpoints').pluck().all();
+  } finally {
+    db.close();
   }
 }

@@ -9,6 +9,7 @@ export { ProjectionInMemory } from './reading/in-memory';
 export type { PreparedEvent } from './folding/incoming';
 export { rebuildProjections } from './rebuilding/rebuild';
 export { withRebuiltFile } from './rebuilding/rebuilt-files';
+export * from './rebuilding/versions';
 export { runProjections } from './running/run';
 export * from './reading/file-status';
 export * from './reading/status';

@@ -11,29 +11,37 @@ import {
   verifyLog,
   type EventFeed,
 } from '@jointly/event-store';
-import { allEvents } from '@jointly/domain';
-import { EventRegistry } from '@jointly/kernel';
+import { prepareProcesses, registry } from '@jointly/installation';
+import { openKeys } from '@jointly/privacy';
 import {
   LogShortened,
   type ProjectionFaulted,
   rebuildProjections,
   requireWholeLog,
   readFileStatus,
+  withoutFile,
   withRebuiltFile,
   type AnyProjection,
 } from '@jointly/projections';
 import { readModels } from '@jointly/read-models';
 import { Failure } from '@jointly/terminal';
 import { faultsInWords } from '../backup/in-words';
-import { dataDirectory, eventStoreUrl, logDirectory, type LogOptions } from '../options';
+import {
+  dataDirectory,
+  eventStoreUrl,
+  keyDirectory,
+  logDirectory,
+  masterKeySetting,
+  type LogOptions,
+} from '../options';
 import { catchUp } from '../store/catch-up';
 import { embedded } from '../store/places';
 import { withProgress } from '../with-progress';
 
-/** `jointly projections status|rebuild` shows or rebuilds the read models of a data directory. A server may run on it. */
+/** `jointly projections status|rebuild|prepare` works on the read models of a data directory. A server may run on it. */
 export const projectionsCommand = (): Command =>
   new Command('projections')
-    .description('show the read models, or rebuild them')
+    .description('show the read models, rebuild them, or prepare them for an upgrade')
     .addCommand(
       new Command('status')
         .description('print how much of the log each read model has processed, and why it stopped if it did')
@@ -55,6 +63,14 @@ export const projectionsCommand = (): Command =>
           const chosen = readModels.filter(({ name }) => names.length === 0 || names.includes(name));
           return withFeed(options, (log) => rebuild(log, chosen));
         }),
+    )
+    .addCommand(
+      new Command('prepare')
+        .description('build what this version changes while the earlier version serves, so that the upgrade is quick')
+        .addOption(dataDirectory())
+        .addOption(eventStoreUrl())
+        // To catch up, this version could open the database and lock the copy. Both are the earlier server's business.
+        .action((options: LogOptions) => withFeed(options, prepare, { catchesUp: false })),
     );
 
 interface OpenLog {
@@ -66,11 +82,12 @@ interface OpenLog {
 async function withFeed<Result>(
   { dataDir, eventStoreUrl: url }: LogOptions,
   work: (log: OpenLog) => Promise<Result>,
+  { catchesUp = true } = {},
 ): Promise<Result> {
   const logPath = logDirectory(dataDir, url);
   if (!existsSync(logPath))
     throw new Failure(`There is no log in ${dataDir}. Set --data-dir to the server's data directory.`);
-  await catchUp(logPath, url);
+  if (catchesUp) await catchUp(logPath, url);
   const feed = openSqliteFeed(logPath);
   try {
     return await work({ feed, logPath, dataDir });
@@ -103,8 +120,7 @@ type Projections = readonly AnyProjection[];
 
 async function rebuild({ feed, logPath, dataDir }: OpenLog, projections: Projections): Promise<void> {
   const directory = join(dataDir, 'read');
-  const lock = await unlessLocked(async () => holdLock(directory));
-  if (!lock) throw new Failure(`Another rebuild runs on ${dataDir}. Wait until it has ended.`);
+  const lock = await lockForRebuild(dataDir);
   // Opening the store locks the log, so that no server starts while the read models are replaced. If a server is
   // running, it holds that lock already, and `store` is undefined.
   const store = await unlessLocked(() => openSqliteEventStore({ directory: logPath, clock: feed.identity.clock }));
@@ -131,6 +147,36 @@ async function rebuild({ feed, logPath, dataDir }: OpenLog, projections: Project
   if (faults.length > 0) throw new Failure(faultsInWords(faults));
 }
 
+/**
+ * Leaves files that only a server of this version takes over, at its start. Nothing is written to the present server's
+ * files, and its log is not locked. So it can be restarted meanwhile, and can stay if the upgrade is given up.
+ */
+async function prepare({ feed, dataDir }: OpenLog): Promise<void> {
+  const directory = join(dataDir, 'read');
+  const lock = await lockForRebuild(dataDir);
+  const keys = openKeys(keyDirectory(dataDir), masterKeySetting());
+  try {
+    // The read models come last, since pages stay closed while they catch up.
+    const processCount = await prepareProcesses(dataDir, feed, keys);
+    const changed = withoutFile(directory, readModels);
+    const faults = changed.length > 0 ? await buildFromLog(feed, directory, changed, { isInUse: true }) : [];
+    if (faults.length > 0) throw new Failure([...faults.map(({ message }) => message), adviceOnUpgrade].join('\n'));
+    console.log(`The upgrade is prepared. Changed read models: ${changed.length}. New processes: ${processCount}.`);
+  } finally {
+    keys.store.close();
+    lock.close();
+  }
+}
+
+const adviceOnUpgrade =
+  'With this version, some pages would lack entries. Your server is unchanged: keep it until a version corrects this fault.';
+
+async function lockForRebuild(dataDir: string) {
+  const lock = await unlessLocked(async () => holdLock(join(dataDir, 'read')));
+  if (!lock) throw new Failure(`Another rebuild runs on ${dataDir}. Wait until it has ended.`);
+  return lock;
+}
+
 /** Returns what `open` opens, or undefined if another process holds its lock. */
 const unlessLocked = <Opened>(open: () => Promise<Opened>): Promise<Opened | undefined> =>
   open().catch((error: unknown) => {
@@ -147,7 +193,7 @@ async function buildFromLog(
   return withProgress('Reading the log', await feed.head(), (onProgress) =>
     rebuildProjections({
       feed,
-      registry: new EventRegistry(allEvents),
+      registry,
       directory,
       projections,
       isInUse,

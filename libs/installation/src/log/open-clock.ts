@@ -38,7 +38,7 @@ export function trustClock(
   return new TrustedClock(knownTimes, ahead);
 }
 
-async function lastRecordedAt(feed: EventFeed): Promise<Instant | undefined> {
+export async function lastRecordedAt(feed: EventFeed): Promise<Instant | undefined> {
   const head = await feed.head();
   if (head === 0n) return undefined;
   // Reads only what follows the position before the end: the last event.

@@ -112,6 +112,16 @@ describe('A rebuild', () => {
     expect(steps).toEqual([4n, 8n, 10n]);
   });
 
+  it('includes the events that are recorded meanwhile', async () => {
+    const directory = temporaryDirectory();
+    const log = logOf(numbers(8));
+    const onProgress = ({ position }: { position: bigint }): void => {
+      if (position === 4n) for (const amount of numbers(6)) log.count(counter('c0'), amount);
+    };
+    await rebuildProjections({ feed: log, registry, directory, projections, batchSize: 4, onProgress });
+    expect(contents(directory, totals)['checkpoint']).toMatchObject([{ position: '14' }]);
+  });
+
   it('leaves the file of a projection whose fold fails, and rebuilds the others', async () => {
     const directory = temporaryDirectory();
     const log = logOf([1, 2]);

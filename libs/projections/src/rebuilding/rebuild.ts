@@ -16,7 +16,7 @@ import type { ProjectionOptions } from '../running/run-options';
 
 interface RebuildProgress {
   readonly position: Position;
-  /** The end of the log when the rebuild began, where it will stop. */
+  /** The end of the log when the rebuild began. */
   readonly head: Position;
 }
 
@@ -85,7 +85,10 @@ function leaveUsableFile(projection: AnyProjection, { reason }: ProjectionFaulte
 const draftPath = (directory: string, projection: AnyProjection): string =>
   `${projectionPath(directory, projection)}.rebuild`;
 
-/** Folds the log into the drafts, at least up to the end that it has at this call. Returns the checkpoint reached. */
+/**
+ * Folds the log into the drafts, including the events that are recorded meanwhile. So the server that takes them over
+ * has little left to fold, however long this took. Returns the checkpoint reached.
+ */
 async function foldToHead(drafts: readonly Draft[], options: RebuildOptions): Promise<Checkpoint> {
   const { feed, registry, projections, batchSize = rebuildBatchSize, onProgress } = options;
   const preparation = new Preparation(
@@ -102,7 +105,7 @@ async function foldToHead(drafts: readonly Draft[], options: RebuildOptions): Pr
     for (const draft of drafts) draft.fold(events);
     checkpoint = checkpointAfter(checkpoint, events, batch.through);
     onProgress?.({ position: batch.through, head });
-    if (batch.through >= head) stopping.abort();
+    if (batch.caughtUp) stopping.abort();
   }
   return checkpoint;
 }

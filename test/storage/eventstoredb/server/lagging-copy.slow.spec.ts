@@ -1,8 +1,10 @@
 import { randomBytes } from 'node:crypto';
-import { cpSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { caughtUp } from '../../../support/harness/caught-up';
 import { jointly } from '../../../support/harness/command-line';
 import { SpawnedServer } from '../../../support/harness/spawned-server';
+import { afterTest } from '../../../support/harness/story';
 import { found, type Village } from '../../../support/scenes/village';
 import { treeIn } from '../adapter/copies';
 import { Nodes, until } from '../nodes';
@@ -102,6 +104,27 @@ describe('On a copy of the log that lags', () => {
     await register('Dryer');
     expect((await run(`store verify ${copy}`)).out).toContain('All are unchanged');
     expect(treeIn(copy)).toEqual(tree);
+  });
+
+  it('`projections prepare` reads the copy as it is, and a server starts with what it has prepared', async () => {
+    const directory = nodes.newDirectory();
+    cpSync(lagging, directory, { recursive: true });
+    for (const part of ['read', 'processes.db']) rmSync(join(directory, part), { recursive: true });
+    const listPrepared = () => readdirSync(join(directory, 'read')).filter((file) => file.endsWith('.next'));
+    const tree = treeIn(join(directory, 'log-copy'));
+    const { supplierId } = await register('Oven');
+    const recordCount = standIn.log.records.length;
+
+    expect(await jointly(directory, ['projections', 'prepare'], settings)).toMatchObject({ code: 0, err: '' });
+    expect([treeIn(join(directory, 'log-copy')), standIn.log.records.length]).toEqual([tree, recordCount]);
+    expect(listPrepared()).toContain('processes.db.next');
+
+    const upgraded = await SpawnedServer.here(directory, settings);
+    afterTest(() => upgraded.stop());
+    await caughtUp(upgraded);
+    expect(listPrepared()).toEqual([]);
+    const { suppliers } = await village.by.coordinator.on(upgraded).ask('{ suppliers(first: 100) { nodes { id } } }');
+    expect(suppliers.nodes).toContainEqual({ id: supplierId });
   });
 
   it('an export leaves the copy as it is if the database lacks one of its earlier events', async () => {

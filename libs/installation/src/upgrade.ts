@@ -1,0 +1,58 @@
+// What a new version does before and after it replaces a running server.
+import { join } from 'node:path';
+import { allProcesses } from '@jointly/domain';
+import { CommandExecutor, type EventFeed, type EventStore } from '@jointly/event-store';
+import { createSealer, type Keys } from '@jointly/privacy';
+import { Consequences, ControlledClock, prepareNewProcesses, ProcessDatabase } from '@jointly/processes';
+import { removeSupersededFiles, type ProjectionStatus } from '@jointly/projections';
+import { readModels } from '@jointly/read-models';
+import type { Logger } from 'pino';
+import { aggregates, registry } from './catalogue';
+import { lastRecordedAt } from './log/open-clock';
+
+export const preparedProcessesPath = (dataDir: string): string => join(dataDir, 'read/processes.db.next');
+
+/**
+ * Searches the log for the consequences that new processes have to carry out, and records none of them. Their events
+ * are parked, so the new server handles only these and the events that come later.
+ * @returns the number of new processes
+ */
+export async function prepareProcesses(dataDir: string, feed: EventFeed, keys: Keys): Promise<number> {
+  const now = await lastRecordedAt(feed);
+  if (!now) return 0;
+  const executor = new CommandExecutor({
+    store: asReadOnlyStore(feed),
+    // Each new event is sealed first, which could create a key.
+    sealer: { ...createSealer(keys.store, keys.secrets), seal: refuseToRecord },
+    clock: new ControlledClock(now),
+    registry,
+    aggregates,
+  });
+  const { processes } = new Consequences(allProcesses, (request) => executor.execute(request), feed);
+  const database = new ProcessDatabase(preparedProcessesPath(dataDir));
+  return prepareNewProcesses({ feed, registry, database, processes }, join(dataDir, 'processes.db')).finally(() =>
+    database.close(),
+  );
+}
+
+function refuseToRecord(): never {
+  throw new Error('A consequence that was found before the upgrade is not recorded yet.');
+}
+
+/** A feed has all that an executor needs to read. The present server goes on writing, so no state stays valid. */
+const asReadOnlyStore = (feed: EventFeed) =>
+  Object.create(feed, { soleWriter: { value: false }, append: { value: refuseToRecord } }) as EventStore;
+
+const tidyEveryMs = 10_000;
+
+/** Deletes the read models of earlier versions, once the server has run for a while and all its own are whole. */
+export function tidyAfterUpgrade(directory: string, status: ProjectionStatus, log: Logger) {
+  const timer = setInterval(() => {
+    if (status.all().some(({ state }) => state !== 'running')) return;
+    clearInterval(timer);
+    removeSupersededFiles(directory, readModels).catch((err: unknown) =>
+      log.warn({ err }, 'the read models of an earlier version could not be deleted; the next start tries again'),
+    );
+  }, tidyEveryMs).unref();
+  return { stop: () => clearInterval(timer) };
+}
