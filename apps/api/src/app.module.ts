@@ -11,6 +11,7 @@ import { PartiesModule } from './features/parties/parties.module';
 import { SignInModule } from './features/sign-in/sign-in.module';
 import { SessionsModule } from './features/sessions/sessions.module';
 import { NetworkModule } from './features/network/network.module';
+import { LeavingModule } from './features/leaving/leaving.module';
 import { ProgrammeModule } from './features/programme/programme.module';
 import { JointActionsModule } from './features/joint-actions/joint-actions.module';
 import { PhoneOrdersModule } from './features/phone-orders/phone-orders.module';
@@ -38,6 +39,7 @@ import { QualityMarkModule } from './features/quality-mark/quality-mark.module';
 import { IndicatorsModule } from './features/indicators/indicators.module';
 import { AuditModule } from './features/audit/audit.module';
 import { PapersModule } from './features/papers/papers.module';
+import { ArchiveModule } from './features/archive/archive.module';
 import { LogExportModule } from './features/log-export/log-export.module';
 import { LenderRecordModule } from './features/lender-record/lender-record.module';
 import { MessagesModule } from './features/messages/messages.module';
@@ -72,6 +74,7 @@ import { DemoClockModule, OperationsModule } from './features/operations/operati
     SignInModule,
     SessionsModule,
     NetworkModule,
+    LeavingModule,
     ProgrammeModule,
 
     // What all kinds of joint action share
@@ -106,6 +109,7 @@ import { DemoClockModule, OperationsModule } from './features/operations/operati
     ListsModule,
     SearchModule,
     LogExportModule,
+    ArchiveModule,
     PapersModule,
 
     // How people are reached
