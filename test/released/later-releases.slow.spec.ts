@@ -9,7 +9,7 @@ import { freshDirectory } from '../support/harness/spawned-server';
 import { afterTest, step } from '../support/harness/story';
 import { failuresIn } from './failures';
 import { differencesOfPages } from './pages';
-import { expectPreparedFilesTaken, listSupersededFiles, prepareUpgrade } from './prepared-upgrade';
+import { expectPreparedFilesTaken, listCheckpoints, listSupersededFiles, prepareUpgrade } from './prepared-upgrade';
 import { Program } from './program/program';
 import {
   corrected,
@@ -36,9 +36,11 @@ async function startWithGateway(release: Release) {
   const receivers = await Receivers.start();
   afterTest(() => receivers.stop());
   const settings = omit(receivers.settings, ['JOINTLY_SMTP_URL', 'JOINTLY_MAIL_FROM']);
-  const started = await releasedServer(release, await prepareUpgrade(releasedData(release)), settings);
+  const directory = await prepareUpgrade(releasedData(release));
+  const preparedProcesses = listCheckpoints(directory);
+  const started = await releasedServer(release, directory, settings);
   afterTest(() => started.server.discard());
-  return started;
+  return { ...started, preparedProcesses };
 }
 
 function unpack(release: Release): string {
@@ -64,13 +66,17 @@ describe.each(laterReleases)('After an upgrade from commit %s,', (release) => {
   const association = associations[release]!;
 
   test('a program gets the same answers, and goes on with its work', async () => {
-    const { server, health } = await startWithGateway(release);
+    const { server, health, preparedProcesses } = await startWithGateway(release);
     const program = new Program(release, server, recording);
     usedCorrections.clear();
 
     await step('every process runs', () => expectRunningProcesses(health));
 
     await step('the server takes over what was prepared', () => expectPreparedFilesTaken(server.directory));
+
+    await step('no process has begun at the first event', () =>
+      expect(listCheckpoints(server.directory)).toEqual(preparedProcesses),
+    );
 
     await step('the log has the same tables as a new one', () => expectTablesOfNewLog(server.directory));
 

@@ -1,6 +1,6 @@
 // Prepares an upgrade of a release's data. The release's server is played by its lock and by its own last events.
 import { createHash } from 'node:crypto';
-import { copyFileSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { copyFileSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { holdLock } from '@jointly/event-store';
 import { projectionPath } from '@jointly/projections';
@@ -58,6 +58,18 @@ export async function prepareUpgrade(directory: string): Promise<string> {
   const expectedFiles = [...changed, join('read', 'processes.db')].map((file) => `${file}.next`);
   expect(listPrepared(directory).toSorted()).toEqual(expectedFiles.toSorted());
   return directory;
+}
+
+/** The processes that have a checkpoint, in the server's database or in the prepared one. */
+export function listCheckpoints(directory: string): string[] {
+  const paths = ['processes.db', 'read/processes.db.next'].map((file) => join(directory, file));
+  const names = paths.filter(existsSync).flatMap((path) => {
+    const database = openDatabase(path, { readonly: true });
+    const ofFile = database.prepare<[], string>('SELECT process FROM checkpoints').pluck().all();
+    database.close();
+    return ofFile;
+  });
+  return names.toSorted();
 }
 
 export function expectPreparedFilesTaken(directory: string): void {

@@ -1,9 +1,15 @@
 // What a new version does before and after it replaces a running server.
 import { join } from 'node:path';
-import { allProcesses } from '@jointly/domain';
+import { allProcesses, findEndOfPause } from '@jointly/domain';
 import { CommandExecutor, type EventFeed, type EventStore } from '@jointly/event-store';
 import { createSealer, type Keys } from '@jointly/privacy';
-import { Consequences, ControlledClock, prepareNewProcesses, ProcessDatabase } from '@jointly/processes';
+import {
+  Consequences,
+  ControlledClock,
+  prepareNewProcesses,
+  ProcessDatabase,
+  resumingTimers,
+} from '@jointly/processes';
 import { removeSupersededFiles, type ProjectionStatus } from '@jointly/projections';
 import { readModels } from '@jointly/read-models';
 import type { Logger } from 'pino';
@@ -27,8 +33,11 @@ export async function prepareProcesses(dataDir: string, feed: EventFeed, keys: K
     clock: new ControlledClock(now),
     registry,
     aggregates,
+    findEndOfPause,
   });
-  const { processes } = new Consequences(allProcesses, (request) => executor.execute(request), feed);
+  const consequences = new Consequences(allProcesses, (request) => executor.execute(request), feed);
+  // The processes that keep tables of their own can't be prepared. Every release since 0.3 has them.
+  const processes = [...consequences.processes, resumingTimers({ resume: refuseToRecord })];
   const database = new ProcessDatabase(preparedProcessesPath(dataDir));
   return prepareNewProcesses({ feed, registry, database, processes }, join(dataDir, 'processes.db')).finally(() =>
     database.close(),
