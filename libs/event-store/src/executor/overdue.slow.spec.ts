@@ -94,7 +94,7 @@ describe('a deadline that passed while no server ran', () => {
     const one = node();
     const other = node();
     const answers = await Promise.all([
-      one.recordDueDeadlines(stream),
+      one.recordDueDeadlines(stream).then(() => undefined),
       other.execute(storing('late')),
       one.execute(fetching('sack1')),
     ]);

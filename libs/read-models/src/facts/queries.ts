@@ -14,7 +14,7 @@ import {
   type Reliability,
   type SavingsFigure,
 } from '@jointly/indicators';
-import type { AssociationRules } from '@jointly/domain';
+import type { AssociationRules, FigureTime } from '@jointly/domain';
 import {
   later,
   NamedError,
@@ -56,7 +56,7 @@ export class NothingRecorded extends NamedError {
   }
 }
 
-type TimeAndRules = LogTime & { readonly rules: AssociationRules };
+type TimeAndRules = LogTime & FigureTime & { readonly rules: AssociationRules };
 
 type StateWithTime<Name extends FoldName> = {
   readonly state: IndicatorStates[Name];

@@ -53,8 +53,8 @@ export const PostponeDebts = defineCommand<FieldValues<typeof fields>, AccountSt
 
 export const reopeningProcess = defineProcessManager<LeavingEvent>('reopening', {
   AssociationReopened: ({ data: { closedAt, debtors }, recordedAt }) =>
-    debtors.map(({ enterpriseId: id, ...book }) => ({
+    debtors.map(({ enterpriseId: id, book }) => ({
       type: PostponeDebts.type,
-      data: { party: { kind: 'MEMBER', id }, ...book, closedAt, dueAt: daysAfter(recordedAt, daysToPay) },
+      data: { party: { kind: 'MEMBER', id }, ...ifSet({ book }), closedAt, dueAt: daysAfter(recordedAt, daysToPay) },
     })),
 });
