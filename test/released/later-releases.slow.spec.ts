@@ -3,11 +3,13 @@ import { join } from 'node:path';
 import { omit } from 'es-toolkit';
 import { buildSchema } from 'graphql';
 import { Receivers } from '../api/messages/receivers';
+import { eventually } from '../support/harness/client';
 import { jointly } from '../support/harness/command-line';
 import { freshDirectory } from '../support/harness/spawned-server';
 import { afterTest, step } from '../support/harness/story';
 import { failuresIn } from './failures';
 import { differencesOfPages } from './pages';
+import { expectPreparedFilesTaken, listCheckpoints, listSupersededFiles, prepareUpgrade } from './prepared-upgrade';
 import { Program } from './program/program';
 import {
   corrected,
@@ -34,9 +36,11 @@ async function startWithGateway(release: Release) {
   const receivers = await Receivers.start();
   afterTest(() => receivers.stop());
   const settings = omit(receivers.settings, ['JOINTLY_SMTP_URL', 'JOINTLY_MAIL_FROM']);
-  const started = await releasedServer(release, releasedData(release), settings);
+  const directory = await prepareUpgrade(releasedData(release));
+  const preparedProcesses = listCheckpoints(directory);
+  const started = await releasedServer(release, directory, settings);
   afterTest(() => started.server.discard());
-  return started;
+  return { ...started, preparedProcesses };
 }
 
 function unpack(release: Release): string {
@@ -62,11 +66,17 @@ describe.each(laterReleases)('After an upgrade from commit %s,', (release) => {
   const association = associations[release]!;
 
   test('a program gets the same answers, and goes on with its work', async () => {
-    const { server, health } = await startWithGateway(release);
+    const { server, health, preparedProcesses } = await startWithGateway(release);
     const program = new Program(release, server, recording);
     usedCorrections.clear();
 
     await step('every process runs', () => expectRunningProcesses(health));
+
+    await step('the server takes over what was prepared', () => expectPreparedFilesTaken(server.directory));
+
+    await step('no process has begun at the first event', () =>
+      expect(listCheckpoints(server.directory)).toEqual(preparedProcesses),
+    );
 
     await step('the log has the same tables as a new one', () => expectTablesOfNewLog(server.directory));
 
@@ -91,6 +101,13 @@ describe.each(laterReleases)('After an upgrade from commit %s,', (release) => {
     });
 
     await step('the old and new events pass "jointly audit verify"', () => expectNoFault(server.directory));
+
+    await step('the earlier read models are deleted', async () => {
+      await eventually(
+        async () => listSupersededFiles(server.directory),
+        (files) => files.length === 0,
+      );
+    });
   });
 
   test('its audit export still verifies', () => expectSoundExport(unpack(release), association));

@@ -34,7 +34,7 @@ export const commandLine = (): Command => {
       .addCommand(associationCommand())
       .addCommand(signInCommand())
       .addCommand(tokenCommand())
-      .addCommand(withRequireCurrent(projectionsCommand()))
+      .addCommand(withRequireCurrent(projectionsCommand(), (name) => name !== 'prepare'))
       .addCommand(backupCommand())
       .addCommand(withRequireCurrent(storeCommand(), (name) => name === 'verify'))
       .addCommand(withRequireCurrent(auditCommand(), (name) => name !== 'key'))

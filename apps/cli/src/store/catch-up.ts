@@ -14,7 +14,7 @@ const maxStandstillMs = 15_000;
 let requiresCurrent = false;
 
 /** Gives the option `--require-current` to those subcommands of the group that catch up. */
-export function withRequireCurrent(group: Command, catchesUp: (name: string) => boolean = () => true): Command {
+export function withRequireCurrent(group: Command, catchesUp: (name: string) => boolean): Command {
   for (const command of group.commands.filter((subcommand) => catchesUp(subcommand.name())))
     command.option('--require-current', 'fail if the copy of a log on EventStoreDB can’t catch up');
   return group.hook('preAction', (_group, command) => {
