@@ -38,7 +38,7 @@ test('An association closes, nobody becomes late meanwhile, and it is reopened',
   const loadReliability = async () =>
     (await debtor.by.ask(`{ reliability(enterpriseId: "${enterpriseId}") { overdue commitments { k n } } }`))
       .reliability;
-  const bill = await eventually(loadBill, Boolean);
+  const bill = await eventually(loadBill, (loaded) => loaded !== undefined);
   const status = await loadStatus();
   const open = async (page: Page, path = 'people/leaving') => {
     await caughtUp(server);

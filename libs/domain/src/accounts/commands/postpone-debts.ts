@@ -45,8 +45,10 @@ export const PostponeDebts = defineCommand<FieldValues<typeof fields>, AccountSt
         ...(lost > 0 && { lost }),
         dueAt,
       }));
-    const toEvent = (standing: typeof debts) =>
-      ({ type: 'DebtsPostponed', data: { ...account.whose, dueAt, matches: [], standing } }) as const;
+    const toEvent = (standing: typeof debts): AccountEvent => ({
+      type: 'DebtsPostponed',
+      data: { ...account.whose, dueAt, matches: [], standing },
+    });
     return accept<AccountEvent>(...chunk(debts, mostDebtsInEvent).map(toEvent));
   },
 });

@@ -4,7 +4,7 @@ import { mayKeepBooks, needsSecondPerson, type AssociationLookups } from '../../
 import { commandsIn } from '../../framework/commands-in';
 import { requireExisting } from '../../framework/existing';
 import { withAssociation } from '../../framework/lookups';
-import { refusal } from '../../framework/refusals';
+import { noSuch, refusal } from '../../framework/refusals';
 import { associationStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
 import { debtorsSchema, type Closing, type LeavingEvent } from '../../party-states/association/leaving';
@@ -24,10 +24,12 @@ const requireClosing = (association: AssociationState): Closing => orThrow(findC
 export const calculateErasureTime = ({ at }: Closing) => daysAfter(at, daysBeforeErasure);
 
 const isClosed: Rule = (_command, association) => {
-  const closing = findClosing(association);
-  if (closing?.erasedAt) return refusal('NOT_FOUND', { thing: 'association' });
-  return closing ? undefined : refusal('NOT_READY_TO_LEAVE', { step: 'close the association' });
+  if (association.status === 'ABSENT') return noSuch('association');
+  return association.closed ? undefined : refusal('NOT_READY_TO_LEAVE', { step: 'close the association' });
 };
+
+const isNotErased: Rule = (_command, association) =>
+  findClosing(association)?.erasedAt ? noSuch('association') : undefined;
 
 const { command } = commandsIn<AssociationState, LeavingEvent, AssociationLookups>({
   stream: ({ association }) => associationStream(association),
@@ -80,7 +82,7 @@ export const ReopenAssociation = needsSecondPerson(
       'A coordinator or treasurer reopens the closed association. Members get a week to pay what fell due meanwhile. It takes two people.',
     fields: { debtors: debtorsSchema },
     foundByServer: ['debtors'],
-    rules: [...mayKeepBooks, isClosed],
+    rules: [...mayKeepBooks, isClosed, isNotErased],
     decide: ({ data }, association) =>
       accept({ type: 'AssociationReopened', data: { closedAt: requireClosing(association).at, ...data } }),
   }),
@@ -90,7 +92,7 @@ export const AllowErasure = needsSecondPerson(
   command({
     type: 'AllowErasure',
     description: `A coordinator or treasurer allows the operator to destroy the closed association’s keys and papers, ${daysBeforeErasure} days after the closing at the earliest. It takes two people.`,
-    rules: [...mayKeepBooks, isClosed],
+    rules: [...mayKeepBooks, isClosed, isNotErased],
     decide: ({ actor: proposedBy }) => accept({ type: 'ErasureAllowed', data: { proposedBy } }),
   }),
 );
@@ -115,7 +117,7 @@ export const isArchiveWithOthers = ({ archiveHolders, by, erasureAllowedBy = [] 
 export const EraseAssociation = command({
   type: 'EraseAssociation',
   description: 'The system erases a closed association on the operator’s order.',
-  rules: [systemOnly, (...situation) => (findClosing(situation[1]) ? undefined : isClosed(...situation))],
+  rules: [systemOnly, isClosed],
   decide({ now }, association) {
     const closing = requireClosing(association);
     if (closing.erasedAt) return accept();
