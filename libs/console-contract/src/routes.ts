@@ -28,7 +28,7 @@ export const routes = {
   // The page for a sealed bid. Two people each send a supplier one half of its link. The route is kept out of the
   // metrics, since the number or the duration of its requests could reveal that a supplier has bid.
   bid: [{ url: '/enter/bid/:invitedBy/:purchase/:half', isSecret: true }],
-  // The form for the first association.
+  // The form for a new association.
   setup: [{ url: `${setupPath}/:secret`, maxBytes: 16_384 }],
   signIn: [{ url: '/enter' }, { url: '/enter/:code' }, { url: '/' }],
   // Scripts and the icon.

@@ -1,4 +1,4 @@
-// The form for the first association.
+// The form for a new association.
 import type { Refusal } from './refusal';
 
 export interface FirstOfficer {
@@ -40,9 +40,11 @@ export type SetupState =
   /** `refused` says why the form that was sent has not been saved. */
   | { readonly is: 'OPEN'; readonly refused?: readonly Refusal[] }
   | { readonly is: 'DONE'; readonly founded: Founded }
-  /** The link is wrong, has expired or was replaced, and no association exists yet. */
+  /** A link for a further association is wrong, was used or withdrawn, or has expired. */
+  | { readonly is: 'ENDED' }
+  /** A link for the first association is wrong, has expired or was replaced, and no association exists yet. */
   | { readonly is: 'INVALID' }
-  /** An association exists. */
+  /** The link is for the first association, and one exists. */
   | { readonly is: 'TAKEN' };
 
 export interface SetupServer {

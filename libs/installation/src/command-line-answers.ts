@@ -22,6 +22,7 @@ export interface SignInLink {
 /** The answer to each request, by the last part of its path. */
 export interface CommandLineAnswers {
   readonly 'setup-link': { readonly path: string };
+  readonly withdraw: object;
   readonly subject: { readonly isLinked: boolean };
   readonly officers: readonly ListedOfficer[];
   readonly 'sign-in-links': readonly SignInLink[];

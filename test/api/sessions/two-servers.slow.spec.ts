@@ -1,6 +1,7 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { startStandIn, type StandIn } from '../../storage/eventstoredb/stand-in/stand-in';
+import { jointly } from '../../support/harness/command-line';
 import { codesFor, enterWith } from '../../support/harness/sign-in';
 import { freshDirectory, SpawnedServer } from '../../support/harness/spawned-server';
 import { found, type Village } from '../../support/scenes/village';
@@ -101,6 +102,21 @@ describe('With two servers on one log', () => {
       expect((await exchange(here, known + other)).status).toBe(status);
     },
   );
+
+  it('a setup link creates one association, and a double tap gets the same sign-in links from both', async () => {
+    const { pathname } = new URL((await jointly(here.directory, ['setup', '--another', '--url', here.url])).out);
+    const send = async ({ url }: SpawnedServer, browser: string, group: string) => {
+      const officers = { 'coordinator.name': 'Almaz', 'treasurer.name': 'Chaltu' };
+      const body = new URLSearchParams({ name: group, timeZone: 'UTC', currency: 'ETB', locale: 'en', ...officers });
+      const headers = { origin: url, cookie: `setup=${browser}` };
+      const answer = await fetch(url + pathname, { method: 'POST', headers, body });
+      return [answer.status, ...((await answer.text()).match(/name="code" value="\w+"/g) ?? [])];
+    };
+    const browser = randomUUID();
+    const [first, second] = await Promise.all([send(here, browser, 'Weavers'), send(there, browser, 'Potters')]);
+    expect([first, second]).toEqual([[200, expect.any(String), expect.any(String)], first]);
+    expect(await send(there, randomUUID(), 'Smiths')).toEqual([410]);
+  });
 
   it('an app is told if no sign-in codes can be sent', async () => {
     expect(await post(here, 'code', { to: '+251911000001' })).toMatchObject({ status: 400, reason: 'NO_MESSAGES' });

@@ -27,14 +27,14 @@ async function submit(page: Page, fields: Record<string, string>): Promise<void>
   await page.getByRole('button', { name: 'Create the association' }).click();
 }
 
-test('A volunteer creates the first association in a browser', async () => {
+test('A volunteer creates the first association in a browser, and other groups follow', async () => {
   const receivers = await Receivers.start();
   const port = String(await freePort());
   const publicUrl = `http://localhost:${port}`;
   const settings = { ...receivers.settings, JOINTLY_PORT: port, JOINTLY_PUBLIC_URL: publicUrl };
   const server = await SpawnedServer.here(undefined, settings);
   afterTest(() => server.discard().then(() => receivers.stop()));
-  const newLink = async () => (await jointly(server.directory, ['setup'])).out.trim();
+  const newLink = async (...options: string[]) => (await jointly(server.directory, ['setup', ...options])).out.trim();
   const page = newPage();
   let link = '';
 
@@ -115,8 +115,36 @@ test('A volunteer creates the first association in a browser', async () => {
 
   await step('The command and the first page offer no second setup', async () => {
     const { code, err } = await jointly(server.directory, ['setup']);
-    expect([code, err]).toEqual([1, expect.stringContaining('has an association already')]);
+    expect([code, err]).toEqual([1, expect.stringMatching(/has an association already.*setup --another/)]);
     expect(await (await fetch(publicUrl)).text()).toContain('Your code');
     await expectSoundLog(server, 'health_1');
+  });
+
+  await step('Two groups with the same name send their forms at once, and each keeps its own links', async () => {
+    const groups = [page, newPage()];
+    const links = [await newLink('--another'), await newLink('--another')];
+    await moveClock(server, '2026-01-12T08:00:00Z');
+    await Promise.all(groups.map((group, index) => group.goto(links[index]!)));
+    await Promise.all(groups.map((group) => submit(group, founding)));
+    const homes = [];
+    for (const [index, group] of groups.entries()) {
+      await group.goto(links[index]!);
+      await group.getByRole('button', { name: 'I am Almaz Tekle' }).click();
+      homes.push(new URL(group.url()).pathname);
+    }
+    expect([...new Set(homes)]).toEqual(groups.map(() => expect.stringMatching(/^\/health_[\da-f]{6}$/)));
+    link = links[0]!;
+  });
+
+  await step('A used, a withdrawn and a wrong link get the same page, which names no command', async () => {
+    const withdrawn = await newLink('--another');
+    const withdraw = async () => (await jointly(server.directory, ['setup', '--withdraw', withdrawn])).code;
+    expect([await withdraw(), await withdraw()]).toEqual([0, 1]);
+    const stranger = newPage();
+    for (const ended of [link, withdrawn, withdrawn.slice(0, -3)]) {
+      await stranger.goto(ended);
+      expect(await textOf(stranger)).toContain('Ask whoever sent it');
+      expect(await textOf(stranger)).not.toMatch(/jointly s|Health/);
+    }
   });
 });

@@ -134,7 +134,7 @@ test('Officers are given e-mail addresses, and one who lost her phone signs in o
 
   await step('No token of the API makes a link or lists the officers', async () => {
     for (const token of ['', await server.token('operator'), await server.token('almaz')])
-      for (const path of ['sign-in-links', 'officers', 'setup-link', 'subject']) {
+      for (const path of ['sign-in-links', 'officers', 'setup-link', 'withdraw', 'subject']) {
         const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
         const request = { method: 'POST', headers, body: JSON.stringify({ who: handle }) };
         expect((await fetch(`${server.url}/command-line/${path}`, request)).status).toBe(401);

@@ -10,3 +10,7 @@ it.each([
 ])('The association "%s" gets the id %s', (name, id) => {
   expect(idFromName(name, (word) => word === 'health')).toBe(id);
 });
+
+it('A suffix shortens the rest of an id', () => {
+  expect(idFromName('Right Edible Oil Producers plc', () => false, '_3fa9c2')).toBe('right_edible_3fa9c2');
+});

@@ -20,15 +20,17 @@ const maxIdLength = 20;
  * An id made of the first words of an association's name, such as right_edible_oil. Words like "de" are left out.
  * @param isReserved whether an address of the server begins with this word
  */
-export function idFromName(name: string, isReserved: (id: string) => boolean): string {
+export function idFromName(name: string, isReserved: (id: string) => boolean, suffix = ''): string {
+  const maxLength = maxIdLength - suffix.length;
   // A word begins with a letter and has at least three characters.
   const plainName = deburr(name).toLowerCase();
   const words = plainName.match(/[a-z][a-z\d]{2,}/g) ?? [];
   const [first = 'association', ...others] = words;
-  let id = first.slice(0, maxIdLength);
+  let id = first.slice(0, maxLength);
   for (const word of others) {
-    if (`${id}_${word}`.length > maxIdLength) break;
+    if (`${id}_${word}`.length > maxLength) break;
     id = `${id}_${word}`;
   }
+  id += suffix;
   return isReserved(id) ? `${id}_1` : id;
 }

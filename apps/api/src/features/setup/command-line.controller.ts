@@ -17,8 +17,14 @@ export class CommandLineController {
   ) {}
 
   @Post('setup-link')
-  async setupLink(): Promise<CommandLineAnswers['setup-link']> {
-    return { path: await this.setup.newLink() };
+  async setupLink(@Body() body: { another?: unknown } | null): Promise<CommandLineAnswers['setup-link']> {
+    return { path: await this.setup.newLink(body?.another === true) };
+  }
+
+  @Post('withdraw')
+  async withdraw(@Body() body: { link?: unknown } | null): Promise<object> {
+    await this.setup.withdraw(String(body?.link));
+    return {};
   }
 
   @Post('officers')

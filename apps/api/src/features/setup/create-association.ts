@@ -1,4 +1,4 @@
-// Creates the first association from the setup form. It sends the GraphQL mutation `createAssociation` in the
+// Creates an association from the setup form. It sends the GraphQL mutation `createAssociation` in the
 // operator's name, so that the form and the API have the same rules.
 import { randomUUID } from 'node:crypto';
 import type { FastifyInstance } from 'fastify';
@@ -7,30 +7,34 @@ import type { TokenHolder } from '@jointly/installation';
 import { platform, type AssociationId } from '@jointly/kernel';
 import { Fault } from '../../core/http/fault';
 import { idFromName } from './associations';
+import { digest, isFurther } from './setup-link';
 
 const document = `mutation($input: CreateAssociationInput!) {
   created: createAssociation(input: $input) { userErrors { code message path values { name text } } }
 }`;
 
-/** Returns a temporary fault, after which the page keeps the form and offers to send it again. */
-export const tryAgain = (message: string): Fault => new Fault('OVERLOADED', message, 503, { retryAfter: 5 });
-
 /** Returns the id of the new association, or the refusals. @throws Fault if the server can't record anything now */
 export async function createAssociation(
   http: FastifyInstance,
   operator: TokenHolder,
+  secret: string,
   { treasurer, ...founding }: Founding,
 ): Promise<AssociationId | Refusal[]> {
   const routes = http.printRoutes({ commonPrefix: false });
   // The id begins the path of the association's pages, so it must not be a word in one of the server's routes.
   const isReserved = (id: string): boolean => id === platform || new RegExp(`\\b${id}\\b`).test(routes);
-  const associationId = idFromName(founding.name, isReserved);
+  // A further association's id always has a random end. A counter would tell who else is on the server.
+  const suffix = isFurther(secret) ? `_${digest(secret).slice(0, 6)}` : '';
+  const associationId = idFromName(founding.name, isReserved, suffix);
   const officers = [{ person: treasurer, role: 'TREASURER' }];
-  const input = { ...founding, associationId, officers, idempotencyKey: randomUUID() };
+  // If a fault hid the answer, the same form completes the same association.
+  const idempotencyKey = digest(JSON.stringify([secret, founding, treasurer]));
+  const input = { ...founding, associationId, officers, idempotencyKey };
   const context = { holder: operator, correlationId: randomUUID() };
   const { data, errors } = (await http.graphql(document, context, { input })) as Answer;
   const { created } = (data ?? {}) as { readonly created?: { readonly userErrors: readonly Refusal[] } | null };
-  if (!created) throw tryAgain(errors?.[0]?.message ?? 'Nothing was recorded.');
+  // After a temporary fault, the page keeps the form and offers to send it again.
+  if (!created) throw new Fault('OVERLOADED', errors?.[0]?.message ?? 'Nothing was recorded.', 503, { retryAfter: 5 });
   // The form calls the first officer `treasurer`, so the paths of the errors are translated for it.
   const refusals = created.userErrors.map((userError) => ({
     ...userError,

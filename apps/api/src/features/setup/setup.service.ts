@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import { Inject, Injectable } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 import { mapAsync } from 'es-toolkit';
@@ -12,7 +13,7 @@ import {
   type SetupVisitor,
 } from '@jointly/console-contract';
 import type { Installation } from '@jointly/installation';
-import { later, type AssociationId, type Instant } from '@jointly/kernel';
+import type { AssociationId } from '@jointly/kernel';
 import { localIssuerName } from '@jointly/privacy';
 import { costOfMillisecond } from '../../core/graphql/limits/cost';
 import { anonymousHolder, WorkBudget } from '../../core/graphql/limits/work-budget';
@@ -21,23 +22,14 @@ import { INSTALLATION, LOGGER, SETTINGS } from '../../core/installation/tokens';
 import type { Settings } from '../../core/settings/settings';
 import { loadOfficers } from '../sign-in/officers';
 import { loadAssociationIds } from './associations';
-import { createAssociation, tryAgain } from './create-association';
-import { SetupLink } from './setup-link';
+import { createAssociation } from './create-association';
+import { isFurther, SetupLinks } from './setup-link';
 import { SignInLinks } from './sign-in-links.service';
 
-const anHour = 3_600_000;
-
-/** Creates the first association for whoever has the setup link. */
+/** Creates an association for whoever has a setup link. */
 @Injectable()
 export class Setup implements SetupServer {
-  private readonly link: SetupLink;
-  /** Forms are carried out one after the other. */
-  private lastSubmission: Promise<unknown> = Promise.resolve();
-  /**
-   * Who created the association, and the result. For an hour, that browser gets the same answer again, as after a
-   * double tap or a reload.
-   */
-  private done: (SetupVisitor & { readonly founded: Founded; readonly until: Instant }) | undefined;
+  private readonly links: SetupLinks;
 
   constructor(
     @Inject(INSTALLATION) private readonly installation: Installation,
@@ -47,7 +39,7 @@ export class Setup implements SetupServer {
     private readonly budget: WorkBudget,
     private readonly signInLinks: SignInLinks,
   ) {
-    this.link = new SetupLink(installation.filesOf('sign-in'), installation.time);
+    this.links = new SetupLinks(installation.filesOf('sign-in'), installation.time);
   }
 
   /**
@@ -75,54 +67,59 @@ export class Setup implements SetupServer {
     return this.isEmpty(2_000).catch(() => false);
   }
 
-  /** The path of a new link. @throws Fault if an association exists */
-  async newLink(): Promise<string> {
-    if (await this.isEmpty()) return `${setupPath}/${await this.link.renew()}`;
-    const advice = '`jointly sign-in` signs its officers in, and `jointly association create` adds another one.';
+  /** The path of a new link. @throws Fault if it is for the first association, and one exists */
+  async newLink(isForFurther = false): Promise<string> {
+    if (isForFurther || (await this.isEmpty())) return `${setupPath}/${await this.links.create(isForFurther)}`;
+    const advice =
+      '`jointly sign-in` signs its officers in, and `jointly setup --another` prints a link for another one.';
     throw new Fault('BAD_REQUEST', `This server has an association already. ${advice}`, 409);
   }
 
-  /**
-   * Says what the setup page shows to a visitor: the form (OPEN), the result of their own form (DONE), that an
-   * association exists already (TAKEN), or that the link is wrong or has expired (INVALID).
-   */
-  async stateOf({ secret, browser }: SetupVisitor): Promise<SetupState> {
+  /** @throws Fault unless the link is open */
+  async withdraw(link: string): Promise<void> {
+    const secret = link.trim().replace(/.*\//, '');
+    if (!(await this.links.claim(secret)))
+      throw new Fault('BAD_REQUEST', 'Nothing was withdrawn: this link is incomplete, was used or has ended.', 409);
+    await this.links.end(secret);
+  }
+
+  /** Says what the setup page shows to a visitor. While a form is carried out, it waits for the result. */
+  async stateOf(visitor: SetupVisitor): Promise<SetupState> {
     this.budget.spend(anonymousHolder, costOfMillisecond);
-    const { done } = this;
-    const isSameVisitor = done?.secret === secret && done.browser === browser;
-    if (isSameVisitor && this.installation.time.now() < done.until) return { is: 'DONE', founded: done.founded };
+    const status = await this.links.statusOf(visitor.secret);
+    if (status === 'CLAIMED') return pause(250).then(() => this.stateOf(visitor));
+    const founded = await this.links.findResult(visitor);
+    if (founded) return { is: 'DONE', founded };
+    if (isFurther(visitor.secret)) return { is: status };
     if (!(await this.isEmpty())) return { is: 'TAKEN' };
-    return { is: (await this.link.isValid(secret)) ? 'OPEN' : 'INVALID' };
+    return { is: status === 'OPEN' ? status : 'INVALID' };
   }
 
-  submit(visitor: SetupVisitor, founding: Founding): Promise<SetupState> {
-    const submission = this.lastSubmission.then(() => this.submitAlone(visitor, founding));
-    this.lastSubmission = submission.catch(() => undefined);
-    return submission;
-  }
-
-  /** Carries out one form. The claim on the link keeps other servers from creating an association at the same time. */
-  private async submitAlone(visitor: SetupVisitor, founding: Founding): Promise<SetupState> {
+  /** Carries out one form. The claim on the link keeps out all other forms for it, also on other servers. */
+  async submit(visitor: SetupVisitor, founding: Founding): Promise<SetupState> {
     const state = await this.stateOf(visitor);
     if (state.is !== 'OPEN') return state;
-    if (!(await this.link.claim())) throw tryAgain('Another server is creating an association.');
-    try {
-      // Another server may have finished since the first look.
-      return (await this.isEmpty()) ? await this.create(visitor, founding) : { is: 'TAKEN' };
-    } finally {
-      await this.link.release();
-    }
-  }
-
-  private async create(visitor: SetupVisitor, founding: Founding): Promise<SetupState> {
-    const { authIssuer: issuer = localIssuerName, operatorSubject: subject } = this.settings;
-    const http = this.host.httpAdapter.getInstance<FastifyInstance>();
-    const created = await createAssociation(http, { issuer, subject }, founding);
+    if (!(await this.links.claim(visitor.secret))) return this.submit(visitor, founding);
+    const created = await this.createOrRelease(visitor.secret, founding);
     // `created` is the id of the association, or a list of refusals.
     if (typeof created !== 'string') return { is: 'OPEN', refused: created };
     const founded = { id: created, name: founding.name, officers: await this.officersWithCodes(created) };
-    this.done = { ...visitor, founded, until: later(this.installation.time.now(), anHour) };
+    await this.links.keepResult(visitor, founded);
+    await this.links.end(visitor.secret);
     return { is: 'DONE', founded };
+  }
+
+  /** The link stays open if no association was created. */
+  private async createOrRelease(secret: string, founding: Founding) {
+    const { authIssuer: issuer = localIssuerName, operatorSubject: subject } = this.settings;
+    const http = this.host.httpAdapter.getInstance<FastifyInstance>();
+    let created;
+    try {
+      created = await createAssociation(http, { issuer, subject }, secret, founding);
+      return created;
+    } finally {
+      if (typeof created !== 'string') await this.links.release(secret);
+    }
   }
 
   private async officersWithCodes(association: AssociationId): Promise<Founded['officers']> {

@@ -1,4 +1,4 @@
-// Reads and checks the form for the first association.
+// Reads and checks the form for a new association.
 import { uniqBy } from 'es-toolkit';
 import type { FirstOfficer, Founding, Refusal } from '@jointly/console-contract';
 import type { Key } from '@jointly/languages';

@@ -40,7 +40,7 @@ const getTimeZoneOptions = memoize((language: string) => {
   return { ...sortByLabel(options, language), UTC: 'UTC' };
 });
 
-/** The form for the first association and its two officers. */
+/** The form for a new association and its two officers. */
 export const setupForm = ({ t }: Visit): PageContent =>
   withHeader(
     { title: t('setup.title'), note: t('setup.help') },

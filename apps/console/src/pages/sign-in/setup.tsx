@@ -1,4 +1,4 @@
-// The pages of a server that has no association yet.
+// The first page of a server without associations, and the pages behind a setup link.
 import { randomUUID } from 'node:crypto';
 import {
   setupPath,
@@ -72,27 +72,27 @@ async function submit(setup: SetupServer, visitor: SetupVisitor, form: FormData)
   return state.is === 'OPEN' ? { ...state, refused: refusals } : state;
 }
 
-/**
- * Chooses the page for the state of the setup. OPEN shows the form, and DONE shows the new officers' links. TAKEN means
- * that an association exists already. In the remaining state, the link is wrong, has expired or was replaced.
- */
+/** Chooses the page for the state of the setup. A group that was sent a link can't run commands on the server. */
 function buildPage(visit: Visit, state: SetupState): PageContent {
   const { t } = visit;
   if (state.is === 'OPEN') return { ...setupForm(visit), status: state.refused ? 422 : 200 };
   if (state.is === 'DONE') return foundedPage(visit, state.founded);
-  const isTaken = state.is === 'TAKEN';
+  const reason = ({ ENDED: 'ended', INVALID: 'invalid', TAKEN: 'taken' } as const)[state.is];
   const body = (
     <Card>
-      <p>{t(isTaken ? 'setup.taken.text' : 'setup.invalid.text')}</p>
-      <Command text={isTaken ? 'jointly sign-in' : 'jointly setup'} />
-      {isTaken && (
+      <p>{t(`setup.${reason}.text`)}</p>
+      {reason !== 'ended' && <Command text={reason === 'taken' ? 'jointly sign-in' : 'jointly setup'} />}
+      {reason !== 'invalid' && (
         <Row>
           <LinkButton href="/enter">{t('signIn.submit')}</LinkButton>
         </Row>
       )}
     </Card>
   );
-  return { ...withHeader({ title: t(isTaken ? 'setup.taken.title' : 'setup.invalid.title') }, body), status: 410 };
+  return {
+    ...withHeader({ title: t(reason === 'taken' ? 'setup.taken.title' : 'setup.invalid.title') }, body),
+    status: 410,
+  };
 }
 
 const foundedPage = ({ t }: Visit, founded: Founded): PageContent =>
