@@ -139,6 +139,14 @@ test('Imported records are one task, are approved in one form, and hide no other
   await treasurer.goto(`${home}/recorded/${recordId}`);
   await send(treasurer, 'Reject request', { Why: 'It is there already.' });
   expect(await read(coordinator, `/recorded/${recordId}`)).toMatch(/was not approved.*It is there already/);
+
+  // An approver gets no record of a supplier in which they have an interest, even after many others.
+  const { supplierId } = await village.by.coordinator.does('registerSupplier', { name: 'North Mill' }, 'supplierId');
+  await village.by.treasurer.does('recordPartyInterest', { supplierId, reason: 'My husband owns it.' });
+  await enter({ ...importedFlour(village, 60), supplierId });
+  await enter(importedFlour(village, 61));
+  const tasks = await village.by.treasurer.ask('{ proposals(aboutRecords: true) { recordedAction { title } } }');
+  expect(tasks.proposals).toEqual(['Flour 51', 'Flour 61'].map((title) => ({ recordedAction: { title } })));
 });
 
 test('A delegate who stands in approves a record without seeing a competitor’s row', async () => {

@@ -133,7 +133,9 @@ function createWaitingReader(
   viewer: Viewer,
   models: ReadModels,
 ) {
-  const keepOwn = (proposals: readonly ProposalDocument[]) => keepDecidable(proposals, viewer, models);
+  // Every page counts the viewer's tasks. Trying the rules for 50 imported records would take most of its time.
+  const keepOwn = (proposals: readonly ProposalDocument[], isLikeKept?: boolean) =>
+    (isLikeKept && viewer.isCoordinatorOrTreasurer ? withOwnInvolvement : keepDecidable)(proposals, viewer, models);
   const keepOwnRecords = createRecordFilter(keepOwn, models, !allRecords);
   return async (request: ProposalPageRequest) => {
     const page =
@@ -216,8 +218,9 @@ export const allProposals = defineField('Query', 'allProposals', {
   cost: 1_000,
   waitsFor,
   async answer(viewer, args, models) {
+    const namedIds = await listIdsToMatch(viewer, args, models);
     const list = async (page: PageArgs) =>
-      pageToConnection(await models.proposals.list(pageRequest(page), { status: toFilter(args.statuses) }));
+      pageToConnection(await models.proposals.list(pageRequest(page), { status: toFilter(args.statuses) }, namedIds));
     const page = await matchingPage(list, args, (proposal) => isListed(proposal, args, viewer, models));
     return withNodes(page, await withOwnInvolvement(page.nodes, viewer, models));
   },

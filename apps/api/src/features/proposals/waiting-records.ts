@@ -1,12 +1,14 @@
 // An imported list makes hundreds of records wait at once. They must neither hide other proposals nor slow every page.
 import type { RecordInput } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
+import type { JsonObject } from '@jointly/kernel';
 import type { ProposalDocument } from '@jointly/read-models';
 
 /** As many as one `decide` takes. */
 const mostRecords = 50;
 
-type KeepDecidable = (proposals: readonly ProposalDocument[]) => Promise<ProposalDocument[]>;
+/** `isLikeKept` says that a record with the same group, supplier and author was kept before. */
+type KeepDecidable = (proposals: readonly ProposalDocument[], isLikeKept?: boolean) => Promise<ProposalDocument[]>;
 
 export const isAboutRecord = ({ subjectId }: ProposalDocument): boolean => subjectId.startsWith('recorded_');
 
@@ -27,6 +29,7 @@ export function createRecordFilter(
   isLimited: boolean,
 ): KeepDecidable {
   const isGroupOpen = new Map<string, boolean>();
+  const keptSorts = new Set<string>();
   let room = isLimited ? mostRecords : Infinity;
   return async (proposals) => {
     if (proposals.length === 0) return [];
@@ -35,7 +38,11 @@ export function createRecordFilter(
     for (const proposal of proposals) {
       const group = findGroup(proposal, partlyApproved);
       if (room === 0 || isGroupOpen.get(group) === false) continue;
-      const decidable = await keepDecidable([proposal]);
+      // An officer may have an interest in the supplier, or in the member that sent a split.
+      const { supplierId, enterpriseId } = (proposal.data['said'] ?? {}) as JsonObject;
+      const sort = JSON.stringify([group, supplierId, enterpriseId]);
+      const decidable = await keepDecidable([proposal], keptSorts.has(sort));
+      if (decidable.length > 0) keptSorts.add(sort);
       if (!isGroupOpen.has(group)) isGroupOpen.set(group, decidable.length > 0);
       room -= decidable.length;
       kept.push(...decidable);
