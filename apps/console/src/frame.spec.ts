@@ -16,6 +16,19 @@ it.each([
   expect(html.includes('Lists leave out the rest.')).toBe(!isFull);
 });
 
+it.each([true, false])('An empty list counts as unused only if no page follows, which is %s', async (isLast) => {
+  const who = { me: { roles: [], enterprises: [] }, association: { name: 'Village' } };
+  const pages = ['purchases', 'equipment', 'sales', 'campaigns', 'consortia', 'marks', 'recorded'];
+  const ask = (document: string) => {
+    const getsPageInfo = (page: string) =>
+      new RegExp(`${page}\\b[^{]*{\\s*nodes {\\s*id\\s*}\\s*pageInfo`).test(document);
+    const toList = (page: string) => ({ nodes: [], ...(getsPageInfo(page) && { pageInfo: { hasNextPage: !isLast } }) });
+    return Promise.resolve({ data: Object.fromEntries(pages.map((page) => [page, toList(page)])) });
+  };
+  const sections = await sectionsFor(visitBy([], undefined, { who }), { ask } as unknown as Server, pages);
+  expect(sections.map(({ isUnused }) => isUnused)).toEqual(pages.map(() => isLast));
+});
+
 it.each([
   ['a full page without `pageInfo`', 100, {}, true],
   ['a shorter list', 99, {}, false],

@@ -73,6 +73,8 @@ test('A recorded action shows each person only what they need', async () => {
       ]),
     );
     expect([await readTask(standIn), await look(standIn), await listed(standIn)]).toEqual([undefined, null, []]);
+    const ofRival = `{ recordedActions(first: 9, enterpriseId: "${rival.enterpriseId}") { nodes { id } } }`;
+    expect(await standIn.ask(ofRival)).toEqual({ recordedActions: null });
   });
 
   await step('then asks a delegate about the price and the officers’ rows', async () => {

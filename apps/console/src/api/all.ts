@@ -14,24 +14,32 @@ export interface Connection<Row> {
   readonly totalCount?: number | null;
 }
 
-/** Loads a whole list. For the page that a `Table` shows, see `loadPage`. */
-export async function loadAll<Row>(loadPageAfter: LoadPageAfter<Row>): Promise<Row[]> {
+/** Loads one page after another, until the list ends or `isEnough`. The `total` is 0 if the API does not count. */
+export async function loadUntil<Row>(
+  loadPageAfter: LoadPageAfter<Row>,
+  isEnough?: (rows: readonly Row[], total: number) => boolean,
+  after: string | null = null,
+) {
   const rows: Row[] = [];
-  let after: string | null = null;
   while (true) {
     const page = await loadPageAfter(after);
     rows.push(...(page?.nodes ?? []));
-    if (!page?.pageInfo.hasNextPage) return rows;
-    after = page.pageInfo.endCursor;
+    const total = page?.totalCount ?? 0;
+    after = page?.pageInfo.hasNextPage ? page.pageInfo.endCursor : null;
+    if (!after || isEnough?.(rows, total)) return { rows, total, nextCursor: after };
   }
 }
+
+/** Loads a whole list. For the page that a `Table` shows, see `loadPage`. */
+export const loadAll = async <Row>(loadPageAfter: LoadPageAfter<Row>): Promise<Row[]> =>
+  (await loadUntil(loadPageAfter)).rows;
 
 /** A page of a list. In a download it is the first page, and `later` loads the rows of the remaining pages. */
 export interface LongList<Row> extends Connection<Row> {
   readonly later?: Batches<Row> | undefined;
 }
 
-type LoadPageAfter<Row> = (after: string | null) => Promise<Connection<Row> | null | undefined>;
+export type LoadPageAfter<Row> = (after: string | null) => Promise<Connection<Row> | null | undefined>;
 
 /**
  * Starts to load a list for a download. It loads the first page at once, so that a refusal comes before the file

@@ -36,13 +36,13 @@ import {
   type ListedDocumentOf,
 } from '../document';
 
-const phases = enumSchema('RecordedActionPhase', 'Whether a record counts.', {
+export const recordPhaseSchema = enumSchema('RecordedActionPhase', 'Whether a record counts.', {
   WAITING: 'It waits for its approval.',
   RECORDED: 'It is approved, and counts.',
   REJECTED: 'It was rejected or taken back before its approval.',
   WITHDRAWN: 'It was approved, and withdrawn later.',
 });
-export type RecordedActionPhase = Static<typeof phases>;
+export type RecordedActionPhase = Static<typeof recordPhaseSchema>;
 
 const part = defineDocument('RecordedPart', 'What a recorded action cost or earned a member, and what it saved.', {
   ...recordShareFields,
@@ -124,7 +124,7 @@ export const recordedActionShape = defineDocument(
   {
     id,
     ...versionFields,
-    phase: described(phases, 'The step that it has reached, in the words of its own kind.'),
+    phase: described(recordPhaseSchema, 'The step that it has reached, in the words of its own kind.'),
     currency,
     openedAt,
     correction: managersOnly(optional(version), 'The correction that waits for approval.'),

@@ -1,3 +1,4 @@
+export * from './concerned';
 export * from './documents';
 export type { MemberDebtDocument } from './member-debts';
 export type { PartChange } from './part-changes';

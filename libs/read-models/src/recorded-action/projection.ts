@@ -22,6 +22,7 @@ import {
 import { ifSet, orThrow, parseStreamId, sumMoney } from '@jointly/kernel';
 import { defineProjection, type Documents, type Recorded, type RecordedOfType } from '@jointly/projections';
 import { dataWithSealPlaces, listed, withChangesWhere, withSealPlaces } from '../documents';
+import { listConcerned, listNamed } from './concerned';
 import {
   hasObjectionToAnswer,
   type RecordedActionDocument as Document,
@@ -193,19 +194,26 @@ function findAwaited(record: Document): 'ANSWER' | 'FURTHER_APPROVAL' | null {
 
 export const recordedActions = defineProjection({
   name: 'recorded-actions',
-  foldVersion: 4,
+  foldVersion: 5,
   categories: [recordedAction.category, account.category],
   tables: {
     memberDebts: memberDebtTable,
-    records: listed<Document, 'kind' | 'cluster' | 'awaits' | 'decidedAt' | 'author'>(
+    records: listed<
+      Document,
+      'kind' | 'cluster' | 'awaits' | 'decidedAt' | 'author' | 'day' | 'phase' | 'named' | 'concerned'
+    >(
       {
         kind: 'kind',
         cluster: 'clusterId',
         awaits: findAwaited,
         decidedAt: (record) => record.withdrawnAt ?? record.approvedAt,
         author: ({ split }) => split?.by ?? null,
+        day: 'happenedAt',
+        phase: 'phase',
+        named: (record) => JSON.stringify(listNamed(record)),
+        concerned: (record) => JSON.stringify(listConcerned(record)),
       },
-      [[], ['cluster'], ['awaits'], ['decidedAt'], ['author']],
+      [[], ['cluster'], ['awaits'], ['decidedAt'], ['author'], ['day']],
     ),
   },
   fold(event: Recorded<Event | AccountEvent>, { records, memberDebts }) {

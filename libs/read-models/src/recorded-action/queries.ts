@@ -2,23 +2,57 @@ import { groupBy, sortBy, uniq } from 'es-toolkit';
 import { sql } from 'kysely';
 import { hasDebtAmounts, listAskedMembers, offsetDebts } from '@jointly/domain';
 import { idsOf, type EnterpriseId } from '@jointly/kernel';
-import type { Page, PageRequest } from '../paging';
-import { jsonList, type Reader } from '../reader';
+import { parseShared } from '../documents';
+import { mapPage, readPage, reversed, type Page, type PageRequest } from '../paging';
+import { allOf, jsonList, type Reader } from '../reader';
 import type { RecordedActionDocument } from './documents';
 import { listPartChanges, type PartChange } from './part-changes';
 import type { recordedActions } from './projection';
 import { addUpWaiting, type Locale } from './waiting-results';
 
+interface RecordFilter {
+  readonly kind?: RecordedActionDocument['kind'] | null;
+  readonly phase?: RecordedActionDocument['phase'] | null;
+  readonly clusterId?: string;
+  /** Keeps the records that name this member now, once it may know of them. */
+  readonly enterpriseId?: string | null;
+  /** The reader's own enterprises. Absent for all records. */
+  readonly own?: readonly string[];
+  /** Whether the reader also gets the records that members don't. */
+  readonly isOfficer?: boolean;
+  readonly byDay?: boolean | null;
+}
+
+const hasOneOf = (column: string, ids: readonly string[]) =>
+  sql`EXISTS (SELECT 1 FROM json_each(${sql.ref(column)}) WHERE value IN ${jsonList(ids)})`;
+
+/**
+ * Everybody gets the records that concern them. Members also get all approved records but splits. Officers get all but
+ * the splits that were taken back before any decision.
+ */
+function isListed({ enterpriseId, own, isOfficer }: RecordFilter) {
+  const isOpen = isOfficer
+    ? sql`phase != 'REJECTED' OR author IS NULL OR document ->> '$.split.rejectedAt' IS NOT NULL`
+    : sql`author IS NULL AND phase IN ('RECORDED', 'WITHDRAWN')`;
+  return allOf([
+    own && sql`(${isOpen} OR ${hasOneOf('concerned', own)})`,
+    enterpriseId && sql`${hasOneOf('concerned', [enterpriseId])} AND ${hasOneOf('named', [enterpriseId])}`,
+  ]);
+}
+
 export class RecordedActionQueries {
   constructor(private readonly reader: Reader<typeof recordedActions>) {}
 
-  /** Returns the latest entry first. */
-  records(
-    page: PageRequest,
-    kind?: RecordedActionDocument['kind'],
-    cluster?: string,
-  ): Promise<Page<RecordedActionDocument>> {
-    return this.reader.newestFirst('records', page, { kind, cluster });
+  /** Returns the latest entry first, or the latest day. Only a list by day is counted. */
+  async records(page: PageRequest, filter: RecordFilter = {}): Promise<Page<RecordedActionDocument>> {
+    const { kind, clusterId, phase, byDay } = filter;
+    const records = this.reader
+      .from('records', { kind: kind ?? undefined, cluster: clusterId, phase: phase ?? undefined })
+      .where(isListed(filter));
+    const sorted = { by: ['day'], rows: this.reader.from('records').select(['day', 'since']) };
+    const rows = await readPage(records.select('document'), reversed(page), { by: 'since', ...(byDay && { sorted }) });
+    const counted = byDay && (await records.select(sql<number>`count(*)`.as('total')).executeTakeFirst());
+    return { ...mapPage(rows, parseShared<RecordedActionDocument>), ...counted };
   }
 
   splitsBy(author: EnterpriseId): Promise<RecordedActionDocument[]> {

@@ -5,7 +5,7 @@ import { matchesSearch, matchingPage } from './search';
 
 const register = Array.from({ length: 2_500 }, (_, index) => ({ name: `Presser ${index + 1}`, since: index + 1 }));
 
-it('A search reads at most 1,000 names for one page, and the next page continues from there', async () => {
+it('A page is short only at the end of the list, however far its matches are', async () => {
   let read = 0;
   const list = (asked: PageArgs) => {
     const { first, after = 0 } = pageRequest(asked);
@@ -14,11 +14,12 @@ it('A search reads at most 1,000 names for one page, and the next page continues
     return Promise.resolve(pageToConnection({ entries, hasNextPage: after + first < register.length }));
   };
   const search = (after: string | null) =>
-    matchingPage(list, { first: 5, after }, ({ name }) => matchesSearch('PRESSER 2222', name));
+    matchingPage(list, { first: 6, after }, ({ name }) => matchesSearch('PRESSER 222', name));
   const begun = await search(null);
-  expect([begun.nodes, begun.pageInfo.hasNextPage, read]).toEqual([[], true, 1_000]);
-  const goneOn = await search((await search(begun.pageInfo.endCursor)).pageInfo.endCursor);
-  expect([goneOn.nodes, goneOn.pageInfo.hasNextPage]).toEqual([[register[2_221]], false]);
+  const numbers = [222, 2_220, 2_221, 2_222, 2_223, 2_224];
+  expect([begun.nodes.map(({ since }) => since), begun.pageInfo.hasNextPage, read]).toEqual([numbers, true, 2_300]);
+  const goneOn = await search(begun.pageInfo.endCursor);
+  expect([goneOn.nodes, goneOn.pageInfo.hasNextPage]).toEqual([register.slice(2_224, 2_229), false]);
 });
 
 it.each([

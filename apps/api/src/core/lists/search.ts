@@ -1,4 +1,5 @@
 // Searches names as people type them.
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { orThrow } from '@jointly/kernel';
 import { firstPage } from '@jointly/read-models';
 import type { Connection } from '../graphql/types/connection';
@@ -92,28 +93,23 @@ function maxDifferingLetters(length: number): number {
 const entriesAtOnce = 100;
 
 /**
- * A page of the entries that match. Names are sealed and have no index, so pages are read one after another. If few
- * entries match, the page may be short or empty although more follow after `endCursor`; the next request continues
- * there.
+ * A page of the entries that match. Names are sealed and have no index, so the list is read until the page is full or
+ * the list has ended. Clients would take a short page for the end. Other requests are answered meanwhile.
  */
 export async function matchingPage<Node extends { readonly since: number }>(
   list: (page: PageArgs) => Promise<Connection<Node>>,
-  { first, after, backward = false }: PageArgs,
+  { first, after = null, backward = false }: PageArgs,
   fits: (node: Node) => boolean | Promise<boolean>,
-  /** The most entries that are read for one answer. */
-  maxEntries = 1_000,
 ): Promise<Connection<Node>> {
   const matches: Node[] = [];
-  let cursor = after ?? null;
-  for (let readCount = 0; readCount < maxEntries; readCount += entriesAtOnce) {
-    const { nodes, pageInfo } = await list({ first: entriesAtOnce, after: cursor, backward });
+  for (;;) {
+    const { nodes, pageInfo } = await list({ first: entriesAtOnce, after, backward });
     for (const node of nodes) {
       // One match more than the page holds shows that there is a next page.
       if (matches.length <= first && (await fits(node))) matches.push(node);
     }
     if (matches.length > first || !pageInfo.hasNextPage) return pageToConnection(firstPage(matches, first));
-    cursor = pageInfo.endCursor;
+    after = pageInfo.endCursor;
+    await nextTurn();
   }
-  const page = pageToConnection({ entries: matches, hasNextPage: true });
-  return { ...page, pageInfo: { ...page.pageInfo, endCursor: cursor } };
 }

@@ -4,7 +4,7 @@
 import { mapAsync } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import { latest, type EnterpriseId, type Instant } from '@jointly/kernel';
-import { facts, recordedActions, type EnterpriseDocument } from '@jointly/read-models';
+import { facts, listConcerned, recordedActions, type EnterpriseDocument } from '@jointly/read-models';
 import type { Connection } from '../graphql/types/connection';
 import { forbidden } from '../http/fault';
 import { filterAsync } from '../queries/filter-async';
@@ -77,10 +77,7 @@ export async function findLeaving(ownEnterprises: readonly EnterpriseId[], model
 async function isInRecord(enterprises: readonly EnterpriseId[], id: string, models: ReadModels): Promise<boolean> {
   await requireLatest([recordedActions], models);
   const [record] = await models.recordedActions.recordsById([id]);
-  if (record?.split && enterprises.includes(record.split.by)) return true;
-  const versions = record?.approvedAt ? [record, ...record.earlierVersions] : [];
-  const named = versions.flatMap(({ parts, paidBy = [] }) => [...parts, ...paidBy]);
-  return named.some(({ enterpriseId }) => enterprises.includes(enterpriseId));
+  return record !== undefined && listConcerned(record).some((member) => enterprises.includes(member));
 }
 
 /**

@@ -157,9 +157,7 @@ async function readPageOfKind(
     const chosenSupplierId = await kind.supplierOf?.(action as never, models);
     return chosenSupplierId === supplierId;
   };
-  // `Infinity` lets `matchingPage` read on until the page is full or the list has ended. If it stopped early, the next
-  // merged page could begin after entries that were never read, and would skip them.
-  const { nodes, pageInfo } = await matchingPage(readList, page, isWanted, Infinity);
+  const { nodes, pageInfo } = await matchingPage(readList, page, isWanted);
   return {
     entries: nodes.map((action) => ({ __typename: kind.type, ...action })),
     hasNextPage: pageInfo.hasNextPage,

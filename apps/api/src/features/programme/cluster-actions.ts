@@ -1,12 +1,10 @@
 // Finds a cluster and its joint actions.
-import type { ClusterDocument, Scope } from '@jointly/read-models';
+import { wholeList, type ClusterDocument, type Scope } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { idsOf } from '@jointly/kernel';
-import type { Connection } from '../../core/graphql/types/connection';
 import { notFound } from '../../core/http/fault';
 import { jointActions } from '../joint-actions/joint-action.fields';
 import type { Viewer } from '../../core/rights/viewer';
-import type { Listed } from '../joint-actions/kind';
 
 /** @throws Fault NOT_FOUND */
 export async function requireCluster(id: string, models: ReadModels): Promise<ClusterDocument> {
@@ -26,16 +24,5 @@ export async function findClusterScope(viewer: Viewer, clusterId: string, models
 
 /** The ids of a cluster’s joint actions, the newest first. */
 export async function listClusterActions(viewer: Viewer, clusterId: string, models: ReadModels): Promise<string[]> {
-  const ids: string[] = [];
-  let after: string | null = null;
-  for (;;) {
-    const { nodes, pageInfo }: Connection<Listed> = await jointActions.answer(
-      viewer,
-      { first: 100, after, clusterId },
-      models,
-    );
-    ids.push(...idsOf(nodes));
-    if (!pageInfo.hasNextPage) return ids;
-    after = pageInfo.endCursor;
-  }
+  return idsOf((await jointActions.answer(viewer, { first: wholeList.first, clusterId }, models)).nodes);
 }

@@ -1,8 +1,11 @@
+import { ID } from '@nestjs/graphql';
 import { mapAsync } from 'es-toolkit';
 import { recordStatementFields } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import {
   directory,
+  listConcerned,
+  recordPhaseSchema,
   recordedActions,
   recordedActionShape,
   withOpenedTexts,
@@ -17,11 +20,14 @@ import { matchingPage } from '../../core/lists/search';
 import { filterAsync } from '../../core/queries/filter-async';
 import type { Viewer } from '../../core/rights/viewer';
 import { visiblePart } from '../../core/rights/visibility';
-import { concernsMember, isTakenBackByOther, showSplit } from './split/visibility';
+import { showSplit } from './split/visibility';
 
 /** Members learn of a record only once two officers have stated it. */
 async function maySee(viewer: Viewer, record: RecordedActionDocument): Promise<boolean> {
-  const isOpen = record.split ? concernsMember(record, await viewer.ownEnterprises()) : record.approvedAt !== null;
+  const own = await viewer.ownEnterprises();
+  const isOpen = record.split
+    ? listConcerned(record).some((member) => own.includes(member))
+    : record.approvedAt !== null;
   return isOpen || (await viewer.within(record.id)).seesTotals;
 }
 
@@ -63,6 +69,15 @@ class RecordsArgs extends PageArgs {
 
   @OptionalArg(recordStatementFields.kind, 'Only those of this kind.')
   kind?: RecordedActionDocument['kind'] | null;
+
+  @OptionalArg(recordPhaseSchema, 'Only those in this phase.')
+  phase?: RecordedActionDocument['phase'] | null;
+
+  @OptionalArg(ID, 'Only those with a row or an outlay of this member: approved ones, and its own splits.')
+  enterpriseId?: string | null;
+
+  @OptionalArg(Boolean, 'True for the latest day first, and for `totalCount`.')
+  byDay?: boolean | null;
 }
 
 export const recordList = defineField('Query', 'recordedActions', {
@@ -71,16 +86,13 @@ export const recordList = defineField('Query', 'recordedActions', {
   args: RecordsArgs,
   waitsFor: [recordedActions, directory],
   async answer(viewer, args, models): Promise<Connection<RecordedActionDocument>> {
+    if (args.enterpriseId) await viewer.mustSee(args.enterpriseId);
+    // A limited role or a permit opens only some records, and the read model can't tell which.
+    const checksEach = !viewer.seesTotals && (viewer.isLimited || Boolean(viewer.permit));
+    const filter = { ...args, own: await viewer.ownEnterprises(), isOfficer: viewer.seesTotals || checksEach };
     const list = async (request: PageArgs) =>
-      pageToConnection(
-        await models.recordedActions.records(pageRequest(request), args.kind ?? undefined, args.clusterId),
-      );
-    const own = await viewer.ownEnterprises();
-    const isListed = (record: RecordedActionDocument) => !isTakenBackByOther(record, own);
-    const wholePage = viewer.seesTotals ? await list(args) : undefined;
-    const page = wholePage?.nodes.every(isListed)
-      ? wholePage
-      : await matchingPage(list, args, (record) => isListed(record) && (viewer.seesTotals || maySee(viewer, record)));
+      pageToConnection(await models.recordedActions.records(pageRequest(request), filter));
+    const page = await (checksEach ? matchingPage(list, args, (record) => maySee(viewer, record)) : list(args));
     return withNodes(page, await visibleTo(viewer, page.nodes, models));
   },
 });

@@ -1,5 +1,6 @@
 // The entries of the navigation, and which of them an association uses.
 import type { Answer, Server } from '@jointly/console-contract';
+import type { Connection } from '../../api/all';
 import { graphql, type ResultRow } from '../../api/graphql';
 import { unavailableBy } from '../../api/unavailable';
 import {
@@ -23,30 +24,48 @@ const document = graphql(`
       nodes {
         id
       }
+      pageInfo {
+        hasNextPage
+      }
     }
     purchases: bulkPurchases(first: 1) {
       nodes {
         id
+      }
+      pageInfo {
+        hasNextPage
       }
     }
     equipment: sharedAssets(first: 1) {
       nodes {
         id
       }
+      pageInfo {
+        hasNextPage
+      }
     }
     sales: jointSales(first: 1) {
       nodes {
         id
+      }
+      pageInfo {
+        hasNextPage
       }
     }
     campaigns(first: 1) {
       nodes {
         id
       }
+      pageInfo {
+        hasNextPage
+      }
     }
     consortia(first: 1) {
       nodes {
         id
+      }
+      pageInfo {
+        hasNextPage
       }
     }
     clusters(first: 2) {
@@ -63,10 +82,16 @@ const document = graphql(`
       nodes {
         id
       }
+      pageInfo {
+        hasNextPage
+      }
     }
     marks: qualityMarks(first: 1) {
       nodes {
         id
+      }
+      pageInfo {
+        hasNextPage
       }
     }
   }
@@ -87,7 +112,7 @@ const permitDocument = graphql(`
   }
 `);
 
-type Lists = Readonly<Record<string, { readonly nodes: readonly object[] } | null>>;
+type Lists = Readonly<Record<string, Partial<Connection<object>> | null>>;
 
 interface Entry extends Section {
   /** Whether this viewer gets the entry. The default is true. `auditsBooks` says that a permit covers the books. */
@@ -160,11 +185,12 @@ function isUnused(visit: MemberVisit, page: string, lists: Lists): boolean | und
   if (page === 'clusters') return areClustersUnused(visit, nodes as Cluster[]);
   // Most associations begin with an order round. So an association without any joint action still sees that entry.
   if (page === 'rounds' && !hasAnyAction(lists)) return false;
-  return nodes.length === 0;
+  // A former member's page is empty if the newest entry is closed to it. Its own may follow.
+  return nodes.length === 0 && !lists[page]?.pageInfo?.hasNextPage;
 }
 
 const hasAnyAction = (lists: Lists): boolean =>
-  entries.some(({ page, group }) => group === 'actions' && page !== 'recorded' && lists[page]?.nodes.length);
+  entries.some(({ page, group }) => group === 'actions' && page !== 'recorded' && lists[page]?.nodes?.length);
 
 /** An agent or the agency without a firm works with results and plans, so these come first. */
 function chooseGroup(visit: MemberVisit, { page, group }: Entry): Section['group'] {

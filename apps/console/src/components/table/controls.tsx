@@ -91,12 +91,12 @@ interface Paging {
 }
 
 /** `connection` is set if the rows are one page from the API. Otherwise the table has all rows, and pages them. */
-function describePaging<Row>({ state, connection, page, pages, matching }: List<Row>): Paging {
+function describePaging<Row>({ state, connection, page, pages, rowCount }: List<Row>): Paging {
   if (!connection) {
     return {
       back: page > 1 ? state.link({ page: `${page - 1}` }) : undefined,
       next: page < pages ? state.link({ page: `${page + 1}` }) : undefined,
-      total: matching.length,
+      total: rowCount,
     };
   }
   // The API's cursors only lead forward, so the way back is to the first page.

@@ -21,6 +21,8 @@ interface TableOptions<Row> extends Pick<CardProps, 'note' | 'action'> {
   readonly id?: string;
   /** All rows, or one page of them from `loadPage` or `loadLongList`. */
   readonly rows: readonly Row[] | LongList<Row>;
+  /** The number of rows that follow `rows`, if these come from `loadBeginning`. */
+  readonly laterCount?: number;
   readonly columns: TableColumns<Row>;
   /** The `id` of a row in the page, so that a link can lead to it. */
   readonly rowId?: (row: Row) => string | undefined;
@@ -104,10 +106,11 @@ export function buildList<Row>(props: TableProps<Row>, visit: Visit) {
   // A page from the API is shown whole. So are the rows after "Select all", so that each can be unticked.
   const isShownWhole = connection || (props.select && state.isAllSelected) || mayHaveOpenedRow(props, visit);
   const largestPageSize = isShownWhole ? Infinity : (props.pageSize ?? rowsPerPage);
-  const { page, pages, start, end } = findCurrentPage(state, matchingRows.length, largestPageSize);
-  // An empty page from the API may be due to a search or a filter. The toolbar then has to stay.
+  const rowCount = matchingRows.length + (props.laterCount ?? 0);
+  const { page, pages, start, end } = findCurrentPage(state, rowCount, largestPageSize);
+  // An empty page from the API may be due to a search, a filter or the viewer's rights. The controls then have to stay.
   const isFiltered = isNarrowed(state) || Boolean(props.filters);
-  const mayHaveOtherRows = connection !== undefined && isFiltered;
+  const mayHaveOtherRows = connection && (isFiltered || connection.pageInfo.hasNextPage);
   const isEmpty = loadedRows.length === 0 && !mayHaveOtherRows;
   return {
     name: props.name ?? props.title,
@@ -117,6 +120,7 @@ export function buildList<Row>(props: TableProps<Row>, visit: Visit) {
     columns,
     sort,
     matching: matchingRows,
+    rowCount,
     page,
     pages,
     start,

@@ -1,6 +1,14 @@
 // A table keeps its state in the page's address: its search, filter, order and page. This file reads that state, and
 // applies it by loading a page of rows from the API, or by searching and sorting rows in memory.
-import { beginList, loadAll, asOnePage, type Connection, type LongList } from '../../api/all';
+import {
+  beginList,
+  loadAll,
+  loadUntil,
+  asOnePage,
+  type Connection,
+  type LoadPageAfter,
+  type LongList,
+} from '../../api/all';
 import { Withheld } from '../../api/withheld';
 import { findFormat } from '../../downloads/download';
 import type { Visit } from '../../visit';
@@ -98,6 +106,23 @@ export function loadLongList<Row>({ address }: Visit, load: Load<Row>): Promise<
   const state = new TableState(address);
   const loadAfter = createLoader(state, load);
   return findFormat(address) ? beginList(loadAfter) : loadAfter(state.get('after'));
+}
+
+/**
+ * Loads a list as far as the page that the address names, and counts the rows after these. A search, a filter, a
+ * period, another order or a download needs all rows. So does a list that the API does not count.
+ */
+export async function loadBeginning<Row>(
+  { address: { searchParams } }: Visit,
+  load: (first: number) => LoadPageAfter<Row>,
+) {
+  const needsAll = [...searchParams.keys()].some((name) => name !== 'page' && name !== 'for');
+  const neededCount = needsAll ? Infinity : rowsPerPage * Number(searchParams.get('page') ?? 1);
+  const { rows, total, nextCursor } = await loadUntil(
+    load(needsAll ? rowsPerDownloadPage : rowsPerPage),
+    ({ length }, count) => count > 0 && length >= neededCount,
+  );
+  return { rows, laterCount: nextCursor ? total - rows.length : 0 };
 }
 
 /** Removes accents and case. */

@@ -4,7 +4,7 @@ import type { Sheet } from '../../downloads/sheet';
 import { visitBy } from '../../shown-pages.fixture';
 import { VisitContext } from '../../visit';
 import type { TableProps } from './list';
-import { loadPage } from './state';
+import { loadBeginning, loadPage } from './state';
 import { Table } from './table';
 
 const members = Array.from({ length: 120 }, (_, index) => ({
@@ -124,5 +124,30 @@ describe('A table', () => {
     expect([names.length, names[0]]).toEqual([50, 'Farm 50']);
     expect(html).toContain('href="?q=x&amp;after=100"');
     expect((await loadPage(visitTo('after=50&download=csv'), load)).nodes).toHaveLength(120);
+  });
+
+  it('leads on from an empty page that is not the last', () => {
+    const rows = { nodes: [], pageInfo: { hasNextPage: true, endCursor: 'next' } };
+    expect(shown('', { rows, filters: undefined as never }).html).toContain('href="?after=next"');
+  });
+
+  it.each([
+    ['', 120, 50],
+    ['for=enterprise_1&page=2', 120, 100],
+    ['page=9', 120, 120],
+    ['page=x', 120, 120],
+    ['q=Farm', 120, 120],
+    ['sort=-owes', 120, 120],
+    ['show=much', 120, 120],
+    ['', null, 120],
+  ])('shows at "?%s" the same of a list with the count %s, if %i rows are loaded', async (query, totalCount, count) => {
+    const beginning = await loadBeginning(visitTo(query), (first) => (after) => {
+      const end = Number(after) + first;
+      const pageInfo = { hasNextPage: end < 120, endCursor: `${end}` };
+      return Promise.resolve({ nodes: members.slice(Number(after), end), pageInfo, totalCount });
+    });
+    const withoutSums = (html: string) => html.replace(/<tfoot.*<\/tfoot>/s, '');
+    expect(beginning.rows).toHaveLength(count);
+    expect(withoutSums(shown(query, beginning).html)).toBe(withoutSums(shown(query).html));
   });
 });

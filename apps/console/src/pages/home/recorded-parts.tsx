@@ -6,8 +6,8 @@ import type { Waiting } from '../../parts/tasks/to-do.query';
 import type { Firm, MemberVisit } from '../../visit';
 
 const document = graphql(`
-  query LatestRecordedParts {
-    recordedActions(first: 40) {
+  query LatestRecordedParts($firm: ID!) {
+    recordedActions(first: 40, enterpriseId: $firm) {
       nodes {
         id
         phase
@@ -28,7 +28,7 @@ const document = graphql(`
 export async function tellOfRecordedParts(visit: MemberVisit, firm: Firm, tasks: readonly Waiting[]) {
   const { t, format, linkAs } = visit;
   if (!uses(visit, 'recorded')) return null;
-  const { recordedActions } = await visit.query(document);
+  const { recordedActions } = await visit.query(document, { firm: firm.id });
   const unanswered = (recordedActions?.nodes ?? [])
     .filter(({ phase, splitBy }) => phase === 'RECORDED' && !splitBy)
     .filter(({ id }) => !tasks.some(({ subject }) => subject?.id === id))

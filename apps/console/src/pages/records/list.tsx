@@ -1,4 +1,4 @@
-import { mapValues, uniq } from 'es-toolkit';
+import { mapValues } from 'es-toolkit';
 import { EmptyState, LinkButton, Table } from '../../components';
 import type { Page } from '../../page';
 import { withHeader } from '../../parts/page-content';
@@ -12,21 +12,25 @@ import { offerDownload } from './download';
 /** A longer list gets a search, filters and a choice of period. */
 const longestShortList = 8;
 
-/** Offers only the kinds and statuses that occur. */
-function listFilters({ t }: Visit, records: readonly ListedRecord[]) {
-  const kinds = uniq(records.map(({ kind }) => kind));
-  const statuses = uniq(records.map(getStatus)).filter((status) => status === 'WAITING' || status === 'OBJECTED');
+const matches = (record: ListedRecord, filter: string): boolean =>
+  record.kind === filter || getStatus(record) === filter;
+
+/** Offers the kinds and statuses that occur, or that may occur in the rows that were not loaded. */
+function listFilters({ t }: Visit, records: readonly ListedRecord[], laterCount: number) {
+  const occurs = (name: string) => laterCount > 0 || records.some((record) => matches(record, name));
+  const kinds = (['PURCHASE', 'SALE', 'MACHINE', 'CAMPAIGN'] as const).filter(occurs);
+  const statuses = (['WAITING', 'OBJECTED'] as const).filter(occurs);
   const labels = { ...t.labels('recorded.kinds', kinds), ...t.labels('recorded.status', statuses) };
   const filters = mapValues(labels, (label, name) => ({
     label,
-    keeps: (record: ListedRecord) => record.kind === name || getStatus(record) === name,
+    keeps: (record: ListedRecord) => matches(record, name),
   }));
   return { all: t('jointActions.all'), ...filters };
 }
 
 export const recordList: Page = async (visit) => {
   const { t, linkTo } = visit;
-  const records = await loadRecords(visit);
+  const { rows: records, laterCount } = await loadRecords(visit);
   const { start, end } = readPeriod(visit);
   const rows = records.filter(({ happenedAt }) => (!start || start <= happenedAt) && (!end || happenedAt < end));
   const title = t('navigation.to.recorded');
@@ -48,7 +52,8 @@ export const recordList: Page = async (visit) => {
       <Table
         name={title}
         rows={rows}
-        {...(isLong && { hasSearch: true, filters: listFilters(visit, records) })}
+        laterCount={laterCount}
+        {...(isLong && { hasSearch: true, filters: listFilters(visit, records, laterCount) })}
         columns={recordColumns(visit, rows)}
         empty={
           <EmptyState icon="clock" title={t(records.length > 0 ? 'table.noMatch' : 'table.empty')}>

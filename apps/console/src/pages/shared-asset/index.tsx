@@ -9,7 +9,7 @@ import { memberRateInWords } from './tariff';
 import { loadBooks, seesAsOfficer, startButtons, whoseBook } from '../../parts/joint-actions/books';
 import { withHeader } from '../../parts/page-content';
 import { recordColumns } from '../../parts/records/columns';
-import { loadRecordsOfKind, RecordLink } from '../../parts/records/listed';
+import { loadRecords, RecordLink } from '../../parts/records/listed';
 import { route, forCoordinators } from '../../page';
 import type { PageContent } from '../../frame';
 
@@ -54,7 +54,7 @@ async function assetList(visit: MemberVisit): Promise<PageContent> {
   // officers of its owner.
   const books = await loadBooks(visit);
   const rows = assets.filter((listed) => seesAsOfficer(visit, books, listed.id) || !isCalledOff(listed));
-  const records = await loadRecordsOfKind(visit, 'MACHINE');
+  const records = await loadRecords(visit, 'MACHINE');
   const title = t('equipment.title');
   const addButtons = startButtons(visit, 'equipment', books, isCoordinator(visit));
 
@@ -89,8 +89,8 @@ async function assetList(visit: MemberVisit): Promise<PageContent> {
       <Table
         id="recorded"
         title={t('recorded.badge')}
-        rows={records}
-        columns={recordColumns(visit, records)}
+        {...records}
+        columns={recordColumns(visit, records.rows)}
         empty={false}
       />
       <RecordLink kind="MACHINE" />

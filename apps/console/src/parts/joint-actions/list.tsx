@@ -9,7 +9,7 @@ import { mayPropose, type MemberVisit } from '../../visit';
 import { joinWithDots } from '../../texts/join';
 import { loadBooks, seesAsOfficer, startButtons, whoseBook, type Books } from './books';
 import { PeriodForm, readPeriod } from '../pickers/period';
-import { loadRecordsOfKind, nameParty, RecordLink } from '../records/listed';
+import { loadRecords, nameParty, RecordLink } from '../records/listed';
 import { withHeader } from '../page-content';
 
 interface ListedAction {
@@ -42,9 +42,9 @@ const recordKinds = { purchases: 'PURCHASE', sales: 'SALE', campaigns: 'CAMPAIGN
 
 /** Adds the actions of this kind that were recorded afterwards, in the order of their days. */
 async function withRecords(visit: MemberVisit, kind: Kind, actions: readonly ListedAction[]) {
-  const records = kind === 'consortia' ? [] : await loadRecordsOfKind(visit, recordKinds[kind]);
-  if (records.length === 0) return actions;
-  const rows = records.map((record): ListedAction => ({
+  const records = kind === 'consortia' ? undefined : await loadRecords(visit, recordKinds[kind]);
+  if (!records?.rows.length) return { actions, laterCount: 0 };
+  const rows = records.rows.map((record): ListedAction => ({
     id: record.id,
     title: record.title,
     stage: visit.t('recorded.badge'),
@@ -53,7 +53,7 @@ async function withRecords(visit: MemberVisit, kind: Kind, actions: readonly Lis
     openedAt: record.happenedAt,
     supplier: kind === 'purchases' ? nameParty(visit, record) : undefined,
   }));
-  return orderBy([...actions, ...rows], ['openedAt'], ['desc']);
+  return { actions: orderBy([...actions, ...rows], ['openedAt'], ['desc']), laterCount: records.laterCount };
 }
 
 /** The page with all joint actions of one kind. */
@@ -86,7 +86,7 @@ function listPage(
   visit: MemberVisit,
   kind: Kind,
   icon: IconName,
-  actions: readonly ListedAction[],
+  { actions, laterCount }: Awaited<ReturnType<typeof withRecords>>,
   books: Books,
 ): PageContent {
   const { t, format, linkTo } = visit;
@@ -111,6 +111,7 @@ function listPage(
       <Table
         name={title}
         rows={[...running, ...ended]}
+        laterCount={laterCount}
         {...(isLong && { hasSearch: true, filters })}
         download={kind === 'purchases' || kind === 'consortia' ? `actions.${kind}` : 'actions'}
         columns={{

@@ -1,10 +1,9 @@
 // Recorded actions as rows: of their own list, and of the lists of purchases, sales, campaigns and equipment.
-import { orderBy } from 'es-toolkit';
-import { loadAll } from '../../api/all';
 import { graphql, type ResultRow } from '../../api/graphql';
 import { withQuery } from '../../address/with-query';
 import { MenuLink } from '../../components';
 import { uses } from '../../components/shell/sections';
+import { loadBeginning } from '../../components/table/state';
 import { isStaff, keepsBooks, useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { moneyFields } from '../joint-actions/summary';
 import { add } from '../money/amounts';
@@ -12,13 +11,16 @@ import { add } from '../money/amounts';
 const document = graphql(
   `
     query ListRecords(
+      $first: Int!
       $after: String
       $kind: RecordedActionKind
+      $phase: RecordedActionPhase
       $firm: ID
       $isForFirm: Boolean!
       $hasSavings: Boolean!
     ) {
-      recordedActions(first: 100, after: $after, kind: $kind) {
+      recordedActions(first: $first, after: $after, kind: $kind, phase: $phase, enterpriseId: $firm, byDay: true) {
+        totalCount
         pageInfo {
           hasNextPage
           endCursor
@@ -82,30 +84,31 @@ const document = graphql(
 export type ListedRecord = ResultRow<typeof document, 'recordedActions'>;
 type Kind = ListedRecord['kind'];
 
-/** Gives the record a member's own figures in place of the totals. Returns nothing if it neither took part nor paid. */
-function keepOwnPart(record: ListedRecord, firmId: string): ListedRecord[] {
+/** Gives the record a member's own figures in place of the totals: its part, or else its outlay. */
+function withOwnPart(record: ListedRecord, firmId: string): ListedRecord {
   const part = record.parts?.find(({ enterprise }) => enterprise?.id === firmId);
-  const isUnapproved = record.phase === 'WAITING' || record.phase === 'REJECTED';
-  if (isUnapproved && record.splitBy !== firmId) return [];
-  if (part) return [{ ...record, total: add(part.amount, part.tax), answers: [part] }];
+  if (part) return { ...record, total: add(part.amount, part.tax), answers: [part] };
   const outlay = record.paidBy?.find(({ enterprise }) => enterprise?.id === firmId);
-  return outlay ? [{ ...record, total: outlay.amount, answers: [] }] : [];
+  return { ...record, total: outlay?.amount ?? null, answers: [] };
 }
 
-/** Loads the records by the day on which they happened, the latest first. A member gets those in which it took part. */
-export async function loadRecords(visit: MemberVisit, kind: Kind | null = null): Promise<ListedRecord[]> {
-  if (!uses(visit, 'recorded')) return [];
+/**
+ * Loads the records for a table by the day on which they happened, the latest first. A member gets those in which it
+ * took part. The list of a kind has only the records that count.
+ */
+export async function loadRecords(visit: MemberVisit, kind: Kind | null = null) {
+  if (!uses(visit, 'recorded')) return { rows: [], laterCount: 0 };
   const firm = isStaff(visit) ? undefined : visit.firm;
   // The lists of purchases, sales and campaigns show no savings. An auditor would leave one look in the log for each row.
   const hasSavings = (kind === null || kind === 'MACHINE') && !visit.who.me?.roles.includes('AUDITOR');
-  const filter = { kind, firm: firm?.id ?? null, isForFirm: Boolean(firm), hasSavings };
-  const records = await loadAll(async (after) => (await visit.query(document, { after, ...filter })).recordedActions);
-  return orderBy(firm ? records.flatMap((record) => keepOwnPart(record, firm.id)) : records, ['happenedAt'], ['desc']);
+  const phase = kind && ('RECORDED' as const);
+  const filter = { kind, phase, firm: firm?.id ?? null, isForFirm: Boolean(firm), hasSavings };
+  const list = await loadBeginning(
+    visit,
+    (first) => async (after) => (await visit.query(document, { first, after, ...filter })).recordedActions,
+  );
+  return firm ? { ...list, rows: list.rows.map((record) => withOwnPart(record, firm.id)) } : list;
 }
-
-/** Loads the records that count, for the list of their kind. */
-export const loadRecordsOfKind = async (visit: MemberVisit, kind: Kind): Promise<ListedRecord[]> =>
-  (await loadRecords(visit, kind)).filter(({ phase }) => phase === 'RECORDED');
 
 export function nameParty({ format }: Visit, record: Pick<ListedRecord, 'supplier' | 'partyName' | 'partyMember'>) {
   const party = record.supplier ?? record.partyName ?? record.partyMember;

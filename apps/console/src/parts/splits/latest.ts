@@ -4,8 +4,8 @@ import { uses } from '../../components/shell/sections';
 import type { Firm, MemberVisit } from '../../visit';
 
 const document = graphql(`
-  query LatestSplits {
-    recordedActions(first: 40, kind: PURCHASE) {
+  query LatestSplits($firm: ID!) {
+    recordedActions(first: 40, kind: PURCHASE, enterpriseId: $firm) {
       nodes {
         id
         title
@@ -26,7 +26,8 @@ const document = graphql(`
 export type LatestSplit = ResultRow<typeof document, 'recordedActions'>;
 
 export async function loadLatestSplits(visit: MemberVisit, firm: Firm) {
-  const records = uses(visit, 'recorded') ? ((await visit.query(document)).recordedActions?.nodes ?? []) : [];
+  const data = uses(visit, 'recorded') ? await visit.query(document, { firm: firm.id }) : undefined;
+  const records = data?.recordedActions?.nodes ?? [];
   const own = records.filter(({ splitBy }) => splitBy === firm.id);
   const shared = records.flatMap((split) => {
     const isOfOtherMember = split.splitBy && split.splitBy !== firm.id && split.phase === 'RECORDED';

@@ -1,23 +1,15 @@
 // What members see of a split. Its author sees what it typed. The others see their own row, the payer and where to pay.
 import { omit, pick } from 'es-toolkit';
 import type { EnterpriseId } from '@jointly/kernel';
-import type { RecordedActionDocument as Document, RecordVersionDocument as Version } from '@jointly/read-models';
+import {
+  listNamed,
+  type RecordedActionDocument as Document,
+  type RecordVersionDocument as Version,
+} from '@jointly/read-models';
 
 type Own = readonly EnterpriseId[];
 
-const isAuthor = ({ split }: Document, own: Own): boolean => split !== undefined && own.includes(split.by);
-
-const isNamedIn = ({ parts, paidBy = [] }: Version, own: Own): boolean =>
-  [...parts, ...paidBy].some(({ enterpriseId }) => own.includes(enterpriseId));
-
-/** The others learn of a split only after its approval, and only if it names them. */
-export const concernsMember = (record: Document, own: Own): boolean =>
-  isAuthor(record, own) ||
-  (record.approvedAt !== null && [record, ...record.earlierVersions].some((version) => isNamedIn(version, own)));
-
-/** A split that was taken back before any decision is listed only for its author. */
-export const isTakenBackByOther = (record: Document, own: Own): boolean =>
-  record.phase === 'REJECTED' && record.split !== undefined && !record.split.rejectedAt && !isAuthor(record, own);
+const isNamedIn = (version: Version, own: Own): boolean => listNamed(version).some((id) => own.includes(id));
 
 /** The receipt counts as a list of several members, which its author may open. */
 const withOwnReceipt = <Cited extends Pick<Version, 'evidence'>>(cited: Cited): Cited =>
@@ -30,7 +22,7 @@ const pickTypedFigures = (version: Version, own: Own) => ({
 
 /** @param visible is what any member with these enterprises may see of `record` */
 export function showSplit(record: Document, visible: Document, own: Own): Document {
-  const isOwnSplit = isAuthor(record, own);
+  const isOwnSplit = record.split && own.includes(record.split.by);
   const show = <Shown extends Version>(version: Version, shown: Shown): Shown => {
     if (isOwnSplit) return version.isAsTyped ? { ...shown, ...pickTypedFigures(version, own) } : shown;
     return isNamedIn(version, own) ? shown : (omit(shown, ['payTo']) as Shown);

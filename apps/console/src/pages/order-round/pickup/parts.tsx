@@ -1,7 +1,7 @@
 // A very long pickup sheet is printed in parts. The address of a later part says how many members the earlier parts
 // had (`printed`), and how many the whole sheet had then (`total`).
 import { sumBy } from 'es-toolkit';
-import type { Connection } from '../../../api/all';
+import { loadUntil } from '../../../api/all';
 import { Notice } from '../../../components';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { sheetDocument, type Pickup } from './query';
@@ -19,15 +19,12 @@ interface Part {
 
 /** Loads the members of one part of the sheet. Nearly every sheet has only one part. */
 export async function loadPart(visit: MemberVisit, sheet: { roundIds: string[]; place: string | null }): Promise<Part> {
-  const pickups: Pickup[] = [];
-  let after = visit.address.searchParams.get('after');
-  while (true) {
-    const page: Connection<Pickup> | null = (await visit.query(sheetDocument, { ...sheet, after })).pickupSheet;
-    pickups.push(...(page?.nodes ?? []));
-    after = page?.pageInfo.hasNextPage ? page.pageInfo.endCursor : null;
-    if (!after || sumBy(pickups, countLines) >= mostLines)
-      return { pickups, total: page?.totalCount ?? 0, nextCursor: after };
-  }
+  const { rows: pickups, ...part } = await loadUntil(
+    async (after) => (await visit.query(sheetDocument, { ...sheet, after })).pickupSheet,
+    (rows) => sumBy(rows, countLines) >= mostLines,
+    visit.address.searchParams.get('after'),
+  );
+  return { pickups, ...part };
 }
 
 /** Without a start, the link leads to the first part. */

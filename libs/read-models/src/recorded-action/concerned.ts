@@ -1,0 +1,14 @@
+// Says which members a record is about.
+import { compact } from 'es-toolkit';
+import type { EnterpriseId } from '@jointly/kernel';
+import type { RecordedActionDocument, RecordVersionDocument } from './documents';
+
+/** The members with a row or an outlay in a version. */
+export const listNamed = ({ parts, paidBy = [] }: RecordVersionDocument): EnterpriseId[] =>
+  [...parts, ...paidBy].map(({ enterpriseId }) => enterpriseId);
+
+/** The author of a split, and the members that an approved version names. Only these members learn of a split. */
+export function listConcerned(record: RecordedActionDocument): EnterpriseId[] {
+  const approvedVersions = record.approvedAt ? [record, ...record.earlierVersions] : [];
+  return compact([record.split?.by, ...approvedVersions.flatMap(listNamed)]);
+}
