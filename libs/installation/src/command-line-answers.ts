@@ -22,6 +22,7 @@ export interface SignInLink {
 /** The answer to each request, by the last part of its path. */
 export interface CommandLineAnswers {
   readonly 'setup-link': { readonly path: string };
+  readonly withdraw: object;
   readonly subject: { readonly isLinked: boolean };
   readonly erase: { readonly name: string; readonly papers: number; readonly bids: number };
   readonly officers: readonly ListedOfficer[];
