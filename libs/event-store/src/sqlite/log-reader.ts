@@ -33,6 +33,8 @@ export class LogReader implements SequenceReader {
   /** @throws LogMissing, LogDamaged, UnknownLogFormat */
   constructor(private readonly directory: string) {
     const { db, identity } = openForReading(directory);
+    // States are cached, so few pages are read twice.
+    db.pragma('cache_size = -2000');
     this.db = db;
     this.identity = identity;
     this.selectStream = db

@@ -125,6 +125,8 @@ function openFile(path: string): Database {
   const database = openDatabase(path, { readonly: true, fileMustExist: true });
   try {
     database.pragma('data_version');
+    // The driver would keep 16 MB of each file, although the operating system has the same pages.
+    database.pragma('cache_size = -2000');
   } catch {
     // The first query meets the same fault, which is then repaired or reported.
   }
