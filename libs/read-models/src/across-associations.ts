@@ -22,6 +22,12 @@ export class AcrossAssociations {
     return union(listedIds, stoppedIds);
   }
 
+  /** The associations in which a phone was reported as lost. A sign-in code can begin there without an event. */
+  async withLostPhones(): Promise<AssociationId[]> {
+    const query = this.parties.selectFrom('associations').select('key').where('document', 'like', '%"lostPhoneIds"%');
+    return (await query.execute()).map(({ key }) => key as AssociationId);
+  }
+
   /** A person who checks a licence knows only its code. */
   async markHolderByCode(code: string): Promise<MarkHolderDocument | undefined> {
     const row = await this.marks.selectFrom('holders').select('document').where('code', '=', code).executeTakeFirst();

@@ -1,3 +1,4 @@
+import { anonymousHolder, WorkBudget } from '../../../apps/api/src/core/graphql/limits/work-budget';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { found, type Village } from '../../support/scenes/village';
 import { isReachedBy, Receivers } from './receivers';
@@ -64,6 +65,36 @@ describe('Sign-in codes by message', () => {
     await send('/enter', { to: '+251911000001', then: '/' });
     await receivers.have(before + 2);
     expect(receivers.posts.slice(before).map(({ type }) => type)).toEqual(['sign_in.code', 'sign_in.code']);
+  });
+
+  it('reach every association of a contact from the first page, also after a correction', async () => {
+    const town = await found(server, 'town', 1, ['coordinator', 'treasurer']);
+    const city = await found(server, 'city', 1, ['coordinator', 'treasurer'], { timeZone: 'Africa/Nairobi' });
+    const askFor = async (to: string, count: number) => {
+      const before = receivers.posts.length;
+      await send('/enter', { to, then: '/' });
+      await receivers.until(() => receivers.posts.length >= before + count, `code for ${to}`);
+      return receivers.posts.slice(before).map((post) => post.to);
+    };
+    await isReachedBy(town, town.members[0]!.personId, { phone: '+251711000031' });
+    await isReachedBy(city, city.members[0]!.personId, { phone: '+254711000031' });
+    // Each association completes the number with its own country's code.
+    expect((await askFor('0711 000 031', 2)).sort()).toEqual(['+251711000031', '+254711000031']);
+    await isReachedBy(town, town.members[0]!.personId, { phone: '+251911000032' });
+    await send('/enter', { to: '+251711000031', then: '/' });
+    expect(await askFor('+251911000032', 1)).toEqual(['+251911000032']);
+  });
+
+  it('cost one charge, however many associations there are', async () => {
+    const spend = jest.spyOn(WorkBudget.prototype, 'spend');
+    const before = receivers.posts.length;
+    const { by, members } = await found(server, 'ward', 1, ['coordinator', 'treasurer']);
+    await isReachedBy({ ...village, by }, members[0]!.personId, { phone: '+251911000041' });
+    await send('/enter', { to: '+251911000041', then: '/' });
+    await receivers.told('+251911000041', 'Your code', before);
+    const charges = spend.mock.calls.filter(([holder]) => holder === anonymousHolder);
+    spend.mockRestore();
+    expect(charges).toHaveLength(1);
   });
 
   it('go by e-mail to somebody who types their e-mail address, since the telephone may be lost', async () => {

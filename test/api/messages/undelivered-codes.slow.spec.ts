@@ -1,3 +1,4 @@
+import { ContactIndex } from '../../../apps/api/src/features/messages/contact-index';
 import { Client, eventually, moveClock, proposals, verdict } from '../../support/harness/client';
 import { signedIn } from '../../support/harness/sign-in';
 import { SpawnedServer } from '../../support/harness/spawned-server';
@@ -32,6 +33,19 @@ test('A sign-in code that can’t reach a telephone number goes by e-mail, or is
   await moveClock(server, '2026-01-05T12:00:00Z');
   await isReachedBy(village, withoutEmail, { phone: phoneOf(1) });
   await receivers.told(phoneOf(1), 'Your code');
+
+  // A request that fails after its answer is in the health report for a quarter of an hour.
+  jest.spyOn(ContactIndex.prototype, 'findAssociations').mockRejectedValueOnce(new Error('The disk failed.'));
+  afterTest(() => jest.restoreAllMocks());
+  const body = new URLSearchParams({ to: phoneOf(1), then: '/' });
+  await fetch(`${server.url}/enter`, { method: 'POST', headers: { origin: publicUrl }, body });
+  const dropped = 'A code to sign in was dropped at 2026-01-05T12:00:00.000Z.';
+  await eventually(
+    () => healthOf(server),
+    (text) => text.includes(dropped),
+  );
+  await moveClock(server, '2026-01-05T12:15:00Z');
+  expect(await healthOf(server)).not.toContain(dropped);
 });
 
 const publicUrl = 'http://127.0.0.1:4310';

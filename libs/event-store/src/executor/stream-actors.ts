@@ -18,8 +18,12 @@ export class StreamActors {
     this.idleActors = new StateCache(maxBytes);
   }
 
+  find(stream: StreamId): StreamActor | undefined {
+    return this.workingActors.get(stream) ?? this.idleActors.get(stream);
+  }
+
   getOrCreate(stream: StreamId): StreamActor {
-    const existingActor = this.workingActors.get(stream) ?? this.idleActors.get(stream);
+    const existingActor = this.find(stream);
     if (existingActor) return existingActor;
     const actor = this.createActor(stream, () => this.release(stream));
     this.cacheAsIdle(actor);

@@ -89,6 +89,7 @@ export class LogRows extends EventRows {
   readonly faultIn = findFaultInRow;
   private selectSize: Statement<[string], number> | undefined;
   private selectBodies: Statement<[string, string], Pick<LogRow, 'sequence' | 'body'>> | undefined;
+  private selectChanged: Statement<[Position], AssociationId> | undefined;
   private counter: EventCounter | undefined;
 
   /** @throws LogMissing, LogDamaged, UnknownLogFormat */
@@ -131,6 +132,19 @@ export class LogRows extends EventRows {
   eventsBetween(after: Position, upTo: Position): number {
     this.counter ??= new EventCounter(this.db);
     return this.counter.between(after, upTo);
+  }
+
+  /** The associations that have events after a position. Undefined if this file has not reached `head` yet. */
+  changedAssociations(after: Position, head: Position): AssociationId[] | undefined {
+    if (!this.db.prepare('SELECT 1 FROM events WHERE position >= ?').get(head)) return undefined;
+    // CROSS JOIN makes SQLite read one index entry for each association, however many events are new.
+    this.selectChanged ??= this.db
+      .prepare<[Position], AssociationId>(
+        `SELECT association FROM associations CROSS JOIN events USING (association)
+         WHERE sequence = size AND position > ? AND association <> 'platform'`,
+      )
+      .pluck();
+    return this.selectChanged.all(after);
   }
 
   /** The events with these sequence numbers, in no particular order. */

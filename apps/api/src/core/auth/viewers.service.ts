@@ -15,6 +15,7 @@ import type { Position } from '@jointly/event-store';
 import { hasSessionEnded, identityStream, personStream, type IdentityState, type PersonState } from '@jointly/domain';
 import type { TokenHolder, Installation } from '@jointly/installation';
 import { filterAsync } from '../queries/filter-async';
+import { PerAssociation } from '../queries/per-association';
 import { Fault } from '../http/fault';
 import { INSTALLATION } from '../installation/tokens';
 import { keyIssuer, keysOnlyRead } from './program-keys';
@@ -43,6 +44,7 @@ export interface AssociationPerson extends SignedIn {
 }
 
 const maxCachedStreams = 50_000;
+const maxCachedLogins = 5_000;
 
 /** The error both for an association that does not exist and for one in which the sender has no part. */
 export const associationUnknown = (): Fault =>
@@ -73,6 +75,7 @@ const wasIssuedAtOrBefore = ({ issuedAt }: TokenHolder, time: string): boolean =
 @Injectable()
 export class Viewers {
   private readonly streams = new LRUCache<string, StreamId>(upToEntries(maxCachedStreams));
+  private readonly peopleByLogin = new LRUCache<string, PerAssociation<PersonId>>(upToEntries(maxCachedLogins));
 
   constructor(@Inject(INSTALLATION) private readonly installation: Installation) {}
 
@@ -110,9 +113,13 @@ export class Viewers {
 
   /** The associations that registered the holder. */
   async associationsOf(holder: TokenHolder): Promise<AssociationId[]> {
-    return filterAsync(await this.installation.models.acrossAssociations.associationIds(), (association) =>
-      this.personOf(holder, association),
+    const { installation } = this;
+    const login = toLogin(holder);
+    const follow = () => new PerAssociation(installation, (association) => this.personOf(login, association));
+    const people = await getOrAdd(this.peopleByLogin, JSON.stringify(login), follow).at(
+      await installation.models.head(),
     );
+    return filterAsync([...people.keys()].sort(), (association) => this.personOf(holder, association));
   }
 
   /** Returns the holder's person. Undefined if the holder does not belong to the association, or if it is unknown. */

@@ -32,6 +32,8 @@ export interface TaskSearch {
   /** The enterprises that the viewer acts for. */
   readonly own: readonly EnterpriseId[];
   readonly models: ReadModels;
+  /** Is told of each possible task that the viewer can't do now. */
+  readonly onRefused?: ((task: PossibleTask) => void) | undefined;
 }
 
 export type FindTasks = (search: TaskSearch) => Promise<FoundTask[]>;

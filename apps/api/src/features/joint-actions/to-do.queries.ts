@@ -40,7 +40,7 @@ export function RegisterTasks(waitsFor: WaitsFor, ...finders: readonly FindTasks
 }
 
 /** Returns a list with the task, or an empty list if the task's command would be refused or waits for approval. */
-async function keepIfAllowed(task: FoundTask, { viewer, models }: TaskSearch): Promise<ToDo[]> {
+async function keepIfAllowed(task: FoundTask, { viewer, models, onRefused }: TaskSearch): Promise<ToDo[]> {
   // A task with `command` is a finished `ToDo`. Any other task has a command's definition that has to be tried.
   if ('command' in task) return [task];
   const { definition, input, ...details } = task;
@@ -48,6 +48,7 @@ async function keepIfAllowed(task: FoundTask, { viewer, models }: TaskSearch): P
   const { state } = await models.load(definition.stream(draft));
   const refusal = await foreseenRefusal(definition, draft, state, models.load);
   const isDue = isNoObstacle(refusal) && !isWaiting(definition, input, state);
+  if (!isDue) onRefused?.(task);
   return isDue ? [{ command: fieldName(definition.type), dueAt: null, ...details }] : [];
 }
 
@@ -65,14 +66,14 @@ export const toDo = defineQuery({
   waitsFor: [directory, fundings, readModelsOfKinds(), () => registrations.flatMap(({ waitsFor }) => waitsFor)],
   // People can ask this even if they have no part in the association, since it is only about themselves.
   isAboutViewer: () => true,
-  async answer(viewer, _args: object, models): Promise<ToDo[]> {
+  async answer(viewer, { onRefused }: Pick<TaskSearch, 'onRefused'>, models): Promise<ToDo[]> {
     const own = await viewer.ownEnterprises();
     const finders = [
       ...registrations.flatMap((feature) => feature.finders),
       findFundingTasks,
       ...kinds().flatMap(({ tasks }) => tasks),
     ];
-    const tasks = await collectTasks(finders, { viewer, own, models });
+    const tasks = await collectTasks(finders, { viewer, own, models, onRefused });
     // In a closed association, people only decide on its officers and its end.
     const { closed } = await loadLeaving(models);
     const possibleTasks = closed ? tasks.filter(({ command }) => command === 'decide') : tasks;

@@ -84,15 +84,20 @@ function listNotices({ purchaseId }: Purchase, tender: Tender, models: ReadModel
 /**
  * Tells invited suppliers of a moved deadline for bids, reminds them on the day before the deadline, and asks them to
  * bid again after a restore. If no message reaches a supplier, an officer has to tell that supplier.
+ * @returns whether the association has a tender, so that such a message can fall due
  */
-export async function remindSuppliers(settings: AssociationDocument, dependencies: Dependencies): Promise<void> {
+export async function remindSuppliers(settings: AssociationDocument, dependencies: Dependencies): Promise<boolean> {
   const { installation, log } = dependencies;
   const models = installation.models.of(settings.id);
-  for await (const notice of writeNotices(settings, dependencies))
+  let hasTender = false;
+  for await (const notice of writeNotices(settings, dependencies)) {
+    hasTender = true;
     for (const supplier of await models.directory.suppliersById(notice.supplierIds))
       await sendNotice(supplier, notice, settings, dependencies).catch(({ name: error }: Error) =>
         log.warn({ error }, 'a supplier could not be reminded'),
       );
+  }
+  return hasTender;
 }
 
 /** Yields the notices about all tenders of an association. */

@@ -4,7 +4,7 @@ import { compact, mapAsync, uniq } from 'es-toolkit';
 import type { Logger } from 'pino';
 import { RecordMessageRefused, RecordSignInCodeFailed, type AwaitedReport, type Contact } from '@jointly/domain';
 import type { Installation } from '@jointly/installation';
-import type { AssociationId, PersonId } from '@jointly/kernel';
+import { later, type AssociationId, type Instant, type PersonId } from '@jointly/kernel';
 import { AddressRefused, type Letter } from '@jointly/messages';
 import { sendAsSystem } from '../../core/commands/as-system';
 import { INSTALLATION, LOGGER } from '../../core/installation/tokens';
@@ -13,6 +13,9 @@ import { describeFailure } from './hand-over';
 
 /** The pause before each try to send a code, in seconds. The pauses are short, since a person waits for the code. */
 const secondsBeforeTries = [0, 2, 10, 60, 240];
+
+/** For so many milliseconds, the health report tells of a request that was dropped. */
+const timeToReportDrop = 15 * 60_000;
 
 /** One sign-in code on its way to one person. */
 interface Delivery {
@@ -41,18 +44,28 @@ export class CodeDeliveries {
   readonly brokenChannels = new Map<string, string>();
   /** The codes that are not delivered yet, each with the reason why its last try failed. */
   private readonly pendingDeliveries = new Map<Delivery, string | undefined>();
+  private droppedAt: Instant | undefined;
 
   constructor(
     @Inject(INSTALLATION) private readonly installation: Installation,
     @Inject(LOGGER) private readonly log: Logger,
   ) {}
 
-  /** The reasons why the codes that are still being tried have failed so far, as sentences for the health report. */
+  /** Sentences for the health report about the codes that are still being tried, and about one that was dropped. */
   get faults(): string[] {
-    return uniq(compact([...this.pendingDeliveries.values()])).map(
+    const { droppedAt, installation } = this;
+    const faults = uniq(compact([...this.pendingDeliveries.values()])).map(
       (reason) => `A code to sign in is not delivered yet: ${reason}`,
     );
+    if (!droppedAt || later(droppedAt, timeToReportDrop) <= installation.time.now()) return faults;
+    return [...faults, `A code to sign in was dropped at ${droppedAt}. The server’s log says why.`];
   }
+
+  /** The person was promised a code and is shown no error, so the operator has to learn of the failure. */
+  readonly reportDrop = ({ code, name }: Error & { readonly code?: string }): void => {
+    this.droppedAt = this.installation.time.now();
+    this.log.warn({ error: code ?? name }, 'a code to sign in was dropped');
+  };
 
   /** Tries to deliver a code until a try succeeds. If all tries fail, the failure is recorded in the log. */
   async send(delivery: Delivery): Promise<void> {

@@ -1,6 +1,5 @@
 import { Inject, Injectable, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
-import { mapAsync } from 'es-toolkit';
 import type { FastifyInstance, FastifyPluginCallback } from 'fastify';
 import { LRUCache } from 'lru-cache';
 import type { Logger } from 'pino';
@@ -17,6 +16,7 @@ import { readPostedReport, type Report } from '@jointly/messages';
 import { sendAsSystem } from '../../core/commands/as-system';
 import { inParallel } from '../../core/commands/each';
 import { INSTALLATION, LOGGER } from '../../core/installation/tokens';
+import { PerAssociation } from '../../core/queries/per-association';
 import { awaitReadModels } from './tasks';
 import {
   closeIfOverdue,
@@ -51,6 +51,7 @@ export class DeliveryReports implements OnModuleInit, OnModuleDestroy {
   private awaitedAtStart: ReadonlySet<string> | undefined;
   private readonly followUps = new Set<Promise<unknown>>();
   private unknownLossLoggedAt = -Infinity;
+  private readonly states: PerAssociation<MessagesState & { readonly models: ReadModels }>;
 
   constructor(
     @Inject(INSTALLATION) private readonly installation: Installation,
@@ -58,7 +59,13 @@ export class DeliveryReports implements OnModuleInit, OnModuleDestroy {
     private readonly host: HttpAdapterHost,
     private readonly letters: Letters,
     private readonly pages: MessagePages,
-  ) {}
+  ) {
+    const { models } = installation;
+    this.states = new PerAssociation(installation, async (association, head) => {
+      const { state } = await models.load<MessagesState>(messagesStream(association, 'reports'), head);
+      return { ...state, models: models.of(association) };
+    });
+  }
 
   onModuleInit(): void {
     if (this.installation.channels.PHONE)
@@ -70,13 +77,13 @@ export class DeliveryReports implements OnModuleInit, OnModuleDestroy {
   }
 
   async readAll(signal: AbortSignal): Promise<void> {
-    const associations = await this.loadAll();
+    const associations = [...(await this.states.at(await this.installation.models.head())).values()];
     this.fault = explainLosses(associations, this.installation.models.clock.now());
     this.known.clear();
     for (const { awaited = [], models } of associations)
       for (const message of awaited) this.known.set(message.reportId, { message, models });
     this.awaitedAtStart ??= new Set(this.known.keys());
-    for (const { awaited = [], models } of associations)
+    for (const { awaited = [], models } of associations.filter((state) => state.awaited?.length))
       await inParallel(awaited, async (message) => {
         if (!signal.aborted) await this.read(message, models, signal).catch(this.logFailure);
       });
@@ -84,15 +91,6 @@ export class DeliveryReports implements OnModuleInit, OnModuleDestroy {
 
   readonly logFailure = (error: Error): void =>
     this.log.warn({ why: describeFailure(error) }, 'a delivery report could not be followed up');
-
-  private async loadAll() {
-    const { models } = this.installation;
-    const head = await models.head();
-    return mapAsync(await models.acrossAssociations.associationIds(), async (association) => {
-      const { state } = await models.load<MessagesState>(messagesStream(association, 'reports'), head);
-      return { ...state, models: models.of(association) };
-    });
-  }
 
   private async read(message: AwaitedReport, models: ReadModels, signal?: AbortSignal): Promise<void> {
     const { reportId, since } = message;

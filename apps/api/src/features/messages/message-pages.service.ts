@@ -22,16 +22,16 @@ import { WorkBudget, anonymousHolder } from '../../core/graphql/limits/work-budg
 import { skipIfStopped } from '../../core/http/fault';
 import { INSTALLATION, LOGGER } from '../../core/installation/tokens';
 import { loadPerson, loadSignIn } from '../../core/queries/states';
-import { withContacts } from '../parties/contacts';
 import { loadSignedIn } from '../sign-in/signed-in';
 import { CodeDeliveries } from './code-deliveries.service';
+import { ContactIndex, readTypedContacts } from './contact-index';
 import { personIdLengthInLink, shortId, Letters } from './letters.service';
 import { loadMessages, refusedContacts } from '../../core/queries/messages';
-import { contactsFor, listPeople } from './people';
+import { contactsFor, listPeople, loadUnlessErased } from './people';
 
 /**
- * What a request for a code takes from the work budget, which limits the rate of requests. The cost is high, since all
- * contacts are decrypted to find the person.
+ * What a request for a code takes from the work budget, which limits the rate of requests. It is the same for every
+ * contact, so it does not reveal who is known here.
  */
 const costOfCode = 20 * costOfMillisecond;
 
@@ -55,6 +55,7 @@ interface CodeOccasion {
 export class MessagePages implements MessageServer {
   /** The page that each code opens, by its sheet's id. Anybody can name a page, so it stays out of the log. */
   private readonly targetPaths = new LRUCache<string, string>(upToEntries(1_000));
+  private readonly contacts: ContactIndex;
 
   constructor(
     @Inject(INSTALLATION) private readonly installation: Installation,
@@ -62,7 +63,9 @@ export class MessagePages implements MessageServer {
     private readonly budget: WorkBudget,
     private readonly letters: Letters,
     private readonly deliveries: CodeDeliveries,
-  ) {}
+  ) {
+    this.contacts = new ContactIndex(installation);
+  }
 
   /**
    * Sends a sign-in code to everybody whom `recipient` names. Each person gets a code of their own, since several
@@ -76,15 +79,12 @@ export class MessagePages implements MessageServer {
     const association = targetPath.split(/[/?#]/)[1] as AssociationId;
     const sending =
       targetPath === '/' ? this.sendEverywhere(recipient) : this.sendTo(association, recipient, targetPath);
-    sending.catch(this.logFailure);
+    sending.catch(this.deliveries.reportDrop);
   }
 
-  private readonly logFailure = ({ code, name }: Error & { readonly code?: string }): void =>
-    this.log.warn({ error: code ?? name }, 'a code to sign in could not be sent');
-
   /** Sends each person on an approved sign-in sheet their code, once, as soon as they have a confirmed contact. */
-  async sendCodesOfSheets(): Promise<void> {
-    for await (const { association, person, sheet } of this.peopleOnSheets())
+  async sendCodesOfSheets(associationIds: readonly AssociationId[]): Promise<void> {
+    for await (const { association, person, sheet } of this.peopleOnSheets(associationIds))
       await this.sendCode(association, person, {
         targetPath: `/${association.id}`,
         sheetKey: `${sheet.sheetId} ${person.id}`,
@@ -93,7 +93,8 @@ export class MessagePages implements MessageServer {
 
   /** Sends a new code to each person on an approved sheet whose last one failed, unless they have signed in. */
   async sendFailedCodes(): Promise<void> {
-    for await (const { association, person, sheet } of this.peopleOnSheets()) {
+    const associationIds = await this.installation.models.acrossAssociations.associationIds();
+    for await (const { association, person, sheet } of this.peopleOnSheets(associationIds)) {
       const models = this.installation.models.of(association.id);
       const { failedCodes = [] } = await loadSignIn(models);
       const failedCode = failedCodes.find(({ personId }) => personId === person.id);
@@ -111,13 +112,13 @@ export class MessagePages implements MessageServer {
    * Yields the people on all sign-in sheets whose codes are valid. A sign-in sheet lists people who get sign-in codes.
    * A sheet that a person requested for themselves (`isOwn`) is left out.
    */
-  private async *peopleOnSheets() {
-    for (const id of await this.installation.models.acrossAssociations.associationIds()) {
+  private async *peopleOnSheets(associationIds: readonly AssociationId[]) {
+    for (const id of associationIds) {
       const models = this.installation.models.of(id);
       const { sheets } = await loadSignIn(models);
       const validSheets = sheets.filter((sheet) => !sheet.isOwn && hasValidCodes(sheet, models.clock.now()));
       if (validSheets.length === 0) continue;
-      const association = await models.directory.association().catch(skipIfStopped);
+      const association = await loadUnlessErased(models).catch(skipIfStopped);
       if (!association) continue;
       for (const sheet of validSheets)
         for (const person of await models.directory.personsById(sheet.personIds)) yield { association, person, sheet };
@@ -146,13 +147,10 @@ export class MessagePages implements MessageServer {
     return undefined;
   }
 
-  /** Sends codes to the matching people in all associations. Each association costs as much as a request of its own. */
+  /** Sends codes to the matching people in all associations. A failure in one does not stop the others. */
   private async sendEverywhere(recipient: string): Promise<void> {
-    const associationIds = await this.installation.models.acrossAssociations.associationIds();
-    for (const [index, association] of associationIds.entries()) {
-      if (index > 0) this.budget.spend(anonymousHolder, costOfCode);
-      await this.sendTo(association, recipient, `/${association}`).catch(skipIfStopped);
-    }
+    for (const association of await this.contacts.findAssociations(recipient))
+      await this.sendTo(association, recipient, `/${association}`).catch(this.deliveries.reportDrop);
   }
 
   /** Sends a code to each person of one association whom `recipient` names. */
@@ -162,12 +160,7 @@ export class MessagePages implements MessageServer {
     await models.status.waitFor([directory.name], await models.head(), 60_000);
     const associationDocument = await models.directory.association();
     if (!associationDocument) return;
-    // `withContacts` brings the typed text into the form in which contacts are stored, once as a telephone number and
-    // once as an e-mail address. Its second argument supplies the association, whose country completes a number that
-    // has no country code.
-    const typedContacts = await withContacts({ phone: recipient, email: recipient }, () =>
-      Promise.resolve(associationDocument as never),
-    );
+    const typedContacts = await readTypedContacts(recipient, associationDocument);
     // `models.name` decrypts any personal text, here a telephone number or an e-mail address.
     const isNamed = ({ id, phone, email }: PersonDocument): boolean =>
       recipient === shortId(id) ||
@@ -225,7 +218,13 @@ export class MessagePages implements MessageServer {
     const hasFailed = messages.refusedAt !== undefined || failedContacts.length > 0;
     const keySuffixAfterRefusal = hasFailed ? ` ${contact} ${messages.refusedAt?.[contact] ?? ''}` : '';
     const idempotencyKey = sheetKey ? sheetKey + keySuffixAfterRefusal : undefined;
-    const [codeEvent] = (await sendAsSystem(SendSignInCode, { personId, contact }, models, idempotencyKey)).events;
+    const { events, refusal } = await sendAsSystem(SendSignInCode, { personId, contact }, models, idempotencyKey);
+    const [codeEvent] = events;
+    if (!codeEvent && !sheetKey)
+      this.log.warn(
+        { personId, why: refusal?.code ?? 'five codes are valid already' },
+        'a code to sign in was not given',
+      );
     if (!codeEvent) return;
     // Each code belongs to a sheet, even if it is the only one and is not printed.
     const sheetId = codeEvent.data['sheetId'] as string;
@@ -245,7 +244,7 @@ export class MessagePages implements MessageServer {
     // The delivery is not awaited, so that the codes of other associations do not wait for its retries.
     this.deliveries
       .send({ association, personId, contact, address, sheetId, letter, signIn: ifSet({ sheetKey }), sendElsewhere })
-      .catch(this.logFailure);
+      .catch(this.deliveries.reportDrop);
   }
 
   /** Replaces a lost code by an e-mail. After a restart or on another server, its link opens the home page. */

@@ -1,5 +1,6 @@
 // Looks for messages to send, in one loop for each channel, so that a silent mail server holds up no text message.
 import { setTimeout as sleep } from 'node:timers/promises';
+import { setFlagsFromString } from 'node:v8';
 import { Inject, Injectable, type OnModuleDestroy } from '@nestjs/common';
 import type { Logger } from 'pino';
 import { BeginMessages, messagesStream, type MessagesState } from '@jointly/domain';
@@ -26,6 +27,13 @@ const maxPause = 60_000;
 
 /** A channel that failed at the start is tried rarely, since providers lock an account after many wrong passwords. */
 const pauseAfterFailedStart = 15 * 60_000;
+
+/**
+ * V8 collects old garbage only when the heap has about doubled, and a search of this many associations leaves much of it.
+ * A smaller server keeps that default, which is faster.
+ */
+const manyAssociations = 100;
+const slowHeapGrowth = '--heap-growing-percent=20';
 
 const describeFault = (channel: Channel | undefined): string | undefined =>
   channel?.fault && `The newest message failed: ${describeFailure({ message: channel.fault })}`;
@@ -119,11 +127,10 @@ export class Messenger implements OnModuleDestroy {
   /** The loop of one channel: it sends what is due and pauses, until the server stops. */
   private async run(outbox: Outbox): Promise<void> {
     const { signal } = this.stopping;
-    let checkpoint = '';
     while (!signal.aborted) {
       outbox.searchCount = 0;
       try {
-        checkpoint = await this.sendDueMessages(outbox, checkpoint);
+        await this.sendDueMessages(outbox);
       } catch (err) {
         // A read model that is behind the log is no error. The next round tries again.
         if (!isBehind(err)) this.log.error({ err }, 'messages could not be sent');
@@ -133,31 +140,23 @@ export class Messenger implements OnModuleDestroy {
     }
   }
 
-  /**
-   * Sends what is due. Returns a checkpoint, which consists of the log's last position and the time in steps of ten
-   * minutes. While the checkpoint stays the same and no retry is due, there is nothing to send.
-   */
-  private async sendDueMessages(outbox: Outbox, previousCheckpoint: string): Promise<string> {
+  private async sendDueMessages(outbox: Outbox): Promise<void> {
     const { models } = this.installation;
     const head = await models.head();
-    const now = models.clock.now();
-    const tenMinuteSlot = now.slice(0, 'YYYY-MM-DDThh:m'.length);
-    const checkpoint = `${head} ${tenMinuteSlot}`;
-    const isRetryDue = now >= outbox.retryAt;
-    if (checkpoint === previousCheckpoint && !isRetryDue && !this.shouldResendCodes) return checkpoint;
     await awaitReadModels(models, head, this.stopping.signal);
+    const dueIds = await outbox.listDue(head);
+    if (dueIds.length >= manyAssociations) setFlagsFromString(slowHeapGrowth);
     // The loops of all channels share one call of `begin`.
     this.beginning ??= this.begin().finally(() => {
       this.beginning = undefined;
     });
     await this.beginning;
-    await this.pages.sendCodesOfSheets();
+    await this.pages.sendCodesOfSheets(dueIds);
     if (this.shouldResendCodes) {
       this.shouldResendCodes = false;
       await this.pages.sendFailedCodes();
     }
-    await outbox.sendAll();
-    return checkpoint;
+    await outbox.sendAll(dueIds);
   }
 
   /**

@@ -3,42 +3,46 @@ import { mapAsync, once } from 'es-toolkit';
 import {
   ClaimMessage,
   isMessageDue,
-  isStillToBeSent,
   isTimeForMessage,
   pauseBeforeApproval,
   localTime,
-  nextTry,
   noticeDeliveryId,
   sendingMark,
   type Contact,
   type MessagesState,
 } from '@jointly/domain';
-import type { Instant, PersonId } from '@jointly/kernel';
+import type { Position } from '@jointly/event-store';
+import { orThrow, type AssociationId, type Instant, type PersonId } from '@jointly/kernel';
 import type { AssociationDocument, PersonDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { sendAsSystem } from '../../core/commands/as-system';
 import { skipIfStopped } from '../../core/http/fault';
 import { loadMessages } from '../../core/queries/messages';
+import { PerAssociation } from '../../core/queries/per-association';
+import { loadLeaving } from '../../core/queries/states';
 import type { FindNews } from '../joint-actions/news';
 import { remindSuppliers } from './bid-reminders';
 import { deliver } from './deliver';
 import { describeFailure, type DeliveryParts } from './hand-over';
 import { sendInGroups, Turns, type Send } from './in-groups';
 import { chooseNewsFinders } from './news/finders';
+import { NextSearch } from './next-search';
 import { isNoticeWithdrawn, loadDueNotices, type DueNotice } from './notices';
-import { listPeople, loadRecipient, sharedAddresses, type Recipient } from './people';
-import { topicsFor } from './tasks';
-
-/** Stands for "no retry". Times are compared as text, and "~" sorts after all of them. */
-const noRetryTime = '~';
+import { listPeople, loadRecipient, loadUnlessErased, sharedAddresses, type Recipient } from './people';
+import { topicsFor, type Topic } from './tasks';
 
 interface Parts extends DeliveryParts {
   readonly signal: AbortSignal;
 }
 
-/** An association with what one round of sending needs: its read models, its local hour, and its shared addresses. */
-interface AssociationContext extends AssociationDocument {
+/** An association while it is searched for messages. */
+interface Visit extends AssociationDocument {
   readonly models: ReadModels;
+  readonly next: NextSearch;
+}
+
+/** What writing to its people needs besides: its local hour, and its shared addresses. */
+interface AssociationContext extends Visit {
   readonly hour: number;
   readonly isShared: (address: string) => boolean;
   readonly chooseFinders: () => Promise<FindNews[]>;
@@ -54,36 +58,65 @@ type Write = (context: AssociationContext, to: Recipient) => Promise<Send | unde
  * killed or the receiver does not answer, the message is sent again later with the same id.
  */
 export class Outbox {
-  /** When the next message that could not be sent is tried again. */
-  retryAt = noRetryTime;
   /** Why the last message that failed was not delivered. It is kept only while a retry may follow. */
   fault: string | undefined;
-  private hasFailedInRound = false;
   /** The number of people whose tasks were searched. */
   searchCount = 0;
   private readonly turns = new Turns();
+  /** When each association is searched again. An event removes that time, so that it is searched at once. */
+  private readonly schedule: PerAssociation<{ at?: Instant }>;
+  private times = new Map<AssociationId, { at?: Instant }>();
+  /** The associations with a message that has failed and may still be delivered. */
+  private readonly retrying = new Set<AssociationId>();
 
   constructor(
     private readonly channel: Contact,
     private readonly parts: Parts,
-  ) {}
-
-  async sendAll(): Promise<void> {
-    this.retryAt = noRetryTime;
-    this.hasFailedInRound = false;
-    await this.forEachAssociation(async (association) => {
-      await this.forEachNotice(association, (notice, context, recipient) =>
-        this.sendNotice(notice, context, recipient),
-      );
-      await remindSuppliers(association, { ...this.parts, channel: this.channel });
-      await this.forEveryone(association, (context, recipient) => this.writeTo(context, recipient));
+  ) {
+    this.schedule = new PerAssociation(parts.installation, async (id) => {
+      const models = parts.installation.models.of(id);
+      const { closed } = await loadLeaving(models);
+      if (closed?.erasedAt) return undefined;
+      const isStart = this.times.size === 0;
+      return isStart ? { at: models.clock.now() } : {};
     });
-    if (!this.hasFailedInRound && this.retryAt === noRetryTime) this.fault = undefined;
+  }
+
+  /** Lists the associations that have new events, or in which a message can be due by now. */
+  async listDue(head: Position): Promise<AssociationId[]> {
+    this.times = await this.schedule.at(head);
+    const now = this.parts.installation.models.clock.now();
+    return [...this.times].filter(([, { at = now }]) => at <= now).map(([id]) => id);
+  }
+
+  async sendAll(associationIds: readonly AssociationId[]): Promise<void> {
+    await this.forEachAssociation(associationIds, async (visit) => {
+      const { id, next } = visit;
+      const entry = orThrow(this.times.get(id), 'the time of a search');
+      // More events are likely to follow an event. So only a search that comes by the clock looks ahead.
+      if (!entry.at) next.comeSoon();
+      await this.sendIn(visit).catch((error: unknown) => skipIfStopped(error) ?? next.comeSoon());
+      entry.at = next.at;
+      if (next.isRetrying) this.retrying.add(id);
+      else this.retrying.delete(id);
+    });
+    if (this.retrying.size === 0) this.fault = undefined;
+  }
+
+  private async sendIn(visit: Visit): Promise<void> {
+    const { closed } = await loadLeaving(visit.models);
+    if (!closed) {
+      await this.forEachNotice(visit, (notice, context, recipient) => this.sendNotice(notice, context, recipient));
+      const hasTender = await remindSuppliers(visit, { ...this.parts, channel: this.channel });
+      if (hasTender) visit.next.comeSoon();
+    }
+    await this.forEveryone(visit, (context, recipient) => this.writeTo(context, recipient));
   }
 
   /** Records all open tasks, news and notices as known to their people, without sending a message. */
   async noteAll(): Promise<void> {
-    await this.forEachAssociation(async (association) => {
+    const associationIds = await this.parts.installation.models.acrossAssociations.associationIds();
+    await this.forEachAssociation(associationIds, async (association) => {
       await this.forEachNotice(association, ({ noticeId }, { models }, { personId }) =>
         sendAsSystem(ClaimMessage, { personId, noticeId, about: [], isOld: true }, models),
       );
@@ -95,38 +128,49 @@ export class Outbox {
     });
   }
 
-  private async forEachAssociation(visit: (association: AssociationDocument) => Promise<void>): Promise<void> {
-    const { models } = this.parts.installation;
-    for (const id of await models.acrossAssociations.associationIds()) {
-      const association = await models.of(id).directory.association().catch(skipIfStopped);
-      if (association) await visit(association).catch(skipIfStopped);
+  private async forEachAssociation(ids: readonly AssociationId[], work: (visit: Visit) => Promise<void>) {
+    for (const id of ids) {
+      const { models: allModels, executor } = this.parts.installation;
+      // The states of hundreds of quiet associations must not fill the memory.
+      const isQuiet = this.times.get(id)?.at !== undefined;
+      const models = { ...allModels.of(id), ...(isQuiet && { load: executor.passingLoader() }) };
+      const association = await loadUnlessErased(models).catch(skipIfStopped);
+      if (!association) continue;
+      const next = new NextSearch(models.clock.now(), association.timeZone);
+      await work({ ...association, models, next }).catch(skipIfStopped);
     }
   }
 
   /** Writes and sends to each person who prefers this channel. */
-  private async forEveryone(association: AssociationDocument, write: Write): Promise<void> {
-    const models = this.parts.installation.models.of(association.id);
+  private async forEveryone(association: Visit, write: Write): Promise<void> {
+    const { models, next } = association;
     const people = await listPeople(models);
     const { hour } = localTime(models.clock.now(), association.timeZone);
     const isShared = sharedAddresses(people, models);
     await sendInGroups(people, (group) => {
-      const context = { ...association, models, hour, isShared, chooseFinders: once(() => chooseNewsFinders(models)) };
+      const context = { ...association, hour, isShared, chooseFinders: once(() => chooseNewsFinders(models)) };
       return mapAsync(group, async (person) => {
-        const send = await this.tryFor(person, async () => {
+        const send = await this.tryFor(person, next, async () => {
           const recipient = await loadRecipient(association, person, models);
+          // The preferred contact can change when a warning ends.
+          if (recipient.isWarned) next.comeSoon();
           return recipient.contacts[0]?.contact === this.channel ? write(context, recipient) : undefined;
         });
-        return send && (() => this.tryFor(person, send));
+        return send && (() => this.tryFor(person, next, send));
       });
     });
   }
 
   /** Does work for one person, unless the server is stopping. A failure is kept in `fault`, and stops nobody else. */
-  private async tryFor<Result>({ id }: PersonDocument, work: () => Promise<Result>): Promise<Result | undefined> {
+  private async tryFor<Result>(
+    { id }: PersonDocument,
+    next: NextSearch,
+    work: () => Promise<Result>,
+  ): Promise<Result | undefined> {
     try {
       return this.parts.signal.aborted ? undefined : await work();
     } catch (error) {
-      this.hasFailedInRound = true;
+      next.noteRetry();
       this.fault = `A message to ${id} is not delivered yet: ${describeFailure(error as Error)}`;
       return undefined;
     }
@@ -134,10 +178,10 @@ export class Outbox {
 
   /** Calls `visit` for each recipient of each recent notice. */
   private async forEachNotice(
-    association: AssociationDocument,
+    association: Visit,
     visit: (notice: DueNotice, context: AssociationContext, to: Recipient) => Promise<unknown>,
   ) {
-    const notices = await loadDueNotices(this.parts.installation.models.of(association.id));
+    const notices = await loadDueNotices(association.models);
     if (notices.length === 0) return;
     await this.forEveryone(association, async (context, recipient) => async () => {
       await this.turns.next();
@@ -153,9 +197,10 @@ export class Outbox {
     const { noticeId } = notice;
     const now = models.clock.now();
     const delivery = await loadMessages(noticeDeliveryId(noticeId, personId), models);
-    this.noteRetry(delivery, now);
-    if (delivery.last?.isDone || !isTimeForMessage(delivery, now, hour)) return;
-    if (await isNoticeWithdrawn(noticeId, models)) return;
+    if (delivery.last?.isDone) return;
+    context.next.comeSoon();
+    context.next.noteLastMessage(delivery);
+    if (!isTimeForMessage(delivery, now, hour) || (await isNoticeWithdrawn(noticeId, models))) return;
     const letter = await this.parts.letters.notice(
       notice,
       association,
@@ -174,12 +219,13 @@ export class Outbox {
     context: AssociationContext,
     { personId, state, contacts }: Recipient,
   ): Promise<Send | undefined> {
-    const { id: association, models, hour, locale } = context;
+    const { id: association, models, hour, locale, next } = context;
     const now = models.clock.now();
-    this.noteRetry(state, now);
-    if (!isTimeForMessage(state, now, hour, pauseBeforeApproval)) return undefined;
+    next.noteLastMessage(state);
+    if (next.isSoon && !isTimeForMessage(state, now, hour, pauseBeforeApproval)) return undefined;
     const topics = await this.search(personId, context);
-    if (!isMessageDue(state, topics, now, hour)) return undefined;
+    if (!isMessageDue(state, topics, now, hour)) return this.lookAhead(personId, state, topics, context);
+    next.comeSoon();
     await this.turns.next();
     const { language = locale ?? 'en' } = state.choice;
     const sharesAddressWithOthers = contacts.some(({ address }) => context.isShared(address));
@@ -211,18 +257,20 @@ export class Outbox {
     };
   }
 
-  /** Keeps the earliest time at which a failed message is to be tried again. */
-  private noteRetry({ last: lastMessage }: MessagesState, now: Instant): void {
-    if (!lastMessage || !isStillToBeSent(lastMessage, now)) return;
-    const retryAt = nextTry(lastMessage);
-    const isInFuture = now < retryAt;
-    if (isInFuture && retryAt < this.retryAt) this.retryAt = retryAt;
+  /** Tasks and news can also begin by time alone. So they are searched once more, as they would be in a day. */
+  private async lookAhead(person: PersonId, state: MessagesState, topics: Topic[], context: AssociationContext) {
+    const { models, next } = context;
+    if (next.isSoon) return undefined;
+    const clock = { kind: models.clock.kind, now: () => next.inOneDay };
+    next.noteTopics(state, topics);
+    next.noteTopics(state, await this.search(person, { ...context, models: { ...models, clock } }));
+    return undefined;
   }
 
   /** Finds the tasks and news of a person, and counts the search. */
-  private async search(person: PersonId, { models, chooseFinders }: AssociationContext) {
+  private async search(person: PersonId, { models, chooseFinders, next }: AssociationContext) {
     await this.turns.next();
     this.searchCount++;
-    return topicsFor(person, models, chooseFinders);
+    return topicsFor(person, models, chooseFinders, next.noteRefusedTask);
   }
 }

@@ -6,7 +6,7 @@ import type { PersonId } from '@jointly/kernel';
 import type { AssociationDocument, PersonDocument, SupplierDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { loadMessages, refusedContacts } from '../../core/queries/messages';
-import { loadPerson } from '../../core/queries/states';
+import { loadLeaving, loadPerson } from '../../core/queries/states';
 
 /**
  * Lists the contacts at which a person or a supplier can get messages, the preferred one first.
@@ -24,6 +24,10 @@ export function contactsFor(
     return address && !excludedContacts.includes(contact) ? [{ contact, address }] : [];
   });
 }
+
+/** Nobody in an erased association gets a message or a code. */
+export const loadUnlessErased = async (models: ReadModels): Promise<AssociationDocument | undefined> =>
+  (await loadLeaving(models)).closed?.erasedAt ? undefined : models.directory.association();
 
 /** Everybody who can get messages and codes. A duplicate that was joined to another entry gets none. */
 export const listPeople = async ({ directory }: ReadModels): Promise<PersonDocument[]> =>

@@ -9,7 +9,7 @@ import { readModelNames } from '../../core/queries/query';
 import { loadLeaving } from '../../core/queries/states';
 import { Viewer } from '../../core/rights/viewer';
 import { toDo } from '../joint-actions/to-do.queries';
-import type { ToDo } from '../joint-actions/tasks';
+import type { TaskSearch, ToDo } from '../joint-actions/tasks';
 import { officersWhoMayDecide } from '../proposals/who-may-decide.fields';
 import { loadReports } from '../sign-in/lost-phone.fields';
 import { printedSignInLinks } from '../sign-in/printed-link.fields';
@@ -39,6 +39,7 @@ export async function topicsFor(
   person: PersonId,
   models: ReadModels,
   chooseFinders: () => Promise<FindNews[]>,
+  onRefused?: TaskSearch['onRefused'],
 ): Promise<Topic[]> {
   const viewer = await Viewer.of(person, models);
   const ownEnterprises = await viewer.ownEnterprises();
@@ -56,7 +57,7 @@ export async function topicsFor(
   const closings = closed && (isDelegateOrOfficer || viewer.permit) ? [toClosingTopic(closed)] : [];
   const finders = ownEnterprises.length > 0 && !closed ? await chooseFinders() : [];
   const news = await findNewsTopics(finders, ownEnterprises, viewer, models);
-  const openTasks = await toDo.answer(viewer, {}, models);
+  const openTasks = await toDo.answer(viewer, { onRefused }, models);
   const tasks = await flatMapAsync(openTasks, (task) => toTopics(task, viewer, models));
   return [...lostPhones, ...printedLinks, ...closings, ...news, ...tasks].slice(0, mostInMessage);
 }

@@ -1,11 +1,18 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { associationId, instant } from '@jointly/kernel';
+import { associationId, instant, wallClock } from '@jointly/kernel';
 import { deriveSecrets, SharedFolder } from '@jointly/privacy';
 import { WorkBudget } from '../../core/graphql/limits/work-budget';
 import { Codes } from './codes.service';
 import { WrongCodes } from './wrong-codes.service';
+
+/** The read models of a server with these associations, whose log gets no further event. */
+const hosting = (...ids: string[]) => ({
+  head: async () => 1n,
+  status: { position: () => 1n },
+  acrossAssociations: { associationIds: async () => ids, withLostPhones: async () => [] },
+});
 
 describe('people who guess sign-in codes', () => {
   const directory = mkdtempSync(join(tmpdir(), 'jointly-codes-'));
@@ -13,7 +20,7 @@ describe('people who guess sign-in codes', () => {
 
   it('share a single rate limit, however many they are', async () => {
     const budget = new WorkBudget(1, () => 0);
-    const installation = { keys: { secrets: {} }, models: { acrossAssociations: { associationIds: async () => [] } } };
+    const installation = { keys: { secrets: {} }, time: wallClock, models: hosting() };
     const codes = new Codes(installation as never, budget, {} as never);
     for (let tries = 0; tries < 60; tries++)
       expect(await codes.use(`ABCDE ${10_000 + tries}`)).toMatchObject({ code: 'CODE_NOT_GOOD' });
@@ -30,7 +37,8 @@ describe('people who guess sign-in codes', () => {
       filesOf: () => new SharedFolder(directory),
       time: { now: () => instant('2026-03-01T00:00:00Z') },
       models: {
-        acrossAssociations: { associationIds: async () => [reop] },
+        ...hosting(reop),
+        load,
         lastGoodOf: (association: string) => ({ association, load, directory: { association: async () => ({}) } }),
       },
       executor: { execute: async () => ({}) },

@@ -1,7 +1,7 @@
 import { hash, randomUUID } from 'node:crypto';
 import { Inject, Injectable } from '@nestjs/common';
-import { flatMapAsync, mapAsync } from 'es-toolkit';
-import type { Clock, Refusal } from '@jointly/kernel';
+import { flatMapAsync, mapAsync, union } from 'es-toolkit';
+import type { AssociationId, Clock, Refusal } from '@jointly/kernel';
 import {
   hasValidCodes,
   isCodeStillUsable,
@@ -9,13 +9,16 @@ import {
   refusal,
   sheetAfterLoss,
   SignIn,
+  signInStream,
   type SignInSheet,
+  type SignInState,
 } from '@jointly/domain';
 import type { SessionGrant } from '@jointly/privacy';
 import { codeIssuer, type Installation, type ReadModels } from '@jointly/installation';
 import { costOfMillisecond } from '../../core/graphql/limits/cost';
 import { WorkBudget, anonymousHolder } from '../../core/graphql/limits/work-budget';
 import { INSTALLATION } from '../../core/installation/tokens';
+import { PerAssociation } from '../../core/queries/per-association';
 import { loadPerson, loadSignIn } from '../../core/queries/states';
 import { WrongCodes } from './wrong-codes.service';
 
@@ -29,11 +32,18 @@ export const deriveSessionId = (subject: string, text: string): string =>
 /** Checks the sign-in codes of both pages and apps, under the same limits. */
 @Injectable()
 export class Codes {
+  private readonly sheets: PerAssociation<readonly SignInSheet[]>;
+
   constructor(
     @Inject(INSTALLATION) private readonly installation: Installation,
     private readonly budget: WorkBudget,
     private readonly wrongCodes: WrongCodes,
-  ) {}
+  ) {
+    this.sheets = new PerAssociation(installation, async (association, head) => {
+      const { state } = await installation.models.load<SignInState>(signInStream(association), head);
+      return state.sheets.filter((sheet) => hasValidCodes(sheet, installation.time.now()));
+    });
+  }
 
   /**
    * Uses up a one-time code, and returns the new session or a refusal. A person gets the two halves of the code from
@@ -80,7 +90,7 @@ export class Codes {
   private async findPerson(halves: readonly string[]) {
     const { keys, models, time } = this.installation;
     const rightHalves = new Set<string>();
-    for (const association of await models.acrossAssociations.associationIds()) {
+    for (const association of await this.listAssociationsWithCodes()) {
       // A sheet lists people for whom codes were requested together.
       for (const sheet of await loadValidSheets(models.lastGoodOf(association), time))
         for (const person of sheet.personIds) {
@@ -97,6 +107,15 @@ export class Codes {
     }
     await mapAsync([...rightHalves], (half) => this.wrongCodes.add(half));
     return undefined;
+  }
+
+  private async listAssociationsWithCodes(): Promise<AssociationId[]> {
+    const { models, time } = this.installation;
+    const now = time.now();
+    const withSheets = [...(await this.sheets.at(await models.head()))]
+      .filter(([, sheets]) => sheets.some((sheet) => hasValidCodes(sheet, now)))
+      .map(([association]) => association);
+    return union(withSheets, await models.acrossAssociations.withLostPhones());
   }
 }
 
