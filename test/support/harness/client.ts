@@ -62,6 +62,8 @@ export function repeatLater(server: () => SpawnedServer): () => Promise<void> {
 export class Client {
   /** How idempotency keys begin. Data that another process has written need another prefix. */
   static keyPrefix = 'journey';
+  /** The errors after which a request is sent again. */
+  static repeatedErrors = ['OVERLOADED'];
 
   /** The consistency token of this client's last mutation. */
   token: string | null = null;
@@ -115,7 +117,7 @@ export class Client {
     for (;;) {
       const answer = await this.send(query, variables, options);
       const [{ extensions }] = answer.body.errors ?? [{}];
-      if (extensions?.code !== 'OVERLOADED') return answer;
+      if (!Client.repeatedErrors.includes(extensions?.code)) return answer;
       await pause(extensions.retryAfter * 1_000);
     }
   }
