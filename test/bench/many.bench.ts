@@ -1,12 +1,14 @@
 // A server that hosts many associations. A word after `many` runs one part alone, as in `many hosting 100`.
 import { isTiny, type Bench, type Cost } from './figures';
 import { measureHosting } from './many/hosting';
+import { measureLists } from './many/lists';
 import { measureUpgrade } from './many/upgrade';
 import { isMeasurable } from './processor-time';
 
 /** Each part returns its rows, or prints them itself. */
 const parts: Record<string, (size: number) => Promise<readonly Cost[] | void>> = {
   hosting: measureHosting,
+  lists: () => measureLists(isTiny),
   upgrade: () => measureUpgrade(isTiny),
 };
 

@@ -183,6 +183,7 @@ export class MessagePages implements MessageServer {
     const [association, person] = pageId.split('.') as [AssociationId, PersonId];
     if (pageId !== (await this.letters.linksOf(association, person)).choicePage) return undefined;
     const models = this.installation.models.of(association);
+    if (models.isErased(association)) return undefined;
     const request = { type: ChooseMessages.type, association, actor: person, idempotencyKey: randomUUID() };
     if (change) await models.execute({ ...request, data: { ...change } });
     return (await loadMessages(person, models)).choice;
