@@ -28,7 +28,7 @@ async function takeOverSearch() {
   };
   // To a new outbox that is past its start, all associations have changed. So it searches everybody.
   const newOutbox = () => Object.assign(new Outbox('PHONE', scheduled['parts']), { times: new Map([['past', {}]]) });
-  return { searchDue: () => search(scheduled), searchAll: () => search(newOutbox() as never) };
+  return { searchDue: () => search(scheduled), searchAll: () => search(newOutbox()) };
 }
 
 /** Each gives an association something that falls due on a later day, without an event at that time. */

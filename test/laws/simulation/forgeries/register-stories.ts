@@ -30,7 +30,7 @@ const officers = () =>
 function leaving() {
   const story = withHawi();
   const permit = { ...person, role: 'AUDITOR', scope: { purpose: 'The end' }, end: nextYear };
-  bills(story as never, member.enterpriseId, 100_00, 3);
+  bills(story, member.enterpriseId, 100_00, 3);
   playLines(
     story,
     ['GrantRole', permit],

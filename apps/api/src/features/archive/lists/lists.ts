@@ -23,11 +23,11 @@ export class ArchiveLists {
   /** @param names the name and the member number of each party, by its id */
   constructor(
     readonly association: AssociationDocument,
-    private readonly names: ReadonlyMap<string, SheetRow>,
+    private readonly names: ReadonlyMap<string, readonly string[]>,
   ) {}
 
   /** Returns two cells, with a name and a member number. They are empty for the book's own account. */
-  party(id: string): SheetRow {
+  party(id: string): readonly string[] {
     this.namedIds.add(id);
     return this.names.get(id) ?? ['', ''];
   }
