@@ -56,7 +56,7 @@ class ExportedAssociation {
 
   take({ sequence, event, isVote, place: { stream, recordedAt } }: ParsedEntry): void {
     this.end = recordedAt;
-    this.isArchiveAllowed ||= event?.type === 'ArchiveAllowed';
+    this.isArchiveAllowed ||= event?.type === 'ArchiveAllowed' || event?.type === 'AssociationClosed';
     if (event && stream === associationStream(this.association)) this.fold(event);
     if (!event) {
       this.hidden.push({ sequence, stream, recordedAt, isVote });

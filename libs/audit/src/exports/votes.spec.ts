@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { AllowArchive, allCommands, CastBallot, CountVotes, RecordMinutes } from '@jointly/domain';
+import { AllowArchive, allCommands, CastBallot, CloseAssociation, CountVotes, RecordMinutes } from '@jointly/domain';
 import { ConsortiumStory, coordinator, idIn, memberId, paper, treasurer } from '@jointly/domain/testing';
 import { hideEntry, readExport, RulesApart, toRulesMessage, withoutVote, type Entry } from '..';
 import { Explained } from '../figures/explain';
@@ -7,7 +7,7 @@ import { ForecastReplay } from '../figures/forecasts';
 import { entriesOf, exported, verified } from '../testing/story-log';
 
 /** A meeting with ballots of delegates, and with ballots on paper that are confirmed, rejected and replaced. */
-function holdMeeting({ allowsArchive = true } = {}): Entry[] {
+function holdMeeting(consents = [AllowArchive]): Entry[] {
   const story = new ConsortiumStory({ members: 3 });
   const called = story.calls([{ subject: 'RESOLUTION', text: 'Shall we open on Sundays?' }], { canEndEarly: true });
   const itemId = story.begins(called)[0]!;
@@ -28,7 +28,7 @@ function holdMeeting({ allowsArchive = true } = {}): Entry[] {
   const meetingId = idIn(called, 'meetingId');
   story.does(CountVotes, { meetingId });
   story.does(RecordMinutes, { meetingId, evidence: paper });
-  if (allowsArchive) story.world.approved(story.world.ask(AllowArchive, {}, coordinator));
+  for (const consent of consents) story.world.approved(story.world.ask(consent, {}, coordinator));
   return entriesOf(story.world.log);
 }
 
@@ -46,6 +46,10 @@ describe('The log in the archive of coordinators and treasurers', () => {
     expect(faults).toEqual([]);
     expect(remarks.map(({ says }) => says)).toEqual([expect.stringContaining('(such as WordTurnedDown)')]);
     expect(associations).toMatchObject([{ hidden: 7, hidesVotes: true }]);
+  });
+
+  it('verifies if only a closing made the archive available', async () => {
+    expect(await listFaults(holdMeeting([CloseAssociation]).map(withoutVote))).toEqual([]);
   });
 
   it('explains figures and replays forecasts, since votes change none', () => {
@@ -85,7 +89,7 @@ describe('The log in the archive of coordinators and treasurers', () => {
     expect(await listFaults(entries, 'person_selam')).toContain(
       'it is hidden, but person_selam has no permit in force',
     );
-    const withoutConsent = holdMeeting({ allowsArchive: false }).map(withoutVote);
+    const withoutConsent = holdMeeting([]).map(withoutVote);
     expect(await listFaults(withoutConsent)).toContain('it is hidden, but no permit in force gives this export');
   });
 });
