@@ -1,5 +1,6 @@
-import { daysAfter, systemActor, type PersonId } from '@jointly/kernel';
+import { daysAfter, systemActor, type JsonObject, type PersonId } from '@jointly/kernel';
 import { lenderFiguresIn, member, trustIn } from '../../accounts/trust.fixture';
+import { allCommands } from '../../catalogue/catalogue';
 import { bills, coordinator, receipt, roleGranted, secondTreasurer, Story, treasurer } from '../../testing';
 import {
   AllowArchive,
@@ -89,6 +90,21 @@ describe('An erasure', () => {
   ])('is refused %s', (_case, furtherSteps, advice) => {
     expect(erase(closed(...furtherSteps)).refusal?.message).toContain(advice);
   });
+});
+
+it.each([
+  [CloseAssociation, [CloseAssociation, ReopenAssociation]],
+  [ReopenAssociation, [ReopenAssociation, CloseAssociation]],
+  [AllowErasure, [ReopenAssociation, CloseAssociation]],
+])('A proposal that was left waiting ends with the next closing or reopening (%#)', (command, laterSteps) => {
+  const story = new Story();
+  const inputOf = (step: unknown) => (step === ReopenAssociation ? { debtors: [] } : {});
+  if (command !== CloseAssociation) story.does(CloseAssociation, {});
+  const { changeId, said } = story.world.ask(command, inputOf(command), secondTreasurer).events[0]!.data as JsonObject;
+  wait(story, 1);
+  for (const step of laterSteps) story.does(step, inputOf(step));
+  const approval = allCommands.find(({ type }) => type === `Approve${command.type}`)!;
+  expect(story.world.ask(approval, { changeId, said }, treasurer).refusal?.code).toBe('NOT_FOUND');
 });
 
 describe('After a reopening', () => {

@@ -31,6 +31,15 @@ const isClosed: Rule = (_command, association) => {
 const isNotErased: Rule = (_command, association) =>
   findClosing(association)?.erasedAt ? noSuch('association') : undefined;
 
+/**
+ * An approval checks this with the time of the proposal. If two officers proposed the same step, one proposal is left
+ * waiting. It must not count at the next closing, when the debtors are others.
+ */
+const isNotOutdated: Rule = ({ now }, association) => {
+  const { closed, reopenedAt = now } = requireExisting(association);
+  return now < (closed?.at ?? reopenedAt) ? noSuch('proposal') : undefined;
+};
+
 const { command } = commandsIn<AssociationState, LeavingEvent, AssociationLookups>({
   stream: ({ association }) => associationStream(association),
   lookups: withAssociation,
@@ -70,7 +79,7 @@ export const CloseAssociation = needsSecondPerson(
     type: 'CloseAssociation',
     description:
       'A coordinator or treasurer closes the association. People can still read, but nothing is recorded in its books and joint actions, and nobody becomes late. It is refused while a dispute is open, or while members have credit that no downloaded archive has. It takes two people.',
-    rules: mayKeepBooks,
+    rules: [...mayKeepBooks, isNotOutdated],
     decide: ({ actor: proposedBy }) => accept({ type: 'AssociationClosed', data: { proposedBy } }),
   }),
 );
@@ -82,7 +91,7 @@ export const ReopenAssociation = needsSecondPerson(
       'A coordinator or treasurer reopens the closed association. Members get a week to pay what fell due meanwhile. It takes two people.',
     fields: { debtors: debtorsSchema },
     foundByServer: ['debtors'],
-    rules: [...mayKeepBooks, isClosed, isNotErased],
+    rules: [...mayKeepBooks, isClosed, isNotErased, isNotOutdated],
     decide: ({ data }, association) =>
       accept({ type: 'AssociationReopened', data: { closedAt: requireClosing(association).at, ...data } }),
   }),
@@ -92,7 +101,7 @@ export const AllowErasure = needsSecondPerson(
   command({
     type: 'AllowErasure',
     description: `A coordinator or treasurer allows the operator to destroy the closed association’s keys and papers, ${daysBeforeErasure} days after the closing at the earliest. It takes two people.`,
-    rules: [...mayKeepBooks, isClosed, isNotErased],
+    rules: [...mayKeepBooks, isClosed, isNotErased, isNotOutdated],
     decide: ({ actor: proposedBy }) => accept({ type: 'ErasureAllowed', data: { proposedBy } }),
   }),
 );
