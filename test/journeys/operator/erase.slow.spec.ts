@@ -62,8 +62,11 @@ async function foundBoth(listFiles: () => string[]) {
   return { village, bidLink: await fill(village), filesOfNeighbour };
 }
 
-async function closeAndAllowErasure({ by }: Village): Promise<void> {
+async function closeAndAllowErasure({ by }: Village, bidLink: string): Promise<void> {
   await by.coordinator.doesApproved('closeAssociation', {});
+  const body = new URLSearchParams({ 'tiers.0.from': '0' });
+  const bid = await fetch(server.url + bidLink, { method: 'POST', headers: { origin: server.url }, body });
+  expect(await bid.text()).toContain('The association is closed');
   await by.coordinator.doesApproved('allowErasure', {});
   await (await request('/association-archive', 'cashier@village')).arrayBuffer();
   await eventually(
@@ -133,7 +136,7 @@ test('The operator erases a closed association, and nothing of another one', asy
     expect((await fetch(`${server.url}/command-line/erase`, { method: 'POST' })).status).toBe(401);
   });
 
-  await closeAndAllowErasure(village);
+  await closeAndAllowErasure(village, bidLink);
   const tryWaysIn = await prepareWaysIn(village, bidLink, secret);
   const unusedCode = await ownCode(village.by.verifier);
   const before = freshDirectory();
@@ -191,8 +194,8 @@ test('Servers on EventStoreDB and a bucket erase an association together, after 
     JOINTLY_PAPERS_DIR: bucket.setting,
   });
   const listFiles = () => keepShared([...bucket.objects.keys()]);
-  const { village, filesOfNeighbour } = await foundBoth(listFiles);
-  await closeAndAllowErasure(village);
+  const { village, bidLink, filesOfNeighbour } = await foundBoth(listFiles);
+  await closeAndAllowErasure(village, bidLink);
   const other = await startAnother();
   expect(listAssociationsWithKeys(other)).toEqual(['village', 'village_2']);
 

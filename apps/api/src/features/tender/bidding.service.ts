@@ -21,6 +21,7 @@ import { userError, type UserError } from '../../core/graphql/types/mutation-pay
 import { Fault } from '../../core/http/fault';
 import { READ_MODELS } from '../../core/installation/tokens';
 import { restoredWhileSealed } from '../../core/queries/restored';
+import { loadLeaving } from '../../core/queries/states';
 import { resultFor } from './result';
 
 /** The link that a supplier's browser sent. */
@@ -96,7 +97,10 @@ export class Bidding {
   async send(link: SentLink, bidInput?: JsonObject, scan?: Buffer): Promise<Receipt | readonly UserError[]> {
     const invitedSupplier = await this.find(link);
     if (!invitedSupplier) return [userError(refusal('NOT_FOUND', { thing: 'invitation' }))];
-    const { purchase, tender } = invitedSupplier;
+    const { association, purchase, tender } = invitedSupplier;
+    // A bid is a file and no command, so the rule for commands does not refuse it.
+    const { closed } = await loadLeaving(this.models.of(association));
+    if (closed) return [userError(refusal('ASSOCIATION_CLOSED'))];
     const at = this.models.clock.now();
     const latenessRefusal = lateBidRefusal(purchase, tender, at);
     if (latenessRefusal) {
