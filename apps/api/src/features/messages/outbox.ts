@@ -76,7 +76,7 @@ export class Outbox {
     this.schedule = new PerAssociation(parts.installation, async (id) => {
       const models = parts.installation.models.of(id);
       const { closed } = await loadLeaving(models);
-      if (closed?.erasedAt) return undefined;
+      if (closed?.erasedAt || models.isErased(id)) return undefined;
       const isStart = this.times.size === 0;
       return isStart ? { at: models.clock.now() } : {};
     });
