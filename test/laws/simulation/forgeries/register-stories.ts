@@ -1,7 +1,7 @@
 // Short histories about people, firms and clusters. They have the commands that no tour and no released log has.
 import { personStream } from '@jointly/domain';
 import * as cast from '@jointly/domain/testing';
-import { bills, hawi, memberId, morning, Story, treasurer } from '@jointly/domain/testing';
+import { hawi, memberId, morning, Story, treasurer } from '@jointly/domain/testing';
 import { daysAfter, deadlineEventId, logStream, systemActor } from '@jointly/kernel';
 import { bothWays, playLines, type Line } from './script';
 
@@ -30,9 +30,12 @@ const officers = () =>
 function leaving() {
   const story = withHawi();
   const permit = { ...person, role: 'AUDITOR', scope: { purpose: 'The end' }, end: nextYear };
-  bills(story as never, member.enterpriseId, 100_00, 3);
+  const period = { periodStartsAt: morning, periodEndsAt: nextYear, dueAt: daysAfter(morning, 3) };
+  const charge = { title: 'Training', account: 'revenue:services', amount: cast.etb(100), ...period };
   playLines(
     story,
+    ['ProposeCharges', { ...charge, memberIds: [member.enterpriseId] }],
+    'ApproveBatch',
     ['GrantRole', permit],
     'ConfirmRole',
     ...bothWays('AllowArchive'),
