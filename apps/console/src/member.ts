@@ -40,7 +40,7 @@ export async function loadMember(
   const firmIdInLinks = chosenId === null ? undefined : firm?.id;
   return {
     ...visit,
-    format: visit.format.inZone(who.association?.timeZone ?? 'UTC'),
+    format: visit.format.inZone(who.association?.timeZone ?? 'UTC', who.association?.closing?.at),
     who,
     firm: firm && { id: firm.id, name: visit.format.name(firm) },
     linkTo: (...path) => linkAs(firmIdInLinks, ...path),

@@ -34,12 +34,14 @@ export class Formatter extends DateFormatter {
     private readonly t: Translate,
     timeZone: string,
     now: string,
+    /** The time at which bills are judged. It stands still while the association is closed. */
+    readonly judgedAt = now,
   ) {
     super(t.locale, timeZone, now);
   }
 
-  inZone(timeZone: string): Formatter {
-    return new Formatter(this.t, timeZone, this.now);
+  inZone(timeZone: string, judgedAt = this.judgedAt): Formatter {
+    return new Formatter(this.t, timeZone, this.now, judgedAt);
   }
 
   /** The name of a person or a firm, or "(name erased)". */

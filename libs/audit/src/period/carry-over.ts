@@ -15,7 +15,7 @@ import { countEvent, type Counted } from './facts';
 import { isInPeriod } from './figures';
 import { carriedCategories, postedLines, stateForm, type Opening } from './opening';
 
-type Times = Pick<Opening, 'start' | 'end' | 'asOf'>;
+type Times = Pick<Opening, 'start' | 'end' | 'asOf' | 'closedAt'>;
 
 /** A stream before its first event in the period, and the ids that its events in the period name. */
 interface CarriedStream {
@@ -71,7 +71,7 @@ export class CarryOver {
     const uncarriedByPart = this.selectObligations({ areCarried: false });
     const unchangedObligations = folds.reliability.merge(Object.values(uncarriedByPart));
     // What no event of the period changes is handed over as finished lines.
-    const lines = resultLines(unchangedFacts, unchangedObligations, times.asOf)
+    const lines = resultLines(unchangedFacts, unchangedObligations, times.closedAt ?? times.asOf)
       .filter((line) => isInPeriod(line, times))
       .map(({ action, enterprise, at, amounts }) => ({ action, enterprise, at, amounts }));
     // A stream with the revision -1 begins within the period, and needs no opening state.

@@ -13,6 +13,8 @@ export interface Opening {
   readonly sequence: number;
   /** The time at which commitments are judged. */
   readonly asOf: Instant;
+  /** Set if the association was closed at `asOf`. Commitments are then judged at this time instead. */
+  readonly closedAt?: Instant;
   readonly currency: Currency;
   /** The association's time zone, in which the due day of a bill ends. */
   readonly timeZone: string;

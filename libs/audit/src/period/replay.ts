@@ -1,7 +1,7 @@
 // Computes the figures of a period by the formulas of the server. It starts from the opening values, which an export
 // has in place of the earlier events, and adds the period's events one by one.
 import { FoldInParts, folds, resultLines } from '@jointly/indicators';
-import { addTo, instant, latest, type Instant, type ResultFact } from '@jointly/kernel';
+import { addTo, earliest, instant, latest, type Instant, type ResultFact } from '@jointly/kernel';
 import type { ParsedEntry } from '../entry';
 import { History } from '../history';
 import { findMisstatedBill, type Effects } from './effects';
@@ -49,7 +49,8 @@ export class PeriodReplay {
     const isServersMoment = asOf === this.opening.asOf;
     const openingLines = this.opening.lines.filter(({ at }) => isServersMoment || at <= asOf);
     const formula = { version: this.opening.resultsVersion };
-    const lines = [...openingLines, ...resultLines(this.results, this.obligations.state, asOf, formula)];
+    const judgedAt = earliest(asOf, this.opening.closedAt ?? asOf);
+    const lines = [...openingLines, ...resultLines(this.results, this.obligations.state, judgedAt, formula)];
     const sources = { balances: Object.fromEntries(this.balances), lines, memberships: this.memberships.state };
     return periodFigures(sources, { ...this.opening, asOf });
   }

@@ -1,7 +1,7 @@
 // An export for a period hides the earlier events, and has one extra line instead. This file builds that line on the
 // server. The line has the opening values, which come from the log, and the period's figures, which come from the same
 // read models as the pages. An auditor recomputes the figures from the opening values and the period's events.
-import { balancesOfYear } from '@jointly/domain';
+import { balancesOfYear, findJudgingTime, type FigureTime } from '@jointly/domain';
 import type { MembershipState, ResultLine } from '@jointly/indicators';
 import { getOrAdd, instant, later, latest } from '@jointly/kernel';
 import type { AssociationId, Currency, Instant, Money } from '@jointly/kernel';
@@ -26,7 +26,10 @@ export interface PeriodSource extends BackingSource {
   readonly log: {
     rows(association: AssociationId, from: number, to: number): Iterable<Pick<ParsedEntry, 'sequence' | 'body'>>;
   };
-  readonly indicators: { time(): Promise<Dated<object>>; memberships(upTo: number): Promise<MembershipState> };
+  readonly indicators: {
+    time(): Promise<Dated<Pick<FigureTime, 'closures'>>>;
+    memberships(upTo: number): Promise<MembershipState>;
+  };
   readonly results: BackingSource['results'] & {
     lines(scope: object, limit: { asOf?: Instant; upTo: number; version?: number }): Promise<ResultLine[]>;
   };
@@ -91,7 +94,9 @@ async function readLog(source: PeriodSource, { start, end }: Period, pause?: Pau
 /** The states of all streams are needed only in here, so their memory is free before the read models are asked. */
 async function readOpening(source: PeriodSource, period: Period, pause?: Pause, onEvent?: OnEvent) {
   const { carryOver, sequence, asOf, currency } = await readLog(source, period, pause, onEvent);
-  const times = { start: period.start ?? null, end: period.end ?? null, sequence, asOf, currency };
+  const judgedAt = findJudgingTime(asOf, await source.indicators.time());
+  const closing = judgedAt < asOf && { closedAt: judgedAt };
+  const times = { start: period.start ?? null, end: period.end ?? null, sequence, asOf, ...closing, currency };
   const { balances: balancesBeforePeriod } = carryOver;
   /** Groups balances as a statement does. The income and expenses from before the period become one sum. */
   const toStatement = (balances: ReadonlyMap<string, number>) =>

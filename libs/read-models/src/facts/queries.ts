@@ -14,7 +14,7 @@ import {
   type Reliability,
   type SavingsFigure,
 } from '@jointly/indicators';
-import type { AssociationRules, FigureTime } from '@jointly/domain';
+import { findJudgingTime, type AssociationRules, type FigureTime } from '@jointly/domain';
 import {
   later,
   NamedError,
@@ -147,7 +147,7 @@ export class IndicatorQueries {
   async reliability(enterprise: EnterpriseId, now?: Instant): Promise<Dated<Reliability>> {
     const { state, time } = await this.currentState({ enterprise }, 'reliability');
     const rules = reliabilityRules(time.rules);
-    return withTime(time, calculateReliability(state, enterprise, time.asOf, rules, time.isClosed ? time.asOf : now));
+    return withTime(time, calculateReliability(state, enterprise, time.asOf, rules, now && findJudgingTime(now, time)));
   }
 
   /** Returns the share of its obligations that each enterprise is expected to keep, for all that had an obligation. */

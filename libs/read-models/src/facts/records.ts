@@ -13,7 +13,8 @@ import {
   type MemberRecord,
   type Reliability,
 } from '@jointly/indicators';
-import { earliest, orThrow, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { findJudgingTime } from '@jointly/domain';
+import { orThrow, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { Reader } from '../reader';
 import type { LogTime } from './past';
 import type { facts } from './projection';
@@ -43,7 +44,7 @@ export class RecordQueries {
     return [...obligationsAt(recordedFacts, moments)].map((obligations, index) => {
       const asOf = orThrow(moments[index], 'the moment of a figure');
       const sequence = recordedFacts.findLast(({ recordedAt }) => recordedAt <= asOf)?.since ?? 0;
-      const judgedAt = time.isClosed ? earliest(asOf, time.asOf) : asOf;
+      const judgedAt = findJudgingTime(asOf, time);
       return { ...calculateReliability({ [enterprise]: obligations }, enterprise, judgedAt, rules), asOf, sequence };
     });
   }

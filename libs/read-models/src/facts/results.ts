@@ -3,6 +3,7 @@
 // `reader.cached` is a version, and an answer is kept until it changes. `await nextTurn()` lets other requests run.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { sql } from 'kysely';
+import { findJudgingTime } from '@jointly/domain';
 import {
   commitmentLines,
   findVersionBefore,
@@ -204,8 +205,8 @@ export class ResultQueries {
 
   /** The time at which obligations are judged. By default, it is not after the association's last event. */
   private async judgedAt({ asOf, judgedAt }: KnowledgeLimit): Promise<Instant> {
-    const { asOf: lastEventAt } = await this.indicators.time();
-    return judgedAt ?? earliest(asOf ?? lastEventAt, lastEventAt);
+    const time = await this.indicators.time();
+    return findJudgingTime(judgedAt ?? earliest(asOf ?? time.asOf, time.asOf), time);
   }
 
   private async read(

@@ -24,9 +24,8 @@ export const unpaidBills = defineField(enterpriseShape, 'unpaidBills', {
   waitsFor: [accounts, facts],
   async answer(viewer, { id }, models) {
     if (!(await viewer.sees(id))) return null;
-    const now = models.clock.now();
-    const bills = await listUnpaidBills(id as EnterpriseId, now, models);
-    const dueClock = await models.accounts.dueClock(now);
+    const dueClock = await models.accounts.dueClock(models.clock.now());
+    const bills = await listUnpaidBills(id as EnterpriseId, dueClock.now, models);
     return {
       overdue: countDebts(bills.filter((bill) => standingAt(bill, dueClock) === 'OVERDUE')),
       writtenOff: countDebts(bills.filter(({ writtenOff }) => writtenOff.minor > 0)),

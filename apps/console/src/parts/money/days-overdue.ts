@@ -4,7 +4,7 @@ import { lastMomentBefore } from '../../texts/moments';
 
 /** The days of the association's calendar from the day on which a bill was due to today. Zero on that day itself. */
 export const countDaysOverdue = (format: Formatter, dueAt: string): number =>
-  countDaysLate(format.field(lastMomentBefore(dueAt)), format.field(format.now));
+  countDaysLate(format.field(lastMomentBefore(dueAt)), format.field(format.judgedAt));
 
 /** A bill can be paid until the end of its due day, whatever time of day its `dueAt` has. */
 export const isPastDueDay = (format: Formatter, dueAt: string): boolean => countDaysOverdue(format, dueAt) > 0;

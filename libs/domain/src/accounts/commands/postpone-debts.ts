@@ -7,7 +7,7 @@ import { defineProcessManager } from '../../framework/process-manager';
 import { idSchema, instantSchema, objectSchema, type FieldValues } from '../../framework/schemas';
 import { associationStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
-import type { LeavingEvent } from '../../party-states/association/leaving';
+import { daysAfterClosure, type LeavingEvent } from '../../party-states/association/leaving';
 import { endOfDueDay } from '../due-day';
 import { partySchema, type AccountEvent } from '../events';
 import { listOpenAmounts } from '../member-record/open-amounts';
@@ -16,7 +16,6 @@ import type { AccountState, Item } from '../state/account';
 import { openItems } from '../state/balances';
 import { accountOfCommand } from './account-command';
 
-const daysToPay = 7;
 const mostDebtsInEvent = 1000;
 
 const fields = { party: partySchema, book: optional(idSchema), closedAt: instantSchema, dueAt: instantSchema };
@@ -57,6 +56,11 @@ export const reopeningProcess = defineProcessManager<LeavingEvent>('reopening', 
   AssociationReopened: ({ data: { closedAt, debtors }, recordedAt }) =>
     debtors.map(({ enterpriseId: id, book }) => ({
       type: PostponeDebts.type,
-      data: { party: { kind: 'MEMBER', id }, ...ifSet({ book }), closedAt, dueAt: daysAfter(recordedAt, daysToPay) },
+      data: {
+        party: { kind: 'MEMBER', id },
+        ...ifSet({ book }),
+        closedAt,
+        dueAt: daysAfter(recordedAt, daysAfterClosure),
+      },
     })),
 });

@@ -40,6 +40,7 @@ export const openingLineKindSchema = enumSchema('OpeningLineKind', 'What a line 
   PAYABLE: 'What is owed to a member or a supplier.',
   CAPITAL: 'Capital that members paid in.',
   LOAN: 'A loan that is not paid back yet.',
+  TAX: 'Sales tax that is owed to the tax office.',
 });
 
 export const batchLineKindSchema = enumSchema('BatchLineKind', 'What a line of a batch is.', {

@@ -26,6 +26,7 @@ const accounts: Readonly<Record<BatchLine['kind'], string>> = {
   MOBILE: 'mobile',
   CAPITAL: 'equity',
   LOAN: 'loan',
+  TAX: 'tax',
 };
 
 const kindsOnPartyAccounts: readonly BatchLine['kind'][] = ['DUES', 'JOINING_FEE', 'RECEIVABLE', 'PAYABLE'];

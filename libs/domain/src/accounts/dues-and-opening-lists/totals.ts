@@ -6,7 +6,7 @@ type Line = Pick<BatchLine, 'kind' | 'amount'>;
 
 /** A line's signed amount in minor units: above zero for what the book has or is owed, and below zero for the rest. */
 export function asDebit({ kind, amount: { minor } }: Line): number {
-  const isOwedByBook = kind === 'PAYABLE' || kind === 'CAPITAL' || kind === 'LOAN';
+  const isOwedByBook = ['PAYABLE', 'CAPITAL', 'LOAN', 'TAX'].includes(kind);
   return isOwedByBook ? -minor : minor;
 }
 

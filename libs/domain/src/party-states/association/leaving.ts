@@ -1,6 +1,7 @@
 // The steps by which an association leaves its host: it takes an archive, closes, and is erased.
 import { Type } from '@sinclair/typebox';
 import {
+  daysAfter,
   defineEvent,
   described,
   latest,
@@ -8,7 +9,6 @@ import {
   type EventOf,
   type Instant,
   type PersonId,
-  type RecordedEvent,
 } from '@jointly/kernel';
 import { enterpriseIdSchema, idSchema, instantSchema, objectSchema, personIdSchema } from '../../framework/schemas';
 
@@ -54,25 +54,6 @@ export const AssociationErased = defineEvent(
 
 export type LeavingEvent = EventOf<typeof import('./leaving')>;
 
-/** An association's present time, by which its figures are judged. */
-export interface FigureTime {
-  readonly asOf: Instant;
-  readonly isClosed?: boolean | undefined;
-}
-
-/** That time is when its last event was recorded. It never runs backwards, and stands still while it is closed. */
-export function advanceTime(
-  time: FigureTime | undefined,
-  event: Pick<RecordedEvent, 'type' | 'recordedAt'>,
-): FigureTime {
-  const { type, recordedAt } = event;
-  if (time?.isClosed && type !== AssociationReopened.type) return { asOf: time.asOf, isClosed: true };
-  return {
-    asOf: latest(recordedAt, time?.asOf ?? recordedAt),
-    ...(type === AssociationClosed.type && { isClosed: true }),
-  };
-}
-
 export interface Closing {
   readonly at: Instant;
   /** The two officers who closed the association. */
@@ -91,5 +72,14 @@ export interface Leaving {
   /** When the archive was last downloaded. */
   readonly archiveTakenAt?: Instant;
   readonly closed?: Closing | undefined;
+  /** When the association was last reopened, and since when it had been closed then. */
   readonly reopenedAt?: Instant;
+  readonly wasClosedAt?: Instant;
 }
+
+/** After a reopening, members have this long for what they could not do meanwhile. */
+export const daysAfterClosure = 7;
+
+/** Moves the end of a member's time to act, if it had not come when the association was closed. */
+export const allowTimeAfterReopening = (end: Instant, { reopenedAt, wasClosedAt = end }: Leaving): Instant =>
+  reopenedAt && wasClosedAt <= end ? latest(end, daysAfter(reopenedAt, daysAfterClosure)) : end;

@@ -58,7 +58,12 @@ const leavingFolds: FoldTable<AssociationState, LeavingEvent> = {
     archiveAllowedAt: association.archiveAllowedAt ?? at,
     closed: { at, by: [data.proposedBy, actor], archiveHolders: [] },
   }),
-  AssociationReopened: (association, { recordedAt }) => ({ ...association, closed: undefined, reopenedAt: recordedAt }),
+  AssociationReopened: (association, { data, recordedAt }) => ({
+    ...association,
+    closed: undefined,
+    reopenedAt: recordedAt,
+    wasClosedAt: data.closedAt,
+  }),
   ErasureAllowed: (association, { data, metadata: { actor } }) =>
     withClosing(association, { erasureAllowedBy: [data.proposedBy, actor] }),
   LeavingConsentWithdrawn: (association) =>

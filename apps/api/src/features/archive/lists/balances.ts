@@ -47,7 +47,8 @@ async function noteOtherAccounts(book: string | null, title: string, lists: Arch
   for (const { account, balance } of await models.accounts.balances(ifSet({ book: book ?? undefined }))) {
     const accountClass = classOfAccount(account, balance.minor);
     if (!balance.minor || account.startsWith('party:') || ['INCOME', 'EXPENSE'].includes(accountClass)) continue;
-    const isTyped = isMoneyAccount(account) || ['equity', 'loan'].includes(account);
+    const isOwedTax = account === 'tax' && balance.minor < 0;
+    const isTyped = isMoneyAccount(account) || ['equity', 'loan'].includes(account) || isOwedTax;
     const titles = await readTitles(account.split(':').slice(2), undefined, models);
     const details = [title, account, ...titles.values()].join(': ');
     const minor = accountClass === 'ASSET' ? balance.minor : -balance.minor;

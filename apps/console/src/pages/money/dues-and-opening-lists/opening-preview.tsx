@@ -44,7 +44,7 @@ async function loadParties(visit: MemberVisit): Promise<Party[]> {
 }
 
 const moneyKinds = ['BANK', 'CASH', 'MOBILE'] as const;
-const fundKinds = ['CAPITAL', 'LOAN'] as const;
+const fundKinds = ['CAPITAL', 'LOAN', 'TAX'] as const;
 
 /** Lists the balances that are typed for these kinds. Each of several bank accounts has its own. */
 function listBalances(visit: Visit, book: Book, kinds: readonly Line['kind'][]) {
