@@ -138,6 +138,9 @@ export interface MemberVisit extends Visit {
 export const takesPart = (visit: Visit | MemberVisit): visit is MemberVisit =>
   'who' in visit && visit.who.association !== null;
 
+/** People can only read a closed association, so its pages invite them to nothing. */
+export const isClosed = ({ who }: MemberVisit): boolean => Boolean(who.association?.closing);
+
 export const isViewer = ({ me }: MemberVisit['who'], person: { readonly id: string } | null): boolean =>
   person?.id === me?.person?.id;
 

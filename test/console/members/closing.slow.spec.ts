@@ -54,6 +54,7 @@ test('An association closes, nobody becomes late meanwhile, and it is reopened',
     expect(userErrors).toMatchObject([{ code: 'NOT_READY_TO_LEAVE', message: expect.stringContaining('disputes') }]);
     expect(await debtor.by.isRefused('closeAssociation', {})).toBe('NOT_PERMITTED');
     await debtor.by.does('withdrawDispute', { disputeId });
+    await by.coordinator.does('decide', { decisions: [{ ...closing.decisions[0], verdict: 'WITHDRAW' }] });
   });
 
   await step('Credit needs an archive that is newer than the last posting', async () => {
@@ -84,13 +85,19 @@ test('An association closes, nobody becomes late meanwhile, and it is reopened',
 
   await step('Two officers close it on its page, and members and the auditor are told', async () => {
     const [coordinator, treasurer, member] = await signIn(server, village, [by.coordinator, by.treasurer, debtor.by]);
-    await open(coordinator);
+    await by.treasurer.does('allowArchive', {});
+    expect(await open(coordinator)).toContain('Requests still wait for approval.');
     await send(coordinator, 'Close the association');
+    expect(await open(treasurer)).toContain('This is requested.');
     expect(await open(treasurer, 'tasks')).toMatch(
       /Close the association\?.*Nobody can order, book or record payments/,
     );
     await send(treasurer, 'Approve');
-    expect(await open(member, '')).toMatch(/The association was closed on .*2026/);
+    const membersHome = await open(member, '');
+    expect(membersHome).toMatch(/The association was closed on .*2026.*Ask your treasurer how to pay/);
+    expect(membersHome).not.toMatch(/Reference|I paid, split it/);
+    expect(await open(coordinator, '')).not.toMatch(/First steps|New purchase|nobody can approve/);
+    expect(await open(treasurer, 'tasks')).toContain('can’t be approved while the association is closed');
     await moveClock(server, '2026-01-07T08:00:00Z');
     for (const to of ['+251911000001', 'auditor@example.org'])
       await receivers.told(to, 'The association was closed on');

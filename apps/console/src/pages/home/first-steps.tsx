@@ -3,7 +3,7 @@ import { countBy, maxBy, uniqBy } from 'es-toolkit';
 import { days, millisecondsBetween } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
 import { Task, TaskCard } from '../../components';
-import { isCoordinator, useVisit, type MemberVisit } from '../../visit';
+import { isClosed, isCoordinator, useVisit, type MemberVisit } from '../../visit';
 import { buildOwnFirmsStep, loadAwaitedPeople, type Step } from './awaited-people';
 
 /** Asks what the association has set up already. */
@@ -75,7 +75,7 @@ const listOpen = (steps: readonly PossibleStep[]): Step[] => steps.filter(({ isD
  * done.
  */
 export async function loadFirstSteps(visit: MemberVisit): Promise<readonly Step[]> {
-  if (!isCoordinator(visit)) return [];
+  if (!isCoordinator(visit) || isClosed(visit)) return [];
   const setup = await visit.query(document);
   const steps = [
     ...listStepsToFigures(visit, setup),

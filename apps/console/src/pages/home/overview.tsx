@@ -7,7 +7,7 @@ import { uses } from '../../components/shell/sections';
 import type { PageContent } from '../../frame';
 import { loadStuckNotice } from '../../parts/approvals/stuck-requests';
 import { joinWithDots } from '../../texts/join';
-import { followsClusters, isCoordinator, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
+import { followsClusters, isClosed, isCoordinator, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { BackupWarning, loadBackup } from '../../parts/backup';
 import { balanceFields, BalanceStat, NegativeBalance } from '../../parts/money/balance';
 import { folders } from '../../parts/joint-actions/folders';
@@ -62,18 +62,19 @@ export async function overview(visit: MemberVisit, forms: SuggestedForms): Promi
   const { t, format, who, linkTo } = visit;
   const opened = await loadOpenedSuggestions(visit, forms);
   const shares = await loadShares(visit, visit.firm);
+  const mayStartActions = isCoordinator(visit) && !isClosed(visit);
   const [data, { toDos }, firstSteps, achievements, rounds, backup] = await Promise.all([
     visit.query(document, { keepsBooks: keepsBooks(visit) }),
     loadOwnTasks(visit, (task) => opened.keepsTask(task) && shares.keepsTask(task)),
     loadFirstSteps(visit),
     keepsBooks(visit) && loadAchievements(visit),
-    isCoordinator(visit) && loadNextRounds(visit),
+    mayStartActions && loadNextRounds(visit),
     loadBackup(visit),
   ]);
   const sendsMessages = Boolean(unlessWithheld(() => data.myMessages?.offered.length));
   const unreached = isCoordinator(visit) && sendsMessages && (await loadUnreached(visit));
   // The button appears once the association is set up, and has begun to use bulk purchases.
-  const canStartPurchase = isCoordinator(visit) && firstSteps.length === 0 && uses(visit, 'purchases');
+  const canStartPurchase = mayStartActions && firstSteps.length === 0 && uses(visit, 'purchases');
   const startButton = canStartPurchase && (
     <LinkButton href={linkTo('purchases', 'new')} {...(!shares.hasTask && { look: 'primary' })} icon="add">
       {t('jointActions.start.purchases')}
@@ -166,7 +167,8 @@ function BankList() {
 }
 
 function Money({ of }: { readonly of: ResultOf<typeof balanceFields> }) {
-  const { linkTo, who } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { linkTo, who } = visit;
   return (
     <>
       <Stats>
@@ -174,7 +176,7 @@ function Money({ of }: { readonly of: ResultOf<typeof balanceFields> }) {
         <BalanceStat of={of} name="receivables" href={linkTo('money', 'receive')} />
         <BalanceStat of={of} name="payables" href={linkTo('money', 'pay')} />
       </Stats>
-      {who.me?.roles.includes('TREASURER') && isAboveZero(of.receivables) && <BankList />}
+      {who.me?.roles.includes('TREASURER') && isAboveZero(of.receivables) && !isClosed(visit) && <BankList />}
       <NegativeBalance of={of.money} />
     </>
   );

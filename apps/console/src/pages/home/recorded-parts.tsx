@@ -3,7 +3,7 @@ import { graphql } from '../../api/graphql';
 import { Notice } from '../../components';
 import { uses } from '../../components/shell/sections';
 import type { Waiting } from '../../parts/tasks/to-do.query';
-import type { Firm, MemberVisit } from '../../visit';
+import { isClosed, type Firm, type MemberVisit } from '../../visit';
 
 const document = graphql(`
   query LatestRecordedParts($firm: ID!) {
@@ -27,7 +27,7 @@ const document = graphql(`
 /** One line, while the member can still object to an unanswered part in one of the latest records. */
 export async function tellOfRecordedParts(visit: MemberVisit, firm: Firm, tasks: readonly Waiting[]) {
   const { t, format, linkAs } = visit;
-  if (!uses(visit, 'recorded')) return null;
+  if (!uses(visit, 'recorded') || isClosed(visit)) return null;
   const { recordedActions } = await visit.query(document, { firm: firm.id });
   const unanswered = (recordedActions?.nodes ?? [])
     .filter(({ phase, splitBy }) => phase === 'RECORDED' && !splitBy)

@@ -2,7 +2,7 @@ import { graphql } from '../../api/graphql';
 import { LinkButton, Row } from '../../components';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { findOwnFirm } from '../../parts/suggestions/suggestion';
-import { isViewer, type MemberVisit } from '../../visit';
+import { isClosed, isViewer, type MemberVisit } from '../../visit';
 
 const document = graphql(`
   query MayStart($firm: ID!) {
@@ -26,7 +26,7 @@ export const mayMembersStart = ({ who }: MemberVisit): boolean => Boolean(who.as
 export async function loadStartButtons(visit: MemberVisit) {
   const { t, who, linkAs } = visit;
   const firm = findOwnFirm(visit);
-  if (!firm || !mayMembersStart(visit)) return null;
+  if (!firm || !mayMembersStart(visit) || isClosed(visit)) return null;
   const { enterprise } = await visit.query(document, { firm: firm.id });
   if (enterprise?.membership !== 'MEMBER') return null;
   const ownMandates = currentMandates(visit, enterprise).filter(({ person }) => isViewer(who, person));

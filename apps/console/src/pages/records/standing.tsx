@@ -10,7 +10,7 @@ import { findMissingProof } from '../../parts/records/missing-proof';
 import { ApprovalsSoFar, getRequestSort, SimilarActions } from '../../parts/records/request';
 import { listSavingParts } from '../../parts/results/action-savings';
 import { linkToResultsOf } from '../../parts/results/provisional';
-import { useMemberVisit, useVisit } from '../../visit';
+import { isClosed, useMemberVisit, useVisit } from '../../visit';
 import { nameSaving } from './figures';
 import { linkToCorrection } from './objections';
 import type { RecordProps, ShownRecord } from './query';
@@ -28,7 +28,7 @@ export function WaitingRequest({ of: request }: { readonly of: ShownRecord['prop
   });
   return (
     <>
-      {request.noApprover && (
+      {request.noApprover && !isClosed(visit) && (
         <Notice tone="bad">
           {t(isSplit ? 'split.noApprover' : 'frame.noApprover')}{' '}
           {sort === 'entry' && !isSplit && t('frame.noApproverOfRecord')}

@@ -3,6 +3,7 @@ import { archivePath } from '@jointly/console-contract';
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Card, Form, Notice, SaveLink } from '../../components';
+import type { FormProps } from '../../components/form';
 import type { PageContent } from '../../frame';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { settingsPage } from './header';
@@ -16,6 +17,9 @@ const document = graphql(`
       isArchiveAllowed
       openDisputes
       hasCreditOutsideArchive
+    }
+    waiting: proposals(first: 50, statuses: [OPEN], withoutDormant: true) @include(if: $isOfficer) {
+      mutation
     }
   }
 `);
@@ -34,7 +38,14 @@ export async function leaving(visit: MemberVisit): Promise<PageContent> {
   );
 }
 
-function ArchiveCard({ archive, leaving: status }: Status) {
+/** The button that asks for a step. While such a request waits, it says so instead. */
+function Request({ waiting, ...form }: FormProps & { readonly waiting: Status['waiting'] }) {
+  const { t, linkTo } = useMemberVisit();
+  if (!waiting?.some(({ mutation }) => mutation === form.mutation)) return <Form {...form} />;
+  return <Notice tone="wait">{t.rich('leaving.waits', { a: (text) => <a href={linkTo('tasks')}>{text}</a> })}</Notice>;
+}
+
+function ArchiveCard({ archive, leaving: status, waiting }: Status) {
   const { t, who, linkAs } = useMemberVisit();
   const noFirm = undefined;
   return (
@@ -42,15 +53,16 @@ function ArchiveCard({ archive, leaving: status }: Status) {
       <p>{t('leaving.archive.help')}</p>
       {archive && (
         <>
-          <p>
-            {t('leaving.archive.passphrase')} <b>{archive.passphrase}</b>
-          </p>
+          <p>{t('leaving.archive.passphrase')}</p>
+          <b>{archive.passphrase}</b>
           <SaveLink class="btn primary" href={linkAs(noFirm, ...archivePath)}>
             {t('leaving.archive.download')}
           </SaveLink>
         </>
       )}
-      {status && !status.isArchiveAllowed && <Form mutation="allowArchive" submit={t('leaving.archive.allow')} />}
+      {status && !status.isArchiveAllowed && (
+        <Request waiting={waiting} mutation="allowArchive" submit={t('leaving.archive.allow')} />
+      )}
       {status?.isArchiveAllowed && !who.association?.closing && (
         <Form mutation="withdrawLeavingConsent" submit={t('leaving.archive.withdraw')} look="plain" />
       )}
@@ -58,27 +70,33 @@ function ArchiveCard({ archive, leaving: status }: Status) {
   );
 }
 
-function ClosingCard({ leaving: status }: Status) {
+function ClosingCard({ leaving: status, waiting }: Status) {
   const { t, who } = useMemberVisit();
   if (who.association?.closing)
     return (
       <Card title={t('leaving.reopen.title')}>
         <p>{t('leaving.reopen.help')}</p>
-        {status && <Form mutation="reopenAssociation" submit={t('leaving.reopen.submit')} look="plain" />}
+        {status && (
+          <Request waiting={waiting} mutation="reopenAssociation" submit={t('leaving.reopen.submit')} look="plain" />
+        )}
       </Card>
     );
+  const hasOtherRequests = waiting?.some(({ mutation }) => mutation !== 'closeAssociation');
   const isClosable = status?.openDisputes === 0 && !status.hasCreditOutsideArchive;
   return (
     <Card title={t('leaving.close.title')}>
       <p>{t('leaving.close.help')}</p>
       {Boolean(status?.openDisputes) && <Notice tone="wait">{t('leaving.close.disputes')}</Notice>}
       {status?.hasCreditOutsideArchive && <Notice tone="wait">{t('leaving.close.credit')}</Notice>}
-      {isClosable && <Form mutation="closeAssociation" submit={t('leaving.close.submit')} look="plain" />}
+      {hasOtherRequests && <Notice tone="wait">{t('leaving.close.requests')}</Notice>}
+      {isClosable && (
+        <Request waiting={waiting} mutation="closeAssociation" submit={t('leaving.close.submit')} look="plain" />
+      )}
     </Card>
   );
 }
 
-function ErasureCard({ leaving: status }: Status) {
+function ErasureCard({ leaving: status, waiting }: Status) {
   const { t, who } = useMemberVisit();
   const closing = who.association?.closing;
   return (
@@ -86,7 +104,7 @@ function ErasureCard({ leaving: status }: Status) {
       <p>{t('leaving.erase.help')}</p>
       {closing && !closing.isArchiveWithOthers && <Notice tone="wait">{t('leaving.erase.needsHolder')}</Notice>}
       {status && closing?.erasableAt === null && (
-        <Form mutation="allowErasure" submit={t('leaving.erase.allow')} look="plain" />
+        <Request waiting={waiting} mutation="allowErasure" submit={t('leaving.erase.allow')} look="plain" />
       )}
       {status && closing?.erasableAt && (
         <Form mutation="withdrawLeavingConsent" submit={t('leaving.erase.withdraw')} look="plain" />

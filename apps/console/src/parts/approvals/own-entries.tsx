@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { MenuForm, Table } from '../../components';
 import { joinWithCommas } from '../../texts/join';
-import { useMemberVisit } from '../../visit';
+import { isClosed, useMemberVisit } from '../../visit';
 import { nameSome } from '../tasks/approvers';
 import { getDecisionPath, titleAbout } from '../tasks/proposal-place';
 import { ChangesInBrief, nameCommand } from './changes';
@@ -62,7 +62,7 @@ export function OwnEntries({ entries, namesActions = false, older, isFolded }: O
     return hasOwnPage && linkTo(...path);
   };
   const describeWait = ({ approvers = [], noApprover }: OwnEntry) => {
-    if (noApprover) return t('ownEntries.noApprover');
+    if (noApprover) return t(isClosed(visit) ? 'ownEntries.closed' : 'ownEntries.noApprover');
     return approvers.length > 0 && t('ownEntries.waitsFor', { names: nameSome(visit, approvers) });
   };
   const nameChange = ({ kind, changes }: OwnEntry) => (kind === 'CHANGE' ? nameCommand(visit, changes) : undefined);

@@ -3,7 +3,7 @@ import { idsOf } from '@jointly/kernel';
 import { graphql, type ResultRow } from '../../api/graphql';
 import { Notice, RowMenu, Task } from '../../components';
 import { joinWithCommas } from '../../texts/join';
-import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
+import { isClosed, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { RejectForm } from './decisions';
 import { askAboutEntry } from './entry-question';
 
@@ -66,7 +66,7 @@ export async function loadStuckRequests(visit: MemberVisit, tasks: readonly Offi
 
 /** Tells coordinators and treasurers at Home that nobody can approve a request. */
 export async function loadStuckNotice(visit: MemberVisit) {
-  if (!keepsBooks(visit)) return null;
+  if (!keepsBooks(visit) || isClosed(visit)) return null;
   const { t, linkTo } = visit;
   const requests = (await loadLists(visit)).flat();
   if (!requests.some(({ noApprover }) => noApprover)) return null;
@@ -79,6 +79,7 @@ export async function loadStuckNotice(visit: MemberVisit) {
 
 function describeRemedies(visit: MemberVisit, request: OpenRequest): string {
   const { t } = visit;
+  if (isClosed(visit)) return t('refusal.ASSOCIATION_CLOSED');
   const isPayment = request.kind === 'PAYMENT' && !askAboutEntry(visit, request);
   const isNewRecord = request.recordedAction?.phase === 'WAITING';
   if (!isPayment && !isNewRecord) return t('frame.noApprover');

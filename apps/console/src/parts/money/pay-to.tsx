@@ -2,7 +2,7 @@ import { renderSVG } from 'uqr';
 import { days, millisecondsBetween } from '@jointly/kernel';
 import { Card, Figure, Notice, Row } from '../../components';
 import type { CardProps } from '../../components/layout';
-import { useVisit } from '../../visit';
+import { isClosed, useMemberVisit, useVisit } from '../../visit';
 import { Due } from '../tasks/rows';
 import { isAboveZero } from './amounts';
 import { OwedParts } from './owed';
@@ -18,14 +18,15 @@ interface Props extends Pick<CardProps, 'children'> {
 
 /** All that a member needs to pay its bills in one book. The children say what the amount is for. */
 export function PayTo({ of: payment, isCodeOpen, children }: Props) {
-  const { t, format } = useVisit();
+  const visit = useMemberVisit();
+  const { t, format } = visit;
   const { book, amount, owed, entered, dueAt, epcCode, reportNote } = payment;
   const enteredNotice = isAboveZero(entered) && (
     <Notice tone="wait">{t('money.pay.entered', { amount: format.money(entered) })}</Notice>
   );
   if (payment.isAllEntered) return <>{enteredNotice}</>;
   const isAll = amount.amount === owed.open.amount;
-  const isPayable = isAboveZero(amount);
+  const isPayable = isAboveZero(amount) && !isClosed(visit);
   const plainAmount = format.number(amount.amount, {
     numberingSystem: 'latn',
     useGrouping: false,
@@ -48,7 +49,8 @@ export function PayTo({ of: payment, isCodeOpen, children }: Props) {
         {isPayable && reportNote && <b>{reportNote}</b>}
         {isPayable && <Account of={payment} />}
         {isPayable && <Detail label={t('money.reference')} text={payment.reference} />}
-        {epcCode && (
+        {isClosed(visit) && <p>{t('money.pay.closed')}</p>}
+        {!isClosed(visit) && epcCode && (
           <details open={isCodeOpen}>
             <summary>{t('money.pay.scan')}</summary>
             <div dangerouslySetInnerHTML={{ __html: renderSVG(epcCode, { ecc: 'M', border: 4, pixelSize: 1 }) }} />
