@@ -95,6 +95,7 @@ test('An association closes, nobody becomes late meanwhile, and it is reopened',
     await send(treasurer, 'Approve');
     const membersHome = await open(member, '');
     expect(membersHome).toMatch(/The association was closed on .*2026.*Ask your treasurer how to pay/);
+    expect(await member.locator('a[href$="/tasks"] .count').count()).toBe(0);
     expect(membersHome).not.toMatch(/Reference|I paid, split it/);
     expect(await open(coordinator, '')).not.toMatch(/First steps|New purchase|nobody can approve/);
     expect(await open(treasurer, 'tasks')).toContain('can’t be approved while the association is closed');

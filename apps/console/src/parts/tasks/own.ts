@@ -2,7 +2,7 @@
 import type { ResultOf } from 'gql.tada';
 import { days, millisecondsBetween } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
-import { isStaff, keepsBooks, type MemberVisit } from '../../visit';
+import { isClosed, isStaff, keepsBooks, type MemberVisit } from '../../visit';
 import { isSupplyTerms } from '../approvals/proposal';
 import { lostPhoneFields, lostPhoneToDos } from './lost-phones';
 import { identifySheet } from '../../cookies/sent-sheets';
@@ -79,7 +79,8 @@ export async function countOfTasks(visit: MemberVisit): Promise<number> {
   const isApproval = ({ subject }: Waiting) => subject?.__typename === 'Proposal' && hasCard(subject);
   const { waiting, toDos } = await loadOwnTasks(visit, (task) => !isApproval(task) && !findPayer(task));
   const { me } = await loadTasks(visit);
-  const payments = me?.enterprises.flatMap(({ amountsToPay }) => amountsToPay ?? []) ?? [];
+  const payingFirms = isClosed(visit) ? [] : (me?.enterprises ?? []);
+  const payments = payingFirms.flatMap(({ amountsToPay }) => amountsToPay ?? []);
   return waiting.filter(isApproval).length + toDos.length + payments.filter(({ amount }) => isAboveZero(amount)).length;
 }
 
