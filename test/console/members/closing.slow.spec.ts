@@ -1,3 +1,5 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { isReachedBy, Receivers } from '../../api/messages/receivers';
 import { caughtUp } from '../../support/harness/caught-up';
 import { eventually, moveClock, proposals, verdict } from '../../support/harness/client';
@@ -24,6 +26,7 @@ test('An association closes, nobody becomes late meanwhile, and it is reopened',
   const { enterpriseId } = debtor;
   const permit = { role: 'AUDITOR', scope: { purpose: 'The end' }, end: '2027-01-01T00:00:00Z' };
   const auditor = await giveRole(server, village, 'auditor', permit, { email: 'auditor@example.org' });
+  await giveRole(server, village, 'quarter', { ...permit, scope: { purpose: 'Q1', end: '2026-04-01T00:00:00Z' } });
   await isReachedBy(village, debtor.personId, { phone: '+251911000001' });
   for (const name of ['one', 'two']) await giveRole(server, village, name, { role: 'MEDIATOR' });
   const roundId = await opened(village, (await agreed(village)).agreementId, 1);
@@ -44,6 +47,16 @@ test('An association closes, nobody becomes late meanwhile, and it is reopened',
     await caughtUp(server);
     await page.goto(`${server.url}/village/${path}`);
     return (await page.locator('main').innerText()).replaceAll(/\s+/g, ' ');
+  };
+
+  /** The quarter ends during the closure. Its auditor's export must verify, and count no bill as late. */
+  const verifyQuarter = async () => {
+    const headers = { authorization: `Bearer ${await server.token('quarter')}`, 'jointly-association': 'village' };
+    const file = join(server.directory, 'quarter.ndjson');
+    writeFileSync(file, await (await fetch(`${server.url}/log-export`, { headers })).text());
+    expect(await jointly(server.directory, ['audit', 'verify', file])).toMatchObject({ code: 0 });
+    const { results } = await by.coordinator.ask('{ results(asOf: "2026-03-31T00:00:00Z") { total { kept { n } } } }');
+    expect(results.total.kept?.n ?? 0).toBe(0);
   };
 
   await step('A dispute that is opened while the closing waits prevents its approval', async () => {
@@ -120,6 +133,9 @@ test('An association closes, nobody becomes late meanwhile, and it is reopened',
     expect((await auditor.ask('{ association { closing { erasableAt } } }')).association.closing).toEqual({
       erasableAt: null,
     });
+    await verifyQuarter();
+    const [member] = await signIn(server, village, [debtor.by]);
+    for (const path of ['', 'money']) expect(await open(member, path)).not.toMatch(/overdue/i);
     await by.coordinator.doesApproved('allowErasure', {});
     await moveClock(server, '2026-07-02T08:00:00Z');
     await receivers.told('+251911000001', 'it may be erased for good');
@@ -132,6 +148,7 @@ test('An association closes, nobody becomes late meanwhile, and it is reopened',
     expect(await loadBill()).toEqual({ ...bill, dueAt: '2026-07-09T08:00:00.000Z' });
     expect(await loadStatus()).not.toBe(status);
     expect(await loadReliability()).toMatchObject({ overdue: 0, commitments: { n: 0 } });
+    await verifyQuarter();
     await moveClock(server, '2026-08-10T08:00:00Z');
     expect(await loadBill()).toMatchObject({ standing: 'OVERDUE', lapsedAt: '2026-08-08T08:00:00.000Z' });
   });

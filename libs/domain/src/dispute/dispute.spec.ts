@@ -1,4 +1,5 @@
 import { days, later, money, systemActor } from '@jointly/kernel';
+import { CloseAssociation, ReopenAssociation } from '../parties/association/leaving';
 import { checkEvent, PostObligation, emptyCheck } from '../accounts';
 import type { Action } from '../accounts/events';
 import { currentDueDate, type OpenAccount } from '../accounts/state/account';
@@ -213,6 +214,18 @@ describe('Safeguards of a dispute', () => {
     expect(code(disputes.adds(again, coordinator))).toBe('DISPUTE_OVER');
     const dueAt = later(story.world.now, -days(91));
     expect(code(disputes.opens({ ...line, dueAt }))).toBe('DISPUTE_TOO_LATE');
+  });
+
+  it.each([
+    [7, undefined],
+    [8, 'DISPUTE_TOO_LATE'],
+  ])('the time to dispute outlasts a closure by a week: day %i', (dayCount, refusalCode) => {
+    const { story, disputes, line } = billed();
+    story.world.approved(story.world.ask(CloseAssociation, {}, coordinator));
+    story.world.now = later(story.world.now, days(300));
+    story.world.approved(story.world.ask(ReopenAssociation, { debtors: [] }, coordinator));
+    story.world.now = later(story.world.now, days(dayCount));
+    expect(code(disputes.opens(line))).toBe(refusalCode);
   });
 
   it('a coordinator can withdraw a member’s dispute only with the member’s signed request', () => {

@@ -51,6 +51,12 @@ describe('A list of opening balances', () => {
     expect(reserve()).toBe(4_350_00);
   });
 
+  it('posts the tax that is owed', () => {
+    const { books, balances } = opened();
+    books.approve(books.proposeOpening({ kind: 'TAX', amount: etb(50) }));
+    expect(balances()).toMatchObject({ tax: -50, reserve: -4_300 });
+  });
+
   it('posts only to assets, liabilities and equity, never to income or expenses', () => {
     const { story, list } = opened();
     expect(new Set(story.entries.map(({ account }) => classOfAccount(account)))).toEqual(
