@@ -18,7 +18,7 @@ const maintained = ['fr', 'es'];
 
 /** The API gives these values of refusals as English words or as names of its fields. A translation may leave them out. */
 const englishValues = new Set(
-  'basis by fields figures first how instead period rule scope status subject thing version why'.split(' '),
+  'step basis by fields figures first how instead period rule scope status subject thing version why'.split(' '),
 );
 
 function namesIn(elements: Elements): string[] {

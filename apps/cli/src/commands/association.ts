@@ -30,7 +30,7 @@ const dayInSeconds = 86_400;
 /** `jointly association create` founds an association. */
 export const associationCommand = (): Command =>
   new Command('association')
-    .description('create associations')
+    .description('create or erase an association, or open its archive')
     .addCommand(
       new Command('create')
         .description(

@@ -148,8 +148,9 @@ async function rebuild({ feed, logPath, dataDir }: OpenLog, projections: Project
 }
 
 /**
- * Leaves files that only a server of this version takes over, at its start. Nothing is written to the present server's
- * files, and its log is not locked. So it can be restarted meanwhile, and can stay if the upgrade is given up.
+ * Leaves files that only a server of this version takes over, at its start. The present server's read models and
+ * checkpoints stay as they are, and its log is not locked. So it can be restarted meanwhile, and can stay if the
+ * upgrade is given up.
  */
 async function prepare({ feed, dataDir }: OpenLog): Promise<void> {
   const directory = join(dataDir, 'read');

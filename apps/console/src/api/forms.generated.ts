@@ -220,7 +220,7 @@ const BasketLineInput: Fields = [
   { name: 'most', type: 'Decimal' },
   { name: 'quantity', type: 'Decimal', isRequired: true },
 ];
-const BatchLineKind = ['BANK', 'CAPITAL', 'CASH', 'DUES', 'JOINING_FEE', 'LOAN', 'MOBILE', 'PAYABLE', 'RECEIVABLE'];
+const BatchLineKind = ['BANK', 'CAPITAL', 'CASH', 'DUES', 'JOINING_FEE', 'LOAN', 'MOBILE', 'PAYABLE', 'RECEIVABLE', 'TAX'];
 const CorrectedAmountInput: Fields = [
   { name: 'kind', type: 'BatchLineKind', isRequired: true, codes: BatchLineKind },
   { name: 'right', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
@@ -473,7 +473,7 @@ const EditedRowInput: Fields = [
   { name: 'inFile', type: 'String', isRequired: true },
   { name: 'row', type: 'String', isRequired: true },
 ];
-const OpeningLineKind = ['BANK', 'CAPITAL', 'CASH', 'LOAN', 'MOBILE', 'PAYABLE', 'RECEIVABLE'];
+const OpeningLineKind = ['BANK', 'CAPITAL', 'CASH', 'LOAN', 'MOBILE', 'PAYABLE', 'RECEIVABLE', 'TAX'];
 const OpeningLineInput: Fields = [
   { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
   { name: 'bankAccount', type: 'String' },

@@ -753,7 +753,7 @@ export type introspection_types = {
       'item': { name: 'item'; type: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; } };
       'kind': { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'BatchLineKind'; ofType: null; }; } };
       'party': { name: 'party'; type: { kind: 'INTERFACE'; name: 'Party'; ofType: null; } }; }; };
-    'BatchLineKind': { name: 'BatchLineKind'; enumValues: 'BANK' | 'CAPITAL' | 'CASH' | 'DUES' | 'JOINING_FEE' | 'LOAN' | 'MOBILE' | 'PAYABLE' | 'RECEIVABLE'; };
+    'BatchLineKind': { name: 'BatchLineKind'; enumValues: 'BANK' | 'CAPITAL' | 'CASH' | 'DUES' | 'JOINING_FEE' | 'LOAN' | 'MOBILE' | 'PAYABLE' | 'RECEIVABLE' | 'TAX'; };
     'BatchStatus': { name: 'BatchStatus'; enumValues: 'APPROVED' | 'PROPOSED' | 'REJECTED' | 'REVERSED'; };
     'BidderAnswer': { kind: 'OBJECT'; name: 'BidderAnswer'; fields: { 'answer': { name: 'answer'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'question': { name: 'question'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
@@ -3866,7 +3866,7 @@ export type introspection_types = {
       'weekday': { name: 'weekday'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'Weekday'; ofType: null; }; } }; }; };
     'OpeningInput': { kind: 'INPUT_OBJECT'; name: 'OpeningInput'; isOneOf: false; inputFields: [{ name: 'end'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'LocalTime'; ofType: null; }; }; defaultValue: null }, { name: 'start'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'LocalTime'; ofType: null; }; }; defaultValue: null }, { name: 'weekday'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'Weekday'; ofType: null; }; }; defaultValue: null }]; };
     'OpeningLineInput': { kind: 'INPUT_OBJECT'; name: 'OpeningLineInput'; isOneOf: false; inputFields: [{ name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'MoneyInput'; ofType: null; }; }; defaultValue: null }, { name: 'bankAccount'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; }; defaultValue: null }, { name: 'document'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; }; defaultValue: null }, { name: 'dueAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; defaultValue: null }, { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'OpeningLineKind'; ofType: null; }; }; defaultValue: null }, { name: 'party'; type: { kind: 'INPUT_OBJECT'; name: 'PartyInput'; ofType: null; }; defaultValue: null }]; };
-    'OpeningLineKind': { name: 'OpeningLineKind'; enumValues: 'BANK' | 'CAPITAL' | 'CASH' | 'LOAN' | 'MOBILE' | 'PAYABLE' | 'RECEIVABLE'; };
+    'OpeningLineKind': { name: 'OpeningLineKind'; enumValues: 'BANK' | 'CAPITAL' | 'CASH' | 'LOAN' | 'MOBILE' | 'PAYABLE' | 'RECEIVABLE' | 'TAX'; };
     'OrderPrice': { kind: 'OBJECT'; name: 'OrderPrice'; fields: { 'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
       'holdsBack': { name: 'holdsBack'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };

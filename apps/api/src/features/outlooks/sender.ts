@@ -18,7 +18,14 @@ import type { Viewer } from '../../core/rights/viewer';
 import { listMissingIds } from '../joint-actions/actions-on';
 import type { Draft } from './draft';
 
-const refusalsOfSender = ['NOT_PERMITTED', 'NO_MANDATE', 'CDA_IS_IMPARTIAL', 'OWN_MATTER', 'OWN_PAYMENT'];
+const refusalsOfSender = [
+  'NOT_PERMITTED',
+  'NO_MANDATE',
+  'CDA_IS_IMPARTIAL',
+  'OWN_MATTER',
+  'OWN_PAYMENT',
+  'ASSOCIATION_CLOSED',
+];
 
 const draftId = '00000000-0000-4000-8000-000000000000' as CommandId;
 const unknownId = 'not_chosen';
