@@ -119,7 +119,8 @@ test('An association closes, nobody becomes late meanwhile, and it is reopened',
 
   await step('Half a year later, no deadline has passed, and nobody is late or reminded', async () => {
     await caughtUp(server);
-    const sentBefore = receivers.posts.length;
+    const countMessages = () => receivers.posts.filter(({ type }) => type !== 'sign_in.code').length;
+    const sentBefore = countMessages();
     await moveClock(server, '2026-07-01T08:00:00Z');
     expect(await by.coordinator.isRefused('inviteEnterprises', { purchaseId, enterpriseIds: [enterpriseId] })).toBe(
       'ASSOCIATION_CLOSED',
@@ -139,7 +140,7 @@ test('An association closes, nobody becomes late meanwhile, and it is reopened',
     await by.coordinator.doesApproved('allowErasure', {});
     await moveClock(server, '2026-07-02T08:00:00Z');
     await receivers.told('+251911000001', 'it may be erased for good');
-    expect(receivers.posts.length).toBe(sentBefore + 1);
+    expect(countMessages()).toBe(sentBefore + 1);
   });
 
   await step('After the reopening, the member has a week, and the other deadlines pass', async () => {

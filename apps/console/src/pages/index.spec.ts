@@ -15,7 +15,10 @@ describe('The import pages for lists', () => {
   it('refuse more members than can be entered at once', async () => {
     const form = new FormData();
     form.set('cells', ['Name\tVillage', ...Array.from({ length: 2_001 }, (_, n) => `Mill ${n}\tAmbo`)].join('\n'));
-    const answer = () => ({ association: { timeZone: 'UTC', locale: null }, clusters: { totalCount: 1 } });
+    const answer = () => ({
+      association: { timeZone: 'UTC', locale: null },
+      clusters: { nodes: [], pageInfo: noMore },
+    });
     expect(await shown(visitBy(['COORDINATOR'], answer, { form, readList }), 'members', 'import')).toContain(
       'The list is too long.',
     );
@@ -26,7 +29,7 @@ describe('The import pages for lists', () => {
     form.set('cells', 'Name\tVillage\tAge\t\nMill\tAmbo\t45\tx');
     const answer = () => ({
       association: { timeZone: 'UTC', locale: null },
-      clusters: { totalCount: 1 },
+      clusters: { nodes: [], pageInfo: noMore },
       memberListChanges: [{ outcome: 'NEW', enterprises: [], differences: [], similarOfficers: [] }],
     });
     const html = await shown(visitBy(['COORDINATOR'], answer, { form, readList }), 'members', 'import');
