@@ -221,11 +221,12 @@ describe('Safeguards of a dispute', () => {
     [8, 'DISPUTE_TOO_LATE'],
   ])('the time to dispute outlasts a closure by a week: day %i', (dayCount, refusalCode) => {
     const { story, disputes, line } = billed();
+    const dueAt = story.world.now;
     story.world.approved(story.world.ask(CloseAssociation, {}, coordinator));
     story.world.now = later(story.world.now, days(300));
     story.world.approved(story.world.ask(ReopenAssociation, { debtors: [] }, coordinator));
     story.world.now = later(story.world.now, days(dayCount));
-    expect(code(disputes.opens(line))).toBe(refusalCode);
+    expect(code(disputes.opens({ ...line, dueAt }))).toBe(refusalCode);
   });
 
   it('a coordinator can withdraw a member’s dispute only with the member’s signed request', () => {
