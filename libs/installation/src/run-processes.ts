@@ -90,7 +90,6 @@ export async function runProcesses({
     database,
     processes: [
       timers,
-      resumingTimers(timers),
       // Personal data is erased by destroying the key that encrypts it.
       erasure((association, subject) => {
         keys.store.destroy(association, subject);
@@ -99,6 +98,7 @@ export async function runProcesses({
       ...consequences.processes,
       // This process carries out what follows when a member leaves the association.
       consequences.leaving(database),
+      resumingTimers(timers),
     ],
     onFault: ({ name }, err) => log.error({ err, process: name }, 'a process has stopped'),
     after: listening,

@@ -20,6 +20,8 @@ const aloneBecause: Readonly<Record<string, string>> = {
     CreateProgramKey>RevokeProgramKey ApproveProgramKey>RevokeProgramKey ResumeProgramKey>RevokeProgramKey
     ConfirmLostPhone>CancelLostPhone JoinEntries>SeparateEntries
     EndConflictOfInterest>StateConflictOfInterest EndSupplierInterest>StateSupplierInterest`,
+  'It only stops data from being given away or destroyed.':
+    'AllowArchive>WithdrawLeavingConsent AllowErasure>WithdrawLeavingConsent',
   'It only ends the right to order under the agreement. What was ordered stays owed.':
     'ProposeSupplyTerms>EndSupplyAgreement',
   'The member does both by itself. Two people are needed only to bind it from a paper.': `

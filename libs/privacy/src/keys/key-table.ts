@@ -5,7 +5,7 @@ import { canonicalJson, type AssociationId } from '@jointly/kernel';
 export const allSubjects = '*';
 
 // Destroying a key empties its row and keeps the row. So an erased field can be distinguished from one whose key was
-// lost. The trigger holds for every way in which a key can arrive: made here, shared by a server, or from a backup.
+// lost.
 export const keyTables = `
   CREATE TABLE IF NOT EXISTS keys (
     association TEXT NOT NULL,
@@ -14,10 +14,16 @@ export const keyTables = `
     wrapped BLOB,
     PRIMARY KEY (association, subject)
   ) STRICT, WITHOUT ROWID;
+  CREATE TABLE IF NOT EXISTS log_secret (only INTEGER PRIMARY KEY CHECK (only = 1), wrapped BLOB NOT NULL) STRICT;`;
+
+/**
+ * Holds for every way in which a key can arrive: made here, shared by a server, or from a backup. It is added at the first
+ * erasure of an association, so that preparing an upgrade leaves the file as it is.
+ */
+export const erasingTrigger = `
   CREATE TRIGGER IF NOT EXISTS erase_association AFTER INSERT ON keys
   WHEN EXISTS (SELECT 1 FROM keys WHERE association = NEW.association AND subject = '${allSubjects}')
-  BEGIN UPDATE keys SET wrapped = NULL WHERE association = NEW.association AND wrapped IS NOT NULL; END;
-  CREATE TABLE IF NOT EXISTS log_secret (only INTEGER PRIMARY KEY CHECK (only = 1), wrapped BLOB NOT NULL) STRICT;`;
+  BEGIN UPDATE keys SET wrapped = NULL WHERE association = NEW.association AND wrapped IS NOT NULL; END;`;
 
 /** A row of the table `keys`. */
 export interface Row {

@@ -7,7 +7,7 @@ import { LRUCache } from 'lru-cache';
 import { getOrAdd, NamedError, orThrow, upToEntries, type AssociationId, type KeyRecord } from '@jointly/kernel';
 import { unwrap, wrap } from '../gcm';
 import { keyIdOf, newDataKey, SubjectErased, UnknownKey, type DataKey, type KeyStore } from './key-store';
-import { allSubjects, keyTables, rowBinding, type Row } from './key-table';
+import { allSubjects, erasingTrigger, keyTables, rowBinding, type Row } from './key-table';
 import { isLogSecret, logSecretPurpose, logSecretRecord } from './log-secret';
 
 /** The key store was written with another master key, so that nothing in it can be opened. */
@@ -215,6 +215,7 @@ export class SqliteKeyStore implements KeyStore {
     const before = this.bySubject.get(association as AssociationId, subject);
     const isDestroyed = wrapped === null;
     if (before && (isDestroyed || before.id !== id)) this.openedKeys.delete(before.id);
+    if (subject === allSubjects) this.db.exec(erasingTrigger);
     this.replace.run(association, subject, id, isDestroyed ? null : Buffer.from(wrapped, 'base64'));
     if (subject !== allSubjects) return;
     this.erasedAssociations.add(association);

@@ -5,7 +5,7 @@ import { accounts, associationShape, defineDocument, disputes } from '@jointly/r
 import { defineField } from '../../core/fields/define-field';
 import { forbidden } from '../../core/http/fault';
 import { loadLeaving } from '../../core/queries/states';
-import { closingObstacles } from './obstacles';
+import { closingObstacles } from './obstacles.queries';
 
 export const closing = defineField(associationShape, 'closing', {
   description: 'Null unless the association is closed. People can then read, but nothing is recorded in its books.',

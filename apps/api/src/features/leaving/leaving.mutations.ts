@@ -9,7 +9,7 @@ import {
 import { accounts } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
 import { defineQuery } from '../../core/queries/query';
-import { listOpenOfMembers, requireClosable } from './obstacles';
+import { listOpenOfMembers, requireClosable } from './obstacles.queries';
 
 /** Nothing is posted while an association is closed, so this list is still right when the reopening is approved. */
 const debtors = defineQuery({

@@ -19,7 +19,7 @@ import { described, enumSchema, ifSet, named, optional } from '@jointly/kernel';
 import type { ProposalDocument } from '@jointly/read-models';
 import { defineMutation } from '../../core/commands/define-mutation';
 import { hasOpenVote, noteNetAssets } from '../consortium/books.fields';
-import { requireClosable } from '../leaving/obstacles';
+import { requireClosable } from '../leaving/obstacles.queries';
 import { seesContacts } from '../parties/association.fields';
 import { requireNoHistory } from '../parties/duplicates.mutations';
 import { hashLogin, login } from '../parties/people';
