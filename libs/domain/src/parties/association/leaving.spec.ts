@@ -1,4 +1,4 @@
-import { daysAfter, systemActor, type JsonObject, type PersonId } from '@jointly/kernel';
+import { daysAfter, systemActor, type AnyCommandDefinition, type PersonId } from '@jointly/kernel';
 import { lenderFiguresIn, member, trustIn } from '../../accounts/trust.fixture';
 import { allCommands } from '../../catalogue/catalogue';
 import { bills, coordinator, receipt, roleGranted, secondTreasurer, Story, treasurer } from '../../testing';
@@ -92,7 +92,7 @@ describe('An erasure', () => {
   });
 });
 
-it.each([
+it.each<[AnyCommandDefinition, AnyCommandDefinition[]]>([
   [CloseAssociation, [CloseAssociation, ReopenAssociation]],
   [ReopenAssociation, [ReopenAssociation, CloseAssociation]],
   [AllowErasure, [ReopenAssociation, CloseAssociation]],
@@ -100,7 +100,7 @@ it.each([
   const story = new Story();
   const inputOf = (step: unknown) => (step === ReopenAssociation ? { debtors: [] } : {});
   if (command !== CloseAssociation) story.does(CloseAssociation, {});
-  const { changeId, said } = story.world.ask(command, inputOf(command), secondTreasurer).events[0]!.data as JsonObject;
+  const { changeId, said } = story.world.ask(command, inputOf(command), secondTreasurer).events[0]!.data;
   wait(story, 1);
   for (const step of laterSteps) story.does(step, inputOf(step));
   const approval = allCommands.find(({ type }) => type === `Approve${command.type}`)!;
