@@ -47,9 +47,13 @@ const forbidden: readonly (readonly [rule: string, file: string, source: string]
   ['bank-statements-knows-itself-kernel-domain-tables', 'libs/bank-statements/src/a.ts', "import '@jointly/privacy';"],
   ['messages-knows-itself-kernel-domain', 'libs/messages/src/a.ts', "import '@jointly/privacy';"],
   ['papers-knows-itself-kernel-domain-event-store-privacy', 'libs/papers/src/a.ts', "import '@jointly/indicators';"],
-  ['backup-knows-itself-kernel-event-store-privacy-papers', 'libs/backup/src/a.ts', "import '@jointly/domain';"],
   [
-    'installation-knows-itself-kernel-domain-event-store-privacy-projections-processes-read-models-messages-papers',
+    'backup-knows-itself-kernel-domain-event-store-privacy-papers',
+    'libs/backup/src/a.ts',
+    "import '@jointly/indicators';",
+  ],
+  [
+    'installation-knows-itself-kernel-domain-event-store-privacy-projections-processes-read-models-messages-papers-backup',
     'libs/installation/src/a.ts',
     "import '@jointly/indicators';",
   ],

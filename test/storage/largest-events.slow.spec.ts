@@ -58,6 +58,7 @@ const longest: Readonly<Record<string, number>> = {
   'RoundGoodsHandedOut.unsigned': 240,
   'RoundEmptiesReturned.lines': 100,
   'OpeningListProposed.editedRows': 500,
+  'AssociationReopened.debtors': members,
   'MeetingOpened.electorate': members,
   'ConsortiumAbandoned.charges': members,
   'QualityMarkCalledOff.applicantIds': members,

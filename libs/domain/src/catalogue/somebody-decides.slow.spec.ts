@@ -182,7 +182,8 @@ const reasonsForSilence = {
   'Its approver may act for any member': `ChangeAccessRules ChangeClusterStage ChangeOwnContacts ChangeRules CloseYear
     CorrectCluster CorrectEntry CorrectFoundersPayee CreateProgramKey EditMarkRequirements ElectLeader InviteSuppliers
     MoveBidDeadline PrepareSignInSheet ProposeDues ProposeOpeningList ProposePaymentAccount
-    RecordOffer ReopenYear ReportVotes ResumeProgramKey`,
+    RecordOffer ReopenYear ReportVotes ResumeProgramKey
+    AllowArchive AllowErasure CloseAssociation ReopenAssociation`,
   'It is one of two steps by different people': `AgreeOnSharing BridgeGrant
     CallGuarantee ConfirmFirstContacts ConfirmRoundHandOuts InspectDelivery OpenBids RecordGrant
     RecordRoundExtra RecordRoundHandOut RecordSaleLotResult`,

@@ -34,7 +34,8 @@ class LeanResolver {
 describe('leanFields', () => {
   it('removes the resolver of a field that only reads its own property, and keeps that of a renamed field', async () => {
     const builder = await NestFactory.createApplicationContext(GraphQLSchemaBuilderModule, { logger: false });
-    const schema = leanFields(await builder.get(GraphQLSchemaFactory).create([LeanResolver]));
+    // Nest adds the types that earlier specs have loaded. They may have no fields yet, which its check would refuse.
+    const schema = leanFields(await builder.get(GraphQLSchemaFactory).create([LeanResolver], { skipCheck: true }));
     const { plain, renamed } = (schema.getType('Lean') as GraphQLObjectType).getFields();
     expect(plain!.resolve).toBeUndefined();
     expect(renamed!.resolve!({ original: 'b' }, {}, undefined, undefined as never)).toBe('b');
