@@ -6,6 +6,7 @@ import type { Visit } from '../../visit';
 import type { Waiting } from '../tasks/to-do.query';
 import type { purchaseDealFields, saleDealFields } from './deal.query';
 import { describeFair } from './fair';
+import { withOneStop } from './full-stop';
 
 export function describePurchase({ t, format }: Visit, purchase: ResultOf<typeof purchaseDealFields>): Deal {
   const { item, award, deal, demandClosesAt, commitmentsCloseAt } = purchase;
@@ -29,9 +30,6 @@ export function describePurchase({ t, format }: Visit, purchase: ResultOf<typeof
     deadline,
   };
 }
-
-/** A time or a name can end in a full stop of its own, as "3:00 a.m." does. */
-const withOneStop = (sentence: string): string => sentence.replace(/\.\.$/, '.');
 
 /** Only a known buyer's offer is a deal. Other offers still compete. */
 export function describeSale({ t, format }: Visit, sale: ResultOf<typeof saleDealFields>): Deal {

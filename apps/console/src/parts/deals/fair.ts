@@ -3,6 +3,7 @@ import { graphql } from '../../api/graphql';
 import type { Deal } from '../../components';
 import type { Visit } from '../../visit';
 import { isAboveZero, subtract, sum } from '../money/amounts';
+import { withOneStop } from './full-stop';
 
 export const fairDealFields = graphql(`
   fragment FairDealFields on Campaign {
@@ -51,6 +52,6 @@ export function describeFair(
     per: t('fair.atMost'),
     comparison: alone && t('fair.alone', { amount: format.money(alone) }) + savingText,
     note: t('fair.terms', { count: fair.minimumMembers }),
-    deadline: t('fair.joinBy', { day: format.deadline(funding.closesAt) }),
+    deadline: withOneStop(t('fair.joinBy', { day: format.deadline(funding.closesAt) })),
   };
 }
