@@ -68,7 +68,7 @@ function GiveUpForm({ bill }: OfBill) {
       mutation="writeOff"
       values={{
         itemId: bill.id,
-        'amount.amount': bill.open.amount,
+        'amount.amount': format.typed(bill.open.amount),
         'amount.currency': bill.open.currency,
         beforeDue: 'true',
       }}

@@ -1,4 +1,5 @@
 import { noMore, shown, shownWithForms, visitBy, type Asked } from '../../shown-pages.fixture';
+import { formatterFor } from '../../texts/formatter.fixture';
 
 const kg = (value: string) => ({ value, unit: 'kg' });
 const advance = { amount: '0.00', currency: 'ETB' };
@@ -157,3 +158,22 @@ it('Officers see who still has to deliver, also beyond the first hundred members
   };
   expect(await shown(visitBy(['COORDINATOR'], answer), 'sales', 'sale_1')).toMatch(/deliver \(2\)[^]*Early[^]*Late/);
 });
+
+it.each(['en', 'fr', 'es'])(
+  'The unpaid rest of a lot can be given up in dinars, in the language %s',
+  async (language) => {
+    const format = formatterFor(language, 'UTC', '2026-03-01T08:00:00Z');
+    const open = { amount: '12.345', currency: 'TND' };
+    const lot = {
+      reference: 'L1',
+      paid: open,
+      billed: open,
+      shared: open,
+      openBills: [{ id: 'bill', open, waiting: [] }],
+    };
+    const viewerActions = [{ command: 'shareSaleProceeds', refusal: null }];
+    const page = await pageOf({ unsettledLots: [lot], viewerActions }, { format }, shownWithForms);
+    const [, sent = ''] = /value="writeOff".*?name="amount.amount" value="([^"]*)/.exec(page) ?? [];
+    expect(format.read(sent, { currency: 'TND' })).toBe('12.345');
+  },
+);
