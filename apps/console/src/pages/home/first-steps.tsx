@@ -5,6 +5,7 @@ import { graphql } from '../../api/graphql';
 import { Task, TaskCard } from '../../components';
 import { isClosed, isCoordinator, useVisit, type MemberVisit } from '../../visit';
 import { buildOwnFirmsStep, loadAwaitedPeople, type Step } from './awaited-people';
+import { listCurrentRoles } from '../../parts/members/current-roles';
 
 /** Asks what the association has set up already. */
 const document = graphql(`
@@ -17,6 +18,7 @@ const document = graphql(`
       roles {
         role
         awaits
+        end
         person {
           id
           name
@@ -122,7 +124,7 @@ function findUsualKind({ recordedActions }: Setup): keyof typeof nextPaths {
 function listLaterSteps(visit: MemberVisit, setup: Setup): Step[] {
   const { t, linkTo, who } = visit;
   // `awaits` is set while a role waits for a second person's approval. Until then, the role has no effect.
-  const confirmedRoles = setup.association?.roles.filter(({ awaits }) => !awaits) ?? [];
+  const confirmedRoles = listCurrentRoles(visit, setup.association).filter(({ awaits }) => !awaits);
   const officers = new Set(confirmedRoles.flatMap(({ person }) => person?.id ?? []));
   // These steps lead to the first joint action that is run here, which needs members.
   const isPreparing = Boolean(setup.enterprises?.totalCount) && !setup.jointActions?.nodes.length;
@@ -148,13 +150,16 @@ function listLaterSteps(visit: MemberVisit, setup: Setup): Step[] {
  * A step for each coordinator or treasurer whom no message reaches. Such an officer hears of no task, and others wait
  * for their approvals.
  */
-function listMissingContacts({ t, linkTo }: MemberVisit, { association, myMessages }: Setup): Step[] {
+function listMissingContacts(visit: MemberVisit, { association, myMessages }: Setup): Step[] {
+  const { t, linkTo } = visit;
   // `offered` has the channels by which the server can send messages: PHONE, EMAIL or both.
   const channels = myMessages?.offered ?? [];
   if (channels.length === 0) return [];
   // The step's text names the only channel, or both.
   const channelsTextKey = channels.length > 1 ? 'BOTH' : String(channels[0]);
-  const roles = (association?.roles ?? []).filter(({ role }) => role === 'COORDINATOR' || role === 'TREASURER');
+  const roles = listCurrentRoles(visit, association).filter(
+    ({ role }) => role === 'COORDINATOR' || role === 'TREASURER',
+  );
   const officers = roles.flatMap(({ person }) => person ?? []);
   const steps: Step[] = [];
   for (const { id, name, phone, email, newPhone, newEmail } of uniqBy(officers, (officer) => officer.id)) {

@@ -11,12 +11,14 @@ import { SetUpFields } from './set-up-fields';
 import { bookValue } from '../../parts/joint-actions/book';
 import { formPage } from '../../parts/page-content';
 import { loadSuggestionToOpen, OpeningForm } from '../../parts/suggestions/opening';
+import { listCurrentRoles } from '../../parts/members/current-roles';
 
 const document = graphql(`
   query Custodians {
     association {
       roles {
         role
+        end
         person {
           id
           name
@@ -27,9 +29,10 @@ const document = graphql(`
 `);
 
 /** Loads the officers of the consortium that will own the machine (`book`), or else the officers of the association. */
-async function loadOfficers({ book, query }: MemberVisit) {
+async function loadOfficers(visit: MemberVisit) {
+  const { book, query } = visit;
   if (book) return book.officers.map(({ office, ...person }) => ({ role: office, person }));
-  return (await query(document)).association?.roles ?? [];
+  return listCurrentRoles(visit, (await query(document)).association);
 }
 
 /** Shows the page that adds a machine, or another asset, that members will share. */

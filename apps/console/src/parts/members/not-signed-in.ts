@@ -3,6 +3,7 @@ import { uniqBy } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
 import { isViewer, type MemberVisit } from '../../visit';
 import { currentMandates } from './current-mandates';
+import { listCurrentRoles } from './current-roles';
 
 const officersDocument = graphql(`
   query OfficersSignedIn {
@@ -63,9 +64,8 @@ export async function loadSignInState(visit: MemberVisit) {
   const channels = myMessages?.offered ?? [];
   const hasSignedIn = (person: { readonly id: string } | null) =>
     signedInIds.has(person?.id ?? '') || isViewer(visit.who, person);
-  const officers = (association?.roles ?? [])
-    .filter(({ role }) => role === 'COORDINATOR' || role === 'TREASURER')
-    .filter(({ awaits, end }) => !awaits && (!end || end > visit.format.now))
+  const officers = listCurrentRoles(visit, association)
+    .filter(({ role, awaits }) => !awaits && (role === 'COORDINATOR' || role === 'TREASURER'))
     .flatMap(({ person }) => person ?? []);
   return {
     officers,

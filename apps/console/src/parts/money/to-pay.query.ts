@@ -2,6 +2,7 @@ import { graphql } from '../../api/graphql';
 import type { MemberVisit } from '../../visit';
 import { isAboveZero, sum } from './amounts';
 import { owedFields } from './owed';
+import { listCurrentRoles } from '../members/current-roles';
 
 const document = graphql(
   `
@@ -10,6 +11,7 @@ const document = graphql(
         roles {
           role
           awaits
+          end
           person {
             name
           }
@@ -66,10 +68,11 @@ const document = graphql(
 export type ToPay = Awaited<ReturnType<typeof loadToPay>>[number];
 
 /** Loads a member's one payment for each book. `advice` says whom to turn to if there is no `account`. */
-export async function loadToPay({ t, format, query, who }: MemberVisit, firm: string) {
+export async function loadToPay(visit: MemberVisit, firm: string) {
+  const { t, format, query, who } = visit;
   const { association, enterprise } = await query(document, { firm });
   const listHolders = (wanted: string) =>
-    association?.roles?.filter(({ role, awaits }) => role === wanted && !awaits) ?? [];
+    listCurrentRoles(visit, association).filter(({ role, awaits }) => role === wanted && !awaits);
   const joinNames = (officers: readonly { person: { name: string | null } | null }[] = []) =>
     format.either(officers.flatMap(({ person }) => person?.name ?? []));
   return (enterprise?.amountsToPay ?? []).map((payment) => {
