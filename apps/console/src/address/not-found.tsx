@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { Card, LinkButton, Row } from '../components';
 import type { PageContent } from '../frame';
 import { takesPart, useMemberVisit, type MemberVisit, type Visit } from '../visit';
+import { noFirm } from './no-firm';
 
 /** Punctuation, spaces and quotation marks that are easily copied with a link. */
 const copiedEnding = /(?:[.,;:!)\]'*]|%(?:20|22|27|3E)){1,5}$/;
@@ -10,7 +11,6 @@ const copiedEnding = /(?:[.,;:!)\]'*]|%(?:20|22|27|3E)){1,5}$/;
 function WaysOn() {
   const { t, address, sections, linkAs } = useMemberVisit();
   const [, ...path] = address.pathname.split('/').filter(Boolean);
-  const noFirm = undefined;
   const link = linkAs(noFirm, ...path) + address.search;
   const section = path.length > 1 && sections?.find(({ page }) => page === path[0]);
   return (

@@ -50,7 +50,7 @@ const namePeriods = (visit: Visit, { months, by }: ChartProps): string[] =>
   months.map(({ endsAt }) => {
     const { format } = visit;
     const at = lastMomentBefore(endsAt);
-    const year = format.field(at).slice(0, 4);
+    const year = format.year(at);
     if (by === 'day') return format.dayAndYear(at);
     if (by === 'quarter') return nameQuarter(visit, at);
     if (by === 'year') return year;
@@ -220,7 +220,7 @@ export function GoalChart({ start, goal, ...chart }: GoalChartProps) {
   const end = moments.findLast((at) => at > goal.at) ?? goal.at;
   const sinceStart = (at: string) => Math.max(millisecondsBetween(start.at, at), 0);
   const place = (at = start.at) => sinceStart(at) / (sinceStart(end) || 1);
-  const nameMonth = (at: string) => `${format.month(at)} ${format.field(at).slice(0, 4)}`;
+  const nameMonth = (at: string) => `${format.month(at)} ${format.year(at)}`;
   const draw = ({ y, height }: Scale) => (
     <>
       <text y={height - 4}>{nameMonth(start.at)}</text>

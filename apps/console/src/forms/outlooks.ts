@@ -74,17 +74,18 @@ async function loadOutlooks(visit: MemberVisit, drafts: Draft[], html: string): 
   const outlooks = new Map<string, Outlook>();
   for (const [index, draft] of drafts.entries()) {
     const { refusal = null, thirdPersonCases = [] } = answer?.outlooks?.[index] ?? {};
-    const notes = describeCases(visit, keepPossible(thirdPersonCases, draft, html));
+    const notes = describeCases(visit, keepRelevantCases(thirdPersonCases, draft, html));
     if (refusal || notes.length > 0) outlooks.set(toKey(draft), { refusal, notes });
   }
   return outlooks;
 }
 
 /** Keeps the cases of the firms and officers that the form is about, or has among its rows and options. */
-function keepPossible(cases: readonly Case[], { mutation, ids }: Draft, html: string): Case[] {
+function keepRelevantCases(cases: readonly Case[], { mutation, ids }: Draft, html: string): Case[] {
   if (cases.length === 0) return [];
-  const marks = [`name="do" value="${mutation}"`, ...idsOf(ids)];
-  const forms = html.match(/<form .*?<\/form>/gs)?.filter((form) => marks.every((mark) => form.includes(mark))) ?? [];
+  const identifyingTexts = [`name="do" value="${mutation}"`, ...idsOf(ids)];
+  const forms =
+    html.match(/<form .*?<\/form>/gs)?.filter((form) => identifyingTexts.every((text) => form.includes(text))) ?? [];
   // Links name the viewer's own firm in `for`.
   const content = forms.join().replace(/\bfor=\w+/g, '');
   return cases.filter(({ isNamed, enterprise, person }) => {

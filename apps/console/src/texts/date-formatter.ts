@@ -128,6 +128,11 @@ export class DateFormatter {
   /** Writes the value of a date field, such as "2026-02-09". Results are cached, since long lists repeat moments. */
   readonly field = memoize((at: string): string => localDay(at, this.timeZone));
 
+  /** The calendar year, such as "2026". */
+  year(at: string): string {
+    return this.field(at).slice(0, 'YYYY'.length);
+  }
+
   /** The same time of day so many days later, also if the clocks change in between. */
   daysAfter(at: string, count: number): string {
     const laterMoment = Temporal.Instant.from(at).toZonedDateTimeISO(this.timeZone).add({ days: count });

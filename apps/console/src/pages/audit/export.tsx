@@ -9,6 +9,7 @@ import { Card, Checks, Columns, Notice, Row, SaveLink, Stack } from '../../compo
 import { assets, verifierPath } from '../../look/assets';
 import { keepsBooks, useMemberVisit } from '../../visit';
 import { inAuditFrame, type AuditPage, type Access } from './frame';
+import { noFirm } from '../../address/no-firm';
 
 export const logCheckFields = graphql(`
   fragment LogCheckFields on LogCheck {
@@ -97,7 +98,6 @@ function DownloadLog({ isFull, start, actionCount }: Access) {
   const { t, linkAs } = useMemberVisit();
   // A permit has an `actionCount` if it is limited to some joint actions.
   const coversAllActions = !actionCount;
-  const noFirm = undefined;
   return (
     <Card title={t('logExport.download')}>
       <p>

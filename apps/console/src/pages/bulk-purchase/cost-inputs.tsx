@@ -4,12 +4,13 @@ import { RecordedFigure } from '../../parts/corrections/compared-figures';
 import { withoutSign } from '../../parts/money/amounts';
 import { useVisit, type Visit } from '../../visit';
 import type { TaxRates } from './terms-fields';
+import type { Money } from '../../texts/formatter';
 
 type CostKind = 'GOODS' | 'FREIGHT' | 'DUTY' | 'INSURANCE' | 'FEE' | 'OTHER';
 
 export interface Cost {
   readonly kind: CostKind;
-  readonly amount?: { readonly amount: string; readonly currency: string };
+  readonly amount?: Money;
   readonly description?: string | null;
   readonly taxRate?: string | null;
 }

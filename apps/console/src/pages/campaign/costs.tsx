@@ -17,6 +17,9 @@ interface CostsProps extends CampaignProps {
   readonly suppliers: Suppliers | undefined;
 }
 
+const hasCosts = (costs: readonly Cost[], lineName: string) =>
+  costs.some(({ line, status }) => line === lineName && status !== 'VOIDED');
+
 export function Costs({ campaign, suppliers }: CostsProps) {
   const visit = useVisit();
   const { t, format } = visit;
@@ -62,8 +65,7 @@ export function CostFields({ campaign, suppliers, wrong }: CostsProps & { readon
   const { t } = useVisit();
   const { currency, budget, costs } = campaign;
   const lines = budget?.lines ?? [];
-  const hasCosts = (lineName: string) => costs.some(({ line, status }) => line === lineName && status !== 'VOIDED');
-  const firstUnspentLine = lines.find(({ name }) => !hasCosts(name));
+  const firstUnspentLine = lines.find(({ name }) => !hasCosts(costs, name));
   // A typed amount is compared with the budget of the line that is chosen in the field `line`.
   const plannedAmounts = { by: 'line', of: Object.fromEntries(lines.map(({ name, amount }) => [name, amount])) };
   const consequence = t(isOver(campaign) ? 'funding.follows.costAfterEnd' : 'funding.follows.cost');
@@ -99,12 +101,16 @@ export function CostFields({ campaign, suppliers, wrong }: CostsProps & { readon
 export function FinalCostFields({ campaign: { budget, costs, currency }, suppliers }: CostsProps) {
   const { t } = useVisit();
   return budget?.lines.map(({ name, amount }, index) => {
-    const hasCosts = costs.some(({ line, status }) => line === name && status !== 'VOIDED');
     const row = `costs.${index}`;
     return (
       <FieldGroup label={name}>
         <Hidden values={{ [`${row}.line`]: name }} />
-        <Input name={`${row}.amount`} currency={currency} value={hasCosts ? null : amount} expected={amount} />
+        <Input
+          name={`${row}.amount`}
+          currency={currency}
+          value={hasCosts(costs, name) ? null : amount}
+          expected={amount}
+        />
         <Input name={`${row}.taxRate`} label={t('campaign.includedTax')} size={4} />
         <CreditorField name={`${row}.supplierId`} suppliers={suppliers} />
         <Input name={`${row}.evidence`} label={t('funding.invoice')} />

@@ -24,15 +24,15 @@ export function FairFields({ fair }: { readonly fair?: Campaign['fair'] }) {
   );
 }
 
-export const listOwnPledges = ({ fundings }: Campaign, firm: Firm) =>
+export const listOwnPledges = (fundings: Campaign['fundings'], firm: Firm) =>
   fundings
     .flatMap(({ pledges }) => pledges)
     .filter((pledge) => pledge.enterprise?.id === firm.id && isCountedPledge(pledge));
 
 export function FairOffer({ campaign, firm, deal }: CampaignProps & { readonly firm: Firm; readonly deal: Deal }) {
   const { t } = useVisit();
-  const { fixedPledge, pledges } = campaign.fundings.at(-1) ?? {};
-  const hasJoined = pledges?.some((pledge) => pledge.enterprise?.id === firm.id && isCountedPledge(pledge));
+  const fixedPledge = campaign.fundings.at(-1)?.fixedPledge;
+  const hasJoined = listOwnPledges(campaign.fundings.slice(-1), firm).length > 0;
   return (
     <DealCard deal={deal}>
       {hasJoined ? (

@@ -62,7 +62,7 @@ async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent 
   const hasTooFewMembers = fair && campaign.phase === 'UNDERWAY' && !isFunded(campaign);
   const phase = needsMoney(campaign) || hasTooFewMembers ? 'FUNDING' : campaign.phase;
   const { stages, current } = campaignProgress(phase, visit);
-  const ownPledges = firm ? listOwnPledges(campaign, firm) : [];
+  const ownPledges = firm ? listOwnPledges(campaign.fundings, firm) : [];
   const takesPart = firm && fair && phase === 'UNDERWAY' && ownPledges.length > 0;
   return withHeader(
     {

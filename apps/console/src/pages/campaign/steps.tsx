@@ -18,7 +18,7 @@ export const needsMoney = ({ dueSteps }: Campaign): boolean =>
 /** Shows the steps that are due for an officer. The other steps that run a campaign go into the page's menu. */
 export function CampaignSteps({ data }: { readonly data: CampaignData }) {
   const visit = useMemberVisit();
-  const campaign = data.campaign;
+  const { campaign } = data;
   const fields = {
     proposeCampaignBudget: <BudgetFields data={data} />,
     recordCampaignCost: <CostFields campaign={campaign} suppliers={data.suppliers?.nodes} />,

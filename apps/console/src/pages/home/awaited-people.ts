@@ -41,11 +41,12 @@ export async function loadAwaitedPeople(visit: MemberVisit): Promise<Step[]> {
     title: t('firstSteps.signIn', { name: format.name(officer) }),
     href,
   }));
-  const page = await loadMissingMembers(visit, state);
-  const members = page?.nodes ?? [];
+  const firstPage = await loadMissingMembers(visit, state);
+  const members = firstPage?.nodes ?? [];
   // A member that is only a name may be an officer's firm. The rule about own firms can't apply until that is known.
   const mayOwnFirm =
-    members.some(({ need }) => need === 'PERSON') && state.officers.some(({ id }) => !page?.delegateIds.includes(id));
+    members.some(({ need }) => need === 'PERSON') &&
+    state.officers.some(({ id }) => !firstPage?.delegateIds.includes(id));
   const steps = [...(mayOwnFirm ? [buildOwnFirmsStep(visit)] : []), ...approvals, ...invitations];
   if (members.length === 0) return steps;
   const names = members.slice(0, mostNames).map(format.name).join(' · ') + (members.length > mostNames ? ' …' : '');

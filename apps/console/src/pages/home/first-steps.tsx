@@ -2,7 +2,7 @@ import type { ResultOf } from 'gql.tada';
 import { countBy, maxBy, uniqBy } from 'es-toolkit';
 import { days, millisecondsBetween } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
-import { Task, TaskCard } from '../../components';
+import { present, Task, TaskCard } from '../../components';
 import { isClosed, isCoordinator, useVisit, type MemberVisit } from '../../visit';
 import { buildOwnFirmsStep, loadAwaitedPeople, type Step } from './awaited-people';
 import { listCurrentRoles } from '../../parts/members/current-roles';
@@ -68,9 +68,6 @@ const document = graphql(`
 `);
 
 type Setup = ResultOf<typeof document>;
-type PossibleStep = Step & { readonly isDone: boolean };
-
-const listOpen = (steps: readonly PossibleStep[]): Step[] => steps.filter(({ isDone }) => !isDone);
 
 /**
  * What a coordinator still has to set up in a new association. Each step links to its page, and disappears when it is
@@ -129,20 +126,20 @@ function listLaterSteps(visit: MemberVisit, setup: Setup): Step[] {
   // These steps lead to the first joint action that is run here, which needs members.
   const isPreparing = Boolean(setup.enterprises?.totalCount) && !setup.jointActions?.nodes.length;
   const hasOwnFirm = Boolean(who.me?.enterprises.length);
-  const hasStandingAction = Boolean(setup.standing?.nodes.length);
+  const hasFirstAction = Boolean(setup.standing?.nodes.length);
   const kind = findUsualKind(setup);
   const needsSupplier = kind === 'PURCHASE' && !setup.suppliers?.nodes.some(({ status }) => status === 'ACTIVE');
   const hasPaymentAccount = Boolean(who.association?.paymentAccount ?? setup.association?.proposedPaymentAccount);
   const preparations = [
-    { isDone: !hasStandingAction, title: t('firstSteps.recordMore'), href: linkTo('recorded') },
-    { isDone: hasOwnFirm, ...buildOwnFirmsStep(visit) },
-    { isDone: !needsSupplier, title: t('common.addSupplier'), href: linkTo('members', 'suppliers') },
-    { isDone: false, title: t(`firstSteps.next.${kind}`), href: linkTo(...nextPaths[kind]) },
+    hasFirstAction && { title: t('firstSteps.recordMore'), href: linkTo('recorded') },
+    !hasOwnFirm && buildOwnFirmsStep(visit),
+    needsSupplier && { title: t('common.addSupplier'), href: linkTo('members', 'suppliers') },
+    { title: t(`firstSteps.next.${kind}`), href: linkTo(...nextPaths[kind]) },
   ];
-  return listOpen([
-    { isDone: officers.size > 1, title: t('firstSteps.officers'), href: linkTo('people') },
+  return present([
+    officers.size < 2 && { title: t('firstSteps.officers'), href: linkTo('people') },
     ...(isPreparing ? preparations : []),
-    { isDone: hasPaymentAccount, title: t('firstSteps.account'), href: linkTo('money', 'details') },
+    !hasPaymentAccount && { title: t('firstSteps.account'), href: linkTo('money', 'details') },
   ]);
 }
 

@@ -19,17 +19,16 @@ import { loadClusters } from './clusters';
 import { EnteredUses, loadEnteredUses } from './entered-uses';
 import { FirstSteps, loadFirstSteps } from './first-steps';
 import { loadGroupFigures } from './group-figures';
-import { loadShares } from './shares';
 import { loadSplits } from './splits';
 import { loadStartButtons } from './start-together';
 import { OwnTasks } from './own-tasks';
-import { tellOfRecordedParts } from './recorded-parts';
+import { loadRecordedPartsNotice } from './recorded-parts';
 import { loadStuckNotice } from '../../parts/approvals/stuck-requests';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
 import { Credit } from '../../parts/money/owed';
 import type { SuggestedForms } from '../../parts/suggestions/opened.query';
-import { loadOpenedSuggestions } from './opened-suggestions';
+import { loadTaskCards } from './task-cards';
 
 const document = graphql(
   `
@@ -69,13 +68,12 @@ interface Props {
 
 export async function memberHome(visit: MemberVisit, firm: Firm, forms: SuggestedForms): Promise<PageContent> {
   const { format } = visit;
-  const opened = await loadOpenedSuggestions(visit, forms, firm);
-  const shares = await loadShares(visit, firm);
+  const taskCards = await loadTaskCards(visit, forms);
   const payments = await loadToPay(visit, firm.id);
-  const hasCard = (task: Waiting) => payments.some((payment) => isPaidBy(payment, task));
+  const hasPaymentCard = (task: Waiting) => payments.some((payment) => isPaidBy(payment, task));
   const [data, { toDos, waiting }, firstSteps, record, enteredUses, baskets] = await Promise.all([
     visit.query(document, { firm: firm.id }),
-    loadOwnTasks(visit, (task) => opened.keepsTask(task) && shares.keepsTask(task) && !hasCard(task)),
+    loadOwnTasks(visit, (task) => !taskCards.shows(task) && !hasPaymentCard(task)),
     loadFirstSteps(visit),
     loadRecord(visit, firm.id),
     loadEnteredUses(visit, firm),
@@ -88,15 +86,12 @@ export async function memberHome(visit: MemberVisit, firm: Firm, forms: Suggeste
     { title: firm.name, note: format.weekday(format.now), isNarrow: !followsClusters(visit) },
     <>
       {await loadStuckNotice(visit)}
-      {opened.cards}
-      {shares.cards}
+      {taskCards.cards}
       <FirstSteps steps={firstSteps} />
       {await loadStartButtons(visit)}
       {await loadSplits(visit)}
       <OwnTasks
-        hasTaskAbove={
-          opened.invitationCount > 0 || shares.hasTask || payments.some(({ amount }) => isAboveZero(amount))
-        }
+        hasTaskAbove={taskCards.hasAnyTask || payments.some(({ amount }) => isAboveZero(amount))}
         toDos={[...toDos, ...baskets.pickups, ...listGoodsToCollect(visit, props)]}
       />
       {payments.map((payment) => (
@@ -112,9 +107,9 @@ export async function memberHome(visit: MemberVisit, firm: Firm, forms: Suggeste
           </LinkButton>
         </Row>
       )}
-      {await tellOfRecordedParts(visit, firm, waiting)}
+      {await loadRecordedPartsNotice(visit, firm, waiting)}
       <EnteredUses uses={enteredUses} />
-      {await loadSuggestions(visit, opened.invitationCount, firm)}
+      {await loadSuggestions(visit, taskCards.invitationCount, firm)}
       <Credit balance={data.latest?.nodes[0]?.balance} />
       {data.enterprise && (
         <WorthInBrief

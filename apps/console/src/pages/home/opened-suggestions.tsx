@@ -15,26 +15,22 @@ export async function loadOpenedSuggestions(visit: MemberVisit, forms: Suggested
   const data = mayMembersStart(visit) ? await visit.query(openedDocument, {}).catch(nullIfUnavailable) : null;
   const all = unlessWithheld(() => data?.openedSuggestions) ?? [];
   const shown = all.filter(({ enterprise }) => !firm || enterprise?.id === firm.id);
-  const ready = shown.filter(({ status }) => status === 'READY').slice(0, mostSuggestionButtons);
-  const waiting = shown.filter(({ status }) => status !== 'READY');
+  const invitations = shown.filter(({ status }) => status === 'READY').slice(0, mostSuggestionButtons);
+  const others = shown.filter(({ status }) => status !== 'READY');
   const cards = (
     <>
-      {await Promise.all(ready.map((opened) => buildCard(visit, forms, opened)))}
+      {await Promise.all(invitations.map((opened) => buildCard(visit, forms, opened)))}
       <TaskCard title={visit.t('suggestion.opened.title')} empty={false}>
-        {waiting.map((opened) =>
+        {others.map((opened) =>
           opened.status === 'SENT' ? <SentAnswer {...opened} /> : <WaitingAction {...opened} />,
         )}
       </TaskCard>
     </>
   );
-  return {
-    cards,
-    invitationCount: ready.length,
-    keepsTask: (task: Waiting) => !ready.some((opened) => isInvitationTo(opened, task)),
-  };
+  return { cards, invitations };
 }
 
-const isInvitationTo = ({ action, enterprise, command }: Opened, task: Waiting): boolean =>
+export const isInvitationTo = ({ action, enterprise, command }: Opened, task: Waiting): boolean =>
   task.command === command && task.subject?.id === action?.id && task.enterprise?.id === enterprise?.id;
 
 async function buildCard(visit: MemberVisit, forms: SuggestedForms, opened: Opened) {

@@ -19,7 +19,6 @@ import { loadAchievements } from './achievements';
 import { loadSuggestions } from './suggestions';
 import { loadClusters } from './clusters';
 import { FirstSteps, loadFirstSteps } from './first-steps';
-import { loadShares } from './shares';
 import { loadSplits } from './splits';
 import { loadStartButtons } from './start-together';
 import { OwnTasks } from './own-tasks';
@@ -27,7 +26,7 @@ import { loadUnreached } from './unreached';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
 import type { SuggestedForms } from '../../parts/suggestions/opened.query';
-import { loadOpenedSuggestions } from './opened-suggestions';
+import { loadTaskCards } from './task-cards';
 
 const document = graphql(
   `
@@ -60,12 +59,11 @@ const maxNextRounds = 3;
 export async function overview(visit: MemberVisit, forms: SuggestedForms): Promise<PageContent> {
   if (followsClusters(visit)) return agentsOverview(visit);
   const { t, format, who, linkTo } = visit;
-  const opened = await loadOpenedSuggestions(visit, forms);
-  const shares = await loadShares(visit, visit.firm);
+  const taskCards = await loadTaskCards(visit, forms);
   const mayStartActions = isCoordinator(visit) && !isClosed(visit);
   const [data, { toDos }, firstSteps, achievements, rounds, backup] = await Promise.all([
     visit.query(document, { keepsBooks: keepsBooks(visit) }),
-    loadOwnTasks(visit, (task) => opened.keepsTask(task) && shares.keepsTask(task)),
+    loadOwnTasks(visit, (task) => !taskCards.shows(task)),
     loadFirstSteps(visit),
     keepsBooks(visit) && loadAchievements(visit),
     mayStartActions && loadNextRounds(visit),
@@ -76,7 +74,7 @@ export async function overview(visit: MemberVisit, forms: SuggestedForms): Promi
   // The button appears once the association is set up, and has begun to use bulk purchases.
   const canStartPurchase = mayStartActions && firstSteps.length === 0 && uses(visit, 'purchases');
   const startButton = canStartPurchase && (
-    <LinkButton href={linkTo('purchases', 'new')} {...(!shares.hasTask && { look: 'primary' })} icon="add">
+    <LinkButton href={linkTo('purchases', 'new')} {...(!taskCards.owesMembers && { look: 'primary' })} icon="add">
       {t('jointActions.start.purchases')}
     </LinkButton>
   );
@@ -88,9 +86,8 @@ export async function overview(visit: MemberVisit, forms: SuggestedForms): Promi
       {await loadStuckNotice(visit)}
       <BackupWarning of={backup} />
       {unreached}
-      {opened.cards}
-      {shares.cards}
-      {await loadSuggestions(visit, opened.invitationCount)}
+      {taskCards.cards}
+      {await loadSuggestions(visit, taskCards.invitationCount)}
       {await loadStartButtons(visit)}
       {await loadProvisionalResults(visit)}
       {!hasTasks && achievements}
@@ -98,7 +95,7 @@ export async function overview(visit: MemberVisit, forms: SuggestedForms): Promi
       <Stack>
         {hasTasks && achievements}
         <Columns leadsOnPhone>
-          <OwnTasks hasTaskAbove={opened.invitationCount > 0 || shares.hasTask} toDos={toDos} />
+          <OwnTasks hasTaskAbove={taskCards.hasAnyTask} toDos={toDos} />
           <RunningNow actions={unlessWithheld(() => data.running?.nodes) ?? []} />
         </Columns>
         {await loadSplits(visit)}

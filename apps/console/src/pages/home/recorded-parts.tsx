@@ -25,7 +25,7 @@ const document = graphql(`
 `);
 
 /** One line, while the member can still object to an unanswered part in one of the latest records. */
-export async function tellOfRecordedParts(visit: MemberVisit, firm: Firm, tasks: readonly Waiting[]) {
+export async function loadRecordedPartsNotice(visit: MemberVisit, firm: Firm, tasks: readonly Waiting[]) {
   const { t, format, linkAs } = visit;
   if (!uses(visit, 'recorded') || isClosed(visit)) return null;
   const { recordedActions } = await visit.query(document, { firm: firm.id });

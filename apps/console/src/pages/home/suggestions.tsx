@@ -40,15 +40,16 @@ function Entry({ suggestion, firm, isOnlyLink }: EntryProps) {
   const href = linkTo('suggestions', suggestion.id);
   const interest = t('suggestion.interested', { count: suggestion.answerCount });
   if (isOnlyLink) return <Task title={question} href={href} note={interest} />;
+  const link = <a href={href}>{question}</a>;
   if (!firm)
     return (
-      <Task title={<a href={href}>{question}</a>} note={interest}>
+      <Task title={link} note={interest}>
         {suggestion.viewerMayOpen && <OpenThis of={suggestion} />}
       </Task>
     );
   return (
     <Task
-      title={<a href={href}>{question}</a>}
+      title={link}
       note={joinWithDots(
         interest,
         t('suggestion.noOrder', { kind: suggestion.kind }),

@@ -216,7 +216,7 @@ function PublishTotals({ values, members, reportingFirms }: PublishTotalsProps) 
 
 export async function firmsPage(visit: MemberVisit, cluster: ChosenCluster): Promise<PageContent> {
   const { t, format, firm } = visit;
-  const previousYear = Number(format.field(format.now).slice(0, 'YYYY'.length)) - 1;
+  const previousYear = Number(format.year(format.now)) - 1;
   const years = [previousYear, previousYear - 1, previousYear - 2];
   const year = readChoice(visit, 'year', years) ?? previousYear;
   const data = await visit.query(firmsDocument, { id: cluster.id, year });

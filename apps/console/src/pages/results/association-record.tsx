@@ -1,6 +1,5 @@
 // Shows how well the association keeps its own commitments, such as paying on time. Every member sees it.
 // Each measure is a ratio: `k` cases out of `n`.
-import { localYear } from '@jointly/kernel';
 import { graphql, type ResultField } from '../../api/graphql';
 import { Card, EmptyState, Facts, Table, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
@@ -138,7 +137,7 @@ export async function associationPage(visit: MemberVisit): Promise<PageContent |
   const chosenYear = readWholeNumber(visit, 'year', 2000, 2199) ?? null;
   const record = await loadAssociationRecord(visit, chosenYear);
   if (!record) return undefined;
-  const thisYear = Number(localYear(format.now, format.timeZone));
+  const thisYear = Number(format.year(format.now));
   const tabs = [thisYear - 2, thisYear - 1, thisYear].map((year) => ({
     href: withParameter(visit, 'year', String(year)),
     label: String(year),

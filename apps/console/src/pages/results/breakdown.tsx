@@ -3,6 +3,7 @@ import { withQuery } from '../../address/with-query';
 import { Tabs } from '../../components';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import { ByAction, ByKind, ByMember, ByMonth, type BreakdownProps } from './tables';
+import { noFirm } from '../../address/no-firm';
 
 const tables = { actions: ByAction, members: ByMember, kinds: ByKind, months: ByMonth };
 const names = Object.keys(tables) as (keyof typeof tables)[];
@@ -11,7 +12,7 @@ const names = Object.keys(tables) as (keyof typeof tables)[];
 export function linkToPart({ address, linkAs }: MemberVisit, ...part: string[]): string {
   const choices = [...address.searchParams].filter(([name]) => ['from', 'until', 'cluster', 'kind'].includes(name));
   // A link without a firm shows the page to the viewer as an officer.
-  return withQuery(linkAs(undefined, 'results', ...part), Object.fromEntries(choices));
+  return withQuery(linkAs(noFirm, 'results', ...part), Object.fromEntries(choices));
 }
 
 export function Breakdown({ part, ...props }: BreakdownProps & { readonly part: string | undefined }) {

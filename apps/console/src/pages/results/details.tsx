@@ -12,6 +12,7 @@ import { AssociationRecord, loadRecordOfPeriod } from './association-record';
 import { resultsDocument, type Selection } from './query';
 import { Reconciliation } from './reconciliation';
 import { listAssociationLines } from '../../parts/results/associations-part';
+import { noFirm } from '../../address/no-firm';
 
 const document = graphql(
   `
@@ -117,8 +118,6 @@ function Savings({ of: { total, hardShare } }: Props) {
 function Trust({ of: { total, keptByKind } }: Props) {
   const { t, linkAs } = useMemberVisit();
   if (total.kept.n === 0) return null;
-  // A link without a firm shows the page to the viewer as an officer.
-  const noFirm = undefined;
   const memberRecordsLink = <a href={`${linkAs(noFirm, 'members')}?sort=record`}>{t('results.trust.records')}</a>;
   return (
     <Card title={t('results.trust.title', total.kept)} note={t('results.trust.help')} footer={memberRecordsLink}>

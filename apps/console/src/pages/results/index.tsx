@@ -31,7 +31,9 @@ export const results: Page = async (visit, part) => {
   const startOfResults = findStartOfResults(visit, orThrow(choices.association, 'the association'));
   const waiting = await loadWaitingResults(visit);
   const notice = waiting && <ProvisionalResults of={waiting} />;
-  if (!waiting || asksForFile(visit) || !(await hasNoResultsSince(visit, startOfResults)))
+  // Until the first past actions are approved, the page lists what they will add.
+  const showsOnlyWaiting = waiting && !asksForFile(visit) && (await hasNoResultsSince(visit, startOfResults));
+  if (!showsOnlyWaiting)
     return loadPeriodPage(visit, { part, startOfResults, clusters: choices.clusters?.nodes ?? [], notice });
   return withHeader(
     { title: t('results.title'), note: who.association?.name, actions: <PrintButton /> },

@@ -8,8 +8,9 @@ import { withQuery } from '../../address/with-query';
 import { Field, Tabs } from '../../components';
 import { uses } from '../../components/shell/sections';
 import type { Clusters } from './query';
+import { listDownloadParameters } from '../../address/wrong-values';
 
-export const asksForFile = ({ address }: MemberVisit): boolean => /[?&.]download=/.test(address.search);
+export const asksForFile = (visit: MemberVisit): boolean => listDownloadParameters(visit).length > 0;
 
 /**
  * Returns the start of the period that applies if the address names no days. Programs that download from the first
@@ -17,8 +18,8 @@ export const asksForFile = ({ address }: MemberVisit): boolean => /[?&.]download
  */
 export async function loadDefaultStart(visit: MemberVisit, isFirstPage: boolean): Promise<string> {
   const { start, end } = readPeriod(visit);
-  const isReleasedFile = isFirstPage && asksForFile(visit);
-  const period = start || end || isReleasedFile ? lastTwelveMonths(visit) : await loadUsualPeriod(visit);
+  const isFileOfFirstPage = isFirstPage && asksForFile(visit);
+  const period = start || end || isFileOfFirstPage ? lastTwelveMonths(visit) : await loadUsualPeriod(visit);
   return period.start;
 }
 
@@ -47,7 +48,7 @@ export function chosenPeriod(visit: MemberVisit, { startOfResults, defaultStart 
 export function findNamedPeriods(visit: MemberVisit, { startOfResults, defaultStart }: Starts) {
   const { t, format, address } = visit;
   const firstDay = format.field(startOfResults);
-  const year = Number(format.field(format.now).slice(0, 4));
+  const year = Number(format.year(format.now));
   const offered = [
     { label: t('results.periods.twelveMonths'), from: format.field(lastTwelveMonths(visit).start), until: '' },
     { label: t('results.periods.thisYear'), from: `${year}-01-01`, until: '' },

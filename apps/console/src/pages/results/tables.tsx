@@ -3,7 +3,7 @@ import { EmptyState, Table, type TableColumns } from '../../components';
 import { isCompared } from '../../parts/results/calculation';
 import { chooseSort, estimatedAndProvenColumns, hasEstimate, sortByEstimate } from '../../parts/results/estimate';
 import { lastMomentBefore } from '../../texts/moments';
-import { hasResults } from '../../parts/results/headline';
+import { describeRatio, hasResults } from '../../parts/results/headline';
 import { noteOpenSale } from '../../parts/results/open-sale';
 import { joinWithDots } from '../../texts/join';
 import { folders } from '../../parts/joint-actions/folders';
@@ -22,12 +22,14 @@ const pageSize = 300;
 
 const mostRowsWithoutSearch = 20;
 
+type WithKept = Pick<Results['total'], 'kept'>;
+
 /** The column of commitments, of which `k` out of `n` were kept. It appears if any were due. */
-const keptColumn = ({ t }: Visit, rows: readonly Pick<Results['total'], 'kept'>[]) =>
+const keptColumn = (visit: Visit, rows: readonly WithKept[]) =>
   rows.some(({ kept }) => kept.n > 0) && {
-    label: t('results.trust.kept'),
-    value: ({ kept }: Pick<Results['total'], 'kept'>) => (kept.n ? kept.k / kept.n : null),
-    cell: ({ kept }: Pick<Results['total'], 'kept'>) => (kept.n ? t('results.share', kept) : '–'),
+    label: visit.t('results.trust.kept'),
+    value: ({ kept }: WithKept) => (kept.n ? kept.k / kept.n : null),
+    cell: ({ kept }: WithKept) => describeRatio(visit, kept),
     place: 'brief' as const,
   };
 

@@ -3,7 +3,7 @@ import { graphql, type ResultField } from '../../api/graphql';
 import { Card, Facts, Figure, Notice, SavingBar } from '../../components';
 import type { Page } from '../../page';
 import { EstimateCard, isCompared, savingFields } from '../../parts/results/calculation';
-import { add, isZero, negate } from '../../parts/money/amounts';
+import { add, isZero, negate, subtract } from '../../parts/money/amounts';
 import { useVisit, type Visit } from '../../visit';
 import { groupBy } from '@jointly/kernel';
 import { sumValues } from '../../components/table/columns';
@@ -129,7 +129,7 @@ type Purchase = ResultField<typeof document, 'bulkPurchase'>;
 function listCosts({ t, format }: Visit, { part }: Purchase, cost: Money): [label: string, amount: string][] {
   const lines = (part?.allocations ?? [])
     .flatMap((allocation) => allocation.lines)
-    .map(({ kind, amount, tax }) => ({ kind, amount: tax ? add(amount, negate(tax)) : amount }));
+    .map(({ kind, amount, tax }) => ({ kind, amount: tax ? subtract(amount, tax) : amount }));
   const linesByLabel = groupBy(lines, ({ kind }) => t(`saving.costKinds.${kind}`));
   const sums = [...linesByLabel].map(([label, linesOfKind]) => ({
     label,

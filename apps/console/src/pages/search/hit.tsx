@@ -9,6 +9,7 @@ import { joinWithCommas } from '../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import type { Hit, Subject } from './search.query';
 import { getReference } from '../../parts/money/reference';
+import { noFirm } from '../../address/no-firm';
 
 function Member({ of }: { readonly of: Subject<'Enterprise'> }) {
   const { t, format, linkTo } = useMemberVisit();
@@ -21,9 +22,6 @@ function Member({ of }: { readonly of: Subject<'Enterprise'> }) {
 }
 
 const maxFilterLength = 100;
-
-/** A link without a firm shows the page to the viewer as an officer. */
-const noFirm = undefined;
 
 /** A supplier has no page of its own, so the link leads to the list of suppliers, filtered by its name. */
 function Supplier({ of }: { readonly of: Subject<'Supplier'> }) {

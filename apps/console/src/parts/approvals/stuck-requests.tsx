@@ -3,7 +3,7 @@ import { idsOf } from '@jointly/kernel';
 import { graphql, type ResultRow } from '../../api/graphql';
 import { Notice, RowMenu, Task } from '../../components';
 import { joinWithCommas } from '../../texts/join';
-import { isClosed, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
+import { isClosed, isViewer, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { RejectForm } from './decisions';
 import { askAboutEntry } from './entry-question';
 
@@ -58,7 +58,7 @@ export async function loadStuckRequests(visit: MemberVisit, tasks: readonly Offi
     if (noApprover) return true;
     // An officer's tasks name only the first records of a long list.
     const hasTask = (person: { readonly id: string }) =>
-      person.id === visit.who.me?.person?.id || (recordedAction ? officerIds : subjectIds).has(person.id);
+      isViewer(visit.who, person) || (recordedAction ? officerIds : subjectIds).has(person.id);
     return waitsFor.length > 0 && !subjectIds.has(id) && !waitsFor.some(hasTask);
   });
   return { requests, mayHaveMore: lists.some((list) => list.length === mostListed) };

@@ -13,8 +13,10 @@ import type { LoadedList } from './load-list';
 import { isAsked } from './said';
 import { SourceFields } from './source';
 
+type List = LoadedList<unknown>;
+
 interface Props {
-  readonly of: LoadedList<unknown>;
+  readonly of: List;
 }
 
 /**
@@ -31,10 +33,10 @@ const shorten = (text: string, maxLength: number): string =>
   text.length > maxLength ? `${text.slice(0, maxLength)}…` : text;
 
 /** Finds the open question that asks which column has this meaning. */
-const findColumnQuestion = ({ questions }: Props['of'], meaning: string) =>
+const findColumnQuestion = ({ questions }: List, meaning: string) =>
   questions.find(({ code }) => code === `COLUMN:${meaning}`);
 
-function listSlots(list: Props['of']): Slot[] {
+function listSlots(list: List): Slot[] {
   const { meanings, several = [] } = list.kind;
   return meanings.flatMap((meaning) => {
     const mappedColumns = findColumnQuestion(list, meaning)
@@ -47,14 +49,14 @@ function listSlots(list: Props['of']): Slot[] {
 }
 
 /** Whether the person has to choose a slot's column, since several fit or none was found. */
-const isOpen = (list: Props['of'], { meaning }: Slot): boolean =>
+const isOpen = (list: List, { meaning }: Slot): boolean =>
   Boolean(findColumnQuestion(list, meaning)) ||
   list.faults.some(({ code, values }) => code === 'NO_COLUMN' && values['meaning'] === meaning);
 
-const isSourceOpen = (list: Props['of']): boolean => isAsked(list, 'SHEET', 'HEADING_ROW');
+const isSourceOpen = (list: List): boolean => isAsked(list, 'SHEET', 'HEADING_ROW');
 
 /** The fields that stand among the open questions, and not in the card of the columns. */
-export function listOpenColumnFields(list: Props['of']) {
+export function listOpenColumnFields(list: List) {
   const openSlots = listSlots(list).filter((slot) => isOpen(list, slot));
   const fields = openSlots.map((slot) => <ColumnChoice of={list} slot={slot} />);
   return list.source && isSourceOpen(list) ? [<SourceFields {...list.source} />, ...fields] : fields;
@@ -64,7 +66,7 @@ export function listOpenColumnFields(list: Props['of']) {
  * Whether a slot is shown at once, and not folded away. A slot is shown if it has a column. The
  * first slot of a meaning is also shown if the list still needs that meaning, or if it can have one value for all rows.
  */
-function isInView(list: Props['of'], { meaning, index, column }: Slot): boolean {
+function isInView(list: List, { meaning, index, column }: Slot): boolean {
   if (column) return true;
   if (index > 0) return false;
   // A list needs a column for one meaning of each group in `needs`.
@@ -106,13 +108,13 @@ export function Mapping({ of: list }: Props) {
 }
 
 /** Returns a function that translates a meaning into the name of its field. */
-const useFieldName = ({ kind }: Props['of']) => {
+const useFieldName = ({ kind }: List) => {
   const { t } = useVisit();
   return (meaning: string): string => t.optional(`list.meanings.${kind.name}.${meaning}`) ?? meaning;
 };
 
 /** The meanings that have one value for all rows. */
-function listUsedConstants(list: Props['of']): string[] {
+function listUsedConstants(list: List): string[] {
   const hasTypedConstant = (meaning: string) => Boolean(list.said[`answer.ALL:${meaning}`]);
   const hasColumn = (meaning: string) => list.columns.some((column) => column.meaning === meaning);
   const possibleConstants = list.kind.constants ?? [];
@@ -120,11 +122,11 @@ function listUsedConstants(list: Props['of']): string[] {
 }
 
 /** A mistyped constant makes rows wrong, so its field is then not folded away with the confirmed columns. */
-const listConstantsInView = (list: Props['of']): string[] =>
+const listConstantsInView = (list: List): string[] =>
   list.isConfirmed && list.rows.some(({ status }) => status === 'WRONG') ? listUsedConstants(list) : [];
 
 /** The names of the fields that have one value for all rows, by their meanings. */
-export function useConstantNames(list: Props['of']): Record<string, string> {
+export function useConstantNames(list: List): Record<string, string> {
   const nameOf = useFieldName(list);
   return Object.fromEntries(listUsedConstants(list).map((meaning) => [meaning, nameOf(meaning)]));
 }

@@ -164,10 +164,12 @@ function alignUnusedColumns(earlier: Said, said: Said, shownLayout: Said): Said 
   for (const [subject, answer] of listSettingsWithPrefix(said, 'answer.UNUSED_')) {
     const question = `answer.UNUSED_${subject}`;
     const column = `column.${subject.split(':')[1]}`;
-    if (!earlier[question]) continue;
-    if (answer !== earlier[question] && said[column] === earlier[question])
-      aligned[column] = answer === 'IGNORE' ? 'none' : answer;
-    else if (shownLayout[column] === answer && said[column] !== answer) aligned[question] = 'IGNORE';
+    const earlierAnswer = earlier[question];
+    if (!earlierAnswer) continue;
+    const isOnlyAnswerChanged = answer !== earlierAnswer && said[column] === earlierAnswer;
+    const isColumnChanged = shownLayout[column] === answer && said[column] !== answer;
+    if (isOnlyAnswerChanged) aligned[column] = answer === 'IGNORE' ? 'none' : answer;
+    else if (isColumnChanged) aligned[question] = 'IGNORE';
   }
   return aligned;
 }

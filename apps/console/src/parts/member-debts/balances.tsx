@@ -37,7 +37,10 @@ const document = graphql(
 
 async function loadBalances(visit: MemberVisit, firm: Firm, hasParts: boolean) {
   const data = uses(visit, 'recorded') ? await visit.query(document, { firm: firm.id, hasParts }) : undefined;
-  return { balances: data?.enterprise?.memberBalances ?? [], awaited: data?.enterprise?.unconfirmedClaims ?? [] };
+  return {
+    balances: data?.enterprise?.memberBalances ?? [],
+    unconfirmedClaims: data?.enterprise?.unconfirmedClaims ?? [],
+  };
 }
 type Balance = Awaited<ReturnType<typeof loadBalances>>['balances'][number];
 
@@ -92,14 +95,14 @@ function SumWithParts({ firm, title, debts }: SumProps) {
 /** The cards for Money, and whether the member has to pay anybody. */
 export async function loadMemberDebts(visit: MemberVisit, firm: Firm) {
   const { t, format } = visit;
-  const { balances, awaited } = await loadBalances(visit, firm, true);
+  const { balances, unconfirmedClaims } = await loadBalances(visit, firm, true);
   const question = await loadShareQuestion(visit, firm);
   const open = balances.filter(({ net }) => !isZero(net));
   const settled = balances.flatMap((balance) => {
     const debts = difference(balance.debts ?? [], listPartsOfNet(balance));
     return debts.length > 0 ? [<SumWithParts firm={firm} title={format.name(balance.enterprise)} debts={debts} />] : [];
   });
-  const unconfirmed = sum(awaited.map((debt) => debt.unconfirmed));
+  const unconfirmed = sum(unconfirmedClaims.map((debt) => debt.unconfirmed));
   const show = (balance: Balance) => (
     <SumWithParts firm={firm} title={nameBalance(visit, balance)} debts={listPartsOfNet(balance)} />
   );
@@ -114,7 +117,7 @@ export async function loadMemberDebts(visit: MemberVisit, firm: Firm) {
             <SumWithParts
               firm={firm}
               title={t('memberDebts.awaited', { amount: format.money(unconfirmed) })}
-              debts={awaited}
+              debts={unconfirmedClaims}
             />
           )}
         </Card>
@@ -130,7 +133,7 @@ export async function loadMemberDebts(visit: MemberVisit, firm: Firm) {
 }
 
 /** The sums for Home. */
-export async function tellOfMemberDebts(visit: MemberVisit, firm: Firm) {
+export async function loadMemberDebtTotals(visit: MemberVisit, firm: Firm) {
   const { t, format, linkAs } = visit;
   const { balances } = await loadBalances(visit, firm, false);
   const nets = balances.map(({ net }) => net);

@@ -14,7 +14,7 @@ export const typeMoney = ({ format }: Visit, { amount, currency }: Debt['open'])
   currency,
 });
 
-const toMark = (visit: Visit, { recordedAction, debtor, repaid, open }: Debt) => ({
+const toRepayment = (visit: Visit, { recordedAction, debtor, repaid, open }: Debt) => ({
   recordId: recordedAction?.id,
   debtorId: debtor?.id,
   total: typeMoney(visit, add(repaid, open)),
@@ -30,7 +30,7 @@ export function RepaidTicks({ firm, debts }: { readonly firm: Firm; readonly deb
   const ticks = Object.values(groupBy(claims, ({ debtor }) => debtor?.id ?? '')).map((ofDebtor) => {
     const total = sum(ofDebtor.map(({ open }) => open));
     return (
-      <Checkbox name="ticks" value={JSON.stringify(ofDebtor.map((debt) => toMark(visit, debt)))}>
+      <Checkbox name="ticks" value={JSON.stringify(ofDebtor.map((debt) => toRepayment(visit, debt)))}>
         {total && t('memberDebts.tick', { name: format.name(ofDebtor[0]?.debtor), amount: format.money(total) })}
       </Checkbox>
     );

@@ -5,7 +5,7 @@ import { Notice, Stat } from '../../components';
 import type { Money } from '../../texts/formatter';
 import { joinWithDots } from '../../texts/join';
 import { useVisit, type Visit } from '../../visit';
-import { isAboveZero, isZero, withoutSign } from './amounts';
+import { isAboveZero, isBelowZero, isZero, withoutSign } from './amounts';
 
 export const balanceFields = graphql(`
   fragment BalanceFields on BookSummary {
@@ -110,6 +110,6 @@ export function BalanceStat({
 /** Says what to check if the money on hand is below zero. */
 export function NegativeBalance({ of: money }: { readonly of: Money }) {
   const { t } = useVisit();
-  if (Number(money.amount) >= 0) return null;
+  if (!isBelowZero(money)) return null;
   return <Notice tone="bad">{t('money.negativeBalance', { form: t('opening.page') })}</Notice>;
 }

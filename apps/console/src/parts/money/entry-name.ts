@@ -3,6 +3,7 @@ import type { NameIn, Translate } from '@jointly/languages';
 import { joinWithCommas } from '../../texts/join';
 import type { MemberVisit } from '../../visit';
 import { plus } from './amounts';
+import type { Money } from '../../texts/formatter';
 
 interface Entry {
   readonly at: string;
@@ -10,7 +11,7 @@ interface Entry {
   readonly correctsDay?: boolean;
   readonly kind: NameIn<'money.entryKinds'>;
   readonly item: { readonly id: string; readonly isPrepayment: boolean; readonly isOutlay?: boolean | null } | null;
-  readonly amount: { readonly amount: string; readonly currency: string };
+  readonly amount: Money;
 }
 
 /**

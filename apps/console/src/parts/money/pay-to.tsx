@@ -7,6 +7,7 @@ import { Due } from '../tasks/rows';
 import { isAboveZero } from './amounts';
 import { OwedParts } from './owed';
 import type { ToPay } from './to-pay.query';
+import { countDecimals } from '../../texts/decimals';
 
 /** Members are told for 60 days that the account was changed. */
 const warningPeriod = days(60);
@@ -25,22 +26,22 @@ export function PayTo({ of: payment, isCodeOpen, children }: Props) {
     <Notice tone="wait">{t('money.pay.entered', { amount: format.money(entered) })}</Notice>
   );
   if (payment.isAllEntered) return <>{enteredNotice}</>;
-  const isAll = amount.amount === owed.open.amount;
+  const isWholeDebt = amount.amount === owed.open.amount;
   const isPayable = isAboveZero(amount) && !isClosed(visit);
   const plainAmount = format.number(amount.amount, {
     numberingSystem: 'latn',
     useGrouping: false,
-    minimumFractionDigits: amount.amount.split('.')[1]?.length,
+    minimumFractionDigits: countDecimals(amount.amount),
   });
   return (
-    <Card title={t(isAll ? 'money.youOwe' : 'money.pay.left')} note={book?.title} isFlush>
+    <Card title={t(isWholeDebt ? 'money.youOwe' : 'money.pay.left')} note={book?.title} isFlush>
       <div class="body payment">
         <div class="to-copy">
           <Figure value={amount} />
           {isPayable && <Copy label={t('common.amount')} text={plainAmount} />}
         </div>
         <Row>
-          {!isAll && <small>{t('money.pay.inAll', { amount: format.exact(owed.open) })}</small>}
+          {!isWholeDebt && <small>{t('money.pay.inAll', { amount: format.exact(owed.open) })}</small>}
           {dueAt && !isAboveZero(owed.overdue) && <Due at={dueAt} isByDay isFirst={payment.hasLaterBills} />}
           <OwedParts of={owed} />
           {children}

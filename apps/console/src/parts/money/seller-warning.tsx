@@ -1,5 +1,7 @@
-import { Notice } from '../../components';
+import { Notice, present } from '../../components';
 import { useMemberVisit } from '../../visit';
+import { withQuery } from '../../address/with-query';
+import { noFirm } from '../../address/no-firm';
 
 interface SellerWarningProps {
   readonly missing: readonly string[];
@@ -12,25 +14,20 @@ export function SellerWarning({ missing, buyerLink }: SellerWarningProps) {
   // The seller is the consortium whose book (set of accounts) the page is about, or else the association.
   const { t, linkAs, book: consortium } = useMemberVisit();
   const isAssociationSeller = !consortium;
-  // The links lead to officers' pages, so they name no member firm to act for.
-  const noFirm = undefined;
-  const bookParameter = consortium ? `?book=${consortium.id}` : '';
-  const detailsLink = `${linkAs(noFirm, 'invoices', 'details')}${bookParameter}`;
+  const detailsLink = withQuery(linkAs(noFirm, 'invoices', 'details'), { book: consortium?.id });
+  const gapsInDetails = present([
+    (missing.includes('address') || missing.includes('taxNumber')) && t('invoices.missing.details'),
+    missing.includes('taxNote') && t('invoices.missing.taxNote'),
+    missing.includes('memberAddress') && t('invoices.missing.memberAddress'),
+  ]);
   if (missing.length === 0) return null;
   return (
     <Notice tone="wait">
-      {missing.some((name) => name === 'address' || name === 'taxNumber') && (
+      {gapsInDetails.map((text) => (
         <p>
-          {t('invoices.missing.details')} <a href={detailsLink}>{t('invoices.details.title')}</a>
+          {text} <a href={detailsLink}>{t('invoices.details.title')}</a>
         </p>
-      )}
-      {(['taxNote', 'memberAddress'] as const)
-        .filter((name) => missing.includes(name))
-        .map((name) => (
-          <p>
-            {t(`invoices.missing.${name}`)} <a href={detailsLink}>{t('invoices.details.title')}</a>
-          </p>
-        ))}
+      ))}
       {buyerLink && missing.some((name) => name.startsWith('buyer')) && (
         <p>
           {t(missing.includes('buyerAddress') ? 'invoices.missing.buyer' : 'invoices.missing.buyerTaxNumber')}{' '}

@@ -1,21 +1,19 @@
 import { joinWithCommas } from '../../texts/join';
 import type { Visit } from '../../visit';
-import { padToCurrencyDigits } from '../money/amounts';
 import { beforeTax } from '../money/registered';
-
-type Amount = Readonly<Record<'amount' | 'currency', string>>;
+import type { Money, Quantity } from '../../texts/formatter';
 
 interface Line {
   /** An article or a grade. The one line of a purchase has no name. */
   readonly name: string;
-  readonly quantity: Readonly<Record<'value' | 'unit', string>>;
-  readonly price?: Amount | null;
+  readonly quantity: Quantity;
+  readonly price?: Money | null;
   readonly isBeforeTax?: boolean | null;
 }
 
 interface Order {
   readonly lines: readonly Line[];
-  readonly amount?: Amount | null | undefined;
+  readonly amount?: Money | null | undefined;
   readonly start?: string | null | undefined;
   readonly end?: string | null | undefined;
 }
@@ -26,7 +24,7 @@ function describeLine(visit: Visit, line: Line): string {
   const limit =
     price &&
     t(name ? 'phone.atLeast' : 'phone.atMost', {
-      price: `${format.exact(padToCurrencyDigits(price))} ${price.currency}`,
+      price: format.money(price),
       unit: quantity.unit,
     });
   return joinWithCommas(`${name && `${name}: `}${format.quantity(quantity)}`, limit && beforeTax(visit, line, limit));

@@ -122,7 +122,7 @@ function Participation({ quarters, ...stat }: StatProps) {
   // The running quarter's count is still growing, and would look like a fall.
   const finished = quarters.filter(({ isOver }) => isOver);
   const values = finished.map(({ participants }) => participants?.k ?? null);
-  const figure = total?.n ? { value: total.k, unit: t('home.tookPart', { k: total.k, n: total.n }) } : { value: '–' };
+  const figure = total?.n ? { value: total.k, unit: t('home.tookPart', total) } : { value: '–' };
   return (
     <Stat {...stat} label={t('home.participation')} {...figure}>
       {values.length > 1 && <LineChart label={t('results.takenPart')} values={values} {...buildAxis(finished)} />}

@@ -47,7 +47,7 @@ function withExactProof(visit: MemberVisit, request: Proposal, change: Change): 
 }
 
 /** With payers, OUTSIDE does not mean that all is settled. */
-function withExactSettlement(change: Change, _index: number, changes: readonly Change[]): Change {
+function withExactSettlement(change: Change, changes: readonly Change[]): Change {
   if (change.field !== 'settlement') return change;
   const bearer = changes.find(({ field }) => field === 'defaultBorneBy');
   const restate = (side: 'before' | 'after') =>
@@ -57,16 +57,20 @@ function withExactSettlement(change: Change, _index: number, changes: readonly C
 
 /** Orders the changes, and leaves out those that the heading states or that go without saying. */
 export function withOrderedChanges(visit: MemberVisit, request: Proposal): Proposal {
-  const [amount, total] = ['amount', 'total'].map((field) => getNewValue(request.changes ?? [], field)[0]?.money);
-  const obvious = ['command', 'title', isEqual(amount, total) && 'amount', !uses(visit, 'clusters') && 'clusterId'];
-  const changes =
-    request.changes &&
-    withoutRepeats(request.changes).filter(
-      ({ field, before, after }) => !obvious.includes(field) || (before.length > 0 && !isEqual(before, after)),
-    );
-  if (!changes) return request;
+  if (!request.changes) return request;
+  const allChanges = withoutRepeats(request.changes);
+  const [amount, total] = ['amount', 'total'].map((field) => getNewValue(allChanges, field)[0]?.money);
+  const obviousFields = [
+    'command',
+    'title',
+    isEqual(amount, total) && 'amount',
+    !uses(visit, 'clusters') && 'clusterId',
+  ];
+  const changes = allChanges.filter(
+    ({ field, before, after }) => !obviousFields.includes(field) || (before.length > 0 && !isEqual(before, after)),
+  );
   const placeOf = (field: string) => (fieldOrder.includes(field) ? fieldOrder.indexOf(field) : fieldOrder.length);
-  const exactChanges = changes.map((change) => withExactProof(visit, request, change)).map(withExactSettlement);
+  const exactChanges = changes.map((change) => withExactSettlement(withExactProof(visit, request, change), changes));
   return { ...request, changes: withFormLabels(visit, sortBy(exactChanges, [({ field }) => placeOf(field)])) };
 }
 

@@ -10,6 +10,7 @@ import { moneyFields } from '../joint-actions/summary';
 import { isAboveZero, isBelowZero, isZero, negate } from '../money/amounts';
 import { nameSome } from '../tasks/approvers';
 import { describeSaving, hasEstimate, isOnlyEstimated } from './estimate';
+import { noFirm } from '../../address/no-firm';
 
 const document = graphql(
   `
@@ -39,14 +40,9 @@ const document = graphql(
 );
 type Waiting = ResultField<typeof document, 'waitingResults'>;
 
-/** A link without a firm shows the page to the viewer as an officer. */
-const noFirm = undefined;
-
-const getYear = ({ format }: MemberVisit, at: string): string => format.field(at).slice(0, 4);
-
 /** Leads to the results of the calendar years that these days span. */
 export function linkToResultsOf(visit: MemberVisit, days: readonly string[]): string {
-  const years = days.map((day) => getYear(visit, day)).sort();
+  const years = days.map((day) => visit.format.year(day)).sort();
   return withQuery(visit.linkAs(noFirm, 'results'), { from: `${years[0]}-01-01`, until: `${years.at(-1)}-12-31` });
 }
 
@@ -94,7 +90,7 @@ export function ProvisionalResults({ of: waiting }: { readonly of: Waiting }) {
   const { t, linkAs, who, address } = visit;
   const { actions: count, firstHappenedAt, lastHappenedAt, approvals } = waiting;
   if (!firstHappenedAt || !lastHappenedAt) return null;
-  const years = uniq([firstHappenedAt, lastHappenedAt].map((day) => getYear(visit, day))).join('–');
+  const years = uniq([firstHappenedAt, lastHappenedAt].map((day) => visit.format.year(day))).join('–');
   const mayApprove = approvals.some(({ persons }) => persons.some((person) => isViewer(who, person)));
   const href = linkAs(noFirm, mayApprove ? 'tasks' : 'recorded');
   return (

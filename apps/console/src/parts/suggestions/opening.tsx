@@ -6,6 +6,7 @@ import type { GivenFigure } from '../../components/expected';
 import type { FormProps } from '../../components/form';
 import { useMemberVisit, VisitContext, type MemberVisit } from '../../visit';
 import { withQuery } from '../../address/with-query';
+import { noFirm } from '../../address/no-firm';
 
 const document = graphql(`
   query SuggestionToOpen($id: ID!) {
@@ -30,7 +31,6 @@ const foldersByKind = { PURCHASE: 'purchases', SALE: 'sales', MACHINE: 'equipmen
 
 export function OpenThis({ of: { id, kind } }: { readonly of: Pick<Suggestion, 'id' | 'kind'> }) {
   const { t, linkAs } = useMemberVisit();
-  const noFirm = undefined;
   const href = withQuery(linkAs(noFirm, foldersByKind[kind], 'new'), { suggestion: id });
   return <LinkButton href={href}>{t('suggestion.open.button')}</LinkButton>;
 }

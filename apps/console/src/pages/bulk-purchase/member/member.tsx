@@ -28,7 +28,7 @@ import { describePurchase } from '../../../parts/deals/deal';
 export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string): Promise<PageContent | undefined> {
   const loaded = await loadPurchase(visit, firm, id, readQuantity(visit));
   if (!loaded) return undefined;
-  const { parts: pageData, proposals } = loaded;
+  const { pageData, proposals } = loaded;
   const { purchase } = pageData;
   const invoices = await loadInvoices(visit, purchase, firm.id);
   const billChanges = await loadBillChanges(visit, id, firm.id);
@@ -108,7 +108,7 @@ export async function loadPurchase(
     problem: visit.refused ? undefined : problem,
     rules: association?.rules,
   };
-  return { parts: pageData, proposals };
+  return { pageData, proposals };
 }
 
 /**

@@ -9,7 +9,7 @@ import { dealInWords, describePurchase } from '../../../parts/deals/deal';
 
 /** The form leads to the purchase's page, which says whether the order counts, and what to pay in advance. */
 export const suggestedOrder: SuggestedForm = async (visit, firm, id, opened) => {
-  const pageData = (await loadPurchase(visit, firm, id, opened.quantity?.value))?.parts;
+  const pageData = (await loadPurchase(visit, firm, id, opened.quantity?.value))?.pageData;
   const mutation = pageData && findAnswerMutation(pageData.purchase);
   if (!mutation) return null;
   const submit = nameButton(visit, pageData);
@@ -45,14 +45,8 @@ function nameButton({ t, format }: MemberVisit, pageData: Parts): string | undef
 }
 
 /** Leads to the purchase's page, where the member sees the price before it orders. */
-function AskForQuantity({
-  firm,
-  purchase: {
-    id,
-    item: { unit },
-    packSize,
-  },
-}: Parts) {
+function AskForQuantity({ firm, purchase: { id, item, packSize } }: Parts) {
+  const { unit } = item;
   const { t, format, linkAs } = useMemberVisit();
   const hint = packSize && t('purchase.answer.packSize', { size: format.quantity({ value: packSize, unit }) });
   return (

@@ -38,9 +38,12 @@ async function compareWithMembers(names: readonly string[], visit: MemberVisit) 
   });
 }
 
+/** Other forms send the same mutation without this box. */
+const hasTypedNames = (form: FormData, visit: MemberVisit) => form.has('names') && isCoordinator(visit);
+
 /** Turns the box `names` into the mutation's list. */
 export const sendNames: Check = async (form, visit) => {
-  if (!form.has('names') || !isCoordinator(visit)) return form;
+  if (!hasTypedNames(form, visit)) return form;
   const text = readText(form, 'names');
   const names = text.length > mostNames * longestName ? [] : readNames(text);
   if (names.length === 0 || names.length > mostNames || names.some(({ length }) => length > longestName))
@@ -50,13 +53,13 @@ export const sendNames: Check = async (form, visit) => {
 };
 
 export const askAboutDoubtfulNames: Ask = (form, visit) => {
-  if (!form.has('names') || !isCoordinator(visit)) return [];
+  if (!hasTypedNames(form, visit)) return [];
   const names = listDoubtfulNames(readText(form, 'names')).slice(0, 5).join(' · ');
   return names ? [question('DOUBTFUL_NAMES', names, { names }, 'names')] : [];
 };
 
 export const askAboutSimilarNames: Ask = async (form, visit) => {
-  if (!form.has('names') || !isCoordinator(visit)) return [];
+  if (!hasTypedNames(form, visit)) return [];
   const compared = await compareWithMembers(readNames(readText(form, 'names')), visit);
   const names = compared.flatMap(({ row, similar }) => (similar ? `${row.name} (${similar})` : [])).join(' · ');
   return names ? [question('SIMILAR_NAMES', names, { names })] : [];

@@ -7,12 +7,12 @@ import type { Page } from '../../../page';
 import { lastMomentBefore } from '../../../texts/moments';
 import {
   firmShown,
-  withParameter,
   isDownload,
   isOnlyAuditor,
   keepsBooks,
   useMemberVisit,
   VisitContext,
+  withParameter,
   type MemberVisit,
 } from '../../../visit';
 import { detailsPage } from './details';
@@ -22,6 +22,7 @@ import { withBook } from '../../../parts/joint-actions/book';
 import { withHeader, printPage } from '../../../parts/page-content';
 import { isAnyUnknown } from '../../../address/unknown-ids';
 import { joinWithDots } from '../../../texts/join';
+import { noFirm } from '../../../address/no-firm';
 
 const listDocument = graphql(
   `
@@ -59,9 +60,6 @@ const document = graphql(
   `,
   [invoiceFields],
 );
-
-/** A link that is built with `linkAs(noFirm, …)` names no firm for the viewer to act for. */
-const noFirm = undefined;
 
 /** The form that issues an invoice again, after the details of its seller or buyer were corrected. */
 function Replace({ invoice: { id, enterprise, supplier, book } }: { readonly invoice: Invoice }) {

@@ -36,13 +36,13 @@ export async function loadNoticeCheck({ query, format }: MemberVisit, props: Omi
   const { book, item, notice } = props;
   const { accountItems } = await query(document, { book: book.id, partyId: item.party?.id ?? null });
   // A payment fills its bills in turn, so a notice of a part stays on its own.
-  const identify = ({ amount: open }: { readonly amount: string }, report: PaymentNotice | null) =>
+  const toPaymentKey = ({ amount: open }: { readonly amount: string }, report: PaymentNotice | null) =>
     report?.reference &&
     report.amount.amount === open &&
     [report.status, format.field(report.paidAt), report.through, report.reference, report.evidence?.sha256].join();
-  const key = identify(item.open, notice);
+  const key = toPaymentKey(item.open, notice);
   const otherBills = accountItems?.nodes.filter(({ id }) => id !== item.id) ?? [];
-  const others = otherBills.filter(({ open, paymentNotice }) => key && identify(open, paymentNotice) === key);
+  const others = otherBills.filter(({ open, paymentNotice }) => key && toPaymentKey(open, paymentNotice) === key);
   const amount = add(notice.amount, ...others.flatMap((bill) => bill.paymentNotice?.amount ?? []));
   return <CheckNotice {...props} notice={{ ...notice, amount }} otherIds={idsOf(others)} />;
 }

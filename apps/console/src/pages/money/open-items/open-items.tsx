@@ -15,7 +15,6 @@ import {
   type FileCells,
   type TableColumns,
 } from '../../../components';
-import { sumValues } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
 import { lastMomentBefore } from '../../../texts/moments';
@@ -28,7 +27,7 @@ import { waitingFor, loadWaiting } from '../items/waiting';
 import { TaxStat } from '../payments/tax';
 import { balanceFields, BalanceStat, includesTax } from '../../../parts/money/balance';
 import { linkToAgeing, sides, type Side } from './ageing';
-import { subtract } from '../../../parts/money/amounts';
+import { subtract, sum } from '../../../parts/money/amounts';
 
 const summaryDocument = graphql(
   `
@@ -62,11 +61,10 @@ export async function openItems(visit: MemberVisit, book: Book, side: Side): Pro
   const { rows, limit, hasAllRows, summary } = await loadRows(visit, book, side);
   const rowsApart = hasAllRows && !isDownload(visit) ? rows.nodes.filter((row) => row.apart) : [];
   const mainRows = difference(rows.nodes, rowsApart);
-  const addUpOpen = (items: readonly Row[]) => sumValues(items.map(({ open }) => open)) as Money | undefined;
+  const addUpOpen = (items: readonly Row[]) => sum(items.map(({ open }) => open));
   const openTotal = hasAllRows ? addUpOpen(mainRows) : undefined;
   const overdueRows = mainRows.filter(({ standing }) => standing === 'OVERDUE');
-  const overdueTotal =
-    hasAllRows && addUpOpen(overdueRows.map((row) => ({ ...row, open: row.overduePart ?? row.open })));
+  const overdueTotal = hasAllRows && sum(overdueRows.map((row) => row.overduePart ?? row.open));
   const count = hasAllRows ? mainRows.length : rows.totalCount;
   const isFilteredOrPaged = ['q', 'show', 'after'].some((name) => address.searchParams.get(name));
   const isListEmpty = mainRows.length === 0 && !isFilteredOrPaged;

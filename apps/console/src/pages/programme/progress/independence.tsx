@@ -3,6 +3,7 @@ import { LineChart, nameQuarter, Stat } from '../../../components';
 import { lastMomentBefore } from '../../../texts/moments';
 import { useVisit, type Visit } from '../../../visit';
 import type { Progress } from './query';
+import { describeRatio } from '../../../parts/results/headline';
 
 type Quarters = Progress['independence'];
 type Measure = 'withoutAgent' | 'startedByMembers';
@@ -11,7 +12,7 @@ type Measure = 'withoutAgent' | 'startedByMembers';
 const mostQuarters = 12;
 
 function addUpYears({ format }: Visit, quarters: Quarters, measure: Measure) {
-  const byYear = groupBy(quarters, ({ endsAt }) => format.field(lastMomentBefore(endsAt)).slice(0, 'YYYY'.length));
+  const byYear = groupBy(quarters, ({ endsAt }) => format.year(lastMomentBefore(endsAt)));
   return Object.entries(byYear).map(([name, ofYear]) => {
     const addUp = (part: 'k' | 'n') => sumBy(ofYear, (quarter) => quarter[measure][part]);
     return { name, endsAt: `${name}-07-01T00:00:00Z`, k: addUp('k'), n: addUp('n') };
@@ -37,7 +38,7 @@ export function Independence({
 }) {
   const visit = useVisit();
   const { t } = visit;
-  const label = t(measure === 'withoutAgent' ? 'programme.cycle.withoutAgent' : 'programme.cycle.startedByMembers');
+  const label = t(`programme.cycle.${measure}`);
   const by = quarters.length > mostQuarters ? 'year' : 'quarter';
   const periods = by === 'year' ? addUpYears(visit, quarters, measure) : nameQuarters(visit, quarters, measure);
   const latest = periods.findLast(({ n }) => n > 0);
@@ -51,7 +52,7 @@ export function Independence({
         label={label}
         months={periods}
         values={periods.map(({ k, n }) => (n > 0 ? k / n : null))}
-        texts={periods.map((period) => (period.n > 0 ? t('results.share', period) : '–'))}
+        texts={periods.map((period) => describeRatio(visit, period))}
       />
       <small>{t(`programme.cycle.${measure}Rule`)}</small>
     </Stat>

@@ -92,7 +92,7 @@ export async function loadProgress(
   const data = await visit.query(document, { id, version: plan?.version ?? null, ...period });
   const { targets, targetCourses, independence, activities, firmTotals } = orThrow(data.cluster, 'the chosen cluster');
   if (!targets || !targetCourses || !independence) return undefined;
-  const wasOver = (year: number): boolean => !end || year < Number(visit.format.field(end).slice(0, 'YYYY'.length));
+  const wasOver = (year: number): boolean => !end || year < Number(visit.format.year(end));
   return {
     plans,
     plan,
