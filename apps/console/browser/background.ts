@@ -57,7 +57,11 @@
     shownAddress = address;
   };
 
-  /** Replaces all but the card `#live` while the person types in it, so that the cursor and a phone's keyboard stay. */
+  /**
+   * While the person types a quantity in the card `#live`, this replaces everything but that card, so that the cursor
+   * and a phone's keyboard stay. Within the card, only the links − and + (`#less`, `#more`) are renewed. Returns false
+   * if the whole page has to be replaced, as it has when there is an outcome (`#done`) or a refusal (`#why`) to show.
+   */
   const replaceAroundField = (nextMain: Element): boolean => {
     const field = document.querySelector('#live input:focus');
     const card = field?.closest('main > *');

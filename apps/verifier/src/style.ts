@@ -1,3 +1,4 @@
+/** The style sheet of the verifier, the single HTML file with which an auditor checks an export offline. */
 export const style = `
 :root { color-scheme: light dark; font: 1rem/1.5 system-ui, sans-serif }
 body { max-inline-size: 44rem; margin: auto; padding: 1rem; word-break: break-word }

@@ -1,3 +1,4 @@
+// Draws one bar for each month or quarter. For savings, a hatched bar shows the estimate on top of what is proven.
 import { useVisit } from '../visit';
 import { Frame, type ChartProps, type Scale } from './chart';
 import { toPercent } from './figures';
@@ -5,11 +6,11 @@ import { classes } from './icon';
 import { usePageState } from './page-state';
 
 interface BarChartProps extends ChartProps {
-  /** The last bar is dashed. */
+  /** Set if the last period is not over. Its bar is then dashed. */
   readonly isUnfinished?: boolean;
-  /** Other bars are gold, for what was pooled or saved. */
+  /** Draws the bars in the plain colour. Otherwise they are gold, the colour of what was pooled or saved. */
   readonly isPlain?: boolean;
-  /** One for each of the `values`, which are proven. */
+  /** The estimated saving of each period. `values` then has the proven savings. */
   readonly estimates?: readonly number[];
 }
 
@@ -18,6 +19,7 @@ export function BarChart({ estimates, ...chart }: BarChartProps) {
   return <Frame {...chart} draw={(scale) => drawBars(chart, scale)} />;
 }
 
+/** Returns the SVG attributes of the bar that reaches from one value to another. */
 function placeBar({ months }: ChartProps, { x, y }: Scale, index: number, [from, to]: readonly [number, number]) {
   // A bar fills 65% of its month's column, but at most 12% of the chart.
   const width = Math.min(0.65 / months.length, 0.12);
@@ -35,7 +37,10 @@ function drawBars(chart: BarChartProps, scale: Scale) {
   ));
 }
 
-/** An estimate stands on the proven bar, unless only one of the two is a loss. */
+/**
+ * Returns the values between which an estimate's bar is drawn. With 100 proven, an estimate of 30 reaches from 100 to
+ * 130. An estimate with the other sign begins at zero, so -30 reaches from 0 to -30.
+ */
 function stackEstimate(proven: number, estimate: number) {
   const base = proven * estimate > 0 ? proven : 0;
   return [base, base + estimate] as const;

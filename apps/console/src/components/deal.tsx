@@ -3,7 +3,7 @@ import { Card, Stack, type WithChildren } from './layout';
 
 type Text = string | false | null | undefined;
 
-/** What members are offered, in the words that its page, its task and its messages share. */
+/** What a joint action offers to members, in words. Its page, its task and its messages all use these words. */
 export interface Deal {
   /** "Sugar from North Mill" */
   readonly offer: string;
@@ -20,7 +20,7 @@ export interface Deal {
   readonly deadline?: Text;
 }
 
-/** Heads a member's page. It leaves room for a field and a button on a phone's first screen. */
+/** The card at the top of a member's page. It is short, so that a field and a button fit below it on a phone. */
 export const DealCard = ({ deal, children }: WithChildren & { readonly deal: Deal }) => (
   <Card id="deal">
     <Stack isTight>

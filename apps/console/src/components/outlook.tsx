@@ -1,4 +1,5 @@
-// What a form says before it is filled in. forms/outlooks.ts loads it.
+// A form's outlook is what the API can say before the form is filled in: whether the viewer may send it, and when it
+// needs an impartial third person because an officer's own firm is concerned. forms/outlooks.ts loads it.
 import type { ComponentChildren } from 'preact';
 import { useVisit, type Outlook } from '../visit';
 import type { FormIdentity } from './draft';

@@ -1,5 +1,6 @@
-// The browser that created the association keeps the treasurer's first code, so that it can be sent days later. The
-// server never shows that code again, since whoever has it can act as the treasurer.
+// The setup gives the treasurer a first sign-in code. The browser that created the association keeps it in a cookie, so
+// that the coordinator can pass it on days later. The server never shows that code again, since whoever has it can act
+// as the treasurer.
 import { setupPath, type Founded } from '@jointly/console-contract';
 import { readCookie, withCookie } from './cookies';
 
@@ -21,7 +22,10 @@ export function keepTreasurersCode(page: Response, { id, officers }: Founded, at
   return withCookie(page, `treasurer=${treasurer.id}.${treasurer.code}; ${scope}; ${attributes}`);
 }
 
-/** The next person at this computer must find the code neither in its cookie nor on the last page of the setup. */
+/**
+ * Is called at sign-out, so that the next person at this computer can't get the code. The cookie `setup` goes too,
+ * since it opens the last page of the setup, which shows the code.
+ */
 export function forgetTreasurersCode(answer: Response, association: string): Response {
   withCookie(answer, `setup=; Path=${setupPath}; Max-Age=0`);
   return withCookie(answer, `treasurer=; Path=${getPath(encodeURIComponent(association))}; Max-Age=0`);

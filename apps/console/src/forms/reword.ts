@@ -1,7 +1,10 @@
 import { unclear } from '../texts/typed';
 import type { FormDeclaration } from './define-form';
 
-/** Gives `INVALID_INPUT` a translated text, by the path of its field. */
+/**
+ * Replaces the API's general refusal `INVALID_INPUT` with a text that fits the refused field. `errors` maps the path of
+ * a field to a code, whose text is `formError.<code>`.
+ */
 export const rewordByField =
   (errors: Readonly<Record<string, Parameters<typeof unclear>[0]>>): NonNullable<FormDeclaration['reword']> =>
   (refusal) => {

@@ -51,5 +51,6 @@ export function writeSentCookie({ address }: MemberVisit, sendings: readonly Sen
   return `sent=${value.join('.')}; Path=/${path}; Max-Age=${secondsRemembered}; HttpOnly; SameSite=Lax`;
 }
 
+/** Whether the person has confirmed that the repeated form is meant as a second entry. */
 export const wantsSecondOne = (form: FormData): boolean =>
   form.getAll('agreed').some((answer) => typeof answer === 'string' && answer.startsWith('REPEATED_FORM '));

@@ -1,6 +1,7 @@
 /**
- * Keeps pages usable before Chrome 88, Safari 15 and Firefox 89, which `aspect-ratio` tells apart. Such browsers may
- * lack `:is`, `inset` and the gaps of flex boxes. So nothing floats there, and margins keep things apart.
+ * The style rules for browsers before Chrome 88, Safari 15 and Firefox 89, which are recognised by their lack of
+ * `aspect-ratio`. They may also lack `:is`, `inset` and the gaps of flex boxes. So menus and bars stay in the flow of
+ * the page there, and margins replace the gaps.
  */
 export const older = `
 @supports not (aspect-ratio: 1) {

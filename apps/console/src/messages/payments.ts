@@ -5,14 +5,18 @@ import { loadToPay } from '../parts/money/to-pay.query';
 import type { MemberVisit } from '../visit';
 import { withFullStop, type Paragraph } from './letter';
 
-/** Says how to pay, once for each member and book, after its last bill. */
+/**
+ * Adds the total, the account and the reference to a message about bills. A member pays all its bills from the
+ * association, or from one consortium, at once. So only the last paragraph about these bills gets the details.
+ * A paragraph has a `debt` if it is about a bill. `sentences` is its full text, and `brief` is for a text message.
+ */
 export function withPayments(visit: MemberVisit, paragraphs: readonly Paragraph[], { withAmounts }: MessageInput) {
   const { t, format } = visit;
   return mapAsync(paragraphs, async (paragraph): Promise<Paragraph> => {
     const { enterpriseId, debt, sentences, brief } = paragraph;
     if (!debt || !enterpriseId) return paragraph;
-    const isOfAccount = (bill: Paragraph) => bill.enterpriseId === enterpriseId && bill.debt?.bookId === debt.bookId;
-    if (paragraph !== paragraphs.findLast(isOfAccount)) return paragraph;
+    const isPaidTogether = (bill: Paragraph) => bill.enterpriseId === enterpriseId && bill.debt?.bookId === debt.bookId;
+    if (paragraph !== paragraphs.findLast(isPaidTogether)) return paragraph;
     const payment = (await loadToPay(visit, enterpriseId)).find(({ book }) => (book?.id ?? null) === debt.bookId);
     if (!payment || !isAboveZero(payment.amount)) return paragraph;
     const { amount, account, reference, advice } = payment;

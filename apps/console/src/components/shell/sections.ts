@@ -185,7 +185,7 @@ function isUnused(visit: MemberVisit, page: string, lists: Lists): boolean | und
   if (page === 'clusters') return areClustersUnused(visit, nodes as Cluster[]);
   // Most associations begin with an order round. So an association without any joint action still sees that entry.
   if (page === 'rounds' && !hasAnyAction(lists)) return false;
-  // A former member's page is empty if the newest entry is closed to it. Its own may follow.
+  // A former member may not see the newest action, so it gets an empty page. Later pages may still have its own.
   return nodes.length === 0 && !lists[page]?.pageInfo?.hasNextPage;
 }
 

@@ -109,8 +109,9 @@ export function loadLongList<Row>({ address }: Visit, load: Load<Row>): Promise<
 }
 
 /**
- * Loads a list as far as the page that the address names, and counts the rows after these. A search, a filter, a
- * period, another order or a download needs all rows. So does a list that the API does not count.
+ * Loads a list as far as the page that the address names, and counts the later rows. For page 2 of 180 rows, it loads
+ * 100, and `laterCount` is 80. A search, a filter, a period, another order or a download needs all rows. So does a list
+ * that the API does not count.
  */
 export async function loadBeginning<Row>(
   { address: { searchParams } }: Visit,

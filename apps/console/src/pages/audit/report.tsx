@@ -152,7 +152,7 @@ const printLines = (visit: AuditVisit, name: string, rows: readonly Line[]) => (
   <Table name={name} rows={rows} columns={reviewColumns(visit)} pageSize={Infinity} empty={false} isBare />
 );
 
-/** Shows the sums of officers' firms, and the lines that no money stands behind. */
+/** Shows what officers' firms received, and lists each of these entries that has no proof of payment. */
 async function loadGains(visit: AuditVisit, totals: Totals) {
   const { t, format } = visit;
   const lists = await mapAsync(

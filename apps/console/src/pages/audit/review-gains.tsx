@@ -1,4 +1,5 @@
-// Shows what officers' firms received, by what stands behind it. Each row leads to its entries.
+// The auditor's table of what was paid or credited to officers' firms, and to parties in which an officer has an
+// interest. The columns split each sum by its proof: money that moved, only a paper, or only the officers' word.
 import { Table } from '../../components';
 import { unlessZero } from '../../parts/money/amounts';
 import { useMemberVisit } from '../../visit';

@@ -91,6 +91,7 @@ export const nameOfPart = (visit: MemberVisit, { group, routine }: Part): string
   routine ? visit.t(`review.routines.${routine}`) : nameOfGroup(visit, group);
 
 function describePart({ t }: MemberVisit, { group, routine, markedCount: count, amount, moneyOut }: Part): string {
+  // These parts can include money that came in, so their amount can differ from the money that went out.
   const mayHaveReceipts = (routine === 'OWN_PAYMENT' || group === 'OTHER') && amount.amount !== moneyOut.amount;
   const status = routine ? t('review.routine') : count > 0 && t('review.markedCount', { count });
   return joinWithDots(status, mayHaveReceipts && t('review.withReceipts'));

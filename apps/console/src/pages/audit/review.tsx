@@ -119,6 +119,7 @@ export const review: AuditPage = async (visit) => {
   const { t } = visit;
   const period = readPeriod(visit, getUsualDays(visit));
   const totals = await loadTotals(visit, period);
+  // The parameter `show` can select the lines of one part, or those in favour of one officer's firm.
   const shown = visit.address.searchParams.get('show') ?? '';
   const part = totals.parts.find((candidate) => keyOfPart(candidate) === shown);
   const party = totals.gains.find((row) => row.party.id === shown)?.party;

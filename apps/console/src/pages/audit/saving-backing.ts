@@ -1,3 +1,5 @@
+// Splits a saving by what proves that the trade behind it took place: money in the books, the members' confirmations,
+// or only the officers' word.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { isZero } from '../../parts/money/amounts';

@@ -1,3 +1,5 @@
+// Loads what an auditor needs to trace a saving: from the association to a joint action, then to a member, and finally
+// to the entries of the log (`sources`).
 import { graphql, type ResultField } from '../../api/graphql';
 import { entryFields } from './entry-parts';
 import { backingFields } from './saving-backing';

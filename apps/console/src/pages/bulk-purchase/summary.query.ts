@@ -1,3 +1,4 @@
+// Loads a purchase and its participants for the audit page that shows a joint action as it was at a past moment.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { moneyFields, quantityFields } from '../../parts/joint-actions/summary';

@@ -1,3 +1,4 @@
+// The fields for the terms of a bulk purchase, for the forms that open and edit one.
 import { Checkbox, FieldGroup, Input } from '../../components';
 import { useVisit } from '../../visit';
 
@@ -19,7 +20,7 @@ export interface TaxRates {
   readonly freightTaxRate?: string | null | undefined;
 }
 
-/** Asks for the rates of tax. A purchase that was opened without one (`null`) can keep its terms. */
+/** Asks for the rates of tax. The rate on goods is required, unless the purchase was opened without one (`null`). */
 export function TaxRateFields({
   prefix = '',
   rates,

@@ -97,7 +97,7 @@ export function CostFields({ campaign, suppliers, wrong }: CostsProps & { readon
   );
 }
 
-/** One cost for each budget line. A line that has costs already begins empty. */
+/** The fields for the costs at the end of a fair, one for each budget line. A line that has costs begins empty. */
 export function FinalCostFields({ campaign: { budget, costs, currency }, suppliers }: CostsProps) {
   const { t } = useVisit();
   return budget?.lines.map(({ name, amount }, index) => {

@@ -1,3 +1,5 @@
+// A fair is a campaign in which all members pay equal shares. A member joins by pledging a fixed amount. Each attempt
+// to raise the money is a funding, and the last one is the current one.
 import { DealCard, Form, Input, Notice, type Deal } from '../../components';
 import { JoinButton } from '../../parts/funding/join';
 import { SinceLastChange } from '../../parts/funding/pledge-forms';
@@ -5,7 +7,7 @@ import { isCountedPledge } from '../../parts/funding/query';
 import { useVisit, type Firm } from '../../visit';
 import type { Campaign, CampaignProps } from './query';
 
-/** With `fair`, these fields correct it. */
+/** The fields of a new fair or, if `fair` is given, of its correction. */
 export function FairFields({ fair }: { readonly fair?: Campaign['fair'] }) {
   const { t } = useVisit();
   const prefix = fair ? 'fair.' : '';
@@ -24,11 +26,13 @@ export function FairFields({ fair }: { readonly fair?: Campaign['fair'] }) {
   );
 }
 
+/** Lists a member's pledges that still count. */
 export const listOwnPledges = (fundings: Campaign['fundings'], firm: Firm) =>
   fundings
     .flatMap(({ pledges }) => pledges)
     .filter((pledge) => pledge.enterprise?.id === firm.id && isCountedPledge(pledge));
 
+/** Shows a member the fair's price, with the button to join or to leave. */
 export function FairOffer({ campaign, firm, deal }: CampaignProps & { readonly firm: Firm; readonly deal: Deal }) {
   const { t } = useVisit();
   const fixedPledge = campaign.fundings.at(-1)?.fixedPledge;

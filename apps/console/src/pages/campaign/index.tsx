@@ -58,6 +58,7 @@ async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent 
   const { campaign } = data;
   const { t, format, linkTo } = visit;
   const { fair } = campaign;
+  // A fair is a campaign with equal shares. It has a `deal` while members can still join.
   const deal = firm && describeFair(visit, campaign);
   const hasTooFewMembers = fair && campaign.phase === 'UNDERWAY' && !isFunded(campaign);
   const phase = needsMoney(campaign) || hasTooFewMembers ? 'FUNDING' : campaign.phase;
@@ -185,6 +186,8 @@ function Saved({ campaign: { results }, ownPledges }: CampaignProps & { readonly
   const { t, format } = useVisit();
   const subsidy = results && isAboveZero(results.subsidy) ? format.money(results.subsidy) : undefined;
   const share = sum(ownPledges.flatMap(({ borne }) => borne ?? []));
+  // The saving compares only costs that have a price alone. If the member bore 120, and 100 of that is compared, a note
+  // names the other 20.
   const uncompared = share && results && subtract(share, results.costTogether);
   const notes = [
     subsidy && t('campaign.subsidy', { subsidy }),

@@ -9,7 +9,10 @@ import { bookValue } from '../../parts/joint-actions/book';
 import { withHeader } from '../../parts/page-content';
 import { loadSuggestionToOpen, OpeningForm } from '../../parts/suggestions/opening';
 
-/** Opens a fair or, with `?way=pledges`, a campaign whose own page then asks for the budget and the money. */
+/**
+ * The page that opens a fair, whose members pay equal shares. With `?way=pledges`, it opens another kind of campaign,
+ * whose own page then asks for the budget and for pledges.
+ */
 export async function startCampaign(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo, address } = visit;
   const isFair = isCoordinator(visit) && address.searchParams.get('way') !== 'pledges';

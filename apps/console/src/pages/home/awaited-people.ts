@@ -1,4 +1,5 @@
-// The first steps that depend on other people: who has to approve past actions, and who has not signed in.
+// Home shows the coordinator of a new association its first steps. This file finds the steps that depend on other
+// people: who has to approve the past actions that were entered, and who has never signed in.
 import { uniqBy } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
 import { loadMissingMembers, loadSignInState, type SignInState } from '../../parts/members/not-signed-in';
@@ -22,6 +23,7 @@ export interface Step {
   readonly note?: string;
 }
 
+/** The step that asks officers to say which member firms they act for. */
 export const buildOwnFirmsStep = ({ t, linkTo }: MemberVisit): Step => ({
   title: t('firstSteps.ownFirms'),
   note: t('firstSteps.ownFirmsHelp', { action: t('people.members.officerAsDelegate') }),
@@ -43,7 +45,8 @@ export async function loadAwaitedPeople(visit: MemberVisit): Promise<Step[]> {
   }));
   const firstPage = await loadMissingMembers(visit, state);
   const members = firstPage?.nodes ?? [];
-  // A member that is only a name may be an officer's firm. The rule about own firms can't apply until that is known.
+  // A member without a contact person may belong to an officer who acts for no firm yet. Until that is entered, nothing
+  // keeps the officer from approving their own firm's matters.
   const mayOwnFirm =
     members.some(({ need }) => need === 'PERSON') &&
     state.officers.some(({ id }) => !firstPage?.delegateIds.includes(id));

@@ -7,7 +7,10 @@ import { isClosed, isCoordinator, useVisit, type MemberVisit } from '../../visit
 import { buildOwnFirmsStep, loadAwaitedPeople, type Step } from './awaited-people';
 import { listCurrentRoles } from '../../parts/members/current-roles';
 
-/** Asks what the association has set up already. */
+/**
+ * Asks what the association has set up already. `recordedActions` are past actions that were entered afterwards.
+ * `standing` has any action that was not called off, and `underWay` one that is run here and has gone ahead.
+ */
 const document = graphql(`
   query FirstSteps {
     enterprises(first: 1, membership: MEMBER) {
@@ -103,7 +106,7 @@ function listStepsToFigures({ t, linkTo }: MemberVisit, { enterprises, standing 
   ];
 }
 
-/** Where a group goes on with each kind of past action. */
+/** For each kind of past action, the page on which the group starts the next one of that kind. */
 const nextPaths = {
   PURCHASE: ['rounds'],
   SALE: ['sales', 'new'],

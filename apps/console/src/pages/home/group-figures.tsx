@@ -1,3 +1,6 @@
+// Shows a member what the whole group achieved in the last finished quarters. `saved` is the proven saving, and
+// `softSaved` the estimated one. `participants` and `kept` (commitments) are ratios: `k` out of `n`. The API leaves out
+// a figure that would reveal a single member's business.
 import { uniq } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
 import { nameQuarter, Stat, Stats } from '../../components';
@@ -30,6 +33,7 @@ const document = graphql(`
   }
 `);
 
+/** Says that there are no figures yet, and names the last day of the current quarter. */
 function announceFigures({ t, format }: MemberVisit) {
   const [year, month] = format.field(format.now).split('-');
   const quarterEnd = ['03-31', '06-30', '09-30', '12-31'][Math.ceil(Number(month) / 3) - 1];

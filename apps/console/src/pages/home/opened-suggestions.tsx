@@ -1,4 +1,8 @@
-// The joint actions that came of suggestions. Those who answered can take part without leaving Home.
+// A member can suggest a joint action, such as "Who else needs sugar?", and others answer "Me too". Officers then open
+// the joint action. This file shows it on the Home of those who answered, by its status:
+// - READY: a card invites the member to take part, with the form that does so.
+// - SENT: a line says what the member has ordered, promised or pledged.
+// - PREPARING or CALLED_OFF: a line says why the member can't take part now.
 import { withQuery } from '../../address/with-query';
 import { nullIfUnavailable } from '../../api/unavailable';
 import { unlessWithheld } from '../../api/withheld';
@@ -10,7 +14,7 @@ import { useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 import { mayMembersStart } from './start-together';
 import { mostSuggestionButtons } from './suggestions';
 
-/** `keepsTask` leaves out the invitations that have a card. Officers get the cards of all their firms. */
+/** Without `firm`, as on the officers' Home, it shows the cards of all firms that the viewer acts for. */
 export async function loadOpenedSuggestions(visit: MemberVisit, forms: SuggestedForms, firm?: Firm) {
   const data = mayMembersStart(visit) ? await visit.query(openedDocument, {}).catch(nullIfUnavailable) : null;
   const all = unlessWithheld(() => data?.openedSuggestions) ?? [];
@@ -30,6 +34,7 @@ export async function loadOpenedSuggestions(visit: MemberVisit, forms: Suggested
   return { cards, invitations };
 }
 
+/** Whether a task asks for the same thing as this card. */
 export const isInvitationTo = ({ action, enterprise, command }: Opened, task: Waiting): boolean =>
   task.command === command && task.subject?.id === action?.id && task.enterprise?.id === enterprise?.id;
 

@@ -1,4 +1,5 @@
-// Says on Home how a member's own splits stand.
+// A split is an expense that one member paid and shares with others. Home lists the member's own splits that wait for
+// approval, and its recent ones that were turned down, are objected to, or lack confirmations.
 import { daysAfter, type Instant } from '@jointly/kernel';
 import { Task, TaskCard } from '../../components';
 import { loadLatestSplits, type LatestSplit } from '../../parts/splits/latest';
@@ -26,6 +27,7 @@ export async function loadSplits(visit: MemberVisit) {
   );
 }
 
+/** Returns undefined if the split needs no line on Home. */
 function describeOwnSplit({ t, format }: Visit, { phase, parts, enteredAt }: LatestSplit): string | undefined {
   if (phase !== 'WAITING' && daysAfter(enteredAt as Instant, daysOnHome) < format.now) return undefined;
   if (phase !== 'RECORDED') return t(`recorded.status.${phase}`);

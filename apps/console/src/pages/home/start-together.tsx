@@ -22,7 +22,10 @@ const document = graphql(`
 
 export const mayMembersStart = ({ who }: MemberVisit): boolean => Boolean(who.association?.rules?.membersMayStart);
 
-/** The two ways in which a member starts a joint action. They need the rule, and a mandate to commit. */
+/**
+ * Shows the buttons with which a member splits an expense or suggests a joint action. The association's rules have to
+ * allow that, and the viewer's mandate has to let them make commitments for the firm.
+ */
 export async function loadStartButtons(visit: MemberVisit) {
   const { t, who, linkAs } = visit;
   const firm = findOwnFirm(visit);

@@ -1,4 +1,5 @@
-// Suggestions send no messages, so Home is where members and officers notice them.
+// A member can suggest a joint action, such as "Who else needs sugar?", and others answer "Me too". Suggestions send no
+// messages, so this card on Home is where members and officers notice them.
 import { graphql } from '../../api/graphql';
 import { nullIfUnavailable } from '../../api/unavailable';
 import { unlessWithheld } from '../../api/withheld';
@@ -24,7 +25,10 @@ const document = graphql(
   [suggestionFields],
 );
 
-/** The rest of Home can have six of a page's eight buttons. Invitations from opened suggestions get theirs first. */
+/**
+ * A page should have at most eight buttons, and the rest of Home can have six. Invitations to suggestions that were
+ * opened get the other two first. A suggestion for which no button is left is shown as a link.
+ */
 export const mostSuggestionButtons = 2;
 
 interface EntryProps {

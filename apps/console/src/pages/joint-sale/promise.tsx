@@ -52,14 +52,15 @@ interface PromiseProps {
   readonly sale: Sale;
 }
 
+/** Returns the buyer's first price, if the sale was opened with a known buyer. Only such a sale has `promisesDueAt`. */
 export function findKnownPrice({ promisesDueAt, offers, currency }: Sale) {
   const price = promisesDueAt && offers.length === 1 ? offers[0]?.prices[0]?.unitPrice : undefined;
   return price?.currency === currency ? price : undefined;
 }
 
 /**
- * Home's link passes on the quantity with which the member answered a suggestion. The lowest price is the deal's, except
- * with several grades, whose rows must be able to stay empty.
+ * Returns the values with which a new promise begins. A link from Home can pass a quantity in the address. The buyer's
+ * price is filled in only if there is one grade, since the row of a grade that is not promised must stay empty.
  */
 function suggestPromise(visit: Visit, sale: Sale) {
   const { unit } = sale.item;

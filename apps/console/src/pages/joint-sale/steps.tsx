@@ -46,6 +46,7 @@ export function listDueSteps(visit: MemberVisit, sale: StaffSale): Step[] {
   return ownSteps(visit, sale, fields).map(replaceImpossibleOffer).filter(mayTake);
 }
 
+/** Whether another officer has to share the proceeds, because the viewer took an earlier step of this sale. */
 const needsOtherSharer = ({ viewerActions }: StaffSale): boolean =>
   viewerActions.some(({ command, refusal }) => command === 'shareSaleProceeds' && refusal?.code === 'SAME_PERSON');
 

@@ -1,3 +1,5 @@
+// A member has answered "Me too" to a suggestion to sell together, and officers have opened the sale. This form on Home
+// promises the answered quantity with one tap. If the quantity or the buyer's price is unknown, it has fields instead.
 import { Form, Hidden } from '../../components';
 import type { SuggestedForm } from '../../parts/suggestions/opened.query';
 import { findKnownPrice, PromiseFields } from './promise';
@@ -5,7 +7,7 @@ import { saleDocument } from './query';
 import { TermFacts } from './terms';
 import { dealInWords, describeSale } from '../../parts/deals/deal';
 
-/** The buyer's price is sent as the member's lowest, so that one tap never binds it to a price that it has not seen. */
+/** The buyer's price is sent as the lowest price that the member accepts, so the promise never binds it to less. */
 export const suggestedPromise: SuggestedForm = async (visit, firm, id, { quantity }) => {
   const { query, t, format } = visit;
   const { jointSale: sale } = await query(saleDocument, { id, firm: firm.id });

@@ -18,7 +18,10 @@ export function TaxNote({ name, value }: { readonly name: string; readonly value
   );
 }
 
-/** Asks about a reason beside a rate above 0. A registered group is also asked about the rate 0 without a reason. */
+/**
+ * Asks the person to confirm two unlikely entries: a reason for charging no tax although the rate is above 0, and the
+ * rate 0 without a reason although the association is registered for tax.
+ */
 export const askAboutTaxNote =
   (prefix = ''): Ask =>
   (form, visit) => {

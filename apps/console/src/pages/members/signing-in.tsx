@@ -1,4 +1,5 @@
-// `/members/signing-in`: who has not signed in yet, and the easiest way in that this server has for each.
+// The page `/members/signing-in` lists the officers and members who have never signed in, and says how each of them
+// can. People sign in with a code. They ask the server to send one, or get one from two officers.
 import { loadAll } from '../../api/all';
 import { Card, EmptyState, LinkButton, Row, Table } from '../../components';
 import type { Page } from '../../page';
@@ -42,7 +43,10 @@ export const signingIn: Page = async (visit) => {
   );
 };
 
-/** One officer alone can't give another a code. So it takes the link from the setup, or a new one from the server. */
+/**
+ * For an officer whom no message reaches. One officer alone may not give another a code. So this shows the link from
+ * the setup, if this browser has kept it, and the command with which the server's operator prints a new one.
+ */
 function OfficersLink({ officer }: { readonly officer: Officer }) {
   const { t, format, who, address, linkTo, treasurersCode } = useMemberVisit();
   const name = format.name(officer);
@@ -80,6 +84,10 @@ function Invitation({ to, path }: { readonly to: Officer | null; readonly path: 
   );
 }
 
+/**
+ * Says how the members get in. `needs` has what each one lacks: a contact PERSON, that person's APPROVAL, a CODE from
+ * two officers, or only the ADDRESS of this site.
+ */
 function MembersWay({ needs, sendsCodes }: { readonly needs: readonly string[]; readonly sendsCodes: boolean }) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;

@@ -1,4 +1,4 @@
-// Below the three figures, tabs choose how they are broken down.
+// The tabs below the main figures of the results page. They break the results down by action, member, kind or month.
 import { withQuery } from '../../address/with-query';
 import { Tabs } from '../../components';
 import { useMemberVisit, type MemberVisit } from '../../visit';
@@ -18,7 +18,7 @@ export function linkToPart({ address, linkAs }: MemberVisit, ...part: string[]):
 export function Breakdown({ part, ...props }: BreakdownProps & { readonly part: string | undefined }) {
   const visit = useMemberVisit();
   const { t, address } = visit;
-  // Released addresses ask the first page for the members' table, as in `?members.download=csv`.
+  // An address without a tab can still ask for the members' table, as programs do with `?members.download=csv`.
   const usual = /[?&]members\./.test(address.search) ? 'members' : 'actions';
   const chosen = names.find((name) => name === part) ?? usual;
   const ChosenTable = tables[chosen];

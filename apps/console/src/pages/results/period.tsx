@@ -13,8 +13,8 @@ import { listDownloadParameters } from '../../address/wrong-values';
 export const asksForFile = (visit: MemberVisit): boolean => listDownloadParameters(visit).length > 0;
 
 /**
- * Returns the start of the period that applies if the address names no days. Programs that download from the first
- * page rely on twelve months, so its own links to files name their days.
+ * Returns the start of the period that applies if the address names no days. That depends on the association's history.
+ * But a download from `/results` itself (`isFirstPage`) always covers twelve months, since programs rely on it.
  */
 export async function loadDefaultStart(visit: MemberVisit, isFirstPage: boolean): Promise<string> {
   const { start, end } = readPeriod(visit);
@@ -23,6 +23,7 @@ export async function loadDefaultStart(visit: MemberVisit, isFirstPage: boolean)
   return period.start;
 }
 
+/** `startOfResults` is the earliest time that can have results. `defaultStart` comes from `loadDefaultStart`. */
 export type Starts = Readonly<Record<'startOfResults' | 'defaultStart', string>>;
 
 /**

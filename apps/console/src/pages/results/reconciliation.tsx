@@ -1,4 +1,6 @@
-// How each joint action's saving follows from what its members saved, and what the totals leave out.
+// The table that shows how each joint action's saving is calculated. For example, goods cost 1,000 alone and 800
+// together, so members saved 200. If the association bore 30 for leftovers (`borne`), the saving is 170. `uncounted`
+// has gains that are no saving, such as grants.
 import { Stack, Table } from '../../components';
 import { isZero, unlessZero } from '../../parts/money/amounts';
 import { associationColumns } from '../../parts/results/associations-part';
@@ -58,12 +60,14 @@ export function Reconciliation({ of: results }: { readonly of: Results }) {
   );
 }
 
+/** Says how much comes from actions that were entered afterwards, unless that is none or all of them. */
 function RecordedPart({ recorded, byAction }: Results) {
   const visit = useMemberVisit();
   if (recorded.actions === 0 || recorded.actions >= byAction.length) return null;
   return <p>{visit.t('results.recordedPart', { count: recorded.actions, saved: describeSaving(visit, recorded) })}</p>;
 }
 
+/** Names two sums that the saving does not include: sales that members reported, and the running costs. */
 function LeftOut({ unproven: { reportedSales }, runningCosts }: Results) {
   const { t, format } = useMemberVisit();
   return (

@@ -1,4 +1,6 @@
-// Until the first approval, the results page lists what the waiting actions saved.
+// A new association enters its past joint actions, which count only once a second person has approved them. While there
+// are no other results, the results page shows this table of what they saved. `saved` is the proven saving, and
+// `softSaved` the estimated one.
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Table } from '../../components';

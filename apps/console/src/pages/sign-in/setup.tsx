@@ -72,7 +72,10 @@ async function submit(setup: SetupServer, visitor: SetupVisitor, form: FormData)
   return state.is === 'OPEN' ? { ...state, refused: refusals } : state;
 }
 
-/** Chooses the page for the state of the setup. A group that was sent a link can't run commands on the server. */
+/**
+ * Chooses the page for the state of the setup. ENDED is about a link that the server's operator gave to a further
+ * group. That group can't run commands on the server, so its page shows none.
+ */
 function buildPage(visit: Visit, state: SetupState): PageContent {
   const { t } = visit;
   if (state.is === 'OPEN') return { ...setupForm(visit), status: state.refused ? 422 : 200 };

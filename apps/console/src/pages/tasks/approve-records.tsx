@@ -1,5 +1,6 @@
-// Records without papers, debts and bills, as an import makes them, are approved in one table. Any other has its own card,
-// and so has a record with a party in which an officer has an interest.
+// A record is a joint action that happened outside Jointly and was entered afterwards. A second person has to approve
+// it. An import makes many plain records, which are approved together in one table. Every other record gets a card of
+// its own.
 import { difference, flatMapAsync, groupBy } from 'es-toolkit';
 import { orThrow } from '@jointly/kernel';
 import { Button, Facts, Stack, Table } from '../../components';
@@ -21,6 +22,7 @@ const mostListed = 200;
 /** Each card takes a query. */
 const mostCards = 50;
 
+/** A plain record is new, creates no bills or debts, has no papers to check, and concerns no officer's interest. */
 const isPlain = ({ recordedAction: record, evidence, comparisonEvidence, obstacle }: WaitingRecord): boolean =>
   record?.phase === 'WAITING' &&
   record.settlement === 'OUTSIDE' &&

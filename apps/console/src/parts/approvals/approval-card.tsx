@@ -114,6 +114,7 @@ export function ApprovalCard({ proposal, action, aside, doubt, ...shown }: CardP
   const pricePaper = proposal.comparisonEvidence?.path;
   // Only a basket binds by silence. Any other order by phone has the effect of a signed paper.
   const isLikePaper = kind === 'PHONE_ORDER' && !proposal.round;
+  // Only a request that opens or corrects a fair has a fixed pledge.
   const fairPrice = changes?.find(({ field }) => field === 'fixedPledge');
   const command = getNewValue(changes ?? [], 'command')[0]?.text;
   const effect = fairPrice

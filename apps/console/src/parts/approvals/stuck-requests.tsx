@@ -1,4 +1,5 @@
-// The requests that are no officer's task: nobody can approve them, or they wait for a member's contact person.
+// Finds the requests for approval that appear in no officer's tasks, and might thus be forgotten. Either nobody can
+// approve them, or they wait for a member's contact person.
 import { idsOf } from '@jointly/kernel';
 import { graphql, type ResultRow } from '../../api/graphql';
 import { Notice, RowMenu, Task } from '../../components';
@@ -43,20 +44,22 @@ interface OfficersTask {
 const mostListed = 50;
 const maxNamedApprovers = 5;
 
-/** Records are loaded apart, so that an imported list hides no other request. */
+/** Requests about past actions (records) are loaded apart, so that a large import does not crowd out the others. */
 async function loadLists({ query }: MemberVisit) {
   const load = async (aboutRecords: boolean) =>
     (await query(document, { first: mostListed, aboutRecords })).proposals ?? [];
   return [await load(false), await load(true)];
 }
 
+/** Loads the open requests, without those that the officers' `tasks` or the viewer's own tasks already cover. */
 export async function loadStuckRequests(visit: MemberVisit, tasks: readonly OfficersTask[]) {
   const lists = await loadLists(visit);
   const subjectIds = new Set(tasks.map(({ subject }) => subject?.id));
   const officerIds = new Set(tasks.flatMap(({ persons }) => idsOf(persons)));
   const requests = lists.flat().filter(({ id, noApprover, waitsFor, recordedAction }) => {
     if (noApprover) return true;
-    // An officer's tasks name only the first records of a long list.
+    // Tasks name only the first records of a long list, so a record is covered if its approver has any task. Another
+    // request is covered if a task is about its approver.
     const hasTask = (person: { readonly id: string }) =>
       isViewer(visit.who, person) || (recordedAction ? officerIds : subjectIds).has(person.id);
     return waitsFor.length > 0 && !subjectIds.has(id) && !waitsFor.some(hasTask);

@@ -1,5 +1,9 @@
+// The fields from which deal.ts words what a purchase or a sale offers to members.
 import { graphql } from '../../api/graphql';
 
+/**
+ * A purchase's `deal` has the expected unit `price`, the `highest` one that members agree to, and the price `alone`.
+ */
 export const purchaseDealFields = graphql(`
   fragment PurchaseDealFields on BulkPurchase {
     demandClosesAt
@@ -45,6 +49,7 @@ export const priceFields = graphql(`
   }
 `);
 
+/** `gatePrices` are what traders pay a member that sells alone, at the farm gate. */
 export const saleDealFields = graphql(
   `
     fragment SaleDealFields on JointSale {

@@ -1,3 +1,5 @@
+// A deal is what a joint action offers to a member: the goods, the price, the price of acting alone, and the deadline.
+// This file words it once, for pages, tasks and messages.
 import Decimal from 'decimal.js';
 import type { ResultOf } from 'gql.tada';
 import { present, type Deal } from '../../components';
@@ -8,6 +10,7 @@ import type { purchaseDealFields, saleDealFields } from './deal.query';
 import { describeFair } from './fair';
 import { withOneStop } from './full-stop';
 
+/** Until a purchase has a price, members only say how much they need. After that, they order. */
 export function describePurchase({ t, format }: Visit, purchase: ResultOf<typeof purchaseDealFields>): Deal {
   const { item, award, deal, demandClosesAt, commitmentsCloseAt } = purchase;
   const closesAt = deal ? commitmentsCloseAt : demandClosesAt;
@@ -16,6 +19,7 @@ export function describePurchase({ t, format }: Visit, purchase: ResultOf<typeof
     withOneStop(t(deal ? 'deal.orderBy' : 'deal.answerBy', { day: format.deadline(closesAt) }));
   if (!deal) return { offer: item.name, note: t('deal.noPrice'), deadline };
   const { price, highest, alone, quantity, hasTax } = deal;
+  // The saving is rounded down: 8.45 against 10.00 alone is 15%.
   const percent = alone ? Decimal.sub(alone.amount, price.amount).times(100).divToInt(alone.amount).toNumber() : 0;
   return {
     offer: t('deal.from', { item: item.name, name: format.name(award?.supplier) }),
@@ -31,7 +35,10 @@ export function describePurchase({ t, format }: Visit, purchase: ResultOf<typeof
   };
 }
 
-/** Only a known buyer's offer is a deal. Other offers still compete. */
+/**
+ * A sale has a price only if it was opened with a known buyer, which gives it `promisesDueAt`. In any other sale,
+ * buyers' offers still compete. `gatePrices` are what traders pay a member that sells alone.
+ */
 export function describeSale({ t, format }: Visit, sale: ResultOf<typeof saleDealFields>): Deal {
   const { item, promisesDueAt, offers, gatePrices } = sale;
   const offer = promisesDueAt && offers.length === 1 && offers[0];

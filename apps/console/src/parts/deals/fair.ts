@@ -1,3 +1,5 @@
+// Words what a fair offers to a member. All members pledge the same amount, `fixedPledge`, which is the most that each
+// pays. Each line of the budget can say what it would cost a member `alone`.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import type { Deal } from '../../components';
@@ -33,7 +35,7 @@ export const fairDealFields = graphql(`
   }
 `);
 
-/** Undefined unless members can join a fair. */
+/** Returns undefined if the campaign is no fair, or if no attempt to raise its money is open. */
 export function describeFair(
   { t, format }: Visit,
   { title, fair, compared, attempts }: ResultOf<typeof fairDealFields>,

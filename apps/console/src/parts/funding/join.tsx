@@ -11,7 +11,10 @@ interface JoinProps {
   readonly look: 'plain' | 'primary';
 }
 
-/** Sends only the amount that the button names. If the price has changed since, that is refused. */
+/**
+ * The button with which a member joins an action by pledging its share. It sends the amount that it names, so a member
+ * never pledges a price that it has not seen.
+ */
 export function JoinButton({ firm, action, share, look }: JoinProps) {
   const { t, format } = useVisit();
   return (

@@ -1,3 +1,6 @@
+// A member has answered "Me too" to the suggestion of a fair or a shared machine, and officers are now raising the
+// money. This form on Home makes the member's pledge. It is one button if the `share` is known, and otherwise asks for
+// an amount.
 import { graphql } from '../../api/graphql';
 import { Form } from '../../components';
 import type { SuggestedForm } from '../suggestions/opened.query';

@@ -1,4 +1,4 @@
-// Says what the reading of a list was checked against, and how much money is in the rows that are not imported.
+// Two notes in the preview of an imported spreadsheet. They help the person to see whether it was read correctly.
 import { currencyDigits } from '@jointly/kernel';
 import { sumUpOmitted, type ListRow } from '@jointly/tables';
 import { Notice } from '../../components';
@@ -10,6 +10,7 @@ interface Props {
   readonly of: LoadedList<unknown>;
 }
 
+/** Says whether the rows agree with the list's own control figures, such as its totals and balances. */
 export function Checks({ of: { kind, checks, rows } }: Props) {
   const { t } = useVisit();
   if (kind.name === 'members' || rows.length === 0) return null;
@@ -23,6 +24,7 @@ export function Checks({ of: { kind, checks, rows } }: Props) {
   ));
 }
 
+/** Says how many rows will not be imported, and adds up their positive and their negative amounts. */
 export function OmittedRows({ of: { kind }, rows }: Props & { readonly rows: readonly ListRow<unknown>[] }) {
   const { t, format, who } = useMemberVisit();
   const { count, unreadableCount, ...sums } = sumUpOmitted(rows);

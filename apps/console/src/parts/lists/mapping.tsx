@@ -53,6 +53,7 @@ const isOpen = (list: List, { meaning }: Slot): boolean =>
   Boolean(findColumnQuestion(list, meaning)) ||
   list.faults.some(({ code, values }) => code === 'NO_COLUMN' && values['meaning'] === meaning);
 
+/** Whether the person has to choose the sheet, or the row with the headings. */
 const isSourceOpen = (list: List): boolean => isAsked(list, 'SHEET', 'HEADING_ROW');
 
 /** The fields that stand among the open questions, and not in the card of the columns. */

@@ -136,7 +136,10 @@ interface CorrectionProps extends Pick<Props<unknown>, 'said' | 'constants'> {
 const findTypedValue = (said: Said, meaning: string, place: string) =>
   said[`answer.ROW:${meaning}:${place}`] || findValueOfAllRows(said, meaning);
 
-/** A typed value has no column, so a remark on it names its field instead. */
+/**
+ * A remark usually names the column of the text that it quotes. A value that was typed for all rows has no column, so
+ * the name of its field is put there.
+ */
 function nameTypedFields({ row, said, constants = {} }: CorrectionProps): Remark[] {
   return row.remarks.map(({ code, values }) => {
     const isQuoted = ([meaning]: [string, string]) =>

@@ -158,7 +158,10 @@ function withoutPriceProposals(said: Said): Said {
   return omitBy(said, (_, name) => isProposal(name)) as Said;
 }
 
-/** An answer about an unused column and the choice of that column say the same. If one changes, the other follows. */
+/**
+ * A column's meaning can be set in two places: in `column.C`, and in the answer to a question about an unused column,
+ * such as `answer.UNUSED_FIGURES:C`. A changed answer changes the column. A changed column sets the answer to IGNORE.
+ */
 function alignUnusedColumns(earlier: Said, said: Said, shownLayout: Said): Said {
   const aligned = { ...said };
   for (const [subject, answer] of listSettingsWithPrefix(said, 'answer.UNUSED_')) {

@@ -1,4 +1,6 @@
-// What a member and the other members owe each other. It stands apart from the member's account with the association.
+// Shows what a member and the other members owe each other, after one of them paid for the others. This is separate
+// from the member's account with the association. There is one balance for each other member. If Birch owes this member
+// 50 and is owed 20, its `net` is 30. A negative `net` is what this member has to pay.
 import { compact, difference } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
 import { Card, FinishedStage, Stack } from '../../components';
@@ -35,6 +37,7 @@ const document = graphql(
   [debtFields, moneyFields],
 );
 
+/** With `hasParts`, it also loads the single debts, and the claims that the debtors have not confirmed yet. */
 async function loadBalances(visit: MemberVisit, firm: Firm, hasParts: boolean) {
   const data = uses(visit, 'recorded') ? await visit.query(document, { firm: firm.id, hasParts }) : undefined;
   return {
@@ -50,6 +53,7 @@ function nameBalance({ t, format }: MemberVisit, { enterprise, net }: Balance): 
   return t(isAboveZero(net) ? 'memberDebts.owesYou' : 'memberDebts.youOwe', { name, amount });
 }
 
+/** Lists the debts that explain a balance: the open ones, and those that were offset against them. */
 const listPartsOfNet = ({ net, debts = [] }: Balance) =>
   isZero(net) ? [] : debts.filter((debt) => isOpen(debt) || isAboveZero(debt.offset));
 
@@ -92,7 +96,7 @@ function SumWithParts({ firm, title, debts }: SumProps) {
   );
 }
 
-/** The cards for Money, and whether the member has to pay anybody. */
+/** Returns the cards for the page "Money", and whether the member has to pay anybody. */
 export async function loadMemberDebts(visit: MemberVisit, firm: Firm) {
   const { t, format } = visit;
   const { balances, unconfirmedClaims } = await loadBalances(visit, firm, true);
@@ -132,7 +136,7 @@ export async function loadMemberDebts(visit: MemberVisit, firm: Firm) {
   return { cards, owesMembers: question !== undefined || open.some(({ net }) => isBelowZero(net)) };
 }
 
-/** The sums for Home. */
+/** Returns the card for Home, which has only the totals to pay and to receive. */
 export async function loadMemberDebtTotals(visit: MemberVisit, firm: Firm) {
   const { t, format, linkAs } = visit;
   const { balances } = await loadBalances(visit, firm, false);

@@ -1,4 +1,7 @@
-// A debt between two members, as the record's page and Money show it.
+// Words a debt between two members. It arises when the creditor paid the debtor's `share` of a recorded action. For
+// example, of a share of 100, 30 is `repaid` and 20 is `offset` against a debt the other way, so 50 is `open`.
+// `unconfirmed` is added once the debtor confirms it. `undone` is a repayment that was marked and then taken back.
+// `splitBy` is the member that entered the expense itself, and `payTo` says where that member wants its money.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { joinWithDots } from '../../texts/join';
@@ -57,6 +60,7 @@ export const isOpen = ({ open }: Debt): boolean => isAboveZero(open);
 
 export const isUnconfirmed = ({ unconfirmed }: Debt): boolean => isAboveZero(unconfirmed);
 
+/** Tells the debtor what it will owe. A creditor that did not enter the shares only learns the amount then. */
 export function sayWhatConfirmingAdds({ t, format }: Visit, { recordedAction, creditor, share, unconfirmed }: Debt) {
   const name = format.name(creditor);
   const isMore = String(isAboveZero(share));

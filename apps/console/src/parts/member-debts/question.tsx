@@ -1,4 +1,5 @@
-// Asks a member to confirm its share of what another member paid. No reminders are sent, so the task gets a card.
+// The card that asks a member to confirm its share of what another member paid, or to object. The member owes the share
+// only once it has confirmed. No reminders are sent, so this task gets a card and not just a line.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Button, Card, Input, MenuForm, MutationForm, RestsOn, Row } from '../../components';
@@ -76,6 +77,7 @@ function ShareQuestion({ record, firm }: Props) {
         then={href}
         done={t('recorded.ownAnswers.CONFIRMED')}
       >
+        {/* The form is refused if these facts have changed since the page was shown. */}
         <RestsOn facts={[id, share, happenedAt, debts.map(({ creditor, unconfirmed }) => [creditor, unconfirmed])]} />
         <Row>
           <Button look="primary">{t('split.home.confirm', { amount })}</Button>

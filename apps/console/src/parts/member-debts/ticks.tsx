@@ -1,4 +1,5 @@
-// One tick stands for all that a member owes, also in several records. It carries the amounts that the page showed.
+// A member that paid for others ticks who has repaid it. One tick box stands for all that one debtor owes, even in
+// several recorded actions. Its value has the amounts that the page showed, as JSON.
 import { flattenObject, groupBy } from 'es-toolkit';
 import { Checkbox, Form } from '../../components';
 import type { Check } from '../../forms/define-form';
@@ -9,11 +10,13 @@ import { useVisit, type Firm, type Visit } from '../../visit';
 import { add, sum } from '../money/amounts';
 import { isOpen, type Debt } from './debt';
 
+/** Writes an amount as a person would type it, which is how a form's fields are read. */
 export const typeMoney = ({ format }: Visit, { amount, currency }: Debt['open']) => ({
   amount: format.typed(amount),
   currency,
 });
 
+/** The API takes running totals. With 30 repaid and 70 open, `total` is 100 and `earlierTotal` is 30. */
 const toRepayment = (visit: Visit, { recordedAction, debtor, repaid, open }: Debt) => ({
   recordId: recordedAction?.id,
   debtorId: debtor?.id,
@@ -21,7 +24,7 @@ const toRepayment = (visit: Visit, { recordedAction, debtor, repaid, open }: Deb
   earlierTotal: typeMoney(visit, repaid),
 });
 
-/** The form in which a member ticks who has repaid it. */
+/** Shows nothing unless a member owes this firm something. */
 export function RepaidTicks({ firm, debts }: { readonly firm: Firm; readonly debts: readonly Debt[] }) {
   const visit = useVisit();
   const { t, format } = visit;
@@ -51,7 +54,10 @@ export function RepaidTicks({ firm, debts }: { readonly firm: Firm; readonly deb
   );
 }
 
-/** Turns the ticks into one request for each record. */
+/**
+ * Turns the ticks into one request for each recorded action: every field `each..<number>.` is sent on its own. A form
+ * that names its record has no ticks, and stays as it is.
+ */
 export const unpackTicks: Check = (form) => {
   if (form.has('recordId')) return form;
   const marks = form

@@ -3,7 +3,10 @@ import { Notice } from '../../components';
 import { withQuery } from '../../address/with-query';
 import type { MemberVisit } from '../../visit';
 
-/** Home, as the page after a list of members. Only an address with a parameter is given the list's counts. */
+/**
+ * The address of Home, as the next page after members were imported. The counts of added and changed members are
+ * appended only to an address that has a parameter already. `list` serves only that purpose.
+ */
 export const linkToHomeAfterImport = ({ linkTo }: MemberVisit): string => withQuery(linkTo(), { list: 'members' });
 
 /** After a list was imported, the address says how many members it added and changed. */

@@ -58,6 +58,7 @@ const membersDocument = graphql(`
 
 type Person = { readonly id: string; readonly confirmedContacts: readonly string[] } | null;
 
+/** `channels` are the ways in which this server can send a sign-in code: PHONE, EMAIL, both or none. */
 export async function loadSignInState(visit: MemberVisit) {
   const { signInProgress, myMessages, association } = await visit.query(officersDocument);
   const signedInIds = new Set(signInProgress?.persons.map(({ id }) => id));
@@ -78,6 +79,13 @@ export async function loadSignInState(visit: MemberVisit) {
 
 export type SignInState = Awaited<ReturnType<typeof loadSignInState>>;
 
+/**
+ * Finds what a member lacks to sign in. A mandate lets a contact person act for the member.
+ * - PERSON: it has no contact person.
+ * - APPROVAL: an officer has entered one, and no second person has approved that.
+ * - ADDRESS: the person can ask for a code by message, and needs only the address of this site.
+ * - CODE: the person needs a code from two officers.
+ */
 function findNeed(mandates: readonly { given: string; person: Person }[], { canAskForCode }: SignInState) {
   if (mandates.length === 0) return 'PERSON';
   const approved = mandates.filter(({ given }) => given !== 'RECORDED_ON_BEHALF');
@@ -85,7 +93,10 @@ function findNeed(mandates: readonly { given: string; person: Person }[], { canA
   return approved.some(({ person }) => canAskForCode(person)) ? 'ADDRESS' : 'CODE';
 }
 
-/** Of one page of members, those for whom nobody has signed in, each with what it needs next. */
+/**
+ * Loads one page of members, and keeps those for whom nobody has signed in. `delegateIds` has the contact persons of
+ * all members on that page.
+ */
 export async function loadMissingMembers(visit: MemberVisit, state: SignInState, after: string | null = null) {
   const { enterprises } = await visit.query(membersDocument, { after });
   if (!enterprises) return null;

@@ -12,6 +12,6 @@ export const isPastDueDay = (format: Formatter, dueAt: string): boolean => count
 export const isDueToday = (format: Formatter, dueAt: string): boolean =>
   format.field(lastMomentBefore(dueAt)) === format.field(format.now);
 
-/** When the time to pay a bill ends. */
+/** When the time to pay a bill ends. A bill that was reopened late has more time, until `extendedDueAt`. */
 export const findDeadline = (bill: Readonly<Record<'dueAt' | 'extendedDueAt', string | null>>): string | null =>
   bill.extendedDueAt ?? bill.dueAt;

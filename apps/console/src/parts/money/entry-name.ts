@@ -15,8 +15,9 @@ interface Entry {
 }
 
 /**
- * Returns the name of an account's entry, which is usually the name of its kind. Outlays and prepayments have names of
- * their own. So do corrections after a dispute, whose ids begin with "outcome_". `isOwn` words it for the member.
+ * Returns the name of an account's entry, which is usually the name of its kind. Prepayments have names of their own,
+ * and so have outlays, which a member paid to a supplier for the others. So do corrections after a dispute, whose ids
+ * begin with "outcome_". `isOwn` words the name for the member whose account it is.
  */
 export function entryName(
   t: Translate,

@@ -1,3 +1,5 @@
+// The card that tells a member how much to pay, to which account, and with which reference. `entered` is what has
+// arrived but is not approved yet. `epcCode` is the text of a QR code that European banking apps read.
 import { renderSVG } from 'uqr';
 import { days, millisecondsBetween } from '@jointly/kernel';
 import { Card, Figure, Notice, Row } from '../../components';
@@ -28,6 +30,7 @@ export function PayTo({ of: payment, isCodeOpen, children }: Props) {
   if (payment.isAllEntered) return <>{enteredNotice}</>;
   const isWholeDebt = amount.amount === owed.open.amount;
   const isPayable = isAboveZero(amount) && !isClosed(visit);
+  // The amount is copied without thousands separators, for pasting into a banking app.
   const plainAmount = format.number(amount.amount, {
     numberingSystem: 'latn',
     useGrouping: false,

@@ -1,3 +1,4 @@
+// An association that is registered for sales tax adds the tax to its bills. Pages then say that a price is before tax.
 import { takesPart, type Visit } from '../../visit';
 
 export const isRegistered = (visit: Visit): boolean =>
@@ -9,6 +10,6 @@ export interface Taxed {
   readonly isBeforeTax?: boolean | null;
 }
 
-/** Completes a member's maximum price in a purchase, or its label, if the association adds tax on top of it. */
+/** Turns a maximum price such as "8.80 ETB", or its label, into "8.80 ETB before tax" if tax is added to it. */
 export const beforeTax = ({ t }: Visit, { salesTax, isBeforeTax }: Taxed, maximum: string): string =>
   salesTax || isBeforeTax ? t('purchase.beforeTax', { maximum }) : maximum;

@@ -1,3 +1,6 @@
+// Loads what a member has to pay. It pays all bills of one book (set of accounts) at once. The `book` is a
+// consortium's, or null for the association's own. If it owes 100, and a payment of 30 is `entered` but not approved
+// yet, the `amount` to pay is 70. A payment that the member has only reported (`paymentNotice`) is not deducted.
 import { graphql } from '../../api/graphql';
 import type { MemberVisit } from '../../visit';
 import { isAboveZero, sum } from './amounts';
@@ -67,7 +70,7 @@ const document = graphql(
 
 export type ToPay = Awaited<ReturnType<typeof loadToPay>>[number];
 
-/** Loads a member's one payment for each book. `advice` says whom to turn to if there is no `account`. */
+/** Returns one payment for each book. `advice` says whom to pay if there is no bank `account`. */
 export async function loadToPay(visit: MemberVisit, firm: string) {
   const { t, format, query, who } = visit;
   const { association, enterprise } = await query(document, { firm });
@@ -93,6 +96,7 @@ export async function loadToPay(visit: MemberVisit, firm: string) {
       hasLaterBills: new Set(bills.map(({ dueAt }) => dueAt && format.lastDay(dueAt))).size > 1,
       isAllEntered: isAboveZero(payment.entered) && payment.entered.amount === payment.owed.open.amount,
       reportNote: reported && t('money.pay.reported', { amount: format.exact(reported) }),
+      // An IBAN is shown in groups of four characters.
       account: account && { ...account, number: iban?.replace(/.{4}(?=.)/g, '$& ') ?? account.number },
       advice: book
         ? t('money.payConsortium', { title: book.title, names })

@@ -63,6 +63,7 @@ export const askAboutSaleOffer = askAboutOneSide({ side: 'together', id: 'saleId
  */
 function askAboutRows(fieldsAlone: RegExp, fieldTogether: string): Ask {
   return (form, visit) => {
+    // A fair's costs are shared by at least its minimum of members. A stand for 900 among 3 is compared as 300.
     const sharers = Number(readText(form, 'minimumMembers') || readText(form, 'fair.minimumMembers')) || 1;
     const perMember = (price: Price) => ({ ...price, amount: price.amount / sharers });
     const readRow = (field: string): Prices => ({

@@ -1,4 +1,6 @@
-// Arranges what a request about a record changes, so that its approver can read it beside the bill.
+// A record is a joint action that happened outside Jointly and was entered afterwards. A request to enter or correct
+// one lists its changes, each with a field's values `before` and `after`. This file orders and words them, so that the
+// approver can compare them with the bill.
 import { isEqual, partition, sortBy } from 'es-toolkit';
 import { uses } from '../../components/shell/sections';
 import type { MemberVisit } from '../../visit';
@@ -13,7 +15,10 @@ const fieldOrder =
   tax grant total enterpriseId settlement defaultBorneBy paidBy isRepaid payTo purchaseFee fee commission salesTax taxOwed recovered isTurnover
   unit priceOfOthers shopPriceWithTax priceAlone unitPriceAlone comparedAt saved proof`.split(/\s+/);
 
-/** Gives the other party, a split's payer and the invoice's tax the labels that they have in the form. A withdrawal states no kind. */
+/**
+ * Gives the supplier or buyer, the paying member and the tax the labels that they have in the form. A request to
+ * withdraw a record states no `kind`, so its party gets a general label.
+ */
 function withFormLabels({ t }: MemberVisit, changes: readonly Change[]): Change[] {
   const kind = getNewValue(changes, 'kind')[0]?.text;
   const labels: Readonly<Record<string, string>> = {
@@ -24,14 +29,17 @@ function withFormLabels({ t }: MemberVisit, changes: readonly Change[]): Change[
   return changes.map((change) => {
     const label = labels[change.field];
     if (!label) return change;
-    // Only a field without a text of its own is shown with its `label`.
+    // A field's standard text would win over `label`. So the field gets a name that has no text.
     const field = `record_${change.field}`;
     const rename = (values: Change['after']) => values.map((value) => ({ ...value, field }));
     return { field, label, before: rename(change.before), after: rename(change.after) };
   });
 }
 
-/** The line about the proof says that a saving is estimated. A sale owes just the tax on its invoice. */
+/**
+ * Drops two lines that would repeat others: `isEstimate`, which the line about the proof states too, and a sale's
+ * `taxOwed` if it equals the tax on the invoice.
+ */
 function withoutRepeats(changes: readonly Change[]): Change[] {
   const listAmounts = (name: string) =>
     changes.filter(({ field }) => field === name).flatMap(({ before, after }) => [before[0]?.money, after[0]?.money]);
@@ -40,13 +48,17 @@ function withoutRepeats(changes: readonly Change[]): Change[] {
   return changes.filter(({ field }) => field !== 'isEstimate' && !(repeatsTax && field === 'taxOwed'));
 }
 
+/** Replaces the general "lacks papers" with the paper that is missing. */
 function withExactProof(visit: MemberVisit, request: Proposal, change: Change): Change {
   const [proof] = change.after;
   if (change.field !== 'proof' || proof?.text !== 'LACKS_PAPERS') return change;
   return { ...change, after: [{ ...proof, text: findMissingProof(visit, request) }] };
 }
 
-/** With payers, OUTSIDE does not mean that all is settled. */
+/**
+ * The settlement OUTSIDE reads as if nothing were owed. If a member paid for the others, they still have to repay it,
+ * and the line then says so. Such a record is recognised by the payer bearing the risk of their default.
+ */
 function withExactSettlement(change: Change, changes: readonly Change[]): Change {
   if (change.field !== 'settlement') return change;
   const bearer = changes.find(({ field }) => field === 'defaultBorneBy');
@@ -90,13 +102,14 @@ export function arrangeChanges(visit: MemberVisit, request: Proposal) {
   const [lists, figures] = partition(changes, ({ field }) =>
     ['members', 'rows', 'postings', 'repayments'].includes(field),
   );
-  // Unchanged figures stay open for a delegate, and for checking new papers if no bills take their room.
+  // Unchanged figures are folded away, with two exceptions. New papers have to be checked against them, unless a table
+  // of bills (`postings`) needs the room. And a member's delegate, who gets `priceOfOthers`, sees all of them.
   const needsAll = (has('hasOtherPapers') && !has('postings')) || has('priceOfOthers');
   const [unchanged, changed] = partition(
     figures,
     ({ before, after }) => !needsAll && before.length > 0 && isEqual(before, after),
   );
-  // A third table about the same members is folded.
+  // Beside the tables of members and of bills, the rows as they were entered are folded away.
   const [enteredRows, tables] = partition(lists, ({ field }) => field === 'rows' && has('postings'));
   const below = (
     <>

@@ -1,3 +1,5 @@
+// A record is a joint action that happened outside Jointly and was entered afterwards. If a member entered it to share
+// an expense, it is a split, and `splitBy` names that member. Members answer by confirming their parts or objecting.
 import type { TableColumns } from '../../components';
 import { joinWithDots } from '../../texts/join';
 import { isStaff, type MemberVisit } from '../../visit';

@@ -1,4 +1,5 @@
-// Recorded actions as rows: of their own list, and of the lists of purchases, sales, campaigns and equipment.
+// A record is a joint action that happened outside Jointly and was entered afterwards. This file loads records as rows:
+// for their own list, and for the lists of purchases, sales, campaigns and equipment.
 import { graphql, type ResultRow } from '../../api/graphql';
 import { withQuery } from '../../address/with-query';
 import { MenuLink } from '../../components';
@@ -84,7 +85,7 @@ const document = graphql(
 export type ListedRecord = ResultRow<typeof document, 'recordedActions'>;
 type Kind = ListedRecord['kind'];
 
-/** Gives the record a member's own figures in place of the totals: its part, or else its outlay. */
+/** Replaces the record's total with the member's own part or, if it has none, with what it paid for the others. */
 function withOwnPart(record: ListedRecord, firmId: string): ListedRecord {
   const part = record.parts?.find(({ enterprise }) => enterprise?.id === firmId);
   if (part) return { ...record, total: add(part.amount, part.tax), answers: [part] };
@@ -99,7 +100,8 @@ function withOwnPart(record: ListedRecord, firmId: string): ListedRecord {
 export async function loadRecords(visit: MemberVisit, kind: Kind | null = null) {
   if (!uses(visit, 'recorded')) return { rows: [], laterCount: 0 };
   const firm = isStaff(visit) ? undefined : visit.firm;
-  // The lists of purchases, sales and campaigns show no savings. An auditor would leave one look in the log for each row.
+  // The lists of purchases, sales and campaigns show no savings. Auditors get none either, since the log would record
+  // their access for every row.
   const hasSavings = (kind === null || kind === 'MACHINE') && !visit.who.me?.roles.includes('AUDITOR');
   const phase = kind && ('RECORDED' as const);
   const filter = { kind, phase, firm: firm?.id ?? null, isForFirm: Boolean(firm), hasSavings };

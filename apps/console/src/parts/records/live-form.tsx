@@ -1,4 +1,6 @@
-// For the forms of records and splits, which show each member's share before they are sent.
+// Two forms show each member's share while the person types: the one that records a past joint action, and the one that
+// splits an expense. The server calculates the shares from the unsaved form. This file has what both forms need for
+// that.
 import type { Unclear } from '@jointly/console-contract';
 import type { WithChildren } from '../../components';
 import type { PageContent } from '../../frame';
@@ -10,14 +12,17 @@ export type Outputs = Readonly<Record<string, string>>;
 /** A button that shows the form again and saves nothing. */
 export const askButton = { name: 'ask', formNoValidate: true } as const;
 
-/** While the person types, browser/rows.ts asks only for the calculated texts. */
+/** Answers browser/rows.ts, which asks for the calculated texts while the person types. It gets JSON and no page. */
 export const answerScript = (outputs: Outputs): PageContent => ({
   title: '',
   body: null,
   file: { name: 'outputs', extension: 'json', content: [JSON.stringify(outputs)] },
 });
 
-/** Fields show the texts of a refused form. So the prepared form is given to them as one, also without reasons. */
+/**
+ * Fills the fields with what was typed. Fields only do that for a refused form, so the caller passes the unsaved form
+ * as `refused`, even if there is no reason to refuse it.
+ */
 export const AsTyped = ({ refused, children }: WithChildren & Pick<MemberVisit, 'refused'>) => (
   <VisitContext.Provider value={{ ...useVisit(), refused }}>{children}</VisitContext.Provider>
 );
@@ -43,7 +48,10 @@ export function createFigureReader({ format, who }: MemberVisit) {
   };
 }
 
-/** The API refuses the whole query for a figure or a year that is out of range. Sending the form names that field. */
+/**
+ * The API refuses to calculate shares if a figure or a year is out of range. The page then goes without them. The
+ * person learns which field is wrong when the form is sent.
+ */
 export function ignoreRefusedQuery(error: unknown): undefined {
   if (!(error instanceof QueryFailed)) throw error;
 }

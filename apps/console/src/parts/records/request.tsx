@@ -1,4 +1,5 @@
-// The request to approve one record, its correction or its withdrawal.
+// A record is a joint action that happened outside Jointly and was entered afterwards. This file shows the request to
+// approve one record, its correction or its withdrawal.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Checks, Notice } from '../../components';
@@ -9,7 +10,7 @@ import { folders } from '../joint-actions/folders';
 import { arrangeChanges } from './changes';
 import { listSplitDoubts } from './split-doubts';
 
-/** `recordedAction` is null for a delegate who stands in on a new record. */
+/** `recordedAction` is null if a member's delegate approves a new record in place of an officer. */
 export const recordRequestFields = graphql(
   `
     fragment RecordRequestFields on Proposal {

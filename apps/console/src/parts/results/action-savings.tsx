@@ -1,3 +1,5 @@
+// The figures of one joint action's saving. If members saved 200 (`membersSaved`) and the association bore costs of 30,
+// the proven saving (`saved`) is 170. `softSaved` is an estimate, which is shown apart.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Stat } from '../../components';

@@ -1,5 +1,5 @@
-// A saving without proof is an estimate. It stands beside the proven saving, or in its place if nothing is proven.
-// Pages never add the two.
+// A saving without proof is an estimate (`softSaved`). It stands beside the proven saving (`saved`), or in its place if
+// nothing is proven. Pages never add the two.
 import type { Money } from '../../texts/formatter';
 import { useVisit, type Visit } from '../../visit';
 import { isAboveZero, isBelowZero, isZero, subtract, unlessZero } from '../money/amounts';
@@ -17,7 +17,10 @@ export const hasEstimate = ({ softSaved }: Savings): boolean => !isZero(softSave
 
 export const isOnlyEstimated = (savings: Savings): boolean => hasEstimate(savings) && !hasProven(savings);
 
-/** The estimate also leads if all that is proven is a cost to the association. */
+/**
+ * Whether the estimate is the main figure. That includes the case in which only a cost to the association is proven:
+ * with an estimate of 500 and a cost of 20, the page leads with 500 and not with -20.
+ */
 const leadsWithEstimate = (savings: Savings): boolean =>
   hasEstimate(savings) && isZero(savings.membersSaved ?? savings.saved) && !isAboveZero(savings.saved);
 

@@ -1,3 +1,4 @@
+// A sale's gain counts as the buyer's money comes in. Lists of results say so beside a sale that is not paid in full.
 import type { Money } from '../../texts/formatter';
 import type { Visit } from '../../visit';
 import { isZero } from '../money/amounts';

@@ -1,4 +1,5 @@
-// What past actions will add to the results once they are approved, and where to find them afterwards.
+// Past joint actions count in the results only once they are approved. Until then, a notice says what they will add,
+// and who has to approve them. `saved` is the proven saving, and `softSaved` the estimated one.
 import { uniq } from 'es-toolkit';
 import { withQuery } from '../../address/with-query';
 import { graphql, type ResultField } from '../../api/graphql';
@@ -59,7 +60,10 @@ export async function loadProvisionalResults(visit: MemberVisit) {
   return waiting && <ProvisionalResults of={waiting} />;
 }
 
-/** Returns words such as "once Bea approves". */
+/**
+ * Returns words such as "once Bea approves". Any of an approval's `persons` can give it. Unless it `isLast`, a third
+ * person has to approve after them.
+ */
 function describeCondition(visit: MemberVisit, { approvals }: Waiting): string {
   const { t, format, who } = visit;
   const isViewersTurn = approvals.every(
@@ -72,6 +76,9 @@ function describeCondition(visit: MemberVisit, { approvals }: Waiting): string {
   return t('results.provisional.onceApproved', { names: format.list(names), count: names.length });
 }
 
+/**
+ * Chooses the sentence for no saving, a saving, a saving beside a loss, or a loss, which is written without its sign.
+ */
 function describeFigures(visit: MemberVisit, waiting: Waiting): string {
   const { t, format } = visit;
   const values = { count: waiting.memberCount, condition: describeCondition(visit, waiting) };

@@ -1,3 +1,4 @@
+// Charts the savings of each month. `saved` is the proven saving, and `softSaved` the estimated one.
 import { Decimal } from 'decimal.js';
 import { groupBy } from '@jointly/kernel';
 import { BarChart, nameQuarter } from '../../components';

@@ -1,4 +1,4 @@
-// The period whose results a role sees until it chooses another. Members see their own savings of all time.
+// Chooses the period whose results are shown until the viewer chooses another.
 import { orThrow } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
@@ -6,7 +6,10 @@ import type { MemberVisit } from '../../visit';
 import { figureFields, hasResults } from './headline';
 import { findStartOfResults, lastTwelveMonths } from './months';
 
-/** Agents and the agency see all the years that the API gives, so their totals are those of the plan's targets. */
+/**
+ * Development agents and their agency see all ten years that the API gives, so that their totals agree with the figures
+ * that a plan's targets show.
+ */
 export const usualYearsOfAgents = 10;
 
 const startDocument = graphql(`
@@ -32,8 +35,8 @@ const recentDocument = graphql(
 );
 
 /**
- * Officers see the last twelve months. They see all time if these months have no results, or would cut off the past
- * that a new association has brought along.
+ * Officers see the last twelve months. If there are older results, they see all time in two cases: the association is
+ * less than a year old and has entered its earlier actions, or the last twelve months have no results.
  */
 export async function loadUsualPeriod(visit: MemberVisit) {
   const { t, query } = visit;

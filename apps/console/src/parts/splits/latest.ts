@@ -1,4 +1,5 @@
-// The latest splits that a member sent or shares.
+// A split is an expense that one member paid and shares with others. It is stored as a recorded purchase, whose
+// `splitBy` names that member.
 import { graphql, type ResultRow } from '../../api/graphql';
 import { uses } from '../../components/shell/sections';
 import type { Firm, MemberVisit } from '../../visit';
@@ -25,6 +26,9 @@ const document = graphql(`
 `);
 export type LatestSplit = ResultRow<typeof document, 'recordedActions'>;
 
+/**
+ * `own` has the splits that the firm entered. `shared` has the approved splits of others, each with the firm's part.
+ */
 export async function loadLatestSplits(visit: MemberVisit, firm: Firm) {
   const data = uses(visit, 'recorded') ? await visit.query(document, { firm: firm.id }) : undefined;
   const records = data?.recordedActions?.nodes ?? [];

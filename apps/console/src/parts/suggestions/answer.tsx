@@ -1,3 +1,5 @@
+// A member can suggest a joint action, such as "Who else needs sugar?", and others answer "Me too". An answer binds
+// nobody. The quantity 0 withdraws it.
 import { Badge, Button, Hidden, Input, MenuForm, MutationForm, RowMenu } from '../../components';
 import { useVisit, type Firm } from '../../visit';
 import { writeOwnAnswer, writeQuestion, type Suggestion } from './suggestion';

@@ -1,3 +1,6 @@
+// A member can suggest a joint action, such as "Who else needs sugar?", and others answer "Me too". This loads the
+// joint actions that officers have opened from suggestions that the viewer's firms answered. `command` is the mutation
+// with which a firm takes part.
 import type { ComponentChildren } from 'preact';
 import { graphql, type ResultField } from '../../api/graphql';
 import type { Firm, MemberVisit } from '../../visit';

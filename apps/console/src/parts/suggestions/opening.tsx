@@ -1,4 +1,6 @@
-// "Open this" leads to the usual form of a joint action, with the suggestion's id in the address.
+// A member can suggest a joint action, such as "Who else needs sugar?", and others answer "Me too". An officer then
+// presses "Open this", which leads to the usual form for a new joint action. The address has the suggestion's id, and
+// the form begins with its values.
 import { graphql, type ResultField } from '../../api/graphql';
 import { readParameter } from '../../address/parameters';
 import { Form, Hidden, LinkButton, Notice } from '../../components';
@@ -43,7 +45,10 @@ export async function loadSuggestionToOpen(visit: MemberVisit, kind: Suggestion[
   return suggestion?.viewerMayOpen && suggestion.kind === kind && !visit.book ? suggestion : null;
 }
 
-/** Members see a sale's target, so under BANDED it must not be the sum of their answers. */
+/**
+ * Returns the values with which the form begins. Members see a sale's target. So the sum of their answers is filled in
+ * as the target only if the suggestion discloses quantities to all (OPEN).
+ */
 function buildDraft(mutation: string, { text, unit, cluster, disclosure, totalQuantity }: Suggestion) {
   const values = new Map<string, GivenFigure>([
     ['item.name', text],
@@ -68,7 +73,10 @@ function Answers({ of: { answerCount, totalQuantity: value, unit, disclosure } }
   );
 }
 
-/** The id is not among the form's `values`, so that what was typed stays if the suggestion is closed meanwhile. */
+/**
+ * The form for a new joint action, with or without a suggestion. A refused form is recognised by its `values`. The
+ * suggestion's id is not among them, so that what was typed stays even if the suggestion was closed meanwhile.
+ */
 export function OpeningForm({
   suggestion,
   children,

@@ -1,4 +1,5 @@
-// How all pages word a member's suggestion.
+// A member can suggest a joint action, such as "Who else needs sugar?", and others answer "Me too". This file words a
+// suggestion and the viewer's answer for all pages.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import type { Firm, MemberVisit, Visit } from '../../visit';

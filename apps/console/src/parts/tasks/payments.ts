@@ -1,3 +1,5 @@
+// The API has one task for each open bill. A member pays all its bills from the association, or from one consortium, at
+// once. So bills of 30 and 50 are shown as one task to pay 80.
 import { flatMapAsync, uniq } from 'es-toolkit';
 import { joinWithDots } from '../../texts/join';
 import type { MemberVisit } from '../../visit';
@@ -6,10 +8,11 @@ import { loadToPay, type ToPay } from '../money/to-pay.query';
 import { listToDos, toToDo, type ToDo } from './to-do';
 import type { Waiting } from './to-do.query';
 
-/** The task to pay a bill names no command. */
+/** Returns the member's id if the task is to pay a bill. Such a task names no command. */
 export const findPayer = ({ command, subject, enterprise }: Waiting) =>
   !command && subject?.__typename === 'AccountItem' ? enterprise?.id : undefined;
 
+/** Whether the task is about one of this payment's bills. */
 export const isPaidBy = ({ bills }: ToPay, task: Waiting): boolean =>
   !task.command && bills.some(({ id }) => id === task.subject?.id);
 
@@ -29,6 +32,7 @@ export async function loadToDos(visit: MemberVisit, tasks: readonly Waiting[]): 
     const payment = payments.find((candidate) => isPaidBy(candidate, task));
     if (!toDo || !payment) return toDo;
     const { amount, dueAt, hasLaterBills, reportNote } = payment;
+    // The payment takes the place of its first bill, and its other bills are dropped.
     if (!isAboveZero(amount) || task !== tasks.find((bill) => isPaidBy(payment, bill))) return undefined;
     const title = visit.t('task.pay', { amount: visit.format.money(amount) });
     return { ...toDo, title, about: reportNote ?? nameBills(visit, payment, tasks), due: dueAt, hasLaterBills };

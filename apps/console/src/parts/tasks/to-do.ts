@@ -13,6 +13,7 @@ export interface ToDo extends TaskWords {
   readonly due?: string | null;
   /** True if there is time until the end of the day of `due`, as for a bill. */
   readonly isDueByDay?: boolean;
+  /** True if a payment covers bills with several due days, of which `due` is the first. */
   readonly hasLaterBills?: boolean;
   readonly href: string;
   /** For an approval: the page that shows it and nothing else. Messages lead there. */

@@ -195,6 +195,7 @@ function SendButton({ firm, purchase, quantity, quote }: Parts) {
   return <Button look="primary">{t(text, { amount: format.quantity(quantity), firm: firm.name })}</Button>;
 }
 
+/** Holds the place of the order button until a quantity is typed, in browsers that run the scripts. */
 const WaitingButton = () => (
   <button type="button" class={`${useLook('primary') ?? ''} with-script`} disabled>
     {useVisit().t('purchase.answer.enterQuantity')}

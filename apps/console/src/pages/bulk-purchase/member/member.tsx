@@ -62,7 +62,7 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
       {mayAnswer ? <Quantity {...pageData} /> : <FinalQuantity {...pageData} />}
       {!isUnsent && <AnswerForm {...pageData} />}
       {!isUnsent && <Price {...pageData} />}
-      {/* Nothing stands between the deal and its quantity. */}
+      {/* While the member can answer, approvals come here, so that the quantity follows the price directly. */}
       {mayAnswer && approvals}
       {!showsOtherQuantity && <Prepayment {...pageData} isWrittenOff={isWrittenOff} />}
       {purchase.collection && isBuyer(purchase) && (

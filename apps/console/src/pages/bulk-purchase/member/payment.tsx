@@ -91,7 +91,7 @@ export function Bill({
   const wasSettledByPaying = !isWrittenOff && hasBill(bills);
   const settledTitle = wasSettledByPaying ? 'purchase.allPaid' : 'money.empty.payables';
   const titleWithoutDebt = credit ? 'purchase.dueBack' : settledTitle;
-  // A complaint about the purchase is about the whole debt, which an increase would not name.
+  // The link for a complaint names the first bill. A dispute about a later increase would cover only that increase.
   const firstBill = latestBill.charge?.debt.bills.find(({ amount }) => isAboveZero(amount)) ?? latestBill.charge;
   const footer = (
     <>

@@ -3,7 +3,7 @@ import type { Parts } from './member.query';
 import { useVisit } from '../../../visit';
 import { membersCanAnswer } from '../stage';
 
-/** Shows how near members' combined quantity, the "pool", is to the purchase's minimum, once that may be told. */
+/** Shows how near members' combined quantity, the "pool", is to the purchase's minimum. It is hidden at 0%. */
 export function Pool({ purchase }: Parts) {
   const { t } = useVisit();
   const { progress } = purchase;

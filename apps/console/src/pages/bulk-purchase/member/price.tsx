@@ -14,7 +14,8 @@ function findPriceAlone({ purchase, quote }: Parts) {
 
 /**
  * Shows the most that the member can be charged, and the least that it saves, in whole units of the currency. Savings
- * compare prices without tax, here as in the results.
+ * compare prices without tax, here as in the results. For example, an order costs at most 100 plus 15 tax, and would
+ * cost 130 plus tax alone. The member then pays at most 115, and saves 30.
  */
 export function Price({ isBare, ...pageData }: Parts & { readonly isBare?: boolean }) {
   const visit = useMemberVisit();

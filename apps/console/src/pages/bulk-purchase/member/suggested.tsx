@@ -1,3 +1,5 @@
+// A member can suggest a joint action, such as "Who else needs sugar?", and others answer "Me too". Once officers have
+// opened the purchase, this form on Home requests or orders the answered quantity with one tap.
 import { calculateOrderCeiling } from '@jointly/kernel';
 import { Field, Form, Hidden } from '../../../components';
 import type { SuggestedForm } from '../../../parts/suggestions/opened.query';
@@ -32,7 +34,10 @@ export const suggestedOrder: SuggestedForm = async (visit, firm, id, opened) => 
   );
 };
 
-/** The ceiling comes from the same quote as the price that the form sends. */
+/**
+ * Writes the text of the button. For an order, it names the most that the member pays, at the same price that the form
+ * sends. Returns undefined if there is no quantity or no price for it.
+ */
 function nameButton({ t, format }: MemberVisit, pageData: Parts): string | undefined {
   const { purchase, quote, quantity } = pageData;
   if (!quantity) return undefined;

@@ -1,3 +1,4 @@
+// Loads what the form for a new sale needs: the buyers, the rate of tax, and the earlier sale that it copies, if any.
 import { graphql } from '../../../api/graphql';
 import { loadClusters } from '../../../parts/pickers/clusters';
 import { searchedSupplier } from '../../../parts/pickers/find-supplier';

@@ -1,3 +1,5 @@
+// Checks the form that adds members from a box with one name on each line. Before saving, the form asks about lines
+// that may be no names, and about names that resemble those of existing members.
 import { graphql } from '../../../api/graphql';
 import type { Ask, Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
@@ -23,8 +25,9 @@ const mostNames = 300;
 const longestName = 200;
 
 /**
- * Makes a row of each name. A member that is typed again keeps its spelling. The API also matches names that may be
- * different ones, such as राम and रीमा. These become new members, and `similar` names the match.
+ * Turns each name into a row for the API. If a member has that name already, the row gets the member's spelling. The
+ * API's matching is looser, and also pairs different names, such as राम and रीमा. Such a row is marked as new, and
+ * `similar` has the existing member's name.
  */
 async function compareWithMembers(names: readonly string[], visit: MemberVisit) {
   const { memberListChanges } = await visit.query(document, { members: names.map((name) => ({ name })) });

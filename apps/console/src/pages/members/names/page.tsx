@@ -4,7 +4,7 @@ import { linkToHomeAfterImport } from '../../../parts/members/import-outcome';
 import { formPage } from '../../../parts/page-content';
 import { loadClusters } from '../../../parts/pickers/clusters';
 
-/** Adds members by their names alone. It appoints nobody, so it needs no paper and no approval. */
+/** The page that adds members by their names alone. Without contact persons, that needs no paper and no approval. */
 export const addNames: Page = async (visit) => {
   const { t, linkTo } = visit;
   const clusters = await loadClusters(visit);

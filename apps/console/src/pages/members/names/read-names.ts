@@ -8,6 +8,7 @@ const bullet = /^(?:[-–—•◦▪●○■‣·✓✔\uf0a7\uf0b7]\ufe0f?|[*
 /** "1.", "1)", "(1)" and "1 -", but not the beginning of "7-Eleven" or "3.5 Acres". */
 const numbering = /^\(?\p{Nd}{1,3}(?:\.-|[.):]| [-–]|-(?= ))(?!\p{Nd})\s*/u;
 
+/** Removes bullets and numbering. Bare numbers are removed only if they count up, as in "1 Alder" and "2 Birch". */
 function withoutMarks(lines: readonly string[]): string[] {
   const countsUp = lines.length > 1 && lines.every((line, index) => line.startsWith(`${index + 1} `));
   if (countsUp) return lines.map((line) => line.replace(/^\d+ (?:[-–] )?/, ''));
@@ -17,7 +18,10 @@ function withoutMarks(lines: readonly string[]): string[] {
   return isList ? unbulleted.map((line) => line.replace(numbering, '')) : unbulleted;
 }
 
-/** Drops only accents. Other marks, such as the vowel signs of Devanagari, tell names apart. */
+/**
+ * Ignores case, accents and punctuation: "Café Sol." becomes "CAFESOL". Other marks stay, since the vowel signs of
+ * Devanagari, for example, tell names apart.
+ */
 export const comparable = (name: string): string =>
   name
     .normalize('NFKD')
@@ -49,6 +53,7 @@ const doubtfulPatterns = [
 export function listDoubtfulNames(text: string): string[] {
   const names = readNames(text);
   const matchHeading = headingMatcher('members');
+  // A tab after a letter means that several cells were pasted from a spreadsheet.
   const rowsWithCells = text.split(/[\n\r]/).filter((line) => /\p{L}.*\t/u.test(line.trim().slice(0, 250)));
   const namesWithCells = new Set(rowsWithCells.map(lettersOf));
   const numberedNames = names.filter((name) => /^\p{Nd}+ /u.test(name));

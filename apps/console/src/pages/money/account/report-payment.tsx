@@ -97,7 +97,10 @@ function ReportForm({ id: itemId, open: { amount, currency }, paymentNotice }: B
   );
 }
 
-/** Gives each bill a notice. Their common reference tells the treasurer's page that they are one payment. */
+/**
+ * The form that reports one payment of all bills. It sends a report for each bill. Their common reference tells the
+ * treasurer's page that they are one payment.
+ */
 export function ReportAllForm({ payment, bills }: { readonly payment: ToPay; readonly bills: readonly Bill[] }) {
   const { t, format } = useVisit();
   const { amount, reference } = payment;

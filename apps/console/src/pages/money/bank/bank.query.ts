@@ -108,6 +108,7 @@ export async function loadMatches({ query }: MemberVisit, rows: readonly ListRow
   for (const row of withFeeRows(rows)) {
     if (row.value) {
       const match = matches[index];
+      // A payment with a member's reference surely belongs to that member's account, even if it fits no bill.
       if (match)
         matchedRows.push({ ...row, value: { ...match, index, ...(match.paysAccount && { certainty: 'SURE' }) } });
       index++;

@@ -10,6 +10,7 @@ import { useVisit, type MemberVisit } from '../../../visit';
 import { TillField } from '../till';
 import { noReference } from '../../../parts/money/reference';
 
+/** A notice is the member's report about one bill. `otherIds` are the further bills that the same payment covers. */
 type NoticeProps = ItemProps & { readonly notice: PaymentNotice; readonly otherIds: readonly string[] };
 
 const document = graphql(
@@ -31,11 +32,15 @@ const document = graphql(
   [noticeFields],
 );
 
-/** Notices with the same day, reference and receipt are recorded as one payment, so that it matches the bank's one row. */
+/**
+ * A member that pays bills of 30 and 50 with one transfer has a notice on each. Notices with the same day, reference
+ * and receipt are shown and recorded as one payment of 80, which matches the row on the bank statement.
+ */
 export async function loadNoticeCheck({ query, format }: MemberVisit, props: Omit<NoticeProps, 'otherIds'>) {
   const { book, item, notice } = props;
   const { accountItems } = await query(document, { book: book.id, partyId: item.party?.id ?? null });
-  // A payment fills its bills in turn, so a notice of a part stays on its own.
+  // A notice that pays only a part of its bill gets no key. It can't be joined, since a payment settles each bill in
+  // full before the next.
   const toPaymentKey = ({ amount: open }: { readonly amount: string }, report: PaymentNotice | null) =>
     report?.reference &&
     report.amount.amount === open &&

@@ -42,6 +42,7 @@ export type Debt = ResultOf<typeof debtFields>;
 
 interface OtherPartsProps {
   readonly debt: Debt;
+  /** If the item is a later increase of a bill, this is only the increase. Otherwise it equals `debt`. */
   readonly namedDebt: Debt;
   readonly itemId: string;
 }

@@ -1,4 +1,5 @@
-// The deposits that suppliers owe for the empties in the store, and the form that gives them up or records their payment.
+// Empties are crates and bottles that go back to the supplier, who then refunds their deposit. This page shows the
+// deposits that suppliers still owe. Its form records that they were paid, or writes them off as a loss.
 import { withQuery } from '../../../address/with-query';
 import { graphql } from '../../../api/graphql';
 import { Card, Form, Input, Stat, Stats } from '../../../components';

@@ -20,7 +20,7 @@ export const askAboutCountInBank: Ask = (form) =>
     ? [question('COUNTED_IN_BANK', 'bank', {}, 'through')]
     : [];
 
-/** The fields of an unpaid entry are sent even if its box is not ticked. */
+/** Refuses a due date or a supplier unless the box for an unpaid entry is ticked. Browsers send them either way. */
 export const requireTickForUnpaid: Check = (form) => {
   const filledField = ['dueAt.end', 'supplierId'].find((name) => readText(form, name) !== '');
   if (!filledField || form.has('isUnpaid')) return form;

@@ -1,3 +1,5 @@
+// Loads a cluster's network: who acted with whom in a period. Its `nodes` are members, and its `ties` are the joint
+// actions that link them.
 import { orderBy } from 'es-toolkit';
 import { graphql, type ResultField } from '../../../api/graphql';
 import type { Period } from '../../../parts/results/months';
@@ -46,7 +48,7 @@ export type Tie = Omit<Answer['ties'][number], 'action'> & Readonly<Record<'id' 
 export interface Network extends Omit<Answer, 'nodes' | 'ties'> {
   /** The first and the last day of the period. */
   readonly days: string;
-  /** The members that have partners, but are not in the largest linked part. With `linked` and `alone`, that is all. */
+  /** The number of members that have partners, but are outside the largest linked part. */
   readonly apart: number;
   readonly nodes: readonly Member[];
   readonly ties: readonly Tie[];
@@ -80,7 +82,10 @@ export async function loadNetwork(visit: MemberVisit, id: string, period: Period
   };
 }
 
-/** The first is the sum of the next three. */
+/**
+ * The figures that count members. `members` is `linked` + `apart` + `alone`. The last two are the size of the largest
+ * linked part without the agent's help, and without the most active member.
+ */
 export const memberCounts = ['members', 'linked', 'apart', 'alone', 'withoutAgent', 'withoutFirst'] as const;
 
 export const rankMembers = ({ nodes }: Network) => orderBy(nodes, ['partners', 'actions'], ['desc', 'desc']);

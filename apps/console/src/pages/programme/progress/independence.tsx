@@ -1,3 +1,4 @@
+// Shows whether a cluster is learning to act on its own. Each measure is a ratio: `k` out of `n` joint actions.
 import { groupBy, sumBy } from 'es-toolkit';
 import { LineChart, nameQuarter, Stat } from '../../../components';
 import { lastMomentBefore } from '../../../texts/moments';

@@ -1,3 +1,4 @@
+// Loads a cluster's report for a period: its progress towards its targets, its results, its network and its trainings.
 import { instant, orThrow } from '@jointly/kernel';
 import { graphql } from '../../../api/graphql';
 import { sealFields } from '../../../parts/print/seal';
@@ -74,6 +75,7 @@ export async function loadReport(visit: MemberVisit, id: string, { start, end }:
   const progress = await loadProgress(visit, id, { start, end, ignoresLaterPlans });
   if (!progress) return undefined;
   const isPeriod = (quarter: Period) => isSamePeriod(quarter, { start, end });
+  // If the period is a quarter, this many of the latest quarters reach back to it. Otherwise it is 0.
   const quarters = listQuarters(visit).findIndex(isPeriod) + 1;
   const data = await visit.query(document, { id, start, end, quarters, isQuarter: quarters > 0 });
   const cluster = orThrow(data.cluster, 'the chosen cluster');
