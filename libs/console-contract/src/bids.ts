@@ -37,6 +37,7 @@ export interface Invitation {
   readonly restoredAt?: string | null;
   /** Whether bids are taken now. */
   readonly takes: boolean;
+  readonly isAssociationClosed: boolean;
   /** `OVER`: the purchase ended without an award. */
   readonly result: 'SEALED' | 'OPENED' | 'WON' | 'LOST' | 'OVER';
   readonly winningPrice?: { readonly amount: string; readonly currency: string };

@@ -10,7 +10,7 @@ export * from './parties/association/language';
 export * from './parties/association/leaving';
 export { findEndOfPause } from './catalogue/closed';
 export * from './party-states/association/leaving';
-export * from './party-states/association/figure-time';
+export * from './party-states/association/closures';
 export * from './parties/association/officers';
 export { bookkeepingRoles } from './party-states/association/leaving-office';
 export * from './party-states/association/events';

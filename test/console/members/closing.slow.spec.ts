@@ -7,8 +7,10 @@ import { jointly } from '../../support/harness/command-line';
 import { freePort } from '../../support/harness/free-port';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
+import { contractCocoa, openCocoa } from '../../support/scenes/cocoa';
 import { agreed, billed, opened } from '../../support/scenes/mill';
-import { birr, evidence, found, giveRole, opening } from '../../support/scenes/village';
+import { birr, evidence, found, giveRole, kg, opening } from '../../support/scenes/village';
+import { pressInService, slot } from '../../support/scenes/workshop';
 import { send, signIn, type Page } from '../driver';
 
 test('An association closes, nobody becomes late meanwhile, and it is reopened', async () => {
@@ -70,6 +72,26 @@ test('An association closes, nobody becomes late meanwhile, and it is reopened',
     await by.coordinator.does('decide', { decisions: [{ ...closing.decisions[0], verdict: 'WITHDRAW' }] });
   });
 
+  const download = async () => {
+    const headers = { authorization: `Bearer ${await server.token('auditor')}`, 'jointly-association': 'village' };
+    await (await fetch(`${server.url}/association-archive`, { headers })).arrayBuffer();
+  };
+  const record = `{ paymentRecord(enterpriseId: "${enterpriseId}") { figures { bills { daysPastDue } } } }`;
+  const loadObstacles = async () => (await by.coordinator.ask('{ leaving { obstacles } }')).leaving.obstacles;
+
+  await step('A booking and a promised delivery prevent it, since members would miss them', async () => {
+    const assetId = await pressInService(village);
+    await debtor.by.does('requestBooking', { assetId, enterpriseId, ...slot(20, '09:00', '11:00') });
+    const saleId = await openCocoa(village);
+    await debtor.by.does('promiseToSell', { saleId, enterpriseId, promised: [{ grade: 'ordinary', quantity: kg(9) }] });
+    await contractCocoa(village, saleId);
+    expect(await by.coordinator.isRefused('closeAssociation', {})).toBe('NOT_READY_TO_LEAVE');
+    expect(await loadObstacles()).toEqual(['BOOKINGS', 'DELIVERIES']);
+    await by.coordinator.does('scheduleMaintenance', { assetId, title: 'Closing', ...slot(20, '08:00', '18:00') });
+    await by.coordinator.doesApproved('cancelJointSale', { saleId, reason: 'We close.' });
+    await eventually(loadObstacles, (obstacles) => obstacles.length === 0);
+  });
+
   await step('Credit needs an archive that is newer than the last posting', async () => {
     const party = { kind: 'MEMBER', id: other.enterpriseId };
     const payment = {
@@ -82,18 +104,13 @@ test('An association closes, nobody becomes late meanwhile, and it is reopened',
     };
     const entered = await by.treasurer.does('enterPayments', { payments: [payment] }, proposals);
     await by.coordinator.doesApproved('allowArchive', {});
-    const download = async () => {
-      const headers = { authorization: `Bearer ${await server.token('auditor')}`, 'jointly-association': 'village' };
-      await (await fetch(`${server.url}/association-archive`, { headers })).arrayBuffer();
-    };
-    const lacksCredit = async () =>
-      (await by.coordinator.ask('{ leaving { hasCreditOutsideArchive } }')).leaving.hasCreditOutsideArchive;
+    expect(await loadObstacles()).toEqual(['ENTRIES']);
     await download();
     await moveClock(server, '2026-01-06T08:00:00Z');
     await by.cashier.does('decide', verdict(entered));
     expect(await by.coordinator.isRefused('closeAssociation', {})).toBe('NOT_READY_TO_LEAVE');
     await download();
-    await eventually(lacksCredit, (lacks) => !lacks);
+    await eventually(loadObstacles, (obstacles) => obstacles.length === 0);
   });
 
   await step('Two officers close it on its page, and members and the auditor are told', async () => {
@@ -111,6 +128,7 @@ test('An association closes, nobody becomes late meanwhile, and it is reopened',
     expect(await member.locator('a[href$="/tasks"] .count').count()).toBe(0);
     expect(membersHome).not.toMatch(/Reference|I paid, split it/);
     expect(await open(coordinator, '')).not.toMatch(/First steps|New purchase|nobody can approve/);
+    expect(await open(coordinator, 'recorded/new')).not.toContain('Send for approval');
     expect(await open(treasurer, 'tasks')).toContain('can’t be approved while the association is closed');
     await moveClock(server, '2026-01-07T08:00:00Z');
     for (const to of ['+251911000001', 'auditor@example.org'])
@@ -126,7 +144,6 @@ test('An association closes, nobody becomes late meanwhile, and it is reopened',
       'ASSOCIATION_CLOSED',
     );
     await debtor.by.does('issuePaymentRecord', { enterpriseId });
-    const record = `{ paymentRecord(enterpriseId: "${enterpriseId}") { figures { bills { daysPastDue } } } }`;
     expect((await debtor.by.ask(record)).paymentRecord.figures.bills).toEqual([{ daysPastDue: 0 }]);
     expect([await loadBill(), await loadStatus()]).toEqual([bill, status]);
     expect(await loadReliability()).toMatchObject({ overdue: 0 });
@@ -152,6 +169,23 @@ test('An association closes, nobody becomes late meanwhile, and it is reopened',
     await verifyQuarter();
     await moveClock(server, '2026-08-10T08:00:00Z');
     expect(await loadBill()).toMatchObject({ standing: 'OVERDUE', lapsedAt: '2026-08-08T08:00:00.000Z' });
+  });
+
+  await step('A second closure adds no day to the delay of the overdue bill', async () => {
+    const loadDelays = async () => {
+      await debtor.by.does('issuePaymentRecord', { enterpriseId });
+      const { paymentRecord } = await debtor.by.ask(record);
+      const [member] = await signIn(server, village, [debtor.by]);
+      const [onPage] = /\d+(?= days)/.exec(await open(member, 'money'))!;
+      return [paymentRecord.figures.bills[0].daysPastDue, Number(onPage)];
+    };
+    await download();
+    await eventually(loadObstacles, (obstacles) => obstacles.length === 0);
+    await by.coordinator.doesApproved('closeAssociation', {});
+    await moveClock(server, '2026-11-01T08:00:00Z');
+    await by.coordinator.doesApproved('reopenAssociation', {});
+    await caughtUp(server);
+    expect(await loadDelays()).toEqual([32, 32]);
   });
 
   await step('The log passes an audit', async () => {

@@ -20,10 +20,8 @@ const reasons: Readonly<Record<string, string>> = {
     'CorrectCluster ApproveCorrectCluster RejectCorrectCluster',
   'They only let an awarded offer be corrected before anything is owed. The award that follows is played.':
     'ApproveRecordOffer RejectRecordOffer',
-  'They end a history, or pause all of it.': `
+  'They hand out a copy or destroy keys, and move no money and no figure.': `
     AllowArchive ApproveAllowArchive RejectAllowArchive TakeArchive WithdrawLeavingConsent
-    CloseAssociation ApproveCloseAssociation RejectCloseAssociation
-    ReopenAssociation ApproveReopenAssociation RejectReopenAssociation PostponeDebts
     AllowErasure ApproveAllowErasure RejectAllowErasure EraseAssociation`,
   'They only limit what may be done later.': 'EndSupplyAgreement RecordRelation MoveRegistrationDate',
   'Their events are given. A firm counts from its admission, which is played.': 'CreateAssociation RegisterEnterprise',

@@ -7,6 +7,7 @@ import { chooseTimeZone } from './founding';
 import { associationMoves } from './moves/association';
 import { inConsortium } from './moves/business';
 import { campaign } from './moves/campaign';
+import { closureMoves } from './moves/closure';
 import { consortium } from './moves/consortium';
 import { movesOf, type Detours, type Moves } from './moves/course';
 import { disputeMoves } from './moves/disputes';
@@ -48,6 +49,7 @@ const subjects: Readonly<Record<string, Moves>> = {
   record: movesOf(record),
   interests: interestMoves,
   lateness: latenessMoves,
+  closure: closureMoves,
   // Each step takes six hours. A saved history may need those alone.
   clock: { 'six hours pass': () => undefined },
 };
@@ -168,8 +170,14 @@ function addInterests({ seed, steps }: History): History {
   return { seed, steps: [...steps, inSupplier!, inBuyer!, ...dealings.toSpliced(6, 0, ending!)] };
 }
 
+/** In an eighth of the histories, the association is closed and reopened at the end. No closing is left waiting. */
+function addClosures({ seed, steps }: History): History {
+  if (seed % 8 !== 5) return { seed, steps };
+  return { seed, steps: [...steps, ...listMoves('closure').map((move): Step => [...move, seed, 'plainly'])] };
+}
+
 export const anyHistory = anyBeginning.map((beginning): History => ({
-  ...addInterests(addLateness(addRecords(beginning))),
+  ...addClosures(addInterests(addLateness(addRecords(beginning)))),
   timeZone: chooseTimeZone(beginning.seed),
 }));
 
@@ -190,6 +198,7 @@ export const tours: Readonly<Record<string, History>> = {
     ],
     2,
   ),
+  closure: buildTour(listMoves('closure')),
   business: buildTour([...wholeCourses(Object.keys(businessMoves)), ['payments', 'most debts are paid']]),
   'all kinds': buildTour([...wholeCourses(Object.keys(movesByKind)), ...Object.keys(commonMoves).flatMap(listMoves)]),
 };

@@ -51,7 +51,8 @@ export class SimulatedWorld extends World {
   private listDue(until: Instant) {
     return [...this.streams].flatMap((stream) => {
       const deadline = nextDue(aggregateOf(stream), this.state(stream), until);
-      return deadline ? [{ stream, at: deadline.due }] : [];
+      const at = deadline && latest(deadline.due, this.findEndOfPause(stream));
+      return at && at <= latest(until, this.now) ? [{ stream, at }] : [];
     });
   }
 

@@ -1299,6 +1299,7 @@ export type introspection_types = {
     'ClosingCheckpoint': { kind: 'OBJECT'; name: 'ClosingCheckpoint'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'note': { name: 'note'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'onPaper': { name: 'onPaper'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
+    'ClosingObstacle': { name: 'ClosingObstacle'; enumValues: 'BOOKINGS' | 'CREDIT' | 'DELIVERIES' | 'DISPUTES' | 'ENTRIES'; };
     'Cluster': { kind: 'OBJECT'; name: 'Cluster'; fields: { 'activities': { name: 'activities'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ActivityProgress'; ofType: null; }; }; }; } };
       'attendance': { name: 'attendance'; type: { kind: 'OBJECT'; name: 'Attendance'; ofType: null; } };
       'bodies': { name: 'bodies'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SeatedBody'; ofType: null; }; }; }; } };
@@ -2822,10 +2823,9 @@ export type introspection_types = {
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'sharedAsset': { name: 'sharedAsset'; type: { kind: 'OBJECT'; name: 'SharedAsset'; ofType: null; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
-    'Leaving': { kind: 'OBJECT'; name: 'Leaving'; fields: { 'hasCreditOutsideArchive': { name: 'hasCreditOutsideArchive'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
-      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+    'Leaving': { kind: 'OBJECT'; name: 'Leaving'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'isArchiveAllowed': { name: 'isArchiveAllowed'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
-      'openDisputes': { name: 'openDisputes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
+      'obstacles': { name: 'obstacles'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ClosingObstacle'; ofType: null; }; }; }; } }; }; };
     'LedgerAccount': { kind: 'OBJECT'; name: 'LedgerAccount'; fields: { 'account': { name: 'account'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'balance': { name: 'balance'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } }; }; };

@@ -3,8 +3,10 @@ import { daysAfter, money, orThrow, type Aggregate, type Deadline } from '@joint
 import { requireExisting } from '../framework/existing';
 import { getOrThrow } from '../framework/get-or-throw';
 import { collectCommands } from '../framework/collect';
+import { allowForClosures } from '../party-states/association/closures';
 import * as commands from './commands';
 import type { AccountEvent } from './events';
+import { listClosuresSince } from './member-record/closed-days';
 import { currentDueDate, noAccount, type AccountState } from './state/account';
 import { openItems } from './state/balances';
 import { billsCovering } from './state/disputed-bills';
@@ -37,7 +39,12 @@ function deadlines(state: AccountState): readonly Deadline[] {
     // `lapsed` is the due date whose grace period has ended already.
     const hasLapsed = item.lapsed === dueAt;
     return !isDisputedInTime && !hasLapsed
-      ? [{ name: item.itemId, due: daysAfter(dueAt, item.observed.graceDays) }]
+      ? [
+          {
+            name: item.itemId,
+            due: daysAfter(allowForClosures(dueAt, listClosuresSince(state, dueAt)), item.observed.graceDays),
+          },
+        ]
       : [];
   });
 }

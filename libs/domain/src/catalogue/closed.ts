@@ -8,6 +8,7 @@ import {
   type AnyAggregate,
   type AnyCommandDefinition,
   type Command,
+  type Instant,
   type StreamId,
   type StreamState,
 } from '@jointly/kernel';
@@ -51,12 +52,16 @@ export const withClosing = (aggregate: AnyAggregate): AnyAggregate =>
     : { ...aggregate, commands: aggregate.commands.map((command) => withClosedRule(command, aggregate)) };
 
 /**
- * Finds the time before which no deadline of a stream passes. After a reopening, accounts wait another day, so that
+ * Calculates the time before which no deadline of a stream passes. After a reopening, accounts wait another day, so that
  * their debts are postponed before any of them lapses.
  */
+export function calculateEndOfPause(category: string, { closed, closures }: Leaving): Instant | undefined {
+  if (closed) return endOfTime;
+  const reopenedAt = closures?.at(-1)?.until;
+  return reopenedAt && category === 'account' ? daysAfter(reopenedAt, 1) : undefined;
+}
+
 export async function findEndOfPause(stream: StreamId, load: (stream: StreamId) => Promise<StreamState>) {
   const { association, category } = parseStreamId(stream);
-  const { closed, reopenedAt } = (await load(associationStream(association))).state as Leaving;
-  if (closed) return endOfTime;
-  return reopenedAt && category === 'account' ? daysAfter(reopenedAt, 1) : undefined;
+  return calculateEndOfPause(category, (await load(associationStream(association))).state as Leaving);
 }

@@ -69,7 +69,7 @@ export const commonRefusals = {
     'The association is closed, so nothing can be changed. Two officers can reopen it.',
     'ASK_SOMEBODY',
   ],
-  NOT_READY_TO_LEAVE: ['This is not possible yet. First {step}.', 'ASK_SOMEBODY'],
+  NOT_READY_TO_LEAVE: ['This is not possible yet. {step}', 'ASK_SOMEBODY'],
   UNKNOWN_CURRENCY: ['This is not a currency code of ISO 4217. Enter a code such as ETB or XOF.', 'currency'],
   UNKNOWN_TIME_ZONE: ['This is not an IANA time zone. Enter a name such as Africa/Addis_Ababa.', 'timeZone'],
   MEETING_NOT_NEAR: ['Codes can be valid for 31 days at most. Enter a day within the next 31 days.', 'expiresAt'],

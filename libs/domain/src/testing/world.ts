@@ -6,6 +6,7 @@ import type { AnyAggregate, AnyCommandDefinition, AssociationId, Command, Comman
 import type { DomainEvent, EventMetadata, Instant, JsonObject, JsonValue, KeyedHash, NewFact } from '@jointly/kernel';
 import type { PersonId, RecordedEvent, Refusal, StreamId, StreamState } from '@jointly/kernel';
 import { allAggregates, allCommands, allEvents } from '../catalogue/catalogue';
+import { calculateEndOfPause } from '../catalogue/closed';
 import { translateToFacts } from '../catalogue/facts';
 import { givenCommand } from './given-commands';
 import { decideOn } from './deciding';
@@ -178,11 +179,17 @@ export class World {
     this.settle(this.passDeadlines(stream));
   }
 
+  /** No deadline of the stream passes before this time. */
+  protected findEndOfPause(stream: StreamId): Instant {
+    const { association, category } = parseStreamId(stream);
+    return calculateEndOfPause(category, this.state(associationStream(association))) ?? this.now;
+  }
+
   private passDeadlines(stream: StreamId): RecordedEvent[] {
     const aggregate = aggregateOf(stream);
     const state = this.state(stream);
     const next = nextDue(aggregate, state, this.now);
-    if (!next) return [];
+    if (!next || this.findEndOfPause(stream) > this.now) return [];
     const events = aggregate.passDeadline!(state, next, this.now);
     if (events.length === 0) throw new Error(`Passing ${next.name} records nothing, so it would stay due for ever.`);
     const passed = events.map((event, index) => {

@@ -1,11 +1,9 @@
 import { sql } from 'kysely';
-import { later, type Instant } from '@jointly/kernel';
+import { endOfTime, later, type Instant } from '@jointly/kernel';
 import type { Page, PageRequest } from '../paging';
 import { jsonList, type Reader } from '../reader';
 import type { SuggestionAnswerDocument, SuggestionDocument } from './documents';
 import type { suggestions } from './projection';
-
-const endOfTime = '9999-12-31T23:59:59.999Z' as Instant;
 
 export class SuggestionQueries {
   constructor(private readonly reader: Reader<typeof suggestions>) {}

@@ -39,11 +39,11 @@ export function judgeDebts(world: SimulatedWorld, now: Instant, rules: Reliabili
   });
 }
 
-/** Whether the debt missed its due day while the account did not show all of it. */
+/** Whether the debt missed its due day while the account did not show all of it, or a closure may have stopped its days. */
 function hadMoreTime(shown: ShownDebt, { commitment, isInDefault }: Debt): boolean {
   if (!commitment && !isInDefault) return false;
   const { mustBeLate, isGivenUp } = expectOf(shown);
-  return shown.listReopenings().length > 0 || !(mustBeLate || isGivenUp);
+  return shown.listReopenings().length > 0 || shown.today.closures.length > 0 || !(mustBeLate || isGivenUp);
 }
 
 /** Law 16 checks the result and the days late of such a debt. This law checks that all figures count that result. */

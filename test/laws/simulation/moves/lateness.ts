@@ -23,7 +23,7 @@ import { billRound } from './round-billing';
 const listOpenBills = ({ world }: Play) => listDebts(world).filter(isMembersBill);
 const anyBillOf = (play: Play, actionId: string) =>
   play.dice.pick(listOpenBills(play).filter(({ action }) => action?.id === actionId));
-const memberOf = ({ whose }: AccountItem) => whose.party.id as EnterpriseId;
+export const memberOf = ({ whose }: AccountItem) => whose.party.id as EnterpriseId;
 const listRest = (play: Play, bill: AccountItem) =>
   listOpenBills(play).filter(
     (openBill) => openBill.action?.id === bill.action?.id && memberOf(openBill) === memberOf(bill),
@@ -50,14 +50,14 @@ function duesOrOldBill(play: Play): AccountItem {
   return play.dice.pick(listOpenBills(play).filter(({ action }) => action));
 }
 
-const anyBill = (play: Play) =>
+export const anyBill = (play: Play) =>
   play.dice.pick([billOfPurchase, billOfRound, billOfRecord, duesOrOldBill, billOfFair])(play);
 
 /** Waits until some days after the bill's due date. */
-const waitPastDue = ({ world, dice }: Play, { dues }: AccountItem, days: readonly number[]) =>
+export const waitPastDue = ({ world, dice }: Play, { dues }: AccountItem, days: readonly number[]) =>
   world.passTime(daysAfter(dues.at(-1)!.dueAt, dice.pick(days)));
 
-function payRest(play: Play, bill: AccountItem): void {
+export function payRest(play: Play, bill: AccountItem): void {
   play.wait(play.dice.pick([0.01, 0, 7, 8, 45]));
   if (!play.dice.oneIn(5)) for (const rest of listRest(play, bill)) pay(play, rest);
 }
@@ -68,7 +68,7 @@ type Slip = (play: Play, bill: AccountItem, minor: number) => () => unknown;
 const wrongPayment = (play: Play, bill: AccountItem, minor: number) =>
   created(pay(play, bill, { amount: money(minor, 'ETB') }), 'itemId');
 
-const movedPayment: Slip = (play, bill, minor) => {
+export const movedPayment: Slip = (play, bill, minor) => {
   const wrong = { replaces: wrongPayment(play, bill, minor), formerParty: bill.whose.party, paidAt: play.now };
   const payer = members.findLast((id) => id !== memberOf(bill))!;
   return () =>

@@ -6,6 +6,7 @@ import {
   enterpriseStream,
   findOutputTax,
   getRules,
+  jointSaleStream,
   personStream,
   recordedActionStream,
   sharedAssetStream,
@@ -17,6 +18,7 @@ import {
   type Leaving,
   type PersonState,
   type RecordedActionState,
+  type Sale,
   type SharedAssetState,
   type SignInState,
 } from '@jointly/domain';
@@ -34,6 +36,7 @@ export const stateLoader =
 export const loadPerson = stateLoader<PersonState, PersonId>(personStream);
 export const loadEnterprise = stateLoader<EnterpriseState>(enterpriseStream);
 export const loadPurchase = stateLoader<BulkPurchaseState>(bulkPurchaseStream);
+export const loadSale = stateLoader<Sale>(jointSaleStream);
 export const loadConsortium = stateLoader<ConsortiumState>(consortiumStream);
 export const loadRecordedAction = stateLoader<RecordedActionState>(recordedActionStream);
 export const loadAsset = stateLoader<SharedAssetState>(sharedAssetStream);

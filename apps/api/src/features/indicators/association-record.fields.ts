@@ -3,7 +3,7 @@
 import { Int } from '@nestjs/graphql';
 import { Max, Min } from 'class-validator';
 import { uniq } from 'es-toolkit';
-import { localTime } from '@jointly/domain';
+import { findJudgingTime, localTime } from '@jointly/domain';
 import {
   associationRecordShape,
   quarterRecord,
@@ -51,7 +51,9 @@ const quartersOfYear = [0, 3, 6, 9].map((first) => ({ first, count: 3 }));
 /** Finds the cases that the record counts, such as payments, orders and answers, with the members concerned. */
 async function findCases(period: Period, models: ReadModels): Promise<Observed[]> {
   const { associationRecord, promptness } = models;
-  const items = await promptness.cases(period);
+  const time = await models.indicators.time();
+  // No payment could be recorded for what fell due while the association was closed.
+  const items = (await promptness.cases(period)).filter(({ at, counts }) => counts || findJudgingTime(at, time) === at);
   const invoices = items.filter(({ of: caseKind }) => caseKind === 'suppliersPaid');
   // A supplier's invoice concerns the members that committed in its joint action. A ratio is shown only if it concerns
   // enough members, so `someCommitted` finds just that many.

@@ -8,19 +8,16 @@ import {
   bulkPurchaseStream,
   getRules,
   isInOrder,
-  jointSaleStream,
   orderRoundStream,
   type AssociationState,
   type Purchase,
   type Round,
-  type Sale,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { bulkPurchaseShape, jointSaleShape, memberInvoices, orderRoundShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
-import { stateLoader } from '../../core/queries/states';
+import { loadSale, stateLoader } from '../../core/queries/states';
 
-const loadSale = stateLoader<Sale>(jointSaleStream);
 const loadRound = stateLoader<Round>(orderRoundStream);
 const loadPurchase = stateLoader<Purchase>(bulkPurchaseStream);
 

@@ -1,11 +1,11 @@
 import { Type } from '@sinclair/typebox';
 import { calculateErasureTime, instantSchema, isArchiveWithOthers } from '@jointly/domain';
 import { described, nullable } from '@jointly/kernel';
-import { accounts, associationShape, defineDocument, disputes } from '@jointly/read-models';
+import { associationShape, defineDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { forbidden } from '../../core/http/fault';
 import { loadLeaving } from '../../core/queries/states';
-import { closingObstacles } from './obstacles.queries';
+import { closingObstacles, obstacleSchema } from './obstacles.queries';
 
 export const closing = defineField(associationShape, 'closing', {
   description: 'Null unless the association is closed. People can then read, but nothing is recorded in its books.',
@@ -32,17 +32,16 @@ export const leaving = defineField('Query', 'leaving', {
   description: 'Whether the archive is available, and what prevents a closing. For coordinators and treasurers.',
   type: defineDocument('Leaving', 'What an association has to do before it can close.', {
     isArchiveAllowed: described(Type.Boolean(), 'Whether officers and auditors can download the archive.'),
-    openDisputes: described(Type.Integer(), 'The number of open disputes, in all books.'),
-    hasCreditOutsideArchive: described(
-      Type.Boolean(),
-      'Whether members have credit, and no archive was downloaded since the last posting.',
-    ),
+    obstacles: described(Type.Array(obstacleSchema), 'What prevents a closing. Empty if nothing does.'),
   }),
   cost: 300,
-  waitsFor: [accounts, disputes],
+  waitsFor: closingObstacles.waitsFor,
   async answer(viewer, args, models) {
     if (!viewer.isCoordinatorOrTreasurer) throw forbidden('Only coordinators and treasurers see this.');
     const { archiveAllowedAt } = await loadLeaving(models);
-    return { isArchiveAllowed: Boolean(archiveAllowedAt), ...(await closingObstacles.answer(viewer, args, models)) };
+    return {
+      isArchiveAllowed: Boolean(archiveAllowedAt),
+      obstacles: await closingObstacles.answer(viewer, args, models),
+    };
   },
 });

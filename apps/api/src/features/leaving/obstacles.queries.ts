@@ -1,13 +1,16 @@
-// What stands in the way of closing an association. Only the read models know all its disputes and accounts.
+// What stands in the way of closing an association: all that would cost a member money or its good record, once nothing
+// can be recorded. A booking would count as missed, for example. Only the read models know all of these things.
+import type { Static } from '@sinclair/typebox';
+import { compact, mapAsync } from 'es-toolkit';
 import { refusal } from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
 import type { ReadModels } from '@jointly/installation';
-import type { AnyCommandDefinition, JsonObject } from '@jointly/kernel';
-import { accounts, disputes, wholeList, type ItemDocument } from '@jointly/read-models';
+import { enumSchema, type AnyCommandDefinition, type JsonObject } from '@jointly/kernel';
+import { accounts, disputes, jointSales, sharedAssets, wholeList, type ItemDocument } from '@jointly/read-models';
 import type { MutationContext } from '../../core/commands/handler';
 import { eventAt } from '../../core/queries/event-at';
 import { defineQuery } from '../../core/queries/query';
-import { loadLeaving } from '../../core/queries/states';
+import { loadLeaving, loadSale } from '../../core/queries/states';
 
 /** Lists members' open debts or their credit, in all books. */
 export async function listOpenOfMembers(inFavourOf: ItemDocument['inFavourOf'], models: ReadModels) {
@@ -25,16 +28,41 @@ async function hasCreditOutsideArchive(models: ReadModels): Promise<boolean> {
   return [...lastPosting, ...credit].some(({ recordedAt }) => recordedAt > archiveTakenAt);
 }
 
+async function hasOpenDisputes(models: ReadModels): Promise<boolean> {
+  const waiting = await models.disputes.disputes({ status: 'OPENED' });
+  const inMediation = await models.disputes.disputes({ status: 'MEDIATION' });
+  return waiting.length + inMediation.length > 0;
+}
+
+async function awaitsDeliveries(models: ReadModels): Promise<boolean> {
+  const { entries } = await models.jointSales.sales(wholeList);
+  const underContract = entries.filter(({ phase }) => phase === 'CONTRACTED' || phase === 'COLLECTING');
+  const sales = await mapAsync(underContract, ({ id }) => loadSale(id, models));
+  return sales.some(({ ended }) => !ended);
+}
+
+export const obstacleSchema = enumSchema('ClosingObstacle', 'What has to be done before an association can close.', {
+  DISPUTES: 'Have the open disputes decided or withdrawn.',
+  ENTRIES: 'Have the payments and other entries that wait approved or rejected.',
+  BOOKINGS: 'Have the equipment returned, and its bookings cancelled.',
+  DELIVERIES: 'Finish or cancel the sales to which members still have to deliver.',
+  CREDIT: 'Pay out the members’ credit, or download an archive that has it.',
+});
+type Obstacle = Static<typeof obstacleSchema>;
+
 export const closingObstacles = defineQuery({
-  waitsFor: [accounts, disputes],
+  waitsFor: [accounts, disputes, sharedAssets, jointSales],
   latest: true,
-  async answer(_viewer, _args: object, models) {
-    const waiting = await models.disputes.disputes({ status: 'OPENED' });
-    const inMediation = await models.disputes.disputes({ status: 'MEDIATION' });
-    return {
-      openDisputes: waiting.length + inMediation.length,
-      hasCreditOutsideArchive: await hasCreditOutsideArchive(models),
-    };
+  async answer(_viewer, _args: object, models): Promise<Obstacle[]> {
+    const waiting = await models.accounts.items({ first: 1 }, { book: null, status: 'ENTERED' });
+    const booked = await models.bookings.bookings({ first: 1 }, { statuses: ['CONFIRMED', 'IN_USE'] });
+    return compact<Obstacle | false>([
+      (await hasOpenDisputes(models)) && 'DISPUTES',
+      waiting.entries.length > 0 && 'ENTRIES',
+      booked.entries.length > 0 && 'BOOKINGS',
+      (await awaitsDeliveries(models)) && 'DELIVERIES',
+      (await hasCreditOutsideArchive(models)) && 'CREDIT',
+    ]);
   },
 });
 
@@ -49,9 +77,6 @@ export async function requireClosable(
 ): Promise<void> {
   const { repeated } = await context.rehearsed().send(command, data);
   if (repeated) return;
-  const obstacles = await context.ask(closingObstacles, {});
-  const refuseUntil = (step: string) => new MalformedCommand([refusal('NOT_READY_TO_LEAVE', { step })]);
-  if (obstacles.openDisputes > 0) throw refuseUntil('have the open disputes decided or withdrawn');
-  if (obstacles.hasCreditOutsideArchive)
-    throw refuseUntil('pay out the members’ credit, or download an archive that has it');
+  const [obstacle] = await context.ask(closingObstacles, {});
+  if (obstacle) throw new MalformedCommand([refusal('NOT_READY_TO_LEAVE', { step: obstacleSchema.words[obstacle] })]);
 }

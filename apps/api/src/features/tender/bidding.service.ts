@@ -73,7 +73,8 @@ export class Bidding {
     const { title, item, currency, terms, purchaseId } = purchase;
     // If the purchase is in a consortium's book, the supplier sees the consortium's name in place of the association's.
     const [owner] = await this.models.lastGoodOf(association).consortia.consortiaById([bookOf(purchaseId)]);
-    const acceptsBids = lateBidRefusal(purchase, tender, this.models.clock.now()) === undefined;
+    const { closed } = await loadLeaving(this.models.of(association));
+    const acceptsBids = !closed && lateBidRefusal(purchase, tender, this.models.clock.now()) === undefined;
     // Suppliers see the members' total quantity only rounded to two significant digits: 12,340 becomes 12,000.
     const roundedQuantity = demandPool(purchase).quantity.toSignificantDigits(2).toFixed();
     const request = {
@@ -84,6 +85,7 @@ export class Bidding {
       about: roundedQuantity,
       packSize: terms.packSize,
       takes: acceptsBids,
+      isAssociationClosed: closed !== undefined,
     };
     const restoredAt = restoredWhileSealed(tender, this.models.of(association));
     return { association: owner?.title ?? name, timeZone, restoredAt, ...request, ...resultFor(purchase, supplierId) };

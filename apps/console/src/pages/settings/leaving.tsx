@@ -15,8 +15,7 @@ const document = graphql(`
     }
     leaving @include(if: $isOfficer) {
       isArchiveAllowed
-      openDisputes
-      hasCreditOutsideArchive
+      obstacles
     }
     waiting: proposals(first: 50, statuses: [OPEN], withoutDormant: true) @include(if: $isOfficer) {
       mutation
@@ -82,13 +81,16 @@ function ClosingCard({ leaving: status, waiting }: Status) {
       </Card>
     );
   const hasOtherRequests = waiting?.some(({ mutation }) => mutation !== 'closeAssociation');
-  const isClosable = status?.openDisputes === 0 && !status.hasCreditOutsideArchive;
+  const isClosable = status?.obstacles.length === 0;
   return (
     <Card title={t('leaving.close.title')}>
       <p>{t('leaving.close.help')}</p>
-      {Boolean(status?.openDisputes) && <Notice tone="wait">{t('leaving.close.disputes')}</Notice>}
-      {status?.hasCreditOutsideArchive && <Notice tone="wait">{t('leaving.close.credit')}</Notice>}
-      {hasOtherRequests && <Notice tone="wait">{t('leaving.close.requests')}</Notice>}
+      {status?.obstacles.map((obstacle) => (
+        <Notice key={obstacle} tone="wait">
+          {t(`leaving.obstacle.${obstacle}`)}
+        </Notice>
+      ))}
+      {isClosable && hasOtherRequests && <Notice tone="wait">{t('leaving.close.requests')}</Notice>}
       {isClosable && (
         <Request waiting={waiting} mutation="closeAssociation" submit={t('leaving.close.submit')} look="plain" />
       )}

@@ -238,8 +238,15 @@ export const ItemDisputed = defineEvent(
 
 export const DebtsPostponed = defineEvent(
   'DebtsPostponed',
-  'A member’s open debts got a later due date, because the association had been closed.',
-  { ...ofAccount, dueAt: instantSchema, ...effects },
+  'A member’s open debts got more time, because the association had been closed.',
+  {
+    ...ofAccount,
+    closure: described(
+      objectSchema({ from: instantSchema, until: instantSchema }),
+      'The last moments of the days of the closing and of the reopening.',
+    ),
+    ...effects,
+  },
 );
 
 export const ReductionReplaced = defineEvent(

@@ -23,6 +23,7 @@ import { settlingCredits } from '../state/balances';
 import { findChainId, firstBill as firstOfChain } from '../state/continued-bills';
 import { billsOfDebt } from '../state/debts';
 import { findStartOfCounting } from '../state/records';
+import { listClosuresSince, withoutClosedDays } from './closed-days';
 import type { Counting } from './counting';
 import { listFreedCredits, wasLoweredUnpaid, withTimeBeforeLowering } from './lowered-bills';
 import {
@@ -77,6 +78,7 @@ function toPart(account: OpenAccount, billsOfDate: readonly Item[], dueAt: Insta
     (bill) => bill.nth < firstOfChain(account.items, firstBill).nth && wasLoweredUnpaid(account, bill, counting),
   );
   const ownDates = [...loweredBills, ...billsOfDate].map((bill) => findOwnDueDate(bill) ?? dueAt);
+  const closures = listClosuresSince(account, dueAt);
   return {
     firstBill,
     bills,
@@ -87,7 +89,7 @@ function toPart(account: OpenAccount, billsOfDate: readonly Item[], dueAt: Insta
     hasLapsed: bills.some(({ lapsed }) => lapsed === dueAt),
     minor: sumBy(bills, ({ left }) => left),
     unsigned: sumUnsigned(account, bills),
-    amounts: listAmounts(account, billsOfDate, dueAt, counting),
+    amounts: listAmounts(account, billsOfDate, dueAt, counting).map((amount) => withoutClosedDays(amount, closures)),
   };
 }
 

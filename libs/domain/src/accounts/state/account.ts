@@ -10,6 +10,7 @@ import { ifSet, type Currency, type Instant, type Money, type PersonId } from '@
 import { createOmitter } from '../../framework/omitter';
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
 import type { PackableMap } from '../../framework/packed-map';
+import type { Closure } from '../../party-states/association/closures';
 import type { Action, MatchChange, Effects, NewItem, Posting } from '../events';
 import { chooseDebtId, regainsPayments } from './debt-of-bill';
 import { withJoinedDebt } from './debts';
@@ -77,6 +78,8 @@ export interface OpenAccount {
   /** The recorded actions with items here whose part the member has confirmed. */
   readonly confirmedRecords?: Set<string>;
   readonly objectedRecords?: Set<string>;
+  /** The whole days on which the member could not pay its debts, because the association was closed. */
+  readonly closures?: readonly Closure[];
   /** A member's latest payments that named no bill. */
   readonly unnamedPayments?: readonly { readonly itemId: string; readonly paidAt: Instant }[];
   /** The notices of payment by the ids of their bills, in the order in which each bill got its first notice. */

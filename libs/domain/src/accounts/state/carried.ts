@@ -118,7 +118,7 @@ export function carriedAccount(account: OpenAccount, namedIds: ReadonlySet<strin
   const namedNotices = account.notices?.filter((_notice, billId) => namedIds.has(billId));
   const noticesWithoutAmounts = namedNotices?.map((notice) => ({ ...notice, minor: hiddenAmount }));
   return {
-    ...pick(account, ['status', 'whose', 'currency']),
+    ...pick(account, ['status', 'whose', 'currency', 'closures']),
     items: OrderedMap(keptItems.map((item) => [item.itemId, item])),
     matches,
     open: ImmutableSet(),

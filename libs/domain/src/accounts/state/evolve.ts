@@ -1,4 +1,5 @@
 // How each event changes an account.
+import { isEqual, unionWith } from 'es-toolkit';
 import { Map, OrderedMap, Set } from 'immutable';
 import { ifSet, orThrow, type RecordedEvent } from '@jointly/kernel';
 import { evolveByType } from '../../framework/fold-table';
@@ -131,7 +132,8 @@ const applyEvent = evolveByType<AccountState, AccountEvent>({
     withEffects({ ...account, entered: entered.delete(itemId), rejected: rejected.set(itemId, true) }, effects),
   AdvancesFreed: (account, { data: { action, ...effects } }) => withEffects(withoutBinding(account, action), effects),
   ItemDisputed: withDispute,
-  DebtsPostponed: (account, { data }) => withEffects(account, data),
+  DebtsPostponed: ({ closures = [], ...account }, { data }) =>
+    withEffects({ ...account, closures: unionWith(closures, [data.closure], isEqual) }, data),
   ItemRedated: (account, { data: { itemId, step, datedAt } }) =>
     step === 'ON' ? { ...account, items: withItemDate(account.items, itemId, datedAt) } : account,
   ReductionReplaced: (account, { data: { itemId } }) => withChangedItem(account, itemId, { replaced: true }),

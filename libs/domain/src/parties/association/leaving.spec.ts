@@ -81,7 +81,12 @@ describe('An erasure', () => {
     ['if only the closing officers have the archive', [steps.consent, downloadByDeciders, steps.wait], 'download'],
     ['if only a consenting officer has the archive', [allowByThird, downloadByThird, steps.wait], 'download'],
     ['after 89 days', [steps.consent, steps.download, (story: Story) => wait(story, 89)], '90 days'],
-    ['after a reopening', [steps.consent, steps.download, steps.wait, reopen], 'close the association'],
+    [
+      '13 days after a late consent',
+      [steps.download, steps.wait, steps.consent, (story: Story) => wait(story, 13)],
+      '14 days',
+    ],
+    ['after a reopening', [steps.consent, steps.download, steps.wait, reopen], 'Close the association'],
     [
       'with the archive of an earlier closing',
       [steps.download, reopen, closeAgain, steps.consent, steps.wait],
@@ -126,7 +131,8 @@ describe('After a reopening', () => {
     ['fell due meanwhile, and waits eight days', 30, 108, 1],
     ['is due within the week', 102, 107, 0],
     ['is due later', 120, 120, 0],
-    ['was overdue before', 9, 101, 92],
+    ['was overdue before', 9, 101, 2],
+    ['was overdue before, and is paid at once', 5, 100, 5],
   ])('a bill that %s is late by so many days', (_case, dueInDays, paidOnDay, daysLate) => {
     const story = reopened(dueInDays);
     wait(story, paidOnDay - 100);
@@ -136,7 +142,7 @@ describe('After a reopening', () => {
   });
 
   it('processes that start over postpone no later bill', () => {
-    const story = reopened(120);
+    const story = reopened(9);
     bills(story, member, 50_00, 2);
     expect(story.world.startOver()).toEqual([]);
   });

@@ -1,5 +1,5 @@
 // The commands by which an association leaves its host. See docs/operations/leaving.md.
-import { accept, daysAfter, orThrow, recordAs, refuse, type Instant, type Policy } from '@jointly/kernel';
+import { accept, daysAfter, latest, orThrow, recordAs, refuse, type Instant, type Policy } from '@jointly/kernel';
 import { mayKeepBooks, needsSecondPerson, type AssociationLookups } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { requireExisting } from '../../framework/existing';
@@ -15,17 +15,20 @@ type Rule = Policy<unknown, AssociationState, AssociationLookups>;
 
 /** Members and auditors have this long to fetch what they need, and to object. */
 const daysBeforeErasure = 90;
+/** They are told of the consent to the erasure, and have at least this long from then. */
+const daysOfNotice = 14;
 
 export const findClosing = (association: AssociationState): Closing | undefined =>
   association.status === 'ACTIVE' ? association.closed : undefined;
 
 const requireClosing = (association: AssociationState): Closing => orThrow(findClosing(association), 'the closing');
 
-export const calculateErasureTime = ({ at }: Closing) => daysAfter(at, daysBeforeErasure);
+export const calculateErasureTime = ({ at, erasureAllowedAt = at }: Closing) =>
+  latest(daysAfter(at, daysBeforeErasure), daysAfter(erasureAllowedAt, daysOfNotice));
 
 const isClosed: Rule = (_command, association) => {
   if (association.status === 'ABSENT') return noSuch('association');
-  return association.closed ? undefined : refusal('NOT_READY_TO_LEAVE', { step: 'close the association' });
+  return association.closed ? undefined : refusal('NOT_READY_TO_LEAVE', { step: 'Close the association first.' });
 };
 
 const isNotErased: Rule = (_command, association) =>
@@ -36,8 +39,9 @@ const isNotErased: Rule = (_command, association) =>
  * waiting. It must not count at the next closing, when the debtors are others.
  */
 const isNotOutdated: Rule = ({ now }, association) => {
-  const { closed, reopenedAt = now } = requireExisting(association);
-  return now < (closed?.at ?? reopenedAt) ? noSuch('proposal') : undefined;
+  const { closed, closures } = requireExisting(association);
+  const changedAt = closed?.at ?? closures?.at(-1)?.until;
+  return changedAt && now < changedAt ? noSuch('proposal') : undefined;
 };
 
 const { command } = commandsIn<AssociationState, LeavingEvent, AssociationLookups>({
@@ -63,7 +67,7 @@ const mayHaveArchive: Rule = ({ actor, now }, association) => {
   if (!auditsEverything && !holdsRole(grants, actor, ['COORDINATOR', 'TREASURER'], now))
     return refusal('NOT_PERMITTED', { who: 'a coordinator, a treasurer or an auditor whose permit has no limits' });
   const isAllowed = requireExisting(association).archiveAllowedAt !== undefined;
-  return isAllowed ? undefined : refusal('NOT_READY_TO_LEAVE', { step: 'have two officers allow the archive' });
+  return isAllowed ? undefined : refusal('NOT_READY_TO_LEAVE', { step: 'Have two officers allow the archive.' });
 };
 
 /** The server sends it in the reader's name, once the whole archive was delivered. */
@@ -78,7 +82,7 @@ export const CloseAssociation = needsSecondPerson(
   command({
     type: 'CloseAssociation',
     description:
-      'A coordinator or treasurer closes the association. People can still read, but nothing is recorded in its books and joint actions, and nobody becomes late. It is refused while a dispute is open, or while members have credit that no downloaded archive has. It takes two people.',
+      'A coordinator or treasurer closes the association. People can still read, but nothing is recorded in its books and joint actions, and nobody becomes late. It is refused while `leaving` lists an obstacle. It takes two people.',
     rules: [...mayKeepBooks, isNotOutdated],
     decide: ({ actor: proposedBy }) => accept({ type: 'AssociationClosed', data: { proposedBy } }),
   }),
@@ -100,7 +104,7 @@ export const ReopenAssociation = needsSecondPerson(
 export const AllowErasure = needsSecondPerson(
   command({
     type: 'AllowErasure',
-    description: `A coordinator or treasurer allows the operator to destroy the closed association’s keys and papers, ${daysBeforeErasure} days after the closing at the earliest. It takes two people.`,
+    description: `A coordinator or treasurer allows the operator to destroy the closed association’s keys and papers, ${daysBeforeErasure} days after the closing and ${daysOfNotice} days after this consent at the earliest. It takes two people.`,
     rules: [...mayKeepBooks, isClosed, isNotErased, isNotOutdated],
     decide: ({ actor: proposedBy }) => accept({ type: 'ErasureAllowed', data: { proposedBy } }),
   }),
@@ -136,11 +140,11 @@ export const EraseAssociation = command({
 });
 
 function findStepBeforeErasure(closing: Closing, now: Instant): string | undefined {
-  if (!closing.erasureAllowedBy) return 'have two officers allow the erasure';
+  if (!closing.erasureAllowedBy) return 'Have two officers allow the erasure.';
   if (!isArchiveWithOthers(closing))
-    return 'have an auditor, or an officer who decided on neither closing nor erasure, download the archive';
+    return 'Have an auditor, or an officer who decided on neither closing nor erasure, download the archive.';
   const erasableAt = calculateErasureTime(closing);
   return now < erasableAt
-    ? `wait until ${erasableAt}, which is ${daysBeforeErasure} days after the closing`
+    ? `Wait until ${erasableAt}, which is at least ${daysBeforeErasure} days after the closing and ${daysOfNotice} days after the consent.`
     : undefined;
 }

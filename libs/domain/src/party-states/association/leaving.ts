@@ -1,16 +1,8 @@
 // The steps by which an association leaves its host: it takes an archive, closes, and is erased.
 import { Type } from '@sinclair/typebox';
-import {
-  daysAfter,
-  defineEvent,
-  described,
-  latest,
-  optional,
-  type EventOf,
-  type Instant,
-  type PersonId,
-} from '@jointly/kernel';
+import { defineEvent, described, optional, type EventOf, type Instant, type PersonId } from '@jointly/kernel';
 import { enterpriseIdSchema, idSchema, instantSchema, objectSchema, personIdSchema } from '../../framework/schemas';
+import type { Closure } from './closures';
 
 const proposedBy = described(personIdSchema, 'The officer who proposed it. The actor approved it.');
 
@@ -62,6 +54,7 @@ export interface Closing {
   readonly archiveHolders: readonly PersonId[];
   /** The two officers who allowed the erasure. */
   readonly erasureAllowedBy?: readonly PersonId[] | undefined;
+  readonly erasureAllowedAt?: Instant;
   readonly erasedAt?: Instant;
 }
 
@@ -72,14 +65,6 @@ export interface Leaving {
   /** When the archive was last downloaded. */
   readonly archiveTakenAt?: Instant;
   readonly closed?: Closing | undefined;
-  /** When the association was last reopened, and since when it had been closed then. */
-  readonly reopenedAt?: Instant;
-  readonly wasClosedAt?: Instant;
+  /** The closures that have ended, the earliest first. */
+  readonly closures?: readonly Closure[];
 }
-
-/** After a reopening, members have this long for what they could not do meanwhile. */
-export const daysAfterClosure = 7;
-
-/** Moves the end of a member's time to act, if it had not come when the association was closed. */
-export const allowTimeAfterReopening = (end: Instant, { reopenedAt, wasClosedAt = end }: Leaving): Instant =>
-  reopenedAt && wasClosedAt <= end ? latest(end, daysAfter(reopenedAt, daysAfterClosure)) : end;

@@ -61,11 +61,10 @@ const leavingFolds: FoldTable<AssociationState, LeavingEvent> = {
   AssociationReopened: (association, { data, recordedAt }) => ({
     ...association,
     closed: undefined,
-    reopenedAt: recordedAt,
-    wasClosedAt: data.closedAt,
+    closures: [...(association.closures ?? []), { from: data.closedAt, until: recordedAt }],
   }),
-  ErasureAllowed: (association, { data, metadata: { actor } }) =>
-    withClosing(association, { erasureAllowedBy: [data.proposedBy, actor] }),
+  ErasureAllowed: (association, { data, recordedAt, metadata: { actor } }) =>
+    withClosing(association, { erasureAllowedBy: [data.proposedBy, actor], erasureAllowedAt: recordedAt }),
   LeavingConsentWithdrawn: (association) =>
     association.closed
       ? withClosing(association, { erasureAllowedBy: undefined })

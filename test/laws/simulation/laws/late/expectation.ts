@@ -3,6 +3,7 @@
 import { sortBy, sumBy, uniq } from 'es-toolkit';
 import { billsCovering, findOpenDispute } from '@jointly/domain';
 import { countDaysLate, daysAfter, later, sumMinor, type Instant } from '@jointly/kernel';
+import { withoutClosedDays } from '../../deeds/closures';
 import { isOutlay } from '../../books';
 import { findDueDate, listCredits } from '../../deeds/due-days';
 import type { Item, Page } from './diary';
@@ -109,7 +110,8 @@ function countDaysUntilPaid(debt: ShownDebt, deadline: Deadline, [least, most]: 
   function countDays(owed: number, settlements: typeof credits): number {
     let rest = owed;
     const last = sortBy(settlements, ['at']).find(({ minor }) => (rest -= minor) <= 0);
-    return owed > 0 ? countDaysLate(deadline.at, last?.at ?? today.to) : 0;
+    const end = withoutClosedDays(deadline.at, last?.at ?? today.to, today.closures, debt.timeZone);
+    return owed > 0 ? countDaysLate(deadline.at, end) : 0;
   }
   // A payment may be for another due date of the debt, or take the place of the entry that it corrects.
   const isPlain = (bill: Item) => findDueDate(today.account, bill) === findDueDate(today.account, bills[0]!);

@@ -78,9 +78,16 @@ export class ShownDebt {
       const dueBy = later(at, -1);
       const minor =
         this.sumOpen(page, dueBy) + this.sumNewPayments(page, dueBy) - (before ? this.sumOpen(before, dueBy) : 0);
-      return minor > 0 ? { dueBy, minor, at } : [];
+      return minor > 0 ? { dueBy, minor, at: this.allowForClosures(page.from, at) } : [];
     }),
   );
+
+  /** A week that a closure interrupts begins again at the reopening. */
+  private allowForClosures(start: Instant, end: Instant): Instant {
+    for (const { closedAt, reopenedAt } of this.today.closures)
+      if (start <= closedAt && closedAt <= end) end = findEndOfWeek(reopenedAt, this.timeZone);
+    return end;
+  }
 
   /** What was reopened so recently that the member still has time. */
   sumJustReopened(): number {

@@ -81,6 +81,7 @@ const otherHalfPage = ({ t, address }: Visit): PageContent => ({
 /** Shows the goods that are wanted. While bids are accepted, the page has the form for a bid, and later the result. */
 function invitationPage({ t, format }: Visit, invitation: Invitation, receipt: Receipt | undefined): PageContent {
   const { title, item, association, restoredAt, answers, takes: acceptsBids, result, winningPrice } = invitation;
+  const outcome = invitation.isAssociationClosed ? t('leaving.headline') : t(`tender.results.${result}`);
   return withHeader(
     { title, note: t('tender.bid.invitedBy', { association }) },
     <>
@@ -98,7 +99,7 @@ function invitationPage({ t, format }: Visit, invitation: Invitation, receipt: R
         </Notice>
       )}
       {!acceptsBids && (
-        <Notice tone={result === 'WON' ? 'good' : undefined} title={t(`tender.results.${result}`)}>
+        <Notice tone={result === 'WON' ? 'good' : undefined} title={outcome}>
           {winningPrice && t('tender.winningPrice', { price: format.perUnit(winningPrice, item.unit) })}
         </Notice>
       )}

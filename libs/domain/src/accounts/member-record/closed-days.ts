@@ -1,0 +1,15 @@
+// The days on which the association was closed don't add to the delay of a bill that was past its due date.
+import { later, millisecondsBetween, type Instant } from '@jointly/kernel';
+import { allowForClosures, type Closure } from '../../party-states/association/closures';
+import type { OpenAccount } from '../state/account';
+import type { Amount } from './time-to-pay';
+
+/** Lists the closures that began after a due date. A bill that was not due yet got a new due date instead. */
+export const listClosuresSince = ({ closures = [] }: OpenAccount, dueAt: Instant): Closure[] =>
+  closures.filter(({ from }) => dueAt < from);
+
+export function withoutClosedDays(amount: Amount, closures: readonly Closure[]): Amount {
+  if (closures.length === 0) return amount;
+  const lateAfter = allowForClosures(amount.lateAfter, closures, amount.settledAt ?? amount.by?.postedAt);
+  return { ...amount, lateAfter, dueAt: later(amount.dueAt, millisecondsBetween(amount.lateAfter, lateAfter)) };
+}
