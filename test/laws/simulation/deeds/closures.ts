@@ -19,7 +19,7 @@ export function listClosures({ log }: SimulatedWorld): Closure[] {
 export function withoutClosedDays(start: Instant, end: Instant, closures: readonly Closure[], timeZone: string) {
   const endOfDay = (at: Instant) => findLastMoment(later(at, 1), timeZone);
   const closedMs = sumBy(closures, ({ closedAt, reopenedAt }) =>
-    Math.max(0, millisecondsBetween(latest(start, endOfDay(closedAt)), earliest(end, endOfDay(reopenedAt)))),
+    Math.max(0, millisecondsBetween(latest(start, endOfDay(closedAt)), endOfDay(earliest(end, reopenedAt)))),
   );
   return later(end, -closedMs);
 }

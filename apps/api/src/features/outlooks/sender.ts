@@ -11,7 +11,7 @@ import {
   type AssociationState,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import type { AnyCommandDefinition, CommandId, Refusal, StreamId } from '@jointly/kernel';
+import type { AnyCommandDefinition, Command, CommandId, Refusal, StreamId } from '@jointly/kernel';
 import { draftCommand } from '../../core/queries/refusal';
 import { loadHeldOffices } from '../../core/rights/offices';
 import type { Viewer } from '../../core/rights/viewer';
@@ -86,7 +86,7 @@ async function tryInput({ definition, ids, about }: Draft, input: object, viewer
   const data = { ...Object.fromEntries(placeholders), ...input } as object;
   const command = { ...draftCommand(definition, data, viewer, models.clock.now()), id: draftId };
   const [, stream] = attempt(() => definition.stream(command));
-  if (!stream || stream.includes(unknownId)) return undefined;
+  if (!stream || stream.includes(unknownId)) return findClosedRefusal(definition, command, models);
 
   const load = async (id: StreamId) => (id.endsWith(strangerId) ? { state: strangerState } : models.load(id));
   const { state } = await load(stream);
@@ -101,6 +101,17 @@ async function tryInput({ definition, ids, about }: Draft, input: object, viewer
     if (refusal) return refusal;
   }
   return undefined;
+}
+
+/** A command's first rule checks that the association is open. It needs neither the input nor the command's stream. */
+async function findClosedRefusal(
+  { policies: [firstRule] }: AnyCommandDefinition,
+  command: Command,
+  models: ReadModels,
+) {
+  const association = await models.load(associationStream(models.association));
+  const [, refusal] = attempt(() => firstRule?.(command, undefined, { association }));
+  return refusal?.code === 'ASSOCIATION_CLOSED' ? refusal : undefined;
 }
 
 const emptyField = new Error('This field has no value yet.');

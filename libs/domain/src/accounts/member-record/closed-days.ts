@@ -2,14 +2,16 @@
 import { later, millisecondsBetween, type Instant } from '@jointly/kernel';
 import { allowForClosures, type Closure } from '../../party-states/association/closures';
 import type { OpenAccount } from '../state/account';
-import type { Amount } from './time-to-pay';
+import type { Counting } from './counting';
+import { findEndOfDay, type Amount } from './time-to-pay';
 
 /** Lists the closures that began after a due date. A bill that was not due yet got a new due date instead. */
 export const listClosuresSince = ({ closures = [] }: OpenAccount, dueAt: Instant): Closure[] =>
   closures.filter(({ from }) => dueAt < from);
 
-export function withoutClosedDays(amount: Amount, closures: readonly Closure[]): Amount {
+export function withoutClosedDays(amount: Amount, closures: readonly Closure[], counting: Counting): Amount {
   if (closures.length === 0) return amount;
-  const lateAfter = allowForClosures(amount.lateAfter, closures, amount.settledAt ?? amount.by?.postedAt);
+  const endedAt = amount.settledAt ?? amount.by?.postedAt;
+  const lateAfter = allowForClosures(amount.lateAfter, closures, endedAt && findEndOfDay(endedAt, counting));
   return { ...amount, lateAfter, dueAt: later(amount.dueAt, millisecondsBetween(amount.lateAfter, lateAfter)) };
 }

@@ -89,7 +89,9 @@ function toPart(account: OpenAccount, billsOfDate: readonly Item[], dueAt: Insta
     hasLapsed: bills.some(({ lapsed }) => lapsed === dueAt),
     minor: sumBy(bills, ({ left }) => left),
     unsigned: sumUnsigned(account, bills),
-    amounts: listAmounts(account, billsOfDate, dueAt, counting).map((amount) => withoutClosedDays(amount, closures)),
+    amounts: listAmounts(account, billsOfDate, dueAt, counting).map((amount) =>
+      withoutClosedDays(amount, closures, counting),
+    ),
   };
 }
 

@@ -78,7 +78,7 @@ export function dateSettlement(credit: Item, bill: Item, { followsShown, formula
   return isBelieved ? date : (credit.countsFrom ?? date);
 }
 
-const findEndOfDay = (at: Instant, counting: Counting): Instant => counting.lateAfter(later(at, 1));
+export const findEndOfDay = (at: Instant, counting: Counting): Instant => counting.lateAfter(later(at, 1));
 
 /** Counting from noon, a change of the clocks can't add a day. */
 const findEndOfWeek = (at: Instant, counting: Counting): Instant =>
