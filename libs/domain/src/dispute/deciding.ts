@@ -18,7 +18,7 @@ import {
 import { isJointAction } from '../accounts/chart';
 import { batchStream } from '../accounts/dues-and-opening-lists/state';
 import { getCounting } from '../accounts/member-record/counting';
-import { wasLateAt } from '../accounts/member-record/debt-parts';
+import { wasLateAt } from '../accounts/member-record/outcomes';
 import { reductionsOfDecision } from '../accounts/rules/dispute-reductions';
 import { findItem, type Item } from '../accounts/state/account';
 import { billsOfDispute, withDisputeScope } from '../accounts/state/disputed-bills';

@@ -30,7 +30,7 @@ import { allItems } from '../state/items';
 import { computePaymentReliability } from './payment-record';
 import { isUnbilled } from './commitment';
 import { getCounting, type Counting } from './counting';
-import { paidOnTime } from './debt-parts';
+import { paidOnTime } from './outcomes';
 
 const purchaseKinds: ReadonlySet<string | undefined> = new Set(['bulkPurchase', 'orderRound']);
 

@@ -7,8 +7,9 @@ import { currentDueDate, type Item, type OpenAccount } from '../state/account';
 import { isPrepayment, ownersPartId, wholeBillId } from '../state/item-ids';
 import { itemsOfAction } from '../state/items';
 import type { Counting } from './counting';
-import { listParts, listUnpaid, observeDebt, type DebtPart } from './debt-parts';
+import { listParts, listUnpaid, type DebtPart } from './debt-parts';
 import { excuseIncreases, isDebtExcused } from './excuses';
+import { observeDebt } from './outcomes';
 
 /** Whether it is a prepayment whose purchase is not billed yet. Until then the member could get the money back. */
 export function isUnbilled({ items, prepaidBills }: OpenAccount, item: Item): boolean {

@@ -1,23 +1,8 @@
-// Divides a debt into parts by their due dates, and judges how each was paid. An outcome goes from "0" (not paid) to
-// "1" (paid in time). `neutral` counts neither for nor against the member. Amounts are in minor units.
-import { partition, sortBy, sumBy, uniq } from 'es-toolkit';
-import type { Discharge } from '@jointly/indicators';
-import {
-  daysAfter,
-  earliest,
-  groupBy,
-  ifSet,
-  latest,
-  neutral,
-  observedAt,
-  orThrow,
-  paymentOutcome,
-  paymentOutcomeByDay,
-  sumMinor,
-  type Instant,
-  type UnpaidPart,
-} from '@jointly/kernel';
-import { isOfRecord } from '../chart';
+// Divides a debt into parts by their due dates, and each part into amounts by what settled them. A bill of 100 is due in
+// March, and a corrected invoice adds 20 that are due in May. That is one debt with two parts. After a payment of 70, the
+// first part has two amounts: 70 paid and 30 open. A bill's `left` is what was not reversed. Amounts are in minor units.
+import { partition, sumBy, uniq } from 'es-toolkit';
+import { earliest, groupBy, ifSet, orThrow, sumMinor, type Instant, type UnpaidPart } from '@jointly/kernel';
 import type { Item, OpenAccount } from '../state/account';
 import { settlingCredits } from '../state/balances';
 import { findChainId, firstBill as firstOfChain } from '../state/continued-bills';
@@ -25,16 +10,15 @@ import { billsOfDebt } from '../state/debts';
 import { findStartOfCounting } from '../state/records';
 import { listClosuresSince, withoutClosedDays } from './closed-days';
 import type { Counting } from './counting';
+import { findReplaced, withTimeToPay } from './hidden-amounts';
 import { listFreedCredits, wasLoweredUnpaid, withTimeBeforeLowering } from './lowered-bills';
 import {
   dateSettlement,
   findCountedDueDate,
   findFirstDeadline,
   findOwnDueDate,
-  findReplaced,
   isSettledLate,
   withReversalsDate,
-  withTimeToPay,
   type Amount,
 } from './time-to-pay';
 
@@ -74,6 +58,7 @@ export function listParts(account: OpenAccount, allBills: readonly Item[], count
 function toPart(account: OpenAccount, billsOfDate: readonly Item[], dueAt: Instant, counting: Counting): DebtPart {
   const bills = billsOfDate.filter(({ left }) => left > 0);
   const firstBill = orThrow(billsOfDate[0], 'the first bill with a due date');
+  // If an unpaid bill was lowered and billed again later, only a payment by its first due date earns trust.
   const loweredBills = billsOfDebt(account.items, firstBill).filter(
     (bill) => bill.nth < firstOfChain(account.items, firstBill).nth && wasLoweredUnpaid(account, bill, counting),
   );
@@ -111,6 +96,7 @@ function listAmounts(account: OpenAccount, bills: readonly Item[], dueAt: Instan
   const hasChanged = sumBy(shownBills, ({ shown = [] }) => shown.length) > 1;
   const isAllInTime = amounts.every((amount: Amount) => amount.settledAt && !isSettledLate(amount));
   if (!counting.followsShown || !hasChanged || isAllInTime) return amounts;
+  // Payments that a correction gave back help to find what was hidden. They settle nothing, so they are dropped again.
   const freed = listFreedCredits(account, bills).map(({ credit, minor }): Amount => ({
     minor,
     by: credit,
@@ -141,86 +127,3 @@ export function listUnpaid({ amounts, unsigned, countsAfter }: DebtPart): Unpaid
     return minor > 0 ? [{ dueAt, lateAfter, minor, writtenOff: by ? minor : 0, ...ifSet({ countsAfter }) }] : [];
   });
 }
-
-type Observation = Pick<Discharge, 'outcome' | 'observedAt' | 'paidAt' | 'lateAfter' | 'unpaid'>;
-type ObservedPart = Observation & { readonly minor: number };
-
-/** Lists the amounts whose outcome is known: each settled one, and the open one once the grace period has ended. */
-function observePart(part: DebtPart, counting: Counting): ObservedPart[] {
-  const observed = part.amounts
-    .filter(({ by }) => by ?? part.hasLapsed)
-    .map((amount) => ({ minor: amount.minor, ...observeAmount(amount, part, counting) }));
-  return withoutUnsigned(observed, part);
-}
-
-/** A debt that needed a friend's "slip" earns no trust. What was paid in time still weighs against a late rest. */
-export function observeDebt(parts: readonly DebtPart[], counting: Counting): ObservedPart[] {
-  const observed = parts.flatMap((part) =>
-    observePart(part, counting).map((amount) => ({
-      amount,
-      dueAt: part.dueAt,
-      usedExtraTime: counting.followsShown && amount.outcome === '1' && amount.observedAt > part.earnsUntil,
-    })),
-  );
-  const countsNeitherWay =
-    observed.some(({ usedExtraTime }) => usedExtraTime) && !observed.some(({ amount }) => isBroken(amount));
-  return observed.map(({ amount, dueAt, usedExtraTime }) =>
-    countsNeitherWay || usedExtraTime ? { minor: amount.minor, outcome: neutral, observedAt: dueAt } : amount,
-  );
-}
-
-const isBroken = ({ outcome }: Observation): boolean => outcome !== '1' && outcome !== neutral;
-
-/**
- * Makes the amount that the member did not sign for neutral. That amount is first taken from the part of the debt that
- * has no outcome yet. The rest is taken from the worst parts, since a member pays first for what it agreed to.
- */
-function withoutUnsigned(parts: ObservedPart[], { unsigned, minor: billed, dueAt }: DebtPart): ObservedPart[] {
-  if (unsigned === 0) return parts;
-  const amountWithoutOutcome = billed - sumMinor(parts);
-  let remainingUnsignedAmount = Math.max(0, unsigned - amountWithoutOutcome);
-  const unpaidFirst = ({ unpaid }: ObservedPart) => (unpaid ? 0 : 1);
-  const worstFirst = sortBy(parts, ['outcome', unpaidFirst]);
-  return worstFirst.flatMap((part) => {
-    const minor = isBroken(part) ? Math.min(remainingUnsignedAmount, part.minor) : 0;
-    remainingUnsignedAmount -= minor;
-    const split: ObservedPart[] = [
-      { ...part, minor: part.minor - minor },
-      { minor, outcome: neutral, observedAt: dueAt },
-    ];
-    return split.filter((piece) => piece.minor > 0);
-  });
-}
-
-/** A write-off or a payment by somebody else counts as "0". A set-off in time says nothing about the member. */
-function observeAmount(amount: Amount, { graceDays }: DebtPart, { followsShown }: Counting): Observation {
-  const { dueAt, lateAfter, by, settledAt: at } = amount;
-  const endOfGrace = latest(lateAfter, daysAfter(dueAt, graceDays));
-  if (!by || !at) return { outcome: '0', observedAt: by ? dueAt : endOfGrace, unpaid: true };
-  if (by.payer ?? by.guaranteed)
-    return { outcome: '0', observedAt: by.paidAt ? observedAt(dueAt, by.paidAt, graceDays) : dueAt };
-  const hasGrace = !followsShown && !(by.countsFrom && isOfRecord(by));
-  if (by.kind === 'OBLIGATION' && at <= (hasGrace ? endOfGrace : latest(dueAt, lateAfter)))
-    return { outcome: neutral, observedAt: dueAt };
-  if (at <= lateAfter) return { outcome: '1', observedAt: at, paidAt: at };
-  return {
-    outcome: followsShown ? paymentOutcomeByDay(lateAfter, at, graceDays) : paymentOutcome(dueAt, at, graceDays),
-    observedAt: observedAt(dueAt, at, graceDays),
-    paidAt: at,
-    lateAfter,
-  };
-}
-
-/** The minor units of a bill that the member itself paid in time. */
-export const paidOnTime = (account: OpenAccount, bill: Item, counting: Counting): number =>
-  sumMinor(observeDebt(listParts(account, [bill], counting), counting).filter(({ outcome }) => outcome === '1'));
-
-export const isUnpaidOrLate = (part: DebtPart, counting: Counting): boolean =>
-  sumMinor(part.amounts.filter(({ settledAt }) => !settledAt)) > part.unsigned ||
-  observePart(part, counting).some(isBroken);
-
-/** Whether any of these bills was overdue at this time, or had been paid late. */
-export const wasLateAt = (account: OpenAccount, bills: readonly Item[], at: Instant, counting: Counting): boolean =>
-  listParts(account, bills, counting).some((part) =>
-    isUnpaidOrLate({ ...part, amounts: part.amounts.filter(({ lateAfter }) => lateAfter < at) }, counting),
-  );

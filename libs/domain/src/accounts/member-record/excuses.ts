@@ -1,9 +1,11 @@
-// A debt is one commitment, but an excuse for an increase must not clear the rest of the debt.
+// Mediators can excuse a late debt, or only an increase of it. A bill of 100 is raised by 20, and those 20 are excused.
+// If the member paid the 100 late too, that still counts against it.
 import { sumBy } from 'es-toolkit';
 import { currentDueDate, type Item, type Items, type OpenAccount } from '../state/account';
 import { isExcused } from '../state/disputed-bills';
 import type { Counting } from './counting';
-import { isUnpaidOrLate, listParts, type DebtPart } from './debt-parts';
+import { listParts, type DebtPart } from './debt-parts';
+import { isUnpaidOrLate } from './outcomes';
 
 /** Whether mediators excused the whole debt, or an increase of a debt whose other bills were paid in time. */
 export function isDebtExcused(account: OpenAccount, bill: Item, counting: Counting): boolean {

@@ -1,4 +1,10 @@
 // What a correction took off a bill can be billed again. It then matters whether the member had paid it before.
+//
+// A bill of 100 is lowered to 70, and the 30 are later billed again. If the member had paid 100 in time, the lowering
+// freed 30 of its payment, and it gets new time for the new bill. If it had paid nothing, the new bill earns no trust.
+//
+// A match says for how much a `credit` settles a `debit`, and `by` is the posting that made it. A correction `undoes` an
+// item, and its `changed` lists what that did to earlier matches: -30 in the example. `nth` is the order of posting.
 import { sumBy } from 'es-toolkit';
 import { groupBy, sumMinor } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -32,18 +38,19 @@ export function listFreedCredits(account: OpenAccount, bills: readonly Item[]) {
     )
     .flatMap(({ changed, nth }) => changed.map((match) => ({ ...match, nth })))
     .filter(({ debit }) => billIds.includes(debit));
-  // A credit can only return to the bills after a correction has freed it.
-  const isRepeated = ({ by, credit }: Match) =>
+  // Whether a match returns a credit to the bills, after a correction had freed it.
+  const isReturn = ({ by, credit }: Match) =>
     laterIds.includes(by) ||
     corrected.some((change) => change.credit === credit && change.minor < 0 && change.nth <= (items.get(by)?.nth ?? 0));
-  const undone = corrected.filter((match) => !isRepeated(match));
-  const regained = billIds.flatMap((id) => getMatches(account, id)).filter(isRepeated);
+  const undone = corrected.filter((match) => !isReturn(match));
+  const regained = billIds.flatMap((id) => getMatches(account, id)).filter(isReturn);
   return [...groupBy([...undone, ...regained], ({ credit }) => credit)].flatMap(([id, changes]) => {
     const credit = getOrThrow(items, id);
     // What returned to the bills is not free, even if the credit was lowered since.
     const takenOff = listChangesByReversals(items, credit).filter(
-      (match) => billIds.includes(match.debit) && isRepeated(match),
+      (match) => billIds.includes(match.debit) && isReturn(match),
     );
+    // `changes` adds up to below zero: -30 if none of the freed 30 returned, and -10 if 20 did.
     const minor = Math.min(credit.left, sumMinor(takenOff) - sumMinor(changes));
     return minor > 0 && credit.kind !== 'WRITE_OFF' ? { credit, minor } : [];
   });
@@ -64,8 +71,9 @@ export function wasLoweredUnpaid(account: OpenAccount, bill: Item, counting: Cou
 }
 
 /**
- * An amount that is billed again was shown until its first bill was lowered. That bill tells so, unless a reversal has
- * given it another due date. The new bill then takes over this part of its history.
+ * Completes `shown`, the history of the open amount, for a bill that `continues` a lowered one. In the example, the member
+ * saw the 30 from the first bill until the lowering. If that first bill is not among `bills`, because a reversal gave it
+ * another due date, the new bill gets this period added.
  */
 export function withTimeBeforeLowering({ items }: OpenAccount, bills: readonly Item[]): Item[] {
   return bills.map((bill) => {

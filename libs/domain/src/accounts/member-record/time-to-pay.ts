@@ -1,10 +1,14 @@
 // The one rule of lateness: a member is late if it was shown a debt, had its time to pay, and did not pay.
-import { clamp, partition, sortBy, sumBy, uniq } from 'es-toolkit';
-import { daysAfter, earliest, later, latest, sumMinor, type Instant } from '@jointly/kernel';
+// This file finds when that time ends. hidden-amounts.ts extends it for amounts that the account did not show.
+//
+// A bill's `shown` is the history of its open amount, and its `dues` the history of its due date. A bill is reopened when
+// its open amount rises, for example because a payment is reversed. Such a reversal can also name a new due date.
+// `counting.lateAfter` gives the end of a due day. `counting.followsShown` is false only where an audit repeats an old formula.
+import { sortBy, sumBy } from 'es-toolkit';
+import { daysAfter, earliest, later, latest, type Instant } from '@jointly/kernel';
 import { currentDueDate, type Item, type Items } from '../state/account';
 import { isRefundOfRound, requireItemDate } from '../state/items';
 import type { Counting } from './counting';
-import { replacedReversalId } from '../state/item-ids';
 import { billsOfDebt } from '../state/debts';
 import { findHold } from '../state/disputed-bills';
 
@@ -13,7 +17,9 @@ export interface Amount {
   readonly minor: number;
   /** When its time to pay ends. It is late once that day is over. */
   readonly dueAt: Instant;
+  /** The last moment of that day. */
   readonly lateAfter: Instant;
+  /** The payment, set-off or write-off that settled it. Absent while it is open. */
   readonly by?: Item;
   /** Set if that item replaced a wrong entry: how much the entry had hidden and, for a payment, since when. */
   readonly replaced?: { readonly minor: number; readonly since: Instant | undefined } | undefined;
@@ -24,8 +30,6 @@ export interface Amount {
 }
 
 const daysAfterReopening = 7;
-/** The postings of one correction reach the account within this time. */
-const postingDelayMs = 3_600_000;
 
 export const isSettledLate = ({ settledAt, lateAfter }: Amount): boolean =>
   settledAt !== undefined && settledAt > lateAfter;
@@ -34,7 +38,11 @@ export const isSettledLate = ({ settledAt, lateAfter }: Amount): boolean =>
 export const findOwnDueDate = ({ dues, itemId }: Item): Instant | undefined =>
   dues.findLast(({ by }) => by === itemId)?.dueAt;
 
-/** A reversal can postpone dues that were overdue already. They stay late by their earlier due date, unless a dispute held them then. */
+/**
+ * Finds the due date by which a bill is judged. That is its present one, with one exception for debts outside joint
+ * actions, which lack `observed`. Membership dues were due on 1 March and stay unpaid. In May, an officer enters a payment
+ * and reverses it with a due date in July. The dues are still late since 1 March, unless they were disputed then.
+ */
 export function findCountedDueDate(items: Items, bill: Item, counting: Counting): Instant | undefined {
   const { dues, observed } = bill;
   const dueAt = currentDueDate(items, bill);
@@ -67,7 +75,10 @@ function listMissedDeadlines(bill: Item, lateAfter: Instant, counting: Counting)
   );
 }
 
-/** What is dated back counts from `countsFrom`. But a member must not pay for a treasurer who refunds crates late. */
+/**
+ * Says from when a credit counts as having settled a bill. A backdated credit has `countsFrom`, and counts only from then.
+ * A round's refund for crates counts from the day of that round's bill, however late the treasurer enters it.
+ */
 export function dateSettlement(credit: Item, bill: Item, { followsShown, formulaVersion }: Counting): Instant {
   const date = credit.paidAt ?? requireItemDate(credit);
   if (followsShown && isRefundOfRound(credit)) {
@@ -81,10 +92,10 @@ export function dateSettlement(credit: Item, bill: Item, { followsShown, formula
 export const findEndOfDay = (at: Instant, counting: Counting): Instant => counting.lateAfter(later(at, 1));
 
 /** Counting from noon, a change of the clocks can't add a day. */
-const findEndOfWeek = (at: Instant, counting: Counting): Instant =>
+export const findEndOfWeek = (at: Instant, counting: Counting): Instant =>
   counting.lateAfter(daysAfter(findEndOfDay(at, counting), daysAfterReopening - 0.5));
 
-const findWeekBefore = (deadline: Instant, counting: Counting): Instant =>
+export const findWeekBefore = (deadline: Instant, counting: Counting): Instant =>
   counting.lateAfter(daysAfter(deadline, -daysAfterReopening - 0.5));
 
 /** Finds when the account first showed this due date for the bill's debt, and the date that it replaced. */
@@ -97,7 +108,10 @@ function findAnnouncement(items: Items, bill: Item, dueAt: Instant) {
   return bill.against === 'opening' ? {} : { shownAt: shown?.[0]?.at };
 }
 
-/** Gives a week if the due day was over when it was first shown, but no more time than a former due date gave. */
+/**
+ * Finds the end of the time to pay. A bill that is due on 1 March, but reaches the account on 10 March, has until 17 March.
+ * A due date that was moved into the past gives that week too, but no more time than the former date gave.
+ */
 export function findFirstDeadline(items: Items, bill: Item, dueAt: Instant, counting: Counting) {
   const lateAfter = counting.lateAfter(dueAt);
   const { shownAt = lateAfter, formerDueAt } = findAnnouncement(items, bill, dueAt);
@@ -109,110 +123,14 @@ export function findFirstDeadline(items: Items, bill: Item, dueAt: Instant, coun
   return end > lateAfter ? { dueAt: end, lateAfter: end } : { dueAt, lateAfter };
 }
 
-/** A credit replaces the wrong payment that it names. A backdated set-off replaces what was withdrawn with its entry. */
-export function findReplaced(items: Items, credit: Item, bills: readonly Item[]): Amount['replaced'] {
-  const reversal = items.get(replacedReversalId(credit.itemId));
-  const replacedAt = credit.kind === 'OBLIGATION' ? credit.countsFrom : reversal?.postedAt;
-  if (!replacedAt) return undefined;
-  const postedBy = later(replacedAt, postingDelayMs);
-  const minor = sumMinor(listReopenings(bills).filter(({ at }) => at >= replacedAt && at < postedBy));
-  return reversal || minor > 0 ? { minor, since: items.get(reversal?.undoes ?? '')?.postedAt } : undefined;
-}
-
-function listReopenings(bills: readonly Item[]) {
+/** Lists when the open amount of a bill rose, and by how much. */
+export function listReopenings(bills: readonly Item[]) {
   const changes = bills.flatMap(({ shown = [] }) =>
     shown.map(({ at, open }, nth) => ({ at, minor: open - (shown[nth - 1]?.open ?? open) })),
   );
   return sortBy(changes, ['at']).filter(({ minor }) => minor > 0);
 }
 
+/** Sums what the account showed as open at a time. */
 export const sumShown = (bills: readonly Item[], time: Instant): number =>
   sumBy(bills, ({ shown }) => shown?.findLast(({ at }) => at <= time)?.open ?? 0);
-
-/** Gives more time for what the account did not show at `lateAfter`, or a week before. A member first pays what it sees. */
-export function withTimeToPay(amounts: Amount[], bills: readonly Item[], lateAfter: Instant, counting: Counting) {
-  const [billedAt, ...changes] = bills.flatMap(({ shown = [] }) => shown.map(({ at }) => at)).sort();
-  // An opening balance was known before it reached the account.
-  if (!billedAt || billedAt > lateAfter) return amounts;
-  const hiddenAt = (at: Instant) => calculateHidden(amounts, bills, at);
-  const endOfDay = (at: Instant) => findEndOfDay(at, counting);
-  const weekBefore = latest(billedAt, findWeekBefore(lateAfter, counting));
-  // A bill with less than a week to pay must be shown for all of its first day.
-  const firstDayEndsAt = latest(weekBefore, endOfDay(billedAt));
-  const gaps = listReopenings(bills).flatMap(({ at }) =>
-    at > weekBefore && at <= firstDayEndsAt ? later(at, -1) : [],
-  );
-  const laterChanges = changes.filter((at) => at > (gaps[0] ?? firstDayEndsAt));
-  const hidden = Math.max(...[...gaps, firstDayEndsAt, lateAfter].map(hiddenAt));
-  if (hidden <= 0) return amounts;
-  return postponeHidden(amounts, { hidden, hiddenAt, lateAfter, days: uniq(laterChanges.map(endOfDay)) }, counting);
-}
-
-interface Hiding {
-  /** How much was hidden at the first deadline, `lateAfter`, or a week before. */
-  readonly hidden: number;
-  readonly hiddenAt: (at: Instant) => number;
-  readonly lateAfter: Instant;
-  /** The ends of the days on which the bills changed. */
-  readonly days: readonly Instant[];
-}
-
-/** Gives each hidden amount a week from the day on which it reappeared. */
-function postponeHidden(amounts: Amount[], { hidden, hiddenAt, lateAfter, days }: Hiding, counting: Counting) {
-  // A late correction takes the place of the entry that hid the amount.
-  const isCorrection = (amount: Amount) => Boolean(amount.replaced) && isSettledLate({ ...amount, lateAfter });
-  let waiting = sortBy(amounts, [
-    (amount) => (isCorrection(amount) ? 1 : 0),
-    ({ settledAt, by }) => {
-      const endedAt = settledAt ?? by?.postedAt;
-      return endedAt ? Date.parse(endedAt) : Infinity;
-    },
-  ]);
-  const corrections: Amount[] = [];
-  let deadlines = [lateAfter];
-  for (const day of days) {
-    const deadline = findEndOfWeek(day, counting);
-    // Once a correction has settled its amount, further weeks go to the rest.
-    const [corrected, rest] = partition(
-      postponeLast(waiting, hidden, deadline),
-      (amount) =>
-        isCorrection(amount) && amount.lateAfter === deadline && !isSettledLate({ ...amount, lateAfter: day }),
-    );
-    corrections.push(...corrected);
-    waiting = rest;
-    // What is hidden at a coming deadline waits for its next reopening.
-    deadlines = [...deadlines.filter((at) => at > day), deadline];
-    hidden = Math.min(hidden - sumMinor(corrected), Math.max(hiddenAt(day), ...deadlines.map(hiddenAt)));
-  }
-  return [...waiting, ...corrections];
-}
-
-/** Calculates how much more was owed at a time than the account showed. */
-function calculateHidden(amounts: readonly Amount[], bills: readonly Item[], time: Instant): number {
-  // An amount also reopens if it is billed again.
-  const lastBilledAt = bills.at(-1)?.shown?.[0]?.at ?? time;
-  const reopenedAt = listReopenings(bills).find(({ at }) => at > time)?.at ?? latest(time, lastBilledAt);
-  const owedAmounts = amounts.filter(({ by, settledAt }) => {
-    // A payment that was entered before the reopening paid what the account showed, whatever its date.
-    const paysShown = by?.postedAt !== undefined && by.postedAt < reopenedAt;
-    const endedAt = paysShown ? by.postedAt : (settledAt ?? by?.postedAt);
-    return !endedAt || endedAt > time;
-  });
-  // What a wrong entry hid needs no more time if the right entry settled it in time.
-  const corrected = sumBy(owedAmounts, (amount) => {
-    const { minor = 0, since = time } = amount.replaced ?? {};
-    return since <= time && !isSettledLate(amount) ? Math.min(minor, amount.minor) : 0;
-  });
-  return sumMinor(owedAmounts) - corrected - sumShown(bills, time);
-}
-
-/** Moves the deadline of so many minor units, taken from the end of the list. */
-function postponeLast(amounts: readonly Amount[], minor: number, deadline: Instant): Amount[] {
-  let remainingAmount = sumMinor(amounts) - minor;
-  return amounts.flatMap((amount) => {
-    const unmoved = clamp(remainingAmount, 0, amount.minor);
-    remainingAmount -= unmoved;
-    const moved = { ...amount, minor: amount.minor - unmoved, dueAt: deadline, lateAfter: deadline };
-    return [{ ...amount, minor: unmoved }, moved].filter((piece) => piece.minor > 0);
-  });
-}
