@@ -53,8 +53,7 @@ export function rules(hasServerFigures: boolean): Check {
       else rights.take(entry.sequence, currentEvent);
       remarks.push(...readOrderFaults(currentEvent, history), ...causes.check(currentEvent));
       remarks.push(...lenderRecordRemarks(currentEvent, history), ...checkRecordedAction(currentEvent));
-      remarks.push(...repaymentRemarks(currentEvent, history));
-      remarks.push(...suggestionRemarks(currentEvent, history));
+      remarks.push(...repaymentRemarks(currentEvent, history), ...suggestionRemarks(currentEvent, history));
       const { before, after } = history.add(currentEvent);
       if (hasServerFigures) {
         const associationFigures = getOrAdd(figures, association, () => new Figures());

@@ -11,16 +11,16 @@ export type FittingSigns = ReadonlyMap<Step, readonly Sign[]>;
 
 /** If the days don't show which end is the oldest, the order counts in which more balances fit. */
 export function findFittingSigns(steps: readonly Step[]): FittingSigns {
-  const [best, other] = sortBy(listPossibleOrders(steps).map(follow), [(fits) => -rate(fits)]);
-  const isUnclear = !best || (other && rate(best) > 0 && rate(best) === rate(other));
+  const [best, other] = sortBy(listPossibleOrders(steps).map(followBalances), [(fits) => -scoreFits(fits)]);
+  const isUnclear = !best || (other && scoreFits(best) > 0 && scoreFits(best) === scoreFits(other));
   return isUnclear ? new Map() : best;
 }
 
 /** A balance counts twice if it also agrees with the verb. */
-const rate = (fits: FittingSigns): number =>
+const scoreFits = (fits: FittingSigns): number =>
   sumBy([...fits], ([{ sign }, signs]) => (sign && signs.includes(sign) ? 2 : Math.sign(signs.length)));
 
-function follow(oldestFirst: readonly Step[]): FittingSigns {
+function followBalances(oldestFirst: readonly Step[]): FittingSigns {
   const fits = new Map<Step, Sign[]>();
   // The last balance of each wallet, with the latest first. A gap looks like another wallet.
   let wallets: number[] = [];
@@ -31,10 +31,10 @@ function follow(oldestFirst: readonly Step[]): FittingSigns {
       if (latest !== undefined && step.sign) wallets.unshift(latest + step.sign * amount - charged);
       continue;
     }
-    const undo = (sign: Sign) => balance - sign * amount + charged;
-    const signs = ([1, -1] as const).filter((sign) => wallets.includes(undo(sign)));
+    const balanceBefore = (sign: Sign) => balance - sign * amount + charged;
+    const signs = ([1, -1] as const).filter((sign) => wallets.includes(balanceBefore(sign)));
     if (latest !== undefined) fits.set(step, signs);
-    const wallet = wallets.findIndex((earlier) => signs.map(undo).includes(earlier));
+    const wallet = wallets.findIndex((earlier) => signs.map(balanceBefore).includes(earlier));
     wallets = [balance, ...wallets.filter((_, index) => index !== wallet)].slice(0, mostWallets);
   }
   return fits;

@@ -23,9 +23,10 @@ export function markReader(payments: readonly Payment[], table: BankTable): (tex
   const isUnknown = (mark: string) => !directionInSide(mark);
   const pair = findPair(texts);
   const mayAsk = marks.length > 1 && (!report.isUnattended || marks.length <= mostMarksForProgram);
-  const isChosen = [...table.chosen.values(), ...report.questions.map(({ answer }) => answer)].includes('side');
-  const usualMarks = pair.length === 0 && mayAsk && isChosen ? marks : pair;
-  if ((pair.length === 0 && report.given('MONEY_IN') ? marks : usualMarks).some(isUnknown)) {
+  const isColumnChosen = [...table.chosen.values(), ...report.questions.map(({ answer }) => answer)].includes('side');
+  // If two marks fill most rows, only these two decide. Otherwise all marks do, provided that somebody can be asked.
+  const countsAllMarks = pair.length === 0 && ((mayAsk && isColumnChosen) || report.given('MONEY_IN'));
+  if ((countsAllMarks ? marks : pair).some(isUnknown)) {
     const directions = askAboutMarks(marks, report);
     return (text) => directions.get(toMark(text));
   }
@@ -42,12 +43,12 @@ function askAboutMarks(marks: readonly string[], report: Report) {
     report.require(code, uniq(compact([...among, ...further, 'NONE', report.given(code)])), { text: among.join(', ') });
   const moneyIn = choose('MONEY_IN', marks, 'BOTH');
   // A remembered answer implies nothing, since it was given in view of other marks.
-  const isFresh = report.earlier('MONEY_IN') !== moneyIn;
-  if (moneyIn === 'BOTH') return askAboutEach(marks, 'IN', report, isFresh);
+  const isNewAnswer = report.earlier('MONEY_IN') !== moneyIn;
+  if (moneyIn === 'BOTH') return askAboutEach(marks, 'IN', report, isNewAnswer);
   const others = without(marks, moneyIn);
   const hasMarkOut = others.some((mark) => report.given(`MONEY_OUT_TOO:${mark}`));
   const moneyOut = (others.length > 1 && !hasMarkOut) || report.given('MONEY_OUT') ? choose('MONEY_OUT', others) : '';
-  const isImplied = isFresh && marks.length === 2 && others.length === 1;
+  const isImplied = isNewAnswer && marks.length === 2 && others.length === 1;
   const directions = askAboutEach(without(others, moneyOut), 'OUT', report, isImplied);
   if (moneyOut) directions.set(moneyOut, 'OUT');
   return directions.set(moneyIn, 'IN');
@@ -59,18 +60,18 @@ function askAboutMarks(marks: readonly string[], report: Report) {
  */
 function askAboutEach(marks: readonly string[], direction: Direction, report: Report, isImplied = false) {
   const directions = new Map<string, Direction>();
-  let isOpen = false;
+  let lacksAnswer = false;
   for (const text of marks) {
     const code = `MONEY_${direction}_TOO:${text}`;
     const proposed = isImplied ? text : undefined;
     const answer = report.isUnattended
       ? (report.given(code) ?? proposed)
       : report.ask(code, [text, 'OPPOSITE', 'EITHER'], { text }, proposed);
-    isOpen ||= !answer && !report.isUnattended;
+    lacksAnswer ||= !answer && !report.isUnattended;
     if (answer === text) directions.set(text, direction);
     if (answer === 'OPPOSITE') directions.set(text, direction === 'IN' ? 'OUT' : 'IN');
   }
-  if (isOpen) throw new Unanswered({ code: 'MONEY_OUT_TOO', values: {} });
+  if (lacksAnswer) throw new Unanswered({ code: 'MONEY_OUT_TOO', values: {} });
   return directions;
 }
 

@@ -11,8 +11,7 @@ export interface FormulaChange {
 }
 
 /** What a server with this version of the results adds to `metadata.lookups` of its events. */
-export const buildFormulaNote = (version: number): JsonObject | undefined =>
-  version === unnotedVersion ? undefined : { resultsVersion: version };
+export const buildFormulaNote = (resultsVersion: number): JsonObject => ({ resultsVersion });
 
 /** Adds a change if an event notes a newer version. A server that is upgraded after the others takes nothing back. */
 export function withNotedFormula(

@@ -12,7 +12,7 @@ export function listImpliedTypes({ type, data }: Pick<StoredEvent, 'type' | 'dat
   if (opensTax || command === AllowArchive.type || command === CloseAssociation.type) return ['AssociationClosed.v1'];
   const payers = said?.['paidBy'];
   const hasPayers = command === 'SplitExpense' || (Array.isArray(payers) && payers.length > 0);
-  const isNew = type === 'ChangeProposed' ? hasPayers : rules?.['membersMayStart'] !== undefined;
+  const hasPayersOrRule = type === 'ChangeProposed' ? hasPayers : rules?.['membersMayStart'] !== undefined;
   const isOfFair = 'fair' in data || (command === 'EndCampaign' && said?.['costs'] !== undefined);
-  return isNew || isOfFair ? ['RepaymentMarked.v1'] : [];
+  return hasPayersOrRule || isOfFair ? ['RepaymentMarked.v1'] : [];
 }

@@ -1,6 +1,7 @@
 // Who owes how much, and for how long.
+import { mapValues } from 'es-toolkit';
 import { idSchema } from '@jointly/domain';
-import { addMoney, described, groupBy, money, moneySchema, subtractMoney } from '@jointly/kernel';
+import { addMoney, described, groupBy, money, moneySchema } from '@jointly/kernel';
 import { defineDocument, type DocumentOf } from '../document';
 import { listOverdue, type ItemDocument } from './documents';
 import { overdueLongerThan, type DueClock } from './overdue';
@@ -30,14 +31,13 @@ export function agedDebts(openItems: readonly ItemDocument[], clock: DueClock): 
   const limits = [30, 60, 90].map((days) => overdueLongerThan(days, clock));
   return [...groupBy(openItems, ({ partyId }) => partyId)].map(([partyId, items]) => {
     const total = items.map(({ open }) => open).reduce(addMoney);
-    const zero = money(0, total.currency);
-    const sums = { notDue: total, upTo30Days: zero, upTo60Days: zero, upTo90Days: zero, over90Days: zero };
+    const sums = { notDue: total.minor, upTo30Days: 0, upTo60Days: 0, upTo90Days: 0, over90Days: 0 };
     for (const { minor, dueAt } of items.flatMap((item) => listOverdue(item, clock))) {
       const age = overdueAges[limits.findIndex((limit) => dueAt >= limit)] ?? 'over90Days';
-      sums[age] = addMoney(sums[age], money(minor, total.currency));
-      sums.notDue = subtractMoney(sums.notDue, money(minor, total.currency));
+      sums[age] += minor;
+      sums.notDue -= minor;
     }
     const since = items.reduce((first, item) => Math.min(first, item.since), Infinity);
-    return { partyId, ...sums, total, since };
+    return { partyId, ...mapValues(sums, (minor) => money(minor, total.currency)), total, since };
   });
 }

@@ -21,7 +21,8 @@ const debtShape = defineDocument('Debt', 'A first bill with all bills that repla
   writtenOff: described(moneySchema, 'What is written off, and was not paid later.'),
 });
 
-async function describeDebt(viewer: Viewer, allBills: readonly ItemDocument[], models: ReadModels) {
+/** Adds up those of the bills that the viewer may see. There must be at least one bill, which gives the currency. */
+export async function describeDebt(viewer: Viewer, allBills: readonly ItemDocument[], models: ReadModels) {
   const { currency } = orThrow(allBills[0], 'the first bill of a debt').amount;
   const bills = await itemsShownTo(viewer, idsOf(allBills), models);
   const addUp = (field: 'amount' | 'open' | 'writtenOff') =>

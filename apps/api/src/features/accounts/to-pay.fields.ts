@@ -40,16 +40,12 @@ const toPayShape = defineDocument('AmountToPay', 'One payment for all of a membe
 
 export const toPayId = defineCacheId(toPayShape, 'part', ({ partyId, bookId }: Item) => [partyId, `toPay ${bookId}`]);
 
-async function sumUp(bills: readonly Item[], models: ReadModels) {
-  const {
-    bookId,
-    partyId,
-    open: { currency },
-  } = orThrow(bills[0], 'the first bill of a book');
+async function describeAmountToPay(bills: readonly Item[], models: ReadModels) {
+  const { bookId, partyId, amount: billed } = orThrow(bills[0], 'the first bill of a book');
   const remainders = await loadRemainders({ bookId, partyId }, models);
   const getRemainder = ({ id, open }: Item) => remainders.get(id)?.minor ?? open.minor;
   const addUp = (items: readonly Item[], getMinor = ({ open }: Item) => open.minor) =>
-    money(sumBy(items, getMinor), currency);
+    money(sumBy(items, getMinor), billed.currency);
   const undisputed = bills.filter(({ disputeId }) => !disputeId);
   const unpaid = undisputed.filter((bill) => getRemainder(bill) > 0);
   const dueNext = unpaid.filter(
@@ -87,6 +83,6 @@ export const amountsToPay = defineField(enterpriseShape, 'amountsToPay', {
   async answer(viewer, { id }, models) {
     if (!(await viewer.sees(id))) return null;
     const billsByBook = groupBy(await loadBills([id], models), ({ bookId }) => bookId ?? '');
-    return mapAsync([...billsByBook.values()], (bills) => sumUp(bills, models));
+    return mapAsync([...billsByBook.values()], (bills) => describeAmountToPay(bills, models));
   },
 });

@@ -1,9 +1,9 @@
 // What a member still owes for a purchase. Only its account knows of part payments, disputes and write-offs.
-import { described, idsOf, moneySchema, sumMoney } from '@jointly/kernel';
+import { described, moneySchema } from '@jointly/kernel';
 import { accounts, defineDocument, participantShape, wholeList, type ParticipantDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
-import { itemsShownTo } from '../accounts/item.queries';
+import { describeDebt } from '../accounts/debt.fields';
 
 const debtShape = defineDocument('ParticipantDebt', 'How a member’s bills for a purchase stand on its account.', {
   open: described(moneySchema, 'What is still to pay of its prepayment and its bills.'),
@@ -18,15 +18,9 @@ const findDebt = defineQuery({
       inFavourOf: 'ASSOCIATION',
       status: 'POSTED',
     });
-    const bills = entries.length > 0 ? await itemsShownTo(viewer, idsOf(entries), models) : [];
-    const currency = bills[0]?.open.currency;
-    if (!currency) return null;
-    const total = (part: 'open' | 'writtenOff') =>
-      sumMoney(
-        bills.map((bill) => bill[part]),
-        currency,
-      );
-    return { open: total('open'), writtenOff: total('writtenOff') };
+    if (entries.length === 0) return null;
+    const { bills, open, writtenOff } = await describeDebt(viewer, entries, models);
+    return bills.length > 0 ? { open, writtenOff } : null;
   },
 });
 

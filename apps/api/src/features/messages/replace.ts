@@ -16,14 +16,15 @@ export async function replaceMessage(lost: AwaitedReport, context: AssociationCo
   if (noticeId && (await isNoticeWithdrawn(noticeId, models))) return;
   const recipient = await reloadContacts(context, personId, noticeId);
   const contacts = contactsAfter('PHONE', recipient.contacts);
-  const written = contacts.length > 0 && (await writeAgain(lost, recipient, context, parts));
-  const isNothingLeftToSay = written === undefined;
-  if (isNothingLeftToSay) return;
-  const sending = written && prepareSending(written.letter, lost, models, parts);
-  const receipt = sending && (await handOver(contacts, sending).catch(() => undefined));
-  // The time to object begins with the message that replaces the lost one.
-  if (written && receipt) await recordAsTold({ ...written, personId, messageId }, models);
-  else await sendAsSystem(RecordMessageRefused, { personId, messageId, channel: 'PHONE' }, models);
+  if (contacts.length > 0) {
+    const written = await writeAgain(lost, recipient, context, parts);
+    if (!written) return;
+    const sending = prepareSending(written.letter, lost, models, parts);
+    const receipt = await handOver(contacts, sending).catch(() => undefined);
+    // The time to object to an order by phone begins with the message that replaces the lost one.
+    if (receipt) return recordAsTold({ ...written, personId, messageId }, models);
+  }
+  await sendAsSystem(RecordMessageRefused, { personId, messageId, channel: 'PHONE' }, models);
 }
 
 /** Leaves out what was done meanwhile. Returns undefined if nothing is left. */

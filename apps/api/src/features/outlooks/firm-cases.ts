@@ -23,20 +23,20 @@ import type { Viewer } from '../../core/rights/viewer';
 import { lacksStandIn } from '../proposals/stand-ins';
 import type { Draft } from './draft';
 
-type Stakes = Awaited<ReturnType<typeof loadStakes>>;
+type OfficersFirms = Awaited<ReturnType<typeof loadOfficersFirms>>;
 
 export async function listFirmCases(rule: ThirdPersonRule, draft: Draft, viewer: Viewer, models: ReadModels) {
   const { definition, ids, about } = draft;
   const input: JsonObject = { ...ids, ...(await findIdsOfWhole(definition.type, ids, viewer, models)) };
   const book = bookOf((input['book'] as string | null | undefined) ?? about);
-  const stakes = await viewer.once(loadStakes, book, () => loadStakes(book, viewer, models));
-  if (stakes.length === 0) return [];
+  const firms = await viewer.once(loadOfficersFirms, book, () => loadOfficersFirms(book, viewer, models));
+  if (firms.length === 0) return [];
   const action = await loadAction(input, viewer, models);
-  if (rule === 'SAME_FIRM' || rule === 'NEXT_STEP') return listSameFirmCases(rule, stakes, action, viewer, models);
-  if (rule === 'BOTH_GAIN' && !mayFavourSender(stakes, action, viewer)) return [];
+  if (rule === 'SAME_FIRM' || rule === 'NEXT_STEP') return listSameFirmCases(rule, firms, action, viewer, models);
+  if (rule === 'BOTH_GAIN' && !mayFavourSender(firms, action, viewer)) return [];
   const namedIds = [...Object.values(input), (input['party'] as JsonObject | undefined)?.['id']];
   const terms = rule === 'INVOICE' && { tolerance: viewer.rules.invoiceTolerance };
-  return flatMapAsync(stakes, async ({ enterpriseId, ...stake }) => {
+  return flatMapAsync(firms, async ({ enterpriseId, ...stake }) => {
     const appliedRule = applyToFirm(rule, viewer.person, stake);
     if (!appliedRule) return [];
     const hasOfficer = appliedRule === 'OWN_PAYMENT' || stake.helpers.length > 0;
@@ -47,20 +47,20 @@ export async function listFirmCases(rule: ThirdPersonRule, draft: Draft, viewer:
   });
 }
 
-function mayFavourSender(stakes: Stakes, action: AnyAction | undefined, { person }: Viewer): boolean {
+function mayFavourSender(firms: OfficersFirms, action: AnyAction | undefined, { person }: Viewer): boolean {
   // A round's first bills lower nobody's debt.
   if (action && 'baskets' in action && action.bills.isEmpty()) return false;
-  return stakes.some(({ enterpriseId, impartial }) => !impartial.includes(person) && mayTakePart(action, enterpriseId));
+  return firms.some(({ enterpriseId, impartial }) => !impartial.includes(person) && mayTakePart(action, enterpriseId));
 }
 
 function listSameFirmCases(
   rule: ThirdPersonRule,
-  stakes: Stakes,
+  firms: OfficersFirms,
   action: AnyAction | undefined,
   viewer: Viewer,
   models: ReadModels,
 ) {
-  return flatMapAsync(stakes, async ({ enterpriseId, keepers, helpers }) => {
+  return flatMapAsync(firms, async ({ enterpriseId, keepers, helpers }) => {
     if (!haveAllActedFor(action, enterpriseId, keepers)) return [];
     const hasNobody =
       rule === 'NEXT_STEP'
@@ -83,7 +83,7 @@ async function loadAction(input: JsonObject, viewer: Viewer, models: ReadModels)
 }
 
 /** The firms for which the book's coordinators and treasurers ever acted, except the consortium that owns the book. */
-async function loadStakes(book: string, viewer: Viewer, models: ReadModels) {
+async function loadOfficersFirms(book: string, viewer: Viewer, models: ReadModels) {
   const viewerInBook = await viewer.withRightsIn(book);
   const keepers = viewerInBook.officersAs(bookkeepingRoles);
   if (!keepers.includes(viewer.person)) return [];

@@ -26,10 +26,11 @@ import {
 import { defineMutation } from '../../core/commands/define-mutation';
 import { carryOutEach } from '../../core/commands/each';
 import { unknownId, type Answer, type MutationHandler } from '../../core/commands/handler';
-import { userError, type Envelope } from '../../core/graphql/types/mutation-payload';
+import { type Envelope } from '../../core/graphql/types/mutation-payload';
 import { defineQuery } from '../../core/queries/query';
 import { loadPurchase } from '../../core/queries/states';
 import { listAnswerKinds } from '../joint-actions/phone-answers';
+import { toUndecidedAnswer } from '../../core/commands/mutations.service';
 
 const rowSchema = named(
   'PhoneOrderRow',
@@ -119,8 +120,8 @@ export const recordPhoneOrders = defineMutation(
       { idempotencyKey, rows, ...action }: Envelope & { readonly rows: readonly Row[] },
       { run },
     ): Promise<Answer> {
-      const userErrors = inputRefusals(actionSchema, action).map((refusal) => userError(refusal));
-      if (userErrors.length > 0) return { userErrors, consistencyToken: null, createdId: null };
+      const refusals = inputRefusals(actionSchema, action);
+      if (refusals.length > 0) return toUndecidedAnswer(refusals);
       const answers: Answer[] = [];
       const nameOf = (_row: Row, index: number) => `${index}`;
       const list = { field: 'rows', items: rows, idempotencyKey, nameOf, groupOf: () => 'all' };

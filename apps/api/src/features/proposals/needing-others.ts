@@ -13,7 +13,7 @@ const mostAlike = 50;
  * are checked.
  */
 export async function createNeedFilter({ bookkeepers }: Viewer, models: ReadModels) {
-  const ownIds = await flatMapAsync(bookkeepers, async (person) => [
+  const officerAndFirmIds = await flatMapAsync(bookkeepers, async (person) => [
     person,
     ...(await models.directory.mandatesOfPerson(person)).map(({ enterpriseId }) => enterpriseId),
   ]);
@@ -24,7 +24,7 @@ export async function createNeedFilter({ bookkeepers }: Viewer, models: ReadMode
       const group = `${proposal.approve} ${proposal.proposedById}`;
       const count = decidableCounts.get(group) ?? 0;
       const text = JSON.stringify([proposal.enterpriseId, proposal.data]);
-      if (count >= mostAlike && !ownIds.some((id) => text.includes(id))) continue;
+      if (count >= mostAlike && !officerAndFirmIds.some((id) => text.includes(id))) continue;
       if ((await keepDeciders(bookkeepers, proposal, models)).length === 0) kept.push(proposal);
       else decidableCounts.set(group, count + 1);
     }

@@ -1,3 +1,4 @@
+import { differenceBy } from 'es-toolkit';
 import type { FieldChange } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import type { ProposalDocument } from '@jointly/read-models';
@@ -16,5 +17,5 @@ export async function withReplacedTexts(
     const after = changes.find((change) => change.field === field)?.after ?? [];
     return value ? [{ field, before: [{ field, type: 'TEXT' as const, value }], after }] : [];
   });
-  return [...changes.filter((change) => !replaced.some(({ field }) => field === change.field)), ...replaced];
+  return [...differenceBy(changes, replaced, ({ field }) => field), ...replaced];
 }

@@ -55,11 +55,11 @@ function splitAction(lines: readonly ResultLine[], findShares: FindShares, curre
     const worth = findWorth(line);
     return worth ? { ...findShares(line), worth, saved: addUpResults([line], currency).saved.minor } : [];
   });
-  const rest = addUpResults(lines, currency).saved.minor - sumBy(compared, ({ saved }) => saved);
-  if (compared.length === 0) return { paid: Math.min(rest, 0), backed: Math.min(rest, 0) };
+  const uncompared = addUpResults(lines, currency).saved.minor - sumBy(compared, ({ saved }) => saved);
+  if (compared.length === 0) return { paid: Math.min(uncompared, 0), backed: Math.min(uncompared, 0) };
   const totalWorth = sumBy(compared, ({ worth }) => worth);
   const addUp = (shareOf: (shares: Shares) => number) =>
-    Math.round(sumBy(compared, (part) => shareOf(part) * (part.saved + (rest * part.worth) / totalWorth)));
+    Math.round(sumBy(compared, (part) => shareOf(part) * (part.saved + (uncompared * part.worth) / totalWorth)));
   return { paid: addUp(({ paid }) => paid), backed: addUp(({ paid, confirmed }) => paid + confirmed) };
 }
 

@@ -19,8 +19,6 @@ const toleratedGap = 0.05;
 export const usualReduction = 0.1;
 const patienceDays = 30;
 
-export const sumOwed = (postings: readonly FollowedPosting[]): number => sumAmounts(postings);
-
 /** Whether it is posted against what the parties of a joint action share among themselves. */
 const isPooled = ({ accounts }: FollowedPosting): boolean => accounts.some((name) => name.startsWith('action:'));
 
@@ -33,17 +31,17 @@ function findFundingBills(gain: FollowedPosting, related: readonly FollowedPosti
   const pooled = related.filter((posting) => isPooled(posting) && !isChangeByDispute({ itemId: posting.id }));
   const [transfers, debts] = partition(pooled, ({ isTransfer }) => isTransfer === true);
   // The tax office may refund more than the members are billed.
-  const tax = sumOwed(transfers.filter(({ accounts }) => accounts.includes('tax')));
+  const tax = sumAmounts(transfers.filter(({ accounts }) => accounts.includes('tax')));
   const byParty = groupBy(debts, ({ partyId }) => partyId);
   if (gain.isGrant) return byParty.get(gain.book) ?? [];
-  const credit = -sumOwed(byParty.get(gain.partyId) ?? []);
-  const bills = [...byParty.values()].filter((postings) => sumOwed(postings) > 0).flat();
-  return isPooled(gain) && credit > 0 && sumOwed(bills) + tax >= credit ? bills : [];
+  const credit = -sumAmounts(byParty.get(gain.partyId) ?? []);
+  const bills = [...byParty.values()].filter((postings) => sumAmounts(postings) > 0).flat();
+  return isPooled(gain) && credit > 0 && sumAmounts(bills) + tax >= credit ? bills : [];
 }
 
 function followFunding(gain: FollowedPosting, { related, asOf }: Surroundings) {
   const bills = findFundingBills(gain, related);
-  const billed = sumOwed(bills);
+  const billed = sumAmounts(bills);
   if (billed <= 0) return undefined;
   const settlements = bills.flatMap((bill) => bill.settlements).filter(({ datedAt }) => datedAt <= asOf);
   const [losses, payments] = partition(settlements, ({ isLost }) => isLost);
@@ -53,7 +51,7 @@ function followFunding(gain: FollowedPosting, { related, asOf }: Surroundings) {
   const recentBills = bills.filter(
     ({ amount, at, dueAt = at }) => amount.minor > 0 && asOf <= daysAfter(dueAt, patienceDays),
   );
-  const isLate = missing - sumOwed(recentBills) > toleratedGap * billed;
+  const isLate = missing - sumAmounts(recentBills) > toleratedGap * billed;
   const received = sumBy(payments, ({ minor, isMoney }) => (isMoney ? minor : 0));
   const isInBooks = billed - received <= toleratedGap * billed;
   return { isInBooks, hasFailed: !isPaid && (isLate || loss !== undefined), missing, loss };
@@ -68,7 +66,7 @@ function isSingledOut(gain: FollowedPosting, { related, isOfOfficer }: Surroundi
     own.filter((posting) => !movesMoney(posting)),
     ({ amount }) => amount.minor > 0,
   );
-  const isSlight = -sumOwed(reductions) <= usualReduction * sumOwed(bills);
+  const isSlight = -sumAmounts(reductions) <= usualReduction * sumAmounts(bills);
   if (isSlight && !gain.accounts.includes('loss')) return false;
   const creditsOfOthers = others.filter(
     (posting) =>
@@ -78,7 +76,7 @@ function isSingledOut(gain: FollowedPosting, { related, isOfOfficer }: Surroundi
   const [, secondLargest = 0] = creditsOfOthers
     .map(({ amount }) => -amount.minor)
     .sort((first, second) => second - first);
-  return -sumOwed(own.filter(isOfDecision)) > 3 * secondLargest;
+  return -sumAmounts(own.filter(isOfDecision)) > 3 * secondLargest;
 }
 
 /** Returns the backing and the mark. `loss` is the entry that gave up the money which should have paid for the gain. */

@@ -2,13 +2,13 @@
 import { compact, uniq } from 'es-toolkit';
 import { sql, type RawBuilder } from 'kysely';
 import { momentBefore } from '@jointly/domain';
-import { daysAfter, earliest, groupBy, money, type Instant } from '@jointly/kernel';
+import { daysAfter, earliest, groupBy, money, sumAmounts, type Instant } from '@jointly/kernel';
 import { isLate, mostOutflows, toReviewBounds, type ReviewPeriod } from '../../accounts/outflows/queries';
 import type { OfficerTest } from '../../facts/comparisons/officer-prices';
 import { jsonList, type Reader } from '../../reader';
 import type { findings } from '../projection';
 import { movesMoney, type FollowedPosting, type PostingNote } from './documents';
-import { judgeGain, sumOwed, type Surroundings } from './judge';
+import { judgeGain, type Surroundings } from './judge';
 
 export interface GainRequest {
   readonly period: ReviewPeriod;
@@ -85,7 +85,7 @@ function noteGain(
   surroundings: Surroundings,
 ): PostingNote[] {
   const { since, datedAt, partyId, amount, gained } = posting;
-  const minor = Math.max(0, gained - Math.abs(sumOwed(reversals)));
+  const minor = Math.max(0, gained - Math.abs(sumAmounts(reversals)));
   const { backing, detail, loss } = judgeGain(posting, surroundings);
   const note = { since, datedAt, amount: money(gained, amount.currency), detail: minor > 0 ? detail : undefined };
   const notes = isInPeriod(period, posting) ? [{ ...note, gain: { partyId, backing, minor } }] : [];
