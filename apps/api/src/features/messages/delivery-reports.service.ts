@@ -49,6 +49,8 @@ export class DeliveryReports implements OnModuleInit, OnModuleDestroy {
   private readonly known = new Map<string, { readonly message: AwaitedReport; readonly models: ReadModels }>();
   /** The reports that were awaited before this server started. They may have been posted while no server listened. */
   private awaitedAtStart: ReadonlySet<string> | undefined;
+  /** The reports of a delay that were judged. Each stays in `posted`, so `readAll` meets it again every few seconds. */
+  private readonly judgedDelays = new WeakSet<Report>();
   private readonly followUps = new Set<Promise<unknown>>();
   private unknownLossLoggedAt = -Infinity;
   private readonly states: PerAssociation<MessagesState & { readonly models: ReadModels }>;
@@ -115,11 +117,13 @@ export class DeliveryReports implements OnModuleInit, OnModuleDestroy {
 
   /** Some networks report nothing. So a message counts after a day, unless it is delayed or its loss may have been missed. */
   private async judgeAfterDay(message: AwaitedReport, report: Report | undefined, models: ReadModels): Promise<void> {
+    if (report && this.judgedDelays.has(report)) return;
     const mayBeMissed = !this.installation.channels.PHONE?.fetchReport && this.awaitedAtStart?.has(message.reportId);
     const isInDoubt = report?.isDelayed ?? (mayBeMissed && !message.isRequired);
     if (isInDoubt) await recordSupplierAsUntold(message, models);
     const isFirstToJudge = await requireReport(message, models);
     if (isFirstToJudge && !isInDoubt) await this.countAsDelivered(message, message.since, models);
+    if (report) this.judgedDelays.add(report);
   }
 
   /** The message's orders by phone bind at once if their day to object is over. */
