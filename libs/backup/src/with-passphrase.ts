@@ -7,7 +7,10 @@ import { BackupFailed, WrongSecret } from './failure';
 import { store } from './unpack';
 import { inWorkFolder } from './work-folder';
 
-/** Writes hexadecimal digits in groups of four, whatever their case, spaces and dashes. O means 0, and I or L 1. */
+/**
+ * Brings a typed passphrase into its one valid form, hexadecimal digits in groups of four. Letters that look like
+ * digits are read as these: "ab1o 9fl2" becomes "AB10-9F12".
+ */
 export const formatPassphrase = (text: string): string =>
   text
     .toUpperCase()

@@ -3,7 +3,11 @@ import type { AssociationId } from '@jointly/kernel';
 import { sessionsFileName, type FilesOf } from '@jointly/papers';
 import type { Keys } from '@jointly/privacy';
 
-/** Destroys what an association has beside the log. Every step can be repeated, also by several servers at once. */
+/**
+ * Erases an association: it destroys its encryption keys, uploaded papers, sealed bids and lists of sessions. Its
+ * events stay in the log, but their personal data can't be read any more. Every step can be repeated, also by several
+ * servers.
+ */
 export class Eraser {
   /** @param place the folder or the bucket that `filesOf` uses */
   constructor(
@@ -20,6 +24,7 @@ export class Eraser {
 
   /** Destroys the keys first. From then on nobody can sign in, and add a file. */
   async erase(association: AssociationId): Promise<void> {
+    // A subject is a person or a firm with a key of its own.
     const subjects = this.keys.store.destroyAll(association);
     await this.keys.settled();
     await this.removeFiles(association, subjects).catch(({ message }: Error) => {

@@ -19,8 +19,9 @@ import { lastRecordedAt } from './log/open-clock';
 export const preparedProcessesPath = (dataDir: string): string => join(dataDir, 'read/processes.db.next');
 
 /**
- * Searches the log for the consequences that new processes have to carry out, and records none of them. Their events
- * are parked, so the new server handles only these and the events that come later.
+ * Lets the processes that this version adds read the log, while the earlier version still serves. Their commands are
+ * decided, but fail as soon as one would record something. The event that led to such a command is set aside
+ * ("parked"). So the new server handles only these events and later ones, and not the whole log.
  * @returns the number of new processes
  */
 export async function prepareProcesses(dataDir: string, feed: EventFeed, keys: Keys): Promise<number> {

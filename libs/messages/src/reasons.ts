@@ -33,6 +33,7 @@ const keys = /(?=[\w-]*\d)[\w-]{20,}/g;
 /** A provider may have grouped the digits of a number, or replaced some by X. */
 const phoneNumbers = /\+?\d([ ()-]{0,2}[\dX]){6,}/g;
 
+/** Removes the known secrets from a provider's words, and all that looks like a link, an address, a key or a number. */
 export function redact(words: string, secrets: readonly string[]): string {
   return quoted(words, secrets).replace(linksAndMailAddresses, '…').replace(keys, '…').replace(phoneNumbers, '…');
 }

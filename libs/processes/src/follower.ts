@@ -207,5 +207,8 @@ export class Follower {
 const isAbort = (error: unknown): boolean =>
   typeof error === 'object' && error !== null && 'name' in error && error.name === 'AbortError';
 
-/** Release 0.6 told accounts nothing of objections. Under a new name, the process reads the log once more, and does so. */
+/**
+ * The name under which a process stores how far it has read. A new name makes it read the whole log again.
+ * `record-settlement` needs that, since release 0.6 did not pass members' objections on to their accounts.
+ */
 export const nameCheckpoint = ({ name }: Process): string => (name === 'record-settlement' ? `${name} 2` : name);

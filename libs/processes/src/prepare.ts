@@ -1,12 +1,14 @@
-// A new process begins at the first event, and all processes share one reader. So a new process would hold up all
-// others after an upgrade, unless it has read the log before.
+// A process follows the log and carries out what its events lead to. One that an upgrade adds begins at the first
+// event, and all processes share one reader. So it would hold up all others, unless it has read the log before the
+// upgrade.
 import { noop } from 'es-toolkit';
 import { nameCheckpoint } from './follower';
 import { listCheckpointNames } from './process-database';
 import { startProcesses, type ProcessesOptions } from './run';
 
 /**
- * Lets the processes that a server does not have read the present log. The events that they can't handle are parked.
+ * Lets the processes that the running server does not have read the present log. An event that they can't handle is
+ * parked, which means that it is stored for the new server to try again.
  * @param options has a database of its own, which the server takes over at its next start
  * @param serverDatabasePath is only read
  * @returns the number of new processes

@@ -1,3 +1,4 @@
+// `jointly association erase` makes the personal data of a closed association unreadable, by destroying its keys.
 import { Command } from 'commander';
 import { dataDirectory, forgetDefaultUrl, serverUrl } from '../options';
 import { askServer, reachServer, type ServerOptions } from '../server';

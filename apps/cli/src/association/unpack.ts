@@ -1,3 +1,4 @@
+// `jointly association unpack` decrypts the archive that an association has downloaded from its host.
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Command } from 'commander';

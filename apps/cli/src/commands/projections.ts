@@ -69,7 +69,7 @@ export const projectionsCommand = (): Command =>
         .description('build what this version changes while the earlier version serves, so that the upgrade is quick')
         .addOption(dataDirectory())
         .addOption(eventStoreUrl())
-        // To catch up, this version could open the database and lock the copy. Both are the earlier server's business.
+        // The copy of a log on EventStoreDB is read as it is. Catching up could lock it against the running server.
         .action((options: LogOptions) => withFeed(options, prepare, { catchesUp: false })),
     );
 

@@ -1,4 +1,5 @@
-// What the oil pressers start without their officers. The member who has not committed yet has answered neither.
+// Plays what the demo's oil pressers start without their officers: they split a receipt, and suggest a purchase. One
+// member stays silent in both, so that a visitor can answer in its place.
 import { proposalSelection, type Proposing } from '../actor';
 import type { ServerClock } from '../clock';
 import { paper } from '../evidence';

@@ -1,4 +1,4 @@
-// What the start page has both during and after the stories.
+// The parts that the demo's start page has both while the stories play and afterwards.
 import type { ComponentChildren } from 'preact';
 import { render } from 'preact-render-to-string';
 import type { Sight } from './sights';
@@ -22,6 +22,7 @@ export const renderPage = (content: ComponentChildren, head?: ComponentChildren)
     </html>,
   )}`;
 
+/** Shows a card for each example. Its link signs the visitor in, and opens the example. */
 export const Sights = ({ sights }: { readonly sights: readonly Sight[] }) => (
   <ul class="cards">
     {sights.map(({ name, title, who, about }) => (

@@ -1,4 +1,5 @@
-// Checks that a member marked no more as repaid than it was owed. Otherwise it would seem to owe the rest back.
+// If one member paid for others in a recorded action, it marks how much each has repaid. This checks that it marked no
+// more than it was owed. Otherwise it would seem to owe the rest back.
 import { findMemberDebt, listMemberDebts, type RecordedAction, type RecordedActionEvent } from '@jointly/domain';
 import type { RecordedEvent } from '@jointly/kernel';
 import type { History } from '../history';

@@ -1,4 +1,6 @@
-// Checks that the confirmation of a split names the firms with a common delegate. Whether the split counts rests on that.
+// A split is an expense that one member paid and shares with others, who confirm their shares. Firms with a common
+// delegate are not independent witnesses, and whether the split counts depends on that. So a confirmation must name the
+// split's firms that are linked in this way. This checks that it left none out.
 import { difference } from 'es-toolkit';
 import {
   enterpriseStream,
@@ -18,7 +20,7 @@ export function checkSplitConfirmation(
   const { current } = history.at(stream).state as Partial<RecordedAction>;
   if (!current?.splitBy) return [];
   const readRevisions = new Map(metadata.authority.map((read) => [read.stream, read.revision]));
-  // A mandate may have changed while the confirmation was being decided.
+  // A firm is skipped if its events are hidden, or if it has changed since the command read it.
   function stateOf(member: EnterpriseId): EnterpriseState {
     const source = enterpriseStream(association, member);
     const isKnown = !history.isHidden(source) && history.at(source).revision <= (readRevisions.get(source) ?? Infinity);

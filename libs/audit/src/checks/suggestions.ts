@@ -1,4 +1,5 @@
-// Checks the limits of members' suggestions. The check of rights covers who sent them.
+// With a suggestion, a member asks who else wants to do something together. This checks that no member made too many,
+// and that only open ones were answered. Another check covers the sender's rights.
 import {
   associationStream,
   determineSuggestionTerms,
@@ -14,6 +15,10 @@ import { fault, type Remark } from './check';
 
 type Suggested = RecordedEventOfType<SuggestionEvent, 'JointActionSuggested'>;
 
+/**
+ * Compares the terms that the event states with those that follow from the association's rules and roles. It skips the
+ * event if these are hidden, or have changed since the command read them.
+ */
 function checkTerms({ association, data, metadata, occurredAt: now }: Suggested, history: History): Remark[] {
   const stream = associationStream(association);
   if (history.isHidden(stream)) return [];

@@ -17,6 +17,9 @@ export const takesBallots = (state: unknown): boolean | undefined =>
     ({ opened, byTellers, items }) => opened !== undefined && !byTellers && items.some(({ result }) => !result),
   );
 
-/** Whether the event rejects a paper that the consortium's state lacks, as it lacks hidden ballots. It changes nothing. */
+/**
+ * Whether the event rejects an answer on paper (a "word") that the consortium's state does not have. That happens if
+ * the paper was a ballot, whose entry is hidden. Such a rejection changes nothing, and can't be checked.
+ */
 export const rejectsUnknownPaper = ({ type, data }: RecordedEvent, state: unknown): boolean =>
   type === 'WordTurnedDown' && !(state as Consortium).words.has(data['wordId'] as string);

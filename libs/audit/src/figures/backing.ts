@@ -1,4 +1,6 @@
-// What backs a saving depends on payments and confirmations that an export may hide. So the server states it.
+// The "backing" of a saving splits it by its evidence: payments in the books, members' confirmations, or only the
+// officers' word. An export may hide these events, so the audit can't recompute the split. It prints what the server
+// states.
 import type { ResultLine } from '@jointly/indicators';
 import { formatFigure, type Currency, type Instant, type Money } from '@jointly/kernel';
 
@@ -7,6 +9,7 @@ const parts = ['inBooks', 'confirmedByMembers', 'officersWord'] as const;
 /** Null if there was too much to read, and undefined in the exports of earlier releases. */
 export type Backing = Record<(typeof parts)[number], Money> | null | undefined;
 
+/** The read models from which the server computes the backing. */
 export interface BackingSource {
   readonly directory: { mandates(): Promise<readonly object[]> };
   readonly results: {
@@ -20,6 +23,7 @@ export interface BackingSource {
 
 type Text = `audit.backing.${(typeof parts)[number]}` | `verifier.backing.${'given' | 'unknown'}`;
 
+/** Returns the lines for the audit's report. `t` translates a text's key. */
 export function describeBacking(backing: Backing, t: (key: Text) => string): string[] {
   if (!backing) return [t('verifier.backing.unknown')];
   return [

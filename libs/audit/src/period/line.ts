@@ -11,7 +11,10 @@ import { stateForm, type Opening } from './opening';
 
 export const periodFigure = 'period';
 
-/** These versions of snapshots changed no figure of a period, so earlier exports are still compared. */
+/**
+ * These raises of a snapshot's version changed no figure of a period. Each is subtracted from the sum below, so that
+ * earlier exports keep the same version and are still compared.
+ */
 const compatibleSnapshots = ['orderRound 9', 'orderRound 10', 'suggestions 1'];
 
 /**

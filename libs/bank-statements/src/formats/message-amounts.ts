@@ -1,4 +1,7 @@
-// Finds the amounts in a message of mobile money. A "label" is a word that says that an amount is not the payment.
+// Finds the amounts in a text message of a mobile money service, in three steps: `markCurrency`, `simplify` and
+// `findAmounts`. From the first step on, "¤" stands for the currency. A "label" is a word that says that an amount is
+// not the payment.
+// "Sent KES 500 to Ann. Fee KES 7. Balance KES 1,200." gives 500 without a label, 7 as FEE and 1,200 as BALANCE.
 import { findKey } from 'es-toolkit';
 import { namesMeasure } from '@jointly/tables';
 import { directionInSentence } from '../table/sides';
@@ -25,6 +28,7 @@ export const sentenceEnd = /[.;!](?!\d)/;
 
 /** A space or an apostrophe belongs to a figure only between groups of three digits. */
 const figure = /(?<!\d)(?:\d{1,3}(?:[ '’]\d{3})+(?:[.,]\d+)?(?!\d)|\d(?:[\d.,]*\d)?)/.source;
+/** An amount is a figure beside the currency, or after "fee:". */
 const amountPattern = new RegExp(`((?<=¤\\s?-?|\\b(?:fee|frais):\\s?)${figure}|${figure}(?=\\s?¤))`, 'i');
 
 /** These parts have digits, but no amount that counts. */
@@ -58,7 +62,10 @@ export function simplify(markedText: string): string {
   return isCurrencyFirst ? text.replace(/(?<![\d.,]|¤ ?)\d+(?= ¤\.? ?\d)/g, '#') : text;
 }
 
-/** A name may contain a label, as in "to Cargo Ltd". Its last word is not matched, since "to Mill Fee 2 ¤" has a fee. */
+/**
+ * Names are removed, since they may contain a label, as in "to Cargo Ltd". The last capitalised word stays, since it
+ * may be a real label, as in "to Mill Fee 2 ¤".
+ */
 const startOfName = /\b([Ff]rom|[Tt]o|de|kwa) (\p{Lu}\p{L}* )+(?=\p{Lu}|on )/gu;
 
 /** In "Paid water charges of 250 ¤", the fee is the payment itself. */
@@ -73,6 +80,7 @@ export function findAmounts(text: string) {
   let before = parts[0] ?? '';
   for (let index = 1; index < parts.length; index += 2) {
     const [digits = '', after = ''] = parts.slice(index);
+    // The nearest label before the amount counts, within its sentence. Only without one does a label behind it count.
     const wordBefore = before.split(sentenceEnd).at(-1)?.match(anyLabel)?.at(-1);
     const wordsBehind = wordBefore ? '' : (labelBehind.exec(after)?.[0] ?? '');
     const label = findKey(labels, (pattern) => pattern.test(wordBefore ?? wordsBehind));

@@ -1,4 +1,6 @@
-// Reads the words of one message of mobile money.
+// Reads one text message of a mobile money service, such as "Sent KES 500 to Ann on 18/01/26. Fee KES 7." It finds the
+// payment, the fees, the balance, the day and the direction. Figures stay text here, since only the whole list shows
+// how they are written. In the patterns, "¤" stands for the currency.
 import { uniq } from 'es-toolkit';
 import { textIn } from '@jointly/tables';
 import type { Books, PlacedRow } from '../list';
@@ -19,15 +21,21 @@ const codePattern = /(?<![\w*])(?=[\w.]*\d)(?=[\w.]*[A-Z])[A-Z0-9]+(?:\.[A-Z0-9]
 
 const failure =
   /\b(?<!for (a )?)(failed|could not be|unsuccessful|declined|insufficient|insuffisant|insuficiente|fallid[oa]|rechazad[oa])\b|[eé]ch(ec\b|ou[eé])/i;
+/** A payment that is only announced has moved no money yet. */
 const announcement = /\b(will be (debited|credited|sent|paid)|sera (d[eé]bit|cr[eé]dit)|será (debitad|abonad))/i;
 /** A fee without the currency, and a number in a name that may run into the amount, as in "to Shop 12 250 ¤". */
 const unclearFigures = [
   /\b([Ff]ee|[Ff]rais)(:? [\d.,]+ ?[A-Z]{3}\b| [1-9][\d.,]*(?![\d.,]| ?[¤\d]))/,
   /\b((from|to) (\p{Lu}\p{L}* ){1,5}|Ref\S* )\d{1,3} \d{3}[\d., ]*¤/u,
 ];
-/** A word beside a figure that lacks the currency. If it is the verb, that figure is the payment. */
+/**
+ * A word beside a figure without the books' currency. If it is the verb, as in "sent USD 5 to", that is the payment.
+ */
 const besideOtherFigure = /\p{L}{4,12}(?= ([A-Z]{3} ?|[$£€])?\d[\d.,]* [^¤\d])|(?<=\d ?[A-Z]{3} )\p{L}+/gu;
-/** A name after a preposition, or anything but letters and signs. In "from A to B", only A shows the direction. */
+/**
+ * What differs between messages of one kind: names after a preposition, and all but letters and signs. In "from A to
+ * B", the name A is not matched, since only it shows the direction.
+ */
 const particulars =
   /(?<= (from|to|by|de|du|par|vers|kwa|[aà]) )(?!.* (to|vers|[aà]) \p{Lu})(\p{Lu}\S* ?)+|[^\p{L}+-]/gu;
 
@@ -51,6 +59,7 @@ export function parseMessage(text: string, { currency }: Books) {
   const soundsLikeMessage = directionInSentence(text) ?? (isProse && (isSentence || (payment && balance)));
   return {
     payment,
+    /** Whether another figure could be the payment, or the fees are unclear. */
     hasRivals: rivals.length > 0 || mayRepeatFee(text, fees) || hasUnclearFigure(simpleText),
     mayBeTwoMessages: hasSecondDay && listFigures().length > 1,
     fees,
@@ -88,6 +97,7 @@ function readDayInTransactionNumber(text: string): string {
   return year ? `20${year}-${month}-${day}` : '';
 }
 
+/** Returns the row's text without greeting and balances, its transaction number, and its fee. */
 export function describePayment(
   text: string,
   payment: string,

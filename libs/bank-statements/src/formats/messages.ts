@@ -65,6 +65,7 @@ function readEntries(parts: readonly Part[], { decimals }: Books, report: Report
 /** Sets the sign of messages with one wording. The person is asked if nothing shows it, or if the clues disagree. */
 function settleSign(alike: readonly Entry[], fits: FittingSigns, report: Report): void {
   const [first] = alike;
+  // A balance shows the direction only if exactly one sign fits it.
   const clearFits = alike.map((entry) => fits.get(entry)).filter((fitting) => fitting?.length === 1);
   const shownSigns = uniq(clearFits.flat());
   if (!first || (first.sign && (shownSigns.length === 0 || shownSigns.includes(first.sign)))) return;
@@ -82,6 +83,7 @@ function settleSign(alike: readonly Entry[], fits: FittingSigns, report: Report)
 
 function toRow(entry: Entry, fits: FittingSigns, { decimals }: Books, report: Report): PlacedRow {
   const { row, text, message, day = '', amount, sign, charged, obstacle } = entry;
+  // Whether the message's balance follows from an earlier one. Undefined if that can't be checked.
   const doesFit = fits.get(entry)?.some((fitting) => fitting === (sign ?? fitting));
   const isPending = message.hasFailed && !(doesFit && sign);
   if (doesFit !== undefined && !isPending) report.count('BALANCE', doesFit);

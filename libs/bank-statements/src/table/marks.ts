@@ -1,5 +1,7 @@
-// Asks what the unknown words in the column `side` mean. Such a word is called a mark. `report.require` returns the
-// answer, and throws while there is none.
+// Some bank statements give the direction of a payment in a column of its own (`side`), with words such as "CR" and
+// "DR". Such a word is called a mark. This file asks the person who imports the statement what unknown marks mean.
+// The `report` holds the questions and their answers. `given` returns the answer for this statement or an earlier one,
+// and `require` throws while there is none. `isUnattended` means that a program imports, which is asked less.
 import { compact, sortBy, uniq, without } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import { Unanswered, type Report } from '@jointly/tables';
@@ -10,7 +12,7 @@ import { directionInSide, findPair } from './sides';
 
 /** A program is asked only if the column has at most this many marks, or two usual ones. */
 const mostMarksForProgram = 6;
-/** A column with more texts has descriptions. */
+/** A column with more different texts holds descriptions, not marks. */
 const mostMarks = 150;
 
 const toMark = (cellText: string): string => cellText.slice(0, 30).trim();
@@ -30,6 +32,7 @@ export function markReader(payments: readonly Payment[], table: BankTable): (tex
     const directions = askAboutMarks(marks, report);
     return (text) => directions.get(toMark(text));
   }
+  // Only rare unknown marks are left. They are asked about if they stand beside known ones, and an amount has no mark.
   const furtherMarks =
     marks.every(isUnknown) || payments.every(({ written }) => written.mark) ? [] : marks.filter(isUnknown);
   const directions = askAboutEach(furtherMarks, 'OUT', report);
@@ -42,7 +45,8 @@ function askAboutMarks(marks: readonly string[], report: Report) {
   const choose = (code: string, among: readonly string[], ...further: string[]) =>
     report.require(code, uniq(compact([...among, ...further, 'NONE', report.given(code)])), { text: among.join(', ') });
   const moneyIn = choose('MONEY_IN', marks, 'BOTH');
-  // A remembered answer implies nothing, since it was given in view of other marks.
+  // Of two marks, choosing one for money in implies that the other means money out. An answer that is remembered from
+  // an earlier statement implies nothing, since that had other marks.
   const isNewAnswer = report.earlier('MONEY_IN') !== moneyIn;
   if (moneyIn === 'BOTH') return askAboutEach(marks, 'IN', report, isNewAnswer);
   const others = without(marks, moneyIn);
@@ -55,8 +59,9 @@ function askAboutMarks(marks: readonly string[], report: Report) {
 }
 
 /**
- * Asks whether each mark has this direction too. The mark itself is the answer for yes, as it is for the first one.
- * @param isImplied whether another answer says so already. Yes is then proposed, so that the mark is remembered.
+ * Asks whether each mark has this direction too. The answer is the mark itself for yes, OPPOSITE for the other
+ * direction, or EITHER if the mark shows none.
+ * @param isImplied whether another answer says yes already. Yes is then proposed, so that the mark is remembered.
  */
 function askAboutEach(marks: readonly string[], direction: Direction, report: Report, isImplied = false) {
   const directions = new Map<string, Direction>();

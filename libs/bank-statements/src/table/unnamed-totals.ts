@@ -1,3 +1,4 @@
+// A bank statement may end with its totals, one row for each direction, under a name that is not known as "total".
 import { sumBy } from 'es-toolkit';
 import type { Payment } from './entry';
 
@@ -5,8 +6,8 @@ import type { Payment } from './entry';
 const leastPayments = 4;
 
 /**
- * A statement may end with its totals under an unknown name, one for each direction. Such a row is the sum of the others
- * in its direction, or has the same text as a row that is.
+ * Adds a doubt to each of the last two rows that may be a total. Such a row is the sum of the others in its direction,
+ * like 100 after 10, 20, 30 and 40. The row beside it is doubted too if it has the same text.
  */
 export function doubtTotals(payments: readonly Payment[]): void {
   const lastRows = payments.slice(-2);

@@ -1,4 +1,5 @@
-// Says which of the columns that are not read could change an amount, or who paid.
+// A bank statement often has columns that are not read. This file finds those that could change an amount, its
+// direction or who paid, so that the person who imports it is asked about them.
 import { columnName, type UnusedColumn } from '@jointly/tables';
 import type { Books } from '../list';
 import type { BankTable, Meaning } from './meanings';
@@ -7,11 +8,12 @@ import { findFurtherNames } from './party-columns';
 import { Sample } from './sample';
 import { directionInCell } from './sides';
 
+/** Lists the meanings to offer for an unused column. It is empty if the column can be ignored without a question. */
 export function couldMean(table: BankTable, { index, content }: UnusedColumn, books: Books): Meaning[] {
   const sample = new Sample(table);
   if (content === 'NAMES' && mayGiveDirections(table, index)) return ['side'];
   if (content !== 'FIGURES') return findFurtherNames(sample, [index], sample.headed('text')).map(() => 'text');
-  // A page sends the column as left out, together with the answer.
+  // After an answer, a page sends the column as left out. The question must stay, so that the answer can be changed.
   const isAnswered = table.chosen.has(index) && table.report.given(`UNUSED_FIGURES:${columnName(index)}`);
   if (!isAnswered && !mayChangeAmount(sample, index, books)) return [];
   const meanings: Meaning[] = table.has('amount') ? ['net', 'balance'] : ['in', 'out', 'balance'];
@@ -28,9 +30,11 @@ function mayGiveDirections(table: BankTable, column: number): boolean {
   return !hasClues && new Set(table.cells(column)).size > 1;
 }
 
+/** Whether a column of figures looks like money that the other columns don't account for, such as a fee. */
 function mayChangeAmount(sample: Sample, column: number, { currency, decimals, isUnattended }: Books): boolean {
   const { table } = sample;
   const paymentColumns = sample.headed('amount', 'in', 'out', 'net');
+  // Its heading may give it another meaning than a payment's amount.
   const isExplained = [table.headed, table.proposed]
     .flatMap((columns) => Object.entries(columns))
     .some(([meaning, columns]) => columns?.includes(column) && !['amount', 'in', 'out'].includes(meaning));
@@ -41,6 +45,7 @@ function mayChangeAmount(sample: Sample, column: number, { currency, decimals, i
   // Without decimals, amounts are mostly round. The numbers of accounts and receipts are not.
   const isWhole = decimals === 0 || !paymentColumns.some((index) => hasMoney(sample, index));
   const isRound = isWhole && table.hasMostly(column, (text) => /^-?[\d ]{0,6}[05]$/.test(text));
+  // Nothing is missing if the balances follow from the amounts, or if gross, fee and net are all known.
   const isProven = sample.headed('balance').some((balance) => isRunningBalance(sample, paymentColumns, balance));
   const hasGrossAndNet = table.has('amount') && table.has('fee') && table.has('net');
   // A column such as "Cashback credit" has no fees.

@@ -1,5 +1,6 @@
 // A finished quarter keeps the formula of its time. Each installation is upgraded on a day of its own, so the log says
 // when a formula began: servers note its version in every event. An event without a note has the version of release 0.6.
+// After an upgrade from formula 5 to 6 on 10 May, the first quarter keeps 5, and the second gets 6.
 import type { Instant, JsonObject } from '@jointly/kernel';
 
 const unnotedVersion = 5;
@@ -24,5 +25,6 @@ export function withNotedFormula(
   return isNewer ? [...(changes ?? []), { version, since }] : changes;
 }
 
+/** The version that was in use just before this time. */
 export const findVersionBefore = (end: Instant, changes: readonly FormulaChange[] = []): number =>
   changes.findLast(({ since }) => since < end)?.version ?? unnotedVersion;

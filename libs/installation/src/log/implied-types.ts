@@ -1,12 +1,16 @@
+// Servers of two releases can share a log during an upgrade. A new event type is written only once all of them can read
+// it. But some new features put new content into old event types, which a server of release 0.6 would misread. Such an
+// event "implies" a new event type, and so waits until all servers know that type.
 import { AllowArchive, CloseAssociation } from '@jointly/domain';
 import type { JsonObject, StoredEvent } from '@jointly/kernel';
 
 /**
- * Splits, payers, fairs and the rule `membersMayStart` use event types of 0.6. A server of that version would fail on a split
- * or the rule, and post a payer's outlay as its share. So they also wait for an event type that came with them.
- * So do the proposals to leave and an opening list with tax, which such a server could not decide.
+ * Lists the types that an event implies. Each is only a sign that a server is new enough.
+ * - `AssociationClosed` stands for the proposals to leave the host, and for an opening list with tax.
+ * - `RepaymentMarked` stands for split expenses, members who paid for others, fairs, and the rule `membersMayStart`.
  */
 export function listImpliedTypes({ type, data }: Pick<StoredEvent, 'type' | 'data'>): string[] {
+  // In a proposal, `command` is the command that waits for approval, and `said` is its input.
   const { said, command, rules } = data as { said?: JsonObject; command?: string; rules?: JsonObject };
   const opensTax = type === 'OpeningListProposed' && (data['lines'] as JsonObject[]).some(({ kind }) => kind === 'TAX');
   if (opensTax || command === AllowArchive.type || command === CloseAssociation.type) return ['AssociationClosed.v1'];

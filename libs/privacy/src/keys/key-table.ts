@@ -17,8 +17,8 @@ export const keyTables = `
   CREATE TABLE IF NOT EXISTS log_secret (only INTEGER PRIMARY KEY CHECK (only = 1), wrapped BLOB NOT NULL) STRICT;`;
 
 /**
- * Holds for every way in which a key can arrive: made here, shared by a server, or from a backup. It is added at the first
- * erasure of an association, so that preparing an upgrade leaves the file as it is.
+ * Empties all keys of an erased association whenever one is inserted, whether it was made here, shared by another
+ * server or restored. The trigger is added at the first such erasure, so that preparing an upgrade changes nothing.
  */
 export const erasingTrigger = `
   CREATE TRIGGER IF NOT EXISTS erase_association AFTER INSERT ON keys

@@ -1,4 +1,5 @@
-// During an upgrade, one directory has the files of two versions. A file's name says which version it belongs to.
+// During an upgrade, one directory has the read models of two releases. A file's name has the projection and its
+// `foldVersion`, as in "accounts.v40.db".
 import { existsSync } from 'node:fs';
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';

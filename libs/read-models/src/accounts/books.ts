@@ -35,6 +35,9 @@ export function enterIntoBooks(event: EventOfType<'ItemPosted' | 'ItemRedated'>,
   }
 }
 
+/**
+ * A corrected day has two events. The step OFF reverses the item on the wrong day, and ON enters it on the right one.
+ */
 function describeItem({ type, data }: EventOfType<'ItemPosted' | 'ItemRedated'>, tables: AccountTables) {
   if (type === 'ItemPosted') return { kind: classifyItem(data), undoesId: data.undoes ?? null, amount: data.amount };
   const item = tables.items.getOrThrow(data.itemId);

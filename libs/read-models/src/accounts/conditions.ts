@@ -79,6 +79,9 @@ export function isEntryWithin(period: InBook) {
 /** The SQL for a field of an item's stored document. A nested field is named by its path, such as `$.open.minor`. */
 export const itemField = <Value>(name: string) => sql<Value>`document ->> ${sql.lit(name)}`;
 
+/**
+ * When an item's time to pay ends. That is its due date, or later for a reopened bill. `findDeadline` does the same.
+ */
 export const deadline = sql`max(${itemField('dueAt')}, coalesce(${itemField('$.openAmounts[0].dueAt')}, ''))`;
 
 /** How much of an overdue item was due before this time. */

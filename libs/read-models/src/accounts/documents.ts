@@ -259,10 +259,15 @@ export const isWriteOff = ({ kind }: ItemDocument): boolean => kind === 'WRITE_O
 export const areRemindersPaused = ({ paymentNotice }: ItemDocument, now: Instant): boolean =>
   paymentNotice?.pauseEndsAt ? now < paymentNotice.pauseEndsAt : false;
 
+/** When the time to pay ends for the item's first open amount. That is its due date, or later for a reopened bill. */
 export const findDeadline = ({ dueAt, openAmounts }: ItemDocument): Instant | null =>
   dueAt && latest(dueAt, openAmounts?.[0]?.dueAt ?? dueAt);
 
-/** Lists what is overdue of an item. At a past date, more or less was open than its `openAmounts` say. */
+/**
+ * Lists the overdue parts of an item. If 60 are due on 1 March and a reopened 40 on 20 March, only the 60 are overdue
+ * on 10 March. An item that is read for a past date can have another open amount than its parts add up to. The parts
+ * are then filled in order, and the last takes the rest.
+ */
 export function listOverdue(item: ItemDocument, clock: DueClock): OpenAmount[] {
   if (!item.dueAt || standingAt(item, clock) !== 'OVERDUE') return [];
   let rest = item.open.minor;

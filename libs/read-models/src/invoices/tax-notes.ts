@@ -27,6 +27,7 @@ function findPredecessor({ corrects }: UnissuedInvoice, { invoices, chains }: In
 /** A correction repeats the note of what it corrects. A first invoice and a replacement get the present note. */
 export function findTaxNote(invoice: UnissuedInvoice, tables: InvoiceTables): string | undefined {
   const { actionId, itemId, replacesNumber } = invoice;
+  // An invoice is replaced by a credit note and a new invoice. That credit note has no item, and copies the old note.
   const cancelsReplacedInvoice = itemId === undefined;
   if (cancelsReplacedInvoice) return invoice.taxNote;
   const presentNote = tables.taxNotes.get(actionId)?.taxNote ?? tables.parties.get(bookOf(actionId))?.taxNote;

@@ -42,7 +42,7 @@ export function noteEmpties(event: Returned, tables: RoundTables): void {
   }));
 }
 
-/** The billed amounts follow with the two members' next documents. */
+/** Moves returned empties with a basket that was entered for the wrong member. `billed` changes at the next billing. */
 export function moveDeposits(event: Moved, tables: RoundTables): void {
   const { roundId, fromEnterpriseId, empties = [] } = event.data;
   const moved = tables.deposits.get([roundId, fromEnterpriseId]);

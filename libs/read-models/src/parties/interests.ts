@@ -1,6 +1,6 @@
-// Keeps who has stated a personal interest in which supplier or buyer. A statement on one of its agreements counts too.
-// Such a statement names only the agreement. So the key of a party is the id of its agreement in the association's
-// book, `agreementIdOf(partyId)`, whether or not that agreement exists.
+// Keeps which officer has stated a personal interest in which supplier or buyer. An officer can state it for the party,
+// or for one of the party's supply agreements. The second kind of event names only the agreement. So both are stored
+// under `agreementIdOf(partyId)`, the id that the party's agreement with the association has or would have.
 import { agreementIdOf, bookOf, idSchema, personIdSchema } from '@jointly/domain';
 import { described, optional } from '@jointly/kernel';
 import { documents, type Recorded, type Writers } from '@jointly/projections';
@@ -21,6 +21,7 @@ export function followInterests(event: Recorded, { interests }: Writers<typeof i
   if (!/^(Party|Supplier)Interest/.test(event.type)) return;
   const interest = dataWithSealPlaces(event) as unknown as StatedInterest;
   const { personId, supplierId = '', agreementId } = interest;
+  // The id of a consortium's agreement also has the consortium's id. Without that, it is the party's key.
   const key = agreementId?.replace(`_${bookOf(agreementId)}`, '') ?? agreementIdOf(supplierId);
   const { stated = [] } = interests.get(key) ?? {};
   const others = stated.filter((earlier) => earlier.personId !== personId || earlier.agreementId !== agreementId);

@@ -1,9 +1,9 @@
-// Says which members a record is about.
+// Says which members a recorded action is about. A "split" is a record that a member entered to share an expense.
 import { compact } from 'es-toolkit';
 import type { EnterpriseId } from '@jointly/kernel';
 import type { RecordedActionDocument, RecordVersionDocument } from './documents';
 
-/** The members with a row or an outlay in a version. */
+/** The members that have a share in this version, or that paid the supplier for the others. */
 export const listNamed = ({ parts, paidBy = [] }: RecordVersionDocument): EnterpriseId[] =>
   [...parts, ...paidBy].map(({ enterpriseId }) => enterpriseId);
 

@@ -1,4 +1,5 @@
-// Stores what members owe each other, so that a member's debts are found without reading every record.
+// If one member paid for others in a recorded action, they owe it their shares. This file stores these debts, so that a
+// member's debts are found without reading every record.
 import { isEqual, omit } from 'es-toolkit';
 import {
   findMemberDebt,
@@ -14,6 +15,7 @@ import { documents, type Documents, type RecordedOfType } from '@jointly/project
 import type { Listed } from '../documents';
 import type { RecordedActionDocument } from './documents';
 
+/** The creditor's statement of how much a debtor has repaid in all. A later mark replaces it, and may be lower. */
 interface Mark {
   readonly total: Money;
   readonly markedAt: Instant;
@@ -23,7 +25,7 @@ export interface MemberDebtDocument extends MemberDebt, Listed {
   readonly recordedActionId: string;
   readonly currency: Currency;
   readonly highestMark?: Mark;
-  /** The highest mark, while the creditor says that less has arrived. */
+  /** Set while the latest mark is below the highest one. It repeats the highest, and says when that was lowered. */
   readonly undone?: Mark & {
     readonly undoneAt: Instant;
     /** When a lowering last made the debtor owe more, or be owed less. */
@@ -43,6 +45,7 @@ export const memberDebtTable = documents<MemberDebtDocument, 'record' | 'debtor'
 const listDebts = (record: RecordedActionDocument | undefined) =>
   listMemberDebts(record?.phase === 'RECORDED' ? record : undefined, record?.repayments);
 
+/** Sets `hasConfirmedDebt` on the parts of the members that have confirmed a debt to a payer. */
 export function withConfirmedDebts(record: RecordedActionDocument): RecordedActionDocument {
   const debtors = new Set(listConfirmedDebtors(record));
   const parts = record.parts.map((part) =>
@@ -51,7 +54,7 @@ export function withConfirmedDebts(record: RecordedActionDocument): RecordedActi
   return { ...record, parts };
 }
 
-/** A debt that has ended stays in the table, without amounts. */
+/** Stores the debts that an event has changed. A debt that has ended stays in the table, without amounts. */
 export function storeMemberDebts(
   before: RecordedActionDocument | undefined,
   after: RecordedActionDocument,
@@ -70,7 +73,10 @@ export function storeMemberDebts(
   for (const debt of earlierDebts.values()) store({ ...debt, ...noDebt });
 }
 
-/** Keeps the highest mark, so that a creditor can't reopen a debt without a trace. */
+/**
+ * Keeps the highest mark, so that a creditor can't reopen a debt without a trace. After marks of 100 and 60, `undone`
+ * has the 100. A further mark of 80 leaves it there, and one of 100 removes it.
+ */
 export function noteMark(
   { data, recordedAt }: RecordedOfType<RecordedActionEvent, 'RepaymentMarked'>,
   before: RecordedActionDocument | undefined,

@@ -1,4 +1,6 @@
-// Keeps what a member typed for its split. Its texts stay sealed, so that they are erased with the member.
+// A split is a recorded action that a member enters itself, to share an expense that it paid. This file keeps what the
+// member typed. Its texts stay encrypted ("sealed"), so that they are erased with the member. In their place, the
+// record has the neutral `splitTitle`.
 import { isEqual, pick } from 'es-toolkit';
 import { findSplitAuthor, splitTitle, type SplitInput } from '@jointly/domain';
 import type { Instant, PersonId, SealedAt } from '@jointly/kernel';
@@ -6,7 +8,10 @@ import type { RecordedActionDocument, RecordVersionDocument as Version, SplitEnt
 
 export type SealedSplit = SplitEntryDocument & Pick<SplitInput, 'enterpriseId' | 'splitNumber'>;
 
-/** Notes on a split who sent its latest request. `entry` is undefined if an officer did. */
+/**
+ * Notes whether the latest request for approval came from the split's author (`isLastToAsk`).
+ * @param entry what the author typed. Undefined if an officer sent the request.
+ */
 export function withRequest(
   record: RecordedActionDocument,
   entry?: SealedSplit,
@@ -24,7 +29,7 @@ export function withRequest(
   return { ...record, split, splitEntry: entry };
 }
 
-/** Notes when somebody else rejected what the author had sent. */
+/** Notes when somebody else rejected what the author had sent, so that the author is told. */
 export function withRejection(
   record: RecordedActionDocument,
   actor: PersonId,
@@ -55,7 +60,9 @@ export function withKeptSplit(version: Version, record: RecordedActionDocument |
   return { ...receipt, ...payTo, ...version, splitBy, sealedTexts };
 }
 
-/** Puts a member's own title and shop into a version. After an erasure, the neutral title stays. */
+/**
+ * Decrypts the member's own title and shop, and puts them into a version. After an erasure, the neutral title stays.
+ */
 export function withOpenedTexts<Titled extends Pick<Version, 'title' | 'sealedTexts'>>(
   version: Titled,
   opener: { name(sealed: SealedAt | null): string | null },

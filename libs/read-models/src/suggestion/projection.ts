@@ -1,3 +1,5 @@
+// With a suggestion, a member asks who else wants to do something together. This file stores suggestions and their
+// answers. If a member leaves, its answers are withdrawn and its open suggestions are closed.
 import { omit } from 'es-toolkit';
 import type { EnterpriseEvent, SuggestionEvent } from '@jointly/domain';
 import { defineProjection, documents, type Recorded, type Writers } from '@jointly/projections';

@@ -1,4 +1,6 @@
-// The input fields that keep their earlier value if they are absent. Null clears them.
+// Some mutations replace an earlier entry as a whole. A program that was written before a field existed does not send
+// that field, and must not erase it. So such a "kept field" keeps its earlier value if it is absent, and null clears
+// it.
 import { upperFirst } from 'es-toolkit';
 import { listAbsentFields, restatingCommands, withValueAt } from '@jointly/domain';
 
@@ -8,9 +10,10 @@ const patternsByMutation = new Map([
   ['EnterPayments', ['payments.*.bankAccount', 'payments.*.transferBankAccount']],
 ]);
 
+/** Lists the kept fields of a mutation. In a pattern such as "payments.*.bankAccount", the star means any row. */
 export const listKeptPatterns = (mutation: string) => patternsByMutation.get(upperFirst(mutation)) ?? [];
 
-/** The paths of the fields whose value this input keeps, as the client sent it. */
+/** Lists the kept fields that are absent from this input, with paths such as "payments.2.bankAccount". */
 export const listKeptFields = (mutation: string, input: object): string[] =>
   listKeptPatterns(mutation).flatMap((pattern) => listAbsentFields(input, pattern));
 

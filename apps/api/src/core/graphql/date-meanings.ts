@@ -4,11 +4,13 @@
 export type DateMeaning = 'START_OF_DAY' | 'END_OF_DAY' | 'LAST_MOMENT' | 'NEEDS_TIME';
 
 /**
- * Each entry is an input's name, its owner, or both. The owner is an input type, or the field that has the argument.
- * An entry with both comes first, and one with only the name comes last.
+ * The entries are separated by white space, and have three forms. If several fit an input, the first form wins.
+ * - `SetTariffInput.startsAt` means one input of one owner. An owner is an input type, or a field with arguments.
+ * - `CallMeetingInput` or `SharedAsset.quote` means all inputs of that owner.
+ * - `paidAt` means every input with that name.
  */
 const inputsByMeaning: Readonly<Record<DateMeaning, string>> = {
-  // Today's start is never in the future, and a repeated request gets the same moment.
+  // These say when something happened or begins. Today's start is never in the future, and is the same in a repeat.
   START_OF_DAY: `
     acquiredAt comparedAt countedAt datedAt happenedAt heldAt incurredAt invoicedAt joinedSinceAt lastDoneAt notedAt
     paidAt periodStartsAt publishedAt quotedAt start tieBreakAt usedAt weighedAt wrongNotedAt

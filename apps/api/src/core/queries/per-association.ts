@@ -13,6 +13,7 @@ export class PerAssociation<Value> {
   private readonly values = new Map<AssociationId, Value>();
   /** An association stays here until its value was read, so a failed read is repeated. */
   private readonly outdated = new Set<AssociationId>();
+  /** The position up to which the log was searched for new events. Undefined before the first call. */
   private position: Position | undefined;
   private readonly lock = new Mutex();
 
@@ -22,7 +23,10 @@ export class PerAssociation<Value> {
     private readonly read: (association: AssociationId, head: Position) => Promise<Value | undefined>,
   ) {}
 
-  /** @param head the end of the log. The caller waits until the read models that `read` needs have reached it. */
+  /**
+   * Returns the values of all associations, after reading those again that have new events.
+   * @param head the end of the log. The caller waits until the read models that `read` needs have reached it.
+   */
   async at(head: Position): Promise<Map<AssociationId, Value>> {
     await this.lock.acquire();
     try {
@@ -34,6 +38,9 @@ export class PerAssociation<Value> {
     }
   }
 
+  /**
+   * Marks the associations with new events. At the first call, or if the log can't say which they are, it marks all.
+   */
   private async findOutdated(head: Position): Promise<void> {
     const { log, status, acrossAssociations } = this.installation.models;
     const changed = this.position === undefined ? undefined : log.changedAssociations(this.position, head);

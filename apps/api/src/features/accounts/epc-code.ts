@@ -11,10 +11,12 @@ const mostBytes = 331;
 export function readIban(number: string): string | null {
   const iban = number.toUpperCase().replace(/^IBAN|[\s.:-]/g, '');
   if (!/^[A-Z]{2}\d\d[A-Z\d]{11,30}$/.test(iban)) return null;
+  // ISO 13616: the first four characters move to the end, A becomes 10, B 11 and so on. Division by 97 must leave 1.
   const digits = (iban.slice(4) + iban.slice(0, 4)).replace(/[A-Z]/g, (letter) => String(Number.parseInt(letter, 36)));
   return BigInt(digits) % 97n === 1n ? iban : null;
 }
 
+/** Returns the text of the QR code. Null if the standard does not allow this account or this amount. */
 export function writeEpcCode(account: Record<'number' | 'holder', string>, amount: Money, reference: string) {
   const iban = readIban(account.number);
   const isPayable = amount.currency === 'EUR' && amount.minor > 0 && amount.minor <= mostCents;

@@ -1,3 +1,5 @@
+// The field `amountsToPay`: the amount, the reference and the bank account with which a member pays all its bills at
+// once.
 import { Type } from '@sinclair/typebox';
 import { mapAsync, sumBy } from 'es-toolkit';
 import { makeMemberReference } from '@jointly/domain';
@@ -40,14 +42,20 @@ const toPayShape = defineDocument('AmountToPay', 'One payment for all of a membe
 
 export const toPayId = defineCacheId(toPayShape, 'part', ({ partyId, bookId }: Item) => [partyId, `toPay ${bookId}`]);
 
+/**
+ * Adds up a member's open bills in one book, which are sorted by due date. With bills of 100 and 50, a disputed one of
+ * 30 and a payment of 40 that awaits approval, `owed.open` is 180, `entered` is 40 and `amount` is 110.
+ */
 async function describeAmountToPay(bills: readonly Item[], models: ReadModels) {
   const { bookId, partyId, amount: billed } = orThrow(bills[0], 'the first bill of a book');
+  // A bill's remainder is what stays open once the waiting entries are approved.
   const remainders = await loadRemainders({ bookId, partyId }, models);
   const getRemainder = ({ id, open }: Item) => remainders.get(id)?.minor ?? open.minor;
   const addUp = (items: readonly Item[], getMinor = ({ open }: Item) => open.minor) =>
     money(sumBy(items, getMinor), billed.currency);
   const undisputed = bills.filter(({ disputeId }) => !disputeId);
   const unpaid = undisputed.filter((bill) => getRemainder(bill) > 0);
+  // The first unpaid instalment is always asked for, however far off it is.
   const dueNext = unpaid.filter(
     (bill) => bill.dueAt === unpaid[0]?.dueAt || !isLaterInstalment(bill, models.clock.now()),
   );

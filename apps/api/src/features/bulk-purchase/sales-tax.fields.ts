@@ -1,3 +1,4 @@
+// The field `salesTax` of a purchase. It tells a member whether tax comes on top of the maximum price that it names.
 import { Type } from '@sinclair/typebox';
 import { bulkPurchaseShape } from '@jointly/read-models';
 import type { Identified } from '../../core/entities/entity-registry';

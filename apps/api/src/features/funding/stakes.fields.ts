@@ -84,12 +84,13 @@ async function valueInAsset({ enterprise, actionId, lines }: Holder, models: Rea
   return calculateShare(bookValue, paidMinor, Math.max(calledMinor, acquisition.price.minor));
 }
 
-/** In minor units. */
+/** What a stake is worth, and what it has gained or lost against its price, in minor units. */
 interface Appraisal {
   readonly value: number;
   readonly change?: number;
 }
 
+/** Shares that were charged at 1,000 and would be redeemed for 1,100 have the value 1,100 and the change 100. */
 async function appraiseShares({ enterprise, actionId, lines }: Holder, models: ReadModels): Promise<Appraisal> {
   const consortium = await loadConsortium(actionId, models);
   const charged = sumBy(lines, ({ amounts }) => amounts.invested ?? 0);

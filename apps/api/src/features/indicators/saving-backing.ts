@@ -1,3 +1,5 @@
+// The field `savingBacking`, which several types share. It splits a saving by the evidence that its trades took place:
+// payments in the books, members' confirmations, or only the officers' entries.
 import type { ResultLine } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import { described, moneySchema, type Instant } from '@jointly/kernel';

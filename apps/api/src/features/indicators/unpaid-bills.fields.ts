@@ -33,7 +33,7 @@ export const unpaidBills = defineField(enterpriseShape, 'unpaidBills', {
   },
 });
 
-/** The member's record says whether the bill of a recorded action counts. */
+/** Lists a member's unpaid bills. That of a recorded action is listed only if its reliability counts it as unpaid. */
 async function listUnpaidBills(enterprise: EnterpriseId, now: Instant, models: ReadModels) {
   const bills = await models.accounts.unpaidBills(enterprise, now);
   const isOfRecord = ({ actionId }: ItemDocument) => actionId?.startsWith('recorded_');

@@ -25,6 +25,7 @@ const stepLength = 200_000;
  */
 export const exportCost = (eventCount: number): number => Math.min(2_000 + 3 * eventCount, 250_000);
 
+/** The read models that must be up to date before an export is read. */
 export const exportModels = [facts, accounts, directory];
 
 export const downloadHeaders = (type: string, fileName: string) => ({
@@ -35,15 +36,18 @@ export const downloadHeaders = (type: string, fileName: string) => ({
 });
 
 export interface ExportContents {
+  /** The Merkle trees whose events are exported. Their signed roots prove that no event is missing or changed. */
   readonly trees: readonly LogTree[];
+  /** The events that the reader may see. The content of all others is hidden. */
   readonly scope: VisibleScope;
+  /** The server's figures, which the reader recomputes from the events. */
   readonly figures: readonly ShownFigure[];
 }
 
 /** The figures are read before the trees, so that the export has all events that they follow from. */
 export async function readExportContents(permitted: VisibleScope, models: ReadModels): Promise<ExportContents> {
   const statements = await readSignedStatements(permitted, models);
-  // A year may have been closed since the look was recorded.
+  // A year may have been closed since the permit was checked. The export then includes its late entries.
   const scope = await withLateEvents(permitted, models);
   const figures = await readExportFigures(models, { scope, statements, pause: nextTurn });
   return { scope, figures, trees: exportedTrees(models.log.trees(), models.association) };

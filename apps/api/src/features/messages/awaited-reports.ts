@@ -1,4 +1,7 @@
-// Keeps the awaited delivery reports in the log, so that they outlast a restart and every server knows them.
+// A provider of text messages reports later whether a message has arrived. The reports that are still awaited are kept
+// in the log, so that they outlast a restart and every server knows them.
+// Two things depend on them. An order that an officer took by phone binds a member one day after the member was told of
+// it. And a supplier must be told if the deadline of a tender has moved.
 import { sortBy } from 'es-toolkit';
 import {
   AwaitDeliveryReport,
@@ -23,7 +26,10 @@ type SentText = Omit<AwaitedReport, 'reportId' | 'since'>;
 /** Networks try for a few days to reach a telephone. */
 const daysToWait = 3;
 
-/** Posted reports are not signed, so a reader of the log could forge one with the id itself. */
+/**
+ * Some providers post their reports, and don't sign them. The log has only a hash of the id, or a reader could forge
+ * one.
+ */
 export const hashPostedId = (id: string, { keys }: Installation): string =>
   keys.secrets.fingerprint(`delivery report ${id}`);
 
@@ -56,7 +62,10 @@ export async function recordAsTold(message: SentText, models: ReadModels, toldAt
     await sendAsSystem(NotePhoneOrderTold, { ...order, personId, ...ifSet({ toldAt }) }, models);
 }
 
-/** Returns false if the report was required or closed already, or if nothing depends on it. */
+/**
+ * Records that a day without a report no longer makes the message count as delivered. Returns false if that was
+ * recorded already, if the report is closed, or if nothing depends on the message.
+ */
 export async function requireReport(message: AwaitedReport, models: ReadModels): Promise<boolean> {
   const { reportId, isRequired, phoneOrders = [], tender } = message;
   if (isRequired || (phoneOrders.length === 0 && !tender?.movedTo)) return false;
@@ -73,6 +82,7 @@ export async function recordAsLost(message: AwaitedReport, models: ReadModels): 
   await recordSupplierAsUntold(message, models);
 }
 
+/** If the message told a supplier of a moved deadline, this records that the supplier has yet to be told. */
 export async function recordSupplierAsUntold({ personId, messageId, tender }: SentText, models: ReadModels) {
   if (!tender?.movedTo) return;
   const move = { purchaseId: tender.purchaseId, supplierIds: [personId], closesAt: tender.movedTo };

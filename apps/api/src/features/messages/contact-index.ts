@@ -17,7 +17,10 @@ import { listPeople, loadUnlessErased } from './people';
 export const readTypedContacts = (typedText: string, association: AssociationDocument) =>
   withContacts({ phone: typedText, email: typedText }, () => Promise.resolve(association as never));
 
-/** Has only keyed hashes, and only in memory. A correction or an erasure replaces all hashes of its association. */
+/**
+ * The index has only keyed hashes of contacts, and only in memory. An association's hashes are made again after its
+ * next event, so a corrected or erased contact disappears.
+ */
 export class ContactIndex {
   private readonly entries;
   private readonly turns = new Turns();
@@ -31,6 +34,7 @@ export class ContactIndex {
     const { models, keys } = this.installation;
     const head = await models.head();
     await models.status.waitFor([directory.name], head, 60_000);
+    // A typed number depends on the association's country, so it is hashed once for each time zone and locale.
     const hashRecipient = memoize(
       async (association: AssociationDocument) => {
         const contacts = Object.values(await readTypedContacts(recipient, association)) as string[];

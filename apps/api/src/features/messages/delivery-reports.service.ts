@@ -78,6 +78,7 @@ export class DeliveryReports implements OnModuleInit, OnModuleDestroy {
     await Promise.all(this.followUps);
   }
 
+  /** Looks at every awaited report once. Twilio is asked for its reports, whereas Africa's Talking posts them. */
   async readAll(signal: AbortSignal): Promise<void> {
     const associations = [...(await this.states.at(await this.installation.models.head())).values()];
     this.fault = explainLosses(associations, this.installation.models.clock.now());
@@ -109,7 +110,7 @@ export class DeliveryReports implements OnModuleInit, OnModuleDestroy {
       await sendAsSystem(CloseDeliveryReport, { reportId, hasArrived: true }, models);
       return;
     }
-    // A supplier counts as told until its message is judged, so a delay must leave that judgement open.
+    // A delayed order by phone must not bind without a report. A supplier's message is judged only after a day.
     if (report?.isDelayed && !message.tender) await requireReport(message, models);
     if (isDayOld(message, now)) await this.judgeAfterDay(message, report, models);
     await closeIfOverdue(message, models);

@@ -1,4 +1,6 @@
-// Finds the time at which an association must be searched for messages again, if it gets no event before.
+// A "search" looks through an association's people for tasks and news ("topics") that are worth a message. It runs
+// after each event. Messages also fall due by time alone, so each search works out when the next one is needed. If a
+// reminder falls due at 14:03 and nothing else happens, that is at 14:10.
 import { once, range } from 'es-toolkit';
 import {
   isMessageDue,
@@ -18,11 +20,13 @@ const step = 10 * 60_000;
 export class NextSearch {
   /** No search comes later, even if nothing seems to fall due. That is the safety net. */
   readonly inOneDay: Instant;
+  /** The time of the next search. It begins at `inOneDay`, and each method can only move it earlier. */
   at: Instant;
   /** Whether a message has failed, and may still be delivered. */
   isRetrying = false;
   private readonly nextStep: Instant;
 
+  /** Lists each full ten minutes of the coming day, with its local hour. */
   private readonly listSteps = once(() =>
     range(days(1) / step).map((index) => {
       const time = later(this.nextStep, index * step);
@@ -39,11 +43,12 @@ export class NextSearch {
     this.at = this.inOneDay;
   }
 
-  /** If so, it is not worth looking ahead any further. */
+  /** Whether the next search comes within ten minutes anyway. It is then not worth looking further ahead. */
   get isSoon(): boolean {
     return this.at <= this.nextStep;
   }
 
+  /** Asks for a search at the next full ten minutes. */
   comeSoon(): void {
     this.at = earliest(this.at, this.nextStep);
   }
@@ -53,6 +58,7 @@ export class NextSearch {
     this.at = earliest(this.at, time);
   }
 
+  /** Notes the next try of a person's last message, if that is still to be sent. */
   noteLastMessage({ last }: MessagesState): void {
     if (last && isStillToBeSent(last, this.now) && this.now < nextTry(last)) this.noteRetry(nextTry(last));
   }

@@ -46,11 +46,15 @@ const commandsByMutation = new Map([
 
 const definitions = indexBy(allCommands, 'type');
 
-/** Undefined for a mutation that has no single command, such as `decide`. */
+/**
+ * Finds the draft's command, and the ids that it takes. Undefined for a mutation without a single one, such as
+ * `decide`.
+ */
 export function readDraft({ mutation, ids }: DraftInput, about: string): Draft | undefined {
   const definition = definitions.get(commandsByMutation.get(mutation) ?? upperFirst(mutation));
   if (!definition || definition.isStep) return undefined;
   const { properties, required = [] } = definition.input;
+  // An id begins with its kind. So a draft about "purchase_1" has that id as its `purchaseId`.
   const [kind] = about.split('_');
   const impliedIds =
     required.includes(`${kind}Id`) && Value.Check(idSchema, about) ? [{ field: `${kind}Id`, id: about }] : [];

@@ -1,4 +1,6 @@
-// Finds the officers' firms to which a third-person rule applies.
+// Usually one officer enters something and another approves it. If the entry concerns a firm for which officers act, a
+// third person may be needed. This file lists those firms, so that a form can warn before it is filled in.
+// `thirdPersonRuleSchema` explains each rule.
 import { difference, flatMapAsync, uniq } from 'es-toolkit';
 import {
   applyToFirm,
@@ -25,6 +27,10 @@ import type { Draft } from './draft';
 
 type OfficersFirms = Awaited<ReturnType<typeof loadOfficersFirms>>;
 
+/**
+ * Lists one case for each officer's firm to which the rule applies. `isNamed` says that the draft points to this firm
+ * already, and `hasNobody` that no third person exists.
+ */
 export async function listFirmCases(rule: ThirdPersonRule, draft: Draft, viewer: Viewer, models: ReadModels) {
   const { definition, ids, about } = draft;
   const input: JsonObject = { ...ids, ...(await findIdsOfWhole(definition.type, ids, viewer, models)) };
@@ -47,12 +53,14 @@ export async function listFirmCases(rule: ThirdPersonRule, draft: Draft, viewer:
   });
 }
 
+/** Whether a firm for which the viewer ever acted may take part in the joint action. */
 function mayFavourSender(firms: OfficersFirms, action: AnyAction | undefined, { person }: Viewer): boolean {
   // A round's first bills lower nobody's debt.
   if (action && 'baskets' in action && action.bills.isEmpty()) return false;
   return firms.some(({ enterpriseId, impartial }) => !impartial.includes(person) && mayTakePart(action, enterpriseId));
 }
 
+/** Lists the firms for which all coordinators and treasurers have acted in this joint action. */
 function listSameFirmCases(
   rule: ThirdPersonRule,
   firms: OfficersFirms,
@@ -82,7 +90,13 @@ async function loadAction(input: JsonObject, viewer: Viewer, models: ReadModels)
   });
 }
 
-/** The firms for which the book's coordinators and treasurers ever acted, except the consortium that owns the book. */
+/**
+ * Lists the firms for which the book's coordinators and treasurers (`keepers`) ever acted, except the consortium that
+ * owns the book. It is empty unless the viewer is a keeper.
+ * - `impartial` are the keepers who never acted for the firm.
+ * - `helpers` are the association's other coordinators and treasurers who never did, and so can step in for a
+ * consortium.
+ */
 async function loadOfficersFirms(book: string, viewer: Viewer, models: ReadModels) {
   const viewerInBook = await viewer.withRightsIn(book);
   const keepers = viewerInBook.officersAs(bookkeepingRoles);

@@ -1,4 +1,7 @@
-// Finds the officers and their firms for which a command would need a third person.
+// Usually one officer enters something and another approves it. This file finds the cases in which a command would need
+// a third person, so that a form can warn before it is filled in. A "draft" is such a command with the ids known so
+// far.
+// In each case, `isNamed` says that the draft points to it already, and `hasNobody` that no third person exists.
 import { difference, flatMapAsync } from 'es-toolkit';
 import {
   actsFor,
@@ -72,6 +75,9 @@ async function listMandateCases({ ids: { enterpriseId } }: Draft, viewer: Viewer
   return [{ rule: 'MANDATE', enterpriseId, isNamed: true, hasNobody }];
 }
 
+/**
+ * A member's split of an expense needs a third person if all coordinators and treasurers ever acted for that member.
+ */
 async function listSplitCases({ ids: { enterpriseId } }: Draft, viewer: Viewer, models: ReadModels) {
   if (!enterpriseId) return [];
   const state = await loadEnterprise(enterpriseId, models);
@@ -80,6 +86,7 @@ async function listSplitCases({ ids: { enterpriseId } }: Draft, viewer: Viewer, 
   return [{ rule: 'SPLIT', enterpriseId, isNamed: true, hasNobody: await lacksStandIn(viewer, models) }];
 }
 
+/** If both officers record large costs of a sale, neither can share its proceeds. This warns once the other has any. */
 async function listCostCases({ ids: { saleId } }: Draft, viewer: Viewer, models: ReadModels) {
   if (!saleId) return [];
   const keepers = (await viewer.withRightsIn(saleId)).officersAs(bookkeepingRoles);
@@ -89,12 +96,14 @@ async function listCostCases({ ids: { saleId } }: Draft, viewer: Viewer, models:
   return [{ rule: 'COSTS', limit: viewer.rules.costLimit, isNamed: true, hasNobody: true }];
 }
 
+/** The association's rules can ask for several approvals of an award above a limit. */
 function listAwardCases({ ids, about }: Draft, viewer: Viewer) {
   const { awardApprovals, directAwardLimit: limit } = viewer.rules;
   if (awardApprovals === 1 || bookOf(ids['book'] ?? ids['purchaseId'] ?? about) !== associationBook) return [];
   return [{ rule: 'ABOVE_LIMIT', limit, isNamed: true, hasNobody: lacksAwardApprovers(viewer) }];
 }
 
+/** With only two coordinators and treasurers, the other one can't approve a change of their own role. */
 async function listOfficersWithoutApprover(namedId: string | undefined, viewer: Viewer, models: ReadModels) {
   const { bookkeepers, officers, person } = viewer;
   if (bookkeepers.length !== 2 || !bookkeepers.includes(person)) return [];

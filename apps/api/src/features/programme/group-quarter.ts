@@ -1,4 +1,6 @@
-// What every member may know of a finished quarter. It never changes, so two readings differ by whole quarters.
+// Computes the group's figures for one finished quarter, as every member may know them. Members are competitors, so
+// joint actions that would reveal one member's part are left out. The figures are those known at the quarter's end.
+// They never change, so nobody learns anything by subtracting two readings.
 import { uniq } from 'es-toolkit';
 import { addUpResults, type Period } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
@@ -8,6 +10,11 @@ import { requireAssociation } from '../../core/queries/states';
 import { readClusterFinder, readRecordedSavings } from './recorded-savings';
 import { keepShownActions, listParticipants, listSavings, type ActionSaving } from './saving-groups';
 
+/**
+ * Returns the proven savings (`saved`), the estimated ones (`softSaved`), the members that did something, and the share
+ * of due commitments that were `kept`. Amounts are in minor units.
+ * @param own the reader's firms, whose figures the reader knows and could subtract
+ */
 async function calculateQuarter(period: Period, own: readonly string[], models: ReadModels) {
   const { currency } = await requireAssociation(models);
   const findCluster = await readClusterFinder(period.until, models);
@@ -24,9 +31,10 @@ async function calculateQuarter(period: Period, own: readonly string[], models: 
 }
 
 export async function readGroupQuarter(period: Period, ownFirms: readonly string[], models: ReadModels) {
-  // Three members are enough for a reader with one firm, so all such readers share one answer.
+  // Each sum covers at least three members. That is safe for any reader with one firm, so these share a cached answer.
   const own = ownFirms.length > 1 ? ownFirms : [];
   const { asOf: lastEventAt } = await models.indicators.time();
+  // Once an event follows the quarter, no further one can change it. A constant version then keeps the cached answer.
   const version = lastEventAt > period.until ? 'past' : undefined;
   const question = `groupQuarter ${period.from} ${own.join()}`;
   return models.cache.answer(facts.name, question, () => calculateQuarter(period, own, models), version);

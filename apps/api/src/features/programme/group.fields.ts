@@ -1,4 +1,4 @@
-// The group's three figures, for its members.
+// The query `groupResults`, which tells members what the group saved, how many took part, and how reliable they were.
 import { mapAsync, sumBy, union, uniq } from 'es-toolkit';
 import { ratio, ratioShape } from '@jointly/indicators';
 import { described, instantSchema, money, moneySchema, nullable } from '@jointly/kernel';
@@ -28,6 +28,7 @@ export const groupResults = defineField('Query', 'groupResults', {
   waitsFor: [facts, directory, history],
   async answer(viewer, _args, models) {
     const { foundedAt, currency } = await requireAssociation(models);
+    // The last quarter of the list is still running.
     const periods = (await listQuartersSince(foundedAt, models)).slice(-5, -1);
     const own = await viewer.ownEnterprises();
     const isMember = (await models.directory.enterprisesById(own)).some(({ memberships }) =>
@@ -39,6 +40,7 @@ export const groupResults = defineField('Query', 'groupResults', {
     const quarters = await mapAsync(periods, (quarter) => readGroupQuarter(quarter, own, models));
     const members = listMembersDuring((await models.directory.enterprises(wholeList)).entries, period);
     const participants = uniq(quarters.flatMap((quarter) => quarter.participants));
+    // A ratio has the form "`k` out of `n`".
     const sumKept = (part: 'k' | 'n') => sumBy(quarters, ({ kept }) => kept[part]);
     const sumMoney = (figure: 'saved' | 'softSaved') => {
       const minor = sumBy(quarters, (quarter) => quarter[figure]);

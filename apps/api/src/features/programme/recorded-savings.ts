@@ -11,7 +11,10 @@ import { eventAt } from '../../core/queries/event-at';
 import { requireAssociation } from '../../core/queries/states';
 import { chooseShownSums, listSavers, listSavings, type ActionSaving, type Measure } from './saving-groups';
 
-/** Lists the savings that were recorded by the quarter's end and, negated, those recorded by its start. */
+/**
+ * Lists the savings that were recorded by the quarter's end and, negated, those recorded by its start. So the list adds
+ * up to what the quarter brought: a saving that was corrected from 500 to 800 is listed as 800 and -500.
+ */
 export function readRecordedSavings({ from, until }: Period, models: ReadModels, measure: Measure = 'saved') {
   const versionAt = (end: Instant) => models.results.versionOfQuarter({ from, until: end }, models.clock.now());
   async function readKnownAt(asOf: Instant, sign: number) {
@@ -39,7 +42,10 @@ async function readPlacements(models: ReadModels) {
   return groupBy(sortBy(placements, ['sequence']), ({ owner }) => owner);
 }
 
-/** A joint action counts where it was at the quarter's end. Otherwise moving it later would reveal its saving. */
+/**
+ * Returns a function that finds the cluster in which a saving's joint action was at the quarter's end. With the present
+ * cluster, moving the action would change two sums, and reveal its saving.
+ */
 export async function readClusterFinder(end: Instant, models: ReadModels) {
   const placements = await models.cache.answer(history.name, 'placements', () => readPlacements(models));
   return ({ actionId }: ActionSaving) => placements.get(actionId)?.findLast(({ at }) => at <= end)?.clusterId ?? '';

@@ -14,9 +14,13 @@ export interface ActionSaving extends Saving {
   readonly actionId: string;
 }
 
-/** The counts of deeds and of due commitments are protected like savings. */
+/**
+ * What is added up: proven savings, estimated savings, how often members took part (`deeds`), or how many commitments
+ * were `due`. The two counts are protected like savings, and are kept in `minor` too.
+ */
 export type Measure = 'saved' | 'softSaved' | 'deeds' | 'due';
 
+/** Adds up the measure for each member in each joint action. The association's own part has the member ''. */
 export const listSavings = (lines: readonly ResultLine[], currency: Currency, measure: Measure): ActionSaving[] =>
   [...groupBy(lines, ({ action }) => action.id)].flatMap(([actionId, actionLines]) =>
     [...groupBy(actionLines, ({ enterprise }) => enterprise ?? '')].map(([member, own]) => ({
@@ -66,7 +70,8 @@ export function chooseShownSums(savingsByCluster: ReadonlyMap<string, readonly S
 
 /**
  * Leaves out the joint actions of one or two members, and as many others as it takes to hide them. Some readers know
- * the totals of clusters, so each cluster has to hide its own.
+ * the totals of clusters, so each cluster has to hide its own. Of three actions with 2, 3 and 8 members, only the last
+ * is kept: with the second one too, subtraction from the total would reveal the first.
  */
 export const keepShownActions = (
   savings: readonly ActionSaving[],

@@ -1,3 +1,4 @@
+// Finds the open proposals on which no coordinator or treasurer can decide, so that somebody else has to be asked.
 import { flatMapAsync, intersection, partition } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import type { ProposalDocument } from '@jointly/read-models';
@@ -8,9 +9,9 @@ import { keepDeciders } from './who-may-decide.fields';
 const mostAlike = 50;
 
 /**
- * Returns a filter for the pages of one list, which keeps what no coordinator or treasurer can decide on. An import
- * makes thousands of like proposals. Once 50 of them have an approver, only those about officers or their firms
- * are checked.
+ * Returns a filter that keeps these proposals, for all pages of one list.
+ * Checking a proposal is slow, and an import makes thousands with the same author and the same approving command. Once
+ * officers can decide on 50 of such a group, only those that name an officer or an officer's firm are still checked.
  */
 export async function createNeedFilter({ bookkeepers }: Viewer, models: ReadModels) {
   const officerAndFirmIds = await flatMapAsync(bookkeepers, async (person) => [
@@ -30,6 +31,7 @@ export async function createNeedFilter({ bookkeepers }: Viewer, models: ReadMode
     }
     return kept;
   }
+  // Proposals about recorded actions have a shortcut of their own, and only the first 50 are kept.
   const keepRecords = createRecordFilter(keep, models, true);
   return async (proposals: readonly ProposalDocument[]) => {
     const [records, others] = partition(proposals, isAboutRecord);

@@ -4,7 +4,10 @@ import { EntryDetail, listChanges, listOutsideParties } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import type { ProposalDocument } from '@jointly/read-models';
 
-/** @param state the state of the stream in which the proposal waits */
+/**
+ * Returns the officers' names as a line among the proposal's changes. The line has no value before, only one after.
+ * @param state the state of the stream in which the proposal waits
+ */
 export async function partyInterests({ data }: ProposalDocument, state: unknown, { directory }: ReadModels) {
   const interests = await flatMapAsync(listOutsideParties(data, state), (id) => directory.interestsIn(id));
   const personIds = uniq(interests.map(({ personId }) => personId));

@@ -1,9 +1,13 @@
+// A split is an expense that one member paid and shares with others. If the member corrects it, the approver sees the
+// old title, shop and payment details beside the new ones.
 import { differenceBy } from 'es-toolkit';
 import type { FieldChange } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import type { ProposalDocument } from '@jointly/read-models';
 
-/** Adds the texts that the correction of a split replaces. They are sealed, so the record's state lacks them. */
+/**
+ * Adds the old texts to the changes. They are encrypted, so the record's state lacks them, and the read model is asked.
+ */
 export async function withReplacedTexts(
   changes: readonly FieldChange[],
   { mutation, status, recordedActionId }: ProposalDocument,

@@ -119,7 +119,10 @@ export class Codes {
   }
 }
 
-/** Whoever sent the setup form has seen its links. So an unused one ends when its owner signs in with another code. */
+/**
+ * Whether the owner of a first sign-in link has signed in with another code, and never with this link. The link then
+ * ends, since whoever sent the setup form has seen it.
+ */
 async function isReplaced({ sheetId, personIds }: SignInSheet, models: ReadModels): Promise<boolean> {
   const usedCodes = (await models.directory.allUsedCodes()).filter(({ personId }) => personId === personIds[0]);
   return usedCodes.length > 0 && usedCodes.every((code) => code.sheetId !== sheetId);

@@ -83,6 +83,7 @@ export class SetupLinks {
     return this.clock.now() < until ? founded : undefined;
   }
 
+  /** A link is OPEN until a form claims it. It has ENDED if it is unknown, or if it or its claim has expired. */
   private judge(secret: string, stored: StoredLink) {
     const end = stored.claimedUntil ?? stored.expiresAt ?? '';
     if (stored.hash !== digest(secret) || this.clock.now() >= end) return 'ENDED';

@@ -43,8 +43,8 @@ export class Setup implements SetupServer {
   }
 
   /**
-   * Says how to begin, if the server is empty. The link gives away the server, and logs are copied. So only a terminal
-   * gets it, and never through the logger. Without a terminal no link is made, since that would end the previous one.
+   * Prints the setup link if the server is empty. Whoever has the link can take over the server, and logs are often
+   * copied. So it goes only to a terminal. Without a terminal no link is made, since that would end the previous one.
    */
   async announce(localUrl: string): Promise<void> {
     if (!(await this.isNeeded())) return;

@@ -69,6 +69,7 @@ function sumGrantsOfPool(facts: StandingFacts) {
   if (!pool) return undefined;
   const granted = sumMinor(facts.named('granted'));
   const { spent, tax = 0 } = pool;
+  // Grants pay for the net cost first. If 1,200 were spent with 200 of tax, a grant of 1,100 pays 100 of the tax.
   const netGrants = clamp(granted, 0, spent - tax);
   const grantedTax = clamp(granted, 0, spent) - netGrants;
   return { granted, uncompared: grantedTax + scale(netGrants, sumUncomparedSpending(pool) - tax, spent - tax) };

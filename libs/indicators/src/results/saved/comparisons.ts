@@ -142,6 +142,8 @@ function listPooledComparisons(facts: StandingFacts, sharesOddCents: boolean): C
   const [campaignEnd] = facts.named('happened');
   if (!pool || !campaignEnd) return [];
   const { action, spent, tax = 0, users: standHolders } = pool;
+  // Savings are compared without tax. Say that two stands cost 1,000 plus 200 of tax, a grant pays 400, and each of two
+  // members 400. The grant counts against the net cost, so each member has a subsidy of 200 and a compared cost of 300.
   const net = spent - tax;
   const grantedMinor = clamp(sumMinor(facts.named('granted')), 0, spent);
   const netGrants = Math.min(grantedMinor, net);
@@ -149,6 +151,7 @@ function listPooledComparisons(facts: StandingFacts, sharesOddCents: boolean): C
   const contributions = facts.named('item').filter(({ isContribution }) => isContribution);
   const contributionsByMember = groupBy(contributions, ({ enterprise }) => enterprise);
   const members = uniq([...standHolders, ...contributionsByMember.keys()] as EnterpriseId[]);
+  // The subsidy of so many stands together. A member gets the difference that its stand makes, so no cent is lost.
   const subsidise = (stands: number) => scale(netGrants * stands, pool.compared, net * standHolders.length);
   const sortedHolders = [...standHolders].sort();
   return members.map((enterprise) => {

@@ -1,5 +1,6 @@
-// A sale in the books gains only by money that came. If a buyer has paid 1,190 of 1,200 and traders pay 1,000, the gain
-// is 190. While it has paid 1,000 or less, nothing is compared: a bill that is still open is no loss.
+// The gain of a joint sale is what it brought beyond the "baseline", which traders would have paid the sellers. Only
+// money that has arrived counts. If a buyer has paid 1,190 of 1,200 and the baseline is 1,000, the gain is 190. While
+// it has paid 1,000 or less, nothing is compared, since an open bill is no loss. Amounts are in minor units.
 import { clamp, sortBy, sumBy } from 'es-toolkit';
 import { Decimal, sumMinor, type ResultFact } from '@jointly/kernel';
 import { isRecorded } from '../../scope';
@@ -9,16 +10,23 @@ import { scale } from './comparisons';
 type Proceeds = FactNamed<'proceeds'>;
 type Seller = Proceeds['sellers'][number];
 
-/** A payment covers the price and its tax in proportion. Returns the part for the price, rounded down. */
+/**
+ * A payment covers the price and its tax in proportion. Returns the part for the price, rounded down. If 300 are open
+ * of 1,000 plus 200 of tax, that is 750.
+ */
 export function calculatePaidPrice(price: number, tax: number, open: number): number {
   const billed = price + tax;
   return billed > open ? new Decimal(billed - open).times(price).divToInt(billed).toNumber() : 0;
 }
 
-/** Compares the sellers' proceeds as far as they are paid. A write-off counts as paid, since the association bears it. */
+/**
+ * Returns the facts of a sale with the sellers' earnings lowered to what is paid. A write-off counts as paid, since the
+ * association bears it.
+ */
 export function countPaidProceeds(facts: StandingFacts): StandingFacts {
   const [proceeds] = facts.named('proceeds');
   if (!proceeds?.sellers.length) return facts;
+  // `shared` is the part of the price that was credited to the sellers so far, before costs.
   const { price, tax, shared } = proceeds;
   const open = sumBy(facts.named('owedByBuyer'), (bill) => bill.open);
   if (open === 0 && isRecorded(facts.action)) return facts;
@@ -36,7 +44,10 @@ export function countPaidProceeds(facts: StandingFacts): StandingFacts {
 
 const sumEarnings = (sellers: readonly Seller[]): number => sumBy(sellers, ({ earned }) => Math.max(0, earned));
 
-/** Shares the unpaid amount by what the sellers earned. Each takes its part of the rest, so no cent is lost. */
+/**
+ * Shares the unpaid amount by what the sellers earned: with 10 unpaid, 600 and 400 become 594 and 396. Each takes its
+ * part of the rest, so no cent is lost.
+ */
 function takeOffUnpaid(sellers: readonly Seller[], unpaid: number): Seller[] {
   const rest = { unpaid, earnings: sumEarnings(sellers) };
   return sortBy(sellers, ['enterprise']).map((seller) => {
@@ -55,13 +66,17 @@ function hasGain(sellers: readonly Seller[], { commission }: Proceeds): boolean 
   return compared.length > 0 && gainOfSellers + scale(commission, sumEarnings(compared), sumEarnings(sellers)) > 0;
 }
 
+/** Builds the fact that compares a seller's earnings with its baseline. Facts state costs, so earnings are negative. */
 function compareSeller(facts: StandingFacts, { action, at }: Proceeds, seller: Seller): ResultFact {
   const { enterprise, earned, baselines } = seller;
   const bill = facts.about({ enterprise }, 'compared')[0]?.bill ?? -earned;
   return { fact: 'compared', action, enterprise, at, bill, compared: -earned, baselines };
 }
 
-/** The sellers' proceeds lack what was written off until it is shared. It must not lower the gain a second time. */
+/**
+ * Offsets a write-off that the sellers were not credited with. If 100 of 1,200 are written off and only 1,100 are
+ * shared, their earnings lack the 100 already. The association's loss of 100 must not lower the gain a second time.
+ */
 function deferWriteOff(facts: StandingFacts, { action, at, shared }: Proceeds, paid: number): ResultFact {
   const lost = sumBy(facts.named('owedByBuyer'), (bill) => bill.lost);
   return { fact: 'charged', action, at, id: 'unshared write-off', minor: -clamp(paid - shared, 0, lost) };

@@ -110,6 +110,7 @@ export function buildSurplusLines(facts: StandingFacts, comparisons: readonly Re
     const uses = usesByMember.get(enterprise) ?? [];
     const sumUses = (name: 'compared' | 'bill') => sumBy(uses, (use) => use[name]);
     const isSaving = savers.has(enterprise) || uses.length === 0;
+    // If the member's uses were billed at 120 with 20 of tax, a returned surplus of 12 is a saving of 10.
     const saved = isSaving ? scale(returned, sumUses('compared'), sumUses('bill')) : 0;
     const rest = returned - saved;
     return [

@@ -54,7 +54,10 @@ function listBills(facts: StandingFacts, lines: readonly ResultLine[]): Change[]
   }));
 }
 
-/** The tax in a machine's tariff is a thing without a baseline. What suppliers never charged of it is no saving. */
+/**
+ * Lists the tax that is included in the bills for a machine's uses. It is treated like a thing without a baseline: if
+ * members pay more tax than suppliers charged the association, the difference is no saving.
+ */
 const listTaxInTariff = (facts: StandingFacts): Change[] =>
   listPaidUses(facts).flatMap((use) => {
     const tax = sumBy(facts.about(use, 'compared'), ({ bill, compared }) => bill - compared);

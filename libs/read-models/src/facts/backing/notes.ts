@@ -1,16 +1,21 @@
-// Notes what stands behind savings besides the officers' word: payments of bills, and members' confirmations.
+// Notes the evidence for savings besides the officers' word: payments of bills, and members' confirmations of recorded
+// actions. split.ts reads these notes to divide a saving by its evidence.
 import { sumPayments, type OpenAccount, type RecordedAction } from '@jointly/domain';
 import { orThrow, type Instant, type ResultFact } from '@jointly/kernel';
 
-/** About a bill, or about the member with this id. A later note replaces an earlier one. */
+/** A note about a bill or a member. A later note with the same id replaces it. Amounts are in minor units. */
 export interface BackingNote {
+  /** The key of a bill, or the id of a member. */
   readonly id: string;
+  /** For a bill: what was paid with money. */
   readonly paid?: number;
   /** For a buyer's bill: what was paid or set off. */
   readonly settled?: number;
+  /** For a member: when it confirmed its part. Null while that is not confirmed. */
   readonly confirmedAt?: Instant | null;
 }
 
+/** The key under which the notes of a joint action are stored. */
 export const toBackingSubject = (actionId: string): string => `backing ${actionId}`;
 
 export const toBillKey = (party: string, itemId: string): string => `${party}/${itemId}`;
@@ -18,7 +23,10 @@ export const toBillKey = (party: string, itemId: string): string => `${party}/${
 const hasConfirmed = ({ current }: RecordedAction, member: string) =>
   current?.parts.some(({ enterpriseId, answer }) => enterpriseId === member && answer === 'CONFIRMED');
 
-/** The states are those of the stream that stated the fact. */
+/**
+ * Returns the notes that follow from a fact. `before` and `after` are the states around the fact's event: those of a
+ * recorded action for a comparison, and those of an account for a bill.
+ */
 export function noteBacking(fact: ResultFact, before: unknown, after: unknown, asOf: Instant): BackingNote[] {
   if (fact.fact === 'compared' && fact.action.kind === 'recordedAction') {
     if (!hasConfirmed(after as RecordedAction, fact.enterprise)) return [{ id: fact.enterprise, confirmedAt: null }];

@@ -1,4 +1,7 @@
-// Splits the realised saving by what backs it. Each amount counts once, under its best backing.
+// Splits a saving by the evidence that its trades took place. Payments in the books are the best evidence, then a
+// member's confirmation, and then the officers' word. Each amount counts once, under its best evidence.
+// If a member saved 100 and has paid 60 % of its bill, 60 are in the books. The other 40 are confirmed if it has
+// confirmed its part and is no officer's firm. Otherwise they rest on the officers' word.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { clamp, memoize, sumBy } from 'es-toolkit';
 import { bookOf } from '@jointly/domain';
@@ -20,14 +23,16 @@ export interface BackingRequest {
 type Shares = Record<'paid' | 'confirmed', number>;
 type FindShares = (line: ResultLine) => Shares;
 
+/** What the member would have paid or earned alone. Undefined for a line that compares nothing. */
 const findWorth = ({ amounts }: ResultLine) => amounts.costAlone ?? amounts.incomeAlone;
 
 const toShare = (part: number, whole: number): number => (whole > 0 ? clamp(part / whole, 0, 1) : 0);
 
+/** Returns a function that says which shares of a line's saving are paid and confirmed, in one joint action. */
 function createShareFinder(facts: StandingFacts, notes: Noted<BackingNote>[], isOfOfficer: OfficerTest): FindShares {
   const notesById = indexBy(notes, 'id');
   const itemsByMember = groupBy(facts.named('item'), ({ enterprise }) => enterprise);
-  // A sale's gain already leaves out what the buyer still owes.
+  // A sale's gain leaves out what the buyer still owes. So its paid share is the money among all that is settled.
   const sumNotes = memoize((field: 'paid' | 'settled') => sumBy(notes, (note) => note[field] ?? 0));
   return ({ action, enterprise, at }) => {
     if (!enterprise) return { paid: 0, confirmed: 0 };
@@ -47,8 +52,10 @@ function createShareFinder(facts: StandingFacts, notes: Noted<BackingNote>[], is
 }
 
 /**
- * Fees, wear and other amounts without a comparison follow the compared things, by their worth. If nothing was
- * compared, a loss counts against the money in the books, and a gain has no backing.
+ * Returns how much of a joint action's saving is `paid`, and how much is `backed`, which means paid or confirmed. Fees,
+ * wear and other amounts without a comparison are spread over the compared lines by their worth. If two lines of equal
+ * worth save 100 each, fees are 20, and one line is paid, `paid` is 90.
+ * If nothing was compared, a loss counts against the money in the books, and a gain has no backing.
  */
 function splitAction(lines: readonly ResultLine[], findShares: FindShares, currency: Currency) {
   const compared = lines.flatMap((line) => {
@@ -69,6 +76,7 @@ async function readEvidence(rows: KnownRows, actionId: string) {
   return { notes, facts: new StandingFacts(facts.filter(({ fact }) => fact === 'item' || fact === 'invoiced')) };
 }
 
+/** Returns three amounts that add up to the saving of the lines. Null if too many rows would have to be read. */
 export async function splitByBacking({ lines, currency, mandates }: BackingRequest, rows: KnownRows) {
   const isOfOfficer = createOfficerTest(await rows.notes<Offices>(subjects.offices), mandates);
   const sums = { paid: 0, backed: 0 };

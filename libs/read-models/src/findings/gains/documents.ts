@@ -1,5 +1,6 @@
 // A "gain" is a posting that lowers the debt of an officer's firm or pays it. A party in which an officer has stated an
 // interest counts as such a firm. Gains are found by the lines of the double entry, whatever command posted them.
+// This file has what is stored to find them for the auditor's review.
 import type { Static } from '@sinclair/typebox';
 import { isMoneyAccount, type RecordVersion } from '@jointly/domain';
 import { enumSchema, latest, type Instant, type Money } from '@jointly/kernel';
@@ -22,6 +23,7 @@ interface Settlement {
   readonly isMoney: boolean;
 }
 
+/** A posting on any party's account, with all that is needed to judge it if it turns out to be a gain. */
 export interface FollowedPosting {
   readonly id: string;
   /** The number of the first event about it. */
@@ -64,19 +66,25 @@ export interface PostingNote extends Pick<FollowedPosting, 'since' | 'datedAt' |
   readonly isNeverRoutine?: boolean;
 }
 
-/** What the versions of a record have given to whom. */
+/** What the versions of a recorded action have given to whom. It shows whom a correction favours. */
 export interface Claims extends Pick<RecordVersion, 'happenedAt' | 'total'> {
   readonly isBilled: boolean;
-  /** `gained` is the rise from the member's worst position. `unposted` is the part that began outside the books. */
+  /**
+   * By member, in minor units. `minor` is what the member is owed less what it owes. `gained` is the rise from its
+   * worst position, and `unposted` is the part of that rise that began outside the books.
+   */
   readonly positions: Record<string, Record<'minor' | 'gained' | 'unposted', number>>;
+  /** Whether a correction has ever left a member worse off. */
   readonly hasLoser: boolean;
   /** Whether the books have ever paid the supplier's bill. */
   readonly wasSupplierPaid?: boolean;
   /** Those who objected outside the books, and have not confirmed since. */
   readonly objectorIds: readonly string[];
-  /** Those who gained at another's cost, and those who were repaid directly. */
+  /** The members that a correction left better off at the cost of others. */
   readonly takerIds: readonly string[];
+  /** The payers to which other members have repaid something directly. */
   readonly repaidIds: readonly string[];
+  /** The ids of the rows in `postings` that stand for the record's gains outside the books. */
   readonly unpostedIds: readonly string[];
 }
 
@@ -105,7 +113,7 @@ export const gainTables = {
   /** The commands that cited a paper. `memberId` is a member that was itself the supplier. */
   citations: documents<{ readonly memberId: string | undefined }>(),
   claims: documents<Claims>(),
-  /** By the ids of the round and of the member that returned them. */
+  /** Whether a member returned no more empties than it paid deposits for, by the ids of the round and the member. */
   empties: documents<{ readonly areWithinDeposits: boolean }>(),
   agreements: documents<{ readonly supplierId: string }>(),
 };

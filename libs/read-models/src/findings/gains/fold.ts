@@ -1,5 +1,6 @@
-// Stores each posting with its party, its people and its paper, and what became of each bill. Who is an officer is
-// decided only when somebody asks, since an interest may be stated after the deal.
+// The auditor's review lists the "gains" of officers' firms: postings that lower their debts or pay them. This file
+// stores every posting with its party, its people and its paper, and what became of each bill. Which parties belong to
+// officers is decided only when somebody asks, since an interest may be stated after the deal.
 import { compact, union } from 'es-toolkit';
 import {
   associationBook,
@@ -57,7 +58,8 @@ function describePosting(event: Posted, tables: Tables): FollowedPosting {
   const entry = entries.get(id);
   // Only the entry of an account's own item has this field.
   const wasEnteredOnAccount = entry?.isOnStatement !== undefined;
-  // A machine has many unrelated costs, so a cost counts only its own people.
+  // Whose approvers count: those of the joint action, or those of a cost alone, since a machine has many unrelated
+  // costs.
   const subjectId = action && entry?.kind !== 'EXPENSE' ? action.id : id;
   const memberAsSupplier = party.kind === 'SUPPLIER' ? citations.get(decisionId)?.memberId : undefined;
   const isReversal = undoes !== undefined && !postings.get(undoes)?.undoes;
@@ -88,12 +90,14 @@ function describePosting(event: Posted, tables: Tables): FollowedPosting {
   };
 }
 
+/** Whether it is a round's bill for a member that returned empties, and no more than it had paid deposits for. */
 const returnsDeposits = ({ data: { kind, undoes, action, party } }: Posted, { empties }: Tables) =>
   action?.kind === 'orderRound' &&
   kind === 'OBLIGATION' &&
   !undoes &&
   empties.get([action.id, party.id])?.areWithinDeposits;
 
+/** Whether it bills or credits a member that a record's correction favoured, or that was repaid directly already. */
 function isRedirected({ data: { kind, action, party } }: Posted, { claims }: Tables): boolean {
   const { takerIds = [], repaidIds = [] } = (action && claims.get(action.id)) ?? {};
   return kind === 'OBLIGATION' && [...takerIds, ...repaidIds].includes(party.id);
@@ -109,13 +113,16 @@ function findPapers({ data, metadata }: Posted, { entries, citations, postings }
   return { hasPaper, hasInvoice: bills.length > 0 && bills.every((bill) => bill?.hasInvoice) };
 }
 
-/** An outsider's bill counts as paid only by money. A member's may also be set off, since the member sees that. */
+/**
+ * Notes on each bill what has settled it. A match pairs a bill (`debit`) with the posting that covers it (`credit`). An
+ * outsider's bill counts as lost unless money covers it. A member's may also be set off, since the member sees that.
+ */
 function noteSettlements({ data }: Posted, { since, datedAt }: FollowedPosting, { postings, claims }: Tables): void {
   for (const { debit, credit, minor } of data.matches) {
     const bill = postings.get(debit);
     const cover = postings.get(credit);
     const paidActionId = bill?.isPayout && data.party.kind === 'SUPPLIER' && cover?.actionId;
-    // Only a record has claims.
+    // A payout to the supplier of a recorded action is noted, so that a member who later claims that outlay is marked.
     if (paidActionId && claims.get(paidActionId)) claims.update(paidActionId, { wasSupplierPaid: true });
     if (!bill?.actionId || !cover || cover.undoes) continue;
     const isMoney = movesMoney(cover);

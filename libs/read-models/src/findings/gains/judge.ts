@@ -1,4 +1,6 @@
-// Decides what stands behind a gain of an officer's firm, and whether it deserves a mark.
+// A "gain" is a posting that lowers the debt of an officer's firm or pays it. This file decides what backs a gain:
+// money, a paper, or only the officers' word. It also decides whether the auditor's review marks the gain with a doubt.
+// A posting's amount is above zero if its party owes more, and below zero for a credit.
 import { partition, sumBy } from 'es-toolkit';
 import { isChangeByDispute, paymentOfDifference } from '@jointly/domain';
 import { daysAfter, groupBy, money, sumAmounts, sumMinor, type Instant } from '@jointly/kernel';
@@ -9,6 +11,7 @@ export interface Surroundings {
   /** All postings of the gain's joint action or batch. Without one, only the gain itself. */
   readonly related: readonly FollowedPosting[];
   readonly isOfOfficer: (posting: FollowedPosting) => boolean;
+  /** Whether an officer with a stated interest in the party entered or approved the gain. */
   readonly isOwnDecision: boolean;
   readonly asOf: Instant;
 }
@@ -17,6 +20,7 @@ export interface Surroundings {
 const toleratedGap = 0.05;
 /** Short weights and rounding lower a bill by up to this part. */
 export const usualReduction = 0.1;
+/** A bill counts as unpaid this many days after it was due. */
 const patienceDays = 30;
 
 /** Whether it is posted against what the parties of a joint action share among themselves. */
@@ -39,6 +43,11 @@ function findFundingBills(gain: FollowedPosting, related: readonly FollowedPosti
   return isPooled(gain) && credit > 0 && sumAmounts(bills) + tax >= credit ? bills : [];
 }
 
+/**
+ * Says whether the bills that should pay for the gain were paid. Undefined if there are none. Say that a buyer is
+ * billed 1,000 for the firm's goods. Once it has paid 950, the gain `isInBooks`. If it pays 900, and the rest is
+ * written off or over 30 days overdue, the funding `hasFailed`, and 100 are `missing`.
+ */
 function followFunding(gain: FollowedPosting, { related, asOf }: Surroundings) {
   const bills = findFundingBills(gain, related);
   const billed = sumAmounts(bills);
@@ -57,7 +66,11 @@ function followFunding(gain: FollowedPosting, { related, asOf }: Surroundings) {
   return { isInBooks, hasFailed: !isPaid && (isLate || loss !== undefined), missing, loss };
 }
 
-/** Whether the firm gains more than a usual correction, and over three times what its decision gives to others. */
+/**
+ * Whether the firm gains more than a usual correction, and over three times what its decision gives to others. The
+ * second largest credit of the others is the measure. If the firm's bill of 1,000 is lowered by 400, and two others get
+ * 300 and 100, the firm is singled out.
+ */
 function isSingledOut(gain: FollowedPosting, { related, isOfOfficer }: Surroundings): boolean {
   if (gain.hasInvoice || gain.returnsDeposits || paymentOfDifference(gain.id)) return false;
   const isOfDecision = ({ decisionId }: FollowedPosting) => decisionId === gain.decisionId;

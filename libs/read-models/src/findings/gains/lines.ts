@@ -1,11 +1,13 @@
-// Adds what the postings show to the lines of the review.
+// The auditor's review has a line for each entry that is worth seeing. This file adds the notes on postings to these
+// lines. A note can have a `gain` of an officer's firm, and a `detail`, which marks the line as doubtful. A note
+// belongs to the line with the same `since`, which is the number of its first event.
 import { partition, sortBy, union } from 'es-toolkit';
 import { addMoney, groupBy, indexBy } from '@jointly/kernel';
 import type { ReviewLine } from '../review/documents';
 import { noMarking } from '../review/mark-documents';
 import type { PostingNote } from './documents';
 
-/** A payment that came in and a supplier's bill take nothing out of the books, so they have no line yet. */
+/** Makes a line for a note that has none, such as for a payment that came in or for a supplier's bill. */
 const newLine = ({ since, amount, datedAt, gain }: PostingNote): ReviewLine => ({
   ...noMarking,
   since,
@@ -21,6 +23,7 @@ const newLine = ({ since, amount, datedAt, gain }: PostingNote): ReviewLine => (
   isOfLedgerOnly: true,
 });
 
+/** Adds a note's gain and mark to a line. A marked line no longer counts as routine. */
 function withNote(line: ReviewLine, { detail, gain = line.gain, isNeverRoutine }: PostingNote): ReviewLine {
   // An opening balance is no money that left, and needs no receipt.
   const isExcused = line.isReversed || (line.group === 'OPENING' && !gain);

@@ -1,4 +1,5 @@
-// Reads the gains of officers' firms in a period, and the money that left without a paper or a receiver.
+// Lists the notes on a period's postings for the auditor's review. They are about "gains", which lower the debt of an
+// officer's firm or pay it, and about money that left without a paper or a receiver.
 import { compact, uniq } from 'es-toolkit';
 import { sql, type RawBuilder } from 'kysely';
 import { momentBefore } from '@jointly/domain';
@@ -26,6 +27,10 @@ function isInPeriod(period: ReviewPeriod, { since, datedAt, at }: FollowedPostin
   return [datedAt, at].some((time) => start <= time && time < end) || period.lateSequences?.includes(since) === true;
 }
 
+/**
+ * Reads the postings of these parties (`own`), all postings of the joint actions that credited them (`related`), and
+ * the `payouts` to anybody. `isComplete` is false if one of the lists reached its limit.
+ */
 async function readPostings(reader: Reader<typeof findings>, request: GainRequest, partyIds: readonly string[]) {
   const { period, mostPostings = mostOutflows } = request;
   const { start, end } = toReviewBounds(period);
@@ -77,7 +82,10 @@ export async function listPostingNotes(reader: Reader<typeof findings>, request:
   };
 }
 
-/** The entry that gave up the money behind a gain gets the mark too, since it may be in a later year's review. */
+/**
+ * Returns the note on a gain, less its reversals. If the bill that should have paid for it was written off, that
+ * write-off gets a note with the same mark, since it may be in a later year's review.
+ */
 function noteGain(
   posting: FollowedPosting,
   reversals: readonly FollowedPosting[],
@@ -93,7 +101,10 @@ function noteGain(
   return [...notes, { ...note, ...loss, amount: money(loss.minor, amount.currency) }];
 }
 
-/** A bank's statement names a supplier, and a member sees its own account. Other money needs a paper. */
+/**
+ * Marks a payout that needs a paper and has none. It needs one if it names no receiver, or went to a supplier in cash.
+ * Otherwise the bank's statement names the supplier, or the member sees the payout on its own account.
+ */
 function notePayout(payout: FollowedPosting): PostingNote {
   const { partyId, book, accounts, hasPaper, hasInvoice } = payout;
   const isCash = accounts.includes('cash');

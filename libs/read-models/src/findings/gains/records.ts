@@ -1,4 +1,6 @@
-// What the postings of a recorded action don't show: its paper, whom its corrections favour, and unposted gains.
+// The auditor's review finds the gains of officers' firms in the postings. But a recorded action can favour a member
+// without any posting, for example if members settle it among themselves. This file follows each record's `claims`,
+// which say who is owed what, and stores such "unposted" gains as if they were postings.
 import { union, without } from 'es-toolkit';
 import { associationBook, type RecordedActionEvent, type RecordVersion } from '@jointly/domain';
 import { idsOf, money, type Instant } from '@jointly/kernel';
@@ -25,7 +27,7 @@ export function followRecord(event: Recorded<RecordedActionEvent>, tables: Table
   claims.update(recordId, (earlier) => movePositions(earlier, undefined));
   noteUnposted(event, undefined, tables);
   const entry = entries.get(toRecordEntryId(recordId));
-  // A paper that members have paid for stays used.
+  // The receipt of a withdrawn record may be used again without a mark, unless members have repaid something for it.
   if (entry && !claims.get(recordId)?.repaidIds.length) entries.update(entry.id, { undoneAt: entry.at });
 }
 
@@ -37,7 +39,7 @@ function noteClaims(record: RecordVersion, { claims }: Tables): void {
   claims.put(recordId, { objectorIds: [], repaidIds: [], unpostedIds: [], ...earlier, ...moved, happenedAt, total });
 }
 
-/** A repayment that an officer marks for a member lowers the debtor's debt without that member's own word. */
+/** A repayment is a gain of the debtor if an officer marked it, and not the creditor's own delegate. */
 function noteRepayment(event: RecordedOfType<RecordedActionEvent, 'RepaymentMarked'>, tables: Tables): void {
   const { recordId, enterpriseId, debtorId, total, consent } = event.data;
   tables.claims.update(recordId, ({ repaidIds }) => ({ repaidIds: union(repaidIds, [enterpriseId]) }));
@@ -46,7 +48,7 @@ function noteRepayment(event: RecordedOfType<RecordedActionEvent, 'RepaymentMark
   putUnposted(event, { id, partyId: debtorId, gained, hasPaper: true }, event.recordedAt, tables);
 }
 
-/** The record stands for the postings that these gains lack. */
+/** Replaces the record's unposted gains by those of its new version. `record` is undefined after a withdrawal. */
 function noteUnposted(event: Recorded<RecordedActionEvent>, record: RecordVersion | undefined, tables: Tables): void {
   const { recordId } = event.data;
   const claims = tables.claims.getOrThrow(recordId);
@@ -56,6 +58,7 @@ function noteUnposted(event: Recorded<RecordedActionEvent>, record: RecordVersio
   for (const gain of gains) putUnposted(event, gain, claims.happenedAt, tables);
 }
 
+/** Stores a gain as a posting without an amount and without ledger accounts. */
 function putUnposted(
   { data: { recordId }, sequence, recordedAt }: Recorded<RecordedActionEvent>,
   gain: Pick<FollowedPosting, 'id' | 'partyId' | 'gained' | 'hasPaper'>,

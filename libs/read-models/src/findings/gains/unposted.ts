@@ -1,4 +1,6 @@
-// What a record gives to a party without a posting: money outside the books, and a share that is billed lower.
+// Lists what a recorded action gives to a party without a posting, so that the auditor's review can show it for
+// officers' firms. That is money outside the books, a grant, a lower rate of tax, or a share that a correction has
+// lowered. Amounts are in minor units.
 import { compact, sumBy, uniq } from 'es-toolkit';
 import type { RecordVersion } from '@jointly/domain';
 import { indexBy, sumAmounts } from '@jointly/kernel';
@@ -12,7 +14,10 @@ export const listClaims = ({ kind, parts, paidBy = [], isRepaid }: RecordVersion
         (kind === 'SALE' ? parts : paidBy).map(({ enterpriseId, amount }) => [enterpriseId, amount.minor]),
       );
 
-/** The members that pay less tax than at the record's average rate. One percentage point is left for rounding. */
+/**
+ * How much less tax each member pays than at the record's average rate. If two shares of 100 bear 20 and 0 of tax, the
+ * average is 10 %, and the second has a relief of 10. One percentage point is left for rounding.
+ */
 function listTaxReliefs({ rows, parts }: RecordVersion): Map<string, number> {
   if (!rows.some(({ taxRate }) => taxRate)) return new Map();
   const rate = sumBy(parts, ({ tax }) => tax.minor) / sumAmounts(parts);
@@ -20,13 +25,14 @@ function listTaxReliefs({ rows, parts }: RecordVersion): Map<string, number> {
   return new Map(relieved.map((part) => [part.enterpriseId, Math.round(rate * part.amount.minor) - part.tax.minor]));
 }
 
+/** Adds up for each party what one version gives it: a direct payment or claim, a grant, and a relief from tax. */
 function listStatedGains(record: RecordVersion) {
   const { kind, settlement, parts, paidBy, total, evidence = record.receipt } = record;
   const isPaidDirectly = kind !== 'SALE' && (settlement === 'OUTSIDE' || paidBy?.length);
   const supplierId = isPaidDirectly ? (record.partyMemberId ?? record.supplierId) : undefined;
   const claims = settlement === 'OUTSIDE' ? listClaims(record) : {};
   const taxReliefs = listTaxReliefs(record);
-  // Mixed goods have no quantity, and often differ in their rates.
+  // A relief for only one or two members is doubtful. Mixed goods are exempt: they have no quantity, and rates differ.
   const isReliefRare = taxReliefs.size <= 2 && Boolean(parts[0]?.quantity);
   const partyIds = compact([supplierId, ...Object.keys(claims), ...parts.map(({ enterpriseId }) => enterpriseId)]);
   return uniq(partyIds).map((partyId) => {
@@ -44,7 +50,7 @@ export function listUnpostedGains(record: RecordVersion | undefined, { positions
   const claims = record ? listClaims(record) : {};
   return uniq([...stated.keys(), ...Object.keys(positions)]).flatMap((partyId) => {
     const gain = stated.get(partyId) ?? { partyId, gained: 0, hasPaper: false };
-    // An outlay or proceeds are listed in full already.
+    // What corrections gave the member. Its outlay or proceeds are deducted, since they are listed in full already.
     const relief = Math.max(0, (positions[partyId]?.unposted ?? 0) - (claims[partyId] ?? 0));
     const relieved = relief > 0 ? { ...gain, gained: gain.gained + relief, hasPaper: false, isGrant: false } : gain;
     if (relieved.gained <= 0) return [];

@@ -1,5 +1,7 @@
 // Some findings gather the events of a local month or year. Their ids are made from the name of that period, and
 // notes and links name these ids. Releases up to 0.6 took the period in UTC, and their ids must keep working.
+// An event on 1 February 2026 at 01:00 in Nairobi is still in January in UTC. If it is the first of its series, the
+// local February is named "2026-01". If January has taken that name, it is "2026-02".
 import type { Instant } from '@jointly/kernel';
 import { wholeAssociation } from '@jointly/projections';
 import type { Tables } from '../tables';

@@ -1,5 +1,6 @@
 // Turns each date that is sent as a DateTime into a moment, before any resolver sees it. The scalar can't do this, since
 // it knows neither its field nor the association.
+// In Nairobi, "2026-05-01" becomes 2026-04-30T21:00:00Z as the day of a payment, and a day later as a deadline.
 import { defaultFieldResolver, getNamedType, isInputObjectType } from 'graphql';
 import type { GraphQLField, GraphQLInputField, GraphQLSchema } from 'graphql';
 import { startOfDate } from '@jointly/domain';
@@ -50,6 +51,7 @@ function readDatesFirst(parent: string, field: GraphQLField<unknown, RequestCont
   };
 }
 
+/** Finds the dates without a time among `values`. `owner` is the field or the input type that declares `inputs`. */
 function findDates(owner: string, inputs: readonly Input[], values: object, path: readonly string[]): SentDate[] {
   return inputs.flatMap((input) => {
     const value = (values as Record<string, unknown>)[input.name];

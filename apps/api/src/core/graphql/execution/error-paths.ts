@@ -28,7 +28,7 @@ export function errorPaths(schema: GraphQLSchema): GraphQLSchema {
   return schema;
 }
 
-/** The names under which an input can have a command's field, such as the id of the entry that is corrected. */
+/** Maps a command's field to the other name that it can have in a mutation's input. */
 const otherNames = new Map([
   ['costId', 'corrects'],
   ['datedAt', 'paidAt'],
@@ -38,8 +38,10 @@ const otherNames = new Map([
 ]);
 
 /**
- * Keeps as much of the path as the input has. If one of its other fields was sent exactly once below that part, the path
- * leads there. It never leaves its row, since clients learn from it which rows were refused.
+ * Translates the path of a command's field into a path in the input. It keeps the first steps, as far as the input's
+ * type has them. If a later step names a field that was sent exactly once below them, the path continues there. So
+ * "payments.2.datedAt" becomes "payments.2.paidAt", or else "payments.2". The row always stays the same, since clients
+ * learn from it which rows were refused.
  */
 function placeInInput(path: string, type: GraphQLInputType, input: object): string | null {
   const steps = path.split('.');
@@ -54,6 +56,7 @@ function placeInInput(path: string, type: GraphQLInputType, input: object): stri
   return knownSteps.join('.') || null;
 }
 
+/** Returns the steps of a path up to the first one that the type does not have. */
 function takeKnownSteps([step, ...rest]: readonly string[], outerType: GraphQLInputType): string[] {
   if (step === undefined) return [];
   const type = getNullableType(outerType);

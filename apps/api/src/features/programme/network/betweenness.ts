@@ -1,5 +1,8 @@
-// Betweenness by the method of Brandes (2001). graphology's own counts paths in 32 bits, and a chain of eight groups
-// that each act 16 times has more.
+// Betweenness says how much a node connects the others: it is the share of their shortest paths that lead through it.
+// In the chain A - B - C, it is 1 for B, and 0 for A and C. This is the method of Brandes (2001), which takes each node
+// in turn as the source of paths.
+// The library graphology has it too, but counts paths in 32 bits. A chain of eight groups that each act 16 times has
+// more.
 import type { UndirectedGraph } from 'graphology';
 import { orThrow } from '@jointly/kernel';
 
