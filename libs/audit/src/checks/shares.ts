@@ -37,7 +37,9 @@ export function shares(): Invariant<BulkPurchaseEvent> {
   };
 }
 
-/** Whether the amount differs from the exact share by less than one minor unit. A stated tax is rounded apart. */
+/**
+ * Whether the amount is less than one minor unit off the exact share, or less than two if its tax was rounded apart.
+ */
 function isExact({ weight, totalWeight, lineAmount, amount, tax }: AllocatedLine): boolean {
   const exactShare = new Decimal(lineAmount.minor).times(weight).div(totalWeight);
   const difference = exactShare.minus(amount.minor).abs();

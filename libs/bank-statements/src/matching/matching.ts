@@ -66,7 +66,7 @@ function ownerFinder(references: NonNullable<Known['members']>): (row: BankRow) 
       .map(({ partyId }) => partyId);
 }
 
-/** Offers some bills of each party. */
+/** The row has the references of several parties. So it is not sure, and some bills of each party are offered. */
 function askWhose(row: BankRow, partyIds: readonly string[], openItems: OpenItems): Match {
   const items = partyIds.flatMap((id) => openItems.of([id], 'IN').slice(0, Math.max(1, maxItems / partyIds.length)));
   return applySuggestion(row, { isSure: false, items, partyIds }, openItems);

@@ -92,6 +92,7 @@ export class OpenItems {
     );
   }
 
+  /** Subtracts a payment from the bills in their order, and returns those that it reaches. */
   takeInOrder({ amount }: Paid, bills: readonly OpenItem[]): OpenItem[] {
     let rest = Number(amount);
     const paidBills: OpenItem[] = [];

@@ -41,7 +41,10 @@ export function setWrittenSigns(payments: readonly Payment[], table: BankTable):
   return isSigned;
 }
 
-/** Only a person chooses a column of unknown words for the directions. A stray minus must not overrule that choice. */
+/**
+ * Whether the column of directions has only unknown words. Then a person has chosen it, and is asked what they mean,
+ * even if some amount has a minus.
+ */
 function needsExplaining(payments: readonly Payment[], { report }: BankTable): boolean {
   const texts = payments.map(({ line }) => line.text('side'));
   return report.mayAsk('MONEY_IN') && texts.some(({ length }) => length > 2) && !texts.some(directionInSide);

@@ -28,7 +28,10 @@ export function noteTimeToPay({ data }: AccountEvent, account: OpenAccount, tabl
   }
 }
 
-/** Lists a member's open bills of the debts that an event changed. A new debt that is not due yet is left out. */
+/**
+ * Lists a member's open bills whose time to pay an event may have extended. Of the debts that it changed, these are the
+ * bills whose open amount has ever changed, that continue an earlier bill, or that were due already when first shown.
+ */
 export const listChangedBills = (data: AccountEvent['data'], { items }: OpenAccount) =>
   ('standing' in data ? data.standing : [])
     .flatMap(({ itemId }) => billsOfDebt(items, orThrow(items.get(itemId), 'the item of an account’s event')))

@@ -104,7 +104,7 @@ export interface PastAction extends Step {
   /** Whether it was recorded, corrected or withdrawn while its year was closed. */
   readonly isInClosedYear: boolean;
   readonly papers: readonly { readonly as: PaperUse['as']; readonly sha256: string }[];
-  /** Set while its title only stands for that of a member's split, even if officers have billed it. */
+  /** Set if a member entered it, so that its real title is encrypted and `title` is only a placeholder. */
   readonly hasSealedGoods?: true;
   /** Undefined for a sale, and after a withdrawal. */
   readonly bought: RecordedPurchase | undefined;

@@ -69,6 +69,7 @@ function takeNewerPrices({ data }: Event<'RoundPricesChanged'>, { rounds }: Roun
   rounds.put(roundId, { ...round, ...prices, progress });
 }
 
+/** Moves what goes with a basket to the right member: its empties, its pickup place, and the notes on its hand-out. */
 function moveBelongings(event: Event<'BasketMoved'>, tables: RoundTables): void {
   const { roundId, fromEnterpriseId, enterpriseId } = event.data;
   moveDeposits(event, tables);

@@ -66,10 +66,13 @@ export async function findFollowingFields(namedPart: NamedPart, id: string, ask:
   throw unknownId(partName, field);
 }
 
-/** `mutation()` notes here which part each command names. */
+/** The part that each command names, by the command's type. `mutation()` fills this in. */
 export const partsByCommand = new Map<string, NamedPart>();
 
-/** Looks up the fields that follow from the part among these ids. Null if they name none that the viewer sees. */
+/**
+ * Looks up the ids that follow from a part's id, such as the campaign of a cost. Null if `ids` name no part that the
+ * viewer sees.
+ */
 export async function findIdsOfWhole(command: string, ids: JsonObject, viewer: Viewer, models: ReadModels) {
   const part = partsByCommand.get(command);
   const id = part && ids[part.field];

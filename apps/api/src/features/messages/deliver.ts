@@ -36,6 +36,7 @@ export async function deliver(
   };
   // A warning about a lost phone also goes to the person's other contacts.
   const copy = isWarned ? sendToOthers().catch(() => undefined) : undefined;
+  // If a text message has gone by e-mail too, its loss would not matter.
   const isMailed = receipt.reportId !== undefined && (await copy) !== undefined;
   // An order by phone must not bind a member who may not have heard of it.
   const mayBeLost = Boolean(doubt ?? receipt.reportId) && !isMailed;

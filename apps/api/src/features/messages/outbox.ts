@@ -65,6 +65,7 @@ export class Outbox {
   private readonly turns = new Turns();
   /** When each association is searched again. An event removes that time, so that it is searched at once. */
   private readonly schedule: PerAssociation<{ at?: Instant }>;
+  /** The schedule as `listDue` last read it. `sendAll` writes the next times into its entries. */
   private times = new Map<AssociationId, { at?: Instant }>();
   /** The associations with a message that has failed and may still be delivered. */
   private readonly retrying = new Set<AssociationId>();
@@ -77,6 +78,7 @@ export class Outbox {
       const models = parts.installation.models.of(id);
       const { closed } = await loadLeaving(models);
       if (closed?.erasedAt || models.isErased(id)) return undefined;
+      // The first search after a start counts as one by the clock, since no event has caused it.
       const isStart = this.times.size === 0;
       return isStart ? { at: models.clock.now() } : {};
     });

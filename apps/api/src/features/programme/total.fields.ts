@@ -45,7 +45,10 @@ async function readResults(request: { period: Period; version: number; asOf?: In
   return addUpResults(await models.results.lines({}, request), currency, members);
 }
 
-/** A later correction or change of the rules can take participants away, but not a quarter that was shown. */
+/**
+ * Whether enough members had taken part by what was known at the quarter's end. Such a quarter stays shown, even if a
+ * later correction or change of the rules lowers the number.
+ */
 async function wasShownAtEnd(period: Period, version: number, models: ReadModels): Promise<boolean> {
   const { participants } = await readResults({ period, version, asOf: period.until }, models);
   if (participants.k >= smallestGroup) return true;

@@ -7,7 +7,10 @@ import type { ProposalDocument } from '@jointly/read-models';
 /** As many as one `decide` takes. */
 const mostRecords = 50;
 
-/** `isLikeKept` says that a record with the same group, supplier and author was kept before. */
+/**
+ * Keeps the proposals on which the viewer can decide. `isLikeKept` says that one with the same group, supplier and
+ * author was kept before, so that the slow check of the rules may be skipped.
+ */
 type KeepDecidable = (proposals: readonly ProposalDocument[], isLikeKept?: boolean) => Promise<ProposalDocument[]>;
 
 export const isAboutRecord = ({ subjectId }: ProposalDocument): boolean => subjectId.startsWith('recorded_');

@@ -57,13 +57,13 @@ export const noApprover = defineField(proposalShape, 'noApprover', {
 });
 
 /**
- * These checks only prove a saving, and no step waits for them. A purchase's baseline is not among them, since offers
- * wait for it.
+ * Whether the proposal only asks a second person to check a saving, so that no step waits for it. That holds for the
+ * gain of a sale or a campaign, and for a machine's baseline. A purchase's baseline differs, since offers wait for it.
  */
 const holdsNothingUp = ({ kind, assetId }: ProposalDocument): boolean =>
   kind === 'GAIN' || (kind === 'BASELINE' && Boolean(assetId));
 
-/** Whether it is such a check, and nobody can do it. It becomes a task as soon as somebody can do it. */
+/** Whether a proposal is dormant: it holds nothing up, and nobody can decide on it at present. */
 export const dormancy = defineQuery({
   waitsFor: whoMayDecide.waitsFor,
   answer: async (viewer, proposal: ProposalDocument, models) =>

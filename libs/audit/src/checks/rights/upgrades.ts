@@ -13,7 +13,10 @@ export class Upgrades {
   /** When each association's log got its first command from a later version than 0.6. */
   private readonly timesAfter06 = new Map<AssociationId, Instant>();
 
-  /** Notes the first event of a command. Later versions than 0.6 name their rules in every event. */
+  /**
+   * Whether a server of release 0.6 or earlier may have decided the command that begins with this event. Later releases
+   * note a `rulesVersion` in every event. After the first such note, an old server may run on for `longestUpgrade`.
+   */
   mayBeOfVersion06({ association, recordedAt, metadata }: RecordedEvent): boolean {
     if (metadata.lookups?.['rulesVersion']) {
       getOrAdd(this.timesAfter06, association, () => recordedAt);

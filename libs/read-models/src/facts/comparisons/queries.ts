@@ -38,7 +38,9 @@ interface Request {
 export class ComparisonQueries {
   constructor(private readonly reader: Reader<typeof facts>) {}
 
-  /** Finds the firms of all who ever held an office. Ending a mandate does not make a firm somebody else's. */
+  /**
+   * Finds the firms of all who ever held an office. A firm still counts after the officer's mandate for it has ended.
+   */
   async officersFirms(mandates: readonly MandateDocument[]) {
     const offices = await new KnownRows(this.reader, {}).notes<Offices>(subjects.offices);
     const lasting = listOfficersMandates(offices, mandates).map((mandate) => ({

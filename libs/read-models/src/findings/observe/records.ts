@@ -69,7 +69,10 @@ function describeRecord(version: RecordVersion, earlier: PastAction | undefined,
   };
 }
 
-/** The highest price alone of any member, and the average price paid. Mixed goods and a split are one unit of their own. */
+/**
+ * Finds the highest price alone of any member, and the average price paid. Goods without quantities or with an
+ * encrypted name count as one piece. Their unit is the record's id, so that they are compared with no other record.
+ */
 function describePrices({ recordId, unit = '', parts, total }: RecordVersion, hasSealedGoods: boolean) {
   const isMixed = hasSealedGoods || parts.every(({ quantity }) => quantity === undefined);
   function priceOf(group: readonly RecordPart[], minorOf: (part: RecordPart) => number) {

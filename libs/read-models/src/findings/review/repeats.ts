@@ -138,7 +138,7 @@ function markFirstFee([first]: readonly Use[], routines: Routines): Repeat[] {
 
 /** Returns the repeats among the entries. `Routines` decides which of them are harmless, such as the monthly rent. */
 export function findRepeats(entries: readonly Entry[], unseal: Unseal): Repeat[] {
-  // A replaced paper stays used. It has no line, so only a later use shows a mark.
+  // A paper that a record's correction has replaced still counts as used, so citing it again is a repeat.
   const replaced = entries.flatMap(
     (entry) => entry.replaced?.map((use) => ({ ...entry, ...use, id: `${use.sequence}` })) ?? [],
   );

@@ -67,7 +67,7 @@ function findSplits(observed: Observed, toKey: (piece: Piece) => string): Found[
   return [...groups.values()].flatMap((pieces) => findInPeriods(pieces, withinDays, findSplitPurchase));
 }
 
-/** The goods of a member's split are sealed, so they are like no others. */
+/** Groups by like goods. The goods of an expense that a member entered are encrypted, so they match no others. */
 export const splitPurchases = (observed: Observed): Found[] =>
   findSplits(observed, ({ id, goods, hasSealedGoods }) => (hasSealedGoods ? id : toLikeGoodsKey(goods)));
 
