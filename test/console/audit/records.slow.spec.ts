@@ -223,6 +223,14 @@ test('An association shows members its track record, and a member gives a lender
     await on('2028-01-02');
     expect(await yearOf(2027)).toMatchObject({ returning: { k: 2, n: 3 }, growingStakes: null });
   });
+
+  await step('counts no invoice as unpaid that fell due while the association was closed', async () => {
+    await agreed(village, undefined, { expiresAt: '2028-12-01T00:00:00Z' });
+    await round(4, '2028-02', '07');
+    await village.by.coordinator.doesApproved('closeAssociation', {});
+    await on('2028-04-02');
+    expect((await yearOf(2028)).quarters).toMatchObject([{ delivered: { k: 1, n: 1 }, suppliersPaid: null }]);
+  });
 });
 
 test('The association’s record gets a tab for the new year at local midnight', async () => {
