@@ -15,11 +15,10 @@ import { isStandingDecision } from '../rules/dispute-reductions';
 import { withoutPaidCredit } from '../rules/lowered-advances';
 import { obligationFields, newDebt, type Obligation } from '../rules/obligation';
 import { dateObligation } from '../rules/obligation-dates';
+import { listOwnBills } from '../rules/own-bills';
 import { Postings } from '../rules/postings';
-import { listBillsToRefund } from '../rules/refunds';
 import { openAccount, findItem, type AccountState, type OpenAccount } from '../state/account';
 import { billsOfIncrease } from '../state/increases';
-import { ownCharges } from '../state/continued-bills';
 import { chooseDebtId } from '../state/debt-of-bill';
 import { isChangeByDispute, isPostedByDecision } from '../state/item-ids';
 import { partyAndBook } from './account-command';
@@ -76,9 +75,7 @@ function postChanges(
     const debt = newDebt({ ...obligation, itemId }, money(remainingAmount, amount.currency), now, rules);
     for (const item of buildItemsOfDebt(postings.account, obligation, debt, now)) {
       const { account } = postings;
-      // What an owner earns by using its own asset pays for that use, and for no older bill.
-      const settlesFirst = [...ownCharges(account.items, itemId), ...listBillsToRefund(account, item)];
-      postings.post(withDebtId(account, obligation, item), settlesFirst);
+      postings.post(withDebtId(account, obligation, item), listOwnBills(account, item, itemId));
     }
   }
   redateReplacement(postings, obligation, now);

@@ -26,7 +26,7 @@ import { releaseLaterSetOffs, setOffAgain, type FreedCredit } from './later-set-
 import { doubleEntryLines } from './lines';
 import { undoMatches, matchWith, cancelInstalments, matchOpenItems } from './matching';
 import { matchUnnamedPayment, releaseLaterPayments } from './members-payments';
-import { settleOwnShare } from './outlays';
+import { settleOwnShare } from './own-bills';
 import { returnUnneededCredit, settleAsBefore } from './taken-back';
 import { applyWriteOffs, returnPaymentsToDebt } from './write-offs';
 
