@@ -1,7 +1,7 @@
 // Free goods come on top of the order. If 110 kg come for the price of 100, members that ordered 60 and 40 kg take 66
 // and 44 kg, and still share the costs by 60 and 40.
-import { Map as ImmutableMap } from 'immutable';
 import { allocateQuantity, Decimal, sumDecimalsBy, type EnterpriseId } from '@jointly/kernel';
+import { divideFreeGoods } from '../../../billing/free-goods';
 import type { Delivery, Purchase } from '../state/purchase';
 
 /** What the supplier may charge for. Rejected goods are taken off the free ones first. */
@@ -16,15 +16,6 @@ export const totalFree = ({ deliveries }: Purchase): Decimal =>
     delivery.inspection ? Decimal.sub(delivery.inspection.accepted.value, countPayable(delivery)) : 0,
   );
 
-type Parts = ReadonlyMap<EnterpriseId, Decimal>;
-
-function shareBy(purchase: Purchase, free: Decimal, parts: Parts): Parts {
-  const weights = [...parts].map(([id, weight]) => ({ id, weight })).filter(({ weight }) => weight.gt(0));
-  if (free.isZero() || weights.length === 0) return new Map<EnterpriseId, Decimal>();
-  const tieBreaker = { action: purchase.purchaseId, line: 'free' };
-  return allocateQuantity(free, weights, purchase.item.unitDecimals, tieBreaker) as Map<EnterpriseId, Decimal>;
-}
-
 const hasFreeGoods = ({ freeQuantity }: Pick<Delivery, 'freeQuantity'>): boolean => Number(freeQuantity?.value) > 0;
 
 /** If a release up to 0.6 recorded free goods, all of them go on being shared in proportion to the paid goods. */
@@ -34,18 +25,13 @@ const fillsOrdersFirst = ({ deliveries }: Purchase): boolean =>
 export const fillsOrdersField = (purchase: Purchase, delivery: Pick<Delivery, 'freeQuantity'>) =>
   hasFreeGoods(delivery) && fillsOrdersFirst(purchase) && { fillsOrders: true as const };
 
-/** Free goods first fill up what members ordered. The rest is shared in proportion to the orders. */
-export function shareFreeGoods(purchase: Purchase, paidParts: Parts): Parts {
-  const free = totalFree(purchase);
-  if (free.isZero()) return new Map();
-  if (!fillsOrdersFirst(purchase)) return shareBy(purchase, free, paidParts);
-  const paid = ImmutableMap(paidParts);
-  const ordered = paid.map((part, id) => Decimal.max(part, purchase.confirmation?.shares.get(id)?.quantity.value ?? 0));
-  const missing = ordered.map((quantity, id) => quantity.minus(paid.get(id, 0)));
-  const rest = free.minus(Decimal.sum(0, ...missing.values()));
-  if (rest.lte(0)) return shareBy(purchase, free, new Map(missing));
-  const further = shareBy(purchase, rest, new Map(ordered));
-  return new Map([...further].map(([id, part]) => [id, part.plus(missing.get(id, 0))]));
+/** Each member's part of the free goods, given its part of the paid ones. */
+export function shareFreeGoods(purchase: Purchase, paidParts: ReadonlyMap<EnterpriseId, Decimal>) {
+  const sharesToFill = fillsOrdersFirst(purchase) ? purchase.confirmation?.shares : undefined;
+  const orders = [...paidParts].map(([id, paid]) => ({ id, paid, ordered: sharesToFill?.get(id)?.quantity.value }));
+  return divideFreeGoods(totalFree(purchase), orders, (quantity, weights) =>
+    allocateQuantity(quantity, weights, purchase.item.unitDecimals, { action: purchase.purchaseId, line: 'free' }),
+  );
 }
 
 /** Whether members were billed with other free goods than there are now. */

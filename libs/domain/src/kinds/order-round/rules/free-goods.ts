@@ -1,6 +1,7 @@
 // Free goods come on top of the plan. If 110 kg come for the price of 100, members that ordered 60 and 40 kg take 66
 // and 44 kg, and pay for 60 and 40.
 import { allocateQuantity, Decimal, oncePerState, type EnterpriseId } from '@jointly/kernel';
+import { divideFreeGoods, type Weights } from '../../../billing/free-goods';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { FreeGoods } from '../events/billing';
 import type { Round } from '../state';
@@ -10,53 +11,34 @@ import { createTieIds } from './ties';
 export const findPaidPlan = ({ allotted, replanned }: Round, article: string) =>
   replanned.get(article) ?? allotted.get(article);
 
-type Quantities = Iterable<[EnterpriseId, Decimal | string]>;
-
-function shareBy(
-  round: Round,
-  { article, ...free }: FreeGoods,
-  weights: Quantities,
-): Map<EnterpriseId, Decimal | undefined> {
-  const parts = [...weights]
-    .map(([member, weight]) => ({
-      member,
-      number: getOrThrow(round.baskets, member).number,
-      weight: new Decimal(weight),
-    }))
-    .filter(({ weight }) => weight.gt(0));
-  if (parts.length === 0) return new Map();
-  const tieIdOf = createTieIds(
-    round,
-    parts.map(({ number }) => number),
-  );
-  const shares = parts.map(({ number, weight }) => ({ id: tieIdOf(number), weight }));
-  const tieBreaker = { action: String(round.number), line: article };
-  const quantities = allocateQuantity(new Decimal(free.quantity), shares, free.unitDecimals, tieBreaker);
-  return new Map(parts.map(({ member, number }) => [member, quantities.get(tieIdOf(number))]));
+/** Divides a quantity of an article. The numbers of the baskets decide who gets an odd piece. */
+function shareByWeights(round: Round, { article, unitDecimals }: FreeGoods, quantity: Decimal, weights: Weights) {
+  const numberOf = ({ id }: Weights[number]) => getOrThrow(round.baskets, id).number;
+  const tieIdOf = createTieIds(round, weights.map(numberOf));
+  const shares = weights.map((member) => ({ id: tieIdOf(numberOf(member)), weight: member.weight }));
+  const parts = allocateQuantity(quantity, shares, unitDecimals, { action: String(round.number), line: article });
+  return new Map(weights.map((member) => [member.id, parts.get(tieIdOf(numberOf(member)))]));
 }
 
-/** If fewer goods are paid for than were ordered, the free ones make up for that first. */
-function shareArticle(round: Round, free: FreeGoods): Map<EnterpriseId, Decimal | undefined> {
-  const paid = findPaidPlan(round, free.article);
-  const ordered = round.allotted.get(free.article);
-  if (!free.fillsOrders || !paid || !ordered) return shareBy(round, free, paid ?? []);
-  const filled = paid.mergeWith((left, right) => Decimal.max(left, right).toFixed(), ordered);
-  const missing = filled.map((quantity, member) => Decimal.sub(quantity, paid.get(member, '0')));
-  const rest = Decimal.sub(free.quantity, Decimal.sum(0, ...missing.values()));
-  if (rest.lte(0)) {
-    const withoutPart = paid.filter((quantity) => quantity !== '0').map(() => new Decimal(0));
-    const withPart = [...shareBy(round, free, missing)].filter(([, part]) => part?.gt(0));
-    return new Map([...withoutPart, ...withPart]);
-  }
-  const further = shareBy(round, { ...free, quantity: rest.toFixed() }, filled);
-  return new Map([...further].map(([member, part]) => [member, part?.plus(missing.get(member, 0))]));
+/** The free part of each member that gets any of the article. Up to release 0.6, free goods filled up no orders. */
+function shareArticle(round: Round, free: FreeGoods, plan: Plan): Map<EnterpriseId, Decimal> {
+  const ordersToFill = free.fillsOrders && round.allotted.get(free.article);
+  const members = [...plan.merge(ordersToFill ?? plan).keys()];
+  const orders = members.map((id) => ({ id, paid: plan.get(id, '0'), ordered: ordersToFill?.get(id) }));
+  const parts = divideFreeGoods(new Decimal(free.quantity), orders, (quantity, weights) =>
+    shareByWeights(round, free, quantity, weights),
+  );
+  const takers = orders.filter(({ id, paid }) => Number(paid) > 0 || parts.get(id)?.gt(0));
+  return new Map(takers.map(({ id }) => [id, parts.get(id) ?? new Decimal(0)]));
 }
 
 type Plan = NonNullable<ReturnType<typeof findPaidPlan>>;
 
 /** The parts depend on the free goods, the plan and the baskets' places. Billing a member changes none of them. */
 const shareOnce = oncePerState((free: FreeGoods) =>
-  oncePerState((_plan: Plan) => oncePerState((_baskets: Round['baskets'], round: Round) => shareArticle(round, free))),
+  oncePerState((plan: Plan) =>
+    oncePerState((_baskets: Round['baskets'], round: Round) => shareArticle(round, free, plan)),
+  ),
 );
 
 /** The member's part of an article's free goods. Undefined if there are none, or it has no part in the article. */
