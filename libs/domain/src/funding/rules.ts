@@ -40,8 +40,11 @@ export const totalCalled = ({ contributions }: Funding): number =>
 
 export const totalRaised = (funding: Funding): number => totalCalled(funding) + totalGranted(funding).minor;
 
-export const isEverRaised = (state: FundingState): boolean =>
-  openOrRaisedFundings(state).some(({ isRaised }) => isRaised);
+/** The fundings that have reached their target, even if their money has gone back since. */
+export const listRaisedFundings = (state: FundingState): Funding[] =>
+  openOrRaisedFundings(state).filter(({ isRaised }) => isRaised);
+
+export const isEverRaised = (state: FundingState): boolean => listRaisedFundings(state).length > 0;
 
 const lacksMembers = ({ outcome, contributions, minimumMembers = 0 }: Funding): boolean =>
   !outcome && contributions.size < minimumMembers;

@@ -8,9 +8,13 @@ export const roundedPart = (minor: Decimal | number, rate = '0'): Decimal =>
 export const taxOn = ({ minor, currency }: Money, rate?: string): Money =>
   money(roundedPart(minor, rate).toNumber(), currency);
 
-/** The tax that an amount includes, in minor units. */
+/** The share of an amount that `part` is of `whole`, in whole minor units: 100 by 1 of 3 gives 33. */
+export const prorate = (minor: number, part: number | string, whole: number | Decimal): number =>
+  Decimal.mul(minor, part).div(whole).round().toNumber();
+
+/** The tax that an amount includes, in minor units: 121 at "0.21" include 21. */
 export const calculateIncludedTax = ({ minor }: Money, rate = '0'): number =>
-  Decimal.mul(minor, rate).div(Decimal.add(1, rate)).round().toNumber();
+  prorate(minor, rate, Decimal.add(1, rate));
 
 /**
  * The rate of tax that is added to members' charges. There is one only if the association buys in its own name and

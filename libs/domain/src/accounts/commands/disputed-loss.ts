@@ -1,8 +1,9 @@
 // What mediators take off a record's bill is first booked as a loss. But its tax is no longer owed, and a bill that
 // counted as income lowers that income. A record has no credit note, so both follow from its present state.
-import { accept, Decimal, money, sumMinor, type Money, type StreamState } from '@jointly/kernel';
+import { accept, money, sumMinor, type Money, type StreamState } from '@jointly/kernel';
 import { idSchema } from '../../framework/schemas';
 import { accountStream, recordedActionStream } from '../../framework/streams';
+import { prorate } from '../../parts/tax';
 import type { Action } from '../events';
 import { Postings } from '../rules/postings';
 import { findItem, openAccount, type AccountState, type Item, type OpenAccount } from '../state/account';
@@ -30,7 +31,7 @@ function calculateTaxIn(minor: number, version: Version | undefined, memberId: s
   const part = version?.parts.find(({ enterpriseId }) => enterpriseId === memberId);
   if (!owesTax || !part?.tax.minor) return 0;
   const bill = part.amount.minor + part.tax.minor;
-  return Decimal.mul(minor, part.tax.minor).div(bill).round().toNumber();
+  return prorate(minor, part.tax.minor, bill);
 }
 
 /** Says how much of a reduction belongs to each of these ledger accounts. The rest stays a loss. */

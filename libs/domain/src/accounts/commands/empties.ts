@@ -25,6 +25,6 @@ export function emptiesRefusal(state: AccountState, { against, to, amount }: Tra
 export function losingRoundField(state: AccountState, { against, to }: Transfer, lostAt: Instant) {
   if (against !== 'empties' || to !== 'loss') return {};
   const additions = listStoreTransfers(state, (item) => item.to === 'empties' && item.minor > 0);
-  const latest = sortBy(additions, [requireItemDate]).findLast((item) => requireItemDate(item) <= lostAt);
-  return ifSet({ action: (latest ?? additions[0])?.action });
+  const lastAddition = sortBy(additions, [requireItemDate]).findLast((item) => requireItemDate(item) <= lostAt);
+  return ifSet({ action: (lastAddition ?? additions[0])?.action });
 }

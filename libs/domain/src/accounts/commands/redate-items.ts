@@ -29,8 +29,8 @@ export const RedateItems = systemCommand({
       const source = sources.find(({ prefixes }) => prefixes.some((prefix) => item.itemId.startsWith(prefix)));
       if (!source) continue;
       const day = toDay(requireItemDate(item));
-      const datedAt = limitDate(account, item, source.to);
-      const wasOnWrongDay = day === toDay(source.from) || day === toDay(limitDate(before, item, source.from));
+      const datedAt = postponeIfTooEarly(account, item, source.to);
+      const wasOnWrongDay = day === toDay(source.from) || day === toDay(postponeIfTooEarly(before, item, source.from));
       if (!wasOnWrongDay || day === toDay(datedAt)) continue;
       events.push(...redatingEvents(account, item, item.action ?? action, datedAt));
       account = { ...account, items: withItemDate(account.items, item.itemId, datedAt) };
@@ -48,7 +48,11 @@ const listIdPrefixes = (sourceId: string, partyId: string): string[] => [
 const followsTrade = (item: Item): boolean => !isChangeByDispute(item) && !hasOwnDay(item.itemId);
 
 /** A correction never counts before the item that it corrects, or before a write-off that came between them. */
-function limitDate(account: OpenAccount, { kind, undoes, debtId, itemId, action, nth }: Item, day: Instant): Instant {
+function postponeIfTooEarly(
+  account: OpenAccount,
+  { kind, undoes, debtId, itemId, action, nth }: Item,
+  day: Instant,
+): Instant {
   const correctsBill = kind === 'OBLIGATION' && (undoes ?? debtId ?? itemId) !== itemId;
   const writeOffs = correctsBill && action ? listWriteOffs(account, action).filter((loss) => loss.nth < nth) : [];
   return [findItem(account, undoes), ...writeOffs].map((earlier) => earlier?.datedAt ?? day).reduce(latest, day);

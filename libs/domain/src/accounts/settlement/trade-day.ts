@@ -17,14 +17,8 @@ export interface TradeDay {
  * Dates a trade by the last of its times, such as those of its deliveries. A correction counts on the day of what it
  * corrects. If an earlier release posted that without a day, the correction gets none either.
  */
-export const dateTrade = (times: Iterable<Instant | undefined>, corrected?: TradeDay): TradeDay =>
-  ifSet({
-    tradedAt: corrected
-      ? corrected.tradedAt
-      : compact([...times])
-          .sort()
-          .at(-1),
-  });
+export const dateTrade = (times: readonly (Instant | undefined)[], corrected?: TradeDay): TradeDay =>
+  ifSet({ tradedAt: corrected ? corrected.tradedAt : compact(times).sort().at(-1) });
 
 /** The fields in which events state their true day. The date on a supplier's paper comes before that of the goods. */
 const dayFields = ['invoicedAt', 'incurredAt', 'acquiredAt', 'tradedAt'];

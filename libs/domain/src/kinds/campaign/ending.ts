@@ -20,7 +20,7 @@ import { dateRefusal } from '../../accounts/state/dates';
 import { dateTrade } from '../../accounts/settlement/trade-day';
 import { noSuch } from '../../framework/refusals';
 import { coordinatorsAndTreasurers, needsSecondPerson, type AssociationLookups } from '../../authority';
-import { openOrRaisedFundings, maxContributions, totalCalled } from '../../funding/rules';
+import { listRaisedFundings, openOrRaisedFundings, maxContributions, totalCalled } from '../../funding/rules';
 import type { FundingLookups } from '../../funding/state';
 import { enterpriseIdSchema, instantSchema, reasonSchema } from '../../framework/schemas';
 import { unsharedSurplus, type PoolTotalsState } from '../../accounts/pool';
@@ -45,9 +45,7 @@ const nothingWaits: CampaignRule = ({ costs }) =>
 
 /** The members that were billed for a fair. Other campaigns have none. */
 const listJoined = ({ fair }: Campaign, { funding }: FundingLookups): EnterpriseId[] =>
-  openOrRaisedFundings(funding.state)
-    .filter(({ isRaised }) => fair && isRaised)
-    .flatMap(listPledgers);
+  fair ? listRaisedFundings(funding.state).flatMap(listPledgers) : [];
 
 /** Without a reason, a cancelled campaign would count as held. Only a billed fair can be restored in this way. */
 const repeatsTheReason: CampaignRule<{ readonly reason?: string }, MoneyLookups> = (campaign, { data }, known) =>
@@ -104,7 +102,7 @@ function givesUpRaisedMoney(
   { data }: Command<{ readonly reason?: string }>,
   { funding }: FundingLookups,
 ) {
-  const raisedFundings = openOrRaisedFundings(funding.state).filter(({ isRaised }) => isRaised);
+  const raisedFundings = listRaisedFundings(funding.state);
   if (raisedFundings.length === 0) return false;
   const isCancellation = data.reason !== undefined;
   const wasCancelledBefore = campaign.ended?.reason !== undefined;

@@ -5,8 +5,9 @@ import { sum, sumBy, isEqual, pick } from 'es-toolkit';
 import { addTo, Decimal, money, type Command, type EnterpriseId } from '@jointly/kernel';
 import { withAssociation } from '../../framework/lookups';
 import { fundingStream } from '../../framework/streams';
-import { shareLoss, openOrRaisedFundings } from '../../funding/rules';
+import { listRaisedFundings, shareLoss } from '../../funding/rules';
 import type { Funding, FundingLookups } from '../../funding/state';
+import { prorate } from '../../parts/tax';
 import type { CampaignData, CampaignEvent } from './events';
 import { comparedSpending, spentOn, type Campaign } from './state';
 
@@ -54,7 +55,7 @@ export function computeSavings(
   const paidByMembers = sum([...borneByMember.values()]);
   // Members pay the tax, as far as their money goes.
   const netOfMembers = Math.max(0, paidByMembers - tax);
-  const withoutTax = (minor: number) => minor && Decimal.mul(minor, netOfMembers).div(paidByMembers).round().toNumber();
+  const withoutTax = (minor: number) => minor && prorate(minor, netOfMembers, paidByMembers);
   const subsidy = comparedPart(net - netOfMembers, enterpriseIds.length);
   const hasPaid = (member: EnterpriseId): boolean => (borneByMember.get(member) ?? 0) !== 0;
   const hadStand = (member: EnterpriseId): boolean => enterpriseIds.includes(member);
@@ -84,7 +85,7 @@ export function recountEvents(before: Campaign, after: Campaign, known: FundingL
 
 /** Builds the event that repeats a campaign's end, with each member's part by the present costs, pledges and grants. */
 export function endedAgainEvent(campaign: Campaign, ended: Ending, { funding }: FundingLookups): CampaignEvent {
-  const fundings = openOrRaisedFundings(funding.state).filter(({ isRaised }) => isRaised);
+  const fundings = listRaisedFundings(funding.state);
   const kept = pick(ended, ['campaignId', 'spent', 'enterpriseIds', 'tradedAt']);
   // The reason for a cancellation is stored encrypted, and can't be read here. A fixed text takes its place.
   const wasCancelled = ended.reason !== undefined;

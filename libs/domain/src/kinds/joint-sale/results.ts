@@ -28,7 +28,7 @@ export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
     const { supplierId, itemId: id, difference, tradedAt: at = event.occurredAt } = event.data;
     const proceeds = interimProceeds(before, event, sale);
     if (supplierId !== undefined) return proceeds;
-    return [{ fact: 'charged', action: actionOf(sale), id, minor: difference.minor, at }, ...proceeds];
+    return [charged(sale, id, difference.minor, at), ...proceeds];
   },
   JointSaleCancelled: sharedCharges,
 
@@ -51,6 +51,15 @@ export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
   SaleWeighingClosed: endedDeliveries,
 };
 
+/** States a commission of the association. A later fact with the same id replaces it. */
+const charged = (sale: Sale, id: string, minor: number, at: Instant): ResultFact => ({
+  fact: 'charged',
+  action: actionOf(sale),
+  id,
+  minor,
+  at,
+});
+
 function happened(sale: Sale): ResultFact[] {
   const times = [...sale.deliveries.values()].map(({ weighedAt }) => weighedAt);
   return times.length > 0 ? [{ fact: 'happened', action: actionOf(sale), at: times.reduce(latest) }] : [];
@@ -58,26 +67,21 @@ function happened(sale: Sale): ResultFact[] {
 
 /** States the day of the sale and of its commission again. A corrected cost counts whole with its first item. */
 function redatedFacts(sale: Sale): ResultFact[] {
-  const charged = (id: string, minor: number, at: Instant): ResultFact => ({
-    fact: 'charged',
-    action: actionOf(sale),
-    id,
-    minor,
-    at,
-  });
   const charges = [...sale.costs.values()].flatMap(({ supplierId, itemIds = [], amount, tradedAt }) =>
-    supplierId || !tradedAt ? [] : itemIds.map((id, index) => charged(id, index === 0 ? amount.minor : 0, tradedAt)),
+    supplierId || !tradedAt
+      ? []
+      : itemIds.map((id, index) => charged(sale, id, index === 0 ? amount.minor : 0, tradedAt)),
   );
   const sharing = sale.datedSharings?.at(-1);
   return sharing
-    ? [...happened(sale), ...charges, charged('shared', 0 - sharing.commission, sharing.tradedAt)]
+    ? [...happened(sale), ...charges, charged(sale, 'shared', 0 - sharing.commission, sharing.tradedAt)]
     : charges;
 }
 
 /** A sharing puts the association's own charges on the members, and a cancellation makes them a loss. */
 function sharedCharges(_before: JointSaleState, { data, occurredAt }: RecordedEvent, sale: Sale): ResultFact[] {
   const { tradedAt: at = occurredAt } = data as { readonly tradedAt?: Instant };
-  return [{ fact: 'charged', action: actionOf(sale), id: 'shared', minor: 0 - sumCommission(sale), at }];
+  return [charged(sale, 'shared', 0 - sumCommission(sale), at)];
 }
 
 function interimProceeds(state: JointSaleState, { type, occurredAt: at }: RecordedEvent, sale: Sale): ResultFact[] {

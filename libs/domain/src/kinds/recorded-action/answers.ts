@@ -40,7 +40,7 @@ const mayStillObject: RecordRule<ByEnterprise> = ({ current }, { data, now }) =>
 };
 
 /** The author could otherwise take its split out of the results, and still be owed the shares. */
-const isNotOwnWord: RecordRule<ByEnterprise> = ({ current }, { data }) =>
+const isNotAuthor: RecordRule<ByEnterprise> = ({ current }, { data }) =>
   current?.splitBy === data.enterpriseId && !current.isCorrectedByOfficers
     ? inputRefusal('enterpriseId', 'must not be the author of the split. Correct it, or ask an officer to withdraw it')
     : undefined;
@@ -51,7 +51,7 @@ export const ObjectToRecordedAction = memberRecordCommand({
     'A member objects to its part in a record, within 90 days. That part is left out of the results until two officers correct or uphold it. A bill stays, and can be disputed. One person is enough: it is the member’s own affair.',
   fields: { reason: objectionSchema },
   mandate: 'COMMIT',
-  rules: [hasPart, isNotOwnWord, mayStillObject],
+  rules: [hasPart, isNotAuthor, mayStillObject],
   decide: recordAs('RecordedActionObjectedTo'),
 });
 

@@ -30,7 +30,7 @@ function stateResults(before: RecordedActionState, event: RecordedActionEvent, r
   const { happenedAt: at } = orThrow(record.current ?? findCurrentVersion(before), 'a version of the record');
   const counted = findCountedVersion(record);
   const facts = listChangedMembers(before, event).flatMap((enterprise) =>
-    statePart(counted, { action, enterprise }, at),
+    listMemberFacts(counted, { action, enterprise }, at),
   );
   const proceeds = describeProceeds(record.current);
   if (!isEqual(proceeds, describeProceeds(findCurrentVersion(before))))
@@ -38,7 +38,7 @@ function stateResults(before: RecordedActionState, event: RecordedActionEvent, r
   return event.type === 'JointActionRecorded' ? [{ fact: 'happened', action, at }, ...facts] : facts;
 }
 
-const statePart = (
+const listMemberFacts = (
   version: CountedVersion | undefined,
   place: { readonly action: ActionRef; readonly enterprise: EnterpriseId },
   at: Instant,
@@ -55,7 +55,7 @@ export function foreseeRecordResults(version: CountedVersion): ResultFact[] {
   const owedByBuyer = proceeds === noProceeds ? 0 : total.minor;
   return [
     { fact: 'happened', action, at },
-    ...parts.flatMap(({ enterpriseId: enterprise }) => statePart(version, { action, enterprise }, at)),
+    ...parts.flatMap(({ enterpriseId: enterprise }) => listMemberFacts(version, { action, enterprise }, at)),
     { fact: 'proceeds', action, at, ...proceeds },
     // The accounts will state these two for a billed record.
     { fact: 'borne', action, at, id: 'fee', minor: -sumBy(parts, ({ fee }) => fee?.minor ?? 0) },

@@ -54,10 +54,10 @@ function createSharer(statement: RecordStatement, members: readonly Member[], cu
 function createEvenWeigher(statement: RecordStatement, netOf: PartOf) {
   const { rows, costs, tax } = statement;
   const weigh = createTaxWeigher(statement);
-  const valueOf = (some: readonly RecordRow[]) => weigh(some).valueWithoutRate;
+  const valueOf = (someRows: readonly RecordRow[]) => weigh(someRows).valueWithoutRate;
   const sizeOf = sumRowQuantities(rows).isZero() ? valueOf : sumRowQuantities;
   const costPerSize = Decimal.div(costs?.minor ?? 0, sizeOf(rows));
-  const exactNetOf = (some: readonly RecordRow[]) => sizeOf(some).times(costPerSize).plus(valueOf(some));
+  const exactNetOf = (someRows: readonly RecordRow[]) => sizeOf(someRows).times(costPerSize).plus(valueOf(someRows));
   if (!exactNetOf(rows).gt(0)) return netOf;
   const grossPerNet = Decimal.div(tax?.minor ?? 0, exactNetOf(rows)).plus(1);
   return (member: Member) =>

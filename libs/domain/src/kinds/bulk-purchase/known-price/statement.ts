@@ -1,4 +1,5 @@
 // What a coordinator states about a purchase at a known price, and the terms and the offer that follow from it.
+import { pick } from 'es-toolkit';
 import { described, ifSet, optional, type Instant, quantityToDecimal } from '@jointly/kernel';
 import { pricePerUnit, type UnitPrice, unitPriceSchema } from '../../../framework/price';
 import { estimateBill } from '../rules/pricing';
@@ -68,17 +69,9 @@ const usualTerms = {
 
 /** Nobody states a demand, so the demand closes when the purchase opens. */
 export function toStatedTerms(statement: Figures, openedAt: Instant): Terms {
-  const {
-    minimumQuantity,
-    minimumMembers = 1,
-    commitmentsCloseAt,
-    packSize,
-    prepayment,
-    taxRate,
-    freightTaxRate,
-  } = statement;
+  const { minimumQuantity, minimumMembers = 1, commitmentsCloseAt } = statement;
   const deadlines = { demandClosesAt: openedAt, commitmentsCloseAt };
-  const optionalTerms = ifSet({ packSize, prepayment, taxRate, freightTaxRate });
+  const optionalTerms = ifSet(pick(statement, ['packSize', 'prepayment', 'taxRate', 'freightTaxRate']));
   return { ...usualTerms, minimumQuantity, minimumMembers, ...deadlines, ...optionalTerms };
 }
 

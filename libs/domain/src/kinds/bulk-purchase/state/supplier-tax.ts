@@ -3,6 +3,7 @@ import { Decimal } from '@jointly/kernel';
 import { associationBook } from '../../../framework/streams';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { BilledLine } from '../../../invoices/content';
+import { prorate } from '../../../parts/tax';
 import type { CostKind, Terms, AllocatedLine } from '../events/schemas';
 import type { Purchase } from './purchase';
 
@@ -16,7 +17,7 @@ export const sumSupplierTax = ({ invoices }: Purchase, parts: readonly Allocated
     const line = invoices.get(invoiceId)?.lines.find((candidate) => candidate.lineId === lineId);
     const shared = Math.abs(lineAmount.minor);
     const tax = line ? shared - Math.abs(line.amount.minor) : 0;
-    return tax === 0 || shared === 0 ? 0 : new Decimal(amount.minor).times(tax).div(shared).round().toNumber();
+    return tax === 0 || shared === 0 ? 0 : prorate(amount.minor, tax, shared);
   });
 
 /** The rate that the terms expect on a kind of cost. Undefined if they state no rate for the goods. */

@@ -1,7 +1,7 @@
 // A treasurer bills the members of an order round for the goods that they took, and bills them again after a
 // correction. Most rules here make sure that two people have seen every quantity and price that is billed.
 import { Type } from '@sinclair/typebox';
-import { accept, daysAfter, defineIdKind, optional } from '@jointly/kernel';
+import { accept, optional } from '@jointly/kernel';
 import { isNotClusterAgent, requiresRole, getRules } from '../../../authority';
 import type { AccountLookups } from '../../../accounts/lookups';
 import { idSchema, listSchema } from '../../../framework/schemas';
@@ -14,7 +14,7 @@ import { billingEvents } from '../rules/billing';
 import { awaitsInvoice } from '../rules/invoice';
 import { exceedsAgreed } from '../rules/invoice-approval';
 import { noInvoiceWaits } from './invoice-rules';
-import { lookUpBook } from './own-book';
+import { identifyBilling, lookUpBook } from './own-book';
 import { isNotBusy, isReceived, roundCommand, withRound, type RoundLookups, type RoundRule } from './round-command';
 
 const hasUnbilledChanges: RoundRule = ({ isUnbilled }) => (isUnbilled ? undefined : refusal('NOTHING_TO_BILL'));
@@ -63,8 +63,6 @@ const recordedNoHandOut: RoundRule = ({ handOuts, empties }, { actor }) => {
   return hasEntryByActor(handOuts) || hasEntryByActor(empties) ? refusal('SAME_PERSON') : undefined;
 };
 
-const newBillingId = defineIdKind('billing');
-
 export const BillRound = roundCommand<RoundLookups & AccountLookups, typeof billingFields>({
   type: 'BillRound',
   description:
@@ -84,14 +82,10 @@ export const BillRound = roundCommand<RoundLookups & AccountLookups, typeof bill
     acceptsAllFigures,
   ],
   decide: (command, round, known) => {
-    const { id, now } = command;
-    const dueAt = daysAfter(now, getRules(known.association).paymentDueDays);
+    const book = lookUpBook(command, round, known);
     return accept(
       ...acceptanceEvents(round, command, known),
-      ...billingEvents(round, getRoundArticles(round, known), lookUpBook(command, round, known), {
-        billingId: newBillingId(id),
-        dueAt,
-      }),
+      ...billingEvents(round, getRoundArticles(round, known), book, identifyBilling(command, known)),
     );
   },
 });

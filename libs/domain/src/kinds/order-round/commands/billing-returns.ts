@@ -1,8 +1,7 @@
 // A return changes its member's bill in the step that records, approves or voids its credit note. If the round has
 // other unbilled changes, a treasurer checks those and bills them together with the return.
-import { daysAfter, defineIdKind, type Command } from '@jointly/kernel';
+import type { Command } from '@jointly/kernel';
 import type { AccountState } from '../../../accounts/state/account';
-import { getRules } from '../../../authority';
 import type { RoundEvent } from '../events';
 import { getRoundArticles } from '../extras/articles';
 import type { Articles } from '../price-list/price-list';
@@ -10,7 +9,7 @@ import { billingEvents, calculateAssociationCost, calculateBillDifferences } fro
 import { sumClaimed } from '../rules/deposit-claim';
 import { figuresToAccept } from '../extras/figures';
 import { withVoidedPaper, type Round } from '../state';
-import { lookUpBook } from './own-book';
+import { identifyBilling, lookUpBook } from './own-book';
 import type { RoundLookups } from './round-command';
 
 function withoutWaitingPaper(round: Round): Round {
@@ -38,15 +37,12 @@ function isAsBilled(round: Round, articles: Articles, account: AccountState): bo
 
 /** Bills the round as it is `after` the command, unless other changes were unbilled `before` it. */
 export function returnBillingEvents(
-  { id, now, association }: Pick<Command, 'id' | 'now' | 'association'>,
+  command: Pick<Command, 'id' | 'now' | 'association'>,
   { before, after }: Record<'before' | 'after', Round>,
   known: RoundLookups,
 ): RoundEvent[] {
   const articles = getRoundArticles(before, known);
-  const book = lookUpBook({ association }, before, known);
+  const book = lookUpBook(command, before, known);
   if (!isAsBilled(withoutWaitingPaper(before), articles, book.account)) return [];
-  return billingEvents(after, articles, book, {
-    billingId: defineIdKind('billing')(id),
-    dueAt: daysAfter(now, getRules(known.association).paymentDueDays),
-  });
+  return billingEvents(after, articles, book, identifyBilling(command, known));
 }

@@ -1,6 +1,6 @@
 // Moves a basket that was entered for the wrong member, with its goods and its part of the freight.
-import { accept, daysAfter, defineIdKind, type Command } from '@jointly/kernel';
-import { getRules, type MemberLookups } from '../../../authority';
+import { accept, type Command } from '@jointly/kernel';
+import type { MemberLookups } from '../../../authority';
 import { findConsent, mayMove, moveFields, recordMove, type MovedBetween } from '../../../joint-action/moving';
 import { listChanges } from '../../../framework/changes';
 import { noSuch } from '../../../framework/refusals';
@@ -11,7 +11,7 @@ import { billingEvents } from '../rules/billing';
 import { takesPart, withMovedBasket, type BasketMove } from '../rules/moved-basket';
 import { listMovedEmpties } from '../rules/moved-empties';
 import type { Round } from '../state';
-import { lookUpBook } from './own-book';
+import { identifyBilling, lookUpBook } from './own-book';
 import {
   isNotBusy,
   roomRefusal,
@@ -30,15 +30,12 @@ const onlyWrongMemberTakesPart: RoundRule<MovedBetween> = (round, { data }) => {
  * Builds the events that bill the move at once, if the round was billed already. If other changes are unbilled, there
  * are no events, and a treasurer bills the move together with those changes.
  */
-function rebillingEvents({ id, now, association, data }: Command<BasketMove>, round: Round, known: RoundLookups) {
+function rebillingEvents(command: Command<BasketMove>, round: Round, known: RoundLookups) {
   if (!round.billing || round.isUnbilled) return [];
-  const dueAt = daysAfter(now, getRules(known.association).paymentDueDays);
   // The association's reserve pays no more than it did before the move.
-  const book = { ...lookUpBook({ association }, round, known), reserve: 0 };
-  return billingEvents(withMovedBasket(round, data), getRoundArticles(round, known), book, {
-    billingId: defineIdKind('billing')(id),
-    dueAt,
-  });
+  const book = { ...lookUpBook(command, round, known), reserve: 0 };
+  const after = withMovedBasket(round, command.data);
+  return billingEvents(after, getRoundArticles(round, known), book, identifyBilling(command, known));
 }
 
 /** Shows the person who confirms the move which empties follow the basket. */

@@ -2,11 +2,12 @@
 import type { Instant } from '@jointly/kernel';
 import { moveDays } from '../../../accounts/settlement/moved-days';
 import { creditor, memberParty } from '../../../accounts/settlement/postings';
+import { actionOf } from '../action';
 import type { Round } from '../state';
 
 /** Moves what was billed so far to the corrected time. */
-export function followArrival({ roundId: id, billing, bills, postingIds = [] }: Round, to: Instant) {
-  const action = { kind: 'orderRound', id };
+export function followArrival({ roundId, billing, bills, postingIds = [] }: Round, to: Instant) {
+  const action = actionOf({ roundId });
   const parties = [creditor(action), ...[...bills.keys()].sort().map(memberParty)];
   return moveDays(action, [{ parties, sourceIds: postingIds, from: billing?.tradedAt, to }]);
 }

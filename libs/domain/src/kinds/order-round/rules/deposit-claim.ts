@@ -19,7 +19,7 @@ function listBilled(articles: Articles, bills: Bills, ...kinds: string[]) {
 }
 
 /** The deposits that suppliers invoice and that members get back, less those that members pay. */
-function sumPaid(round: Round, articles: Articles, bills: Bills): number {
+function sumDepositsPaid(round: Round, articles: Articles, bills: Bills): number {
   const invoiced = standingInvoice(round, articles).lines.flatMap((line) => depositAmounts(line, line.quantity));
   const billed = listBilled(articles, bills, 'DEPOSIT', 'EMPTIES');
   return sumInBooks(round, [...invoiced, ...billed.map((line) => ({ ...line, minor: -line.minor }))]);
@@ -59,7 +59,7 @@ function findLastDeposits(round: Round, articles: Articles, bills: Bills, suppli
   const furtherRefunds = Math.max(0, sumRefunds(bills) - sumRefunds([...round.bills.values()]));
   const furtherCredits = Math.max(0, billing.supplierTotal.minor - supplierTotal);
   const former = {
-    paid: sumPaid(round, articles, bills) - furtherRefunds,
+    paid: sumDepositsPaid(round, articles, bills) - furtherRefunds,
     credits: Math.max(0, sumCredits(round) - furtherCredits),
   };
   return { ...noDeposits, former };
@@ -80,13 +80,14 @@ function sumEarlyCredits(round: Round, articles: Articles, bills: Bills, paid: n
 type Flows = Pick<BilledDeposits, 'paid' | 'credits'> & { readonly early: number };
 
 /** Only a change of the round's own figures settles more or less, so that billing it again moves nothing else. */
-function settle(last: BilledDeposits, { paid, credits, early }: Flows, account: AccountState): BilledDeposits {
+function settleCredits(last: BilledDeposits, { paid, credits, early }: Flows, account: AccountState): BilledDeposits {
   if (paid === last.paid && credits === last.credits) return last;
   const morePaid = paid - last.paid;
   const claim = sumDepositClaim(account) + morePaid;
   const lost = sumLostDeposits(account);
   const mostSettled = Math.max(0, morePaid) + Math.max(0, credits - last.credits);
-  const settled = clamp(last.settled + clamp(claim + lost, Math.min(0, morePaid), mostSettled), 0, credits);
+  const settleable = clamp(claim + lost, Math.min(0, morePaid), mostSettled);
+  const settled = clamp(last.settled + settleable, 0, credits);
   const moreSettled = settled - last.settled;
   // What comes back beyond the claim had been given up, unless it is early. Only two people can give it up again.
   const cameBack = Math.max(0, Math.min(moreSettled - claim - early, moreSettled - morePaid, lost));
@@ -100,10 +101,13 @@ export function calculateDeposits(
   account: AccountState,
 ): BilledDeposits {
   const last = findLastDeposits(round, articles, bills, supplierTotal);
-  const paid = sumPaid(round, articles, bills) - sumCredits(round, isForEmpties);
+  const paid = sumDepositsPaid(round, articles, bills) - sumCredits(round, isForEmpties);
   const credits = sumCredits(round, isUnmarked);
   const early = sumEarlyCredits(round, articles, bills, paid);
-  if (!last.former) return settle(last, { paid, credits, early }, account);
+  if (!last.former) return settleCredits(last, { paid, credits, early }, account);
   const former = { paid: limitToPartOf(last.former.paid, paid), credits: Math.min(last.former.credits, credits) };
-  return { ...settle(last, { paid: paid - former.paid, credits: credits - former.credits, early }, account), former };
+  return {
+    ...settleCredits(last, { paid: paid - former.paid, credits: credits - former.credits, early }, account),
+    former,
+  };
 }

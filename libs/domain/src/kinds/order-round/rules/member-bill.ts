@@ -3,6 +3,7 @@ import { Decimal, sumMinor } from '@jointly/kernel';
 import { addTax, buildFeeLine } from '../../../billing/member-bill';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { describeQuantityParts, type BilledLine } from '../../../invoices/content';
+import { prorate } from '../../../parts/tax';
 import type { Sums } from '../events/billing';
 import { isDepositOnly, sharesCharges } from '../extras/articles';
 import { minorAt, type Article } from '../price-list/article';
@@ -166,7 +167,7 @@ export function calculateMemberBill(
 function calculateSaving(round: Round, articles: Articles, goods: readonly GoodsLine[], surcharges: number) {
   const { covered, alone } = compareGoods(round, articles, goods);
   if (covered === 0) return { covered, alone: 0, saving: 0 };
-  const coveredSurcharges = new Decimal(surcharges).times(covered).div(sumMinor(goods)).round().toNumber();
+  const coveredSurcharges = prorate(surcharges, covered, sumMinor(goods));
   return { covered, alone, saving: alone - covered - coveredSurcharges };
 }
 

@@ -14,7 +14,7 @@ import { listDepositCredits } from './deposit-claim';
 type Figures = Required<Pick<RoundData<'RoundBilled'>, 'deposits' | 'shelf'>>;
 
 /** Takes an amount back as early as it can from a day on, so that the write-offs are below zero on no day. */
-function takeBack(writeOffs: readonly Item[], amount: number, from: Instant) {
+function scheduleReversals(writeOffs: readonly Item[], amount: number, from: Instant) {
   if (amount <= 0) return [];
   const days = uniq(writeOffs.map((item) => latest(from, requireItemDate(item)))).sort();
   const balances = days.map((day) =>
@@ -35,11 +35,13 @@ function subtractParts(parts: readonly DatedPart[], earlierParts: readonly Dated
 function listRecovered(round: Round, { shelf }: Figures, account: AccountState, tradedAt: Instant) {
   if (shelf.recovered === 0) return [];
   const writeOffs = listOtherLeftovers(account, actionOf(round));
-  return takeBack(writeOffs, shelf.recovered - shelf.unsold, tradedAt).map(({ datedAt, minor }): DatedPart => ({
-    kind: 'leftovers',
-    datedAt,
-    minor: -minor,
-  }));
+  return scheduleReversals(writeOffs, shelf.recovered - shelf.unsold, tradedAt).map(
+    ({ datedAt, minor }): DatedPart => ({
+      kind: 'leftovers',
+      datedAt,
+      minor: -minor,
+    }),
+  );
 }
 
 /** Lists the round's parts that count on other days (`total`), and what this billing posts on those days (`change`). */
@@ -54,7 +56,7 @@ export function listOtherDays(round: Round, figures: Figures, account: AccountSt
   if (amount === 0) return { total, change };
   const newCredits = change.filter(({ kind, minor }) => kind === 'deposits' && minor < 0);
   const creditedAt = newCredits.map(({ datedAt }) => datedAt).reduce(latest, tradedAt);
-  const regained = takeBack(listLostDeposits(account), amount, creditedAt).map((part): DatedPart => ({
+  const regained = scheduleReversals(listLostDeposits(account), amount, creditedAt).map((part): DatedPart => ({
     kind: 'regained',
     ...part,
   }));

@@ -9,7 +9,7 @@ type MemberBilled = RoundData<'RoundMemberBilled'>;
 type Document = MemberBilled['memberInvoice'];
 type RightBill = Pick<MemberBill, 'lines' | 'sums'>;
 
-const isCharge = ({ kind }: BilledLine): boolean => kind !== 'EMPTIES' && kind !== 'SUPPLIER_TAX';
+export const isCharge = ({ kind }: BilledLine): boolean => kind !== 'EMPTIES' && kind !== 'SUPPLIER_TAX';
 
 function hasOnlyEmpties({ lines }: Document): boolean {
   const hasEmpties = lines.some(({ kind }) => kind === 'EMPTIES');

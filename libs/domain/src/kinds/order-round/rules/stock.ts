@@ -6,12 +6,14 @@ import { Decimal, getOrAdd, sumMinor } from '@jointly/kernel';
 import { sumDecimalTexts } from '../../../framework/decimal-texts';
 import { sumWithTax, type BilledLine } from '../../../invoices/content';
 import { baselineClass } from '../../../joint-action/baseline';
+import { prorate } from '../../../parts/tax';
 import type { FreeLine, Sums } from '../events/billing';
 import { sharesCharges } from '../extras/articles';
 import { minorAt } from '../price-list/article';
 import type { MemberBill, Round } from '../state';
 import { combineRecordedInvoices, linesByArticle } from './invoice';
 import { getReceivedQuantity } from './quantities';
+import { isCharge } from './refunds';
 import { countReturned, listReturns } from './returns';
 
 export type Bills = readonly Pick<MemberBill, 'lines'>[];
@@ -42,7 +44,7 @@ function calculateUncomparedPart(
   minor: number,
 ): number {
   if (baselineClass[basis] !== 'HARD' || covered === 0) return minor;
-  return minor - new Decimal(minor).times(covered).div(goods).round().toNumber();
+  return minor - prorate(minor, covered, goods);
 }
 
 /** What the association keeps of a bill: goods from its shelf, and its fee on goods without a hard baseline. */
@@ -55,7 +57,7 @@ const limitToGained = ({ billing }: Round, deposits: number): number =>
 
 /** Says what a bill asks for things without a hard baseline, and how much of that the association keeps or holds. */
 export function describeUncompared(round: Round, bill: MemberBill, compared: number) {
-  const charges = bill.lines.filter(({ kind }) => kind !== 'EMPTIES' && kind !== 'SUPPLIER_TAX');
+  const charges = bill.lines.filter(isCharge);
   const net = sumMinor(charges) - (baselineClass[round.basis] === 'HARD' ? compared : 0);
   return { net, kept: calculateMargin(round, bill) + limitToGained(round, sumFromShelf(round, bill, 'DEPOSIT')) };
 }

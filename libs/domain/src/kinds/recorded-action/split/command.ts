@@ -28,8 +28,8 @@ const mayDecide: SplitPolicy = (command, state, known) => {
   const waiting = findWaitingRecord(state, requireExisting(known.association.state));
   if (!waiting?.approvedBy.includes(command.actor)) return undefined;
   // If the second officer is gone, the first one can still reject it.
-  const isStuck = hasOfficersForShopPrice({ ...command, actor: waiting.proposal.by }, state, known);
-  return isStuck ? undefined : refusal('ALREADY_APPROVED');
+  const tooFewOfficersRefusal = hasOfficersForShopPrice({ ...command, actor: waiting.proposal.by }, state, known);
+  return tooFewOfficersRefusal ? undefined : refusal('ALREADY_APPROVED');
 };
 
 function decideSplit(command: Command<SplitInput>, state: RecordedActionState, known: MemberLookups) {

@@ -10,8 +10,12 @@ interface Answered {
   readonly enterpriseId: EnterpriseId;
   readonly answer: string;
 }
-interface Version<Part> {
+interface Authored {
+  /** The member that entered the split. Absent in a record that officers entered. */
   readonly splitBy?: EnterpriseId;
+}
+type NewVersion = Authored & { readonly settlement: string };
+interface Version<Part> extends Authored {
   readonly parts: readonly Part[];
 }
 
@@ -54,13 +58,11 @@ export function listLinkedFirms(
 }
 
 /** A split stays one when officers correct it, unless they bill it. */
-export const findSplitAuthor = (
-  before: { readonly splitBy?: EnterpriseId } | undefined,
-  after: { readonly splitBy?: EnterpriseId; readonly settlement: string },
-): EnterpriseId | undefined => after.splitBy ?? (after.settlement === 'OUTSIDE' ? before?.splitBy : undefined);
+export const findSplitAuthor = (before: Authored | undefined, after: NewVersion): EnterpriseId | undefined =>
+  after.splitBy ?? (after.settlement === 'OUTSIDE' ? before?.splitBy : undefined);
 
 /** The fields that mark a new version as a split. */
-export function describeSplit(...[before, after]: Parameters<typeof findSplitAuthor>) {
+export function describeSplit(before: Authored | undefined, after: NewVersion) {
   const splitBy = findSplitAuthor(before, after);
   return splitBy ? { splitBy, ...(!after.splitBy && { isCorrectedByOfficers: true as const }) } : {};
 }

@@ -29,6 +29,7 @@ import {
   type FieldValues,
 } from '../../../framework/schemas';
 import { evidenceSchema, type Evidence } from '../../../parts/evidence';
+import { prorate } from '../../../parts/tax';
 import { shareAmounts } from '../sharing';
 import type { RecordRow, RecordStatement } from '../statement';
 import { sumOwnAmounts } from '../totals';
@@ -109,7 +110,7 @@ function addAmountsAlone(split: SplitInput, statement: RecordStatement): RecordS
   const members = rows.map((row) => ({ id: row.enterpriseId, rows: [row] }));
   const costs = members.map(shareAmounts(statement, members, paid.currency).goodsOf);
   const net = paid.minor - (tax?.minor ?? 0);
-  const saving = Decimal.mul(shopPrice.minor, net).div(paid.minor).round().toNumber() - net;
+  const saving = prorate(shopPrice.minor, net, paid.minor) - net;
   const isByQuantity = saving > 0 && rows.every(({ amount }) => !amount);
   const savings = divide(split, saving, isByQuantity ? rows.map(({ quantity = '1' }) => quantity) : costs);
   return rows.map((row, index) => ({

@@ -26,10 +26,10 @@ export const onlyOfficersCorrect = () =>
  */
 export function findFreeSplitNumber(author: EnterpriseId, isWaiting: (id: string) => boolean | undefined): number {
   const waits = (splitNumber: number) => isWaiting(deriveSplitId(author, splitNumber));
-  for (let splitNumber = 0; ; splitNumber++) {
-    let next = splitNumber;
+  for (let lane = 0; ; lane++) {
+    let next = lane;
     while (waits(next) !== undefined) next += mostWaitingSplits;
-    if (!waits(next - mostWaitingSplits) || splitNumber === mostWaitingSplits - 1) return next;
+    if (!waits(next - mostWaitingSplits) || lane === mostWaitingSplits - 1) return next;
   }
 }
 
