@@ -24,7 +24,10 @@ export const buildFeeLine = (net: number, terms: BillingTerms): BilledLine => ({
   ...ifSet({ taxRate: terms.salesTax }),
 });
 
-/** Takes a net amount off a bill, at the rates of the lines that caused the excess. `action` decides the odd cents. */
+/**
+ * A relief is the part of a bill above the member's agreed limit, which the association bears. This builds its negative
+ * lines, at the tax rates of the lines that caused the excess. `action` decides which rate gets an odd cent.
+ */
 export function buildReliefLines(relief: Money, causes: readonly TaxedAmount[], action: string): BilledLine[] {
   const byRate = groupBy(causes, ({ taxRate = '0' }) => new Decimal(taxRate).toFixed());
   const shares = [...byRate].map(([id, lines]) => ({ id, weight: new Decimal(sumMinor(lines)) }));

@@ -1,4 +1,5 @@
-// Posts a supplier's invoice or credit note, and its voiding.
+// Builds the commands that post a supplier's invoice or credit note to the accounts, or take it back when it is voided.
+// Purchases and order rounds both use them.
 import { pick } from 'es-toolkit';
 import { money, type Instant, type Money } from '@jointly/kernel';
 import type { Action } from '../accounts/events';
@@ -15,6 +16,9 @@ interface Invoice {
   readonly recovered?: Money;
 }
 
+/**
+ * A credit note names its invoice in `credits`. `formerDocuments` are the numbers of invoices that this may replace.
+ */
 interface OwedInvoice extends Invoice {
   readonly number: string;
   readonly dueAt: Instant;
@@ -23,7 +27,11 @@ interface OwedInvoice extends Invoice {
   readonly formerDocuments?: string[];
 }
 
-/** An invoice of the association itself is its fee. Tax that it gets back is no cost of the joint action. */
+/**
+ * Books two amounts between the association's own accounts. If it is the supplier itself, the invoice is its fee and
+ * goes to the reserve. Tax that it gets back is taken off the costs of the joint action.
+ * @param sign -1 to reverse both
+ */
 function postTransfers(action: Action, { invoiceId, supplierId, total, recovered }: Invoice, sign: 1 | -1) {
   function transfer(name: string, minor: number, against: string, to: string): Reaction[] {
     const itemId = `${invoiceId}_${name}${sign > 0 ? '' : '_void'}`;

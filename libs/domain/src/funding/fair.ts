@@ -1,4 +1,6 @@
-// A fair's funding follows its approved budget. All members pledge the same amount, and so pay equal shares.
+// Opens the funding through which members join a trade fair, once its budget is approved. All pledge the same amount,
+// and so pay equal shares. If a corrected budget changes the total or the minimum of members, the funding is cancelled
+// and a new one opens, so members have to join again. Any other correction keeps the pledges.
 import { Type, type Static } from '@sinclair/typebox';
 import { accept, defineCommand, latest, money, orThrow, type Command, type Money } from '@jointly/kernel';
 import type { PaperEvent } from '../authority';
@@ -13,6 +15,7 @@ import { OpenFunding, type OpeningLookups } from './opening';
 import { fundingIds, isEverRaised } from './rules';
 import { timeToWithdraw, type Funding, type FundingHistory, type FundingState } from './state';
 
+/** The most that a member pays. A budget of 1,000.00 for at least 3 members gives 333.34. */
 export const calculateFixedPledge = ({ minor, currency }: Money, minimumMembers: number): Money =>
   money(Math.ceil(minor / minimumMembers), currency);
 
@@ -43,7 +46,7 @@ export const FundFair = defineCommand<Terms, FundingState, OpeningLookups, Fundi
   policies: [systemOnly],
   decide(command, state, known) {
     const { target, closesAt, minimumMembers } = command.data;
-    // All three last for ever, so a process that starts over changes nothing.
+    // None of these conditions ends again, so a command that is repeated later changes nothing either.
     if (!canBeFunded(known) || isEverRaised(state) || closesAt <= command.now) return accept();
     const open = findOpenFunding(state);
     if (open?.target.minor === target.minor && open.minimumMembers === minimumMembers)

@@ -176,6 +176,7 @@ const evolveByEvents = evolveByType<FundingState, FundingEvent>({
     withContribution(fund, ids, { owed: borne, boundBy: eventId }),
 });
 
+/** Notes an item that is posted on a campaign's last day, so that it can move if that day is corrected. */
 function withDatedItem(fund: FundingHistory, { type, data }: RecordedEvent<FundingEvent>): FundingHistory {
   if (
     type !== 'GrantRecorded' &&

@@ -33,8 +33,8 @@ export interface TaxedAction {
 }
 
 /**
- * Notes the amounts by which a mediators' reduction of this document is split among tax rates. A reduction moves
- * between a bill and its corrections, and must keep its tax. So they all go by the bill, unless they add a rate.
+ * Stores an invoice's amounts by tax rate, in case mediators lower it later. A reduction can move between a bill and
+ * its corrections, and must keep its tax. So a correction gets the amounts of its bill, unless it adds a rate.
  */
 export function noteTaxedItem(
   { taxedItems = Map(), taxedIncreases = Map() }: Pick<TaxedAction, 'taxedItems' | 'taxedIncreases'>,

@@ -1,3 +1,5 @@
+// A member suggests a joint action, such as buying sugar together, and others answer whether they are interested.
+// Neither binds anybody. A coordinator can then open the joint action; see `opening.ts`.
 import {
   accept,
   defineIdKind,
@@ -113,6 +115,7 @@ export const AnswerSuggestion = memberCommand({
     const quantity = hasUnit ? value : undefined;
     const refusal = largeFigureRefusal(quantity);
     if (refusal) return refuse(refusal);
+    // A member that left and was admitted again has lost its answer, so the same answer is recorded anew.
     const isUnchanged =
       answers.get(enterpriseId) === (quantity ?? null) && !hasLeftSince(known.enterprise.state, suggestedAt);
     return isUnchanged ? accept() : accept({ type: 'SuggestionAnswered', data: { ...answer, ...ifSet({ quantity }) } });

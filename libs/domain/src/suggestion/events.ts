@@ -1,3 +1,5 @@
+// The events of suggestions. A member suggests a joint action, such as buying sugar together, and others answer whether
+// they are interested.
 import { Type } from '@sinclair/typebox';
 import { defineEvent, enumSchema, optional, personal, quantityValueSchema, type EventOf } from '@jointly/kernel';
 import { enterpriseIdSchema, idSchema, instantSchema, textSchema } from '../framework/schemas';

@@ -1,4 +1,5 @@
-// Opens a joint action from a suggestion. The answers outlast the action, so that a wrong one can be replaced.
+// Links a new joint action with the member's suggestion that it was opened from. The suggestion keeps its answers. So
+// if that action is called off, a coordinator can open another from it.
 import type { Static } from '@sinclair/typebox';
 import {
   accept,
@@ -40,6 +41,7 @@ function lookUp<State>(known: AssociationLookups, stream: StreamId | undefined):
   return orThrow(found, 'the loaded stream').state;
 }
 
+/** Refuses a further joint action unless all earlier ones have fallen through. */
 function secondOpeningRefusal(
   { actionIds = [] }: Suggestion,
   { association }: Command<unknown>,
@@ -51,6 +53,7 @@ function secondOpeningRefusal(
     : refusal('ALREADY_DECIDED', { status: 'opened', field: 'suggestionId' });
 }
 
+/** `book` is set for a consortium's joint action, and `purchaseId` for the correction of a purchase. */
 type Opening = Partial<Record<'suggestionId' | 'book' | 'purchaseId', string>>;
 
 /** The rule of every command that takes `suggestionField`. */

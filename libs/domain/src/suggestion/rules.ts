@@ -1,3 +1,5 @@
+// Who may make, answer and close a suggestion, and what it may say. A member suggests a joint action, such as buying
+// sugar together, and others answer whether they are interested.
 import { daysAfter, type EnterpriseId, type Instant, type Policy, type Quantity, type Refusal } from '@jointly/kernel';
 import { enterpriseRefusal, roleRefusal, type ActorAndTime, type MemberLookups } from '../authority';
 import { requireExisting } from '../framework/existing';
@@ -40,7 +42,7 @@ export const determineSuggestionTerms = ({ rules, grants }: ActiveAssociation, {
   expiresAt: daysAfter(now, suggestionDays),
 });
 
-/** The unit is sealed, so the refusal does not name it. */
+/** The unit is a member's own text and is stored encrypted, so the refusal does not name it. */
 export const largeFigureRefusal = (value = '0'): Refusal | undefined =>
   Number(value) > maxQuantityPerMember
     ? refusal('QUANTITY_TOO_LARGE', { most: maxQuantityPerMember, field: 'quantity' })

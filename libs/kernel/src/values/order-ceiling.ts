@@ -1,4 +1,8 @@
 // The most that a member pays for an order in a purchase. The API and the pages both state it.
+//
+// Example: an order is quoted at 100 without tax, the goods bear 7 %, and the member's maximum comes to 110.
+// - If the association is not registered for tax, the maximum includes the tax. The member pays at most 110.
+// - If it is registered at 19 %, it adds 7 on the quoted 100 and at most 1.90 on the other 10. That is 118.90.
 import { Decimal } from './decimal';
 
 interface Amount {
@@ -6,6 +10,10 @@ interface Amount {
 }
 type Rate = string | null | undefined;
 
+/**
+ * `salesTax` is the rate of a registered association. `present.total` is the quoted cost with any tax that can't be
+ * reclaimed, and `net` is that cost without tax.
+ */
 interface QuotedOrder {
   readonly purchase: {
     readonly salesTax: Rate;

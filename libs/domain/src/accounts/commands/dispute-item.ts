@@ -21,7 +21,10 @@ type DisputeLookups = {
   readonly dispute: StreamState<{ readonly status: string; readonly amount?: Money; readonly excused?: true }>;
 };
 
-/** Release 0.6 opened a dispute about an increase with the amount of the whole debt. */
+/**
+ * Whether a dispute names a bill that raised a debt, but states the amount of the whole debt. Release 0.6 opened
+ * disputes in this way, and they cover the whole debt.
+ */
 const statesWholeDebt = (items: Items, item: Item, amount: Money | undefined): boolean =>
   reachesBeyondIncrease(items, item, { amount }) && amount?.minor === sumOfDebt(items, item, 'left');
 

@@ -1,5 +1,8 @@
-// What mediators take off a record's bill is first booked as a loss. But its tax is no longer owed, and a bill that
-// counted as income lowers that income. A record has no credit note, so both follow from its present state.
+// Corrects the books after a dispute has lowered a member's bill for a record, which is a joint action that was entered
+// afterwards. The whole reduction is first booked as a loss. A record has no credit note, so this command moves the
+// part that is no loss: tax that is no longer owed, or income that was not earned.
+//
+// Example: mediators take 30 off a bill of 100 plus 20 tax. The association owes 5 less tax, and its loss is 25.
 import { accept, money, sumMinor, type Money, type StreamState } from '@jointly/kernel';
 import { idSchema } from '../../framework/schemas';
 import { accountStream, recordedActionStream } from '../../framework/streams';
@@ -13,6 +16,7 @@ import { itemsOfAction } from '../state/items';
 import { itemsForSameThing } from '../state/same-thing';
 import { systemCommand } from './system-command';
 
+/** What this command reads of the record. `isTurnover` says that its bills were booked as income. */
 interface Version {
   readonly kind: string;
   readonly settlement: string;
@@ -34,7 +38,10 @@ function calculateTaxIn(minor: number, version: Version | undefined, memberId: s
   return prorate(minor, part.tax.minor, bill);
 }
 
-/** Says how much of a reduction belongs to each of these ledger accounts. The rest stays a loss. */
+/**
+ * Divides a reduction among three ledger accounts: `tax`, a campaign's `income`, and the income from a machine's `use`.
+ * The rest stays a loss.
+ */
 function splitReduction(minor: number, version: Version | undefined, memberId: string) {
   const kindOfTurnover = version?.settlement === 'BILLED' && version.isTurnover ? version.kind : undefined;
   return {
@@ -44,7 +51,7 @@ function splitReduction(minor: number, version: Version | undefined, memberId: s
   };
 }
 
-/** A transfer's id begins with that of the change on the member's account that it follows. */
+/** Lists the transfers that were posted for these changes of a bill. A transfer's id begins with that of its change. */
 const listTransfers = ({ items }: OpenAccount, action: Action, changes: readonly Item[]): Item[] =>
   itemsOfAction(items, action).filter(({ itemId }) => changes.some((change) => followsFrom(itemId, change.itemId)));
 
@@ -66,6 +73,7 @@ export const MoveDisputedLoss = systemCommand({
     const account = openAccount(state, { party, amount: money(0, currency) });
     const date = postingDateField({ ...command, data: {} });
     const postings = new Postings(account, command.now);
+    // Only the difference from earlier transfers is posted, so a repeated command changes nothing.
     for (const [to, minor] of Object.entries(splitReduction(-sumMinor(changes), record.state.current, memberId))) {
       const earlier = listTransfers(account, action, changes).filter((transfer) => transfer.to === to);
       const usualId = `${lastChange.itemId}_${to}`;

@@ -1,5 +1,6 @@
-// Rounds fill the account `empties` with the deposits that suppliers owe. Two people can give these up by a transfer,
-// or record that they were paid back in money.
+// Rules for officers' transfers from the ledger account `empties`. It holds the deposits on crates and bottles that
+// suppliers have yet to credit, and only the billing of an order round adds to it. Officers can give deposits up as a
+// loss, or record that they were paid back. A transfer goes from the account `against` to the account `to`.
 import { sortBy } from 'es-toolkit';
 import { ifSet, inputRefusal, money, type Instant, type Refusal } from '@jointly/kernel';
 import { refusal } from '../../framework/refusals';
@@ -11,7 +12,10 @@ import { listStoreTransfers, sumDepositClaim, sumLostDeposits } from '../state/s
 
 type Transfer = Pick<NewItem, 'against' | 'to' | 'amount'>;
 
-/** Checks a transfer or its reversal. No deposit leaves the books twice, and none comes back twice. */
+/**
+ * A transfer can take no more than suppliers owe. Its reversal, which has a negative amount, can restore no more than
+ * is still lost.
+ */
 export function emptiesRefusal(state: AccountState, { against, to, amount }: Transfer): Refusal | undefined {
   if (to === 'empties') return inputRefusal('to', 'must not be EMPTIES, which only the billing of a round fills');
   if (against !== 'empties') return undefined;
@@ -21,7 +25,9 @@ export function emptiesRefusal(state: AccountState, { against, to, amount }: Tra
   return amount.minor > claim.minor ? refusal('ABOVE_DEPOSITS', { claim }) : undefined;
 }
 
-/** Lost deposits lower the savings of the last round that had added to them by then. */
+/**
+ * Names the round whose savings a loss of deposits lowers. That is the last round that added deposits before the loss.
+ */
 export function losingRoundField(state: AccountState, { against, to }: Transfer, lostAt: Instant) {
   if (against !== 'empties' || to !== 'loss') return {};
   const additions = listStoreTransfers(state, (item) => item.to === 'empties' && item.minor > 0);

@@ -89,6 +89,7 @@ function withDebtId({ items }: OpenAccount, obligation: Obligation, bill: NewIte
   return { ...bill, debtId: chooseDebtId(items, party, billWithDocuments, intent) };
 }
 
+/** Marks a posting that follows from the decision on a dispute. Other postings stay as they are. */
 function markChangeByDispute({ items }: OpenAccount, event: Postings['events'][number]): AccountEvent {
   if (!isChangeByDispute(event.data)) return event;
   const bill = items.get(event.data.undoes ?? '');

@@ -1,4 +1,7 @@
-// Moves the items of a trade to its corrected day. They keep their ids, due dates and matches.
+// Moves an account's items to another accounting date, after the day of a delivery, weighing or use was corrected. For
+// example, a bill was dated 5 January, but the goods came on 17 December. The bill then counts in the old year. It
+// keeps its id, its due date and its payments. Each of the `moves` names the billing that posted the items
+// (`sourceId`), the wrong day (`from`) and the right one (`to`).
 import { accept, earliest, ifSet, latest, localDay, money, partId, type Instant } from '@jointly/kernel';
 import type { AssociationLookups } from '../../authority';
 import { withAssociation } from '../../framework/lookups';
@@ -39,12 +42,13 @@ export const RedateItems = systemCommand({
   },
 });
 
-/** A decision that bills or credits many members derives an id for each. */
+/** How the ids of a billing's items can begin: with its own id, or with one that it derived for this party. */
 const listIdPrefixes = (sourceId: string, partyId: string): string[] => [
   sourceId,
   ...['charge', 'credit', 'item'].map((kind) => partId(kind, sourceId, partyId)),
 ];
 
+/** A dispute's reduction stays where it is. So does an item with a day of its own, such as a credit for empties. */
 const followsTrade = (item: Item): boolean => !isChangeByDispute(item) && !hasOwnDay(item.itemId);
 
 /** A correction never counts before the item that it corrects, or before a write-off that came between them. */
@@ -58,6 +62,7 @@ function postponeIfTooEarly(
   return [findItem(account, undoes), ...writeOffs].map((earlier) => earlier?.datedAt ?? day).reduce(latest, day);
 }
 
+/** One event reverses the double entry on the wrong day, and another repeats it on the right day. */
 function redatingEvents(account: OpenAccount, item: Item, action: Action, datedAt: Instant): AccountEvent[] {
   const { itemId, kind, minor, against, to } = item;
   const buildEntry = (sign: number) => {
@@ -71,6 +76,7 @@ function redatingEvents(account: OpenAccount, item: Item, action: Action, datedA
   ];
 }
 
+/** The fields from which statements recalculate what was open between the two days. */
 function describeOpenChange(account: OpenAccount, item: Item, to: Instant) {
   const { itemId, minor } = getOrThrow(account.items, findOriginalItemId(account.items, item.itemId));
   const from = requireItemDate(item);

@@ -1,8 +1,11 @@
+// The event that moves an item to another accounting date, after the day of a delivery, weighing or use was corrected.
+// The move also changes what was open on past days; `years/past-settlements.ts` recalculates that.
 import { Type } from '@sinclair/typebox';
 import { defineEvent, described, optional } from '@jointly/kernel';
 import { idSchema, instantSchema, listSchema, objectSchema, oneOfSchema } from '../../framework/schemas';
 import { actionSchema, entryLineSchema, ofAccount } from './schemas';
 
+/** Which items move from a wrong day to the right one. */
 export const dayMovesSchema = Type.Array(
   objectSchema({
     sourceId: described(idSchema, 'What posted the items. Their ids begin with this one, or are derived from it.'),
@@ -21,6 +24,7 @@ export const revisedItemsField = {
   ),
 };
 
+/** The amount that the moved item added to the open part of `itemId`, and the day on which that counted so far. */
 const openChangeSchema = objectSchema({ itemId: idSchema, minor: Type.Integer(), from: instantSchema });
 
 export const ItemRedated = defineEvent(

@@ -52,7 +52,10 @@ function calculateCreditToTakeBack({ account }: Postings, creditId: string, now:
   return credit.left - sumMinor(getMatches(account, creditId).filter((match) => outlastsCorrection(account, match)));
 }
 
-/** The share that the outlay had settled gets a new term. Other bills reopen with their old due dates. */
+/**
+ * Lowers the credit for what a member paid to a supplier (its outlay). The member's own share gets a new due date if
+ * this opens it again. Other bills keep theirs.
+ */
 function takeOutlayBack(postings: Postings, { dueAt }: Obligation, reversal: NewItem): void {
   postings.post({ ...reversal, ...ifSet({ dueAt }) }, [], { isLate: (bill) => !isShareOfOutlay(bill, reversal) });
 }

@@ -1,4 +1,11 @@
-// Finds the items whose past open amounts a correction can change. `years/past-settlements.ts` calculates them.
+// A backdated correction changes what was open on past days, also for the items that settled the corrected one. This
+// file finds those "linked" items. The event lists them as `revisedItems`, and `years/past-settlements.ts` recalculates
+// their past open amounts.
+//
+// Example: one payment settled two bills. If the first bill is corrected, the payment and both bills are linked.
+//
+// A match says that a credit settled a debit. An item's `left` is the part that was not reversed, `open` the unsettled
+// part, and `nth` its place in the order of posting. A reversal names its item in `undoes`.
 import { sortBy } from 'es-toolkit';
 import { latest, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -10,7 +17,10 @@ import { getAccountingDate } from '../state/dates';
 import { allItems, reversalsOfPayments, signedAmountLeft } from '../state/items';
 import { originalsForSameThing } from '../state/same-thing';
 
-/** A record lowers a credit that was paid out by a new bill. Until the payout, only their balance was owed. */
+/**
+ * Lists the items of the same recorded action that have the opposite sign. If a credit of 100 was paid out and is
+ * corrected to 80, the member gets a new bill of 20. The two are not matched, but only 80 were owed before the payout.
+ */
 function listOpposites({ items }: OpenAccount, item: Item): Item[] {
   const { action, kind, minor, undoes } = item;
   if (!action || undoes || kind !== 'OBLIGATION' || !isOfRecord(item)) return [];
@@ -42,7 +52,10 @@ function listBouncedItems(account: OpenAccount, changedItems: readonly Item[], f
   });
 }
 
-/** Follows present and former matches from these items. A match of two older items ends the search, unless one was corrected. */
+/**
+ * Collects the items that present and former matches connect with `firstIds`. It follows no match between two
+ * uncorrected items that are older than `from`, since nothing changes for them.
+ */
 export function listLinkedItems(account: OpenAccount, firstIds: readonly string[], from: Instant): Item[] {
   const getItem = (id: string) => getOrThrow(account.items, id);
   const mayChange = (item: Item) => (item.datedAt ?? from) >= from || isCorrected(account, item);
@@ -66,7 +79,7 @@ export function describeRevision(items: readonly Item[]): Pick<Posting, 'revised
   return revisedItems.length > 1 ? { revisedItems } : {};
 }
 
-/** Adds `revisedItems` to a posting that is dated back, if it is a correction or meets one. */
+/** Adds `revisedItems` to a backdated posting, if it is a reversal or is linked with a corrected item. */
 export function withRevisedItems(accountAfter: OpenAccount, posting: Posting, now: Instant): Posting {
   const date = getAccountingDate({ data: posting, occurredAt: now });
   if (date >= now) return posting;

@@ -1,4 +1,5 @@
-// The dates that an account gives to what a joint action posts.
+// Dates a bill or credit that a joint action posts. It counts in the books at `datedAt`, and for the member's payment
+// record from `countsFrom`. For goods that came on 17 December and were billed on 5 January, these are the two dates.
 import { ifSet, latest, type Command, type Instant } from '@jointly/kernel';
 import { isJointAction, isOfRecord } from '../chart';
 import type { NewItem } from '../events';
@@ -7,7 +8,7 @@ import { postingDateField } from '../state/dates';
 import { itemsOfAction, requireItemDate } from '../state/items';
 import type { Obligation } from './obligation';
 
-/** A member can't know an item before its entry. So one that is dated back counts for its record only from then. */
+/** Only a member's backdated item needs `countsFrom`, since the member could not pay it before it was entered. */
 export function dateObligation(
   command: Command<Obligation>,
   account: OpenAccount,

@@ -137,6 +137,7 @@ export function calculateContinuableAmount(account: OpenAccount, bill: Item, red
   return Math.min(takenBackAmount, overdueOrSettled + reduction);
 }
 
+/** The due date of the bill, and the most that can count for one correction, in minor units. */
 interface Claim {
   readonly dueAt: Instant;
   readonly limit: number;

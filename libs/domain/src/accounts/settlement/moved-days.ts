@@ -16,12 +16,13 @@ export const movedDaysField = {
   movedDays: optional(movedDaysSchema, 'The earlier postings that move to a corrected day.'),
 };
 
-/** What an earlier release posted has no day, and stays where it is. */
+/** A day before and after a correction. Postings of releases up to 0.6 have no day, and stay where they are. */
 export interface DayChange {
   readonly from: Instant | undefined;
   readonly to: Instant | undefined;
 }
 
+/** Some sources, and the parties on whose accounts they posted. */
 export interface PossibleMove extends DayChange {
   readonly sourceIds: readonly string[];
   readonly parties: readonly Party[];
@@ -40,7 +41,10 @@ export function moveDays(action: Action, candidates: readonly PossibleMove[]): {
   return moves.length > 0 ? { movedDays: { action, parties: uniqBy(parties, ({ id }) => id), moves } } : {};
 }
 
-/** What was dated by the last of some times, such as those of deliveries, gets the last of their corrected times. */
+/**
+ * Recalculates a day that was the last of several times. A bill for deliveries of 3 and 9 May is dated 9 May. If the
+ * second delivery is corrected to 1 May, the bill moves to 3 May.
+ */
 export function followLast(day: Instant | undefined, times: readonly DayChange[]): DayChange {
   if (!day || !times.some(({ from }) => from === day)) return { from: day, to: day };
   const correctedTimes = times.flatMap(({ from, to }) => (from && from <= day ? (to ?? from) : []));
@@ -57,6 +61,7 @@ export function withMovedDay<Part extends { readonly tradedAt?: Instant }>(
   return move ? { ...part, tradedAt: move.to } : part;
 }
 
+/** Builds a command for each account that an event's `movedDays` names. */
 export function listRedatingCommands({ association, data }: RecordedEvent): Consequence[] {
   const { movedDays } = data as { readonly movedDays?: MovedDays };
   if (!movedDays) return [];

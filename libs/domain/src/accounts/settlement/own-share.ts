@@ -6,12 +6,14 @@ import { postTransfer } from './postings';
 import type { Reaction } from '../../framework/process-manager';
 import { ownDayId } from '../state/item-ids';
 
+/** How leftovers and deposits on empties are booked. `OwnShare` explains the three amounts. */
 const storeTransfers = {
   leftovers: { idSuffix: 'shelf', sign: 1, against: 'action', to: 'loss' },
   deposits: { idSuffix: 'deposits', sign: 1, against: 'action', to: 'empties' },
   regained: { idSuffix: 'regained', sign: -1, against: 'empties', to: 'loss' },
 };
 
+/** A part of such an amount that has its own day, such as that of a supplier's credit note. */
 export interface DatedPart {
   readonly kind: keyof typeof storeTransfers;
   readonly datedAt: Instant;
@@ -35,6 +37,7 @@ interface OwnShare {
   readonly fee?: Money | undefined;
 }
 
+/** Posts one of these amounts: each dated part on its own day, and the rest on the day of the trade. */
 function postByDay(action: Action, id: string, share: OwnShare, kind: DatedPart['kind']): Reaction[] {
   const { idSuffix, sign, against, to } = storeTransfers[kind];
   const parts = (share.otherDays ?? [])

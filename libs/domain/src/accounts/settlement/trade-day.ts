@@ -1,5 +1,6 @@
-// The one rule that dates the postings of a trade: they count on the day when it happened, whenever it is entered.
-// Invoices keep their day of issue, and bills their time to pay. The books move a day of a closed year to the open one.
+// Dates the postings of a trade, such as a purchase, a sale or the use of a machine. They count on the day when it
+// happened (`tradedAt`). Goods that came on 17 December count in December, even if they are billed in January. Invoices
+// keep their day of issue, and bills their time to pay. The books move a day of a closed year to the open one.
 import { compact } from 'es-toolkit';
 import { ifSet, instantSchema, optional, type DomainEvent, type Instant, type RecordedEvent } from '@jointly/kernel';
 import { defineProcessManager, type Consequence } from '../../framework/process-manager';

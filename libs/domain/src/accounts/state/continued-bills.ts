@@ -14,7 +14,10 @@ export function partsOfBill(items: Items, billId: string): string[] {
   return ids;
 }
 
-/** If a bill is divided to give its first part an earlier due date, the rest was shown as a part of that bill until then. */
+/**
+ * A bill can be divided later, to give its first part an earlier due date. For the other part, this lists the open
+ * amounts that the member saw before: those of the whole bill, up to the amount of that part.
+ */
 export function listShownAsWhole(items: Items, { itemId, minor, continues }: Item, dividedAt: Instant) {
   const billId = wholeBillId(itemId);
   if (continues || !items.has(redatingId(billId))) return [];

@@ -1,4 +1,7 @@
-// A dispute is noted on the bill that it names. It applies to the whole debt, unless that bill has `isIncreaseOnly`.
+// Says which bills a dispute puts on hold. A debt is a first bill with the later bills that replace or raise it. A
+// dispute is stored on the bill that it names, and covers the whole debt unless that bill has `isIncreaseOnly`.
+//
+// Example: a bill of 100 is raised by 20. A dispute about the first bill holds 120, and one about the increase 20.
 import type { Instant } from '@jointly/kernel';
 import { billsOfDebt } from './debts';
 import { billsOfIncrease, namesIncrease } from './increases';
@@ -8,7 +11,7 @@ import type { Item, Items } from './items';
 export const billsOfDispute = (items: Items, bill: Item): Item[] =>
   bill.isIncreaseOnly ? billsOfIncrease(items, bill) : billsOfDebt(items, bill);
 
-/** Earlier releases did not note that a dispute is about an increase. */
+/** Sets `isIncreaseOnly` where it applies. Releases up to 0.6 did not store it. */
 export const withDisputeScope = (items: Items, bill: Item): Item =>
   !bill.coversDebt && namesIncrease(items, bill) ? { ...bill, isIncreaseOnly: true } : bill;
 
@@ -30,5 +33,6 @@ export const findHold = (items: Items, item: Item, at: Instant) =>
     .flatMap(({ holds = [] }) => holds)
     .find(({ from, until }) => from <= at && (!until || at < until));
 
+/** Whether the outcome of a dispute about this item excused the member. */
 export const isExcused = (items: Items, item: Item): boolean =>
   billsCovering(items, item).some(({ excused }) => excused);

@@ -1,5 +1,8 @@
-// Says which bills a write-off or a dispute covers. The id of an increase names only that increase. The id of the first
-// bill, or of a bill that took its place, names the whole debt.
+// Says which bills a write-off or a dispute covers. A debt is a first bill with the later bills that replace or raise
+// it. A bill that raises it is an "increase". If a bill of 100 is raised by 20, the id of the increase names only these
+// 20. The id of the first bill, or of a bill that took its place, names all 120.
+//
+// An item's `left` is the part that was not reversed, and `nth` its place in the order of posting.
 import { sumBy } from 'es-toolkit';
 import type { Money } from '@jointly/kernel';
 import { billsOfDebt, findDebtId } from './debts';
@@ -36,6 +39,7 @@ export function namesIncrease(items: Items, item: Item): boolean {
   return earlierBills.some((bill) => !isTakenBack(items, bill));
 }
 
+/** The amount that a write-off or a dispute states, and the wrong write-off that it replaces. */
 interface Naming {
   readonly amount?: Money | undefined;
   readonly replaces?: string;

@@ -1,4 +1,6 @@
-// What an account knows about the items of actions that were recorded afterwards.
+// What an account knows about the items of "records": joint actions that officers entered afterwards. A member never
+// ordered these, so it may confirm its bill or object to it. An "outlay" is what a member paid to the supplier for the
+// group, and is a credit on its account. A match says that a credit settled a debit.
 import { daysAfter, latest, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { isOfRecord, isOutlay } from '../chart';
@@ -7,15 +9,16 @@ import { billsOfDebt, findDebtId } from './debts';
 import { isOnHold } from './disputed-bills';
 import { requireItemDate } from './items';
 
-/** Whether it bills a record that the member has not confirmed. */
+/** Whether it bills a record that the member has not confirmed. Nobody confirms a bill that takes an outlay back. */
 export const isUnconfirmed = ({ confirmedRecords }: OpenAccount, bill: Item): boolean =>
   isOutlay(bill) || (isOfRecord(bill) && !confirmedRecords?.has(bill.action?.id ?? ''));
 
 const daysToAnswer = 90;
 
 /**
- * Two officers alone can't spoil a member's record at once, so unconfirmed bills count only after the time to answer.
- * Returns undefined for other bills, and null while they don't count at all.
+ * Finds the time from which unconfirmed bills count for the member's reliability: 90 days after their entry. Otherwise
+ * two officers could spoil it at once. Returns undefined if no bill is unconfirmed. Returns null if they don't count at
+ * all: while the member contests them, and in the formulas before `followsShown`.
  */
 export function findStartOfCounting(
   account: OpenAccount,
@@ -49,8 +52,9 @@ function isPayoutOfRecord({ items, whose }: OpenAccount, match: Match): boolean 
 }
 
 /**
- * Whether a match stays when a record lowers its credit. The member then gets a new bill with the usual term. A share
- * that is partly open keeps its due date, so it must not grow.
+ * Whether a match stays when a record lowers its credit. The member then gets a new bill with the usual time to pay.
+ * This holds for money that was paid out. It also holds for the payer's own share while a part of it is open, since
+ * that share would otherwise grow under its old due date.
  */
 export function outlastsCorrection(account: OpenAccount, match: Match): boolean {
   const bill = getOrThrow(account.items, match.debit);

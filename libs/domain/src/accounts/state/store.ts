@@ -1,5 +1,6 @@
-// What a book's own account says about its store: the deposits on empties, and the leftovers that were written off.
-// It knows only amounts, in minor units, and no articles.
+// Sums what order rounds and purchases have left in the association's store: deposits on empty crates and bottles, and
+// leftover goods that were written off. Both are read from the transfers on the book's own account. A transfer goes
+// from the ledger account `against` to the account `to`. Amounts are in minor units.
 import { sumBy } from 'es-toolkit';
 import { money } from '@jointly/kernel';
 import type { Action, NewItem } from '../events';
@@ -37,8 +38,9 @@ export const sumOtherLeftovers = (state: AccountState, action: Action): number =
 export const soldPartId = (itemId: string): string => `${itemId}_sold`;
 
 /**
- * A correction can't take back a write-off that a sale has taken back already. That part goes to the reserve, and is
- * used first if the joint action's leftovers rise again. Any other transfer stays whole.
+ * Divides a correction of leftovers, so that no write-off is taken back twice. Example: leftovers of 30 were written
+ * off, and a later sale took 20 of that back. If a correction now removes the 30, it lowers the loss by 10 and adds 20
+ * to the reserve. If the leftovers rise again, the reserve returns these 20 first. Any other transfer stays whole.
  */
 export function splitOffSoldPart(account: OpenAccount, transfer: NewItem): NewItem[] {
   const { itemId, action, amount } = transfer;

@@ -4,6 +4,7 @@
 import { sum, sumBy, uniq } from 'es-toolkit';
 import { latest, sumMinor, type Instant } from '@jointly/kernel';
 
+/** A change of an item's open amount, in minor units. Its changes up to a date add up to what was open then. */
 export interface OpenChange {
   readonly minor: number;
   /** Its own accounting date, even if that is in a closed year. */
@@ -20,7 +21,11 @@ interface LinkedItem {
 
 const sumOpenAt = ({ changes }: LinkedItem, at: Instant): number => sumMinor(changes.filter(({ date }) => date <= at));
 
-/** Shares the balance among the items of its side: first as far as they were open, and then up to their amounts. */
+/**
+ * Calculates what was really open of each item at a date. If a bill of 100 and a payment of 60 both seem open, this
+ * gives 40 and 0. A balance that the party owes goes to its debts, and any other to its credits: first as far as each
+ * seemed open, and then up to its amount. Returns undefined if the items of that date are too small for the balance.
+ */
 function shareBalance(items: readonly LinkedItem[], at: Instant): number[] | undefined {
   const balance = sumBy(items, (item) => Math.sign(item.minor) * sumOpenAt(item, at));
   let rest = Math.abs(balance);
@@ -42,6 +47,7 @@ export function listMissingChanges(items: readonly LinkedItem[], from: Instant) 
   const dates = uniq(items.flatMap(({ changes }) => changes.map(({ date }) => latest(date, from)))).sort();
   const rightAmounts = dates.map((date) => ({ date, parts: shareBalance(items, date) }));
   return items.flatMap((item, index) => {
+    // A gap is the right open amount less the stored one. Each date needs the change of the gap since the date before.
     const gaps = rightAmounts.map(({ date, parts }) => (parts ? (parts[index] ?? 0) - sumOpenAt(item, date) : 0));
     return dates
       .map((date, step) => ({ itemId: item.itemId, date, minor: (gaps[step] ?? 0) - (gaps[step - 1] ?? 0) }))

@@ -78,6 +78,7 @@ const tookPart = (purchase: Purchase, enterprise: EnterpriseId, quantity: Quanti
   times: quantity.value === '0' ? [] : listArrivals(purchase),
 });
 
+/** States the cost of the goods that no member took, if there are or were any. */
 function stockFacts(before: Purchase, purchase: Purchase, eventTime: Instant): ResultFact[] {
   const leftovers = calculateSurplusCost(purchase);
   const hadSurplus = before.invoices.some(({ sharedBy, sharedBefore }) =>

@@ -58,6 +58,7 @@ interface Exhibiting {
   readonly enterpriseIds?: readonly EnterpriseId[];
 }
 
+/** Who had a stand if the command names nobody: those named at an earlier end, or else all who joined a fair. */
 function listUsualExhibitors(campaign: Campaign, isCancellation: boolean, known: FundingLookups) {
   const namedBefore = campaign.ended?.enterpriseIds ?? [];
   const wasHeld = campaign.ended && campaign.ended.reason === undefined;
@@ -71,7 +72,7 @@ const haveContributed: CampaignRule<Exhibiting, MoneyLookups> = (_campaign, { da
   return index < 0 ? undefined : noSuch('contributor', `enterpriseIds.${index}`);
 };
 
-/** An end closes an open funding for good, so those who joined could never be billed. */
+/** A fair can't end while members can still join. That would close its funding, and nobody could be billed. */
 const fairIsBilled: CampaignRule<{ readonly reason?: string }, MoneyLookups> = (_campaign, { data }, { funding }) => {
   if (!findOpenFunding(funding.state)?.fixedPledge || data.reason !== undefined) return undefined;
   return inputRefusal('reason', 'is needed to cancel the fair. To end it, wait until its funding is closed');

@@ -1,10 +1,14 @@
+// Checks a trade fair's deadline for joining (`closesAt`), its day (`heldAt`) and the total of its budget.
 import { days, inputRefusal, later, money, sumAmounts, type Instant } from '@jointly/kernel';
 import { moneyRefusal } from '../../joint-action/amounts';
 import type { BudgetLine, FairTerms } from './events';
 import { refusal } from './refusals';
 import type { Campaign } from './state';
 
-/** Refuses terms that nobody could join. `prefix` leads to them in the input. */
+/**
+ * Refuses terms that nobody could join.
+ * @param prefix the path of the terms in the input, such as "fair.", so that a refusal names the right field
+ */
 export function fairRefusal(
   { currency }: Pick<Campaign, 'currency'>,
   { lines, closesAt, heldAt }: FairTerms & { readonly lines: readonly BudgetLine[] },

@@ -1,4 +1,6 @@
-// The short way of a campaign. A fair's terms are approved and corrected with its budget.
+// Opens a joint visit to a trade fair in one step. A fair is a campaign with a day, a place and a minimum of members,
+// who pay equal shares. The command opens the campaign and proposes its budget. These terms are approved and corrected
+// together with that budget.
 import type { Static } from '@sinclair/typebox';
 import { accept, defineCommand, money, newId, optional, sumAmounts, type Policy } from '@jointly/kernel';
 import { bookOwnerCanAct, coordinatorsOnly, type AssociationLookups } from '../../authority';

@@ -1,4 +1,5 @@
-// The costs that are entered with a campaign's end. If one exceeds its line, the whole end waits for approval.
+// The command that ends a campaign, such as a fair, can list its last bills. This file checks and records them. If one
+// exceeds its line of the budget, the whole command waits for a second person.
 import type { Static } from '@sinclair/typebox';
 import {
   described,

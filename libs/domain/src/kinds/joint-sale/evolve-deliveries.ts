@@ -1,4 +1,5 @@
-// How deliveries and their advances change a sale.
+// How deliveries change the state of a joint sale. A member may be credited an advance when its goods are weighed,
+// before the buyer pays.
 import { addMoney, ifSet } from '@jointly/kernel';
 import { lotsAfterCorrection } from './corrected-lots';
 import type { SaleData } from './events';
@@ -6,6 +7,7 @@ import { noteAdvanceItem } from './moved-days';
 import { withOpenItem } from './open-items';
 import { creditedTo, ofMembers, withoutSharedProceeds, type Sale } from './state';
 
+/** Adds a delivery in place of the one that it `corrects`. A quantity of zero only removes that one. */
 export function withDelivery(sale: Sale, data: SaleData<'SaleDelivered'>): Sale {
   const { enterpriseId, deliveryId, corrects, grade, quantity, weighedAt, plots, amount, creditId, tradedAt } = data;
   const earlierEntry = sale.deliveries.get(corrects ?? '');
@@ -26,6 +28,7 @@ export function withDelivery(sale: Sale, data: SaleData<'SaleDelivered'>): Sale 
   return withAdvance({ ...sale, deliveries, lots: lotsAfterCorrection(sale, data) }, data);
 }
 
+/** Adds an advance to the member's credits. The proceeds then have to be shared again. */
 export function withAdvance(
   sale: Sale,
   { enterpriseId, amount, creditId }: SaleData<'SaleDelivered' | 'SaleAdvanceCorrected'>,

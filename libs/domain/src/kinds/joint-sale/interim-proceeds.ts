@@ -1,5 +1,8 @@
-// States what members have got from a sale whose goods are all judged, while no final sharing counts. That is so if the
-// buyer has paid only a part, or owes something again.
+// Calculates what members have earned from a joint sale that is not finally settled, for their results. The buyer has
+// accepted or rejected ("judged") all goods, and some proceeds were shared. But it has paid only a part, or owes
+// something again after a correction.
+//
+// Example: the buyer was billed 1,000, and the 600 that it has paid were shared. `price` is 1,000, and `shared` 600.
 import { sumBy } from 'es-toolkit';
 import { gatePrice, noProceeds, sumAmounts, type AmountAlone, type SaleProceeds } from '@jointly/kernel';
 import { taxOfLot } from './invoice';
@@ -10,6 +13,7 @@ import { creditedTo, type Sale } from './state';
 
 type Share = ReturnType<typeof listShares>[number];
 
+/** Whether the sale is in that state. It is not while a correction of the traders' prices (`gateCorrection`) waits. */
 export function hasInterimProceeds(sale: Sale): boolean {
   const { shared, credits, gateCorrection } = sale;
   const wasShared = shared !== undefined || credits.some(({ share }) => share !== undefined);
@@ -18,11 +22,11 @@ export function hasInterimProceeds(sale: Sale): boolean {
   return !wasFinal || !isPaidAsBilled(sale);
 }
 
-/** The association's own charges. */
+/** Sums the costs without a supplier, which are the association's commission. */
 export const sumCommission = ({ costs }: Sale): number =>
   sumAmounts([...costs.values()].filter(({ supplierId }) => supplierId === undefined));
 
-/** Goods without a traders' price have no baseline. */
+/** What a trader at the farm gate would have paid the member, if that is known. It is HARD if it is proven. */
 export function listGateBaselines(
   { alone, quantity }: Pick<Share, 'alone' | 'quantity'>,
   isHard = true,
@@ -31,7 +35,10 @@ export function listGateBaselines(
   return hasGatePrice ? [{ basis: gatePrice, class: isHard ? 'HARD' : 'SOFT', minor: alone.minor }] : [];
 }
 
-/** A member keeps its share if a bill is open again. Money that came after the last sharing is not the member's yet. */
+/**
+ * A member's proceeds before costs, as far as they were credited to it. It keeps its last share if a bill is open
+ * again. Money that came after the last sharing does not count yet.
+ */
 function findSharedProceeds(sale: Sale, { enterpriseId, proceeds, costs }: Share): number {
   const { inAll, share } = creditedTo(sale, enterpriseId);
   return Math.min(inAll.minor + costs.minor, Math.max(proceeds.minor, share?.proceeds.minor ?? 0));

@@ -1,4 +1,7 @@
-// A corrected time of weighing moves all that was dated by it: the advance, the lot's bill and tax, costs and proceeds.
+// A joint sale counts in the books on the day when its goods were weighed. If that time is corrected, say from 5
+// January to 17 December, all that it dated moves too: the member's advance, the buyer's bill for the lot, the costs
+// and the shared proceeds. This file lists these moves. Each names the accounts (`parties`), the postings (`sourceIds`)
+// and both days. `creditor(action)` is the book's own account.
 import { compact } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import { followLast, moveDays, withMovedDay } from '../../accounts/settlement/moved-days';
@@ -13,6 +16,10 @@ type Weighing = Pick<SaleData<'SaleDelivered'>, 'corrects' | 'movedFrom' | 'weig
 /** The time of each delivery before and after the correction. */
 type Weighings = ReadonlyMap<string, DayChange>;
 
+/**
+ * Returns the date fields for the event of a corrected delivery, or undefined if nothing moves. The wrong entry is
+ * named in `corrects`, or in `movedFrom` if it was made for another member.
+ */
 export function followWeighing(sale: Sale, { corrects, movedFrom, weighedAt, quantity }: Weighing) {
   const wrongId = corrects ?? movedFrom;
   const wrongDelivery = sale.deliveries.get(wrongId ?? '');
@@ -34,6 +41,7 @@ export function followWeighing(sale: Sale, { corrects, movedFrom, weighedAt, qua
   };
 }
 
+/** A lot is the deliveries that go to the buyer together. It has the day of the last one. */
 const followLot = ({ result, deliveries }: Lot, weighings: Weighings): DayChange =>
   followLast(result?.tradedAt, compact(deliveries.map(({ deliveryId }) => weighings.get(deliveryId))));
 
@@ -68,6 +76,7 @@ function moveProceeds(sale: Sale, weighings: Weighings): PossibleMove[] {
   });
 }
 
+/** Applies the moves to the sale's own state, so that later corrections get the new days. */
 export function withMovedDays(sale: Sale, moves: MovedDays | undefined): Sale {
   if (!moves) return sale;
   const { lots, costs, credits, datedSharings } = sale;

@@ -84,6 +84,7 @@ function sharedCharges(_before: JointSaleState, { data, occurredAt }: RecordedEv
   return [charged(sale, 'shared', 0 - sumCommission(sale), at)];
 }
 
+/** States what members have earned while the buyer has paid only a part, and clears that afterwards. */
 function interimProceeds(state: JointSaleState, { type, occurredAt: at }: RecordedEvent, sale: Sale): ResultFact[] {
   const before = requireExisting(state);
   if (!hasInterimProceeds(sale) && !hasInterimProceeds(before)) return [];
@@ -93,7 +94,10 @@ function interimProceeds(state: JointSaleState, { type, occurredAt: at }: Record
   return [{ fact: 'proceeds', action: actionOf(sale), at, ...proceeds }];
 }
 
-/** A shared gain counts again when reopened deliveries end. One that 0.6 shared waits for the next sharing, as it did. */
+/**
+ * A shared gain counts again when reopened deliveries end. If a release up to 0.6 shared it, the sale has no
+ * `datedSharings`, and the gain waits for the next sharing.
+ */
 function endedDeliveries(before: JointSaleState, event: RecordedEvent, sale: Sale): ResultFact[] {
   return sale.datedSharings ? changedGains(before, event, sale) : interimProceeds(before, event, sale);
 }

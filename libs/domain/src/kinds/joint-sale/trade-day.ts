@@ -1,4 +1,6 @@
-// A sale counts in the books when its goods were weighed.
+// The days on which the parts of a joint sale count in the books. A lot, which is the deliveries that go to the buyer
+// together, counts at its last weighing. A cost counts at the last weighing of the sale. A correction keeps the day of
+// what it corrects.
 import type { Instant } from '@jointly/kernel';
 import { dateTrade, type TradeDay } from '../../accounts/settlement/trade-day';
 import { sumCommission } from './interim-proceeds';
@@ -28,6 +30,7 @@ export function dateProceeds(sale: Sale): TradeDay {
   return isOfEarlierRelease ? {} : dateTrade(times);
 }
 
+/** Notes which lots dated a sharing of proceeds, so that it can move if one of their weighings is corrected. */
 export function addDatedSharing(sale: Sale, shareId: string, tradedAt: Instant): DatedSharing[] {
   const lotIds = [...findSharedLots(sale).keys()].sort();
   return [...(sale.datedSharings ?? []), { shareId, tradedAt, lotIds, commission: sumCommission(sale) }];

@@ -86,7 +86,10 @@ function postMemberDebt(data: RoundData<'RoundMemberBilled'>) {
   return postDebt(member, { ...debt, undoes, corrects: true, ...(isRevision && { revises: true }) });
 }
 
-/** A refund that stayed would pay a rest of the bill, which would then count as a kept commitment. */
+/**
+ * Takes refunds for empties back together with their bill. Otherwise a refund would settle a rest of that bill, and
+ * this would count as a payment in the member's record.
+ */
 function postCancelledRefunds(data: RoundData<'RoundMemberBilled'>): Reaction[] {
   const { enterpriseId, memberInvoice, cancelsRefunds = [] } = data;
   return cancelsRefunds.flatMap(({ billingId, minor }) => {

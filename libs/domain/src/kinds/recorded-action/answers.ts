@@ -1,4 +1,6 @@
-// A record claims no consent. Each member may confirm its own part, or object to it.
+// Members' answers to a record, which is a joint action that was entered afterwards. Nobody has asked them before, so
+// each may confirm its own part or object to it. A split is an expense that a member paid and entered itself, to share
+// it with others.
 import { isEqual, omit } from 'es-toolkit';
 import { accept, daysAfter, Decimal, inputRefusal, recordAs, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { isWithinMandate } from '../../authority';
@@ -26,7 +28,7 @@ const hasPart: RecordRule<ByEnterprise> = ({ current, split }, { data }) => {
   return split ? noSuch('record', 'recordId') : noSuch('participant', 'enterpriseId');
 };
 
-/** If a payer is repaid, confirming is what makes the member owe its share. */
+/** What the member agrees to pay by confirming, in minor units. The delegate's mandate has to cover it. */
 function calculateCommitment({ enterpriseId }: ByEnterprise, { current }: RecordedAction): Decimal {
   const part = findPart(current, enterpriseId);
   const isAsked = part && current && listAskedMembers(current).includes(enterpriseId);

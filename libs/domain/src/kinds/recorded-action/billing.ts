@@ -1,4 +1,5 @@
 // What a billed record makes each party owe, and when a record may be billed.
+// An "outlay" is what a member paid to the supplier for the others.
 import { groupBy, partition } from 'es-toolkit';
 import {
   ifSet,

@@ -1,5 +1,6 @@
-// An estimate moves no money and proves no saving, so it needs no third person. The mark `isEstimate` is stored,
-// since the audit judges records without it by the stricter rule under which they were approved.
+// An estimate is a past joint action that officers record without bills and papers. It moves no money and proves no
+// saving. So two officers are enough, even if their own firms have a stake in it. The mark `isEstimate` is stored,
+// since older records needed an impartial third person in that case, and the audit still checks them for it.
 import { compact } from 'es-toolkit';
 import { inputRefusal, type Refusal } from '@jointly/kernel';
 import type { SavingPapers } from '../../joint-action/proof-of-saving';

@@ -1,4 +1,8 @@
-// What members owe each other after some of them paid for a record outside the books. Amounts are in minor units.
+// Calculates what members owe each other after some of them paid a supplier for the group, outside the association's
+// books. A share is owed once its member has confirmed it. Amounts are in minor units.
+//
+// Example: A paid 90 for A, B and C. B has confirmed and repaid 10, so its `share` is 30, and 20 are `open`. C has not
+// answered, so its 30 are `unconfirmed`, and nothing is open.
 import { getOrAdd, type EnterpriseId, type Money } from '@jointly/kernel';
 import { isPartConfirmed, type AnsweredPart } from '../../joint-action/record-confirmation';
 import type { RecordShare } from './shares';
@@ -29,6 +33,7 @@ export interface AgreedDebts {
   readonly agreedDebts?: Readonly<Record<string, number>>;
 }
 
+/** A version of the record, with who paid (`paidBy`) and each member's share and answer (`parts`). */
 interface PaidVersion extends Pick<RecordStatement, 'settlement' | 'splitBy' | 'isRepaid'>, AgreedDebts {
   readonly paidBy?: readonly { readonly enterpriseId: EnterpriseId; readonly amount: Money }[];
   readonly parts: readonly (Pick<RecordShare, 'enterpriseId' | 'amount' | 'tax'> & AnsweredPart)[];
@@ -39,8 +44,9 @@ export const keyOfPair = ({ debtorId, creditorId }: Pair): string => `${debtorId
 const reverse = ({ debtorId, creditorId }: Pair): Pair => ({ debtorId: creditorId, creditorId: debtorId });
 
 /**
- * An outlay settles its payer's own share first. The other shares go to the payers in the order of the rows. Answers
- * play no part in that, so nobody's answer changes whom another member owes.
+ * Says who owes whom. What a payer paid covers its own share first. The other shares go to the payers in the order of
+ * the rows. If A paid 50 and B 40 for three shares of 30, C owes A 20 and B 10. Answers only decide how much of that is
+ * `agreed`, so nobody's answer changes whom another member owes.
  */
 function* assignToPayers(version: PaidVersion | undefined) {
   if (version?.settlement !== 'OUTSIDE' || !version.paidBy || version.isRepaid) return;
@@ -63,7 +69,10 @@ function* assignToPayers(version: PaidVersion | undefined) {
   }
 }
 
-/** A confirmed debt may have offset another. So its debtor can't end it alone, by objecting or by ignoring a rise. */
+/**
+ * Stores what is confirmed so far, before an answer or a correction. A confirmed debt may have offset another. So its
+ * debtor can't end it alone, by objecting or by not confirming a higher share.
+ */
 export function keepAgreedDebts(version: PaidVersion | undefined): AgreedDebts {
   const entries = [...assignToPayers(version)].map((debt) => [keyOfPair(debt), debt.agreed] as const);
   return entries.length > 0 ? { agreedDebts: Object.fromEntries(entries) } : {};
@@ -79,7 +88,10 @@ export const listAskedMembers = (version: PaidVersion): EnterpriseId[] =>
     ? version.parts.map(({ enterpriseId }) => enterpriseId)
     : [...assignToPayers(version)].map(({ debtorId }) => debtorId);
 
-/** Lists the debts of one record. Repayments outlast every version, so an excess is a debt in the other direction. */
+/**
+ * Lists the debts of one record. Repayments stay when it is corrected. If B repaid 30 and its share falls to 25, the
+ * payer owes B 5.
+ */
 export function listMemberDebts(version: PaidVersion | undefined, repayments: readonly Repayment[] = []): MemberDebt[] {
   const debts = new Map<string, Pair & { share: number; unconfirmed: number; repaid: number }>();
   const debtOf = (pair: Pair) => getOrAdd(debts, keyOfPair(pair), () => ({ ...pair, ...noDebt }));
@@ -119,8 +131,8 @@ export function withRepayment(
 }
 
 /**
- * Offsets what two members owe each other in several records, in the order given. Only the net sum stays open, so one
- * payment and one mark settle both directions.
+ * Offsets what two members owe each other in several records, in the order given. If B owes A 30 and A owes B 20, only
+ * 10 stay open. So one payment settles both directions.
  */
 export function offsetDebts<Debt extends MemberDebt>(debts: readonly Debt[]): (Debt & { readonly offset: number })[] {
   const counterclaims = new Map<string, { rest: number }>();

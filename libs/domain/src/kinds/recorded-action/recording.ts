@@ -84,7 +84,7 @@ const isNewOrCorrection: RecordPolicy = ({ data, actor }, state) => {
   return isOnlyEntry && !state.current ? undefined : refusal('ALREADY_RECORDED');
 };
 
-/** In a split, only a member's own word binds it. */
+/** Officers can overrule an objection to a member's split (`upholds`) only if the objector had confirmed its debt. */
 const respectsSplit: RecordPolicy = ({ data }, state) => {
   if (state.status === 'ABSENT' || !state.split) return undefined;
   if (!state.current) return noSuch('record', 'corrects');

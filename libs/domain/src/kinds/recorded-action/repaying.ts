@@ -1,4 +1,6 @@
-// A member marks what other members have repaid it. Nothing is posted, and nobody's reliability changes.
+// A member that paid a supplier for others notes what they have repaid it. Such a "mark" states the total so far: after
+// 10 and another 20, it says 30. The money passes outside the books, so nothing is posted, and nobody's reliability
+// changes.
 import { uniq } from 'es-toolkit';
 import type { Static } from '@sinclair/typebox';
 import { accept, described, inputRefusal, money, named, optional } from '@jointly/kernel';
@@ -48,7 +50,7 @@ function listNewMarks(record: RecordedAction, { enterpriseId, repayments = [] }:
   return marks.filter(({ total, debt }) => total.minor !== debt.repaid);
 }
 
-/** Others don't learn that a split or a waiting record exists. */
+/** Only a member that is or was owed something can mark. Others are not even told that the record exists. */
 const isCreditor: Rule = (record, { data }) =>
   listDebts(record).some(({ creditorId }) => creditorId === data.enterpriseId)
     ? undefined
@@ -59,7 +61,10 @@ const namesEachOnce: Rule = (_record, { data: { repayments = [] } }) =>
     ? undefined
     : inputRefusal('repayments', 'must name each member only once');
 
-/** Only those who know the shares can mark an unconfirmed one. Other payers could find it out by trying amounts. */
+/**
+ * A mark can't exceed the debt. A share that its debtor has not confirmed counts only for a sender who knows it: a
+ * coordinator, or the member that typed it. Other payers could find it out by trying amounts.
+ */
 const fitsDebts: Rule = (record, command, known) => {
   const { currency } = requireExisting(known.association.state);
   const isCoordinator = requiresRole('COORDINATOR')(command, record, known) === undefined;

@@ -1,3 +1,6 @@
+// Connects records with accounts, as a table of reactions to events. A record is a joint action that was entered
+// afterwards. `FollowRecord` makes an account take over the record's present day, invoice number and the member's
+// answer. `MoveDisputedLoss` corrects tax and income after a dispute.
 import { isOfRecord, isOutlay, outlayPart } from '../../accounts/chart';
 import type { AccountEvent, Action, Party } from '../../accounts/events';
 import { memberParty, ownAccount, postDebt, postTransfer } from '../../accounts/settlement/postings';
@@ -13,7 +16,7 @@ export const recordSettlementProcess = defineProcessManager<RecordedActionEvent 
   RecordedActionWithdrawn: ({ data }) => postDecision(data),
   RecordedActionConfirmed: ({ data }) => followRecord(data, [memberParty(data.enterpriseId)]),
   RecordedActionObjectedTo: ({ data }) => followRecord(data, [memberParty(data.enterpriseId)]),
-  // Release 0.6 noted an objection after a confirmation like this, and that command is not repeated.
+  // Release 0.6 noted an objection only as the end of a confirmation. So the account reads the answer again.
   RecordAnswerNoted: ({ data: { party, action, isConfirmed, isObjected } }) =>
     isConfirmed || isObjected ? [] : [{ type: 'FollowRecord', data: { party, action } }],
   ItemPosted: ({ data }) =>
@@ -47,6 +50,7 @@ const postDecision = (decision: Decision): Reaction[] => [
   ...(mayChangeTaxOrIncome(decision) ? moveDisputedLoss(actionOf(decision), decision.accountsToUpdate) : []),
 ];
 
+/** For each part of the association's own share: the account that is credited (`against`) and debited (`to`). */
 const ledgerAccounts = {
   FEE: { against: 'reserve', to: 'action' },
   TAX: { against: 'tax', to: 'action' },

@@ -1,4 +1,8 @@
-// Divides each amount of a record among its members, exact to the minor unit.
+// Divides the goods, costs, tax, commission and grant of a recorded joint action among its members, exact to the minor
+// unit. `shareAmounts` at the end is the way in. The `statement` is what was entered: the totals, and rows for the
+// members.
+//
+// Example: two members took 30 and 70 kg. Goods of 200, freight of 10 and tax of 21 cost the first 60, 3 and 6.30.
 import { isEqual, sortBy } from 'es-toolkit';
 import { allocate, Decimal, money, type Currency, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { RecordRow, RecordStatement } from './statement';
@@ -6,7 +10,9 @@ import { createTaxWeigher, hasTaxRates, sumByRates } from './tax-rates';
 import { amountToShare, sumOwnAmounts, sumRowQuantities, weighForRest } from './totals';
 
 export type Member = { readonly id: EnterpriseId; readonly rows: readonly RecordRow[] };
+/** Gives a member's part of one amount, in minor units. */
 type PartOf = (member: Member) => number;
+/** Divides an amount by weights. Its name (`line`) and the record's day decide who gets an odd cent. */
 type Share = (line: string, minor: number | undefined, weigh: (member: Member) => Decimal | number) => PartOf;
 
 type Dated = Pick<RecordStatement, 'happenedAt' | 'tieBreakAt'>;
@@ -22,6 +28,7 @@ export function keepOddCents<Statement extends RecordStatement>(after: Statement
 const findRowTax = ({ rows, rowTaxes }: RecordStatement, member: EnterpriseId) =>
   rowTaxes?.[rows.findIndex(({ enterpriseId }) => enterpriseId === member)];
 
+/** The figures on which the members' tax depends, for comparing two versions. */
 const describeTaxBasis = (statement: RecordStatement) => [
   [amountToShare(statement), statement.costs?.minor ?? 0, statement.tax?.minor],
   sortBy(statement.rows, ['enterpriseId']).map(({ enterpriseId, amount, taxRate }) => [
@@ -31,7 +38,10 @@ const describeTaxBasis = (statement: RecordStatement) => [
   ]),
 ];
 
-/** If officers correct or bill a split and leave its amounts alone, each member keeps the share that it confirmed. */
+/**
+ * An expense that a member entered can state the tax of each row (`rowTaxes`). If officers correct or bill it and leave
+ * its amounts alone, these stay. So each member keeps the share that it confirmed.
+ */
 export function keepRowTaxes<Statement extends RecordStatement>(after: Statement, before?: RecordStatement): Statement {
   if (!before?.rowTaxes || !isEqual(describeTaxBasis(before), describeTaxBasis(after))) return after;
   return { ...after, rowTaxes: after.rows.map(({ enterpriseId }) => findRowTax(before, enterpriseId)) };
@@ -48,8 +58,9 @@ function createSharer(statement: RecordStatement, members: readonly Member[], cu
 }
 
 /**
- * Weighs the tax so that it evens out the odd cents of goods and costs. Three members then repay 40.00 each of 100.00
- * and 20.00 of tax. Records without payers to repay keep the cents that earlier releases calculated.
+ * Weighs the tax so that it evens out the odd cents of goods and costs. A member's weight is its exact share with tax,
+ * less its rounded share without. Goods of 33.34, 33.33 and 33.33 bear 6.66, 6.67 and 6.67 of a tax of 20.00, so each
+ * repays 40.00. Records without payers to repay don't use this, and keep the cents of earlier releases.
  */
 function createEvenWeigher(statement: RecordStatement, netOf: PartOf) {
   const { rows, costs, tax } = statement;

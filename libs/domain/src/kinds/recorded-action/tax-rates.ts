@@ -1,4 +1,7 @@
-// A record states the invoice's whole tax. Rows with a rate bear their own part of it, and all else shares the rest.
+// Shares and checks the tax of a recorded purchase whose rows have different rates. The record states the invoice's
+// whole tax. Rows with a rate bear their own part of it. Freight and the rows without a rate share the rest.
+//
+// Example: rows of 100 at 7 % and 100 at 19 % account for 26.00. Of a tax of 27.90, that leaves 1.90 for the freight.
 import { Decimal, money, sumDecimalsBy, type Currency, type Refusal } from '@jointly/kernel';
 import { refusal } from './refusals';
 import type { RecordRow, RecordStatement } from './statement';
@@ -30,6 +33,7 @@ export function sumByRates(statement: RecordStatement) {
 /** A supplier may round the tax of each article, and a row may stand for many. This is in minor units. */
 const roundingPerRow = 5;
 
+/** Apart from rounding, the rest of the tax must lie between zero and the value that bears it. */
 export function taxRatesRefusal(statement: RecordStatement, currency: Currency): Refusal | undefined {
   if (!hasTaxRates(statement)) return undefined;
   const { taxByRates, valueWithoutRate } = sumByRates(statement);

@@ -1,4 +1,5 @@
-// The sums of a record's figures.
+// The sums of a recorded joint action. Its `amount` is the price of all goods, and a member's row may state its own
+// part of that. With an amount of 100 and one row that states 40, the other rows share 60.
 import { sumBy } from 'es-toolkit';
 import { Decimal, money, sumDecimalsBy, type Currency, type Money } from '@jointly/kernel';
 import type { RecordRow, RecordStatement } from './statement';

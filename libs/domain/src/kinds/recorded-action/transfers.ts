@@ -1,4 +1,5 @@
-// The association's own part in a billed record: its fee, the tax that it owes or gets back, and its turnover.
+// Calculates the association's own part in a joint action that was recorded afterwards and billed: its fee, the tax
+// that it owes or gets back, and its turnover. These amounts are booked as transfers between its ledger accounts.
 import { sumBy } from 'es-toolkit';
 import { money, type Currency } from '@jointly/kernel';
 import { calculateRecordShares, getBillingTerms } from './shares';
@@ -22,7 +23,10 @@ export function calculateOwnShare(statement: RecordStatement | undefined, curren
   return { FEE: fee, TAX: sumBy(shares, ({ tax }) => tax.minor), RECOVERED_TAX: statedTax };
 }
 
-/** Lists the differences for each day. So a corrected day moves the whole amounts. */
+/**
+ * Lists what a new version changes on each day. A fee that rises from 5 to 7 gives 2. If the day is corrected too, it
+ * gives -5 on the old day and 7 on the new one.
+ */
 export function listTransferChanges({ before, after, currency }: RecordChange) {
   const days = new Set([after, before].flatMap((version) => version?.happenedAt ?? []));
   return [...days].flatMap((datedAt) => {

@@ -28,6 +28,7 @@ export function countApprovalsNeeded({ after, currency }: RecordChange, { rules 
   return isLikeAward ? rules.awardApprovals : 1;
 }
 
+/** Whether the person is a coordinator or treasurer for this cluster, and no development agent. */
 export const keepsBooksOf = (
   { clusterId }: Pick<RecordStatement, 'clusterId'>,
   actor: PersonId,

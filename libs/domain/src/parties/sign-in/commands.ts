@@ -38,7 +38,7 @@ const codeLifetime = days(3);
 /** The second officer of a new association may come much later, and there are no two people to give them a code. */
 const firstLinkLifetime = days(14);
 
-/** Of all whole codes, only the links from the setup form last this long. */
+/** Whether this is a link from the setup form. It is recognized by its longer lifetime. */
 export const isFirstLink = ({ isOwn, handedOut }: SignInSheet): boolean =>
   Boolean(isOwn && handedOut && handedOut.expiresAt === later(handedOut.at, firstLinkLifetime));
 

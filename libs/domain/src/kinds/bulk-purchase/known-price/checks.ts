@@ -43,7 +43,7 @@ const keepsGoods: StatementRule = ({ invitations, item, terms }, { data }) =>
     ? undefined
     : refusal('GOODS_ARE_FIXED');
 
-/** Nor does it protect against the tax that a registered association adds on top. */
+/** A maximum price does not limit the tax that a registered association adds. So no rate may rise after an order. */
 const raisesNoAddedTax: StatementRule = (purchase, { data }, { association }) => {
   const salesTax = findOutputTax(purchase, getRules(association));
   if (salesTax === undefined || purchase.commitments.isEmpty()) return undefined;

@@ -1,3 +1,7 @@
+// Calculates the "deal" that members see before they order: the price of one unit with all costs and tax, beside the
+// price of buying alone. It assumes that the purchase just reaches its minimum.
+//
+// Example: at least 100 kg at 2.00, with freight of 20.00 by quantity and 10 % tax, give 2.42 per kg.
 import { Type, type Static } from '@sinclair/typebox';
 import {
   Decimal,
@@ -42,11 +46,14 @@ export function calculateDeal(purchase: Purchase, salesTax: string | null): Stat
   const { terms, knownPrice, baselines, currency, item } = purchase;
   const minimum = quantityToDecimal(terms.minimumQuantity);
   const equalPart = inWholePacks(purchase, minimum.div(terms.minimumMembers).ceil());
+  // If members share some costs equally, the price depends on the size of one's order. It is then stated for an equal
+  // part of the minimum.
   const isByHead = poolCost(offer, purchase, minimum).byHead.gt(0);
   const taken = isByHead ? equalPart : minimum;
   const { landed, net, tax } = estimateBill(offer, purchase, smallestPool(purchase, taken), taken);
   const perUnit = (minor: Decimal | number) => pricePerUnit(new Decimal(minor), taken, currency);
   const total = perUnit(landed);
+  // `getTaxFactors` finds the tax that a registered association adds on top. It reads a quote, here for one unit.
   const quote = {
     quantity: { value: '1' },
     present: { total },

@@ -1,3 +1,5 @@
+// Estimates a member's cost before the invoice comes. A maximum price includes the supplier's tax that the association
+// can't reclaim, while shares of the order and prices alone are without tax. So costs are converted both ways.
 import { quantityToDecimal, type EnterpriseId, type Money, type Quantity, Decimal } from '@jointly/kernel';
 import { type Pool, estimateBill } from './pricing';
 import { type Purchase, type Share } from '../state/purchase';

@@ -1,4 +1,6 @@
-// Hands a member's parts of suppliers' invoices to the billing that all kinds share.
+// Turns a member's parts of suppliers' invoices into the lines and the tax of its bill. An "allocation" shares some
+// invoices among the members, and a purchase can have several. `salesTax` is set if the association is registered for
+// tax. It then charges tax itself. Otherwise it passes the supplier's tax on as a cost.
 import { money, type EnterpriseId, type Money, type Quantity, sumMinor } from '@jointly/kernel';
 import { correctingTaxes, reverseBilledLine, sumLines } from '../../../billing/correction';
 import { addTax, buildReliefLines } from '../../../billing/member-bill';
@@ -19,7 +21,7 @@ export interface MemberAllocation {
   readonly tax?: Money;
 }
 
-/** Adds the relief that brings a member's costs down to what it is charged. */
+/** Adds negative lines for what exceeds the maximum price: -10 if the costs are 110 and 100 are charged. */
 function withRelief({ purchaseId, currency }: Purchase, costs: readonly BilledLine[], charged: number) {
   const relief = money(sumMinor(costs) - charged, currency);
   const causes = sumLines(costs).filter(({ minor }) => minor > 0);
@@ -29,8 +31,8 @@ function withRelief({ purchaseId, currency }: Purchase, costs: readonly BilledLi
 }
 
 /**
- * Calculates what an allocation adds to a member's bill. The tax of a registered association is rounded on the whole
- * bill, however often costs were shared.
+ * Calculates what an allocation adds to a member's bill. A registered association bills the difference between the
+ * whole bill before and after, so that tax is rounded once. At 10 %, two parts of 1.04 bear 0.10 and then 0.11.
  */
 export function billMember(purchase: Purchase, member: MemberAllocation, salesTax: string | undefined) {
   const { enterpriseId, lines, relief, amount } = member;

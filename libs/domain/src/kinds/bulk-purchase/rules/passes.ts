@@ -1,4 +1,9 @@
 // A "pass" shares the lines of one invoice among the members that received goods (the "takers"), or reverses that.
+// The "holders" are the takers and, if goods are left over, the association.
+//
+// Example: an invoice has goods of 100.00 and 7.00 of tax that can't be reclaimed, and the fee is 5 %. A member that
+// received 30 of 100 kg pays 32.10 of it. If the terms state a rate of tax, its fee is 5 % of its own 30.00. Otherwise
+// the members share a fee of 5 % of 107.00.
 import {
   addMoney,
   allocate,

@@ -1,3 +1,5 @@
+// Calculates what members pay together under an offer. An offer has price tiers: the larger the joint quantity, the
+// later the tier that applies. A "landed" cost or price includes freight, all other charges and the association's fee.
 import { sortBy } from 'es-toolkit';
 import { Decimal, orThrow, quantityToDecimal, sumDecimalsBy, type EnterpriseId, type Quantity } from '@jointly/kernel';
 import { calculateBill } from '../../../billing/member-bill';
@@ -8,9 +10,6 @@ import { pricePerUnit, priceTimes, type UnitPrice } from '../../../framework/pri
 import { unitPriceAt, type Tier } from '../../../parts/tiers';
 import type { Offer, Purchase, Commitment } from '../state/purchase';
 import type { Priced } from '../state/exchange';
-
-// Calculates what members pay together under an offer. An offer has price tiers: the larger the joint quantity, the
-// later the tier that applies. A "landed" cost or price includes freight, all other charges and the association's fee.
 
 /** A joint quantity and the number of members that buy it. */
 export interface Pool {

@@ -1,3 +1,5 @@
+// Values the "surplus" of a purchase: goods that were accepted, but that no member took. The association pays for them.
+// If 110 kg cost 220.00 and members took 100 kg, the surplus cost 20.00.
 import { sumBy } from 'es-toolkit';
 import { Decimal, money } from '@jointly/kernel';
 import { associationBook } from '../../../framework/streams';
@@ -17,7 +19,11 @@ export function calculateSurplusCost(purchase: Purchase): number {
   });
 }
 
-/** What an allocation adds to the written-off surplus, given the purchase after it. The reserve pays other costs first. */
+/**
+ * Says by how much a billing changes the write-off for the surplus. Of all that the association bears (`borne`), it
+ * writes off what its reserve does not pay. If it bears 50 with a surplus of 20, and the reserve pays 35, that is 15.
+ * @param purchase the purchase after the billing
+ */
 export function leftoversField(purchase: Purchase) {
   const { borne, fromReserve, leftovers = 0, currency } = purchase;
   const writtenOff = borne > fromReserve ? Math.min(calculateSurplusCost(purchase), borne - fromReserve) : 0;

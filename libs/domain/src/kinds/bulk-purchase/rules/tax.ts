@@ -65,7 +65,10 @@ export function findOutputTax(purchase: Purchase, rules: { readonly salesTax?: s
   return allocationId === undefined ? outputTax(purchase, rules) : allocations.get(allocationId)?.taxRate;
 }
 
-/** Fixes the association's registration with terms that state a rate. It stays once maximum prices rely on it. */
+/**
+ * Terms with a rate of tax also store the association's own rate, if it is registered. That decides whether maximum
+ * prices include tax, so it stays once a member has committed.
+ */
 export function salesTaxField(terms: Terms, { association }: AssociationLookups, before?: Purchase) {
   if (terms.taxRate === undefined) return {};
   const isFixed = before?.terms.taxRate !== undefined && !before.commitments.isEmpty();

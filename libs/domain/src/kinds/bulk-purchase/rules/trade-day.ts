@@ -1,3 +1,5 @@
+// The day on which a purchase counts in the books: that of its last accepted delivery. An "allocation" shares
+// suppliers' invoices among the members, and bills them.
 import type { Instant } from '@jointly/kernel';
 import { dateTrade, type TradeDay } from '../../../accounts/settlement/trade-day';
 import type { Invoice, Purchase } from '../state/purchase';

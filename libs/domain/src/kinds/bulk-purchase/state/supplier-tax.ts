@@ -1,3 +1,5 @@
+// The tax on a member's parts of suppliers' invoices. An association that is registered for tax reclaims the supplier's
+// tax and charges its own. Any other passes the supplier's tax on.
 import { sumBy } from 'es-toolkit';
 import { Decimal } from '@jointly/kernel';
 import { associationBook } from '../../../framework/streams';

@@ -1,5 +1,6 @@
-// What a billing records about deposits and leftovers. Amounts are the round's totals in minor units, and include tax
-// unless the association is registered for it.
+// What the billing of an order round records about deposits on crates and bottles, and about leftover goods on the
+// association's shelf. Amounts are the round's totals in minor units, and include tax unless the association is
+// registered for it. `rules/deposit-claim.ts` and `rules/write-off.ts` calculate them, and have examples.
 import { Type, type Static } from '@sinclair/typebox';
 import { optional } from '@jointly/kernel';
 import { instantSchema, objectSchema, oneOfSchema } from '../../../framework/schemas';
@@ -22,6 +23,7 @@ export const billedDepositsSchema = objectSchema({
 });
 export type BilledDeposits = Static<typeof billedDepositsSchema>;
 
+/** Amounts that count in the books on another day than the round, such as that of a supplier's credit note. */
 export const datedPartsSchema = Type.Array(
   objectSchema({
     kind: oneOfSchema(['leftovers', 'deposits', 'regained']),
@@ -31,6 +33,7 @@ export const datedPartsSchema = Type.Array(
 );
 
 export const billedShelfSchema = objectSchema({
+  /** What members paid for leftovers from the shelf. */
   sales: Type.Integer(),
   /** The part of `sales` that takes a write-off back. */
   recovered: Type.Integer(),

@@ -1,4 +1,4 @@
-// The time when a round's goods arrived can be corrected.
+// An order round counts in the books on the day when its goods arrived. If that day is corrected, its bills move too.
 import type { Instant } from '@jointly/kernel';
 import { moveDays } from '../../../accounts/settlement/moved-days';
 import { creditor, memberParty } from '../../../accounts/settlement/postings';
@@ -16,6 +16,9 @@ export function followArrival({ roundId, billing, bills, postingIds = [] }: Roun
 export const redateBilling = ({ billing }: Round, tradedAt: Instant | undefined) =>
   tradedAt && billing?.tradedAt ? { billing: { ...billing, tradedAt } } : {};
 
+/**
+ * The time of arrival after a new count. The first recorded time is kept, since it says whether the supplier was late.
+ */
 export function dateReceipt({ receipt }: Round, correctedTime: Instant | undefined, occurredAt: Instant) {
   const receivedAt = correctedTime ?? receipt?.receivedAt ?? occurredAt;
   const firstReceivedAt = receipt?.firstReceivedAt ?? receipt?.receivedAt ?? receivedAt;

@@ -1,5 +1,9 @@
-// A deposit is neither a cost nor a gain. What a round pays for deposits beyond what it takes in is a claim of its
-// book, until a supplier's credit in any round settles it. Amounts are in minor units.
+// Calculates what an order round changes in the association's claim for deposits on crates and bottles ("empties"). A
+// deposit is neither a cost nor a gain. What a round pays for deposits beyond what it takes in is a claim, until a
+// supplier's credit in any round settles it. Amounts are in minor units.
+//
+// Example: the supplier invoices deposits of 30, members pay 30, and get 12 back for empties. The claim is 12. In a
+// later round, the supplier credits 15 without saying what for. Of that, 12 settle the claim, and 3 are a gain.
 import { clamp } from 'es-toolkit';
 import type { DatedPart } from '../../../accounts/settlement/own-share';
 import type { AccountState } from '../../../accounts/state/account';
@@ -25,6 +29,7 @@ function sumDepositsPaid(round: Round, articles: Articles, bills: Bills): number
   return sumInBooks(round, [...invoiced, ...billed.map((line) => ({ ...line, minor: -line.minor }))]);
 }
 
+/** Sums the credits on suppliers' invoices that go to the association. Free lines are those without an article. */
 function sumCredits(round: Round, isWanted: (line: FreeLine) => boolean = () => true): number {
   const credits = combineRecordedInvoices(round)
     .freeLines.filter(({ borneBy, amount }) => borneBy === 'ASSOCIATION' && amount.minor < 0)
@@ -33,6 +38,7 @@ function sumCredits(round: Round, isWanted: (line: FreeLine) => boolean = () => 
   return sumInBooks(round, credits);
 }
 
+/** Whether nobody said if a credit is a rebate or for empties. */
 const isUnmarked = ({ isRebate }: FreeLine): boolean => isRebate === undefined;
 
 /** Lists what the credits on each of the suppliers' papers change in the claim. */
@@ -51,7 +57,10 @@ export function listDepositCredits(round: Round, { settled }: BilledDeposits): D
 
 const noDeposits: BilledDeposits = { paid: 0, credits: 0, settled: 0, regained: 0 };
 
-/** Up to 0.6, a billing made deposits a cost and credits a gain. They stay so, and only further ones are a claim. */
+/**
+ * Finds the figures of the round's last billing. A billing of a release up to 0.6 has none, since it booked deposits as
+ * a cost and credits as a gain. Those amounts are reconstructed as `former`, and stay out of the claim.
+ */
 function findLastDeposits(round: Round, articles: Articles, bills: Bills, supplierTotal: number): BilledDeposits {
   const { billing } = round;
   if (!billing || billing.deposits) return billing?.deposits ?? noDeposits;
@@ -69,8 +78,8 @@ function findLastDeposits(round: Round, articles: Articles, bills: Bills, suppli
 export const sumClaimed = ({ paid, settled }: BilledDeposits = noDeposits): number => paid - settled;
 
 /**
- * The part of the round's credits for empties that may have come before their refunds. Members still hold such empties
- * of this round, or the credits exceed what the round paid.
+ * A supplier can credit empties before members are refunded for them. This estimates that part of the credits: the
+ * deposits that members still hold from this round, or the excess over what the round paid, if that is more.
  */
 function sumEarlyCredits(round: Round, articles: Articles, bills: Bills, paid: number): number {
   const heldByMembers = sumInBooks(round, listBilled(articles, bills, 'DEPOSIT', 'EMPTIES'));
@@ -79,7 +88,11 @@ function sumEarlyCredits(round: Round, articles: Articles, bills: Bills, paid: n
 
 type Flows = Pick<BilledDeposits, 'paid' | 'credits'> & { readonly early: number };
 
-/** Only a change of the round's own figures settles more or less, so that billing it again moves nothing else. */
+/**
+ * Calculates how much of the unmarked `credits` settles deposits, including deposits that were given up as lost. With a
+ * claim of 7 and 5 lost, a credit of 15 has 12 `settled`, of which 5 are `regained`. Only what changed since the `last`
+ * billing counts, so billing the round again moves nothing else.
+ */
 function settleCredits(last: BilledDeposits, { paid, credits, early }: Flows, account: AccountState): BilledDeposits {
   if (paid === last.paid && credits === last.credits) return last;
   const morePaid = paid - last.paid;
@@ -94,6 +107,7 @@ function settleCredits(last: BilledDeposits, { paid, credits, early }: Flows, ac
   return { paid, credits, settled, regained: last.regained + cameBack };
 }
 
+/** The round's deposit figures for a new billing. `account` is the book's own, which has the claim of all rounds. */
 export function calculateDeposits(
   round: Round,
   articles: Articles,

@@ -1,5 +1,6 @@
-// Returned empties follow a basket to the right member, as far as they can be from that basket. Any others are from
-// the wrong member's earlier baskets, and stay.
+// A basket that was entered for the wrong member can be moved to the right one. Returned crates and bottles ("empties")
+// follow it, as far as they can be from that basket. If it had 3 crates and the wrong member returned 5, then 3 move.
+// The other 2 are from that member's earlier baskets, and stay.
 import { partition, sumBy } from 'es-toolkit';
 import { Map } from 'immutable';
 import { Decimal, money, sumMinor, type EnterpriseId } from '@jointly/kernel';
@@ -20,6 +21,10 @@ function listMovable({ empties, ownEmpties }: Round, member: EnterpriseId): Arti
   }));
 }
 
+/**
+ * Lists the empties that follow the member's basket. Those of a named article move up to the quantity taken. Those that
+ * were entered only by the value of their deposit move as far as the basket's remaining deposits cover them.
+ */
 export function listMovedEmpties(round: Round, articles: Articles, member: EnterpriseId): ArticleQuantity[] {
   if (!round.empties?.has(member)) return [];
   const valueOf = (line: ArticleQuantity) => sumMinor(depositsOn(articles, [line]));
@@ -36,6 +41,7 @@ export function listMovedEmpties(round: Round, articles: Articles, member: Enter
   return moved.filter(({ quantity }) => quantity !== '0');
 }
 
+/** Moves the amount that a second person allowed to be refunded beyond the paid deposits. */
 function moveApprovedExcess({ beyondDeposits, currency }: Round, { fromEnterpriseId, enterpriseId }: MovedBetween) {
   if (!beyondDeposits?.has(fromEnterpriseId)) return {};
   const minor = sumBy([fromEnterpriseId, enterpriseId], (member) => beyondDeposits.get(member)?.minor ?? 0);

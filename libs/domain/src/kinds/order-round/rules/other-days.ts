@@ -1,5 +1,8 @@
-// A billing counts on the day of its round, with two exceptions. A supplier's credit for empties counts on the day of
-// its paper, and no write-off is taken back before it was made. Amounts are in minor units.
+// Finds the parts of a round's billing that don't count in the books on the day when its goods arrived (`tradedAt`):
+// - `deposits`: a supplier's credit for empty crates and bottles counts on the day of its paper.
+// - `leftovers`: a sale from the shelf reverses the write-off of leftovers, but not before that was made.
+// - `regained`: the same holds for deposits that were written off and came back.
+// Amounts are in minor units.
 import { clamp, sumBy, uniq } from 'es-toolkit';
 import { groupBy, latest, sumMinor, type Instant } from '@jointly/kernel';
 import type { DatedPart } from '../../../accounts/settlement/own-share';
@@ -13,7 +16,10 @@ import { listDepositCredits } from './deposit-claim';
 
 type Figures = Required<Pick<RoundData<'RoundBilled'>, 'deposits' | 'shelf'>>;
 
-/** Takes an amount back as early as it can from a day on, so that the write-offs are below zero on no day. */
+/**
+ * Reverses an amount of write-offs as early as possible, but so that their sum is below zero on no day. If 10 were
+ * written off on 1 March and 20 on 1 May, a sale of 25 on 1 April reverses 10 on that day and 15 on 1 May.
+ */
 function scheduleReversals(writeOffs: readonly Item[], amount: number, from: Instant) {
   if (amount <= 0) return [];
   const days = uniq(writeOffs.map((item) => latest(from, requireItemDate(item)))).sort();
@@ -24,7 +30,7 @@ function scheduleReversals(writeOffs: readonly Item[], amount: number, from: Ins
   return days.map((datedAt, index) => ({ datedAt, minor: takenBy(index) - takenBy(index - 1) }));
 }
 
-/** Leaves one part for each kind and day, and none of zero. */
+/** The differences for each kind and day, without those of zero. */
 function subtractParts(parts: readonly DatedPart[], earlierParts: readonly DatedPart[]): DatedPart[] {
   const signedParts = [...parts, ...earlierParts.map((part) => ({ ...part, minor: -part.minor }))];
   return [...groupBy(signedParts, ({ kind, datedAt }) => `${kind} ${datedAt}`).values()]
@@ -32,6 +38,7 @@ function subtractParts(parts: readonly DatedPart[], earlierParts: readonly Dated
     .filter(({ minor }) => minor !== 0);
 }
 
+/** Dates what the round's sales from the shelf reverse of other joint actions' write-offs. */
 function listRecovered(round: Round, { shelf }: Figures, account: AccountState, tradedAt: Instant) {
   if (shelf.recovered === 0) return [];
   const writeOffs = listOtherLeftovers(account, actionOf(round));

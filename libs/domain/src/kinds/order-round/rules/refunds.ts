@@ -32,7 +32,10 @@ function isRecount({ empties, bills }: Round, member: EnterpriseId, { lines, tot
   return total.minor > 0 || lines.every(({ kind, code }) => kind !== 'EMPTIES' || isCorrected(code));
 }
 
-/** A bill that loses all its charges takes its refunds along, the oldest first. Those for empties that stay are kept. */
+/**
+ * If a bill loses all its charges, its refunds are cancelled too, the oldest first. What the member is still owed for
+ * empties stays. Of refunds of 4 and 6, with 5 still owed, 4 and 1 are cancelled.
+ */
 function listCancelledRefunds({ refunds = [] }: MemberBill, rightBill: RightBill) {
   const keptCredit = -rightBill.sums.total;
   return refunds

@@ -1,5 +1,9 @@
-// Divides what the association bears in a round between its reserve and a write-off. Sales from the shelf first take
-// back the leftovers that the book wrote off. Amounts are in minor units.
+// Books the cost of an order round that members don't pay (`borne`). The association's reserve pays what it can, and
+// the rest is written off. Later sales from the shelf first reverse ("recover") such write-offs. Amounts are in minor
+// units.
+//
+// Example: leftovers cost 40 and the reserve has 25, so 15 are written off. The next round sells some of them for 20.
+// That recovers the 15, and adds 5 to the reserve.
 import { clamp, sumBy } from 'es-toolkit';
 import type { AccountState } from '../../../accounts/state/account';
 import { sumOtherLeftovers } from '../../../accounts/state/store';
@@ -13,7 +17,7 @@ export interface OwnBook {
   readonly reserve: number;
 }
 
-/** Leaves out the round's own leftovers at a lower price. */
+/** Sums what members pay for goods from the shelf. The round's own leftovers, sold at a lower price, don't count. */
 function sumShelfSales(round: Round, bills: Bills): number {
   if (!round.extras) return 0;
   const isFromShelf = ({ code = '' }) => round.extras?.get(code)?.source === 'SHELF';
@@ -37,6 +41,7 @@ function calculateReservePart({ billing }: Round, cost: number, reserve: number)
   return Math.min(cost, Math.max(0, reserve - earlierGain) + alreadyPaid);
 }
 
+/** `unsold` is the part of the round's write-off that is for leftovers, and that later sales can recover. */
 export function divideBorneCost(round: Round, bills: Bills, borne: number, { account, reserve }: OwnBook) {
   const sales = sumShelfSales(round, bills);
   const recovered = calculateRecovered(round, sales, account);

@@ -1,4 +1,5 @@
-// "I paid, split it": a member proposes a record that posts nothing, an officer checks it, and the others confirm it.
+// The command by which a member splits an expense that it paid for others. An officer approves the split, and the other
+// members confirm their shares. It is stored as a recorded joint action, and posts nothing to the accounts.
 import { omit } from 'es-toolkit';
 import { accept, defineCommand, ifSet, refuse, type Command } from '@jointly/kernel';
 import { isNotClusterAgent, requiresBookkeeperRole, type MemberLookups } from '../../../authority';
@@ -21,7 +22,10 @@ import { splitTextsRefusal } from './texts';
 const getId = ({ corrects, enterpriseId, splitNumber }: SplitInput) =>
   corrects ?? deriveSplitId(enterpriseId, splitNumber);
 
-/** `needsSecondPerson` itself refuses whoever acted for the payer. */
+/**
+ * Who may approve or reject a split: a bookkeeper who has not approved it yet. A split with a shop price needs two.
+ * `needsSecondPerson` also refuses whoever acted for the payer.
+ */
 const mayDecide: SplitPolicy = (command, state, known) => {
   const roleRefusal = isNotClusterAgent(command, state, known) ?? requiresBookkeeperRole(command, state, known);
   if (roleRefusal) return roleRefusal;
@@ -32,6 +36,7 @@ const mayDecide: SplitPolicy = (command, state, known) => {
   return tooFewOfficersRefusal ? undefined : refusal('ALREADY_APPROVED');
 };
 
+/** Builds the event of the approved split. */
 function decideSplit(command: Command<SplitInput>, state: RecordedActionState, known: MemberLookups) {
   const statement = toSplitStatement(command.data);
   const record = state.status === 'ABSENT' ? newRecord(getId(command.data), statement) : state;
@@ -62,7 +67,10 @@ const proposeSplit = waitingForApprovals(
   mayDecide,
 );
 
-/** Rules can't compare sealed texts, so the server says in `isRepeat` that the same split was sent before. */
+/**
+ * Adds the checks that apply only when a split is sent. Stored texts are encrypted, so rules can't compare them. The
+ * server therefore says in `isRepeat` that the same split was sent before.
+ */
 export const SplitExpense: typeof proposeSplit = {
   ...proposeSplit,
   policies: [isPayersDelegate, mayStartSplit, ...splitRules, isWithinLimits],

@@ -1,4 +1,6 @@
-// A split is one member's word. It counts only for those who confirm it, and only while two independent firms agree.
+// Says whose shares of a split count in the results. A split is an expense that a member paid and entered itself, to
+// share it with others. One person must not be able to invent joint actions. So a share counts only once its member
+// confirms it, and only while two of the agreeing firms have no delegate in common.
 import { uniq } from 'es-toolkit';
 import type { EnterpriseId, PersonId } from '@jointly/kernel';
 import { everMandated, type EnterpriseState } from '../../../party-states/enterprise/state';
@@ -57,7 +59,7 @@ export function listLinkedFirms(
   return firms.filter((id) => id !== member && isLinked(id));
 }
 
-/** A split stays one when officers correct it, unless they bill it. */
+/** The author of a split after a new version. If officers bill a split, it becomes an ordinary record without one. */
 export const findSplitAuthor = (before: Authored | undefined, after: NewVersion): EnterpriseId | undefined =>
   after.splitBy ?? (after.settlement === 'OUTSIDE' ? before?.splitBy : undefined);
 

@@ -1,4 +1,8 @@
 // What a member types to split an expense, and the record that follows from it. A member types amounts with tax.
+// A record states them without.
+//
+// Example: A paid 120, including 20 of tax. Its own row says 60, and B and C share the rest. The record has rows of 50,
+// 25 and 25, with taxes of 10, 5 and 5.
 import { pick } from 'es-toolkit';
 import {
   allocate,
@@ -102,7 +106,11 @@ function toRows(split: SplitInput): Pick<RecordStatement, 'rows' | 'rowTaxes'> {
   return { rows, ...(statesTaxes && { rowTaxes: taxes.map((minor) => toMoney(minor)) }) };
 }
 
-/** The saving is divided rather than the shop price, so that an odd cent of the cost does not change it. */
+/**
+ * Adds to each row what its member would have paid alone. A shop price of 150 in the example above is 125 without tax,
+ * so 25 are saved. The saving is divided rather than the shop price, so that an odd cent of the cost does not change
+ * it.
+ */
 function addAmountsAlone(split: SplitInput, statement: RecordStatement): RecordStatement['rows'] {
   const { paid, tax, shopPrice } = split;
   const { rows } = statement;

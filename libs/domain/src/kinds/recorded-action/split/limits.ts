@@ -1,8 +1,10 @@
-// Limits how much a member can ask of the officers. These rules apply when a split is sent, not when it is approved.
+// Limits how many splits of a member can wait for the officers, and how often it corrects one. A split is an expense
+// that a member paid and entered itself, to share it with others. These rules apply when it is sent, not when it is
+// approved.
 //
-// A firm's splits are numbered, and number n can be used only once number n - 3 is decided. Each number is a stream that
-// starts once, and never waits for a first approval again. So even concurrent requests can't make four splits wait.
-// Numbers can be skipped: while split 0 waits, the firm goes on with 1, 4, 7 and so on.
+// A firm's splits are numbered in three lanes: 0, 3, 6…, then 1, 4, 7… and 2, 5, 8… A number can be used only once the
+// one before it in its lane is decided. Each number is an event stream that can start only once. So even concurrent
+// requests can't make four splits wait.
 import { lookUpFurther, type EnterpriseId, type Policy } from '@jointly/kernel';
 import { membersMayStart, type MemberLookups } from '../../../authority';
 import { recordedActionStream } from '../../../framework/streams';
@@ -21,7 +23,7 @@ export const onlyOfficersCorrect = () =>
   refusal('NOT_PERMITTED', { who: 'somebody with the role coordinator or treasurer' });
 
 /**
- * Finds the number for a firm's next split. If three wait, the command will refuse that number.
+ * Finds the next number in the first lane in which nothing waits. If three splits wait, the command will refuse it.
  * @param isWaiting returns undefined for a split that does not exist
  */
 export function findFreeSplitNumber(author: EnterpriseId, isWaiting: (id: string) => boolean | undefined): number {

@@ -1,4 +1,5 @@
 // The rules that a split must pass when it is sent, and again when it is approved.
+// A split is an expense that a member paid and entered itself, to share it with others.
 import { inputRefusal, type Currency, type Refusal } from '@jointly/kernel';
 import { getRules, isClusterAgent, listOfficers } from '../../../authority';
 import { requireExisting } from '../../../framework/existing';
@@ -97,7 +98,10 @@ const isRecent: SplitPolicy = ({ data, now }, state, { association }) => {
     : datesRefusal(data, now, timeZone);
 };
 
-/** No delegate stands in for an officer here, since a saving enters the signed statement. */
+/**
+ * A shop price claims a saving, which enters the association's signed results. So two officers must be there to vouch
+ * for it. The sender can be one of them, but nobody else who ever acted for the payer.
+ */
 export const hasOfficersForShopPrice: SplitPolicy = ({ data, actor, now }, _state, known) => {
   if (!data.shopPrice) return undefined;
   const officers = listOfficers(known, now)

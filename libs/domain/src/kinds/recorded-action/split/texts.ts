@@ -3,7 +3,10 @@ import { isPlainText } from '../../../suggestion/plain-text';
 import { refusal } from '../../../suggestion/refusals';
 import type { SplitInput } from './entry';
 
-/** Others read these texts under the association's name, like a suggestion. `payTo` may be a payment link. */
+/**
+ * Refuses links and hidden characters in the texts of an expense that a member splits, since other members read them
+ * under the association's name. `payTo` is not checked, because it may be a payment link.
+ */
 export function splitTextsRefusal(split: SplitInput): Refusal | undefined {
   const field = (['title', 'partyName'] as const).find((name) => !isPlainText(split[name] ?? ''));
   return field && refusal('NOT_PLAIN_TEXT', { field });

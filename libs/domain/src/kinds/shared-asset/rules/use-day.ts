@@ -1,4 +1,4 @@
-// The day on which a use counts in the books.
+// The day on which the use of a shared machine counts in the books (`tradedAt`).
 import { compact } from 'es-toolkit';
 import { earliest, later, type Instant } from '@jointly/kernel';
 import { moveDays } from '../../../accounts/settlement/moved-days';
@@ -16,8 +16,10 @@ export const findInvoiceTime = ({ timeZone }: Asset, use: Booking, billedAt: Ins
   use.isInvoicedMonthly ? later(periodEnd('MONTH', billedAt, timeZone), -1) : undefined;
 
 /**
- * A use counts at its end, and its earlier bills follow a corrected end. With monthly invoices, it counts at the latest
- * at the end of that month. An issued invoice is one item for many uses, so it keeps its day.
+ * Dates the bill of a use. `use.bill` is its earlier bill, if this one is a correction.
+ * - A use counts when the machine came back. If that time is corrected, its earlier bills move too.
+ * - With monthly invoices, it counts at the end of that month, or at `invoiceAt` if that is earlier.
+ * - A use on an issued invoice (`billingId`) keeps its day, since that invoice is one item for many uses.
  */
 export function dateUse(asset: Asset, use: Booking, invoiceAt: Instant | undefined) {
   const { bill, billingId, enterpriseId } = use;
