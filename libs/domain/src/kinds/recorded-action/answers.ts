@@ -1,4 +1,6 @@
-// A record claims no consent. Each member may confirm its own part, or object to it.
+// Members' answers to a record, which is a joint action that was entered afterwards. Nobody has asked them before, so
+// each may confirm its own part or object to it. A split is an expense that a member paid and entered itself, to share
+// it with others.
 import { isEqual, omit } from 'es-toolkit';
 import { accept, daysAfter, Decimal, inputRefusal, recordAs, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { isWithinMandate } from '../../authority';
@@ -26,7 +28,7 @@ const hasPart: RecordRule<ByEnterprise> = ({ current, split }, { data }) => {
   return split ? noSuch('record', 'recordId') : noSuch('participant', 'enterpriseId');
 };
 
-/** If a payer is repaid, confirming is what makes the member owe its share. */
+/** What the member agrees to pay by confirming, in minor units. The delegate's mandate has to cover it. */
 function calculateCommitment({ enterpriseId }: ByEnterprise, { current }: RecordedAction): Decimal {
   const part = findPart(current, enterpriseId);
   const isAsked = part && current && listAskedMembers(current).includes(enterpriseId);
@@ -40,7 +42,7 @@ const mayStillObject: RecordRule<ByEnterprise> = ({ current }, { data, now }) =>
 };
 
 /** The author could otherwise take its split out of the results, and still be owed the shares. */
-const isNotOwnWord: RecordRule<ByEnterprise> = ({ current }, { data }) =>
+const isNotAuthor: RecordRule<ByEnterprise> = ({ current }, { data }) =>
   current?.splitBy === data.enterpriseId && !current.isCorrectedByOfficers
     ? inputRefusal('enterpriseId', 'must not be the author of the split. Correct it, or ask an officer to withdraw it')
     : undefined;
@@ -51,7 +53,7 @@ export const ObjectToRecordedAction = memberRecordCommand({
     'A member objects to its part in a record, within 90 days. That part is left out of the results until two officers correct or uphold it. A bill stays, and can be disputed. One person is enough: it is the member’s own affair.',
   fields: { reason: objectionSchema },
   mandate: 'COMMIT',
-  rules: [hasPart, isNotOwnWord, mayStillObject],
+  rules: [hasPart, isNotAuthor, mayStillObject],
   decide: recordAs('RecordedActionObjectedTo'),
 });
 
