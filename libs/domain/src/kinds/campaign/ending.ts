@@ -20,7 +20,7 @@ import { dateRefusal } from '../../accounts/state/dates';
 import { dateTrade } from '../../accounts/settlement/trade-day';
 import { noSuch } from '../../framework/refusals';
 import { coordinatorsAndTreasurers, needsSecondPerson, type AssociationLookups } from '../../authority';
-import { openOrRaisedFundings, maxContributions, totalCalled } from '../../funding/rules';
+import { listRaisedFundings, openOrRaisedFundings, maxContributions, totalCalled } from '../../funding/rules';
 import type { FundingLookups } from '../../funding/state';
 import { enterpriseIdSchema, instantSchema, reasonSchema } from '../../framework/schemas';
 import { unsharedSurplus, type PoolTotalsState } from '../../accounts/pool';
@@ -45,9 +45,7 @@ const nothingWaits: CampaignRule = ({ costs }) =>
 
 /** The members that were billed for a fair. Other campaigns have none. */
 const listJoined = ({ fair }: Campaign, { funding }: FundingLookups): EnterpriseId[] =>
-  openOrRaisedFundings(funding.state)
-    .filter(({ isRaised }) => fair && isRaised)
-    .flatMap(listPledgers);
+  fair ? listRaisedFundings(funding.state).flatMap(listPledgers) : [];
 
 /** Without a reason, a cancelled campaign would count as held. Only a billed fair can be restored in this way. */
 const repeatsTheReason: CampaignRule<{ readonly reason?: string }, MoneyLookups> = (campaign, { data }, known) =>
@@ -60,6 +58,7 @@ interface Exhibiting {
   readonly enterpriseIds?: readonly EnterpriseId[];
 }
 
+/** Who had a stand if the command names nobody: those named at an earlier end, or else all who joined a fair. */
 function listUsualExhibitors(campaign: Campaign, isCancellation: boolean, known: FundingLookups) {
   const namedBefore = campaign.ended?.enterpriseIds ?? [];
   const wasHeld = campaign.ended && campaign.ended.reason === undefined;
@@ -73,7 +72,7 @@ const haveContributed: CampaignRule<Exhibiting, MoneyLookups> = (_campaign, { da
   return index < 0 ? undefined : noSuch('contributor', `enterpriseIds.${index}`);
 };
 
-/** An end closes an open funding for good, so those who joined could never be billed. */
+/** A fair can't end while members can still join. That would close its funding, and nobody could be billed. */
 const fairIsBilled: CampaignRule<{ readonly reason?: string }, MoneyLookups> = (_campaign, { data }, { funding }) => {
   if (!findOpenFunding(funding.state)?.fixedPledge || data.reason !== undefined) return undefined;
   return inputRefusal('reason', 'is needed to cancel the fair. To end it, wait until its funding is closed');
@@ -104,7 +103,7 @@ function givesUpRaisedMoney(
   { data }: Command<{ readonly reason?: string }>,
   { funding }: FundingLookups,
 ) {
-  const raisedFundings = openOrRaisedFundings(funding.state).filter(({ isRaised }) => isRaised);
+  const raisedFundings = listRaisedFundings(funding.state);
   if (raisedFundings.length === 0) return false;
   const isCancellation = data.reason !== undefined;
   const wasCancelledBefore = campaign.ended?.reason !== undefined;
