@@ -1,4 +1,6 @@
-// Decides what stands behind a gain of an officer's firm, and whether it deserves a mark.
+// A "gain" is a posting that lowers the debt of an officer's firm or pays it. This file decides what backs a gain:
+// money, a paper, or only the officers' word. It also decides whether the auditor's review marks the gain with a doubt.
+// A posting's amount is above zero if its party owes more, and below zero for a credit.
 import { partition, sumBy } from 'es-toolkit';
 import { isChangeByDispute, paymentOfDifference } from '@jointly/domain';
 import { daysAfter, groupBy, money, sumAmounts, sumMinor, type Instant } from '@jointly/kernel';
@@ -9,6 +11,7 @@ export interface Surroundings {
   /** All postings of the gain's joint action or batch. Without one, only the gain itself. */
   readonly related: readonly FollowedPosting[];
   readonly isOfOfficer: (posting: FollowedPosting) => boolean;
+  /** Whether an officer with a stated interest in the party entered or approved the gain. */
   readonly isOwnDecision: boolean;
   readonly asOf: Instant;
 }
@@ -17,9 +20,8 @@ export interface Surroundings {
 const toleratedGap = 0.05;
 /** Short weights and rounding lower a bill by up to this part. */
 export const usualReduction = 0.1;
+/** A bill counts as unpaid this many days after it was due. */
 const patienceDays = 30;
-
-export const sumOwed = (postings: readonly FollowedPosting[]): number => sumAmounts(postings);
 
 /** Whether it is posted against what the parties of a joint action share among themselves. */
 const isPooled = ({ accounts }: FollowedPosting): boolean => accounts.some((name) => name.startsWith('action:'));
@@ -33,17 +35,22 @@ function findFundingBills(gain: FollowedPosting, related: readonly FollowedPosti
   const pooled = related.filter((posting) => isPooled(posting) && !isChangeByDispute({ itemId: posting.id }));
   const [transfers, debts] = partition(pooled, ({ isTransfer }) => isTransfer === true);
   // The tax office may refund more than the members are billed.
-  const tax = sumOwed(transfers.filter(({ accounts }) => accounts.includes('tax')));
+  const tax = sumAmounts(transfers.filter(({ accounts }) => accounts.includes('tax')));
   const byParty = groupBy(debts, ({ partyId }) => partyId);
   if (gain.isGrant) return byParty.get(gain.book) ?? [];
-  const credit = -sumOwed(byParty.get(gain.partyId) ?? []);
-  const bills = [...byParty.values()].filter((postings) => sumOwed(postings) > 0).flat();
-  return isPooled(gain) && credit > 0 && sumOwed(bills) + tax >= credit ? bills : [];
+  const credit = -sumAmounts(byParty.get(gain.partyId) ?? []);
+  const bills = [...byParty.values()].filter((postings) => sumAmounts(postings) > 0).flat();
+  return isPooled(gain) && credit > 0 && sumAmounts(bills) + tax >= credit ? bills : [];
 }
 
+/**
+ * Says whether the bills that should pay for the gain were paid. Undefined if there are none. Say that a buyer is
+ * billed 1,000 for the firm's goods. Once it has paid 950, the gain `isInBooks`. If it pays 900, and the rest is
+ * written off or over 30 days overdue, the funding `hasFailed`, and 100 are `missing`.
+ */
 function followFunding(gain: FollowedPosting, { related, asOf }: Surroundings) {
   const bills = findFundingBills(gain, related);
-  const billed = sumOwed(bills);
+  const billed = sumAmounts(bills);
   if (billed <= 0) return undefined;
   const settlements = bills.flatMap((bill) => bill.settlements).filter(({ datedAt }) => datedAt <= asOf);
   const [losses, payments] = partition(settlements, ({ isLost }) => isLost);
@@ -53,13 +60,17 @@ function followFunding(gain: FollowedPosting, { related, asOf }: Surroundings) {
   const recentBills = bills.filter(
     ({ amount, at, dueAt = at }) => amount.minor > 0 && asOf <= daysAfter(dueAt, patienceDays),
   );
-  const isLate = missing - sumOwed(recentBills) > toleratedGap * billed;
+  const isLate = missing - sumAmounts(recentBills) > toleratedGap * billed;
   const received = sumBy(payments, ({ minor, isMoney }) => (isMoney ? minor : 0));
   const isInBooks = billed - received <= toleratedGap * billed;
   return { isInBooks, hasFailed: !isPaid && (isLate || loss !== undefined), missing, loss };
 }
 
-/** Whether the firm gains more than a usual correction, and over three times what its decision gives to others. */
+/**
+ * Whether the firm gains more than a usual correction, and over three times what its decision gives to others. The
+ * second largest credit of the others is the measure. If the firm's bill of 1,000 is lowered by 400, and two others get
+ * 300 and 100, the firm is singled out.
+ */
 function isSingledOut(gain: FollowedPosting, { related, isOfOfficer }: Surroundings): boolean {
   if (gain.hasInvoice || gain.returnsDeposits || paymentOfDifference(gain.id)) return false;
   const isOfDecision = ({ decisionId }: FollowedPosting) => decisionId === gain.decisionId;
@@ -68,7 +79,7 @@ function isSingledOut(gain: FollowedPosting, { related, isOfOfficer }: Surroundi
     own.filter((posting) => !movesMoney(posting)),
     ({ amount }) => amount.minor > 0,
   );
-  const isSlight = -sumOwed(reductions) <= usualReduction * sumOwed(bills);
+  const isSlight = -sumAmounts(reductions) <= usualReduction * sumAmounts(bills);
   if (isSlight && !gain.accounts.includes('loss')) return false;
   const creditsOfOthers = others.filter(
     (posting) =>
@@ -78,7 +89,7 @@ function isSingledOut(gain: FollowedPosting, { related, isOfOfficer }: Surroundi
   const [, secondLargest = 0] = creditsOfOthers
     .map(({ amount }) => -amount.minor)
     .sort((first, second) => second - first);
-  return -sumOwed(own.filter(isOfDecision)) > 3 * secondLargest;
+  return -sumAmounts(own.filter(isOfDecision)) > 3 * secondLargest;
 }
 
 /** Returns the backing and the mark. `loss` is the entry that gave up the money which should have paid for the gain. */

@@ -1,4 +1,8 @@
 // What a member types to split an expense, and the record that follows from it. A member types amounts with tax.
+// A record states them without.
+//
+// Example: A paid 120, including 20 of tax. Its own row says 60, and B and C share the rest. The record has rows of 50,
+// 25 and 25, with taxes of 10, 5 and 5.
 import { pick } from 'es-toolkit';
 import {
   allocate,
@@ -29,6 +33,7 @@ import {
   type FieldValues,
 } from '../../../framework/schemas';
 import { evidenceSchema, type Evidence } from '../../../parts/evidence';
+import { prorate } from '../../../parts/tax';
 import { shareAmounts } from '../sharing';
 import type { RecordRow, RecordStatement } from '../statement';
 import { sumOwnAmounts } from '../totals';
@@ -101,7 +106,11 @@ function toRows(split: SplitInput): Pick<RecordStatement, 'rows' | 'rowTaxes'> {
   return { rows, ...(statesTaxes && { rowTaxes: taxes.map((minor) => toMoney(minor)) }) };
 }
 
-/** The saving is divided rather than the shop price, so that an odd cent of the cost does not change it. */
+/**
+ * Adds to each row what its member would have paid alone. A shop price of 150 in the example above is 125 without tax,
+ * so 25 are saved. The saving is divided rather than the shop price, so that an odd cent of the cost does not change
+ * it.
+ */
 function addAmountsAlone(split: SplitInput, statement: RecordStatement): RecordStatement['rows'] {
   const { paid, tax, shopPrice } = split;
   const { rows } = statement;
@@ -109,7 +118,7 @@ function addAmountsAlone(split: SplitInput, statement: RecordStatement): RecordS
   const members = rows.map((row) => ({ id: row.enterpriseId, rows: [row] }));
   const costs = members.map(shareAmounts(statement, members, paid.currency).goodsOf);
   const net = paid.minor - (tax?.minor ?? 0);
-  const saving = Decimal.mul(shopPrice.minor, net).div(paid.minor).round().toNumber() - net;
+  const saving = prorate(shopPrice.minor, net, paid.minor) - net;
   const isByQuantity = saving > 0 && rows.every(({ amount }) => !amount);
   const savings = divide(split, saving, isByQuantity ? rows.map(({ quantity = '1' }) => quantity) : costs);
   return rows.map((row, index) => ({
