@@ -11,14 +11,17 @@ export type SheetRow = readonly SheetCell[];
 /** In a CSV file, a spreadsheet runs text that begins like this as a formula. An apostrophe before it prevents this. */
 const formulaStart = /^[=+\-@\t\r]/;
 
+/** The apostrophe that a reader takes off, as in '0911. A text that itself begins like this is written with one more. */
+export const textMark = /^'(?='*[\d+=@\p{Sc}-])/u;
+
 function writeCsvCell(cell: SheetCell, decimalMark: string): string {
   if (typeof cell === 'number') return `${cell}`.replace('.', decimalMark);
   // Spreadsheets of all countries read a day in the order of ISO 8601.
   if (typeof cell === 'object' && cell)
     return 'day' in cell ? cell.day.replace('T', ' ') : cell.amount.replace('.', decimalMark);
   if (!cell) return '';
-  const text = formulaStart.test(cell) ? `'${cell}` : cell;
-  const needsQuotes = /[",;\r\n]/.test(text);
+  const text = formulaStart.test(cell) || textMark.test(cell) ? `'${cell}` : cell;
+  const needsQuotes = /[",;|\t\r\n]/.test(text);
   return needsQuotes ? `"${text.replaceAll('"', '""')}"` : text;
 }
 

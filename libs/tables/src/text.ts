@@ -3,6 +3,7 @@
 import { parse } from 'papaparse';
 import { orderBy } from 'es-toolkit';
 import { visibleText, type Cell } from './cell';
+import { textMark } from './csv';
 import { rowsOfHtml } from './html';
 import { splitLoosely, withoutQuotesAroundLines } from './quotes';
 import { maxCells } from './sheet-size';
@@ -12,6 +13,8 @@ import { UnreadableTable } from './unreadable';
  * The possible separators, the most reliable first. A comma may be part of figures and names, and a tab hardly ever is.
  */
 const separators = ['\t', ';', '|', ','];
+/** A cell in quotes may contain any separator. */
+const quotedCell = /(?<=^|[,;])(?:"[^"]*")+(?=[,;]|$)/gm;
 /** Whether columns are aligned with spaces. Cells between commas may be padded with them. */
 const alignedColumnsPattern = /[^\s,] {2,}[^\s,]/;
 
@@ -83,7 +86,8 @@ function split(text: string, delimiter: string): string[][] {
  */
 function findSeparator(text: string): string | undefined {
   const start = text.slice(0, 100_000);
-  const candidates = separators.map((separator) => ({ separator, share: evenness(split(start, separator)) }));
+  const masked = start.replace(quotedCell, (cell) => cell.replace(/[\t;|,]/g, ' '));
+  const candidates = separators.map((separator) => ({ separator, share: evenness(split(masked, separator)) }));
   const filledLines = start.split('\n').filter((line) => line.trim());
   const mostHave = (pattern: RegExp) =>
     filledLines.filter((line) => pattern.test(line)).length >= filledLines.length * 0.7;
@@ -138,4 +142,4 @@ function overlayLines(lines: readonly string[]): string {
 const cellText = (cell: string): string =>
   visibleText(cell)
     .replace(/^="(.*)"$/s, '$1')
-    .replace(/^'(?=[\d+=@\p{Sc}-])/u, '');
+    .replace(textMark, '');
