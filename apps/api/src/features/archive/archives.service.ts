@@ -6,7 +6,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { attempt } from 'es-toolkit';
 import type { FastifyReply } from 'fastify';
 import { formatPassphrase, writeWithPassphrase, type Bytes } from '@jointly/backup';
-import { associationStream, TakeArchive, type ActiveAssociation } from '@jointly/domain';
+import { TakeArchive } from '@jointly/domain';
 import type { Installation } from '@jointly/installation';
 import { ifSet } from '@jointly/kernel';
 import type { RequestContext } from '../../core/graphql/context';
@@ -16,6 +16,7 @@ import { INSTALLATION } from '../../core/installation/tokens';
 import { Queries } from '../../core/queries/queries.service';
 import { defineQuery } from '../../core/queries/query';
 import { refusalNow } from '../../core/queries/refusal';
+import { loadLeaving } from '../../core/queries/states';
 import { inspect } from '../../core/rights/inspect';
 import type { Viewer } from '../../core/rights/viewer';
 import { downloadHeaders, exportCost, exportModels, readExportContents } from '../log-export/export-lines';
@@ -28,8 +29,8 @@ const bytesForUnitOfCost = 250;
 const accessToArchive = defineQuery({
   waitsFor: [],
   async answer(viewer, _args: object, models) {
-    const { state } = await models.load<ActiveAssociation>(associationStream(viewer.association));
-    return { viewer, allowedAt: state.archiveAllowedAt, refusal: await refusalNow(TakeArchive, {}, viewer, models) };
+    const { archiveAllowedAt: allowedAt } = await loadLeaving(models);
+    return { viewer, allowedAt, refusal: await refusalNow(TakeArchive, {}, viewer, models) };
   },
 });
 

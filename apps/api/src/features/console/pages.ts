@@ -5,11 +5,12 @@ import type { FastifyInstance, FastifyPluginAsync, FastifyReply, FastifyRequest 
 import { holderOfSession } from '@jointly/installation';
 import { maxPaperBytes } from '@jointly/papers';
 import { archivePath, logExportPath, routes, type Address } from '@jointly/console-contract';
+import type { Download } from '../../core/http/download';
 import { Fault } from '../../core/http/fault';
 import { sendFault } from '../../core/http/respond';
 import { asRequest, openConsole, sendPage } from '../../core/pages/console';
 import { answeringEarly } from './long-import';
-import { serverFor, type ConsoleParts, type Download, type PageRequest } from './server';
+import { serverFor, type ConsoleParts, type PageRequest } from './server';
 
 const formTypes = ['application/x-www-form-urlencoded', 'multipart/form-data'];
 

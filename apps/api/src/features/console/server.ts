@@ -9,7 +9,7 @@ import { costOfList } from '../../core/graphql/limits/cost';
 import type { WorkBudget } from '../../core/graphql/limits/work-budget';
 import { Fault } from '../../core/http/fault';
 import { userError } from '../../core/graphql/types/mutation-payload';
-import type { LogExports } from '../log-export/log-exports.service';
+import type { Download } from '../../core/http/download';
 import type { MessagePages } from '../messages/message-pages.service';
 import type { BrowserSessions } from '../sessions/browser-sessions.service';
 import type { Bidding } from '../tender/bidding.service';
@@ -33,8 +33,6 @@ export interface ConsoleParts {
   readonly exports: Download;
   readonly archives: Download;
 }
-
-export type Download = Pick<LogExports, 'send'>;
 
 export type PageRequest = FastifyRequest<{ Params: { association?: string } }>;
 
