@@ -4,11 +4,13 @@ import { join } from 'node:path';
 import { newSecret } from '@jointly/backup';
 import { openDatabase } from '@jointly/sqlite';
 import { approvedKey } from '../../api/live/follower';
+import { isReachedBy, Receivers } from '../../api/messages/receivers';
 import { ask, exchange, ownCode, refresh } from '../../api/sessions/app';
 import { startStandIn } from '../../storage/eventstoredb/stand-in/stand-in';
 import { startBucket } from '../../storage/papers/bucket-stand-in';
 import { Client, eventually, moveClock, proposals, verdict } from '../../support/harness/client';
 import { jointly } from '../../support/harness/command-line';
+import { freePort } from '../../support/harness/free-port';
 import { enterWith, signedIn } from '../../support/harness/sign-in';
 import { freshDirectory, SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
@@ -122,12 +124,33 @@ async function prepareWaysIn({ by, members, ...village }: Village, bidLink: stri
   });
 }
 
+/** Waits for a text message. The result tells whether its short link and its page for stopping messages work. */
+async function prepareMessageLinks(receivers: Receivers) {
+  await receivers.have(1);
+  const shortLink = /\/-\/village\/\w+/.exec(receivers.posts[0]!.text)![0];
+  const follow = async (path: string) =>
+    (await fetch(server.url + path, { redirect: 'manual' })).headers.get('location');
+  // The message arrives a moment before the server records its link.
+  const stopPage = await eventually(
+    () => follow(`${shortLink}?stop`),
+    (path) => path !== '/village',
+  );
+  return async () => ({
+    short: (await follow(shortLink)) !== '/village',
+    stop: (await (await fetch(server.url + stopPage)).text()).includes('No more messages'),
+  });
+}
+
 test('The operator erases a closed association, and nothing of another one', async () => {
-  await start({});
+  const receivers = await Receivers.start();
+  afterTest(() => receivers.stop());
+  const port = await freePort();
+  await start({ ...receivers.settings, JOINTLY_PORT: `${port}`, JOINTLY_PUBLIC_URL: `http://127.0.0.1:${port}` });
   const { directory } = server;
   const listFiles = () => keepShared(listFolder(directory));
   const { village, bidLink, filesOfNeighbour } = await foundBoth(listFiles);
   const { secret } = await approvedKey(village, ['MONEY']);
+  await isReachedBy(village, village.members[0]!.personId, { phone: '+251911000001' });
 
   await step('An open association is refused', async () => {
     expect(await run('association erase village')).toMatchObject({ code: 1, err: expect.stringContaining('close') });
@@ -138,6 +161,7 @@ test('The operator erases a closed association, and nothing of another one', asy
 
   await closeAndAllowErasure(village, bidLink);
   const tryWaysIn = await prepareWaysIn(village, bidLink, secret);
+  const tryMessageLinks = await prepareMessageLinks(receivers);
   const unusedCode = await ownCode(village.by.verifier);
   const before = freshDirectory();
   afterTest(() => rmSync(before, { recursive: true }));
@@ -149,6 +173,7 @@ test('The operator erases a closed association, and nothing of another one', asy
     expect((await run('association erase village')).out).toMatch(/Nothing was changed.*papers \(1\).*bids \(1\)/);
     expect(listFiles()).toEqual(files);
     expect(Object.entries(await tryWaysIn()).filter(([, isOpen]) => !isOpen)).toEqual([]);
+    expect(await tryMessageLinks()).toEqual({ short: true, stop: true });
   });
 
   await step('With it, keys and files are destroyed, and every way in is closed', async () => {
@@ -159,6 +184,10 @@ test('The operator erases a closed association, and nothing of another one', asy
     const filesWithNames = listFolder(directory).filter((file) => /Almaz|Presser 0/.test(readFileSync(file, 'latin1')));
     expect(filesWithNames).toEqual([]);
     await expect(found(server, 'village', 0)).rejects.toThrow('ASSOCIATION_EXISTS');
+  });
+
+  await step('The links in its messages are dead', async () => {
+    expect(await tryMessageLinks()).toEqual({ short: false, stop: false });
   });
 
   await step('The next start finishes an erasure that was killed right after its event', async () => {
