@@ -42,6 +42,19 @@ describe('The lists of an archive', () => {
     expect(summary).toMatchObject([{ parts: [{ amount: '10' }, { amount: '10' }] }]);
   });
 
+  it.each(['Elm', 'Ash, Elm, Oak, Fir & Sons', '+Plus / Minus', 'All', 'Oak (North)', 'Total'])(
+    'name %s as the member that is owed',
+    async (name) => {
+      const lists = listsIn('EUR');
+      const debt = ['2026-01-02', 'Open debt', 'Earlier debts 1', 'Elm', '2', '10', `${name} (3/1)`];
+      await lists.add('debts', ['Date', 'Kind', 'Title', 'Member', 'Member number', 'Amount', 'Paid by'], [[debt]]);
+      const members = [elm, { id: 'payer', name, memberNumber: '3/1' }];
+      const known = { currency: 'EUR', decimals: 2, members, suppliers: [] };
+      const { summary } = await readList(pastActions, { content: lists.files[0]!.text, known, choices: {} });
+      expect(summary).toMatchObject([{ isDebtOnly: true, payers: [{ memberId: 'payer' }] }]);
+    },
+  );
+
   it('are divided at an import’s limit, but not within a group of rows', async () => {
     const lists = listsIn('EUR');
     const groups = [2, 1, 2, 2].map((length, group) => range(length).map(() => [group]));

@@ -1,11 +1,11 @@
 import { caughtUp } from '../../support/harness/caught-up';
-import { moveClock, type Client } from '../../support/harness/client';
+import { moveClock, proposals, verdict, type Client } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { flour } from '../../support/scenes/flour';
 import { birr, evidence, found, giveRole, type Village } from '../../support/scenes/village';
 import { signIn } from '../driver';
-import { approveAll, importList, readFigures, takeLists } from './move';
+import { approveAll, importList, readDebts, readFigures, takeLists } from './move';
 
 const officers = ['coordinator', 'treasurer'] as const;
 const weavers = { name: 'Weavers', sector: 'Cloth', territory: 'Dorze', stage: 'PRE_CLUSTER' };
@@ -26,7 +26,7 @@ async function enterMembers(server: SpawnedServer, village: Village): Promise<st
   const { coordinator } = village.by;
   const { clusterId } = await coordinator.does('createCluster', weavers, 'clusterId');
   const members = [
-    { name: '=Loom; "A", B', memberNumber: '007', village: 'Chencha', sex: 'FEMALE', yearOfBirth: '1985', ...hana },
+    { name: '=Loom; "A", B', memberNumber: '007', village: "'90s Town", sex: 'FEMALE', yearOfBirth: '1985', ...hana },
     { name: 'Total Repairs', memberNumber: '8' },
     { name: 'Total Repairs', memberNumber: '9' },
     { name: 'Gone', memberNumber: '10' },
@@ -34,6 +34,28 @@ async function enterMembers(server: SpawnedServer, village: Village): Promise<st
   await coordinator.does('registerEnterprises', { members, clusterId, evidence });
   await approveAll(server, village);
   return Promise.all(members.map(({ memberNumber }) => findId(coordinator, memberNumber)));
+}
+
+/** Presser 1 owes 40, is owed 15, and repays 5. */
+async function payForEachOther({ by, members }: Village): Promise<void> {
+  for (const [payer, debtor, amount, repaid] of [
+    [members[1]!, members[0]!, 15, 0],
+    [members[0]!, members[1]!, 40, 5],
+  ] as const) {
+    const [paidBy, rows] = [payer, debtor].map(({ enterpriseId }) => [{ enterpriseId, amount: birr(amount) }]);
+    const boxes = {
+      kind: 'PURCHASE',
+      title: `${amount} boxes`,
+      happenedAt: '2025-12-01T09:00:00Z',
+      settlement: 'OUTSIDE',
+    };
+    const entered = await by.coordinator.does('recordJointAction', { ...boxes, paidBy, rows }, `recordId ${proposals}`);
+    await by.treasurer.does('decide', verdict(entered));
+    const { recordId } = entered;
+    await debtor.by.does('confirmRecordedAction', { recordId, enterpriseId: debtor.enterpriseId });
+    const repayments = [{ debtorId: debtor.enterpriseId, total: birr(repaid) }];
+    await payer.by.does('markRepaid', { recordId, enterpriseId: payer.enterpriseId, repayments });
+  }
 }
 
 async function act(village: Village, [loom, repairs, namesake, gone]: string[]): Promise<void> {
@@ -48,7 +70,12 @@ async function act(village: Village, [loom, repairs, namesake, gone]: string[]):
   await record({ settlement: 'BILLED', tax: birr('76.50') });
   const withoutPapers = { ...byAmounts, evidence: undefined, comparisonEvidence: undefined, comparedAt: undefined };
   const estimate = (changes: object) => record({ ...withoutPapers, isEstimate: true, ...changes });
-  await estimate({ reference: 'A-2', rows: [row(repairs, '10', '7.01'), row(namesake, '20')] });
+  await estimate({
+    reference: 'A-2',
+    rows: [row(repairs, '10', '7.01'), row(namesake, '20')],
+    paidBy: [row(loom, '30')],
+  });
+  await payForEachOther(village);
   // In Addis Ababa, this is the first day of 2026.
   await estimate({
     kind: 'SALE',
@@ -60,6 +87,8 @@ async function act(village: Village, [loom, repairs, namesake, gone]: string[]):
   const lines = [
     { kind: 'PAYABLE', party: { kind: 'MEMBER', id: namesake }, amount: birr('12.34') },
     { kind: 'CASH', amount: birr(50) },
+    { kind: 'BANK', amount: birr(-20) },
+    { kind: 'TAX', amount: birr(-7) },
   ];
   await coordinator.doesApproved('proposeOpeningList', { datedAt: '2024-12-31T09:00:00Z', lines });
   for (const enterpriseId of [village.members[1]!.enterpriseId, gone])
@@ -79,6 +108,8 @@ test('An association starts anew from its archive, with the same members, balanc
 
   await step('the archive says what no list carries, and shows an auditor no contacts', async () => {
     expect(lists['not-imported.csv']).toMatch(/Type into the opening list,.*cash,,,,50.00/);
+    expect(lists['not-imported.csv']).toMatch(/Type into the opening list,.*bank,,,,-20.00/);
+    expect(lists['not-imported.csv']).toMatch(/Type into the opening list,.*tax,,,,-7.00/);
     expect(lists['not-imported.csv']).toMatch(/Saving outside the last five years,Van,"'=Loom.*,007,2021-01-20,4.00/);
     const auditor = await giveRole(server, old, 'auditor', {
       role: 'AUDITOR',
@@ -86,28 +117,33 @@ test('An association starts anew from its archive, with the same members, balanc
       end: '2026-03-01T00:00:00Z',
     });
     const { 'members-2.csv': members } = await takeLists(server, 'village', 'auditor', auditor);
-    expect(members).toContain('Chencha,Weavers,Hana,,,,\r\n');
+    expect(members).toContain("''90s Town,Weavers,Hana,,,,\r\n");
   });
 
   const anew = await found(server, 'anew', 0, officers);
+  const [page] = await signIn(server, anew, [anew.by.coordinator]);
+  const sendOpeningList = (balances: Record<string, string>) =>
+    importList(page, `${server.url}/anew/money/opening`, lists['opening-balances.csv']!, async (isPreview) => {
+      if (isPreview) return;
+      await page.getByLabel('Balances at the end of').fill('2026-01-31');
+      for (const [kind, amount] of Object.entries(balances))
+        await page.locator(`[name="opening.${kind}"]`).fill(amount);
+    });
+
   await step('the pages import the lists without a question', async () => {
     const { coordinator } = anew.by;
     await coordinator.does('createCluster', weavers);
-    const [page] = await signIn(server, anew, [coordinator]);
-    const send = (path: string, name: string, fill?: (isPreview: boolean) => unknown) =>
-      importList(page, `${server.url}/anew/${path}`, lists[`${name}.csv`]!, fill);
+    const send = async (path: string, name: string, fill?: (isPreview: boolean) => unknown) =>
+      expect(await importList(page, `${server.url}/anew/${path}`, lists[`${name}.csv`]!, fill)).toEqual([]);
     await send('members/import', 'members-1');
     await send('members/import', 'former-members-1');
     const chooseWeavers = (isPreview: boolean) =>
       isPreview && page.locator('select[name=clusterId]').selectOption('Weavers');
     await send('members/import', 'members-2', chooseWeavers);
     await send('members/import', 'former-members-2', chooseWeavers);
-    await send(
-      'money/opening',
-      'opening-balances',
-      (isPreview) => isPreview || page.getByLabel('Balances at the end of').fill('2026-01-31'),
-    );
+    expect(await sendOpeningList({ CASH: '50.00', BANK: '-20.00', TAX: '-7.00' })).toEqual([]);
     await send('recorded/import', 'past-actions');
+    await send('recorded/import', 'debts-between-members');
     await approveAll(server, anew);
     for (const number of [/M-\d/.exec(lists['former-members-1.csv']!)![0], '10'])
       await coordinator.doesApproved('endMembership', {
@@ -130,5 +166,26 @@ test('An association starts anew from its archive, with the same members, balanc
     expect(await readPeople(anew.by.coordinator)).toEqual(await readPeople(old.by.coordinator));
     const { trialBalance } = await anew.by.coordinator.ask('{ trialBalance { account balance { amount } } }');
     expect(trialBalance).toContainEqual({ account: `party:${anew.supplierId}`, balance: { amount: '-586.50' } });
+    expect(trialBalance).toContainEqual({ account: 'bank', balance: { amount: '-20.00' } });
+    expect(trialBalance).toContainEqual({ account: 'tax', balance: { amount: '7.00' } });
+  });
+
+  await step('members owe each other the same, and no action counts twice', async () => {
+    const results = `{ results(periodStartsAt: "2025-01-01", periodEndsAt: "2026-12-31") {
+      total { actions } byAction { actions } } }`;
+    expect(await anew.by.coordinator.ask(results)).toEqual(await old.by.coordinator.ask(results));
+    for (const { by } of [old, anew])
+      expect(await readDebts(by.coordinator)).toEqual([
+        'Presser 1 owes Presser 0 2000',
+        'Total Repairs owes =Loom; "A", B 1000',
+        'Total Repairs owes =Loom; "A", B 2000',
+      ]);
+    const text = lists['debts-between-members.csv'];
+    expect(await anew.by.coordinator.does('importPastActions', { text }, proposals)).toMatchObject({ proposals: [] });
+  });
+
+  await step('a repeated opening list is refused with the row of its file, or with its field', async () => {
+    expect(await sendOpeningList({})).toEqual([expect.stringMatching(/^Row 2: This is in an earlier opening list/)]);
+    expect(await sendOpeningList({ CASH: '50' })).toEqual([expect.stringMatching(/^Cash: This is in an earlier/)]);
   });
 });

@@ -22,7 +22,10 @@ export async function takeLists(server: SpawnedServer, association: string, logi
   return Object.fromEntries(readdirSync(folder).map((name) => [name, readFileSync(join(folder, name), 'utf8')]));
 }
 
-/** Previews a file, answers nothing but the columns, and imports it. `fill` completes the first form or the preview. */
+/**
+ * Previews a file, answers nothing but the columns, and imports it. Returns the refusals.
+ * @param fill completes the first form or the preview
+ */
 export async function importList(page: Page, url: string, text: string, fill?: (isPreview: boolean) => unknown) {
   await page.goto(url);
   await fill?.(false);
@@ -36,7 +39,7 @@ export async function importList(page: Page, url: string, text: string, fill?: (
   expect(shown).not.toMatch(/Open questions|rows? to correct/);
   for (const file of await page.locator('input[type=file][required]').all()) await file.setInputFiles(paper);
   await page.locator('.pinned button').click();
-  expect(await page.getByRole('alert').allTextContents()).toEqual([]);
+  return page.getByRole('alert').allTextContents();
 }
 
 export async function approveAll(server: SpawnedServer, { by: { treasurer } }: Village): Promise<void> {
@@ -48,6 +51,19 @@ export async function approveAll(server: SpawnedServer, { by: { treasurer } }: V
 type Amount = { readonly amount: string };
 
 const toMinor = ({ amount }: Amount = { amount: '0' }): number => Number(amount.replace('.', ''));
+
+/** Lists what members owe each other, whether they have confirmed it or not. */
+export async function readDebts(officer: Client): Promise<string[]> {
+  const { recordedActions } = await officer.ask(`{ recordedActions(first: 20) { nodes {
+    memberDebts { debtor { name } creditor { name } open { amount } unconfirmed { amount } } } } }`);
+  type Debt = Record<'debtor' | 'creditor', { name: string }> & Record<'open' | 'unconfirmed', Amount>;
+  const debts = (recordedActions.nodes as { memberDebts: Debt[] }[]).flatMap(({ memberDebts }) => memberDebts);
+  const texts = debts.flatMap(({ debtor, creditor, open, unconfirmed }) => {
+    const minor = toMinor(open) + toMinor(unconfirmed);
+    return minor > 0 ? `${debtor.name} owes ${creditor.name} ${minor}` : [];
+  });
+  return texts.sort();
+}
 
 /** Lists each enterprise that is a member or has figures, with its balance and its savings in these years. */
 export async function readFigures(officer: Client, years: readonly number[]) {

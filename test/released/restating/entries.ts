@@ -105,7 +105,9 @@ export const entries: Readonly<Record<string, (field?: string) => Entry>> = {
     const fair = { kind: 'CAMPAIGN', isTurnover: true };
     const paid = { paidBy: [{ enterpriseId: story.members[0], amount: etb(510) }] };
     const repaid = { ...paid, settlement: 'OUTSIDE', isRepaid: true };
-    const terms = { commission: sale, isTurnover: fair, paidBy: paid, isRepaid: repaid }[field] ?? purchase;
+    const debts = { ...paid, settlement: 'OUTSIDE', priceAlone: undefined, isDebtOnly: true };
+    const terms =
+      { commission: sale, isTurnover: fair, paidBy: paid, isRepaid: repaid, isDebtOnly: debts }[field] ?? purchase;
     const prepareSecond = (first: Answer) => {
       story.id = parseStreamId(first.events[0]!.stream).id;
       story.approves();

@@ -1959,6 +1959,7 @@ export const forms = {
     { name: 'grant', type: 'MoneyInput', fields: MoneyInput },
     { name: 'happenedAt', type: 'DateTime', isRequired: true },
     { name: 'hasAgentHelped', type: 'Boolean' },
+    { name: 'isDebtOnly', type: 'Boolean' },
     { name: 'isEstimate', type: 'Boolean' },
     { name: 'isRepaid', type: 'Boolean' },
     { name: 'isTurnover', type: 'Boolean' },

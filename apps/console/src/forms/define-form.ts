@@ -24,7 +24,7 @@ interface FormRules {
   readonly checks: readonly Check[];
   readonly questions: readonly Ask[];
   /** Rewords a refusal of the API for this form. The details of `INVALID_INPUT` exist only in English. */
-  readonly reword?: (refusal: Refusal) => Refusal;
+  readonly reword?: (refusal: Refusal, form: FormData) => Refusal;
   /** Without this reason, the server merges in what other people have changed since the form was opened. */
   readonly unguarded?: Unguarded;
   /** Whether the form adds to a total without creating an id. Sending the same again then needs a confirmation too. */

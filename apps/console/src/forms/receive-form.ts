@@ -1,5 +1,5 @@
 // What happens to a form between the browser and the API.
-import { identity, isEqual, unionWith } from 'es-toolkit';
+import { isEqual, unionWith } from 'es-toolkit';
 import { unclear } from '../texts/typed';
 import { keepOthersChanges, type Compared, type RenderPage } from './changed-meanwhile';
 import type { FormDeclaration } from './define-form';
@@ -82,5 +82,6 @@ async function mergeAndSend(
     declaration,
   );
   const cookie = outcome.hasCreated ? writeSentCookie(member, [...earlierSendings, sending]) : undefined;
-  return { ...comparison, ...outcome, reasons: outcome.reasons.map(declaration.reword ?? identity), cookie };
+  const reworded = outcome.reasons.map((reason) => declaration.reword?.(reason, form) ?? reason);
+  return { ...comparison, ...outcome, reasons: reworded, cookie };
 }

@@ -146,6 +146,13 @@ export const amountSchema = {
   ...objectSchema({ minor: Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER }), currency: currencySchema }),
 };
 
+/** The API takes a minus only for money with this schema. */
+export const signedAmountSchema = {
+  ...moneySchema,
+  properties: { ...moneySchema.properties, minor: Type.Integer({ minimum: -Number.MAX_SAFE_INTEGER }) },
+  must: 'be an amount such as "12.50" or "-12.50", with no more decimals than its currency has',
+};
+
 // Fields that many commands, events and documents have, each with the same sentence.
 
 export const memberIdSchema = described(enterpriseIdSchema, 'The member enterprise, as the register lists it.');

@@ -11,9 +11,11 @@ import { separateFigures } from './scope';
 import { separateTax } from './tax';
 import { convertPrices, findOnlyUnit } from './units';
 
-const nameAction = ({ kind, day, title, supplierId, partyMemberId, party, reference }: Head): string =>
+const nameAction = ({ kind, isDebtOnly, day, title, supplierId, partyMemberId, party, reference }: Head): string =>
   JSON.stringify(
-    [kind, day, title, supplierId ?? partyMemberId ?? party, reference].map((text) => text.replace(/\.$/, '')),
+    [isDebtOnly ? 'DEBT' : kind, day, title, supplierId ?? partyMemberId ?? party, reference].map((text) =>
+      text.replace(/\.$/, ''),
+    ),
   )
     .normalize('NFKC')
     .toLowerCase()

@@ -4,6 +4,7 @@ import { dateReader } from './dates';
 import { isBlank, isDitto } from './figures';
 import type { Head, Line, Meaning, PastActionsKnown, Table } from './meanings';
 import { partyReader } from './names';
+import { isOpenDebt } from './repayments';
 
 const longestText = 200;
 
@@ -24,9 +25,12 @@ export function headReader(table: Table, lines: readonly Line[], known: PastActi
     if (isDitto(texts.title)) throw line.refuse('NO_TITLE', 'title');
     const day = unlessUnanswered(() => readDay(first));
     if (day === '') throw line.refuse('NO_DAY', 'date');
-    const kind = unlessUnanswered(() => readKind(first));
+    const isDebtOnly = isOpenDebt(first);
+    const kind = isDebtOnly ? 'PURCHASE' : unlessUnanswered(() => readKind(first));
     if (kind === 'NONE') throw line.skip('NO_JOINT_ACTION', 'title', { text: first.text('kind') || texts.title });
     const partyIds = unlessUnanswered(() => readParty(texts.party));
-    return day && kind && partyIds ? { ...texts, ...partyIds, day, kind } : undefined;
+    return day && kind && partyIds
+      ? { ...texts, ...partyIds, day, kind, ...(isDebtOnly && { isDebtOnly }) }
+      : undefined;
   };
 }

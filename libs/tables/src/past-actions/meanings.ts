@@ -67,6 +67,8 @@ export interface Head {
   /** Such as "2027-01-31". */
   readonly day: string;
   readonly kind: (typeof actionKinds)[number];
+  /** Whether its rows are what members still owe the payer. */
+  readonly isDebtOnly?: true;
   readonly title: string;
   /** The supplier or buyer, as the list writes it. */
   readonly party: string;

@@ -21,7 +21,7 @@ class NameLists {
   readonly isOneMember;
   /** Lists the names in a text, whether they are members or not. */
   readonly split = memoize((text: string): string[] =>
-    this.joinPieces(text.length > longestList ? [text.slice(0, 250)] : text.split(separator)).flatMap((name) => {
+    this.joinPieces(this.cutAtSeparators(text)).flatMap((name) => {
       if (!this.beginsLikeMember(name)) return name;
       const byBlanks = this.joinPieces(name.split(/( )/));
       // "Ivy 215" is one name with a number, even if another member has that number.
@@ -51,6 +51,12 @@ class NameLists {
     /\p{L}/u.test(text) &&
     (this.split(text).some((name) => this.isMember(name) || this.firstWords.has(wordsOf(name))) ||
       this.findExceptions(text) !== undefined);
+
+  private cutAtSeparators(text: string): string[] {
+    if (text.length > longestList) return [text.slice(0, 250)];
+    const isNameWithNumber = text.endsWith(')') && this.isOneMember(text);
+    return isNameWithNumber ? [text] : text.split(separator);
+  }
 
   private beginsLikeMember(text = ''): boolean {
     return this.firstWords.has(toFirstWord(text) ?? '');

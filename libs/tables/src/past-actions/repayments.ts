@@ -12,6 +12,9 @@ import { getPatterns, means, mentions } from './words';
 /** Cospend and MoneyBuster give repayments the category -11. A spreadsheet may rewrite that as -11.0 or (11). */
 const repaymentCategory = /^(?=.*[-‐-―−(])\W*11(?:[.,]0+)?\W*$/;
 
+/** Such a row says what its member still owes the payer. It is imported, although it is no joint action. */
+export const isOpenDebt = (line: Line): boolean => line.table.has('payer') && means(line.text('kind'), 'openDebt');
+
 interface Sign {
   readonly text: string;
   /** Whether the list marks the row so. A title only gives a hint. */

@@ -17,7 +17,7 @@ import { memberColumnsReader } from './member-columns';
 import { findFirstLines, memberRowReader } from './member-rows';
 import { settleNameColumn } from './name-column';
 import { payerReader } from './payers';
-import { repaymentSkipper } from './repayments';
+import { isOpenDebt, repaymentSkipper } from './repayments';
 import { SharedByReader } from './shared-by';
 import { findTotals } from './totals';
 import { settleUnknownColumns, type MemberColumn } from './unknown-columns';
@@ -115,7 +115,7 @@ export function rowReader(table: Table, known: PastActionsKnown): (line: Line) =
     if (line === table.lines[0] && !line.text('title') && !/\p{N}/u.test(line.cells.join('')))
       throw line.refuse('SECOND_HEADINGS');
     if (incompleteLines.has(line)) throw line.skip('ACTION_LEFT_OUT');
-    skipRepayment(line);
+    if (!isOpenDebt(first)) skipRepayment(line);
     const head = readHead(line, first);
     const figures = readFigures(line);
     const cancelledAt = line.cells.findIndex((cell) => saysCancelled.test(`${cell}`));

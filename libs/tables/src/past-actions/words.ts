@@ -14,6 +14,7 @@ type Word =
   | 'category'
   | 'payment'
   | 'repayment'
+  | 'openDebt'
   | 'income'
   | 'deleted'
   | 'hourly';

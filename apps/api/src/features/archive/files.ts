@@ -22,7 +22,7 @@ log.ndjson          Every event, signed, with the names of people and enterprise
 log.key             The public key that checks the signatures.
 papers/             The photos, PDFs and lists that events name, each under its SHA-256.
 missing-papers.txt  The papers that events name and that are not here. It exists only if there are any.
-lists/              Members, opening balances and past actions, in the formats that Jointly imports.
+lists/              Members, opening balances, debts and past actions, in the formats that Jointly imports.
 
 To verify it, you need Jointly but no server. Run this in Jointly's folder, with the paths of these files:
 

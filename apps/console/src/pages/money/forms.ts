@@ -6,6 +6,7 @@ import { showCorrection } from '../../parts/corrections/compared-figures';
 import { requireShown } from '../../parts/lists/load-list';
 import { requireChosenPayment, resolveTypedParties } from './bank/payments';
 import { fitPaymentToParty, keepRecordedMoment, keepRecordedPaper } from './correct/checks';
+import { nameRefusedLine } from './dues-and-opening-lists/opening-lines';
 import { dateMistakeLikeItsEntry } from './items/item-forms';
 import { askAboutIncomeOrExpense, askAboutPayment, askAboutTransfer } from './payments/doubts';
 import { askAboutDate } from './payments/late-entry';
@@ -60,7 +61,7 @@ export const moneyForms = [
   defineForm('proposeCharges', { unguarded: 'addsEntry', checks: [requireTicked('memberIds')] }),
   defineForm('proposeDisputeOutcome', { unguarded: 'addsEntry' }),
   defineForm('proposeDues', { unguarded: 'confirmsShown' }),
-  defineForm('proposeOpeningList', { unguarded: 'confirmsShown', checks: [requireShown] }),
+  defineForm('proposeOpeningList', { unguarded: 'confirmsShown', checks: [requireShown], reword: nameRefusedLine }),
   defineForm('reopenYear', { unguarded: 'takesStep' }),
   defineForm('replaceMemberInvoice', { unguarded: 'takesStep' }),
   defineForm('reportPayment', {

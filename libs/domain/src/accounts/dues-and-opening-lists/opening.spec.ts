@@ -51,10 +51,10 @@ describe('A list of opening balances', () => {
     expect(reserve()).toBe(4_350_00);
   });
 
-  it('posts the tax that is owed', () => {
+  it.each([50, -50])('posts tax of %d that is owed or will be refunded', (tax) => {
     const { books, balances } = opened();
-    books.approve(books.proposeOpening({ kind: 'TAX', amount: etb(50) }));
-    expect(balances()).toMatchObject({ tax: -50, reserve: -4_300 });
+    books.approve(books.proposeOpening({ kind: 'TAX', amount: etb(tax) }));
+    expect(balances()).toMatchObject({ tax: -tax, reserve: tax - 4_350 });
   });
 
   it('posts only to assets, liabilities and equity, never to income or expenses', () => {

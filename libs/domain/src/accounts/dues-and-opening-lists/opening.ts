@@ -6,7 +6,6 @@ import {
   described,
   groupBy,
   inputRefusal,
-  moneySchema,
   named,
   optional,
   ifSet,
@@ -17,7 +16,7 @@ import { spendingRefusal } from '../../book-owner/spending';
 import { findFirstRefusal } from '../../framework/first-refusal';
 import { bookOfCommand } from '../../framework/lookups';
 import { absoluteAmount } from '../../framework/proposals';
-import { instantSchema, nonEmptyListSchema, objectSchema } from '../../framework/schemas';
+import { instantSchema, nonEmptyListSchema, objectSchema, signedAmountSchema } from '../../framework/schemas';
 import { editedRowsSchema } from '../../parts/edited-rows';
 import type { AssociationState } from '../../party-states/association/state';
 import { evidenceSchema } from '../../parts/evidence';
@@ -29,7 +28,7 @@ import { batchCommand, newBatch, type BatchRule } from './batch-command';
 import { documentNumberSchema, mostBatchLines, openingLineKindSchema, type BatchLine } from './events';
 import { refusal } from './refusals';
 import { listLines, type Batch } from './state';
-import { totalOfLines } from './totals';
+import { mayBeNegative, totalOfLines } from './totals';
 import { accountOfPlace, bankAccountFor, bankAccountRefusal } from '../years/bank-accounts';
 import { withCategories, type CategoryLookups } from '../years/categories';
 
@@ -43,7 +42,10 @@ const lineSchema = named(
       paidPartySchema,
       'The member or supplier. Required for RECEIVABLE and PAYABLE. For CAPITAL and LOAN it only says who gave it.',
     ),
-    amount: described(moneySchema, 'What was there, or still open. Only money in the bank can be below zero.'),
+    amount: described(
+      signedAmountSchema,
+      'What was there, or still open. Only an overdraft and a tax refund are below zero.',
+    ),
     dueAt: optional(instantSchema, 'When it is or was due. Absent if it is due on the day of the approval.'),
     document: optional(documentNumberSchema, 'The number of the invoice or the contract.'),
   }),
@@ -59,7 +61,7 @@ function lineRefusal(line: Line, path: string, association: AssociationState): R
   if (party?.kind === 'BOOK' || (needsParty && !party))
     return inputRefusal(`${path}.party`, 'must be a member or a supplier');
   if (party && isMoney(line)) return inputRefusal(`${path}.party`, 'must be left out for money');
-  if (amount.minor === 0 || (amount.minor < 0 && kind !== 'BANK'))
+  if (amount.minor === 0 || (amount.minor < 0 && !mayBeNegative(line)))
     return inputRefusal(`${path}.amount`, 'must be above zero');
   return entryAmountRefusal(association, { ...amount, minor: Math.abs(amount.minor) });
 }
@@ -100,7 +102,7 @@ const repeatsNothing: BatchRule<List> = ({ data: { lines } }, state) => {
 };
 
 const isDebtToPay = ({ kind, amount }: Pick<BatchLine, 'kind' | 'amount'>): boolean =>
-  kind === 'PAYABLE' || amount.minor < 0;
+  kind === 'PAYABLE' || (kind === 'BANK' && amount.minor < 0);
 
 /**
  * Returns a refusal if the debts to one party, or the overdraft, exceed what the officers of a consortium may spend.

@@ -6,7 +6,6 @@ import {
   described,
   ifSet,
   inputRefusal,
-  moneySchema,
   newId,
   optional,
   partId,
@@ -18,7 +17,7 @@ import type { AssociationLookups } from '../../authority';
 import { spendingRefusal } from '../../book-owner/spending';
 import { bookOfCommand } from '../../framework/lookups';
 import { absoluteAmount } from '../../framework/proposals';
-import { idSchema, reasonSchema } from '../../framework/schemas';
+import { idSchema, reasonSchema, signedAmountSchema } from '../../framework/schemas';
 import { entryAmountRefusal } from '../commands/entries';
 import {
   batchCommand,
@@ -34,7 +33,7 @@ import type { BatchLine } from './events';
 import { debtsRefusal, isOpeningList } from './opening';
 import { refusal } from './refusals';
 import { listLines, type Batch, type Batches } from './state';
-import { asDebit, totalOfLines } from './totals';
+import { asDebit, mayBeNegative, totalOfLines } from './totals';
 
 interface Reversing extends OnBatch {
   readonly itemId?: string;
@@ -63,8 +62,7 @@ const hasValidAmount: BatchRule<Reversing> = ({ data }, state, { association }) 
   const [line] = linesToReverse(state, data);
   if (!amount || !line) return undefined;
   if (itemId === undefined) return inputRefusal('itemId', 'must be given with an amount');
-  const mayBeOverdraft = line.kind === 'BANK';
-  const amountRefusal = entryAmountRefusal(association.state, mayBeOverdraft ? absoluteAmount(amount) : amount);
+  const amountRefusal = entryAmountRefusal(association.state, mayBeNegative(line) ? absoluteAmount(amount) : amount);
   if (amountRefusal) return amountRefusal;
   return amount.minor === line.amount.minor ? refusal('SAME_AMOUNT') : undefined;
 };
@@ -107,7 +105,7 @@ export const ReverseBatch = batchCommand({
     batchId,
     partyId,
     itemId: optional(idSchema, 'The only line that is taken back. If it names a party, `partyId` must name it too.'),
-    amount: optional(moneySchema, 'The right amount of that line. Absent if the line is only taken back.'),
+    amount: optional(signedAmountSchema, 'The right amount of that line. Absent if the line is only taken back.'),
     reason: described(reasonSchema, 'What was wrong.'),
   },
   rules: [exists, isNotOwnAccount, canBeReversed, hasValidAmount],

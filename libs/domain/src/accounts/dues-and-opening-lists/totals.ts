@@ -10,6 +10,9 @@ export function asDebit({ kind, amount: { minor } }: Line): number {
   return isOwedByBook ? -minor : minor;
 }
 
+/** An overdraft is below zero, and so is tax that the tax office will refund. */
+export const mayBeNegative = ({ kind }: Line): boolean => kind === 'BANK' || kind === 'TAX';
+
 /** Returns the currency that all lines of a batch share. There has to be a line. */
 export const currencyOfLines = ([first]: readonly Line[]) =>
   orThrow(first, 'the first line of a batch').amount.currency;

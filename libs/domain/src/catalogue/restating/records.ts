@@ -38,7 +38,16 @@ function keepRepaid(data: RecordStatement, earlier: RecordStatement, keepsPayers
 
 export const ofRecords = [
   keeps(RecordJointAction, {
-    fields: ['purchaseFee', 'salesTax', 'commission', 'isTurnover', 'paidBy', 'isRepaid', 'rows.*.taxRate'],
+    fields: [
+      'purchaseFee',
+      'salesTax',
+      'commission',
+      'isTurnover',
+      'paidBy',
+      'isRepaid',
+      'isDebtOnly',
+      'rows.*.taxRate',
+    ],
     findEarlier(state, { data, keptFields }) {
       const record = ifExisting(state);
       const waiting = Object.values(record?.changes ?? {}).find(({ command }) => command === RecordJointAction.type);

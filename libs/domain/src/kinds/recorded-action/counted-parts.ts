@@ -11,10 +11,12 @@ export const actionOf = ({ recordId: id }: Pick<RecordedAction, 'recordId'>) => 
 
 export const isCounted = (part: RecordPart | undefined): boolean => part !== undefined && part.answer !== 'OBJECTED';
 
-/** The current version. That of a split has only the parts that count. */
+/** The current version. That of a split has only the parts that count, and debts that were carried over have none. */
 export function findCountedVersion(state: RecordedActionState): RecordVersion | undefined {
-  if (state.status === 'ABSENT' || !state.current?.splitBy) return findCurrentVersion(state);
-  return { ...state.current, parts: listCountedParts(state.current, state.linkedFirms) };
+  if (state.status === 'ABSENT') return undefined;
+  const { current, linkedFirms } = state;
+  if (current?.isDebtOnly) return { ...current, parts: [] };
+  return current?.splitBy ? { ...current, parts: listCountedParts(current, linkedFirms) } : current;
 }
 
 /** Lists the members whose part an event may have changed, also those that a correction removed. */

@@ -45,11 +45,16 @@ export function describeRepaid(statement: RecordStatement, payers: readonly Paye
   return payersRefusal({ ...statement, ...repaid }, currency) ? {} : repaid;
 }
 
+const statesOnlyDebts = ({ paidBy, settlement, isRepaid, priceAlone, rows }: RecordStatement): boolean =>
+  paidBy?.length === 1 && settlement === 'OUTSIDE' && !isRepaid && !priceAlone && !rows.some(({ alone }) => alone);
+
 /** The other figures of the statement must be valid. */
 export function payersRefusal(statement: RecordStatement, currency: Currency): Refusal | undefined {
   const { kind, settlement, grant, paidBy = [] } = statement;
   if (statement.isRepaid && (paidBy.length === 0 || settlement === 'BILLED'))
     return inputRefusal('isRepaid', 'must be left out for a record with bills or without payers');
+  if (statement.isDebtOnly && !statesOnlyDebts(statement))
+    return inputRefusal('paidBy', 'must be the one member that is owed. Open debts have no bills and no price alone');
   if (paidBy.length === 0) return undefined;
   if (kind === 'SALE') return inputRefusal('paidBy', 'must be left out for a sale');
   if (grant?.minor && settlement === 'OUTSIDE')

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { range, sumBy } from 'es-toolkit';
 import { coordinator, delegateOf, etb, memberId, paper, RecordStory, SplitStory } from '../../testing';
 import { ConfirmRecordedAction, ObjectToRecordedAction } from './answers';
+import { findCountedVersion } from './counted-parts';
 import { findMemberDebt, listAskedMembers, listMemberDebts, noDebt, offsetDebts } from './member-debts';
 import { describeRepaid } from './payers';
 import { WithdrawRecordedAction } from './recording';
@@ -203,6 +204,23 @@ test('After any history, paying what is open leaves each member with exactly its
     }
   });
   fc.assert(property, { numRuns: 40 });
+});
+
+describe('A record that only carries debts over', () => {
+  const carried = { ...paidBy({ 1: 90 }), priceAlone: undefined, isDebtOnly: true };
+
+  it('has debts that are confirmed and repaid like others, and no part that counts', () => {
+    const story = new DebtStory().records(carried).confirms(2, 3);
+    story.marks(1, { 2: 10 });
+    expect([story.open, findCountedVersion(story.record)?.parts]).toEqual([['2>1 20', '3>1 30'], []]);
+  });
+
+  it.each([{ settlement: 'BILLED' as const }, { paidBy: [] }, { isRepaid: true }, paidBy({ 1: 50, 2: 40 })])(
+    'is refused unless one member is still owed: case %#',
+    (more) => {
+      expect(new DebtStory().enters({ ...carried, ...more }).refusal).toMatchObject({ field: 'paidBy' });
+    },
+  );
 });
 
 describe('A record that is repaid already', () => {

@@ -111,6 +111,10 @@ export const recordStatementFields = {
     Type.Boolean(),
     'Whether the payers had their money back before the record was entered. No debts between members arise then. An import sets it. It is refused without payers, with bills, and for a record that has debts or repayments.',
   ),
+  isDebtOnly: optional(
+    Type.Boolean(),
+    'Marks a record that only carries over what members still owe its one payer, as after a move. It counts in no result.',
+  ),
   isEstimate: optional(
     Type.Boolean(),
     'Marks a record without bills and papers. Two officers are then enough, whatever stake their firms have, unless it replaces a version with bills or papers. A correction has to say it again.',

@@ -2,7 +2,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { classOfAccount, isMoneyAccount } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { getOrAdd, ifSet, later } from '@jointly/kernel';
+import { getOrAdd, later } from '@jointly/kernel';
 import { wholeList } from '@jointly/read-models';
 import type { SheetRow } from '@jointly/tables';
 import { readTitles } from '../../financial-years/statement-names';
@@ -44,24 +44,15 @@ async function listOpenItems(book: string | null, title: string, lists: ArchiveL
 }
 
 async function noteOtherAccounts(book: string | null, title: string, lists: ArchiveLists, models: ReadModels) {
-  for (const { account, balance } of await models.accounts.balances(ifSet({ book: book ?? undefined }))) {
+  for (const { account, balance } of await models.accounts.balances(book ? { book } : {})) {
     const accountClass = classOfAccount(account, balance.minor);
     if (!balance.minor || account.startsWith('party:') || ['INCOME', 'EXPENSE'].includes(accountClass)) continue;
-    const isOwedTax = account === 'tax' && balance.minor < 0;
-    const isTyped = isMoneyAccount(account) || ['equity', 'loan'].includes(account) || isOwedTax;
+    const isTyped = isMoneyAccount(account) || ['equity', 'loan', 'tax'].includes(account);
     const titles = await readTitles(account.split(':').slice(2), undefined, models);
     const details = [title, account, ...titles.values()].join(': ');
-    const minor = accountClass === 'ASSET' ? balance.minor : -balance.minor;
+    // An overdraft and a tax refund are typed with a minus.
+    const isDebit = isTyped ? isMoneyAccount(account) : accountClass === 'ASSET';
+    const minor = isDebit ? balance.minor : -balance.minor;
     lists.note(isTyped ? 'Type into the opening list' : `Other ${accountClass.toLowerCase()}`, details, minor);
-  }
-}
-
-/** These debts are in no book. */
-export async function noteDebtsBetweenMembers(lists: ArchiveLists, models: ReadModels): Promise<void> {
-  for (const { id } of (await models.directory.enterprises(wholeList)).entries) {
-    for (const { debtorId, creditorId, open } of await models.recordedActions.debtsOfMember(id))
-      if (debtorId === id && open > 0)
-        lists.note('Owed to another member', lists.party(creditorId).join(' '), open, id);
-    await nextTurn();
   }
 }

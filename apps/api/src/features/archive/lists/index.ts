@@ -3,7 +3,8 @@ import type { ReadModels } from '@jointly/installation';
 import { accounts, consortia, directory, facts, history, recordedActions } from '@jointly/read-models';
 import { requireAssociation } from '../../../core/queries/states';
 import type { Viewer } from '../../../core/rights/viewer';
-import { addOpeningLists, noteDebtsBetweenMembers } from './balances';
+import { addOpeningLists } from './balances';
+import { addDebtsBetweenMembers } from './debts';
 import { ArchiveLists } from './lists';
 import { addMemberLists, nameParties } from './members';
 import { addPastActions } from './savings';
@@ -14,7 +15,7 @@ export const archiveListModels = [directory, accounts, consortia, facts, history
 export async function readArchiveLists(viewer: Viewer, models: ReadModels) {
   const lists = new ArchiveLists(await requireAssociation(models), await nameParties(models));
   await addOpeningLists(lists, models);
-  await noteDebtsBetweenMembers(lists, models);
+  await addDebtsBetweenMembers(lists, models);
   await addPastActions(lists, models);
   // The members come last, since a former member is listed only if another list names it.
   await addMemberLists(lists, viewer, models);

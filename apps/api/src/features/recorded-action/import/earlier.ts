@@ -75,7 +75,7 @@ const toFigures = (shares: readonly RecordShare[]) =>
 
 /** Payers are compared only if both name some, so a record that was imported without them stays unchanged. */
 const hasOtherPayers = ({ paidBy }: RecordInput, version: RecordVersionDocument) =>
-  paidBy && version.isRepaid && !isEqual(new Set(paidBy), new Set(version.paidBy));
+  paidBy && (version.isRepaid || version.isDebtOnly) && !isEqual(new Set(paidBy), new Set(version.paidBy));
 
 /** A list states no fee, so its figures are compared under the terms of each version. */
 export function compareFigures(input: RecordInput, record: RecordedActionDocument): Status {

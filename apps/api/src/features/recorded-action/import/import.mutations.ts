@@ -73,7 +73,7 @@ const checkedActions = defineQuery({
 /** A server of 0.6 can't read payers. While one shares the log, actions are entered without them. */
 const sendAction = (work: MutationContext, { input: record, recordId }: PlannedAction): Promise<Outcome> =>
   work.send(RecordJointAction, record, recordId).catch((error: Error) => {
-    if (error.name !== 'NotReadableYet') throw error;
+    if (error.name !== 'NotReadableYet' || record.isDebtOnly) throw error;
     return work.send(RecordJointAction, withoutPayers(record), recordId);
   });
 
@@ -94,7 +94,7 @@ async function importActions(work: MutationContext, list: SentList): Promise<Out
 export const importPastActions = defineMutation(
   {
     type: name,
-    description: `A coordinator or treasurer sends the actions in a spreadsheet for approval, each as \`recordJointAction\` would. They post nothing, and their savings are estimates. Their payers count as repaid. A list has up to ${limits}. If a question is open or a row is refused, nothing is entered. Sending a list again adds only what is missing. The payload has the first ${mostProposals} proposals.`,
+    description: `A coordinator or treasurer sends the actions in a spreadsheet for approval, each as \`recordJointAction\` would. They post nothing, and their savings are estimates. Their payers count as repaid, except in rows of the kind "Open debt". A list has up to ${limits}. If a question is open or a row is refused, nothing is entered. Sending a list again adds only what is missing. The payload has the first ${mostProposals} proposals.`,
     input,
   },
   {

@@ -114,6 +114,12 @@ async function planTogether(
   return joined ? [{ ...planAsNew(first.listed, joined), isJoined: true }] : actions;
 }
 
+/** A list's payers have their money back, except those of open debts. */
+function describePayers({ payers = [], isDebtOnly }: ListedAction, input: RecordInput, currency: string) {
+  const repaid = describeRepaid(input, payers, currency);
+  return isDebtOnly ? { ...omit(repaid, ['isRepaid']), isDebtOnly } : repaid;
+}
+
 export const withoutPayers = (input: RecordInput) => omit(input, ['paidBy', 'isRepaid']);
 
 /** Returns the function that adds an action's refusal. Payers that would be refused are dropped instead. */
@@ -123,7 +129,7 @@ async function loadCheck(viewer: Viewer, models: ReadModels) {
     const { input, recordId } = action;
     if (!action.isSent || action.refusal) return action;
     const refusal = await refusalNow(RecordJointAction, input, viewer, models);
-    if (refusal && input.paidBy) return check({ ...action, input: withoutPayers(input) });
+    if (refusal && input.isRepaid) return check({ ...action, input: withoutPayers(input) });
     return {
       ...action,
       refusal: refusal ?? (await repeatedRecordRefusal(input, models)) ?? twinRefusal(recordId, input),
@@ -143,7 +149,7 @@ export async function planImport(viewer: Viewer, list: SentList, models: ReadMod
   const groups = new Map<string, PlannedAction[]>();
   for (const [index, listed] of (reading.summary ?? []).entries()) {
     const input = await completeRecord({ ...toRecord(listed), ...(list.isEstimate && { isEstimate: true }) }, models);
-    const asNew = planAsNew(listed, { ...input, ...describeRepaid(input, listed.payers ?? [], currency) });
+    const asNew = planAsNew(listed, { ...input, ...describePayers(listed, input, currency) });
     const key = records.keyOfInvoice(input) || deriveRecordId({ ...input, title: input.title.replace(twinNumber, '') });
     getOrAdd(groups, key, () => []).push(asNew);
     if (index % actionsAtOnce === 0) await letOthersGo();

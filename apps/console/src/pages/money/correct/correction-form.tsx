@@ -114,7 +114,8 @@ function listDifferences({ amount, choices = {}, affects }: Recorded, typedAmoun
 function WhatChanges({ form, ...recorded }: Recorded & { readonly form: FormData }) {
   const { t, format } = useMemberVisit();
   const { prefix = '', amount, day } = recorded;
-  const typedAmount = format.read(readText(form, `${prefix}amount.amount`), amount);
+  const isSigned = form.has(`${prefix}amount.isSigned`);
+  const typedAmount = format.read(readText(form, `${prefix}amount.amount`), { ...amount, isSigned });
   if (typeof typedAmount !== 'string' || !typedAmount) return null;
   const lines = listDifferences(recorded, typedAmount, form).map(([label, difference]): [string, string] => {
     const unsignedAmount = format.money({ ...amount, amount: difference.replace('-', '') });

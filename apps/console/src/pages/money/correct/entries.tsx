@@ -5,6 +5,7 @@ import { listCategories } from '../categories';
 import { getTransferSign, listTransferAccounts, nameChangedAccount } from '../payments/transfer';
 import { TillField, nameTill, toTill } from '../till';
 import { ownDate, type CorrectedProps } from './correct.query';
+import { isSignedKind } from '../dues-and-opening-lists/opening-lines';
 import { CorrectionForm, previewed } from './correction-form';
 
 /** The form that corrects an income or an expense of the book itself. */
@@ -122,6 +123,7 @@ export function correctBatchLine({ t, format, linkTo }: MemberVisit, { item }: C
       amount={amount}
       affects={() => [[label, 1]]}
     >
+      {isSignedKind(kind) && <input type="hidden" name="amount.isSigned" value="true" />}
       <Input name="reason" />
     </CorrectionForm>
   );

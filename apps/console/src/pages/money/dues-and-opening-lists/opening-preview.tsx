@@ -12,6 +12,7 @@ import { loadSuppliers } from '../../../parts/pickers/parties';
 import { VisitContext, useVisit, type MemberVisit, type Visit } from '../../../visit';
 import type { Book } from '../book';
 import { less, plus } from '../../../parts/money/amounts';
+import { isSignedKind } from './opening-lines';
 import { opening, type OpenRow, type Party } from './opening-rows';
 import { Typed } from './typed';
 import { warnOfBilledRecords } from './billed-before';
@@ -67,9 +68,10 @@ export function BalanceFields({ book, typed: typedForm }: { readonly book: Book;
   const { currency } = book;
   const visit = useVisit();
   const { t, format } = visit;
+  // The keypad for decimals has no minus on some phones.
   const renderAmountFields = (kinds: typeof moneyKinds | typeof fundKinds) =>
-    listBalances(visit, book, kinds).map(({ field, label }) => (
-      <Field name={field} type="decimal" label={label} size={12} />
+    listBalances(visit, book, kinds).map(({ kind, field, label }) => (
+      <Field name={field} type={isSignedKind(kind) ? undefined : 'decimal'} label={label} size={12} />
     ));
   return (
     <VisitContext.Provider value={{ ...visit, refused: typedForm.refused }}>
@@ -83,6 +85,7 @@ export function BalanceFields({ book, typed: typedForm }: { readonly book: Book;
       />
       <FieldGroup label={t('opening.money', { currency })}>{renderAmountFields(moneyKinds)}</FieldGroup>
       <FieldGroup label={t('opening.funds', { currency })}>{renderAmountFields(fundKinds)}</FieldGroup>
+      <small>{t('opening.signed')}</small>
     </VisitContext.Provider>
   );
 }
@@ -109,15 +112,16 @@ export async function openingPreview(visit: MemberVisit, book: Book, typedForm: 
   const { currency, consortium } = book;
   const { t, format, linkTo } = visit;
   const readingContext = { parties: await loadParties(visit), currency, language: format.language };
-  const balances = listBalances(visit, book, [...moneyKinds, ...fundKinds]).flatMap(({ kind, bankAccount, field }) => {
-    const { amount = '0' } = typedForm.money(field) ?? {};
-    return Number(amount) > 0 ? { kind, bankAccount, amount } : [];
+  const balances = listBalances(visit, book, [...moneyKinds, ...fundKinds]).flatMap((balance) => {
+    const { amount = '0' } = typedForm.money(balance.field, isSignedKind(balance.kind)) ?? {};
+    return Number(amount) === 0 ? [] : { ...balance, amount };
   });
   const mostRows = mostLines - balances.length;
   const list = await loadList(visit, opening, readingContext, { book: consortium, mostRows, isOptional: true });
   if (typeof list !== 'object') return list;
   // The typed balances come first, and then the rows of the list that can be imported.
   const lines: Line[] = [...balances, ...takenRows(list).map(({ value }) => value)];
+  const rowNames = takenRows(list).map(({ place }) => t('recorded.form.row', { number: place }));
   const inputLines = lines.map(({ kind, party, amount, due, document, bankAccount }) => ({
     kind,
     bankAccount,
@@ -126,6 +130,7 @@ export async function openingPreview(visit: MemberVisit, book: Book, typedForm: 
     'party.id': party?.id,
     'amount.amount': format.typed(amount),
     'amount.currency': currency,
+    'amount.isSigned': isSignedKind(kind) ? 'true' : undefined,
     'dueAt.end': due,
   }));
   // A book can be opened with balances alone, so an empty list is no fault.
@@ -143,6 +148,7 @@ export async function openingPreview(visit: MemberVisit, book: Book, typedForm: 
         'datedAt.start': typedForm.text('opening.day'),
         // A field `packed.x` has the rows of the list `x` as JSON, which the server unpacks.
         'packed.lines': JSON.stringify(inputLines),
+        lineNames: [...balances.map(({ label }) => label), ...rowNames].join('\n'),
         'packed.editedRows': JSON.stringify(editedRows(list.rows)),
       }}
       then={linkTo('money', 'batches', '{id}')}
@@ -189,7 +195,7 @@ function BalanceSheet({ lines, currency }: { readonly lines: readonly Line[]; re
   const addUp = (kind: Line['kind']) =>
     lines.filter((line) => line.kind === kind).reduce((sum, { amount }) => plus(sum, amount), '0');
   const kinds = ([...moneyKinds, 'RECEIVABLE', 'PAYABLE', ...fundKinds] as const).filter(
-    (kind) => Number(addUp(kind)) > 0,
+    (kind) => Number(addUp(kind)) !== 0,
   );
   // What is owed to others has a minus, so that the column adds up to the reserve.
   const addUpWithSign = (kind: Line['kind']) => {

@@ -26,9 +26,9 @@ export class Typed {
   }
 
   /** Reads an amount in the book's currency. Returns undefined if the field is empty or can't be read. */
-  money(name: string) {
+  money(name: string, isSigned = false) {
     const { currency } = this;
-    const amount = this.parse(name, (text) => this.visit.format.read(text, { currency }));
+    const amount = this.parse(name, (text) => this.visit.format.read(text, { currency, isSigned }));
     return amount === undefined ? undefined : { amount, currency };
   }
 

@@ -86,14 +86,14 @@ function Remarks({ of: action }: Props) {
 
 const mostUnfoldedShares = 6;
 
-function Shares({ of: { shares, paidBy } }: Props) {
+function Shares({ of: { shares, paidBy }, isDebt }: Props & { readonly isDebt: boolean }) {
   const { t, format } = useMemberVisit();
   const texts = shares.map(
     ({ enterprise, amount, tax }) => `${format.name(enterprise)}\u00a0(${format.exact(add(amount, tax))})`,
   );
   return (
     <Stack isTight>
-      <RepaidPayers of={paidBy} />
+      <RepaidPayers of={paidBy} isStillOwed={isDebt} />
       <details open={shares.length <= mostUnfoldedShares}>
         <summary>{t('recorded.page.allFigures', { count: shares.length })}</summary>
         {joinWithDots(...texts)}
@@ -104,7 +104,7 @@ function Shares({ of: { shares, paidBy } }: Props) {
 
 export function Actions({ list, actions }: Preview) {
   const { t } = useMemberVisit();
-  const parties = new Map(list.summary?.map(({ place, party }) => [place, party]));
+  const heads = new Map(list.summary?.map((head) => [head.place, head]));
   const rows = sortBy(
     actions.filter(({ refusal }) => !refusal),
     [rank],
@@ -115,7 +115,7 @@ export function Actions({ list, actions }: Preview) {
     title: {
       label: t('list.meanings.pastActions.title'),
       value: 'title',
-      note: ({ kind, row }) => joinWithDots(t(`recorded.kinds.${kind}`), parties.get(row)),
+      note: ({ kind, row }) => joinWithDots(t(`recorded.kinds.${kind}`), heads.get(row)?.party),
     },
     day: { label: t('list.meanings.pastActions.date'), day: 'happenedAt', place: 'brief' },
     total: { label: t('list.meanings.pastActions.total'), value: 'total', place: 'key', total: addUp('total') },
@@ -124,7 +124,7 @@ export function Actions({ list, actions }: Preview) {
       label: t('recorded.import.shares'),
       place: 'full',
       isSelfExplanatory: true,
-      cell: (action) => <Shares of={action} />,
+      cell: (action) => <Shares of={action} isDebt={Boolean(heads.get(action.row)?.isDebtOnly)} />,
     },
     remarks: rows.some(hasRemark) && {
       label: t('recorded.import.remarks'),

@@ -44,7 +44,9 @@ function ImportPreview(preview: Preview) {
   const keptCount = actions.filter(({ status, isSent }) => status !== 'NEW' && !isSent).length;
   const similarCount = actions.filter(mayRepeat).length;
   const hasOpenQuestion = actions.some(needsAnswer);
-  const showsNoSaving = count > 0 && actions.every(({ saved }) => !saved);
+  const hasDebts = list.summary?.some(({ isDebtOnly }) => isDebtOnly);
+  const effect = hasDebts ? 'recorded.import.debts' : 'recorded.import.effect';
+  const showsNoSaving = count > 0 && !hasDebts && actions.every(({ saved }) => !saved);
   const isEmpty =
     list.faults.length === 0 &&
     list.questions.every(({ answer }) => answer) &&
@@ -64,7 +66,7 @@ function ImportPreview(preview: Preview) {
       done={t('recorded.import.done', { count })}
     >
       <Hidden values={{ isEstimate: 'true', 'notice.waiting': t('recorded.import.done', { count }) }} />
-      <p>{t(isEmpty ? 'recorded.import.empty' : 'recorded.import.effect')}</p>
+      <p>{t(isEmpty ? 'recorded.import.empty' : effect)}</p>
       {count > 0 && <p>{t('recorded.import.oneApproval')}</p>}
       {keptCount > 0 && <p>{t('recorded.import.kept', { count: keptCount })}</p>}
       {similarCount > 0 && <Notice tone="wait">{t('recorded.import.similarCount', { count: similarCount })}</Notice>}

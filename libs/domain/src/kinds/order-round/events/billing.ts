@@ -24,6 +24,7 @@ import {
   optionalFlag,
   reasonSchema,
   shareSchema,
+  signedAmountSchema,
 } from '../../../framework/schemas';
 import { memberInvoiceSchema } from '../../../invoices/content';
 import { evidenceAbout } from '../../../parts/evidence';
@@ -101,12 +102,6 @@ const invoicedLineSchema = objectSchema({
   depositTaxRate: optional(shareSchema),
 });
 export type InvoicedLine = Static<typeof invoicedLineSchema>;
-
-const signedAmountSchema = {
-  ...moneySchema,
-  properties: { ...moneySchema.properties, minor: Type.Integer({ minimum: -Number.MAX_SAFE_INTEGER }) },
-  must: 'be an amount such as "12.50" or "-12.50", with no more decimals than its currency has',
-};
 
 export const freeLineSchema = named(
   'FreeLine',
