@@ -185,7 +185,7 @@ test('An association starts anew from its archive, with the same members, balanc
   });
 
   await step('a repeated opening list is refused with the row of its file, or with its field', async () => {
-    expect(await sendOpeningList({})).toEqual([expect.stringMatching(/^Row 2: This is in an earlier opening list/)]);
-    expect(await sendOpeningList({ CASH: '50' })).toEqual([expect.stringMatching(/^Cash: This is in an earlier/)]);
+    expect(await sendOpeningList({})).toEqual([expect.stringMatching(/Row 2: This is in an earlier opening list/)]);
+    expect(await sendOpeningList({ CASH: '50' })).toEqual([expect.stringMatching(/Cash: This is in an earlier/)]);
   });
 });

@@ -1,4 +1,5 @@
 // For each restating command: a story that is ready for it, and an input with all the fields that it keeps.
+import { omit } from 'es-toolkit';
 import {
   ApproveSaleContract,
   RecordTraining,
@@ -105,7 +106,7 @@ export const entries: Readonly<Record<string, (field?: string) => Entry>> = {
     const fair = { kind: 'CAMPAIGN', isTurnover: true };
     const paid = { paidBy: [{ enterpriseId: story.members[0], amount: etb(510) }] };
     const repaid = { ...paid, settlement: 'OUTSIDE', isRepaid: true };
-    const debts = { ...paid, settlement: 'OUTSIDE', priceAlone: undefined, isDebtOnly: true };
+    const debts = { ...paid, settlement: 'OUTSIDE', isDebtOnly: true };
     const terms =
       { commission: sale, isTurnover: fair, paidBy: paid, isRepaid: repaid, isDebtOnly: debts }[field] ?? purchase;
     const prepareSecond = (first: Answer) => {
@@ -113,7 +114,8 @@ export const entries: Readonly<Record<string, (field?: string) => Entry>> = {
       story.approves();
       return { corrects: story.id };
     };
-    return { story, input: { ...story.flour, settlement: 'BILLED', ...terms }, prepareSecond };
+    const flour = field === 'isDebtOnly' ? omit(story.flour, ['priceAlone']) : story.flour;
+    return { story, input: { ...flour, settlement: 'BILLED', ...terms }, prepareSecond };
   },
   AdoptClusterPlan() {
     const story = new Story();
