@@ -153,7 +153,7 @@ test('The operator erases a closed association, and nothing of another one', asy
   await isReachedBy(village, village.members[0]!.personId, { phone: '+251911000001' });
 
   await step('An open association is refused', async () => {
-    expect(await run('association erase village')).toMatchObject({ code: 1, err: expect.stringContaining('close') });
+    expect(await run('association erase village')).toMatchObject({ code: 1, err: expect.stringContaining('Close') });
     for (const id of ['platform', 'nobody', '../village'])
       expect(await run(`association erase ${id} --confirm`)).toMatchObject({ code: 1, out: '' });
     expect((await fetch(`${server.url}/command-line/erase`, { method: 'POST' })).status).toBe(401);
