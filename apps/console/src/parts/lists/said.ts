@@ -158,16 +158,21 @@ function withoutPriceProposals(said: Said): Said {
   return omitBy(said, (_, name) => isProposal(name)) as Said;
 }
 
-/** An answer about an unused column and the choice of that column say the same. If one changes, the other follows. */
+/**
+ * A column's meaning can be set in two places: in `column.C`, and in the answer to a question about an unused column,
+ * such as `answer.UNUSED_FIGURES:C`. A changed answer changes the column. A changed column sets the answer to IGNORE.
+ */
 function alignUnusedColumns(earlier: Said, said: Said, shownLayout: Said): Said {
   const aligned = { ...said };
   for (const [subject, answer] of listSettingsWithPrefix(said, 'answer.UNUSED_')) {
     const question = `answer.UNUSED_${subject}`;
     const column = `column.${subject.split(':')[1]}`;
-    if (!earlier[question]) continue;
-    if (answer !== earlier[question] && said[column] === earlier[question])
-      aligned[column] = answer === 'IGNORE' ? 'none' : answer;
-    else if (shownLayout[column] === answer && said[column] !== answer) aligned[question] = 'IGNORE';
+    const earlierAnswer = earlier[question];
+    if (!earlierAnswer) continue;
+    const isOnlyAnswerChanged = answer !== earlierAnswer && said[column] === earlierAnswer;
+    const isColumnChanged = shownLayout[column] === answer && said[column] !== answer;
+    if (isOnlyAnswerChanged) aligned[column] = answer === 'IGNORE' ? 'none' : answer;
+    else if (isColumnChanged) aligned[question] = 'IGNORE';
   }
   return aligned;
 }
