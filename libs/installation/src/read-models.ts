@@ -1,6 +1,7 @@
 import type { KeyObject } from 'node:crypto';
 import type { CommandExecutor, LogRows, Position } from '@jointly/event-store';
 import {
+  getStreamAssociation,
   parseStreamId,
   platform,
   streamId,
@@ -80,9 +81,9 @@ export function openReadModels(
   const sharedSources: SharedSources = {
     ...parts,
     load(stream, asOf) {
-      const { category, association } = parseStreamId(stream);
+      if (!parts.isErased(getStreamAssociation(stream))) return parts.load(stream, asOf);
       // An erased association's stream is replaced by one that has no events, so no key, code or link of it works.
-      return parts.load(parts.isErased(association) ? streamId(category, platform, 'erased') : stream, asOf);
+      return parts.load(streamId(parseStreamId(stream).category, platform, 'erased'), asOf);
     },
     name: (sealed) => sealed && textOrNull(opener.openText(sealed.field, sealed.place)),
     uncachedName: (sealed) => sealed && textOrNull(opener.open(sealed.field, sealed.place)),

@@ -54,6 +54,10 @@ export function parseStreamId(stream: string): StreamParts {
   return lastParsed.parts;
 }
 
+/** This is faster than `parseStreamId`, since it checks nothing. */
+export const getStreamAssociation = (stream: StreamId): AssociationId =>
+  stream.slice(stream.indexOf('-') + 1, stream.indexOf('.')) as AssociationId;
+
 function splitStreamId(stream: string): StreamParts {
   const match = streamPattern.exec(stream);
   const category = match?.[1];

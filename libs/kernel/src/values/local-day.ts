@@ -9,6 +9,9 @@ let lastAnswer = { at: '', timeZone: '', day: '' };
 
 /** The day of a moment, such as "2026-12-31". */
 export function localDay(at: string, timeZone: string): string {
+  // Each search for tasks asks for several days in UTC, and Intl is slow.
+  const utcDay = timeZone === 'UTC' && /^(\d{4}-\d\d-\d\d)T.+Z$/.exec(at)?.[1];
+  if (utcDay) return utcDay;
   if (lastAnswer.at === at && lastAnswer.timeZone === timeZone) return lastAnswer.day;
   // Swedish writes days as ISO 8601 does. The padding gives a year before 1000 its four digits.
   const format = getOrAdd(formats, timeZone, () => new Intl.DateTimeFormat('sv-SE', { timeZone }));

@@ -61,15 +61,15 @@ export class RecordedActionQueries {
 
   /** The unanswered parts whose members are asked to confirm, in versions from this day on, such as "2026-11-01". */
   partsToConfirmFrom(day: string) {
-    const hasPayers = sql`(author IS NOT NULL OR document ->> 'paidBy' IS NOT NULL)`;
-    const mayAsk = sql`AND "decidedAt" >= ${day} AND ${hasPayers} AND document ->> 'phase' = 'RECORDED' ORDER BY since`;
-    return this.reader.cached(['partsToConfirmFrom', day], async () =>
-      (await this.reader.find('records', {}, mayAsk)).flatMap((record) => {
+    return this.reader.cached(['partsToConfirmFrom', day], async () => {
+      const hasPayers = sql`(author IS NOT NULL OR document ->> 'paidBy' IS NOT NULL)`;
+      const mayAsk = sql`AND "decidedAt" >= ${day} AND ${hasPayers} AND document ->> 'phase' = 'RECORDED' ORDER BY since`;
+      return (await this.reader.find('records', {}, mayAsk)).flatMap((record) => {
         const asked = listAskedMembers(record);
         const parts = record.parts.filter((part) => part.answer === 'NONE' && asked.includes(part.enterpriseId));
         return parts.map((part) => ({ ...part, recordId: record.id, payerIds: record.payingMemberIds }));
-      }),
-    );
+      });
+    });
   }
 
   withObjections(): Promise<RecordedActionDocument[]> {
