@@ -1,3 +1,4 @@
+import { CommandExecutor } from '@jointly/event-store';
 import { newPage, type Page } from '../../console/driver';
 import { moveClock } from '../../support/harness/client';
 import { expectSoundLog, jointly } from '../../support/harness/command-line';
@@ -25,6 +26,19 @@ async function submit(page: Page, fields: Record<string, string>): Promise<void>
     await (['timeZone', 'currency', 'locale'].includes(name) ? field.selectOption(value) : field.fill(value));
   }
   await page.getByRole('button', { name: 'Create the association' }).click();
+}
+
+/** The next association is created, but its form gets an error. */
+function loseAnswerOfCreation(): void {
+  const execute = Reflect.get(CommandExecutor.prototype, 'execute');
+  const spy = jest.spyOn(CommandExecutor.prototype, 'execute');
+  afterTest(() => spy.mockRestore());
+  spy.mockImplementation(async function (this: CommandExecutor, request) {
+    const outcome = await execute.call(this, request);
+    if (request.type !== 'CreateAssociation') return outcome;
+    spy.mockRestore();
+    throw new Error('The answer was lost.');
+  });
 }
 
 test('A volunteer creates the first association in a browser, and other groups follow', async () => {
@@ -135,6 +149,22 @@ test('A volunteer creates the first association in a browser, and other groups f
     expect([...new Set(homes)]).toEqual(groups.map(() => expect.stringMatching(/^\/health_[\da-f]{6}$/)));
     link = links[0]!;
   });
+
+  await step(
+    'After a lost answer, the same form completes its association, and a changed one creates no second',
+    async () => {
+      const answersByName = { Health: 'I am Almaz Tekle', Weavers: 'If your association was created already' };
+      for (const [name, answer] of Object.entries(answersByName)) {
+        const further = await newLink('--another');
+        await page.goto(further);
+        loseAnswerOfCreation();
+        await submit(page, founding);
+        await page.goto(further);
+        await submit(page, { ...founding, name });
+        expect(await textOf(page)).toContain(answer);
+      }
+    },
+  );
 
   await step('A used, a withdrawn and a wrong link get the same page, which names no command', async () => {
     const withdrawn = await newLink('--another');

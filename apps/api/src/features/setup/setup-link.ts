@@ -1,6 +1,6 @@
 import { createSecretKey, hash, randomBytes } from 'node:crypto';
 import type { Founded, SetupVisitor } from '@jointly/console-contract';
-import { daysAfter, later, type Clock, type Instant } from '@jointly/kernel';
+import { daysAfter, later, type AssociationId, type Clock, type Instant } from '@jointly/kernel';
 import { unwrap, wrap, type SharedFiles } from '@jointly/privacy';
 
 interface StoredLink {
@@ -8,6 +8,8 @@ interface StoredLink {
   readonly expiresAt?: Instant;
   /** Set while a server creates the association. If that server is killed, the link ends at this time. */
   readonly claimedUntil?: Instant | undefined;
+  /** The association that an unanswered form may have created. The link can create no other one. */
+  readonly boundId?: AssociationId | undefined;
 }
 
 const claimMs = 60_000;
@@ -59,8 +61,12 @@ export class SetupLinks {
     return isOpen;
   }
 
-  release(secret: string): Promise<void> {
-    return this.update(secret, () => ({ claimedUntil: undefined }));
+  release(secret: string, boundId?: AssociationId): Promise<void> {
+    return this.update(secret, () => ({ claimedUntil: undefined, boundId }));
+  }
+
+  async findBoundId(secret: string): Promise<AssociationId | undefined> {
+    return parse(await this.files.read(fileOf(secret))).boundId;
   }
 
   end(secret: string): Promise<void> {

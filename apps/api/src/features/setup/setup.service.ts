@@ -22,7 +22,7 @@ import { INSTALLATION, LOGGER, SETTINGS } from '../../core/installation/tokens';
 import type { Settings } from '../../core/settings/settings';
 import { loadOfficers } from '../sign-in/officers';
 import { loadAssociationIds } from './associations';
-import { createAssociation } from './create-association';
+import { chooseId, createAssociation } from './create-association';
 import { isFurther, SetupLinks } from './setup-link';
 import { SignInLinks } from './sign-in-links.service';
 
@@ -97,29 +97,31 @@ export class Setup implements SetupServer {
 
   /** Carries out one form. The claim on the link keeps out all other forms for it, also on other servers. */
   async submit(visitor: SetupVisitor, founding: Founding): Promise<SetupState> {
-    const state = await this.stateOf(visitor);
-    if (state.is !== 'OPEN') return state;
+    const stateBefore = await this.stateOf(visitor);
+    if (stateBefore.is !== 'OPEN') return stateBefore;
     if (!(await this.links.claim(visitor.secret))) return this.submit(visitor, founding);
-    const created = await this.createOrRelease(visitor.secret, founding);
-    // `created` is the id of the association, or a list of refusals.
-    if (typeof created !== 'string') return { is: 'OPEN', refused: created };
-    const founded = { id: created, name: founding.name, officers: await this.officersWithCodes(created) };
-    await this.links.keepResult(visitor, founded);
-    await this.links.end(visitor.secret);
-    return { is: 'DONE', founded };
+    const state = await this.create(visitor.secret, founding);
+    if (state.is === 'DONE') await this.links.keepResult(visitor, state.founded);
+    if (state.is !== 'OPEN') await this.links.end(visitor.secret);
+    return state;
   }
 
-  /** The link stays open if no association was created. */
-  private async createOrRelease(secret: string, founding: Founding) {
+  /** Releases the link after a fault or a refusal, unless an earlier form has created its association. */
+  private async create(secret: string, founding: Founding): Promise<SetupState> {
     const { authIssuer: issuer = localIssuerName, operatorSubject: subject } = this.settings;
     const http = this.host.httpAdapter.getInstance<FastifyInstance>();
-    let created;
-    try {
-      created = await createAssociation(http, { issuer, subject }, secret, founding);
-      return created;
-    } finally {
-      if (typeof created !== 'string') await this.links.release(secret);
-    }
+    const boundId = await this.links.findBoundId(secret);
+    const id = boundId ?? chooseId(http, secret, founding.name);
+    const creation = createAssociation(http, { issuer, subject }, secret, { ...founding, associationId: id });
+    const refused = await creation.catch(async (error: unknown) => {
+      await this.links.release(secret, id);
+      throw error;
+    });
+    if (refused.length === 0)
+      return { is: 'DONE', founded: { id, name: founding.name, officers: await this.officersWithCodes(id) } };
+    if (boundId && refused.some(({ code }) => code === 'ASSOCIATION_EXISTS')) return { is: 'ENDED' };
+    await this.links.release(secret, boundId);
+    return { is: 'OPEN', refused };
   }
 
   private async officersWithCodes(association: AssociationId): Promise<Founded['officers']> {
@@ -134,8 +136,7 @@ export class Setup implements SetupServer {
   }
 
   /**
-   * Whether no association exists. Associations are never deleted, so if the read model has one, there is no need to
-   * wait until it has caught up with the log.
+   * Whether no association exists. If the read model has one, there is no need to wait until it has caught up.
    */
   private async isEmpty(maxWaitMs?: number): Promise<boolean> {
     const known = await this.installation.models.acrossAssociations.associationIds();
