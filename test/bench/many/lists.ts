@@ -1,6 +1,6 @@
 // Compares the lists of two associations on one server. One has ten times as many recorded actions as the other.
 import { rmSync } from 'node:fs';
-import { chunk, range } from 'es-toolkit';
+import { range } from 'es-toolkit';
 import { signIn } from '../../console/driver';
 import type { HttpPage } from '../../console/driver/http-page';
 import { caughtUp } from '../../support/harness/caught-up';
@@ -32,10 +32,8 @@ async function importPurchases({ by, members }: Village, from: number, until: nu
     const day = new Date(Date.UTC(2025, 0, 1 + (number % 365))).toISOString().slice(0, 10);
     return `${day};Purchase;Seed ${number};Seed Union;A-${number + 1};8.50;10.00;Presser ${number % members.length};${1 + (number % 97)}`;
   });
-  for (const part of chunk(rows, 300)) {
-    const text = ['Date;Kind;Title;Supplier;Invoice;Price;Shop price;Member;kg', ...part].join('\n');
-    await by.coordinator.does('importPastActions', { text, isEstimate: true });
-  }
+  const text = ['Date;Kind;Title;Supplier;Invoice;Price;Shop price;Member;kg', ...rows].join('\n');
+  await by.coordinator.does('importPastActions', { text, isEstimate: true });
 }
 
 async function approveAll({ by: { treasurer } }: Village): Promise<void> {

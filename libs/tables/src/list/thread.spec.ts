@@ -15,6 +15,21 @@ describe('A file that is read in a worker thread', () => {
     expect(readings.map((reading) => reading?.rows[0]?.value?.name ?? '')).toEqual(names);
   });
 
+  it.each([
+    [1, 'READ'],
+    [20, 'TOO_LARGE'],
+  ])('and has had %i s of processor time after 30 s ends as %s', async (seconds, outcome) => {
+    jest.useFakeTimers({ doNotFake: ['nextTick', 'setTimeout', 'clearTimeout', 'performance'] });
+    const usage = jest.spyOn(process, 'cpuUsage').mockReturnValue({ user: seconds * 1e6, system: 0 });
+    const reading = read(`Code,Name,Price,VAT\nA${seconds},Millet,5.00,7`);
+    // The task begins in a later microtask.
+    await Promise.resolve();
+    jest.advanceTimersByTime(30_000);
+    jest.useRealTimers();
+    usage.mockRestore();
+    expect(await reading.then(() => 'READ').catch(({ reason }: { reason: string }) => reason)).toBe(outcome);
+  });
+
   it('yields the reason if it cannot be read', async () => {
     await expect(read('%PDF-1.7')).rejects.toMatchObject({ reason: 'OTHER_FORMAT' });
   });

@@ -12,7 +12,7 @@ import { readList } from './read-list';
 
 /** Texts with fewer characters are read faster than a thread starts. A small file may unpack to a long list. */
 const shortText = 20_000;
-/** A thread that takes longer is stopped. */
+/** A thread that takes longer is stopped. It gets more time if a busy machine has given the process less than half. */
 const maxMs = 30_000;
 
 /**
@@ -79,9 +79,14 @@ function keepThread(worker: Worker): void {
 /** Runs a task in a thread. If the thread takes too much time or memory, the list is refused as too large. */
 async function runThread(task: Task): Promise<unknown> {
   const worker = takeThread();
+  const timeout = new AbortController();
+  const usageBefore = process.cpuUsage();
+  const timer = setInterval(() => {
+    if (process.cpuUsage(usageBefore).user / 1_000 >= maxMs / 2) timeout.abort();
+  }, maxMs);
   try {
     worker.postMessage(task);
-    const [reading] = (await once(worker, 'message', { signal: AbortSignal.timeout(maxMs) })) as [unknown];
+    const [reading] = (await once(worker, 'message', { signal: timeout.signal })) as [unknown];
     keepThread(worker);
     return reading;
   } catch (error) {
@@ -90,5 +95,7 @@ async function runThread(task: Task): Promise<unknown> {
     const { code, reason } = error as { code?: string; reason?: UnreadableReason };
     if (reason) throw new UnreadableTable(reason);
     throw code === 'ABORT_ERR' || code === 'ERR_WORKER_OUT_OF_MEMORY' ? new UnreadableTable('TOO_LARGE') : error;
+  } finally {
+    clearInterval(timer);
   }
 }
