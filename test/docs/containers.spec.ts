@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
 import { readSettings, settingsTable } from '../../apps/api/src/core/settings/settings';
+import { findPreparation } from './server-page';
 
 // Without types of its own here.
 const { load } = jest.requireActual<{ load(text: string): unknown }>('js-yaml');
@@ -174,6 +175,12 @@ describe('Dockerfile', () => {
     expect(needed).toContainEqual(expect.stringMatching(/^docs/));
     const isShipped = (path: string) => path === '.' || shipped.some((folder) => path.startsWith(`${folder}/`));
     expect(needed.filter((path) => !isShipped(path))).toEqual([]);
+  });
+
+  it('has the program that prepares an upgrade, in a service that builds the new version first', () => {
+    const [service, program] = findPreparation('docker compose').slice(-4);
+    expect(services[service!]).toMatchObject({ pull_policy: 'build', environment: { JOINTLY_DATA_DIR: '/data' } });
+    expect(lines).toContain(`RUN ln -s /jointly/dist/apps/cli/src/main.js /usr/local/bin/${program}`);
   });
 
   it('starts what `npm start` starts', () => {

@@ -4,13 +4,13 @@ import { once } from 'node:events';
 import { chmodSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readSettings } from '../../apps/api/src/core/settings/settings';
-import { scripts, version } from '../../package.json';
+import { bin, scripts, version } from '../../package.json';
 import { asNobody, itWith } from '../storage/faults/real-faults';
 import { eventually } from '../support/harness/client';
 import { freePort } from '../support/harness/free-port';
 import { freshDirectory } from '../support/harness/spawned-server';
 import { afterTest, step } from '../support/harness/story';
-import { fileOnPage, replaced, serverPage } from './server-page';
+import { fileOnPage, findPreparation, replaced, serverPage } from './server-page';
 
 const programs = { '/usr/bin/node': process.execPath, '/opt/jointly': process.cwd() };
 const unit = replaced(fileOnPage('/etc/systemd/system/jointly.service'), programs);
@@ -141,6 +141,24 @@ itWith(['a second user'], 'The service runs as one process of a user without rig
       status: 0,
       stdout: expect.stringContaining('The upgrade is prepared. Changed read models: 0.'),
     });
+  });
+
+  await step('the commands for npm and for containers prepare an upgrade from another folder', () => {
+    const ways = [
+      { words: findPreparation('npx'), settings: {} },
+      { words: findPreparation('docker compose'), settings: { JOINTLY_DATA_DIR: variables['JOINTLY_DATA_DIR'] } },
+    ];
+    for (const { words, settings } of ways) {
+      const args = words.slice(words.lastIndexOf('jointly') + 1);
+      const filledArgs = args.map((word) => word.replace('<directory>', variables['JOINTLY_DATA_DIR']!));
+      const command = [...asNobody, process.execPath, join(process.cwd(), bin.jointly), ...filledArgs];
+      expect(spawnSync('setpriv', command, { cwd: '/', env: { ...env, ...settings }, encoding: 'utf8' })).toMatchObject(
+        {
+          status: 0,
+          stdout: expect.stringContaining('The upgrade is prepared.'),
+        },
+      );
+    }
   });
 
   await step('the command finds its data, and leaves no file of root', () => {
