@@ -139,16 +139,19 @@ export class ResultQueries {
     knowledgeLimit: KnowledgeLimit,
     version: LineOptions['version'],
   ): Promise<ResultLine[]> {
-    const now = await this.judgedAt(knowledgeLimit);
-    const ownFacts = await this.factsOfMember(enterprise, knowledgeLimit);
-    const lines = [
-      ...(version === undefined ? buildLinesOnce(ownFacts) : linesOfFacts(ownFacts, { version })),
-      ...commitmentLines(await this.obligations({ enterprise }, knowledgeLimit), now),
-    ];
-    const wantedActionIds = action === undefined ? undefined : new Set([action].flat());
-    return lines.filter(
-      (line) => line.enterprise === enterprise && (!wantedActionIds || wantedActionIds.has(line.action.id)),
-    );
+    const read = async () => {
+      const now = await this.judgedAt(knowledgeLimit);
+      const ownFacts = await this.factsOfMember(enterprise, knowledgeLimit);
+      return [
+        ...(version === undefined ? buildLinesOnce(ownFacts) : linesOfFacts(ownFacts, { version })),
+        ...commitmentLines(await this.obligations({ enterprise }, knowledgeLimit), now),
+      ].filter((line) => line.enterprise === enterprise);
+    };
+    if (action === undefined) return read();
+    // A list of joint actions asks once for each row.
+    const lines = await this.reader.cached(['linesOfMember', enterprise, knowledgeLimit, version], read);
+    const wantedActionIds = new Set([action].flat());
+    return lines.filter((line) => wantedActionIds.has(line.action.id));
   }
 
   /**

@@ -32,12 +32,13 @@ export function createRecordFilter(
   const keptSorts = new Set<string>();
   let room = isLimited ? mostRecords : Infinity;
   return async (proposals) => {
-    if (proposals.length === 0) return [];
+    if (room === 0 || proposals.length === 0) return [];
     const partlyApproved = await models.recordedActions.partlyApprovedIds();
     const kept: ProposalDocument[] = [];
     for (const proposal of proposals) {
+      if (room === 0) break;
       const group = findGroup(proposal, partlyApproved);
-      if (room === 0 || isGroupOpen.get(group) === false) continue;
+      if (isGroupOpen.get(group) === false) continue;
       // An officer may have an interest in the supplier, or in the member that sent a split.
       const { supplierId, enterpriseId } = (proposal.data['said'] ?? {}) as JsonObject;
       const sort = JSON.stringify([group, supplierId, enterpriseId]);

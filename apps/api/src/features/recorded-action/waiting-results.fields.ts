@@ -3,7 +3,7 @@ import { Type } from '@sinclair/typebox';
 import { flatMapAsync, uniqBy } from 'es-toolkit';
 import { findMissingApprovals, personIdSchema } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { described, idsOf, instantSchema, moneySchema, nullable, type PersonId } from '@jointly/kernel';
+import { described, idsOf, instantSchema, moneySchema, nullable, oncePerState, type PersonId } from '@jointly/kernel';
 import { defineDocument, recordedActions, type RecordedActionDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { forbidden } from '../../core/http/fault';
@@ -59,6 +59,12 @@ async function findNextApproval({ id }: RecordedActionDocument, viewer: Viewer, 
 const findGroup = ({ id, isEstimate, enteredById, clusterId }: RecordedActionDocument): string =>
   isEstimate ? `${enteredById} ${clusterId}` : id;
 
+/** The read model returns the same list until it changes, and an import makes that list long. */
+const summarize = oncePerState((records: readonly RecordedActionDocument[]) => ({
+  days: records.map(({ happenedAt }) => happenedAt).sort(),
+  checked: uniqBy(records, findGroup).slice(0, mostChecked),
+}));
+
 export const waitingResults = defineField('Query', 'waitingResults', {
   description:
     'Provisional results, for coordinators and treasurers: the new records that wait for approval, without corrections and members’ splits. `results`, reports and statements never include them. A billed sale is taken as unpaid, and so gains nothing yet.',
@@ -70,8 +76,7 @@ export const waitingResults = defineField('Query', 'waitingResults', {
       throw forbidden('Only coordinators and treasurers can see provisional results.');
     const association = await requireAssociation(models);
     const { records, figures } = await models.recordedActions.waiting(association);
-    const days = records.map(({ happenedAt }) => happenedAt).sort();
-    const checked = uniqBy(records, findGroup).slice(0, mostChecked);
+    const { days, checked } = summarize(records);
     return {
       ...figures,
       byAction: figures.byAction.slice(0, mostListed),
