@@ -1,5 +1,7 @@
-// Asks what the unknown words in the column `side` mean. Such a word is called a mark. `report.require` returns the
-// answer, and throws while there is none.
+// Some bank statements give the direction of a payment in a column of its own (`side`), with words such as "CR" and
+// "DR". Such a word is called a mark. This file asks the person who imports the statement what unknown marks mean.
+// The `report` holds the questions and their answers. `given` returns the answer for this statement or an earlier one,
+// and `require` throws while there is none. `isUnattended` means that a program imports, which is asked less.
 import { compact, sortBy, uniq, without } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import { Unanswered, type Report } from '@jointly/tables';
@@ -10,7 +12,7 @@ import { directionInSide, findPair } from './sides';
 
 /** A program is asked only if the column has at most this many marks, or two usual ones. */
 const mostMarksForProgram = 6;
-/** A column with more texts has descriptions. */
+/** A column with more different texts holds descriptions, not marks. */
 const mostMarks = 150;
 
 const toMark = (cellText: string): string => cellText.slice(0, 30).trim();
@@ -23,12 +25,14 @@ export function markReader(payments: readonly Payment[], table: BankTable): (tex
   const isUnknown = (mark: string) => !directionInSide(mark);
   const pair = findPair(texts);
   const mayAsk = marks.length > 1 && (!report.isUnattended || marks.length <= mostMarksForProgram);
-  const isChosen = [...table.chosen.values(), ...report.questions.map(({ answer }) => answer)].includes('side');
-  const usualMarks = pair.length === 0 && mayAsk && isChosen ? marks : pair;
-  if ((pair.length === 0 && report.given('MONEY_IN') ? marks : usualMarks).some(isUnknown)) {
+  const isColumnChosen = [...table.chosen.values(), ...report.questions.map(({ answer }) => answer)].includes('side');
+  // If two marks fill most rows, only these two decide. Otherwise all marks do, provided that somebody can be asked.
+  const countsAllMarks = pair.length === 0 && ((mayAsk && isColumnChosen) || report.given('MONEY_IN'));
+  if ((countsAllMarks ? marks : pair).some(isUnknown)) {
     const directions = askAboutMarks(marks, report);
     return (text) => directions.get(toMark(text));
   }
+  // Only rare unknown marks are left. They are asked about if they stand beside known ones, and an amount has no mark.
   const furtherMarks =
     marks.every(isUnknown) || payments.every(({ written }) => written.mark) ? [] : marks.filter(isUnknown);
   const directions = askAboutEach(furtherMarks, 'OUT', report);
@@ -41,36 +45,38 @@ function askAboutMarks(marks: readonly string[], report: Report) {
   const choose = (code: string, among: readonly string[], ...further: string[]) =>
     report.require(code, uniq(compact([...among, ...further, 'NONE', report.given(code)])), { text: among.join(', ') });
   const moneyIn = choose('MONEY_IN', marks, 'BOTH');
-  // A remembered answer implies nothing, since it was given in view of other marks.
-  const isFresh = report.earlier('MONEY_IN') !== moneyIn;
-  if (moneyIn === 'BOTH') return askAboutEach(marks, 'IN', report, isFresh);
+  // Of two marks, choosing one for money in implies that the other means money out. An answer that is remembered from
+  // an earlier statement implies nothing, since that had other marks.
+  const isNewAnswer = report.earlier('MONEY_IN') !== moneyIn;
+  if (moneyIn === 'BOTH') return askAboutEach(marks, 'IN', report, isNewAnswer);
   const others = without(marks, moneyIn);
   const hasMarkOut = others.some((mark) => report.given(`MONEY_OUT_TOO:${mark}`));
   const moneyOut = (others.length > 1 && !hasMarkOut) || report.given('MONEY_OUT') ? choose('MONEY_OUT', others) : '';
-  const isImplied = isFresh && marks.length === 2 && others.length === 1;
+  const isImplied = isNewAnswer && marks.length === 2 && others.length === 1;
   const directions = askAboutEach(without(others, moneyOut), 'OUT', report, isImplied);
   if (moneyOut) directions.set(moneyOut, 'OUT');
   return directions.set(moneyIn, 'IN');
 }
 
 /**
- * Asks whether each mark has this direction too. The mark itself is the answer for yes, as it is for the first one.
- * @param isImplied whether another answer says so already. Yes is then proposed, so that the mark is remembered.
+ * Asks whether each mark has this direction too. The answer is the mark itself for yes, OPPOSITE for the other
+ * direction, or EITHER if the mark shows none.
+ * @param isImplied whether another answer says yes already. Yes is then proposed, so that the mark is remembered.
  */
 function askAboutEach(marks: readonly string[], direction: Direction, report: Report, isImplied = false) {
   const directions = new Map<string, Direction>();
-  let isOpen = false;
+  let lacksAnswer = false;
   for (const text of marks) {
     const code = `MONEY_${direction}_TOO:${text}`;
     const proposed = isImplied ? text : undefined;
     const answer = report.isUnattended
       ? (report.given(code) ?? proposed)
       : report.ask(code, [text, 'OPPOSITE', 'EITHER'], { text }, proposed);
-    isOpen ||= !answer && !report.isUnattended;
+    lacksAnswer ||= !answer && !report.isUnattended;
     if (answer === text) directions.set(text, direction);
     if (answer === 'OPPOSITE') directions.set(text, direction === 'IN' ? 'OUT' : 'IN');
   }
-  if (isOpen) throw new Unanswered({ code: 'MONEY_OUT_TOO', values: {} });
+  if (lacksAnswer) throw new Unanswered({ code: 'MONEY_OUT_TOO', values: {} });
   return directions;
 }
 
