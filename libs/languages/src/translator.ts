@@ -1,3 +1,4 @@
+import { camelCase } from 'es-toolkit';
 import { findWritingDirection, type Direction } from './direction';
 import { findLanguage, readLanguageFile, type Key } from './files';
 import { Messages } from './messages';
@@ -133,12 +134,16 @@ const familiarRoles = ['COORDINATOR', 'TREASURER'];
 
 /**
  * Says whom to ask, with the names that roles have on pages. The API names them in English, as in "somebody with the
- * role cda or award committee". Returns undefined for a refusal that names no role.
+ * role cda or award committee". Any other phrase has a text of its own, such as `whoMay.theSystem` for "the system".
+ * Returns undefined for a refusal that names nobody.
  */
-function explainMissingRole({ values }: Refusal, t: Translate['optional'], locale: string): string | undefined {
+function explainMissingRole({ code, values }: Refusal, t: Translate['optional'], locale: string): string | undefined {
   const who = values?.find(({ name }) => name === 'who')?.text ?? '';
   const [, namesInApi] = who.split('somebody with the role ');
-  if (!namesInApi) return undefined;
+  if (!namesInApi) {
+    const translated = t(`whoMay.${camelCase(who.replace('’', ''))}`);
+    return translated && t(`refusal.${code}`, { who: translated });
+  }
   const roles = namesInApi.split(' or ').map((name) => name.toUpperCase().replaceAll(' ', '_'));
   const familiar = roles.filter((role) => familiarRoles.includes(role));
   const names = (familiar.length > 0 ? familiar : roles).map((role) => t(`code.role.${role}`) ?? role);
