@@ -43,11 +43,13 @@ export function newsAndTasks(visit: MemberVisit, input: MessageInput, tasks: rea
     }
     const { sentences = [], details = [] } = writeParticulars(visit, news, input.withAmounts);
     const { sentences: figures = [] } = writeParticulars(visit, shortNews, input.withAmounts);
+    const count = (news.goods?.length ?? 0) - mostGoodsInBrief;
+    const furtherGoods = input.withAmounts && count > 0 && visit.t('message.moreArticles', { count });
     return {
       ...paragraph,
       sentences: [...paragraph.sentences, ...sentences],
       details,
-      brief: hasFigures(news) ? [...shortParagraph.sentences, ...figures] : [briefHeadline],
+      brief: hasFigures(news) ? [...shortParagraph.sentences, ...figures, furtherGoods] : [briefHeadline],
       hasFigures: hasFigures(news),
       isBinding: news.became === 'PHONE_ORDER',
     };
@@ -69,6 +71,8 @@ const withShortName = <Named extends { readonly name: string }>(named: Named): N
 });
 
 const longestPlaceOrReason = 60;
+/** A text message that has no room for a whole order states this many of its lines, and counts the others. */
+const mostGoodsInBrief = 3;
 
 function withShortNames({ title, place, wording, repriced = [], goods = [], recordedParts = [], ...news }: News): News {
   return {
@@ -76,7 +80,7 @@ function withShortNames({ title, place, wording, repriced = [], goods = [], reco
     title: shorten(title),
     place: shorten(place ?? '', longestPlaceOrReason),
     wording: shorten(wording ?? '', longestPlaceOrReason),
-    goods: goods.map(withShortName),
+    goods: goods.slice(0, mostGoodsInBrief).map(withShortName),
     recordedParts: recordedParts.map((part) => ({ ...part, title: shorten(part.title) })),
     repriced: repriced.map((line) => ({
       ...line,
@@ -126,10 +130,12 @@ const describePriceChanges = ({ t, format }: MemberVisit, { repriced }: News): s
     }),
   );
 
-const describeWaitingBasket = (visit: MemberVisit, { goods = [], amount }: News): Partial<Paragraph> => ({
-  sentences: [amount && visit.t('message.payAtMost', { amount: visit.format.money(amount) })],
-  details: [withFullStop(describePhoneOrder(visit, { lines: goods }))],
-});
+/** An empty basket has no quantities that a text message would have to keep. */
+function describeWaitingBasket(visit: MemberVisit, { goods = [], amount }: News): Partial<Paragraph> {
+  const cost = amount && visit.t('message.payAtMost', { amount: visit.format.money(amount) });
+  const order = withFullStop(describePhoneOrder(visit, { lines: goods }));
+  return goods.length > 0 ? { sentences: [cost, order] } : { sentences: [cost], details: [order] };
+}
 
 const mostRecordsInTextMessage = 5;
 
@@ -162,7 +168,7 @@ const writeStartAndEnd = ({ format }: MemberVisit, { at, dueAt }: News) => ({
  */
 function writeParticulars(visit: MemberVisit, news: News, withAmounts: boolean): Partial<Paragraph> {
   const { t, format } = visit;
-  const { became, amount, place, dueAt } = news;
+  const { became, amount, place, dueAt, goods = [] } = news;
   const amountSentence = withAmounts && amount && t('message.amount', { amount: format.money(amount) });
   const describeLines = (key: 'message.cut' | 'message.took') =>
     withAmounts ? describeQuantities(visit, news, key) : [];
@@ -192,11 +198,8 @@ function writeParticulars(visit: MemberVisit, news: News, withAmounts: boolean):
       return withAmounts ? describeWaitingBasket(visit, news) : {};
     case 'PHONE_ANSWER':
     case 'PHONE_ORDER_CONFIRMED': {
-      const row = describePhoneOrder(visit, { lines: news.goods ?? [], amount, start: news.at, end: dueAt });
-      const answer = [(withAmounts || news.at) && withFullStop(row)];
-      // Only a basket can have many lines.
-      const isBasket = getIdPrefix(news.subjectId) === 'round' && !amount;
-      return isBasket ? { details: answer } : { sentences: answer };
+      const row = describePhoneOrder(visit, { lines: goods, amount, start: news.at, end: dueAt });
+      return { sentences: [(withAmounts || news.at) && withFullStop(row)] };
     }
     case 'RECORD_ENTERED':
     case 'RECORDS_ENTERED':

@@ -93,6 +93,21 @@ describe.each([...languageTags()])('A text message in the language %s', (languag
     }
   });
 
+  it.each(['PHONE_ORDER', 'PHONE_ANSWER', 'PHONE_ORDER_CONFIRMED'] as const)(
+    'keeps the first quantities of %s, and counts the others',
+    (became) => {
+      for (const name of names) {
+        const goods = Array.from({ length: 40 }, (_, index) => ({
+          name,
+          quantity: { value: `${101 + index}`, unit: 'kg' },
+        }));
+        const { text, short } = write(name, [{ subjectId: 'round_1', enterpriseId, became, title: name, goods }]);
+        expect(short).toMatch(/101.*102.*103.*\b37\b/);
+        expect(text).toContain('140');
+      }
+    },
+  );
+
   it('keeps those of all tasks', () => {
     for (const name of names) for (const task of listTasks(name)) expectFigures(write(name, [], [task]), 6);
   });
