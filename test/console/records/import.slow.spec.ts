@@ -135,6 +135,11 @@ test('Two officers enter last year from a spreadsheet', async () => {
     });
   });
 
+  await step('equal shares are not shown as quantities', async () => {
+    await preview(['Date,Kind,What,Amount,Payer,For', '2025-08-15,Purchase,Van,90,Presser 0,Presser 0 and Presser 1']);
+    expect(await coordinator.getByRole('main').textContent()).toContain('Presser 0 (1 share)');
+  });
+
   await step('a mistyped value for all rows is named, and stays in view until it is corrected', async () => {
     await preview(['Product;Supplier;Member;Litres', 'Milk;Dairy;Presser 0;20']);
     const date = coordinator.getByLabel('Date for all rows');

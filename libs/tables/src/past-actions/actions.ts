@@ -51,10 +51,11 @@ function unlessStopped(lines: readonly ReadLine[], read: (first: ReadLine) => Li
 }
 
 export function joinToActions(allLines: readonly ReadLine[], known: PastActionsKnown): ListedAction[] {
-  return Object.values(groupBy(allLines, ({ value }) => nameAction(value.head))).flatMap((lines) => {
+  const linesByName = groupBy(allLines, ({ value }) => nameAction(value.head));
+  return Object.values(linesByName).flatMap((lines) => {
     if (lines.some(({ table }) => table.has('member')))
       return unlessStopped(lines, (first) => toAction(first, lines, known));
-    const number = twinNumberer();
+    const number = twinNumberer((action) => nameAction(action) in linesByName);
     return lines.flatMap((line) =>
       unlessStopped([line], () => toAction(line, [line], known).map((action) => number(line, action))),
     );

@@ -89,6 +89,8 @@ export interface ActionLine {
   readonly whole: Figures;
   readonly parts: readonly Part[];
   readonly payers?: readonly Part[];
+  /** Whether the quantities of its parts count equal shares, and no goods. */
+  readonly countsShares?: true;
   /** Whether a share was derived from the cost, so that their sum proves nothing. */
   readonly hasDerivedShare?: boolean;
   /** The units that its quantities and their headings name. */

@@ -32,7 +32,7 @@ export function memberColumnsReader(
     const parts = toEqualParts(ticked);
     const whole = toEqualShares(line, figureCells.readAll(line), parts.length, known.decimals);
     line.doubt('SHARED_EQUALLY');
-    return { whole, parts, units: [] };
+    return { whole, parts, units: [], countsShares: true };
   }
 
   function readFigures(line: Line, filled: typeof columns): RowFigures {
@@ -76,7 +76,7 @@ export function memberColumnsReader(
     const hasOnlyAmounts = row.parts.length > 0 && row.parts.every(({ quantity }) => !quantity);
     if (isSigned || payers.length > 0 || !hasOnlyAmounts || !areOutlays()) return row;
     const whole = { amount: sumOf(row.parts, 'amount').toFixed(), ...row.whole };
-    return { whole, parts: toEqualParts(columns), payers: row.parts, units: [] };
+    return { whole, parts: toEqualParts(columns), payers: row.parts, units: [], countsShares: true };
   };
 }
 

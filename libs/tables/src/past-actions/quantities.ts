@@ -92,12 +92,17 @@ export class QuantityReader {
   }
 }
 
-/** Compares stated hours with the times of day. These may go past midnight, and a break may explain a difference. */
+/**
+ * Compares stated hours or minutes with the times of day. 22:00 to 1:20 fits 3.3 hours and 200 minutes. A break may
+ * explain a difference.
+ */
 function checkTimes(line: Line, value: string, unit = 'h'): void {
   const hours = (Number(toHours(line.text('end'))) - Number(toHours(line.text('start'))) + 24) % 24;
-  // Hours may be rounded to one decimal.
-  if (hours && isSameUnit(unit, 'h'))
-    verifyOrDoubt(line, 'METER', Math.abs(Number(value) - hours) <= 0.051, 'quantity', hours.toFixed(2));
+  const isInMinutes = isSameUnit(unit, 'min');
+  const length = isInMinutes ? hours * 60 : hours;
+  // The figure may be rounded to one decimal.
+  if (length && (isInMinutes || isSameUnit(unit, 'h')))
+    verifyOrDoubt(line, 'METER', Math.abs(Number(value) - length) <= 0.051, 'quantity', length.toFixed(2));
 }
 
 /** A workbook stores 8.30 as 8.3. */

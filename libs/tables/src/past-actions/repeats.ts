@@ -35,12 +35,18 @@ export function refuseRepeats(lines: readonly ReadLine[]): void {
 /**
  * Returns the function that numbers actions with the same day and title, as in "Van hire (2)", since records have to
  * differ. It asks about one that may be a copy, because it has the same figures or stands in another table.
+ * @param isListed whether the list itself has an action of this name. "Van", "Van" and "Van (2)" make the second "Van (3)".
  */
-export function twinNumberer() {
-  const earlier: ReadLine[] = [];
+export function twinNumberer(isListed: (action: ListedAction) => boolean) {
+  let first: ReadLine | undefined;
+  let number = 1;
   const seen = new Set<string>();
+  function withNextNumber(action: ListedAction): ListedAction {
+    number++;
+    const numbered = { ...action, title: `${action.title.slice(0, 190)} (${number})` };
+    return isListed(numbered) ? withNextNumber(action) : numbered;
+  }
   return (line: ReadLine, action: ListedAction): ListedAction => {
-    const [first] = earlier;
     const figures = JSON.stringify([action.amount, action.parts]);
     if (first && (seen.has(figures) || first.table !== line.table)) {
       const mayAsk = line.table.report.mayAsk('ACTION_TWICE');
@@ -48,8 +54,8 @@ export function twinNumberer() {
         throw line.refuse('ACTION_REPEATED', 'title', { first: first.place });
     }
     seen.add(figures);
-    earlier.push(line);
-    return first ? { ...action, title: `${action.title.slice(0, 190)} (${earlier.length})` } : action;
+    first ??= line;
+    return line === first ? action : withNextNumber(action);
   };
 }
 

@@ -74,7 +74,12 @@ export class SharedByReader {
     // What a payer paid is the cost for all, unless its heading says "per person".
     const heading = this.table.headingFor(figures.amount ? 'amount' : 'price');
     const isForAll = parts.length === 1 || (payers.length > 0 && !isPerUnit(heading) && !mentions(heading, 'each'));
-    return { whole: toEqualShares(line, read, parts.length, this.known.decimals, isForAll), parts, units: [] };
+    return {
+      whole: toEqualShares(line, read, parts.length, this.known.decimals, isForAll),
+      parts,
+      units: [],
+      countsShares: true,
+    };
   };
 
   /** What the members paid in their own columns adds up to the cost. */

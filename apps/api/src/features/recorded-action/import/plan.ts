@@ -107,7 +107,7 @@ async function planTogether(
   if (!first || !second) return actions;
   if (actions.some(({ input, refusal }) => refusal ?? recordFiguresRefusal(input, currency))) return actions;
   if (!keyOfInvoice(first.input))
-    return second.input.title === `${first.input.title} (2)` ? renumber(actions, find) : actions;
+    return actions.some(({ input }) => input.title === `${first.input.title} (2)`) ? renumber(actions, find) : actions;
   const goods = actions.map(({ input }) => input);
   const earlier = uniq(compact(goods.map((good) => find(good) ?? find(omit(good, ['reference'])))));
   const joined = earlier.length < 2 && earlier.every(({ reference }) => reference) && joinGoods(goods, currency);

@@ -18,9 +18,10 @@ const rowsOnPage = 10;
 /** The columns that show whose figures each row of the file has. */
 function rowColumns({ t, format }: MemberVisit, { members, currency }: Preview): TableColumns<TakenRow<ActionLine>> {
   const names = format.namesById(members);
-  const describeParts = ({ value: { parts, units } }: TakenRow<ActionLine>) =>
+  const describeParts = ({ value: { parts, units, countsShares } }: TakenRow<ActionLine>) =>
     parts.flatMap(({ memberId, quantity, amount }) => {
       if (!memberId) return [];
+      if (countsShares) return `${names[memberId]} (${t('recorded.import.shareCount', { count: Number(quantity) })})`;
       const shownQuantity = quantity && format.quantity({ value: quantity, unit: units[0] ?? '' }).trim();
       // With a quantity, the amount in a member's row may be that of the whole action.
       const shownAmount = amount && !quantity && format.money(padToCurrencyDigits({ amount, currency }));
