@@ -12,7 +12,7 @@ const membersNamedLike = defineQuery({
   waitsFor: [directory],
   latest: true,
   answer: async (_viewer, supplierId: string, models) =>
-    (await loadPartyNames(models)).listMembersNamedLike({ supplierId }),
+    (await loadPartyNames(models)).listNamedLike({ supplierId }, 'members'),
 });
 
 /** A member that bears the supplier's name is taken to be the supplier. */

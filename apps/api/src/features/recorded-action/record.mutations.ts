@@ -1,3 +1,4 @@
+import { omit } from 'es-toolkit';
 import { clusterIdSchema, RecordJointAction, withWholeDays, type RecordInput } from '@jointly/domain';
 import type { Outcome } from '@jointly/event-store';
 import type { ReadModels } from '@jointly/installation';
@@ -24,13 +25,25 @@ async function findClusterId({ corrects }: SentRecord, models: ReadModels): Prom
   return clusterId;
 }
 
+/**
+ * The rules on officers' interests follow a party's id. So a typed name is replaced by the id of the supplier or buyer
+ * with that name, if an officer has an interest in it. Other names stay as they were sent.
+ */
+async function linkInterest(record: SentRecord, models: ReadModels) {
+  if (record.supplierId) return record;
+  for (const supplierId of (await loadPartyNames(models)).listNamedLike(record, 'suppliers'))
+    if ((await models.directory.interestsIn(supplierId)).length > 0)
+      return { ...omit(record, ['partyName']), supplierId };
+  return record;
+}
+
 /** Adds the cluster and the member that bears the party's name, and moves each time to the start of its day. */
 export async function completeRecord(record: SentRecord, models: ReadModels): Promise<RecordInput> {
-  const namesakes = (await loadPartyNames(models)).listMembersNamedLike(record);
+  const namesakes = (await loadPartyNames(models)).listNamedLike(record, 'members');
   const partyMemberId = namesakes.find((id) => id === record.partyMemberId) ?? namesakes[0];
   const clusterId = record.clusterId ?? (await findClusterId(record, models));
   return withWholeDays(
-    { ...record, clusterId, ...ifSet({ partyMemberId }) } as RecordInput,
+    { ...(await linkInterest(record, models)), clusterId, ...ifSet({ partyMemberId }) } as RecordInput,
     await loadTimeZone(models),
   );
 }
