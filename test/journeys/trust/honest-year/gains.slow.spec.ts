@@ -146,7 +146,7 @@ test('The review shows what officers’ firms gain, also if a third officer appr
     const [page] = await signIn(server, village, [await giveRole(server, village, 'year@audit', permit)]);
     const text = async () => (await page.getByRole('main').innerText()).replace(/\s+/g, ' ');
     await page.goto(`${server.url}/village/audit/review`);
-    expect(await text()).toMatch(/Officers’ firms and interests.*Presser 0.*2,100\.00.*4,090\.00/);
+    expect(await text()).toMatch(/Officers’ firms and interests.*Presser 0.*Officer: .*2,100\.00.*4,090\.00/);
     expect(await flawsOf(page)).toEqual([]);
     await page.getByRole('link', { name: 'Presser 0' }).first().click();
     expect(await text()).toMatch(/In favour of Presser 0.*Beans.*Approved by.*800\.00.*have not been paid/);
@@ -198,6 +198,25 @@ test('The review follows records with tax, payers and corrections', async () => 
     await officers.do('recordPartyInterest', { supplierId, reason: 'My husband owns it.' }, by.coordinator);
     await record('Labels', 450, { supplierId, rows, paidBy: [outlay(2, 450)] });
     expect(await linesOf(450, `inFavourOf: "${supplierId}"`)).toEqual(['OTHER PAPER OWN_DECISION']);
+  });
+
+  await step('it is followed too if a program sends only its name', async () => {
+    await record('Tape', 460, {
+      supplierId: undefined,
+      partyName: 'the SEED UNION Ltd.',
+      rows,
+      paidBy: [outlay(2, 460)],
+    });
+    expect(await linesOf(460, `inFavourOf: "${supplierId}"`)).toEqual(['OTHER PAPER OWN_DECISION']);
+  });
+
+  await step('the sums say whose firm or interest each party is', async () => {
+    const { auditAccess } = await by.cashier.ask(
+      '{ auditAccess { reviewTotals { gains { party { id } officers { id } } } } }',
+    );
+    const coordinator = { id: await personOf(by.coordinator) };
+    for (const id of [supplierId, officers.party(0).id])
+      expect(auditAccess.reviewTotals.gains).toContainEqual({ party: { id }, officers: [coordinator] });
   });
 
   await step('an outlay that moves to an officer’s firm is marked, also after a change of its day', async () => {

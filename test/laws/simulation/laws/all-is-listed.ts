@@ -61,7 +61,10 @@ function listNumberedPostings({ log }: SimulatedWorld) {
   const entered = new Map<string, number>();
   return (log as RecordedEvent<AccountEvent>[]).flatMap((event, index) => {
     if (event.type === 'ItemEntered') entered.set(event.data.itemId, index + 1);
-    return event.type === 'ItemPosted' ? { ...event.data, since: entered.get(event.data.itemId) ?? index + 1 } : [];
+    const { correlationId } = event.metadata;
+    return event.type === 'ItemPosted'
+      ? { ...event.data, correlationId, since: entered.get(event.data.itemId) ?? index + 1 }
+      : [];
   });
 }
 
@@ -120,6 +123,16 @@ const benefitsParty = (posting: Posting): boolean =>
   posting.party.kind !== 'BOOK' &&
   (sumCredited(posting, partyAccounts) > 0 || (sumMoneyPaidOut(posting) > 0 && !posting.undoes));
 
+type NumberedPosting = ReturnType<typeof listNumberedPostings>[number];
+
+/** A bill that is taken back is a gain only beyond what the same command bills the party anew. */
+const sumBilledAnew = (reversal: NumberedPosting, postings: readonly NumberedPosting[]): number =>
+  sumBy(postings, ({ correlationId, party, undoes, amount, lines }) => {
+    const isOfCommand = correlationId === reversal.correlationId && party.id === reversal.party.id;
+    const isBill = !undoes && amount.minor > 0 && !lines.some(({ account }) => moneyAccounts.test(account));
+    return isOfCommand && isBill ? amount.minor : 0;
+  });
+
 /** The two periods together must show each gain too. */
 function checkGains(
   postings: ReturnType<typeof listNumberedPostings>,
@@ -130,9 +143,11 @@ function checkGains(
     const shown = indexBy(gains, 'since');
     for (const posting of postings.filter(benefitsParty)) {
       const subject = `The posting ${posting.itemId} ${JSON.stringify(posting.lines)}`;
+      const leastGain = sumCredited(posting, partyAccounts) - (posting.undoes ? sumBilledAnew(posting, postings) : 0);
+      if (posting.undoes && leastGain <= 0) continue;
       const gain = shown.get(posting.since)?.gain;
       requireThat(gain !== undefined, `${subject} is not shown as a gain.`);
-      const isWhole = (gain?.minor ?? 0) >= sumCredited(posting, partyAccounts);
+      const isWhole = (gain?.minor ?? 0) >= leastGain;
       requireThat(isWhole || undoneIds.has(posting.itemId), `${subject} is shown as a gain of only ${gain?.minor}.`);
     }
   }

@@ -41,6 +41,9 @@ export async function loadReview(viewer: Viewer, requestedPeriod: RequestedPerio
   const followed = await models.findings.postingNotes({ period, now: models.clock.now(), ...firms });
   return {
     ...addPostingNotes(lines, followed.notes),
+    /** Lists the officers' mandates for a firm, or the interests that they stated in a supplier or buyer. */
+    listTies: (partyId: string) =>
+      followed.interests.get(partyId) ?? firms.mandates.filter(({ enterpriseId }) => enterpriseId === partyId),
     books,
     isComplete: isComplete && followed.isComplete,
     areAllNamesChecked,

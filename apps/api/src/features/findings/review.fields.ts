@@ -3,7 +3,7 @@
 // `routine` is null unless the line is of an everyday kind, which the totals show apart from the groups.
 import { ArgsType, ID, PickType } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
-import { mapValues, sumBy } from 'es-toolkit';
+import { mapAsync, mapValues, sumBy } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import { described, groupBy, money, moneySchema, nullable, type Instant } from '@jointly/kernel';
 import {
@@ -172,6 +172,10 @@ const gainsShape = defineDocument(
       subjectShape,
       'The firm of an officer of that time, or a supplier or buyer with a stated interest.',
     ),
+    officers: described(
+      Type.Array(subjectShape),
+      'The present or former officers who acted for it or stated the interest.',
+    ),
     markedCount: described(Type.Integer(), 'How many of its lines have a mark.'),
     byMoney: described(moneySchema, 'The sum of the lines that a bank’s evidence or others’ payments stand behind.'),
     byPaper: described(moneySchema, 'The sum of the lines that have only a paper.'),
@@ -181,17 +185,25 @@ const gainsShape = defineDocument(
 
 const countMarked = (lines: readonly ReviewLine[]): number => lines.filter(({ marks }) => marks.length > 0).length;
 
-async function addUpGains(gains: readonly ReviewLine[], currency: string, models: ReadModels) {
+function addUpGains({ gains, listTies }: Awaited<ReturnType<typeof loadReview>>, currency: string, models: ReadModels) {
   const byParty = groupBy(gains, ({ gain }) => gain?.partyId ?? '');
-  const names = await loadNames([...byParty.keys()], {}, models);
-  return [...byParty].map(([id, lines]) => {
+  return mapAsync([...byParty], async ([partyId, lines]) => {
+    const ids = [partyId, ...new Set(listTies(partyId).map(({ personId }) => personId))];
+    const names = await loadNames(ids, {}, models);
+    const [party, ...officers] = ids.map((id) => ({ id, name: names.get(id) }));
     const addUp = (backing: string) =>
       money(
         sumBy(lines, ({ gain }) => (gain?.backing === backing ? gain.minor : 0)),
         currency,
       );
-    const sums = { byMoney: addUp('MONEY'), byPaper: addUp('PAPER'), byWord: addUp('WORD') };
-    return { party: { id, name: names.get(id) ?? null }, markedCount: countMarked(lines), ...sums };
+    return {
+      party,
+      officers,
+      markedCount: countMarked(lines),
+      byMoney: addUp('MONEY'),
+      byPaper: addUp('PAPER'),
+      byWord: addUp('WORD'),
+    };
   });
 }
 
@@ -221,7 +233,8 @@ export const reviewTotals = defineField(accessShape, 'reviewTotals', {
   cost: 1_000,
   waitsFor: reviewWaitsFor,
   async answer(viewer, args, models) {
-    const { lines, gains, books, isComplete, areAllNamesChecked } = await loadReview(viewer, args, models);
+    const loaded = await loadReview(viewer, args, models);
+    const { lines, books, isComplete, areAllNamesChecked } = loaded;
     const currency = await loadCurrency(models);
     const addUp = (summedLines: readonly ReviewLine[]) =>
       mapValues(addUpLines(summedLines, currency), (minor) => money(minor, currency));
@@ -233,7 +246,7 @@ export const reviewTotals = defineField(accessShape, 'reviewTotals', {
       ...addUp(lines),
       isComplete,
       areAllNamesChecked,
-      gains: await addUpGains(gains, currency, models),
+      gains: await addUpGains(loaded, currency, models),
       parts: splitIntoParts(lines).map(({ lines: partLines, ...part }) => ({
         ...part,
         ...addUp(partLines),

@@ -1,6 +1,7 @@
 // Shows what officers' firms received, by what stands behind it. Each row leads to its entries.
 import { Table } from '../../components';
 import { unlessZero } from '../../parts/money/amounts';
+import { joinWithDots } from '../../texts/join';
 import { useMemberVisit } from '../../visit';
 import { linkToLines, type Totals } from './review-totals';
 
@@ -20,7 +21,11 @@ export function ReviewGains({ of: totals, isPrinted = false }: { readonly of: To
           label: t('common.name'),
           value: ({ party }) => format.name(party),
           ...(!isPrinted && { href: ({ party }: Totals['gains'][number]) => linkToLines(visit, party.id) }),
-          note: ({ markedCount: count }) => count > 0 && t('review.markedCount', { count }),
+          note: ({ officers, markedCount: count }) =>
+            joinWithDots(
+              t('review.gains.officers', { names: format.list(officers.map(format.name)), count: officers.length }),
+              count > 0 && t('review.markedCount', { count }),
+            ),
         },
         money: { label: t('review.backing.MONEY'), value: ({ byMoney }) => unlessZero(byMoney) },
         paper: { label: t('review.backing.PAPER'), value: ({ byPaper }) => unlessZero(byPaper) },

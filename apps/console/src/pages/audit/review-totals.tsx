@@ -36,6 +36,9 @@ const document = graphql(`
             id
             name
           }
+          officers {
+            name
+          }
           markedCount
           byMoney {
             amount

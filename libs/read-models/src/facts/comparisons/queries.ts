@@ -46,7 +46,11 @@ export class ComparisonQueries {
       end: null,
       endedAt: null,
     }));
-    return { firmIds: lasting.map(({ enterpriseId }) => enterpriseId), isOfFirm: createOfficerTest(offices, lasting) };
+    return {
+      firmIds: lasting.map(({ enterpriseId }) => enterpriseId),
+      isOfFirm: createOfficerTest(offices, lasting),
+      mandates: lasting,
+    };
   }
 
   async ofPeriod(request: Request) {

@@ -7,6 +7,7 @@ import { isLate, mostOutflows, toReviewBounds, type ReviewPeriod } from '../../a
 import type { OfficerTest } from '../../facts/comparisons/officer-prices';
 import { jsonList, type Reader } from '../../reader';
 import type { findings } from '../projection';
+import { deductNewBills } from './billed-again';
 import { movesMoney, type FollowedPosting, type PostingNote } from './documents';
 import { judgeGain, sumOwed, type Surroundings } from './judge';
 
@@ -62,7 +63,7 @@ export async function listPostingNotes(reader: Reader<typeof findings>, request:
   const { own, related, payouts, isComplete } = await readPostings(reader, request, [...firmIds, ...interests.keys()]);
   const byAction = groupBy(related, ({ actionId = '' }) => actionId);
   const reversals = groupBy(own, ({ undoes = '' }) => undoes);
-  const gains = own.filter((posting) => posting.gained > 0 && isOfOfficer(posting));
+  const gains = deductNewBills(own).filter((posting) => posting.gained > 0 && isOfOfficer(posting));
   const gainNotes = gains.flatMap((gain) =>
     noteGain(gain, reversals.get(gain.id) ?? [], period, {
       related: byAction.get(gain.actionId ?? '') ?? [gain],
@@ -73,6 +74,7 @@ export async function listPostingNotes(reader: Reader<typeof findings>, request:
   );
   return {
     notes: [...gainNotes, ...payouts.filter((payout) => isInPeriod(period, payout)).map(notePayout)],
+    interests,
     isComplete,
   };
 }
