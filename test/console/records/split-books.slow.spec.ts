@@ -63,7 +63,7 @@ test('A member splits a ride and the ride back, and officers see the right figur
   await step('the download says what counts and what is open', async () => {
     const file = await (await (officer as HttpPage).fetch(new URL(`${home}/recorded?download=csv`))).text();
     const [, ...rows] = file.trim().split('\n');
-    expect(rows.map((row) => row.includes(',yes,'))).toEqual([true, true, false, false, false, false]);
-    expect(rows[1]).toMatch(/Split expense,Taxi,.*Members repay the payer,Presser 1,.*,yes,,0.00,0.00,0.00,40.00,/);
+    expect(rows.map((row) => row.includes(',yes,'))).toEqual([false, false, false, true, true, false]);
+    expect(rows[4]).toMatch(/Split expense,Taxi,.*Members repay the payer,Presser 1,.*,yes,,0.00,0.00,0.00,40.00,/);
   });
 });

@@ -17,6 +17,8 @@ export const frame = graphql(`
       }
       rules {
         salesTax
+        purchaseFee
+        disclosure
         membersMayStart
       }
       paymentAccount {

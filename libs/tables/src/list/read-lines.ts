@@ -29,7 +29,7 @@ export function readLines<Meaning extends string, Value, Known>(
   const usedColumns = listUsedColumns(kind, table);
   const checkWidth = widthChecker(table, usedColumns);
   for (const line of table.lines as ListLine<Meaning, Value>[])
-    tryLine(line, () => {
+    tryLines([line], () => {
       const failedColumn = usedColumns.find((index) => failedFormula.test(line.text(index)));
       if (failedColumn !== undefined && !line.isTotal) throw line.refuse('FAILED_FORMULA', failedColumn);
       if (!line.isTotal) checkWidth(line);
@@ -37,13 +37,14 @@ export function readLines<Meaning extends string, Value, Known>(
     });
 }
 
-/** Runs a step that may refuse a line, skip it, or make it wait. */
-export function tryLine(line: ListLine<string>, step: () => void): void {
+/** Runs a step that may refuse or skip one of these lines, or make them all wait. It then has no result. */
+export function tryLines<Result>(lines: readonly ListLine<string>[], step: () => Result): Result | undefined {
   try {
-    step();
+    return step();
   } catch (error) {
-    if (error instanceof Unanswered) line.wait(error.remark);
+    if (error instanceof Unanswered) for (const line of lines) line.wait(error.remark);
     else if (error !== endOfLine) throw error;
+    return undefined;
   }
 }
 

@@ -244,6 +244,13 @@ export class ListLine<Meaning extends string, Value = unknown> {
     this.doubt('MISMATCH', at, values);
   }
 
+  /** Verifies a figure that may differ for a good reason. A person is asked, but a program only gets a remark. */
+  verifyOrDoubt(code: Check['code'], fits: boolean, at: At<Meaning>, sum: string): void {
+    const { report } = this.table;
+    if (report.mayAsk(`MISMATCH:${code}`)) this.verify(code, fits, at, sum);
+    else if (!report.count(code, fits)) this.doubt('MISMATCH', at, { sum });
+  }
+
   private drop(status: 'WAITING' | 'SKIPPED'): void {
     this.status = status;
     this.value = undefined;

@@ -5,7 +5,7 @@ import { writtenDay } from '../day';
 import { writtenFigure } from '../figure';
 import { namesMeasure } from '../units';
 import type { Sums } from './kind';
-import { tryLine } from './read-lines';
+import { tryLines } from './read-lines';
 import { SummedColumn } from './summed-column';
 import { isNoEntry, listAllLines } from './sums';
 import type { ListLine, ListTable } from './table';
@@ -85,7 +85,7 @@ function contradict(line: Line, index: number, sum: number): void {
   // The decimal mark may have been guessed wrongly, and only this question can change it.
   const [text] = report.ambiguousFigures.keys();
   if (text) report.askPerson('DECIMAL_MARK', ['DOT', 'COMMA'], { text, cell: text });
-  tryLine(line, () => line.verify('TOTAL_ROW', false, index, `${round(sum, 3)}`));
+  tryLines([line], () => line.verify('TOTAL_ROW', false, index, `${round(sum, 3)}`));
 }
 
 /** @param hidesRows whether hidden rows are not read, which a total may include */

@@ -18,7 +18,7 @@ function isFigure(text: string): boolean {
   return words !== undefined && /^\S{0,10}$/.test(words) && !writtenDay(text);
 }
 
-function findContent<Meaning extends string>(table: ListTable<Meaning>, index: number): ColumnContent | undefined {
+function findContent(table: ListTable<string>, index: number): ColumnContent | undefined {
   const texts = table.cells(index).slice(0, 1_000).map(textIn);
   // Zeros and dashes change nothing.
   const statedTexts = texts.filter((text) => /[\p{L}1-9¼½¾]/u.test(text));
@@ -29,10 +29,10 @@ function findContent<Meaning extends string>(table: ListTable<Meaning>, index: n
 }
 
 /** Asks what each such column contains, and reads it as the person says. Tables with the same headings share a question. */
-export function askAboutUnusedColumns<Meaning extends string, Value, Known>(
-  kind: ListKind<Meaning, Value, Known, unknown>,
-  tables: readonly ListTable<Meaning>[],
-  main: ListTable<Meaning>,
+export function askAboutUnusedColumns<Known>(
+  kind: ListKind<string, unknown, Known, unknown>,
+  tables: readonly ListTable<string>[],
+  main: ListTable<string>,
   known: Known,
 ): void {
   const firstTables = new Map([main, ...tables].toReversed().map((table) => [hashLayout(table), table]));
@@ -44,9 +44,9 @@ export function askAboutUnusedColumns<Meaning extends string, Value, Known>(
   }
 }
 
-function askAboutTable<Meaning extends string, Value, Known>(
-  kind: ListKind<Meaning, Value, Known, unknown>,
-  table: ListTable<Meaning>,
+function askAboutTable<Known>(
+  kind: ListKind<string, unknown, Known, unknown>,
+  table: ListTable<string>,
   known: Known,
   nameColumn: (letters: string) => string,
 ): void {
@@ -62,7 +62,7 @@ function askAboutTable<Meaning extends string, Value, Known>(
     const hasOwnAnswer = table.prefix && table.report.given(`UNUSED_${content}:${inOwnSheet}`);
     const column = hasOwnAnswer ? inOwnSheet : nameColumn(columnName(index));
     const values = { column, text: table.headingOf(index) };
-    const answer = table.report.askPerson(`UNUSED_${content}:${column}`, [...meanings, 'IGNORE' as const], values);
+    const answer = table.report.askPerson(`UNUSED_${content}:${column}`, [...meanings, 'IGNORE'], values);
     return answer && answer !== 'IGNORE' ? { index, meaning: answer } : [];
   });
   for (const { index, meaning } of answers) table.assign(index, meaning);

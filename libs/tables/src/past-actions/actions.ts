@@ -1,8 +1,7 @@
 // Joins the lines of a list to actions. Lines with the same kind, day, title, party and reference are one action,
 // if the list has a row for each member.
 import { groupBy } from 'es-toolkit';
-import { Unanswered } from '../list/report';
-import { endOfLine } from '../list/table';
+import { tryLines } from '../list/read-lines';
 import { calculateAmounts } from './amounts';
 import type { Head, ListedAction, PastActionsKnown, ReadLine } from './meanings';
 import { joinPayers } from './payers';
@@ -19,7 +18,9 @@ const nameAction = ({ kind, day, title, supplierId, partyMemberId, party, refere
     .toLowerCase()
     .replaceAll(' ', '');
 
-function toAction(first: ReadLine, lines: readonly ReadLine[], known: PastActionsKnown): ListedAction[] {
+function toAction(lines: readonly ReadLine[], known: PastActionsKnown): ListedAction[] {
+  const [first] = lines;
+  if (!first) return [];
   const { head, whole } = first.value;
   const hasMembers = lines.some(({ value }) => value.parts.some(({ memberId }) => memberId));
   if (!hasMembers) {
@@ -40,24 +41,13 @@ function toAction(first: ReadLine, lines: readonly ReadLine[], known: PastAction
   return [{ ...head, ...amounts, unit, payers, place: first.place }];
 }
 
-function unlessStopped(lines: readonly ReadLine[], read: (first: ReadLine) => ListedAction[]): ListedAction[] {
-  try {
-    return lines[0] ? read(lines[0]) : [];
-  } catch (error) {
-    if (error instanceof Unanswered) for (const line of lines) line.wait(error.remark);
-    else if (error !== endOfLine) throw error;
-    return [];
-  }
-}
-
 export function joinToActions(allLines: readonly ReadLine[], known: PastActionsKnown): ListedAction[] {
   const linesByName = groupBy(allLines, ({ value }) => nameAction(value.head));
   return Object.values(linesByName).flatMap((lines) => {
-    if (lines.some(({ table }) => table.has('member')))
-      return unlessStopped(lines, (first) => toAction(first, lines, known));
+    if (lines.some(({ table }) => table.has('member'))) return tryLines(lines, () => toAction(lines, known)) ?? [];
     const number = twinNumberer((action) => nameAction(action) in linesByName);
-    return lines.flatMap((line) =>
-      unlessStopped([line], () => toAction(line, [line], known).map((action) => number(line, action))),
+    return lines.flatMap(
+      (line) => tryLines([line], () => toAction([line], known).map((action) => number(line, action))) ?? [],
     );
   });
 }

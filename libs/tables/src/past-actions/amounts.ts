@@ -2,7 +2,7 @@
 import { Decimal } from 'decimal.js';
 import { unlessUnanswered } from '../list/report';
 import { chooseSize, withComparison } from './comparison';
-import { settleCost, verifyOrDoubt, verifySum } from './cost';
+import { settleCost, verifySum } from './cost';
 import { addUp, isAbout, isSumOfShares, largestFigure, multiply, sumOf } from './figures';
 import type { Figures, Line, ListedAction, Part, ReadLine } from './meanings';
 import { addUpByMember } from './repeats';
@@ -73,7 +73,7 @@ function checkPaidAmounts({ table }: ReadLine, { parts }: Stated): void {
   const price = Math.max(...parts.map(({ amount, quantity }) => Number(amount) / Number(quantity) || 0));
   for (const { line, amount, quantity } of parts) {
     const cost = price * Number(quantity);
-    if (line && Number(amount) < cost * 0.98) verifyOrDoubt(line, 'PRICE', false, 'amount', cost.toFixed(2));
+    if (line && Number(amount) < cost * 0.98) line.verifyOrDoubt('PRICE', false, 'amount', cost.toFixed(2));
   }
 }
 

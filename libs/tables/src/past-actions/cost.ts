@@ -15,13 +15,8 @@ function fitsPrice(cost: string, { price = '0', quantity = '0' }: Figures, decim
   const ofPrice = new Decimal(price).decimalPlaces() >= decimals ? (Number(quantity) / 2) * 10 ** -decimals : 0;
   const ofQuantity = new Decimal(quantity).decimalPlaces() >= 2 ? Number(price) * 0.005 : 0;
   const rounding = ofPrice + ofQuantity + (cost.includes('.') ? 0 : 0.5);
-  return (
-    isAbout(cost, byPrice, decimals) ||
-    byPrice
-      .minus(cost)
-      .abs()
-      .lte(Math.min(rounding, Number(cost) / 100))
-  );
+  const gap = byPrice.minus(cost).abs();
+  return isAbout(gap, 0, decimals) || gap.lte(Math.min(rounding, Number(cost) / 100));
 }
 
 /** Whether a figure that is not read, such as a discount, may explain a difference. */
@@ -74,13 +69,6 @@ function chooseCost<Stated extends Figures>(line: Line, figures: Stated, byPrice
   if (!cost) throw line.refuse('NO_ACTION_AMOUNT');
   line.doubt('COST_CHOSEN', at, { sum: cost });
   return { ...omit(figures, sources), [source === 'total' ? source : 'amount']: cost } as unknown as Stated;
-}
-
-/** Checks a figure that may differ for a good reason. A person is asked, and a program gets a remark. */
-export function verifyOrDoubt(line: Line, code: Check['code'], fits: boolean, at: Meaning, sum: string): void {
-  const { report } = line.table;
-  if (report.mayAsk(`MISMATCH:${code}`)) line.verify(code, fits, at, sum);
-  else if (!report.count(code, fits)) line.doubt('MISMATCH', at, { sum });
 }
 
 /** Checks a figure against the sum of its parts. A program that sent no answer has to correct a row that differs. */

@@ -59,11 +59,7 @@ export const pastActions: ListKind<Meaning, ActionLine, PastActionsKnown, readon
     const lacksRows = (table: Table) =>
       table.has('member') && table.lines.some(({ status }) => status === 'WRONG' || status === 'WAITING');
     const isComplete = report.faults.length === 0 && !uniq(lines.map(({ table }) => table)).some(lacksRows);
-    return isComplete
-      ? joinToActions(
-          lines.filter(({ status }) => status === 'TAKEN'),
-          known,
-        )
-      : [];
+    const takenLines = lines.filter(({ status }) => status === 'TAKEN');
+    return isComplete ? joinToActions(takenLines, known) : [];
   },
 };

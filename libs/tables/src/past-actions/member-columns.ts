@@ -82,6 +82,4 @@ export function memberColumnsReader(
 
 /** A column "Total" is no cost if it only adds up the members' quantities. */
 const withoutSumOfQuantities = (figures: Figures, parts: readonly Part[]): Figures =>
-  figures.total && addUp(parts.map(({ quantity }) => quantity)).eq(figures.total)
-    ? { ...figures, total: undefined }
-    : figures;
+  figures.total && sumOf(parts, 'quantity').eq(figures.total) ? { ...figures, total: undefined } : figures;

@@ -3,7 +3,6 @@ import { memoize, once } from 'es-toolkit';
 import { textIn, type Cell } from '../cell';
 import { writtenDay } from '../day';
 import type { Figure } from '../list/figures';
-import { verifyOrDoubt } from './cost';
 import { addUp, isBlank } from './figures';
 import type { Line, Meaning, Table } from './meanings';
 import { findFactor, findUnit, isSameUnit, toHours } from './units';
@@ -102,7 +101,7 @@ function checkTimes(line: Line, value: string, unit = 'h'): void {
   const length = isInMinutes ? hours * 60 : hours;
   // The figure may be rounded to one decimal.
   if (length && (isInMinutes || isSameUnit(unit, 'h')))
-    verifyOrDoubt(line, 'METER', Math.abs(Number(value) - length) <= 0.051, 'quantity', length.toFixed(2));
+    line.verifyOrDoubt('METER', Math.abs(Number(value) - length) <= 0.051, 'quantity', length.toFixed(2));
 }
 
 /** A workbook stores 8.30 as 8.3. */

@@ -1,7 +1,7 @@
 // A member can have several rows in one action, such as for a second order. A row can also be there twice by mistake.
 import { groupBy, isEqual, uniqBy } from 'es-toolkit';
 import { wordsOf } from '../headings';
-import { tryLine } from '../list/read-lines';
+import { tryLines } from '../list/read-lines';
 import { endOfLine } from '../list/table';
 import { sumOf } from './figures';
 import type { ListedAction, ReadLine } from './meanings';
@@ -68,7 +68,7 @@ export function checkInvoiceCosts(lines: readonly ReadLine[]): void {
     const [first, second] = uniqBy(goods, ({ value }) => wordsOf(value.head.title));
     if (!first || !second || uniqBy(goods, costOf).length > 1) continue;
     const at = first.text('amount') ? 'amount' : 'total';
-    tryLine(second, () => {
+    tryLines([second], () => {
       if (second.ask('INVOICE_COST', ['GOOD', 'INVOICE'], at) === 'INVOICE') throw second.refuse('NO_ACTION_AMOUNT');
     });
   }

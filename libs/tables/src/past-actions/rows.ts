@@ -1,6 +1,7 @@
 // Reads the rows of one table, in one of three layouts: a row for each member, a column for each member, or the names
 // of the participants in one cell.
-import { partition, sortBy, sumBy } from 'es-toolkit';
+import { partition, sumBy } from 'es-toolkit';
+import { listAllLines } from '../list/sums';
 import { findLegend, isNote, isUnused } from './entries';
 import { FigureCells } from './figure-cells';
 import { hasMinus } from './figures';
@@ -84,7 +85,7 @@ function figuresReader(
 }
 
 function sortLines(table: Table) {
-  const allLines = sortBy([...table.lines, ...table.leftOut], ['row']);
+  const allLines = listAllLines(table);
   const totals = findTotals(table, allLines);
   const legend = findLegend(table, allLines);
   const lines = allLines.filter((line) => !totals.has(line) && !legend.has(line));

@@ -25,7 +25,7 @@ function seemsReversed({ lines }: Table, indexes: readonly number[]): boolean {
 
 /** Counts the rows that only add up to zero, less those that only add up to their cost. */
 export function countBalancedRows(table: Table, decimals: number): number {
-  const indexes = table.columns.share ?? [];
+  const indexes = table.columnsFor('share');
   const read = numberReader(table, indexes, decimals);
   const isEqual = (left: number, right: number) => Number(Math.abs(left - right) < 10 ** -decimals / 2);
   return sumBy(table.lines, (line) => {

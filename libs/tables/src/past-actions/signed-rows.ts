@@ -4,7 +4,7 @@ import { writtenFigure } from '../figure';
 import type { FigureCells } from './figure-cells';
 import { addUp, hasMinus, isSumOfShares, sumOf } from './figures';
 import type { Line, Part, PastActionsKnown, RowFigures, Table } from './meanings';
-import { countBalancedRows, signedCellsReader, withMissingPeople } from './signed-cells';
+import { countBalancedRows, signedCellsReader, withMissingPeople, type SignedCell } from './signed-cells';
 import { isPerUnit } from './units';
 import { requireOwner, type MemberColumn } from './unknown-columns';
 
@@ -27,7 +27,7 @@ const readCells = (line: Line, figureCells: FigureCells, columns: readonly Membe
 
 /** An ignored column is an outsider's if the row adds up with it. */
 const listIgnored = (line: Line, indexes: readonly number[]): MemberColumn[] =>
-  difference(line.table.columns.share ?? [], indexes)
+  difference(line.table.columnsFor('share'), indexes)
     .filter((index) => writtenFigure(line.text(index))?.words === '')
     .map((index) => ({ index, measure: '', owner: { memberId: undefined } }));
 
@@ -57,7 +57,7 @@ export function signedRowReader(
     if (!whole || !cost) return undefined;
     const cells = readCells(line, figureCells, filled);
     const allCells = [...cells, ...readCells(line, figureCells, listIgnored(line, indexes))];
-    const read = (some: Parameters<typeof readShares>[1]) => readShares(line, some, cost, payers);
+    const read = (some: readonly SignedCell[]) => readShares(line, some, cost, payers);
     const shares =
       balancedCount > 0 ? read(withMissingPeople(line, allCells, decimals)) : (read(allCells) ?? read(cells));
     const areNoShares =

@@ -39,7 +39,7 @@ export function separateTax(first: ReadLine, stated: Stated, { decimals, isPrevi
   if (!calculateTax) return stated;
   const { whole, parts } = stated;
   const goods = addUpGoods(stated);
-  const total = addUp(whole.total ? [whole.total] : parts.map((part) => part.total));
+  const total = sumOf(whole.total ? [whole] : parts, 'total');
   const sum = goods.isZero() ? total : goods.plus(whole.costs ?? sumOf(parts, 'costs'));
   const taxOnTop = calculateTax(sum);
   const priceFactor = sum.div(sum.plus(taxOnTop)).toNumber();

@@ -33,14 +33,14 @@ function listSums(lines: readonly Line[], index: number): Line[] {
 }
 
 /** An app ends its list with the members' balances. They have no cost, and somebody has a minus. */
-function listBalances({ share = [], outlay = [] }: Table['columns'], lines: readonly Line[]): Line[] {
+function listBalances(table: Table, lines: readonly Line[]): Line[] {
   const lastCost = lines.findLastIndex((line) => line.text('amount') || line.text('total'));
-  const hasDebt = (line: Line) => [...share, ...outlay].some((index) => hasMinus(line.text(index)));
+  const hasDebt = (line: Line) => table.columnsFor('share', 'outlay').some((index) => hasMinus(line.text(index)));
   return lastCost < 0 ? [] : lines.slice(lastCost + 1).filter((line) => !line.text('member') && hasDebt(line));
 }
 
 export function findTotals(table: Table, lines: readonly Line[]): Set<Line> {
-  const balances = listBalances(table.columns, lines);
+  const balances = listBalances(table, lines);
   if (balances[0]) table.report.note('OPEN_BALANCES', { row: balances[0].place });
   const named = new Set([...lines.filter(isNamedTotal), ...balances]);
   const rest = lines.filter((line) => !named.has(line));

@@ -40,7 +40,7 @@ export function settleUnknownColumns(table: Table, known: PastActionsKnown): Mem
     return table.report.ask(`UNUSED_FIGURES:${column}`, options, { column, text: table.headingOf(index) }) ?? 'IGNORE';
   }
   const memberColumns: MemberColumn[] = [];
-  for (const index of [...(table.columns.share ?? []), ...(table.columns.outlay ?? [])]) {
+  for (const index of table.columnsFor('share', 'outlay')) {
     const answer = ask(index);
     if (typeof answer !== 'string') memberColumns.push({ index, measure: split(index).measure, owner: answer });
     else if (answer !== 'IGNORE') table.assign(index, answer);

@@ -64,9 +64,8 @@ export function secondPriceChecker(table: PriceTable, mainColumn: number, curren
             (amount >= leastRoundedPrice && Number(value) === Math.round(amount)),
         );
       // A column that is not read may mean something else, such as the drained weight. So it stops no program.
-      const isBinding = table.report.mayAsk('MISMATCH:PRICE') || table.columns.grossPrice?.includes(index);
-      if (isBinding) line.verify('PRICE', amounts.some(fits), index, amounts[0]?.toFixed(2) ?? '');
-      else if (!table.report.count('PRICE', amounts.some(fits))) line.doubt('MISMATCH', index);
+      const check = table.columns.grossPrice?.includes(index) ? 'verify' : 'verifyOrDoubt';
+      line[check]('PRICE', amounts.some(fits), index, amounts[0]?.toFixed(2) ?? '');
     }
   };
 }

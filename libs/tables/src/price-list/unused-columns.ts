@@ -72,7 +72,7 @@ export function couldMean(table: PriceTable, { index }: UnusedColumn): Meaning[]
   const { report } = table;
   const code = `MANY_COLUMNS:${hashLayout(table)}`;
   const meanings = listMeanings(table, index);
-  if (meanings.length === 0 || (report.isUnattended && !report.given(code))) return meanings;
+  if (meanings.length === 0 || !report.mayAsk(code)) return meanings;
   const asked = report.questions.find((question) => question.code === code);
   if (asked) return asked.answer === 'ASK' ? meanings : [];
   const unclearColumns = findUnusedColumns(table).filter((column) => listMeanings(table, column).length > 0);

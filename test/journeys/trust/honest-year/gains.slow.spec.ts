@@ -5,7 +5,7 @@ import { afterTest, step } from '../../../support/harness/story';
 import { flour, recordRows } from '../../../support/scenes/flour';
 import { birr, giveRole } from '../../../support/scenes/village';
 import { personOf } from '../../../support/scenes/workshop';
-import { agreeOnPrices } from './joint-actions';
+import { agreeOnPrices, buySeed } from './joint-actions';
 import { day, Officers, paper } from './officers';
 import { readLines } from './review-lines';
 
@@ -254,6 +254,24 @@ test('The review lists what a record gives without a posting', async () => {
   await officers.do('changeRules', { salesTax: '0.19' }, officers.village.by.coordinator);
   const rows = equalRows(0, 2, 3);
 
+  await step('a corrected invoice gives only the difference', async () => {
+    const supplierId = await buySeed(officers);
+    await officers.goTo(1, 7);
+    const { bulkPurchases } = await officers.village.by.treasurer.ask(
+      '{ bulkPurchases(first: 1) { nodes { id invoices { id } } } }',
+    );
+    const [{ id: purchaseId, invoices }] = bulkPurchases.nodes;
+    const lines = [{ kind: 'GOODS', amount: birr(47_000) }];
+    await officers.do('recordInvoice', {
+      purchaseId,
+      supplierId,
+      number: 'GG-4471',
+      lines,
+      evidence: paper('GG-4471'),
+      corrects: invoices[0].id,
+    });
+    expect([await gainsOf(0, 12_000), await gainsOf(0, 250)]).toEqual([[], [expect.any(String)]]);
+  });
   await step('a lower rate of tax on the same goods is marked until it is corrected', async () => {
     const untaxed = [{ ...rows[0], taxRate: '0' }, ...rows.slice(1)];
     await record('Sugar', 1500, { rows: untaxed, tax: birr(285), salesTax: '0.19' });

@@ -7,17 +7,9 @@ import {
   type Item,
   type Sale,
   requireExisting,
-  type Purchase,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import {
-  calculateOrderCeiling,
-  formatMoney,
-  parseMoney,
-  type EnterpriseId,
-  type Money,
-  type Quantity,
-} from '@jointly/kernel';
+import { calculateOrderCeiling, formatMoney, parseMoney, type Money, type Quantity } from '@jointly/kernel';
 import type { SuggestionAnswerDocument, SuggestionDocument } from '@jointly/read-models';
 import { loadPurchase, loadPurchaseTax, stateLoader } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
@@ -39,16 +31,15 @@ function findQuantity({ suggestion, answer }: Interest, { unit }: Item, models: 
 
 const toAmount = (sum: Money) => ({ amount: formatMoney(sum) });
 
-async function priceOrder(
-  purchase: Purchase,
-  enterpriseId: EnterpriseId,
-  quantity: Quantity,
-  viewer: Viewer,
-  models: ReadModels,
-) {
+/** A request in the purchase itself is newer than the answer. The order has a price only once an offer is chosen. */
+async function proposeOrder(interest: Interest, viewer: Viewer, models: ReadModels) {
+  const { enterpriseId } = interest.answer;
+  const purchase = requireExisting(await loadPurchase(interest.actionId, models));
+  const quantity = purchase.demands.get(enterpriseId)?.quantity ?? findQuantity(interest, purchase.item, models);
+  if (!quantity || quoteRefusal(purchase, quantity)) return {};
   const { purchaseId, terms, currency } = purchase;
   const quote = await whatWillIPay.answer(viewer, { purchaseId, enterpriseId, quantity: quantity.value }, models);
-  if (!quote?.awarded) return {};
+  if (!quote?.awarded) return { quantity };
   const { present, net, tax, highest } = quote;
   const order = {
     purchase: { terms, salesTax: await loadPurchaseTax(purchaseId, models) },
@@ -60,17 +51,11 @@ async function priceOrder(
     },
   };
   const { maximumTotal } = calculateOrderCeiling(order, highest.unitPrice, quantity.value);
-  return { maximumLandedUnitPrice: highest.unitPrice, maximumTotal: parseMoney(maximumTotal.toFixed(), currency) };
-}
-
-/** A request in the purchase itself is newer than the answer. */
-async function proposeOrder(interest: Interest, viewer: Viewer, models: ReadModels) {
-  const { enterpriseId } = interest.answer;
-  const purchase = requireExisting(await loadPurchase(interest.actionId, models));
-  const statedQuantity = purchase.demands.get(enterpriseId)?.quantity;
-  const quantity = statedQuantity ?? findQuantity(interest, purchase.item, models);
-  if (!quantity || quoteRefusal(purchase, quantity)) return {};
-  return { quantity, ...(await priceOrder(purchase, enterpriseId, quantity, viewer, models)) };
+  return {
+    quantity,
+    maximumLandedUnitPrice: highest.unitPrice,
+    maximumTotal: parseMoney(maximumTotal.toFixed(), currency),
+  };
 }
 
 export const loadSale = stateLoader<Sale>(jointSaleStream);

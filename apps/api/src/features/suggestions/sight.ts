@@ -13,18 +13,16 @@ export const suggestionModels = [suggestions, directory];
 const managesSuggestion = (viewer: Viewer, { clusterId }: SuggestionDocument): boolean =>
   viewer.officersAs(['COORDINATOR', 'TREASURER'], [clusterId]).includes(viewer.person);
 
-async function actsForMember(viewer: Viewer, models: ReadModels): Promise<boolean> {
+/** Officers and members see suggestions. Former members, auditors and programme staff see none. */
+export async function seesSuggestions(viewer: Viewer, models: ReadModels): Promise<boolean> {
+  if (viewer.hasOfficeAnywhere) return true;
   for (const id of await viewer.ownEnterprises()) if (isMember(await loadEnterprise(id, models))) return true;
   return false;
 }
 
-/** Former members, auditors and programme staff see none. */
-export const seesSuggestions = async (viewer: Viewer, models: ReadModels): Promise<boolean> =>
-  viewer.hasOfficeAnywhere || actsForMember(viewer, models);
-
 export async function seesAllAnswers(viewer: Viewer, id: string, models: ReadModels): Promise<boolean> {
-  const [suggestion] = await models.suggestions.byIds([id]);
-  return suggestion !== undefined && (suggestion.disclosure === 'OPEN' || managesSuggestion(viewer, suggestion));
+  const suggestion = await requireSuggestion(id, models);
+  return suggestion.disclosure === 'OPEN' || managesSuggestion(viewer, suggestion);
 }
 
 /** A closed suggestion is hidden from all but its author and those who manage it. */

@@ -1,11 +1,11 @@
-// All records as a file, with one row for each member that has a share or paid.
-import { sortBy, uniqBy } from 'es-toolkit';
-import { beginList, mapBatches, readBatches, type LongList } from '../../api/all';
+// All records as a file, the latest day first, with one row for each member that has a share or paid.
+import { uniqBy } from 'es-toolkit';
+import { beginList, mapBatches, readBatches } from '../../api/all';
 import { graphql, type ResultRow } from '../../api/graphql';
 import { Download, DownloadMenu } from '../../components';
 import { listHeadings } from '../../downloads/columns';
 import { findFormat } from '../../downloads/download';
-import type { Batches, Sheet, SheetRow } from '../../downloads/sheet';
+import type { Sheet, SheetRow } from '../../downloads/sheet';
 import { moneyFields } from '../../parts/joint-actions/summary';
 import { add, sum } from '../../parts/money/amounts';
 import { nameParty } from '../../parts/records/listed';
@@ -14,7 +14,7 @@ import { nameSettlement } from './figures';
 
 const recordFields = `
   id kind splitBy title phase happenedAt reference partyName unit settlement isRepaid currency
-  supplier { name } partyMember { name } results { participants { k } }
+  supplier { name } partyMember { name } resultsByMember { enterprise { id } participants { k } }
   paidBy { enterprise { id name } amount { ...MoneyFields } }
   memberDebts { debtor { id name } repaid { ...MoneyFields } offset { ...MoneyFields } open { ...MoneyFields } }
   parts {
@@ -26,7 +26,7 @@ const recordFields = `
 const document = graphql(
   `
     query RecordShares($after: String) {
-      recordedActions(first: 20, after: $after) {
+      recordedActions(first: 20, after: $after, byDay: true) {
         pageInfo { hasNextPage endCursor }
         nodes { ${recordFields} }
       }
@@ -36,12 +36,6 @@ const document = graphql(
 );
 type RecordWithShares = ResultRow<typeof document, 'recordedActions'>;
 
-/** A split has no participants until two independent firms agree. */
-function isCounted({ phase, splitBy, results }: RecordWithShares, answer: string): boolean {
-  if (phase !== 'RECORDED') return false;
-  return splitBy ? answer === 'CONFIRMED' && Boolean(results?.participants?.k) : answer !== 'OBJECTED';
-}
-
 function listMemberCells({ t }: MemberVisit, record: RecordWithShares, memberId: string | undefined) {
   const part = record.parts.find(({ enterprise }) => enterprise?.id === memberId);
   const outlay = record.paidBy?.find(({ enterprise }) => enterprise?.id === memberId);
@@ -49,7 +43,9 @@ function listMemberCells({ t }: MemberVisit, record: RecordWithShares, memberId:
   const quantity = part?.quantity ? [{ amount: part.quantity }, record.unit] : [null, null];
   const amounts = [part?.amount, part?.tax, part && add(part.amount, part.tax), outlay?.amount, part?.alone];
   const answer = part && t(`recorded.answers.${part.answer}`);
-  const counts = part && t(isCounted(record, part.answer) ? 'code.true' : 'code.false');
+  const results = record.resultsByMember?.find(({ enterprise }) => enterprise?.id === memberId);
+  // A share counts if the results have its member as a participant.
+  const counts = part && t(results?.participants?.k ? 'code.true' : 'code.false');
   const repayment = (['repaid', 'offset', 'open'] as const).map(
     (field) => sum(debts.map((debt) => debt[field])) ?? null,
   );
@@ -77,27 +73,16 @@ function listRows(visit: MemberVisit, record: RecordWithShares): SheetRow[] {
   ]);
 }
 
-/** The API lists records in the order of their entry. An empty batch lets the download end if the browser has gone. */
-async function* readByDate(list: LongList<RecordWithShares>): Batches<RecordWithShares> {
-  const records: RecordWithShares[] = [];
-  for await (const batch of readBatches(list)) {
-    records.push(...batch);
-    yield [];
-  }
-  for (const record of sortBy(records.reverse(), ['happenedAt'])) yield [record];
-}
-
 /** Returns the download menu. The shares are loaded only if the address asks for the file. */
 export async function offerDownload(visit: MemberVisit) {
   const { t, address } = visit;
   if (!findFormat(address)) return <DownloadMenu />;
   const list = await beginList(async (after) => (await visit.query(document, { after })).recordedActions);
-  const toRows = (records: readonly RecordWithShares[]) => records.flatMap((record) => listRows(visit, record));
   const sheet = (): Sheet => ({
     name: t('navigation.to.recorded'),
     head: listHeadings(t, 'recordShares'),
     rows: [],
-    later: mapBatches(readByDate(list), toRows),
+    later: mapBatches(readBatches(list), (records) => records.flatMap((record) => listRows(visit, record))),
   });
   return <Download sheet={sheet} isBare />;
 }

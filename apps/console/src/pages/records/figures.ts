@@ -15,6 +15,8 @@ const getKindOfUnit = ({ kind, unit }: Version) => (kind === 'SALE' || !unit || 
 export const nameQuantity = ({ t }: Visit, version: Version) =>
   t('recorded.form.quantity', { kind: getKindOfUnit(version) });
 
+export const hasObjection = ({ parts }: Version): boolean => parts.some(({ answer }) => answer === 'OBJECTED');
+
 export const findOutlay = ({ paidBy }: Version, memberId: string | undefined) =>
   paidBy?.find(({ enterprise }) => enterprise?.id === memberId)?.amount;
 

@@ -1,5 +1,5 @@
 // Officers enter a member's objection from paper, and answer objections by correcting or upholding the record.
-import { flattenObject, pickBy } from 'es-toolkit';
+import { flattenObject, mapValues, pick, pickBy } from 'es-toolkit';
 import { withQuery } from '../../address/with-query';
 import { Checkbox, Hidden, Input, LinkButton, MenuForm, Row } from '../../components';
 import { NextStepCard } from '../../parts/tasks/next-steps';
@@ -33,30 +33,24 @@ const isEstimate = ({ settlement, evidence, comparisonEvidence }: Corrected): bo
 
 /** To uphold a record, an officer states it again as it is. Returns the fields of that form. */
 function restate({ format }: Visit, record: Corrected, currency: string): Record<string, string> {
-  const { kind, title, happenedAt, partyName, reference, unit, comparedAt, settlement } = record;
   const typed = (money: { readonly amount: string } | null) =>
     money && { amount: format.typed(money.amount), currency };
   const percent = (rate: string | null) => rate && { percent: format.typedPercent(rate) };
   const cited = (paper: Corrected['evidence']) => paper?.uri && { uri: paper.uri, sha256: paper.sha256 };
   const input = {
-    ...{ kind, title, happenedAt, partyName, reference, unit, comparedAt, settlement },
+    ...pick(record, ['kind', 'title', 'happenedAt', 'partyName', 'reference', 'unit', 'comparedAt', 'settlement']),
+    ...mapValues(pick(record, ['amount', 'costs', 'tax', 'grant', 'commission', 'priceAlone']), typed),
     seenVersion: record.version,
     clusterId: record.cluster?.id,
     supplierId: record.supplier?.id,
     partyMemberId: record.partyMember?.id,
     hasAgentHelped: record.hasAgentHelped && 'true',
     machineId: record.machine?.id,
-    amount: typed(record.amount),
-    costs: typed(record.costs),
-    tax: typed(record.tax),
-    grant: typed(record.grant),
-    commission: typed(record.commission),
     purchaseFee: percent(record.purchaseFee),
     salesTax: percent(record.salesTax),
     isTurnover: record.isTurnover && 'true',
     isRepaid: record.isRepaid && 'true',
     isEstimate: isEstimate(record) && 'true',
-    priceAlone: typed(record.priceAlone),
     evidence: cited(record.evidence),
     comparisonEvidence: cited(record.comparisonEvidence),
     paidBy:

@@ -4,7 +4,7 @@ import { MenuForm, MenuLink, Notice, Table } from '../../components';
 import { nameColumn } from '../../parts/members/member-column';
 import { add } from '../../parts/money/amounts';
 import { useMemberVisit } from '../../visit';
-import { answerColumn } from './figures';
+import { answerColumn, hasObjection } from './figures';
 import { OwnPart } from './own-part';
 import type { Part, RecordProps, ShownRecord } from './query';
 import { Saving } from './standing';
@@ -53,13 +53,12 @@ export function OwnSplit({ record, part }: RecordProps & { readonly part: Part |
   const { id, phase, parts, payTo } = record;
   const form = linkTo('splits', 'new');
   const isApproved = phase === 'RECORDED';
-  const hasObjection = isApproved && parts.some(({ answer }) => answer === 'OBJECTED');
   return (
     <>
       <Saving record={record} entered={part?.saved ?? null} />
       {/* The officers may have changed the author's own share. */}
       {isApproved && part && part.answer !== 'CONFIRMED' && <OwnPart record={record} part={part} />}
-      {hasObjection && <Notice>{t('split.objected')}</Notice>}
+      {isApproved && hasObjection(record) && <Notice>{t('split.objected')}</Notice>}
       {payTo && <p>{t('split.ownPayTo', { payTo })}</p>}
       <Table<Part>
         title={t('split.form.shares')}

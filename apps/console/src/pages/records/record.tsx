@@ -9,7 +9,7 @@ import { PaymentStep, Waiting } from '../../parts/tasks/due';
 import { joinWithDots } from '../../texts/join';
 import { isCoordinator, isStaff, useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 import { Bills, loadBills } from './bills';
-import { findOutlay, partColumns } from './figures';
+import { findOutlay, hasObjection, partColumns } from './figures';
 import { loadCorrected } from './form/correction';
 import { MemberDebts } from './member-debts';
 import { linkToCorrection, loadObjectionsCard, ObjectionFromPaper } from './objections';
@@ -60,8 +60,6 @@ export async function recordPage(visit: MemberVisit, id: string): Promise<PageCo
     </>,
   );
 }
-
-const hasObjection = ({ parts }: ShownRecord): boolean => parts.some(({ answer }) => answer === 'OBJECTED');
 
 /** Objections take the room of the details, which are then folded. */
 async function describeRecord(visit: MemberVisit, record: ShownRecord, firm: Firm | undefined) {

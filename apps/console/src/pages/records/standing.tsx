@@ -11,7 +11,7 @@ import { ApprovalsSoFar, getRequestSort, SimilarActions } from '../../parts/reco
 import { listSavingParts } from '../../parts/results/action-savings';
 import { linkToResultsOf } from '../../parts/results/provisional';
 import { isClosed, useMemberVisit, useVisit } from '../../visit';
-import { nameSaving } from './figures';
+import { hasObjection, nameSaving } from './figures';
 import { linkToCorrection } from './objections';
 import type { RecordProps, ShownRecord } from './query';
 import { Papers } from './versions';
@@ -92,7 +92,7 @@ export function Saving({ record, entered }: RecordProps & { readonly entered: Sh
   if (!saved)
     return proof === 'NOT_COMPARED' && !record.splitBy ? <Notice>{t(`recorded.proof.${proof}`)}</Notice> : null;
   const isSaved = phase === 'RECORDED' && isAboveZero(saved);
-  const isUndisputed = record.proposals.length === 0 && record.parts.every(({ answer }) => answer !== 'OBJECTED');
+  const isUndisputed = record.proposals.length === 0 && !hasObjection(record);
   const offersResults = phase === 'RECORDED' && isUndisputed && mayRecord(visit);
   const parts = results ? listSavingParts(visit, results) : [];
   return (

@@ -26,12 +26,12 @@ const requireTicks: Check = (form) => {
   return ticked.some(({ id }) => id !== form.get('enterpriseId')) ? form : unclear('SPLIT_WITH_NOBODY', {});
 };
 
-/** Without this field, the API would answer a repeat as if it had been saved. */
-const stateDuplicate: Check = (form) => toForm([...form, ['allowsDuplicate', String(wantsSecondOne(form))]]);
-
-/** A row without a figure would not be sent. Returns a copy, so that a refused form comes back as it was typed. */
-const fillEqualShares: Check = (form) => {
-  const request = toForm([...form]);
+/**
+ * Gives each ticked row without a figure one share, since it would not be sent otherwise. Without `allowsDuplicate`,
+ * the API would answer a repeat as if it had been saved. Returns a copy, so that a refused form comes back as typed.
+ */
+const completeRequest: Check = (form) => {
+  const request = toForm([...form, ['allowsDuplicate', String(wantsSecondOne(form))]]);
   for (const [index, row] of readRows(form).entries())
     if (row.isTicked && !hasFigure(row)) request.set(`rows.${index}.quantity`, '1');
   return request;
@@ -47,7 +47,7 @@ const reword = rewordByField({
 export const splitForms = [
   defineForm('splitExpense', {
     unguarded: 'confirmsShown',
-    checks: [requireTicks, fillEqualShares, stateDuplicate, citeEarlierPaper],
+    checks: [requireTicks, completeRequest, citeEarlierPaper],
     questions: [askAboutShopPrice],
     reword,
   }),

@@ -1,29 +1,17 @@
-import { graphql } from '../../api/graphql';
 import { Form, Input, Notice } from '../../components';
 import type { Page } from '../../page';
 import { formPage, withHeader } from '../../parts/page-content';
 import { findOwnFirm } from '../../parts/suggestions/suggestion';
 
-const document = graphql(`
-  query NewSuggestion {
-    association {
-      rules {
-        disclosure
-        membersMayStart
-      }
-    }
-  }
-`);
-
 const kinds = ['PURCHASE', 'SALE', 'MACHINE', 'FAIR'] as const;
 
-export const newSuggestion: Page = async (visit) => {
+export const newSuggestion: Page = (visit) => {
   const { t, linkTo } = visit;
   const firm = findOwnFirm(visit);
   if (!firm) return undefined;
-  const { association } = await visit.query(document);
+  const rules = visit.who.association?.rules;
   const header = { title: t('suggestion.start'), back: [linkTo(), t('navigation.to.home')] } as const;
-  if (!association?.rules.membersMayStart) return withHeader(header, <Notice>{t('suggestion.new.turnedOff')}</Notice>);
+  if (!rules?.membersMayStart) return withHeader(header, <Notice>{t('suggestion.new.turnedOff')}</Notice>);
   const options = t.labels('suggestion.kind', kinds);
   return formPage(
     { ...header, note: t('suggestion.new.note', { name: firm.name }) },
@@ -40,7 +28,7 @@ export const newSuggestion: Page = async (visit) => {
         <Input name="quantity.unit" label={t('suggestion.new.unit')} required={false} maxLength={20} />
       </div>
       <small>
-        {t('suggestion.new.quantityHint')} {t(`suggestion.whoSees.${association.rules.disclosure}`)}
+        {t('suggestion.new.quantityHint')} {t(`suggestion.whoSees.${rules.disclosure}`)}
       </small>
     </Form>,
   );

@@ -103,20 +103,6 @@ function NextStep({ suggestion }: Props) {
   );
 }
 
-function Close({ suggestion }: Props) {
-  const { t, linkTo } = useMemberVisit();
-  return (
-    <MenuForm
-      title={t('suggestion.close')}
-      note={t('suggestion.closeNote')}
-      mutation="closeSuggestion"
-      values={{ suggestionId: suggestion.id }}
-      then={linkTo()}
-      isDangerous
-    />
-  );
-}
-
 export const suggestionPage: Page = async (visit, id) => {
   const { t, format, linkTo } = visit;
   const firm = findOwnFirm(visit)?.id ?? null;
@@ -134,7 +120,16 @@ export const suggestionPage: Page = async (visit, id) => {
       {status === 'OPEN' && viewerMayClose && (
         <TellOthers suggestion={suggestion} maySendNotice={noticeBoard?.mayWrite ?? false} />
       )}
-      {viewerMayClose && <Close suggestion={suggestion} />}
+      {viewerMayClose && (
+        <MenuForm
+          title={t('suggestion.close')}
+          note={t('suggestion.closeNote')}
+          mutation="closeSuggestion"
+          values={{ suggestionId: id }}
+          then={linkTo()}
+          isDangerous
+        />
+      )}
     </>,
   );
 };

@@ -10,7 +10,7 @@ import {
 } from '@jointly/domain';
 import type { Outcome } from '@jointly/event-store';
 import type { ReadModels } from '@jointly/installation';
-import { commandId, indexBy, instantSchema, optional } from '@jointly/kernel';
+import { commandId, instantSchema, optional } from '@jointly/kernel';
 import { directory, recordedActions, type RecordedActionDocument } from '@jointly/read-models';
 import { CommandRefused, unknownId, type MutationContext } from '../../../core/commands/handler';
 import { idOfStream, mutation } from '../../../core/commands/mutation';
@@ -45,9 +45,8 @@ function withNumber(
     const isRepeat = allowsDuplicate === undefined && compare(split, twin, models) === 'REPEAT';
     return { ...split, splitNumber: twin.split.number, ...(isRepeat && { isRepeat }) };
   }
-  const splitsById = indexBy(ownSplits, 'id');
-  const isWaiting = (id: string) => (splitsById.has(id) ? splitsById.get(id)?.phase === 'WAITING' : undefined);
-  return { ...split, splitNumber: findFreeSplitNumber(split.enterpriseId, isWaiting) };
+  const waitingById = new Map(ownSplits.map(({ id, phase }) => [id, phase === 'WAITING']));
+  return { ...split, splitNumber: findFreeSplitNumber(split.enterpriseId, (id) => waitingById.get(id)) };
 }
 
 interface Request {

@@ -5,7 +5,6 @@ import { loadSuppliers } from '../../../parts/pickers/parties';
 import type { MemberVisit } from '../../../visit';
 import { Names } from '../../../parts/pickers/names';
 import { loadMemberNames } from '../../../parts/pickers/member-names';
-import { loadUsualRates } from './terms';
 
 const machinesDocument = graphql(`
   query RecordMachineChoices($after: String) {
@@ -44,13 +43,12 @@ export async function loadSupplierNames(visit: MemberVisit): Promise<Names> {
 }
 
 export async function loadChoices(visit: MemberVisit) {
-  const [memberNames, suppliers, clusters, machines, usualRates] = await Promise.all([
+  const [memberNames, suppliers, clusters, machines] = await Promise.all([
     loadMemberNames(visit),
     loadSupplierNames(visit),
     loadAll(async (after) => (await visit.query(clustersDocument, { after })).clusters),
     loadAll(async (after) => (await visit.query(machinesDocument, { after })).sharedAssets),
-    loadUsualRates(visit),
   ]);
-  return { ...memberNames, suppliers, clusters, machines, usualRates };
+  return { ...memberNames, suppliers, clusters, machines };
 }
 export type Choices = Awaited<ReturnType<typeof loadChoices>>;

@@ -103,9 +103,8 @@ export const unlessUnchanged =
     const id = readText(form, 'corrects');
     const record = id && questions.length > 0 && (await loadCorrected(visit, id));
     if (!record) return questions;
-    const choices = await loadChoices(visit);
-    const earlierForm = toTypedForm(visit, record, choices);
-    presetTerms(visit, earlierForm, choices.usualRates, record);
+    const earlierForm = toTypedForm(visit, record, await loadChoices(visit));
+    presetTerms(visit, earlierForm, record);
     return differenceBy(questions, await ask(earlierForm, visit), ({ answer }) => answer);
   };
 

@@ -98,10 +98,10 @@ export function Papers({ kind, corrected }: PartProps) {
 }
 
 /** A rate is asked for only if the association or the corrected record has one. */
-function Rates({ choices: { usualRates }, corrected }: PartProps) {
-  const { t } = useVisit();
+function Rates({ corrected }: PartProps) {
+  const { t, who } = useMemberVisit();
   return rateNames
-    .filter((name) => Number(usualRates[name]) > 0 || Number(corrected?.[name]) > 0)
+    .filter((name) => Number(who.association?.rules?.[name]) > 0 || Number(corrected?.[name]) > 0)
     .map((name) => <Input name={name} hint={t(`recorded.form.rates.${name}`)} />);
 }
 

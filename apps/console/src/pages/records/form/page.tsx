@@ -48,7 +48,7 @@ function beginForm(visit: MemberVisit, choices: Choices, earlier: Corrected | un
   const copy = corrected ? toTypedForm : toRepeatedForm;
   const form = earlier ? copy(visit, earlier, choices) : toForm([['kind', kind]]);
   form.set('do', 'recordJointAction');
-  presetTerms(visit, form, choices.usualRates, corrected);
+  presetTerms(visit, form, corrected);
   return withFirstRows(form, choices);
 }
 
@@ -65,8 +65,14 @@ function RecordForm({ outputs, ...parts }: PartProps & { readonly outputs: Outpu
     >
       {/* The Enter key presses the first button, which must not change the kind. */}
       <button {...askButton} value="update" id="update" class="hide" tabIndex={-1} aria-hidden />
-      <Hidden values={{ kind, seenVersion: readText(form, 'seenVersion'), tieBreakAt: readText(form, 'tieBreakAt') }} />
-      <Hidden values={{ copiedKind: readText(form, 'copiedKind') || undefined }} />
+      <Hidden
+        values={{
+          kind,
+          seenVersion: readText(form, 'seenVersion'),
+          tieBreakAt: readText(form, 'tieBreakAt'),
+          copiedKind: readText(form, 'copiedKind') || undefined,
+        }}
+      />
       {!corrected && <KindButtons {...parts} />}
       <WhatHappened {...parts} />
       <MemberRows form={form} members={choices.members} outputs={outputs} />

@@ -12,6 +12,7 @@ const memberList = { list: 'members', autocomplete: 'off' };
 
 export function Payers({ form, kind }: PartProps) {
   const { t } = useVisit();
+  // A sale has no payers. What was typed is kept, in case the person changes the kind back.
   if (kind === 'SALE') {
     const names = [...form.keys()].filter((name) => name.startsWith('paidBy.'));
     return <Hidden values={Object.fromEntries(names.map((name) => [name, readText(form, name)]))} />;

@@ -5,8 +5,8 @@ import type { Ask } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { question } from '../../../forms/questions';
 import { withoutFields } from '../../../forms/requests';
+import { isZero, sum } from '../../../parts/money/amounts';
 import { askAboutGaps } from '../../../parts/prices-alone/gaps';
-import { countDecimals } from '../../../texts/decimals';
 import type { Money } from '../../../texts/formatter';
 import { createFigureReader, ignoreRefusedQuery, type Outputs } from '../../../parts/records/live-form';
 import type { MemberVisit } from '../../../visit';
@@ -94,10 +94,10 @@ async function loadShares(visit: MemberVisit, form: FormData, paidBy: Outlays = 
   const hasNewNames = sentRows.some(({ enterpriseId, name }) => name && !enterpriseId);
   const rows = hasNewNames ? withMemberIds(sentRows, (await loadMemberNames(visit)).members) : sentRows;
   const { figures, doubts } = readFigures(visit, form, rows);
-  if (doubts.length > 0 || figures.rows.length === 0) return { rows, doubts, shares: [] };
+  if (doubts.length > 0 || figures.rows.length === 0) return { rows, figures, doubts, shares: [] };
   const corrects = readText(form, 'corrects') || null;
   const answer = await visit.query(document, { figures: { ...figures, paidBy }, corrects }).catch(ignoreRefusedQuery);
-  return { rows, doubts, shares: answer?.recordShares ?? [] };
+  return { rows, figures, doubts, shares: answer?.recordShares ?? [] };
 }
 
 const sumAmounts = (amounts: readonly (Money | null)[]) =>
@@ -118,11 +118,11 @@ async function loadOutlays(visit: MemberVisit, form: FormData) {
   const payers = await loadPaidAmounts(visit, form);
   if (payers.length === 0) return [];
   const { members } = await loadMemberNames(visit);
-  const currency = visit.who.association?.currency ?? '';
+  const { money } = createFigureReader(visit);
   return payers.flatMap((payer) => {
     const enterpriseId = members.findId(payer.name);
-    const amount = visit.format.read(payer.amount, { currency });
-    return enterpriseId && typeof amount === 'string' ? { enterpriseId, amount: { amount, currency } } : [];
+    const amount = money(payer.amount);
+    return enterpriseId && amount ? { enterpriseId, amount } : [];
   });
 }
 
@@ -131,9 +131,8 @@ export async function loadOutputs(visit: MemberVisit, form: FormData): Promise<O
   const paidBy = form.get('settlement') === 'OUTSIDE' ? [] : await loadOutlays(visit, form);
   const calculated = await loadShares(visit, form, paidBy);
   const partyMember = readText(form, 'partyMember').trim();
-  const { figures } = readFigures(visit, form, calculated.rows);
   const warning = await warnOfThirdPerson(visit, {
-    figures: calculated.shares.length > 0 ? { ...figures, paidBy } : null,
+    figures: calculated.shares.length > 0 ? { ...calculated.figures, paidBy } : null,
     settlement: form.get('settlement') === 'BILLED' ? 'BILLED' : 'OUTSIDE',
     partyName: readText(form, 'partyName'),
     partyMemberId: (partyMember && (await loadMemberNames(visit)).members.findId(partyMember)) || null,
@@ -150,12 +149,10 @@ function describeShares({ t, format }: MemberVisit, form: FormData, { rows, doub
   if (shares.length === 0) return rows.some(hasFigures) ? { shares: t('recorded.form.notCalculated') } : {};
   const describe = (parts: typeof shares, write: (money: Money) => string, of: 'one' | 'all') => {
     const sayTotal = (field: 'amount' | 'fee' | 'tax' | 'saved') => {
-      const amounts = parts.flatMap((part) => part[field] ?? []);
-      const total = sumAmounts(amounts);
-      if (!amounts[0] || (field === 'tax' && total.isZero())) return [];
-      const money = { amount: total.toFixed(countDecimals(amounts[0].amount)), currency: amounts[0].currency };
+      const total = sum(parts.flatMap((part) => part[field] ?? []));
+      if (!total || (field === 'tax' && isZero(total))) return [];
       const name = field === 'saved' && of === 'all' ? 'membersSaved' : field;
-      return t(`recorded.form.share.${name}`, { kind, amount: write(money) });
+      return t(`recorded.form.share.${name}`, { kind, amount: write(total) });
     };
     return (['amount', 'fee', 'tax', 'saved'] as const).flatMap(sayTotal).join(' · ');
   };
@@ -169,8 +166,8 @@ function describeShares({ t, format }: MemberVisit, form: FormData, { rows, doub
 
 /** A total below the rows is shared as a discount, but may be a typing mistake. */
 export const askAboutDiscount: Ask = async (form, visit) => {
-  const { rows, shares } = await loadShares(visit, form);
-  const { amount, grant, rows: filledRows } = readFigures(visit, form, rows).figures;
+  const { figures, shares } = await loadShares(visit, form);
+  const { amount, grant, rows: filledRows } = figures;
   if (!amount || shares.length === 0) return [];
   const difference = sumAmounts([grant, ...filledRows.map((row) => row.amount)]).minus(amount.amount);
   if (difference.lte(0)) return [];
