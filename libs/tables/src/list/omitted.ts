@@ -1,3 +1,4 @@
+// The preview of an import says how many rows are left out, and how much money they stand for.
 import { sumBy } from 'es-toolkit';
 import type { ListRow } from './reading';
 

@@ -32,7 +32,10 @@ export const isNoEntry = ({ status, remarks, cells }: ListLine<string>): boolean
     ? readTotalLabel(cells) === ''
     : remarks.some(({ code }) => code === 'TOTAL' || code === 'NO_PAYMENT');
 
-/** Finds a line's `amount`, as `ListRow` describes it. */
+/**
+ * Finds the money that a row stands for. It is 0 for a row that is no entry, and undefined if it is unreadable or in
+ * another currency.
+ */
 export function findAmount(line: ListLine<string>, sums: Sums<string> | undefined): number | undefined {
   if (isNoEntry(line)) return 0;
   if (!sums) return undefined;

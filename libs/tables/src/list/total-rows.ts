@@ -17,7 +17,9 @@ type Line = ListLine<string>;
 interface Total {
   readonly line: Line;
   readonly sums: Sums<string>;
+  /** Whether it must be its column's sum, so that a difference is reported. */
   readonly isBinding: boolean;
+  /** Its figures. `border` is its place among the sections of that column. */
   readonly cells: readonly { index: number; column: SummedColumn; border: number }[];
 }
 
@@ -26,7 +28,10 @@ const isNamedTotal = ({ remarks }: Line): boolean => remarks[0]?.code === 'TOTAL
 const isTotal = (line: Line | undefined): boolean =>
   line?.status === 'SKIPPED' && isNoEntry(line) && (isNamedTotal(line) || readTotalLabel(line.cells) !== undefined);
 
-/** "Total paid" need not be a column's sum. Nor need "Total March", if it stands in a block of totals. */
+/**
+ * Whether a total must be its column's sum. "Total" must, and "Total paid" need not. "Total March" must, unless it
+ * stands in a block of totals.
+ */
 function mustFit(line: Line, above?: Line, below?: Line): boolean {
   const label = readTotalLabel(line.cells);
   // A total below "Total VAT" may include it.
@@ -44,6 +49,7 @@ function addLine(column: SummedColumn, line: Line, index: number, sums: Sums<str
   if (isNoEntry(line) || line.status === 'LEFT_OUT' || Number.isNaN(figure)) column.doubt(figure);
   // A row that is neither read nor listed is lost, and the total has to show that.
   if (isNoEntry(line) || (line.status === 'TAKEN' && !line.value)) return;
+  // A total may add up all cells, only those of imported rows, the rows' money, or what the kind of list allows.
   column.add([figure, line.value ? figure : 0, line.amount ?? 0, ...(sums.mayCountAs?.(line, index) ?? [])]);
 }
 
@@ -80,6 +86,7 @@ function addTable(
   return totals;
 }
 
+/** Asks the person about a total that differs from the sum of the rows. */
 function contradict(line: Line, index: number, sum: number): void {
   const { report } = line.table;
   // The decimal mark may have been guessed wrongly, and only this question can change it.

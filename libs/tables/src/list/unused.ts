@@ -1,4 +1,6 @@
-// Asks about the columns that are not read, although they could change an amount or who took part.
+// Asks about the columns of an imported list that are not read, although they could change an amount or who took part.
+// The code of such a question names the content and the column, as in "UNUSED_FIGURES:D". In another sheet, the column
+// is "Seed!D". In a further table with its headings in row 20, it is "D20".
 import { range } from 'es-toolkit';
 import { textIn } from '../cell';
 import { columnName } from '../choices';

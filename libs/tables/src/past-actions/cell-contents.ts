@@ -20,7 +20,10 @@ function hasMoneyTotal(table: Table, currency: string): boolean {
   );
 }
 
-/** Returns what the members' cells of a row contain, if their sum proves it. */
+/**
+ * Returns what the members' cells of a row contain, if their sum proves it. Beside a price of 2 and a cost of 60, the
+ * cells 10 and 20 are quantities. Beside only a cost of 30, they are amounts.
+ */
 function proveContent(values: readonly string[], figures: Figures, hasUnit: boolean, decimals: number) {
   const { quantity, price, priceAlone, amount, total } = figures;
   const sum = addUp(values);
@@ -54,6 +57,10 @@ export function askAboutPair(line: Line, index: number, position?: string): Cont
   return line.ask(`CELLS:${position}`, ['QUANTITIES', 'AMOUNTS'], index) === 'AMOUNTS' ? 'amount' : 'quantity';
 }
 
+/**
+ * Returns the tests for a table whose members' columns have these indexes. A cell's own words decide first, as in "5
+ * kg". Then the row's sum does, and then the person.
+ */
 export function contentFinder(table: Table, known: PastActionsKnown, indexes: readonly number[]) {
   const { currency, decimals, isPreview } = known;
   const hasUnits = once(() => table.has('unit') || findUnit(table.headingFor('price')));

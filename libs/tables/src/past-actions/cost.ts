@@ -9,7 +9,10 @@ import { forSheet } from './subjects';
 
 const sources = ['amount', 'total', 'price'] as const;
 
-/** A price may be rounded to cents, a quantity to two decimals, and a cost to a whole number. That explains up to 1 %. */
+/**
+ * Whether a cost is price times quantity. A price may be rounded to cents, a quantity to two decimals, and a cost to a
+ * whole number. That explains up to 1 %. So 250 fits 300 kg at 0.83, which make 249.
+ */
 function fitsPrice(cost: string, { price = '0', quantity = '0' }: Figures, decimals: number): boolean {
   const byPrice = Decimal.mul(price, quantity);
   const ofPrice = new Decimal(price).decimalPlaces() >= decimals ? (Number(quantity) / 2) * 10 ** -decimals : 0;
@@ -28,7 +31,7 @@ function hasUnreadFigures({ table, cells }: Line): boolean {
 /**
  * Returns the figures without those that contradict the cost. If "Paid" says 10.00 for 15 kg at 2.00, the person says
  * which of them is the cost. A grant may explain a difference. A total may also differ by the freight and the tax.
- * @param priceFactor see `Stated`
+ * @param priceFactor turns a price with tax into one without, or the reverse, since only one column may include it
  * @throws Unanswered
  */
 export function settleCost<Stated extends Figures>(
@@ -52,6 +55,10 @@ export function settleCost<Stated extends Figures>(
   return hasOtherPrice || hasOtherTotal ? chooseCost(line, figures, byPrice) : figures;
 }
 
+/**
+ * Asks which column has the cost, and drops the others. A program that sent no answer only gets a remark, if tax or an
+ * unread figure may explain the difference.
+ */
 function chooseCost<Stated extends Figures>(line: Line, figures: Stated, byPrice: string | undefined): Stated {
   const { table } = line;
   const { amount, total } = figures;

@@ -12,7 +12,10 @@ export function isNote(line: Line): boolean {
   return !isNamed && ['member' as const, ...figures].every((at) => isBlank(line.text(at)));
 }
 
-/** Whether a row was prepared and never used. It lacks a title or a date, and has at most a price. */
+/**
+ * Whether a row was prepared and never used. It lacks a title or a date, and has at most a price. `first` is the first
+ * row of its action, which may have the title and date for all.
+ */
 export function isUnused(line: Line, first: Line, memberColumns: readonly number[]): boolean {
   const hasTitle = !isDitto((line.text('member') ? first : line).text('title'));
   if (hasTitle && (first.text('date') || !line.table.has('share') || line.table.has('member'))) return false;

@@ -134,6 +134,10 @@ export class FigureCells {
     return line.ask('TAX_FIGURES', ['AMOUNTS', 'RATES'], 'tax') === 'RATES';
   }
 
+  /**
+   * Reads a price, an amount or a rate of tax. A price of 250 below "Cents per kg", with a discount of 10 %, gives 2.25
+   * for the unit "kg".
+   */
   private readColumn(line: Line, meaning: FigureMeaning): Measured {
     const heading = this.table.headingFor(meaning);
     const addUpList = (at: Meaning) => ({ value: addUp(this.readList(line, at)).toFixed(), words: '' });

@@ -14,6 +14,7 @@ import { means, mentions } from './words';
 
 type Found = Partial<Record<Meaning, number | undefined>>;
 
+/** Finds the columns of the payer and the participants. A heading such as "For" counts only above people's names. */
 function findPeople(
   table: Table,
   known: PastActionsKnown,
@@ -39,7 +40,10 @@ function findPeople(
   return arePeople ? { payer } : {};
 }
 
-/** Finds a meter's readings. Times count where the cost can't be known without them, and beside hours, which they check. */
+/**
+ * Finds the columns from which a machine's use follows, such as "Start km" and "End km", or "From" and "To". Times of
+ * day are read if the list has no quantity or cost, and beside stated hours, which they check.
+ */
 function findUse(table: Table, allIndexes: readonly number[]): Found {
   const moneyColumns = figureMeanings
     .filter((meaning) => meaning !== 'quantity')
@@ -98,7 +102,10 @@ export function findFurtherMeanings(table: Table, known: PastActionsKnown): Map<
   ]);
 }
 
-/** Plain figures below a heading are not among these columns, since they may be a member's. */
+/**
+ * Lists what an unread column could mean, by the look of its cells: "5 kg", "8:30", "10 %", "USD", "60;30" or names.
+ * Plain figures below a heading are asked about elsewhere, since they may be a member's.
+ */
 function listPossibleMeanings(
   table: Table,
   { index, content }: UnusedColumn,

@@ -20,7 +20,10 @@ function findShares(line: Line, known: PastActionsKnown, cells: FigureCells) {
   return { names, shares: matches.map((match) => cells.read(line, 'sharedBy', false, match?.[2] ?? 1)?.value) };
 }
 
-/** Undefined if the row lists no shares. If its cost was converted, they are in the row's own currency. */
+/**
+ * Returns the members' parts, or undefined if the row lists no shares. Beside a cost of 90, "60;30" are amounts, and
+ * "2;1" may be weights. Shares are converted like the cost: if 90 USD are 81 EUR, they become 54 and 27.
+ */
 export function readListedShares(
   line: Line,
   figures: Figures,

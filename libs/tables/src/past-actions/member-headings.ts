@@ -32,6 +32,10 @@ function isSecondOfPair(table: Table, index: number): boolean {
   return figures.filter((cell) => hasMinus(`${cell}`)).length * 2 > figures.length;
 }
 
+/**
+ * Returns the function that reads a column's heading. "Paid by Alder (€)" gives the name, the role `outlay` and the
+ * measure "€".
+ */
 export function headingSplitter(table: Table, known: PastActionsKnown) {
   const { isMember } = getNameLists(known);
 

@@ -33,6 +33,11 @@ function mayNamePayers(table: Table, index: number): boolean {
   return isVague && hasRowPerAction(table);
 }
 
+/**
+ * Gives the column its meaning. Cells such as "Alder, Birch" name all participants (`sharedBy`). Beside such a column,
+ * a single name is the `payer`. If a row such as "Van, 90, Alder" is a whole action, the person says who shared it.
+ * Otherwise each row has one `member`'s part.
+ */
 export function settleNameColumn(table: Table, known: PastActionsKnown): void {
   const { report } = table;
   const [member] = table.columns.member ?? [];

@@ -38,7 +38,10 @@ export function payerReader(
   };
 }
 
-/** Joins the payers of an action's rows. There are none if an outsider paid, or if their amounts are not known. */
+/**
+ * Joins the payers of an action's rows. If Alder paid rows of 10 and 20, and Birch one of 15, they paid 30 and 15. A
+ * single payer gets the weight 1. There are none if an outsider paid, or if their amounts are not known.
+ */
 export function joinPayers(lines: readonly ReadLine[]): ListedAction['payers'] {
   const payers = lines.flatMap(({ value: { payers: payersOfRow = [], parts } }) => {
     const { amount, total, price, quantity }: Partial<Part> = parts[0] ?? {};

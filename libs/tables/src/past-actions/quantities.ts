@@ -41,6 +41,10 @@ export class QuantityReader {
     return sum.isZero() ? undefined : { value: sum.toDecimalPlaces(6).toFixed(), unit };
   }
 
+  /**
+   * A stated quantity counts, and the readings only check it. Without one, 120 to 180 km give 60 km, and 8:00 to 9:30
+   * give 1.5 hours.
+   */
   private readMain(line: Line): Measured {
     const stated = this.readCell(line, 'quantity');
     if (this.table.has('quantity') && (toHours(line.text('start')) ?? toHours(line.text('end')))) {

@@ -58,6 +58,10 @@ export class SharedByReader {
     this.readMember = memberReader(known, table.report);
   }
 
+  /**
+   * Reads a row's parts. "Alder, Birch" gives each a quantity of 1, which is one share. "Alder 60, Birch 30" gives
+   * amounts. For "All" or an empty cell, the person says who is meant.
+   */
   read = (line: Line, payers: readonly Part[]): RowFigures => {
     const read = this.cells.readAll(line);
     const { figures } = read;

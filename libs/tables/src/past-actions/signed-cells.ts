@@ -23,7 +23,10 @@ function seemsReversed({ lines }: Table, indexes: readonly number[]): boolean {
   return sumBy(lines, vote) > 0;
 }
 
-/** Counts the rows that only add up to zero, less those that only add up to their cost. */
+/**
+ * Counts the rows that add up to zero, less those that add up to their cost without the signs. Above zero, the list has
+ * balances. Below zero, it has shares.
+ */
 export function countBalancedRows(table: Table, decimals: number): number {
   const indexes = table.columnsFor('share');
   const read = numberReader(table, indexes, decimals);
@@ -36,7 +39,10 @@ export function countBalancedRows(table: Table, decimals: number): number {
   });
 }
 
-/** An export may lack the columns of people who have left. Their balance is what the row needs to reach zero. */
+/**
+ * An export may lack the columns of people who have left. Their balance is what the row needs to reach zero: 60 and -30
+ * get a further -30 without a member.
+ */
 export function withMissingPeople(line: Line, cells: readonly SignedCell[], decimals: number): readonly SignedCell[] {
   const [minus, plus] = partition(cells, ({ isNegative }) => isNegative);
   const gap = sumOf(minus, 'amount').minus(sumOf(plus, 'amount'));
@@ -46,7 +52,10 @@ export function withMissingPeople(line: Line, cells: readonly SignedCell[], deci
   return [...cells, { memberId: undefined, amount: gap.abs().toFixed(), isNegative: gap.isNegative() }];
 }
 
-/** The payers share what the others leave of the cost. If there are several, the list does not say how. */
+/**
+ * The payers' own shares are the `rest`, which the others leave of the cost. With a cost of 90 and balances of 60, -30
+ * and -30, the payer bears 30 and has paid 90. The list does not say how several payers share the rest.
+ */
 function readBalances(line: Line, creditors: readonly Part[], debtors: readonly Part[], rest: Decimal) {
   if (creditors.length > 1 && rest.gt(0)) {
     if (line.ask('OWN_SHARE', ['EQUAL', 'LEAVE_OUT'], 'title') !== 'EQUAL') throw line.skip('OWN_SHARE_UNKNOWN');

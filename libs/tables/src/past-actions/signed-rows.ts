@@ -1,4 +1,6 @@
-// Reads a row of a list whose members' cells have a minus. See signed-cells.ts for what they can mean.
+// Reads a row of an app for shared expenses, whose members' cells have signs. If Alder paid 90 for three, the cells are
+// either balances (60, -30, -30), which add up to zero, or shares (30, -30, -30), which add up to the cost without
+// their signs. `balancedCount` is above zero if more rows have balances, and below zero if more have shares.
 import { difference } from 'es-toolkit';
 import { writtenFigure } from '../figure';
 import type { FigureCells } from './figure-cells';
@@ -62,6 +64,7 @@ export function signedRowReader(
       balancedCount > 0 ? read(withMissingPeople(line, allCells, decimals)) : (read(allCells) ?? read(cells));
     const areNoShares =
       shares?.hasDerivedShare && !isSumOfShares(sumOf(allCells, 'amount'), cost, decimals, allCells.length);
+    // Balances in a list of shares are refused. So is a row that fits neither, but a program gets the plain reader's answer.
     if (shares ? balancedCount < 0 && areNoShares : isPreview) throw line.refuse('SIGNS_UNFIT');
     const paid = sumOf(payers, 'amount').toFixed();
     if (table.has('outlay') && paid !== cost) line.verify('TOTAL_COLUMN', false, 'amount', paid);

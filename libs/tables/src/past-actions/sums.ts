@@ -1,4 +1,5 @@
-// Says which figures in a list of past actions can be added up, and how much money a row stands for.
+// Says which figures in a list of past actions can be added up, and how much money a row stands for. The import uses
+// this to check the list's own totals, and to say how much is left out. Nothing is booked from it. NaN means unknown.
 import { compact, memoize, sumBy, uniqWith } from 'es-toolkit';
 import type { Sums } from '../list/kind';
 import { listAllLines, numberReader } from '../list/sums';
@@ -41,10 +42,12 @@ export function sums(table: Table, { currency, decimals }: PastActionsKnown): Su
     firstLines.get(line)?.cell(meaning) === line.cell(meaning);
   const readOnce = (line: Line, meaning: Meaning) => (repeats(line, meaning) ? 0 : read(line.cell(meaning)));
 
+  /** A row's money is its stated cost, or else price times quantity, or else the sum of the members' cells. */
   function amountOf(line: Line): number {
     if (hasRefusedFigure(line)) return NaN;
     const price = read(line.cell('price'));
     const metered = read(line.cell('end')) - read(line.cell('start'));
+    // A row that names its participants and no quantity is one unit.
     const quantity = read(line.cell('quantity')) || metered || addShares(line) || Number(table.has('sharedBy'));
     // A column "Total" may add up the members' quantities.
     const stated = (['total', 'amount'] as const).find(
@@ -56,6 +59,10 @@ export function sums(table: Table, { currency, decimals }: PastActionsKnown): Su
     return (findAnswer('CELLS') !== 'QUANTITIES' && addShares(line)) || NaN;
   }
 
+  /**
+   * Lists the other figures that a total may have counted for a cell. If a member took 10 of 30 kg that cost 60, with 6
+   * of freight, its cell may count as 20 or 22.
+   */
   function mayCountAs(line: Line, index: number): number[] {
     const figure = read(line.cell(index));
     const withExtras = (amount: number) => amount + readOnce(line, 'costs') + readOnce(line, 'tax');

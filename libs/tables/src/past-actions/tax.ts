@@ -33,7 +33,12 @@ function addUpGoods({ whole, parts }: Stated): Decimal {
   return addUp(whole.amount ? [whole.amount] : ofParts);
 }
 
-/** Returns the action's figures without tax, with the whole tax in `whole.tax`. @throws Unanswered */
+/**
+ * Returns the action's figures without tax, with the whole tax in `whole.tax`. An amount of 100 with 20 % and a total
+ * of 120 proves that the tax is on top. Without such a total, the person is asked. If the tax is included, the amount
+ * becomes 83.33, and the tax 16.67.
+ * @throws Unanswered
+ */
 export function separateTax(first: ReadLine, stated: Stated, { decimals, isPreview }: PastActionsKnown): Stated {
   const calculateTax = taxCalculator(first, stated);
   if (!calculateTax) return stated;

@@ -22,7 +22,8 @@ function checkBlankQuantity(line: Line): void {
 }
 
 /**
- * Returns the figures of the whole action, in which a quantity of 1 is one share.
+ * Returns the figures of the whole action, in which a quantity of 1 is one share. So 30 kg at 2.00 become an amount of
+ * 60. Beside three ticks, an amount of 20 stays 20 or becomes 60, as the person answers.
  * @param isForAll whether the row's amounts are known to be for all participants together
  * @throws Unanswered
  */

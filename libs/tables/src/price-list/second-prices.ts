@@ -13,6 +13,7 @@ const relativeTolerance = 0.005;
 /** From here on, a price may be rounded to a whole amount. */
 const leastRoundedPrice = 10;
 
+/** Finds the measure that a price is for, such as 100 g in "Price per 100 g". */
 const findBasis = (heading: string) => parseMeasuredAmount(findBasisInHeading(heading), estimateFigure);
 
 function findSecondPrices(table: PriceTable, mainColumn: number, currency: string): number[] {
@@ -29,7 +30,11 @@ function findSecondPrices(table: PriceTable, mainColumn: number, currency: strin
   return without(union(singleColumns, table.columns.grossPrice ?? []), mainColumn);
 }
 
-/** Returns the check of a row. It takes the listed price, and the factor that turns it into the price of one unit. */
+/**
+ * Returns the check of a row. It takes the listed price, and the factor that turns it into the price of one unit. For
+ * 500 g at 2.00 with 10 % tax, "Incl. VAT" should be 2.20, and "Price per kg" 4.00 or 4.40. The check lists each amount
+ * that the column could mean, and passes if one fits.
+ */
 export function secondPriceChecker(table: PriceTable, mainColumn: number, currency: string) {
   const columns = findSecondPrices(table, mainColumn, currency);
   return (

@@ -53,6 +53,7 @@ function isHarmless(table: PriceTable, index: number): boolean {
   return hasRowNumbers || texts.every((text) => harmlessFigure.test(text));
 }
 
+/** Lists the meanings that at least half of the column's first cells could have, and that no other column has. */
 function listMeanings(table: PriceTable, index: number): Meaning[] {
   if (isHarmless(table, index) || table.report.answerTo(toQuantityCode(table, index))) return [];
   const lines = table.lines.filter((line) => isStated(line.text(index))).slice(0, 50);
@@ -82,7 +83,7 @@ export function couldMean(table: PriceTable, { index }: UnusedColumn): Meaning[]
     : [];
 }
 
-/** Nobody is asked this question, but programs may answer it. */
+/** Release 0.6 asked this question about a column. Programs may still send its answer. */
 const toQuantityCode = (table: PriceTable, index: number) =>
   `QUANTITY_IN:${wordsOf(table.headingOf(index)).slice(0, 40)}`;
 

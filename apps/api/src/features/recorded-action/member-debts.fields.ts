@@ -70,7 +70,10 @@ const withoutErasedCreditors = (debts: readonly Debt[], models: ReadModels) =>
 const keepConfirmed = (debts: readonly Debt[]): Debt[] =>
   debts.map((debt) => ({ ...debt, unconfirmed: 0 })).filter((debt) => hasDebtAmounts(debt) || debt.offset > 0);
 
-/** A payer can work these sums out from its own outlay. They don't say who has a row, or who objects. */
+/**
+ * Joins a payer's unconfirmed claims in each record: 30 on Birch and 20 on Cedar become 50 without a debtor. The payer
+ * could work that sum out from its outlay, so it learns nothing of a competitor's share or objection.
+ */
 function sumUnconfirmed(debts: readonly Debt[]) {
   const awaited = debts.filter(({ unconfirmed }) => unconfirmed > 0);
   return Object.values(groupBy(awaited, (debt) => `${debt.recordedActionId}/${debt.creditorId}`)).map((group) => {

@@ -1,4 +1,5 @@
-// What a member has sent in the joint action that came of a suggestion, until goods or bills take its place.
+// Officers can open a joint action for a member's suggestion. This finds the order, promise or pledge that a member has
+// since sent there, so that Home can show it. There is none after the first delivery or the sale's contract.
 import { requireExisting } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { Decimal } from '@jointly/kernel';

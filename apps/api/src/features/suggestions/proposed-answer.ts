@@ -15,6 +15,7 @@ import { loadPurchase, loadPurchaseTax, stateLoader } from '../../core/queries/s
 import type { Viewer } from '../../core/rights/viewer';
 import { whatWillIPay } from '../bulk-purchase/quote.fields';
 
+/** A member's answer to a suggestion, with the joint action that officers opened for it. */
 export interface Interest {
   readonly actionId: string;
   readonly suggestion: SuggestionDocument;

@@ -1,3 +1,5 @@
+// The queries for suggestions, in which a member asks who else wants to do something together. Under the disclosure
+// rule BANDED, members don't see each other's answers.
 import { Type } from '@sinclair/typebox';
 import { CloseSuggestion } from '@jointly/domain';
 import { described, nullable, quantityValueSchema, sumDecimalsBy } from '@jointly/kernel';

@@ -1,4 +1,6 @@
-// Who has to repay whom for a record, and the forms that mark it.
+// Shows what members owe those who paid for a recorded action. They repay directly, and the payer "marks" what it has
+// received. A debt is `unconfirmed` until its debtor agrees. It is `offset` as far as the payer owes the debtor for
+// other actions. The rest is `open`.
 import { compact, flattenObject, groupBy, partition, uniqBy } from 'es-toolkit';
 import type { ComponentChildren } from 'preact';
 import { Card, Hidden, Input, MenuForm, Table } from '../../components';
@@ -54,11 +56,17 @@ export function MemberDebts({ debts, firm }: Props) {
   );
 }
 
-/** A mark settles what is confirmed first. If that is offset, marking the rest would reopen the debt the other way. */
+/**
+ * Adds the unconfirmed part to what can be marked: 30 open and 10 unconfirmed give 40. An offset debt stays as it is,
+ * since a mark would settle the offset part first, and so reopen the payer's own debt.
+ */
 const withUnconfirmed = (debt: Debt): Debt =>
   isAboveZero(debt.offset) ? debt : { ...debt, open: add(debt.open, debt.unconfirmed) };
 
-/** Undoing such a mark would lower the firm's own debt. */
+/**
+ * Whether the firm has to return a repayment, as when it got 30 and the share was corrected to 20. It can't undo that
+ * mark, which would cancel its debt of 10.
+ */
 function isOwedBack(claim: Debt, debts: readonly Debt[], firm: Firm | undefined): boolean {
   if (!firm || claim.creditor?.id !== firm.id) return false;
   const back = debts.find(({ debtor, creditor }) => debtor?.id === firm.id && creditor?.id === claim.debtor?.id);

@@ -40,7 +40,9 @@ export function WaitingSplit({ record: { phase, parts, proposals, correction } }
   );
 }
 
-/** The form can mend what other refusals are about. */
+/**
+ * The API tries a correction with the split's present figures. Only these two refusals would stay whatever is typed.
+ */
 const mayCorrect = ({ viewerActions }: ShownRecord): boolean =>
   viewerActions.some(
     ({ command, refusal }) =>

@@ -1,3 +1,5 @@
+// Two officers may not be enough to approve a record in which their own firms have a stake. That depends on the typed
+// figures, so these forms ask `recordThirdPerson`. Other forms ask `outlooks`, which knows only ids.
 import type { VariablesOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';

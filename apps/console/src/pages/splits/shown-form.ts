@@ -1,4 +1,5 @@
-// Prepares the form that the page shows: a new one, or the one that was sent, with the members that were searched for.
+// Prepares the form in which a member splits an expense: a new one, or the one that was sent, with the members that
+// were searched for.
 import { compact, intersection, uniq, uniqBy } from 'es-toolkit';
 import type { Refusal } from '@jointly/console-contract';
 import { idsOf } from '@jointly/kernel';

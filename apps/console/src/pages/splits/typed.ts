@@ -1,4 +1,5 @@
-// The rows of the form as they were typed. The field `listed` names the member of each row, ticked or not.
+// The rows of the form that splits an expense, as they were typed. A browser sends no unticked box, so the hidden field
+// `listed` names the member of each row.
 import { idsOf } from '@jointly/kernel';
 import { readText } from '../../forms/form-text';
 import { withoutFields } from '../../forms/requests';

@@ -1,3 +1,4 @@
+// `/suggestions`: the members' suggestions that still take answers.
 import { graphql } from '../../api/graphql';
 import { EmptyState, loadPage, Table } from '../../components';
 import type { Page } from '../../page';

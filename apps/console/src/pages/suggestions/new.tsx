@@ -1,3 +1,4 @@
+// `/suggestions/new`: a member asks who else wants to buy, sell, share a machine or go to a fair.
 import { Form, Input, Notice } from '../../components';
 import type { Page } from '../../page';
 import { formPage, withHeader } from '../../parts/page-content';

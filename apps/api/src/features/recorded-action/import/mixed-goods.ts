@@ -34,7 +34,10 @@ function addUp(enterpriseId: EnterpriseId, shares: readonly RecordShare[], curre
 }
 type MemberSum = ReturnType<typeof addUp>;
 
-/** Gives each row its average rate of tax. Those with the highest rate share the rest, so that the tax always adds up. */
+/**
+ * Gives each row its average rate of tax. A member with 100 at 7 % and 100 at 19 % gets 13 %. The rows with the highest
+ * rate get none and share the rest, so that the tax always adds up.
+ */
 function toRatedRows(sums: readonly MemberSum[]) {
   const rateOf = ({ row, tax }: MemberSum) => Decimal.div(tax, row.amount.minor).toDecimalPlaces(decimalsOfRate);
   const highest = Decimal.max(...sums.map(rateOf));

@@ -80,7 +80,10 @@ function planBesideRecord(action: PlannedAction, record: RecordedActionDocument,
 /** The reader numbers equal titles of one day by their order, as in "Van (2)". */
 const twinNumber = / \(\d\d?\)$/;
 
-/** A later export may have another order. So each title goes to the action that has the figures of its record. */
+/**
+ * A later export may have another order. So each title goes to the action that has the figures of its record. If "Van"
+ * was recorded with 30 and "Van (2)" with 50, a list with 50 before 30 changes nothing.
+ */
 async function renumber(twins: PlannedAction[], find: RecordFinder['find']): Promise<PlannedAction[]> {
   const unmatched = [...twins];
   const matches: (PlannedAction | undefined)[] = [];

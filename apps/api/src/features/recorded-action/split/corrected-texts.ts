@@ -1,3 +1,5 @@
+// A split is an expense that a member entered. Its title, shop and receipt are that member's personal data, and can be
+// erased. What officers enter stays in the log for ever.
 import { omit } from 'es-toolkit';
 import { splitTitle, type RecordInput } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';

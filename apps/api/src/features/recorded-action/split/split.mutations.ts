@@ -22,7 +22,7 @@ import { daysAround, loadTimeZone } from '../repeats/days';
 type SentSplit = Omit<SplitInput, 'clusterId' | 'happenedAt'> &
   Partial<Pick<SplitInput, 'happenedAt'>> & { readonly allowsDuplicate?: boolean };
 
-/** A split with the same title, shop, day and amount is the same expense. */
+/** A split with the same title, shop, day and amount is the same expense. It is a repeat if all else is equal too. */
 function compare(split: SplitInput, { splitEntry: entry, phase }: RecordedActionDocument, models: ReadModels) {
   if (!entry || phase === 'REJECTED' || phase === 'WITHDRAWN') return 'OTHER';
   const hasSame = (...fields: ('happenedAt' | 'paid' | 'rows' | 'tax' | 'shopPrice')[]) =>
@@ -34,6 +34,10 @@ function compare(split: SplitInput, { splitEntry: entry, phase }: RecordedAction
   return hasSame('rows', 'tax', 'shopPrice') && hasSameText('payTo') && hasSameReceipt ? 'REPEAT' : 'SAME_EXPENSE';
 }
 
+/**
+ * A split's id follows from its member and its number. The same expense gets its earlier number, so that the command
+ * returns that split or refuses a second one. Any other gets a free number.
+ */
 function withNumber(
   split: SplitInput,
   ownSplits: readonly RecordedActionDocument[],

@@ -1,4 +1,6 @@
-// Turns the typed payers into `paidBy`. The form's choice REPAID is the settlement OUTSIDE with payers.
+// Checks the members that were typed as having paid the supplier, and turns them into the API's `paidBy`. The form
+// offers three settlements: BILLED through the books, REPAID (members will repay the payer), and OUTSIDE (nothing is
+// owed). The API takes REPAID as OUTSIDE with payers.
 import type { Refusal } from '@jointly/console-contract';
 import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
@@ -34,6 +36,7 @@ export const namePayers: Check = async (form, visit) => {
   if (payers.length === 0) return settlementRefusal(form, false) ?? request;
   const { members } = await loadMemberNames(visit);
   const corrects = readText(form, 'corrects');
+  // An imported record can name payers that have their money back. Its correction may keep them under OUTSIDE.
   const staysRepaid =
     corrects && form.get('settlement') === 'OUTSIDE' && (await loadCorrected(visit, corrects))?.isRepaid;
   const refusal = listPayerRefusals(payers, members)[0] ?? (staysRepaid ? undefined : settlementRefusal(form, true));

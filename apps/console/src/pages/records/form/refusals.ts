@@ -1,3 +1,4 @@
+// Refuses a name in the form of a record if it is missing or unknown, or if several parties share it.
 import type { Refusal } from '@jointly/console-contract';
 import { refuse } from '../../../forms/refuse';
 import type { Names } from '../../../parts/pickers/names';
