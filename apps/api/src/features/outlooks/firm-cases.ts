@@ -1,4 +1,6 @@
-// Finds the officers' firms to which a third-person rule applies.
+// Usually one officer enters something and another approves it. If the entry concerns a firm for which officers act, a
+// third person may be needed. This file lists those firms, so that a form can warn before it is filled in.
+// `thirdPersonRuleSchema` explains each rule.
 import { difference, flatMapAsync, uniq } from 'es-toolkit';
 import {
   applyToFirm,
@@ -23,20 +25,24 @@ import type { Viewer } from '../../core/rights/viewer';
 import { lacksStandIn } from '../proposals/stand-ins';
 import type { Draft } from './draft';
 
-type Stakes = Awaited<ReturnType<typeof loadStakes>>;
+type OfficersFirms = Awaited<ReturnType<typeof loadOfficersFirms>>;
 
+/**
+ * Lists one case for each officer's firm to which the rule applies. `isNamed` says that the draft points to this firm
+ * already, and `hasNobody` that no third person exists.
+ */
 export async function listFirmCases(rule: ThirdPersonRule, draft: Draft, viewer: Viewer, models: ReadModels) {
   const { definition, ids, about } = draft;
   const input: JsonObject = { ...ids, ...(await findIdsOfWhole(definition.type, ids, viewer, models)) };
   const book = bookOf((input['book'] as string | null | undefined) ?? about);
-  const stakes = await viewer.once(loadStakes, book, () => loadStakes(book, viewer, models));
-  if (stakes.length === 0) return [];
+  const firms = await viewer.once(loadOfficersFirms, book, () => loadOfficersFirms(book, viewer, models));
+  if (firms.length === 0) return [];
   const action = await loadAction(input, viewer, models);
-  if (rule === 'SAME_FIRM' || rule === 'NEXT_STEP') return listSameFirmCases(rule, stakes, action, viewer, models);
-  if (rule === 'BOTH_GAIN' && !mayFavourSender(stakes, action, viewer)) return [];
+  if (rule === 'SAME_FIRM' || rule === 'NEXT_STEP') return listSameFirmCases(rule, firms, action, viewer, models);
+  if (rule === 'BOTH_GAIN' && !mayFavourSender(firms, action, viewer)) return [];
   const namedIds = [...Object.values(input), (input['party'] as JsonObject | undefined)?.['id']];
   const terms = rule === 'INVOICE' && { tolerance: viewer.rules.invoiceTolerance };
-  return flatMapAsync(stakes, async ({ enterpriseId, ...stake }) => {
+  return flatMapAsync(firms, async ({ enterpriseId, ...stake }) => {
     const appliedRule = applyToFirm(rule, viewer.person, stake);
     if (!appliedRule) return [];
     const hasOfficer = appliedRule === 'OWN_PAYMENT' || stake.helpers.length > 0;
@@ -47,20 +53,22 @@ export async function listFirmCases(rule: ThirdPersonRule, draft: Draft, viewer:
   });
 }
 
-function mayFavourSender(stakes: Stakes, action: AnyAction | undefined, { person }: Viewer): boolean {
+/** Whether a firm for which the viewer ever acted may take part in the joint action. */
+function mayFavourSender(firms: OfficersFirms, action: AnyAction | undefined, { person }: Viewer): boolean {
   // A round's first bills lower nobody's debt.
   if (action && 'baskets' in action && action.bills.isEmpty()) return false;
-  return stakes.some(({ enterpriseId, impartial }) => !impartial.includes(person) && mayTakePart(action, enterpriseId));
+  return firms.some(({ enterpriseId, impartial }) => !impartial.includes(person) && mayTakePart(action, enterpriseId));
 }
 
+/** Lists the firms for which all coordinators and treasurers have acted in this joint action. */
 function listSameFirmCases(
   rule: ThirdPersonRule,
-  stakes: Stakes,
+  firms: OfficersFirms,
   action: AnyAction | undefined,
   viewer: Viewer,
   models: ReadModels,
 ) {
-  return flatMapAsync(stakes, async ({ enterpriseId, keepers, helpers }) => {
+  return flatMapAsync(firms, async ({ enterpriseId, keepers, helpers }) => {
     if (!haveAllActedFor(action, enterpriseId, keepers)) return [];
     const hasNobody =
       rule === 'NEXT_STEP'
@@ -82,8 +90,14 @@ async function loadAction(input: JsonObject, viewer: Viewer, models: ReadModels)
   });
 }
 
-/** The firms for which the book's coordinators and treasurers ever acted, except the consortium that owns the book. */
-async function loadStakes(book: string, viewer: Viewer, models: ReadModels) {
+/**
+ * Lists the firms for which the book's coordinators and treasurers (`keepers`) ever acted, except the consortium that
+ * owns the book. It is empty unless the viewer is a keeper.
+ * - `impartial` are the keepers who never acted for the firm.
+ * - `helpers` are the association's other coordinators and treasurers who never did, and so can step in for a
+ * consortium.
+ */
+async function loadOfficersFirms(book: string, viewer: Viewer, models: ReadModels) {
   const viewerInBook = await viewer.withRightsIn(book);
   const keepers = viewerInBook.officersAs(bookkeepingRoles);
   if (!keepers.includes(viewer.person)) return [];

@@ -2,11 +2,15 @@ import type { ResultOf } from 'gql.tada';
 import { countBy, maxBy, uniqBy } from 'es-toolkit';
 import { days, millisecondsBetween } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
-import { Task, TaskCard } from '../../components';
+import { present, Task, TaskCard } from '../../components';
 import { isClosed, isCoordinator, useVisit, type MemberVisit } from '../../visit';
 import { buildOwnFirmsStep, loadAwaitedPeople, type Step } from './awaited-people';
+import { listCurrentRoles } from '../../parts/members/current-roles';
 
-/** Asks what the association has set up already. */
+/**
+ * Asks what the association has set up already. `recordedActions` are past actions that were entered afterwards.
+ * `standing` has any action that was not called off, and `underWay` one that is run here and has gone ahead.
+ */
 const document = graphql(`
   query FirstSteps {
     enterprises(first: 1, membership: MEMBER) {
@@ -17,6 +21,7 @@ const document = graphql(`
       roles {
         role
         awaits
+        end
         person {
           id
           name
@@ -66,9 +71,6 @@ const document = graphql(`
 `);
 
 type Setup = ResultOf<typeof document>;
-type PossibleStep = Step & { readonly isDone: boolean };
-
-const listOpen = (steps: readonly PossibleStep[]): Step[] => steps.filter(({ isDone }) => !isDone);
 
 /**
  * What a coordinator still has to set up in a new association. Each step links to its page, and disappears when it is
@@ -104,7 +106,7 @@ function listStepsToFigures({ t, linkTo }: MemberVisit, { enterprises, standing 
   ];
 }
 
-/** Where a group goes on with each kind of past action. */
+/** For each kind of past action, the page on which the group starts the next one of that kind. */
 const nextPaths = {
   PURCHASE: ['rounds'],
   SALE: ['sales', 'new'],
@@ -122,25 +124,25 @@ function findUsualKind({ recordedActions }: Setup): keyof typeof nextPaths {
 function listLaterSteps(visit: MemberVisit, setup: Setup): Step[] {
   const { t, linkTo, who } = visit;
   // `awaits` is set while a role waits for a second person's approval. Until then, the role has no effect.
-  const confirmedRoles = setup.association?.roles.filter(({ awaits }) => !awaits) ?? [];
+  const confirmedRoles = listCurrentRoles(visit, setup.association).filter(({ awaits }) => !awaits);
   const officers = new Set(confirmedRoles.flatMap(({ person }) => person?.id ?? []));
   // These steps lead to the first joint action that is run here, which needs members.
   const isPreparing = Boolean(setup.enterprises?.totalCount) && !setup.jointActions?.nodes.length;
   const hasOwnFirm = Boolean(who.me?.enterprises.length);
-  const hasStandingAction = Boolean(setup.standing?.nodes.length);
+  const hasFirstAction = Boolean(setup.standing?.nodes.length);
   const kind = findUsualKind(setup);
   const needsSupplier = kind === 'PURCHASE' && !setup.suppliers?.nodes.some(({ status }) => status === 'ACTIVE');
   const hasPaymentAccount = Boolean(who.association?.paymentAccount ?? setup.association?.proposedPaymentAccount);
   const preparations = [
-    { isDone: !hasStandingAction, title: t('firstSteps.recordMore'), href: linkTo('recorded') },
-    { isDone: hasOwnFirm, ...buildOwnFirmsStep(visit) },
-    { isDone: !needsSupplier, title: t('common.addSupplier'), href: linkTo('members', 'suppliers') },
-    { isDone: false, title: t(`firstSteps.next.${kind}`), href: linkTo(...nextPaths[kind]) },
+    hasFirstAction && { title: t('firstSteps.recordMore'), href: linkTo('recorded') },
+    !hasOwnFirm && buildOwnFirmsStep(visit),
+    needsSupplier && { title: t('common.addSupplier'), href: linkTo('members', 'suppliers') },
+    { title: t(`firstSteps.next.${kind}`), href: linkTo(...nextPaths[kind]) },
   ];
-  return listOpen([
-    { isDone: officers.size > 1, title: t('firstSteps.officers'), href: linkTo('people') },
+  return present([
+    officers.size < 2 && { title: t('firstSteps.officers'), href: linkTo('people') },
     ...(isPreparing ? preparations : []),
-    { isDone: hasPaymentAccount, title: t('firstSteps.account'), href: linkTo('money', 'details') },
+    !hasPaymentAccount && { title: t('firstSteps.account'), href: linkTo('money', 'details') },
   ]);
 }
 
@@ -148,13 +150,16 @@ function listLaterSteps(visit: MemberVisit, setup: Setup): Step[] {
  * A step for each coordinator or treasurer whom no message reaches. Such an officer hears of no task, and others wait
  * for their approvals.
  */
-function listMissingContacts({ t, linkTo }: MemberVisit, { association, myMessages }: Setup): Step[] {
+function listMissingContacts(visit: MemberVisit, { association, myMessages }: Setup): Step[] {
+  const { t, linkTo } = visit;
   // `offered` has the channels by which the server can send messages: PHONE, EMAIL or both.
   const channels = myMessages?.offered ?? [];
   if (channels.length === 0) return [];
   // The step's text names the only channel, or both.
   const channelsTextKey = channels.length > 1 ? 'BOTH' : String(channels[0]);
-  const roles = (association?.roles ?? []).filter(({ role }) => role === 'COORDINATOR' || role === 'TREASURER');
+  const roles = listCurrentRoles(visit, association).filter(
+    ({ role }) => role === 'COORDINATOR' || role === 'TREASURER',
+  );
   const officers = roles.flatMap(({ person }) => person ?? []);
   const steps: Step[] = [];
   for (const { id, name, phone, email, newPhone, newEmail } of uniqBy(officers, (officer) => officer.id)) {
