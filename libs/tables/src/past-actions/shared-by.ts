@@ -58,6 +58,10 @@ export class SharedByReader {
     this.readMember = memberReader(known, table.report);
   }
 
+  /**
+   * Reads a row's parts. "Alder, Birch" gives each a quantity of 1, which is one share. "Alder 60, Birch 30" gives
+   * amounts. For "All" or an empty cell, the person says who is meant.
+   */
   read = (line: Line, payers: readonly Part[]): RowFigures => {
     const read = this.cells.readAll(line);
     const { figures } = read;
@@ -74,7 +78,12 @@ export class SharedByReader {
     // What a payer paid is the cost for all, unless its heading says "per person".
     const heading = this.table.headingFor(figures.amount ? 'amount' : 'price');
     const isForAll = parts.length === 1 || (payers.length > 0 && !isPerUnit(heading) && !mentions(heading, 'each'));
-    return { whole: toEqualShares(line, read, parts.length, this.known.decimals, isForAll), parts, units: [] };
+    return {
+      whole: toEqualShares(line, read, parts.length, this.known.decimals, isForAll),
+      parts,
+      units: [],
+      countsShares: true,
+    };
   };
 
   /** What the members paid in their own columns adds up to the cost. */

@@ -1,10 +1,12 @@
-// Reads a row of a list whose members' cells have a minus. See signed-cells.ts for what they can mean.
+// Reads a row of an app for shared expenses, whose members' cells have signs. If Alder paid 90 for three, the cells are
+// either balances (60, -30, -30), which add up to zero, or shares (30, -30, -30), which add up to the cost without
+// their signs. `balancedCount` is above zero if more rows have balances, and below zero if more have shares.
 import { difference } from 'es-toolkit';
 import { writtenFigure } from '../figure';
 import type { FigureCells } from './figure-cells';
 import { addUp, hasMinus, isSumOfShares, sumOf } from './figures';
 import type { Line, Part, PastActionsKnown, RowFigures, Table } from './meanings';
-import { countBalancedRows, signedCellsReader, withMissingPeople } from './signed-cells';
+import { countBalancedRows, signedCellsReader, withMissingPeople, type SignedCell } from './signed-cells';
 import { isPerUnit } from './units';
 import { requireOwner, type MemberColumn } from './unknown-columns';
 
@@ -27,7 +29,7 @@ const readCells = (line: Line, figureCells: FigureCells, columns: readonly Membe
 
 /** An ignored column is an outsider's if the row adds up with it. */
 const listIgnored = (line: Line, indexes: readonly number[]): MemberColumn[] =>
-  difference(line.table.columns.share ?? [], indexes)
+  difference(line.table.columnsFor('share'), indexes)
     .filter((index) => writtenFigure(line.text(index))?.words === '')
     .map((index) => ({ index, measure: '', owner: { memberId: undefined } }));
 
@@ -57,11 +59,12 @@ export function signedRowReader(
     if (!whole || !cost) return undefined;
     const cells = readCells(line, figureCells, filled);
     const allCells = [...cells, ...readCells(line, figureCells, listIgnored(line, indexes))];
-    const read = (some: Parameters<typeof readShares>[1]) => readShares(line, some, cost, payers);
+    const read = (some: readonly SignedCell[]) => readShares(line, some, cost, payers);
     const shares =
       balancedCount > 0 ? read(withMissingPeople(line, allCells, decimals)) : (read(allCells) ?? read(cells));
     const areNoShares =
       shares?.hasDerivedShare && !isSumOfShares(sumOf(allCells, 'amount'), cost, decimals, allCells.length);
+    // Balances in a list of shares are refused. So is a row that fits neither, but a program gets the plain reader's answer.
     if (shares ? balancedCount < 0 && areNoShares : isPreview) throw line.refuse('SIGNS_UNFIT');
     const paid = sumOf(payers, 'amount').toFixed();
     if (table.has('outlay') && paid !== cost) line.verify('TOTAL_COLUMN', false, 'amount', paid);

@@ -2,6 +2,7 @@
 // interest. The columns split each sum by its proof: money that moved, only a paper, or only the officers' word.
 import { Table } from '../../components';
 import { unlessZero } from '../../parts/money/amounts';
+import { joinWithDots } from '../../texts/join';
 import { useMemberVisit } from '../../visit';
 import { linkToLines, type Totals } from './review-totals';
 
@@ -21,7 +22,11 @@ export function ReviewGains({ of: totals, isPrinted = false }: { readonly of: To
           label: t('common.name'),
           value: ({ party }) => format.name(party),
           ...(!isPrinted && { href: ({ party }: Totals['gains'][number]) => linkToLines(visit, party.id) }),
-          note: ({ markedCount: count }) => count > 0 && t('review.markedCount', { count }),
+          note: ({ officers, markedCount: count }) =>
+            joinWithDots(
+              t('review.gains.officers', { names: format.list(officers.map(format.name)), count: officers.length }),
+              count > 0 && t('review.markedCount', { count }),
+            ),
         },
         money: { label: t('review.backing.MONEY'), value: ({ byMoney }) => unlessZero(byMoney) },
         paper: { label: t('review.backing.PAPER'), value: ({ byPaper }) => unlessZero(byPaper) },
