@@ -8,7 +8,7 @@ import { machines } from './areas/machines';
 import { money } from './areas/money';
 import { parties } from './areas/parties';
 import { selling } from './areas/selling';
-import type { Area } from './ways';
+import { replacesValue, type Area } from './ways';
 
 const areas = { parties, authority, buying, machines, selling, money };
 
@@ -42,8 +42,13 @@ describe('The list of how a mistake in each command is corrected', () => {
   const listed = Object.values(areas).flatMap((area) => Object.keys(area));
   const types = peoplesCommands.map(({ type }) => type);
 
-  it('includes every command that people send', () => {
-    expect(types.filter((type) => !listed.includes(type))).toEqual([]);
+  it('includes every command that people send, unless its verb says that it is sent again', () => {
+    expect(types.filter((type) => !listed.includes(type) && !replacesValue(type))).toEqual([]);
+  });
+
+  it('does not contradict a command’s verb', () => {
+    const entries = Object.values(areas).flatMap((area) => Object.entries(area));
+    expect(entries.filter(([type, { isSentAgain }]) => replacesValue(type) && !isSentAgain)).toEqual([]);
   });
 
   it('includes no command that people don’t send, and none twice', () => {
@@ -59,6 +64,11 @@ describe('The list of how a mistake in each command is corrected', () => {
       'RecordInvoice: CreateAssociation has no form in the pages',
     ]);
   });
+});
+
+it('Every command that replaces a value has a form with which it can be sent again', () => {
+  const replacingTypes = peoplesCommands.map(({ type }) => type).filter(replacesValue);
+  expect(replacingTypes.flatMap((type) => findObstacle(type) ?? [])).toEqual([]);
 });
 
 describe.each(Object.entries(areas))('In the list of corrections areas/%s.ts', (_name, area) => {

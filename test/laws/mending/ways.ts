@@ -16,6 +16,12 @@ export const by = (...commands: [string, ...string[]]): Mending => ({ commands }
 /** The same command with the right values replaces the wrong one. Further commands may mend it too. */
 export const sentAgain = (...commands: string[]): Mending => ({ commands, isSentAgain: true });
 
+/**
+ * These verbs say that a command replaces a value, so it is mended by sending it again. An area lists such a command
+ * only to name further ways.
+ */
+export const replacesValue = (type: string): boolean => /^(Set(?!Up)|Change|Correct|Edit|Move)[A-Z]/.test(type);
+
 export const final = (finalBecause: string): Mending => ({ finalBecause });
 
 /** For a command that ends a joint action. */

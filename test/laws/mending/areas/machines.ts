@@ -2,7 +2,6 @@
 import { by, calledOff, final, sentAgain, type Area } from '../ways';
 
 export const machines: Area = {
-  CorrectAssetDetails: sentAgain(),
   RegisterAsset: by(
     'CorrectEntry',
     'CorrectAssetDetails',
@@ -11,7 +10,6 @@ export const machines: Area = {
     'CallOffAsset',
     'RetireAsset',
   ),
-  ChangeAccessRules: sentAgain(),
   NameCustodians: sentAgain(),
   RecordAcquisition: sentAgain('RetireAsset'),
   CommissionAsset: by(
@@ -40,36 +38,28 @@ export const machines: Area = {
   ExcuseBooking: final('It releases the member, which may rely on that. What it owes after all is charged separately.'),
   RecordHandOver: by('CorrectUse', 'CorrectMeterReading', 'WithdrawUse'),
   RecordReturn: by('CorrectUse', 'CorrectMeterReading'),
-  CorrectUse: sentAgain(),
   RecordPastUse: by('RecordPastUse.corrects', 'WithdrawUse'),
   WithdrawUse: by('RecordPastUse'),
   DisputeUse: by('UpholdUse'),
   UpholdUse: by('RecordPastUse.corrects', 'WithdrawUse'),
   BillBooking: by('CorrectUse', 'CorrectMeterReading'),
   RecordMeterReading: by('CorrectMeterReading'),
-  CorrectMeterReading: sentAgain(),
 
   ReportDamage: by('WithdrawDamageReport'),
   WithdrawDamageReport: by('ReportDamage'),
   ReportBreakdown: by('EndDowntime'),
   ReportDowntime: sentAgain('EndDowntime'),
   EndDowntime: by('ReportDowntime'),
-  SetMaintenancePlan: sentAgain(),
   ScheduleMaintenance: by('MoveMaintenance', 'CancelMaintenance'),
-  MoveMaintenance: sentAgain(),
   CancelMaintenance: by('ScheduleMaintenance'),
   CompleteMaintenance: by('WithdrawMaintenanceRecord'),
   WithdrawMaintenanceRecord: by('CompleteMaintenance'),
 
-  CorrectRunTerms: sentAgain(),
   ScheduleRun: by('MoveRun', 'CorrectRunTerms', 'CancelRun'),
-  MoveRun: sentAgain(),
   JoinRun: sentAgain('LeaveRun'),
   LeaveRun: by('JoinRun'),
   CancelRun: calledOff,
   CompleteRun: by('CorrectRunCost', 'CorrectCompletedRun'),
-  CorrectCompletedRun: sentAgain(),
-  CorrectRunCost: sentAgain(),
 
   OpenCampaign: by('CorrectEntry', 'EndCampaign'),
   OpenFair: by('ProposeCampaignBudget', 'CorrectEntry', 'EndCampaign'),
@@ -80,14 +70,10 @@ export const machines: Area = {
   EndCampaign: sentAgain(),
 
   OpenFunding: by('MoveFundingDeadline', 'CorrectFundingTarget', 'CancelFunding'),
-  MoveFundingDeadline: sentAgain(),
-  CorrectFundingTarget: sentAgain(),
   Pledge: sentAgain('WithdrawPledge', 'CorrectPledge'),
-  CorrectPledge: sentAgain(),
   WithdrawPledge: by('Pledge'),
   RecordGrant: by('CorrectGrant', 'WithdrawGrant'),
   AddLateGrant: by('CorrectGrant', 'WithdrawGrant'),
-  CorrectGrant: sentAgain(),
   BridgeGrant: sentAgain(),
   WithdrawGrant: by('RecordGrant'),
   CloseFunding: by('CorrectPledge', 'WithdrawPledge', 'AddLateGrant', 'CancelFunding'),

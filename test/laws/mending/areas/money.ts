@@ -16,16 +16,11 @@ export const money: Area = {
 
   ProposeDues: by('EditBatchTitle', 'CorrectBatch', 'ReverseBatch'),
   ProposeCharges: by('EditBatchTitle', 'CorrectBatch', 'ReverseBatch'),
-  EditBatchTitle: sentAgain(),
-  CorrectBatch: sentAgain(),
   ProposeOpeningList: by('ReverseBatch'),
   ReverseBatch: by('ProposeDues', 'ProposeCharges', 'ProposeOpeningList'),
 
   CloseYear: by('ReopenYear'),
   ReopenYear: by('CloseYear'),
-  SetAccountNumbers: sentAgain(),
-  SetBankAccount: sentAgain(),
-  SetCategory: sentAgain(),
   IssuePaymentRecord: final('It is a signed copy of the books, to which the member adds nothing.'),
   ShowPaymentRecord: sentAgain(),
 

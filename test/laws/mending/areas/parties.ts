@@ -12,8 +12,6 @@ export const parties: Area = {
   ReopenAssociation: by('CloseAssociation'),
   AllowErasure: by('WithdrawLeavingConsent'),
   WithdrawLeavingConsent: by('AllowArchive', 'AllowErasure'),
-  ChangeRules: sentAgain(),
-  ChangeLanguage: sentAgain(),
   ProposePaymentAccount: sentAgain(),
   CreateCluster: by('CorrectEntry'),
 
@@ -35,9 +33,6 @@ export const parties: Area = {
   DeactivateSupplier: by('ReactivateSupplier'),
   RecordPartyInterest: sentAgain(),
   ReactivateSupplier: by('DeactivateSupplier'),
-  CorrectEntry: sentAgain(),
-  CorrectCluster: sentAgain(),
-  ChangeOwnContacts: sentAgain(),
   ConfirmLogin: by('CorrectEntry'),
   ConfirmFirstContacts: by('CorrectEntry'),
   EraseEntry: final('The law demands that erased personal data can’t be brought back.'),
