@@ -8,50 +8,31 @@ import {
   type RefusalTable,
 } from '@jointly/kernel';
 import { reopeningProcess } from '../accounts/commands/postpone-debts';
-import { paperEvents } from '../authority/unconfirmed-commands';
 import { association } from '../parties/association/commands';
 import { auditPermit } from '../parties/audit-permit/commands';
-import { auditPermitEvents } from '../parties/audit-permit/state';
-import { ListChoicesRemembered, rememberedLists } from '../lists/remembered';
-import { finding, FindingAnswered } from '../parties/finding/notes';
+import { rememberedLists } from '../lists/remembered';
+import { finding } from '../parties/finding/notes';
 import { cluster } from '../programme';
-import { clusterEvents } from '../programme/state';
 import { enterprise } from '../parties/enterprise/commands';
 import { identity, loginProcess } from '../parties/identity/commands';
 import { legalIdentity } from '../parties/legal-identity/commands';
-import { legalIdentityEvents } from '../party-states/legal-identity/state';
 import { messages } from '../parties/messages/commands';
 import { network } from '../parties/network/commands';
 import { spendingProcess } from '../kinds/consortium/spending-process';
 import { repeatingRoundsProcess } from '../kinds/order-round/repeating/opening';
 import { networkMandatesProcess } from '../parties/network/mandates';
-import { correctionEvents } from '../party-states/entry/corrections';
-import { ClusterCorrected, entryEvents, TextEdited, TitleCorrected } from '../party-states/entry/events';
 import { person } from '../parties/person/commands';
 import { platformAggregate } from '../parties/platform/commands';
-import { platformEvents } from '../party-states/platform/state';
-import { PoolProgressTold } from '../parts/progress';
 import { restores } from '../parts/restores';
-import * as associationEvents from '../party-states/association/events';
-import * as leavingEvents from '../party-states/association/leaving';
-import * as contactEvents from '../party-states/contact/events';
-import * as enterpriseEvents from '../party-states/enterprise/events';
-import * as identityEvents from '../parties/identity/events';
-import * as lostPhoneEvents from '../party-states/lost-phone/events';
-import * as messageEvents from '../parties/messages/events';
-import * as networkEvents from '../parties/network/events';
-import * as personEvents from '../party-states/person/events';
-import * as signInEvents from '../parties/sign-in/events';
 import { collectEvents } from '../framework/collect';
 import { kinds } from './kinds';
+import { partyEvents } from './party-events';
 import { partyProposals } from '../parties/proposals';
 import { signInProposals } from '../parties/sign-in/proposals';
 import { mergeProposals } from '../framework/proposals';
 import { commonRefusals } from '../framework/refusals';
 import { signIn } from '../parties/sign-in/commands';
 import { supplier } from '../parties/supplier/commands';
-import { supplierEvents } from '../party-states/supplier/state';
-import { changeEvents } from '../framework/proposed-changes';
 import { withStandIn } from '../authority/stand-in';
 import { withClosing } from './closed';
 import { withInterestRule } from './interests/rule';
@@ -64,31 +45,7 @@ import { withWithdrawal } from '../authority/withdrawing';
 import { withPhoneOrders } from './phone-orders/aggregate';
 
 /** All event types. Each `EventRegistry` is made from them. */
-export const allEvents: readonly EventDefinition[] = collectEvents(
-  platformEvents,
-  associationEvents,
-  leavingEvents,
-  clusterEvents,
-  enterpriseEvents,
-  networkEvents,
-  personEvents,
-  contactEvents,
-  lostPhoneEvents,
-  // Names and contacts that were corrected or erased.
-  entryEvents,
-  correctionEvents,
-  identityEvents,
-  signInEvents,
-  messageEvents,
-  legalIdentityEvents,
-  supplierEvents,
-  // Members' commands that were recorded from signed papers.
-  paperEvents,
-  changeEvents,
-  auditPermitEvents,
-  [TitleCorrected, TextEdited, ClusterCorrected, FindingAnswered, ListChoicesRemembered, PoolProgressTold],
-  ...kinds.map(({ events }) => events),
-);
+export const allEvents: readonly EventDefinition[] = collectEvents(partyEvents, ...kinds.map(({ events }) => events));
 
 /** All aggregates. The category of a stream finds its aggregate here, with the fold, the commands and the deadlines. */
 export const allAggregates: readonly AnyAggregate[] = [

@@ -2,11 +2,13 @@ import type {
   ActionRef,
   DomainEvent,
   EnterpriseId,
+  EventDefinition,
   Instant,
   NewFact,
   RecordedEventOfType,
   ResultFact,
 } from '@jointly/kernel';
+import { collectEvents } from './collect';
 import type { Existing } from './existing';
 
 /**
@@ -32,6 +34,10 @@ export const noFacts = (): readonly NewFact[] => [];
  */
 export const withoutFacts = <const Type extends string>(...types: readonly Type[]) =>
   Object.fromEntries(types.map((type) => [type, noFacts])) as Record<Type, typeof noFacts>;
+
+/** The fact table for a list or a module of events that never affect an indicator. */
+export const allWithoutFacts = (events: object) =>
+  withoutFacts(...collectEvents(events).map(({ type }: EventDefinition) => type));
 
 /** A fact to which the joint action is still to be added. */
 export type FactWithoutAction<F = NewFact> = F extends NewFact ? Omit<F, 'action'> : never;

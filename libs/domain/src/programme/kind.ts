@@ -5,7 +5,7 @@ import { firmReports } from './firm-reports/commands';
 import { programmeRefusals } from './refusals';
 import { programme } from './selection/commands';
 import { programmeEvents } from './selection/events';
-import { withoutFacts } from '../framework/fact-table';
+import { allWithoutFacts } from '../framework/fact-table';
 
 const events = [...programmeEvents, ...firmReportEvents];
 
@@ -13,5 +13,5 @@ export const programmeKind: Kind = {
   refusals: ['Programmes', programmeRefusals],
   aggregates: [programme, firmReports],
   events,
-  facts: withoutFacts(...events.map(({ type }) => type)),
+  facts: allWithoutFacts(events),
 };

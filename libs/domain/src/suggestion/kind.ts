@@ -1,6 +1,6 @@
 // Suggestions give no facts: they count for neither participation nor trust.
 import type { Aggregate } from '@jointly/kernel';
-import { withoutFacts } from '../framework/fact-table';
+import { allWithoutFacts } from '../framework/fact-table';
 import type { Kind } from '../framework/kind';
 import { plainSnapshot } from '../framework/snapshot';
 import { AnswerSuggestion, CloseSuggestion, SuggestJointAction } from './commands';
@@ -22,11 +22,5 @@ export const suggestionKind: Kind = {
   aggregates: [suggestions],
   events,
   process: openingProcess,
-  facts: withoutFacts(
-    'JointActionSuggested',
-    'SuggestionAnswered',
-    'SuggestionAnswerWithdrawn',
-    'SuggestionOpened',
-    'SuggestionClosed',
-  ),
+  facts: allWithoutFacts(events),
 };

@@ -1,8 +1,7 @@
 // What the catalogue needs to know about dues and opening lists. They are no joint actions, and give no facts.
 import type { Aggregate } from '@jointly/kernel';
-import { noFacts } from '../../framework/fact-table';
+import { allWithoutFacts } from '../../framework/fact-table';
 import type { Kind } from '../../framework/kind';
-import { collectEvents } from '../../framework/collect';
 import { ProposeCharges } from './charges';
 import { CorrectBatch, EditBatchTitle } from './correcting';
 import { ApproveBatch, RejectBatch } from './deciding';
@@ -36,7 +35,7 @@ export const batchKind: Kind = {
   refusals: ['Dues and opening lists', batchRefusals],
   aggregates: [batches],
   events: batchEvents,
-  facts: Object.fromEntries(collectEvents(batchEvents).map(({ type }) => [type, noFacts])),
+  facts: allWithoutFacts(batchEvents),
   proposals: batchProposals,
   process: batchSettlementProcess,
 };

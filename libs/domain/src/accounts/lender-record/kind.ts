@@ -1,5 +1,5 @@
 import type { Aggregate } from '@jointly/kernel';
-import { noFacts } from '../../framework/fact-table';
+import { allWithoutFacts } from '../../framework/fact-table';
 import type { Kind } from '../../framework/kind';
 import { IssuePaymentRecord, ShowPaymentRecord, recordRefusals } from './commands';
 import {
@@ -21,5 +21,5 @@ export const lenderRecordKind: Kind = {
   refusals: ['Records for lenders', recordRefusals],
   aggregates: [lenderRecord],
   events: lenderRecordEvents,
-  facts: { PaymentRecordIssued: noFacts, PaymentRecordShown: noFacts },
+  facts: allWithoutFacts(lenderRecordEvents),
 };

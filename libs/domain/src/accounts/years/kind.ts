@@ -1,9 +1,8 @@
 // What the catalogue needs to know about the financial years of books.
 import { ifSet, type Aggregate, type DataOfType } from '@jointly/kernel';
-import { noFacts } from '../../framework/fact-table';
+import { allWithoutFacts } from '../../framework/fact-table';
 import type { Kind } from '../../framework/kind';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
-import { collectEvents } from '../../framework/collect';
 import { SetBankAccount } from './bank-accounts';
 import { SetCategory } from './categories';
 import { CloseYear, ConfirmYearChange, RejectYearChange, ReopenYear, SetAccountNumbers } from './commands';
@@ -71,6 +70,6 @@ export const financialYearKind: Kind = {
   refusals: ['Financial years', yearRefusals],
   aggregates: [financialYears],
   events: yearEvents,
-  facts: Object.fromEntries(collectEvents(yearEvents).map(({ type }) => [type, noFacts])),
+  facts: allWithoutFacts(yearEvents),
   proposals: yearProposals,
 };

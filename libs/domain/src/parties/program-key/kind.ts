@@ -15,7 +15,7 @@ import { FeedRead, feedReader } from './feed-readers';
 import { evolveKeys, type KeysState } from './state';
 import * as keyEvents from './events';
 import type { KeyEvent } from './events';
-import { withoutFacts } from '../../framework/fact-table';
+import { allWithoutFacts } from '../../framework/fact-table';
 
 const programKeys: Aggregate<KeysState, KeyEvent> = {
   category: 'programKeys',
@@ -50,6 +50,6 @@ export const programKeyKind: Kind = {
   refusals: ['Keys for programs', keyRefusals],
   aggregates: [programKeys, feedReader],
   events,
-  facts: withoutFacts(...events.map(({ type }) => type)),
+  facts: allWithoutFacts(events),
   proposals,
 };
