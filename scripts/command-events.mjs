@@ -67,7 +67,8 @@ function resolve(identifier) {
 }
 
 const isProperty = (node, ...names) => ts.isPropertyAssignment(node) && names.includes(node.name.text);
-const isEventDefinition = (node) => ts.isCallExpression(node) && node.expression.text === 'defineEvent';
+const isEventDefinition = (node) =>
+  ts.isCallExpression(node) && ['defineEvent', 'defineInertEvent'].includes(node.expression.text);
 const isComparison = (node) => ts.isBinaryExpression(node) && /^[!=]==$/.test(node.operatorToken.getText());
 const isFold = (node) => ts.isIdentifier(node) && node.text.startsWith('evolve');
 const isAggregate = (node) =>

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 const root = resolve(__dirname, '../..');
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 
-/** A comment such as `// facts.ts, in withoutFacts` names a file in the folder that its section links to. */
+/** A comment such as `// documents.ts, in campaignShape` names a file in the folder that its section links to. */
 function listPlaces(section: string) {
   const [, folder = ''] = /\]\((libs\/[\w/-]+)\)/.exec(section) ?? [];
   const comments = [...section.matchAll(/^\/\/ (\S+\.ts)(?:, in (\w+))?/gm)];

@@ -1,5 +1,5 @@
 // Finds the events and commands among the exports of modules, so that nobody has to list them.
-import type { AnyCommandDefinition, EventDefinitionsIn } from '@jointly/kernel';
+import type { AnyCommandDefinition, EventDefinition, EventDefinitionsIn, EventOf, InertType } from '@jointly/kernel';
 
 /** Keeps the objects that have this field. Only events have `upcasters`, and only commands have `policies`. */
 const withField = <Found>(values: unknown[], field: string): Found[] =>
@@ -9,6 +9,12 @@ const withField = <Found>(values: unknown[], field: string): Found[] =>
 export const collectEvents = <Modules extends readonly object[]>(
   ...modules: Modules
 ): EventDefinitionsIn<Modules[number]>[] => withField(modules.flatMap(Object.values), 'upcasters');
+
+/** Gives each inert event of a module or a list the same entry, in a table of folds or of facts. */
+export function forInertEvents<Source extends object, Entry>(events: Source, entry: Entry) {
+  const entries = withField<EventDefinition>(Object.values(events), 'isInert').map(({ type }) => [type, entry]);
+  return Object.fromEntries(entries) as Record<InertType<EventOf<Source>>, Entry>;
+}
 
 /**
  * The commands that a module exports, each once.

@@ -1,4 +1,5 @@
-import type { DomainEvent, RecordedEvent } from '@jointly/kernel';
+import { defineEvent, defineInertEvent, type DomainEvent, type EventOf, type RecordedEvent } from '@jointly/kernel';
+import { forInertEvents } from './collect';
 import { ImpossibleHistory } from './existing';
 import { evolveByType, unchanged, type FoldTable } from './fold-table';
 
@@ -42,4 +43,13 @@ it('A waiting change stays when the event that created its stream comes again', 
   });
   const state = { status: 'OPEN', changes: { change_1: { command: 'AddLateGrant' } } };
   expect(evolveOpening(state, { type: 'Opened' } as never)).toEqual(state);
+});
+
+it('An inert event needs no fold of its own, but any other event does', () => {
+  const events = [defineInertEvent('Admired', 'It was admired.', {}), defineEvent('Broken', 'It broke.', {})];
+  // @ts-expect-error -- `Broken` has no fold
+  const evolveLamp = evolveByType<Lamp, EventOf<typeof events>>(forInertEvents(events, unchanged));
+  const lamp: Lamp = { status: 'ON' };
+  expect(evolveLamp(lamp, { type: 'Admired' } as never)).toBe(lamp);
+  expect(() => evolveLamp(lamp, { type: 'Broken' } as never)).toThrow('the fold of the event type');
 });

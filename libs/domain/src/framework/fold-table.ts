@@ -1,10 +1,16 @@
-import { orThrow, type DomainEvent, type RecordedEvent, type RecordedEventOfType } from '@jointly/kernel';
+import {
+  orThrow,
+  type DomainEvent,
+  type InertType,
+  type RecordedEvent,
+  type RecordedEventOfType,
+} from '@jointly/kernel';
 import { requireExisting, type Existing } from './existing';
 import { changeFolds, type HasChanges } from './proposed-changes';
 
-/** How each event type changes a state. A missing or unknown event type does not compile. */
+/** How each event type changes a state. A missing or unknown type does not compile. Inert events are left out. */
 export type FoldTable<State, E extends DomainEvent> = {
-  readonly [Type in E['type']]: Fold<State, RecordedEventOfType<E, Type>>;
+  readonly [Type in Exclude<E['type'], InertType<E>>]: Fold<State, RecordedEventOfType<E, Type>>;
 };
 
 /** Most events need an existing state. An event that may come first has `creates`. */
@@ -19,8 +25,13 @@ export const unchanged = <State>(state: State): State => state;
 const withWaitingChanges = <State>(created: State, { changes }: HasChanges): State =>
   changes ? { ...created, changes } : created;
 
-/** Makes the fold of a table. It throws `ImpossibleHistory` for an event about something that was never created. */
-export function evolveByType<State extends object, E extends DomainEvent>(table: FoldTable<State, E>) {
+/**
+ * Makes the fold of a table. It throws `ImpossibleHistory` for an event about something that was never created.
+ * @param table gets the entries of its inert events from `forInertEvents`
+ */
+export function evolveByType<State extends object, E extends DomainEvent>(
+  table: FoldTable<State, E> & Record<InertType<E>, typeof unchanged>,
+) {
   // `changeFolds` handles the events of commands that wait for a second person, which can occur in any stream.
   // For an event that was just read from the log, a lookup in a map is three times as fast as one in an object.
   const folds = new Map<string, Fold<State, never>>(Object.entries({ ...(changeFolds as object), ...table }));

@@ -123,7 +123,19 @@ export type EventDefinitionsIn<Source> = Source extends readonly unknown[]
 /** The event type of a definition, or the union of those in a list or a module. */
 export type EventOf<Source> = Defined<EventDefinitionsIn<Source>>;
 
-type Defined<D> = D extends EventDefinition<infer Type, infer Schema> ? DomainEvent<Type, Static<Schema>> : never;
+type Defined<D> =
+  D extends EventDefinition<infer Type, infer Schema>
+    ? DomainEvent<Type, Static<Schema>> & (D extends Inert ? Partial<Inert> : unknown)
+    : never;
+
+/** Marks a definition from `defineInertEvent`. Its events have the mark only in their type. */
+export interface Inert {
+  readonly isInert: true;
+}
+
+/** The types of the inert events among `E`. */
+export type InertType<E> =
+  E extends DomainEvent<infer Type, unknown> ? ('isInert' extends keyof E ? Type : never) : never;
 
 /**
  * Declares an event: its name, its description and its fields. The name is permanent. A changed shape is a new version
@@ -142,3 +154,8 @@ export const defineEvent = <const Name extends string, Fields extends TPropertie
   description,
   schema: Type.Object(fields, { additionalProperties: false }),
 });
+
+/** Declares an event that changes no state and has no facts. Read models and processes still get it. */
+export const defineInertEvent = <const Name extends string, Fields extends TProperties>(
+  ...declaration: Parameters<typeof defineEvent<Name, Fields>>
+): EventDefinition<Name, TObject<Fields>> & Inert => ({ ...defineEvent(...declaration), isInert: true });

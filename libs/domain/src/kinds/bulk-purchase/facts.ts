@@ -4,10 +4,11 @@
 import { money, type EnterpriseId, type Money, type NewFact, type Quantity, type SavingStage } from '@jointly/kernel';
 import { prepaymentPrefix } from '../../accounts/state/item-ids';
 import { getOrThrow } from '../../framework/get-or-throw';
-import { withoutFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
+import { forInertEvents } from '../../framework/collect';
+import { noFacts, withoutFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
 import { amountAt } from '../../framework/price';
 import { baselineClass } from '../../joint-action/baseline';
-import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
+import { bulkPurchaseEvents, type BulkPurchaseEvent, type RecordedBulkPurchaseEvent } from './events';
 import { withoutSupplierTax } from './rules/estimate';
 import { withoutTax } from './rules/tax';
 import { memberCostOf } from './state/evolve/settlement';
@@ -108,6 +109,7 @@ export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
     'BulkPurchaseClosed',
     'BulkPurchaseReopened',
   ),
+  ...forInertEvents(bulkPurchaseEvents, noFacts),
 };
 
 interface OfPurchase {

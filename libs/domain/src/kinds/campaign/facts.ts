@@ -10,7 +10,9 @@ import {
   type SavingStage,
 } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
-import { withoutFacts, type FactTable } from '../../framework/fact-table';
+import { forInertEvents } from '../../framework/collect';
+import { noFacts, withoutFacts, type FactTable } from '../../framework/fact-table';
+import * as campaignEvents from './events';
 import type { CampaignEvent } from './events';
 import type { CampaignState } from './state';
 
@@ -76,6 +78,7 @@ export const campaignFacts: FactTable<CampaignState, CampaignEvent> = {
     'CampaignCostApproved',
     'CampaignCostVoided',
   ),
+  ...forInertEvents(campaignEvents, noFacts),
 };
 
 /** The id of the fact about verified sales. A later report names this id to supersede that fact. */

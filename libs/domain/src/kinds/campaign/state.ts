@@ -13,9 +13,11 @@ import {
   type PersonId,
 } from '@jointly/kernel';
 import { withDelegate, type Delegates } from '../../authority/delegates';
+import { forInertEvents } from '../../framework/collect';
 import { evolveByType, unchanged } from '../../framework/fold-table';
 import { updateOrThrow, getOrThrow } from '../../framework/get-or-throw';
 import type { JudgedCost } from '../../joint-action/cost';
+import * as campaignEvents from './events';
 import type { BudgetLine, CampaignEvent, CampaignData, FairTerms } from './events';
 import { withCorrectedCluster, withCorrectedTitle } from '../../parts/title';
 import { withRenamedLines } from './renamed-lines';
@@ -123,6 +125,7 @@ const evolveCampaignEvents = evolveByType<CampaignState, CampaignEvent>({
     status: 'ENDED',
     ended,
   }),
+  ...forInertEvents(campaignEvents, unchanged),
 });
 
 export const evolveCampaign = (state: CampaignState, event: RecordedEvent<CampaignEvent>): Campaign =>

@@ -1,7 +1,8 @@
 import { money, type NewFact } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
-import { withoutFacts, type FactTable } from '../../framework/fact-table';
-import type { ConsortiumEvent } from './events';
+import { forInertEvents } from '../../framework/collect';
+import { noFacts, withoutFacts, type FactTable } from '../../framework/fact-table';
+import { consortiumEvents, type ConsortiumEvent } from './events';
 import type { ConsortiumState } from './state/consortium';
 
 const kind = 'consortium';
@@ -60,7 +61,6 @@ export const consortiumFacts: FactTable<ConsortiumState, ConsortiumEvent> = {
     'LeaveAnnounced',
     'LeaveWithdrawn',
     'SharesRedeemed',
-    'RedemptionCorrected',
     'AccountsApproved',
     'NetAssetsNoted',
     'SpendingNoted',
@@ -93,6 +93,6 @@ export const consortiumFacts: FactTable<ConsortiumState, ConsortiumEvent> = {
     'ReportConfirmed',
     'VotesCounted',
     'VotingEnded',
-    'MinutesRecorded',
   ),
+  ...forInertEvents(consortiumEvents, noFacts),
 };

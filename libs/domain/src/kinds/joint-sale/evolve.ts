@@ -5,10 +5,11 @@ import { Map, Set } from 'immutable';
 import { ifSet, type Instant, type PersonId, type RecordedEvent } from '@jointly/kernel';
 import { withDelegate } from '../../authority/delegates';
 import { withUnconfirmedCommands } from '../../authority/unconfirmed-commands';
-import { evolveByType } from '../../framework/fold-table';
+import { forInertEvents } from '../../framework/collect';
+import { evolveByType, unchanged } from '../../framework/fold-table';
 import { withChangedPart, noProgress, withToldProgress } from '../../parts/progress';
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
-import type { JointSaleEvent, SaleData } from './events';
+import { jointSaleEvents, type JointSaleEvent, type SaleData } from './events';
 import { withCorrectedCluster, withCorrectedTitle, withEditedText } from '../../parts/title';
 import { lotsAfterCorrectedContract } from './bills';
 import { asksForNoMoreGoods, findComparedPrices } from './corrected-contract';
@@ -185,6 +186,7 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
   SaleSettlementRecorded: (sale, { data: { itemId, settled } }) =>
     withItemStatus(sale, itemId, getOrThrow(sale.items, itemId).of, settled),
   JointSaleCancelled: ({ proposed: _, ...sale }) => ({ ...sale, status: 'CANCELLED' }),
+  ...forInertEvents(jointSaleEvents, unchanged),
 });
 
 /** Also keeps the delegates of members and, as `words`, commands from signed papers that wait for another person. */

@@ -12,8 +12,9 @@ import {
 } from '@jointly/kernel';
 import { getCounting } from '../../accounts/member-record/counting';
 import { requireExisting } from '../../framework/existing';
-import { withoutFacts, type FactTable } from '../../framework/fact-table';
-import type { JointSaleEvent } from './events';
+import { forInertEvents } from '../../framework/collect';
+import { noFacts, withoutFacts, type FactTable } from '../../framework/fact-table';
+import { jointSaleEvents, type JointSaleEvent } from './events';
 import { isPaidAsBilled } from './phase';
 import { totalGradedQuantity, isReleased, participants, noPrices, sumGradedQuantities, wasApprovedLate } from './rules';
 import {
@@ -108,6 +109,7 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
     'SaleLotBilledAgain',
     'SaleAdvanceCorrected',
   ),
+  ...forInertEvents(jointSaleEvents, noFacts),
 };
 
 function promiseFacts(

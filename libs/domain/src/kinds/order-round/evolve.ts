@@ -16,9 +16,10 @@ import {
 } from '@jointly/kernel';
 import { withUnconfirmedCommands } from '../../authority/unconfirmed-commands';
 import { withWaiver } from '../../accounts/rules/waiver';
+import { forInertEvents } from '../../framework/collect';
 import { evolveByType, unchanged } from '../../framework/fold-table';
 import { noProgress, withChangedPart, withToldProgress } from '../../parts/progress';
-import type { RoundData, RoundEvent } from './events';
+import { roundEvents, type RoundData, type RoundEvent } from './events';
 import { withBill } from './evolve-bills';
 import {
   asBilled,
@@ -189,7 +190,6 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   }),
   RoundCollectionChanged: (round, { data }) => ({ ...round, ...data }),
   RoundPlacesSet: (round, { data }) => ({ ...omit(round, ['places', 'pickUp']), ...data }),
-  RoundPlaceChosen: unchanged,
   // An order by phone waits among the `words` like a basket on paper, so the same commands confirm and reject it.
   PhoneOrderRecorded: (round, { data: { wordId, ...basket }, metadata: { actor: recordedBy } }) => {
     const word = {
@@ -293,6 +293,7 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   RoundMemberBilled: (round, { data }) => withBill(round, data),
   RoundComparedAgain: (round, { data }) => withComparisons(round, data.members),
   RoundBillingFinished: unchanged,
+  ...forInertEvents(roundEvents, unchanged),
 });
 
 export const evolveRound = withUnconfirmedCommands(evolveRoundEvents);

@@ -1,12 +1,13 @@
 // The facts that follow from the events of rounds. The indicators are computed from facts.
 import { money, type EnterpriseId, type NewFact } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
-import { withoutFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
+import { forInertEvents } from '../../framework/collect';
+import { noFacts, withoutFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { baselineClass } from '../../joint-action/baseline';
 import type { AgreementEvent } from './agreement/events';
 import { versionIdOf, type AgreementState } from './agreement/state';
-import type { RoundData, RoundEvent } from './events';
+import { roundEvents, type RoundData, type RoundEvent } from './events';
 import { listTakenQuantities } from './rules/quantities';
 import { isInOrder, listTakerBaskets, type Basket, type Round, type RoundState } from './state';
 import { factIds } from '../../parts/fact-ids';
@@ -108,7 +109,6 @@ export const roundFacts: FactTable<RoundState, RoundEvent> = {
     'RoundDeadlineChanged',
     'RoundCollectionChanged',
     'RoundPlacesSet',
-    'RoundPlaceChosen',
     'RoundPricesChanged',
     'PhoneOrderRecorded',
     'PhoneOrderTold',
@@ -135,6 +135,7 @@ export const roundFacts: FactTable<RoundState, RoundEvent> = {
     'RoundInvoiceVoided',
     'RoundBillingFinished',
   ),
+  ...forInertEvents(roundEvents, noFacts),
 };
 
 export const agreementFacts: FactTable<AgreementState, AgreementEvent> = withoutFacts(

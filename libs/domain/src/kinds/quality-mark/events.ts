@@ -1,7 +1,15 @@
 // Events about a mark for members' products, and about the licences to use it. `personal` and `evidenceAbout` mark
 // fields that are encrypted with the key that belongs to the id in the named field.
 import { Type, type Static } from '@sinclair/typebox';
-import { defineEvent, optional, personal, described, enumSchema, type EventOf } from '@jointly/kernel';
+import {
+  defineEvent,
+  defineInertEvent,
+  optional,
+  personal,
+  described,
+  enumSchema,
+  type EventOf,
+} from '@jointly/kernel';
 import type { TitleEvent } from '../../party-states/entry/events';
 import { consentSchema, evidenceAbout } from '../../parts/evidence';
 import {
@@ -158,7 +166,7 @@ export const MarkLicenceWithdrawn = defineEvent(
   { ...holderIds, reason: personal(reasonSchema, 'enterpriseId') },
 );
 
-export const MarkRequirementsEdited = defineEvent(
+export const MarkRequirementsEdited = defineInertEvent(
   'MarkRequirementsEdited',
   'Two people edited the wording of one version of the criteria. The paper with the full criteria stays.',
   { ...markIdField, criteriaVersion: licenceFields.criteriaVersion, requirements: criteriaFields.requirements },

@@ -15,10 +15,12 @@ import {
   type RecordedEvent,
 } from '@jointly/kernel';
 import { withDelegate, type Delegates } from '../../authority/delegates';
+import { forInertEvents } from '../../framework/collect';
 import { evolveByType, unchanged } from '../../framework/fold-table';
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
 import type { ByEnterprise } from '../../framework/lookups';
 import { withCorrectedTitle } from '../../parts/title';
+import * as qualityMarkEvents from './events';
 import type { MarkDecision, MarkSubject, QualityMarkEvent } from './events';
 import type { Absent } from '../../framework/existing';
 
@@ -209,7 +211,6 @@ const evolveMarkEvents = evolveByType<QualityMarkState, QualityMarkEvent>({
   },
   TitleCorrected: withCorrectedTitle,
   TextEdited: unchanged,
-  MarkRequirementsEdited: unchanged,
   MarkCriteriaChanged: (mark, { data }) => ({ ...mark, years: [...mark.years, data.years] }),
   QualityMarkCalledOff: (mark) => ({
     ...mark,
@@ -277,6 +278,7 @@ const evolveMarkEvents = evolveByType<QualityMarkState, QualityMarkEvent>({
       ? { ...holder, openAudit: undefined, pending: holder.pending.delete(subject) }
       : withoutPending(holder, subject),
   ),
+  ...forInertEvents(qualityMarkEvents, unchanged),
 });
 
 /** Applies an event, and remembers who acted for each member. These people can't decide on that member's licence. */

@@ -2,6 +2,7 @@
 // no invitation, commitment or obligation.
 import { isEqual, uniq } from 'es-toolkit';
 import { addMoney, Decimal, quantityFromDecimal, type EnterpriseId, type NewFact } from '@jointly/kernel';
+import { forInertEvents } from '../../framework/collect';
 import { noFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
 import {
   actionOf,
@@ -12,6 +13,7 @@ import {
   listDays,
   onEachChange,
 } from './counted-parts';
+import * as recordEvents from './events';
 import type { RecordedActionEvent, RecordVersion } from './events';
 import { findPart, type RecordedAction, type RecordedActionState } from './state';
 
@@ -19,6 +21,7 @@ export const recordFacts: FactTable<RecordedActionState, RecordedActionEvent> = 
   ...onEachChange(stateFacts),
   RecordPartlyApproved: noFacts,
   RepaymentMarked: noFacts,
+  ...forInertEvents(recordEvents, noFacts),
 };
 
 type Version = RecordVersion | undefined;

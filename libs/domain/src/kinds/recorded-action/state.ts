@@ -3,8 +3,10 @@ import { union, uniqBy } from 'es-toolkit';
 import { parseStreamId, type EnterpriseId, type PersonId, type RecordedEvent } from '@jointly/kernel';
 import type { Party } from '../../accounts/events';
 import type { Absent } from '../../framework/existing';
-import { evolveByType } from '../../framework/fold-table';
+import { forInertEvents } from '../../framework/collect';
+import { evolveByType, unchanged } from '../../framework/fold-table';
 import { isAboutChange, type HasChanges } from '../../framework/proposed-changes';
+import * as recordEvents from './events';
 import type { RecordedActionEvent, RecordPart, RecordVersion } from './events';
 import { keepAgreedDebts, withRepayment, type AgreedDebts, type Repayment } from './member-debts';
 import type { RecordShare } from './shares';
@@ -88,6 +90,7 @@ const evolveRecordEvents = evolveByType<RecordedActionState, RecordedActionEvent
     ...withAnswer(record, enterpriseId, 'CONFIRMED'),
     ...(linkedFirms && { linkedFirms: { ...record.linkedFirms, [enterpriseId]: linkedFirms } }),
   }),
+  ...forInertEvents(recordEvents, unchanged),
 });
 
 export const newRecord = (recordId: string, { clusterId }: RecordStatement): RecordedAction => ({

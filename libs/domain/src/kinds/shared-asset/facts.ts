@@ -1,5 +1,6 @@
-import { withoutFacts, type FactTable } from '../../framework/fact-table';
-import type { SharedAssetEvent } from './events';
+import { forInertEvents } from '../../framework/collect';
+import { noFacts, withoutFacts, type FactTable } from '../../framework/fact-table';
+import { sharedAssetEvents, type SharedAssetEvent } from './events';
 import { requested, confirmed, displaced, excused, extended, missed, released, revalued } from './facts/bookings';
 import { attendanceCounted, joiningClosed, runCancelled, runCompleted, runJoined, runLeft } from './facts/runs';
 import {
@@ -71,8 +72,6 @@ export const sharedAssetFacts: FactTable<Asset, SharedAssetEvent> = {
     'BookingHeld',
     'BookingDeclined',
     'ReleaseCutOffPassed',
-    'SeriesReleased',
-    'RecurringBookingRequested',
     'WaitlistLeft',
     'BookingPromoted',
     'UseConfirmed',
@@ -109,4 +108,5 @@ export const sharedAssetFacts: FactTable<Asset, SharedAssetEvent> = {
     'RunCostRejected',
     'RunCostApproved',
   ),
+  ...forInertEvents(sharedAssetEvents, noFacts),
 };

@@ -1,5 +1,5 @@
 import { Type, type Static } from '@sinclair/typebox';
-import { defineEvent, named, optional, described } from '@jointly/kernel';
+import { defineEvent, defineInertEvent, named, optional, described } from '@jointly/kernel';
 import { consentSchema, evidenceAbout } from '../../../parts/evidence';
 import {
   amountSchema,
@@ -210,7 +210,7 @@ export const VotesCounted = defineEvent(
   },
 );
 
-export const MinutesRecorded = defineEvent('MinutesRecorded', 'The signed minutes of a meeting were added.', {
+export const MinutesRecorded = defineInertEvent('MinutesRecorded', 'The signed minutes of a meeting were added.', {
   ...meetingIds,
   evidence: evidenceAbout('consortiumId'),
 });

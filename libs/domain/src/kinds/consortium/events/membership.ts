@@ -1,5 +1,5 @@
 // Events about the members of a consortium: their shares, their money, and the officers they elect.
-import { defineEvent, moneySchema, optional, personal, described, enumSchema } from '@jointly/kernel';
+import { defineEvent, defineInertEvent, moneySchema, optional, personal, described, enumSchema } from '@jointly/kernel';
 import { consentSchema, evidenceAbout } from '../../../parts/evidence';
 import {
   amountSchema,
@@ -153,7 +153,7 @@ export const SharesRedeemed = defineEvent(
   },
 );
 
-export const RedemptionCorrected = defineEvent(
+export const RedemptionCorrected = defineInertEvent(
   'RedemptionCorrected',
   'The value of a former member’s shares was corrected by accounts that cover the time when it left.',
   {

@@ -1,24 +1,18 @@
 // The folds of a consortium's meetings and votes.
 import { Map, OrderedMap } from 'immutable';
-import { ifSet, orThrow, type EnterpriseId, type EventOf, type RecordedEventOfType } from '@jointly/kernel';
-import { unchanged } from '../../../framework/fold-table';
+import { ifSet, orThrow, type EnterpriseId, type EventOf } from '@jointly/kernel';
+import type { FoldTable } from '../../../framework/fold-table';
 import { updateOrThrow, getOrThrow } from '../../../framework/get-or-throw';
 import type { TextEdited } from '../../../party-states/entry/events';
-import type { Consortium, Item, ListedItem, Meeting } from './consortium';
+import type { Consortium, ConsortiumState, Item, ListedItem, Meeting } from './consortium';
 import { withExcessesOnAgenda } from './excesses';
 
 type MeetingEvent = EventOf<typeof import('../events/meeting')>;
-type MeetingFolds = {
-  readonly [Type in MeetingEvent['type']]: (
-    consortium: Consortium,
-    event: RecordedEventOfType<MeetingEvent, Type>,
-  ) => Consortium;
-};
 
 const toAgenda = (items: readonly ListedItem[]): Meeting['items'] =>
   OrderedMap(items.map(({ itemId, motion }): [string, Item] => [itemId, { motion, ballots: Map() }]));
 
-export const meetingFolds: MeetingFolds = {
+export const meetingFolds: FoldTable<ConsortiumState, MeetingEvent> = {
   MeetingCalled: (consortium, { data }) => {
     const { meetingId, title, startsAt, endsAt, byTellers = false, canEndEarly, secondCallOf, items } = data;
     const proxies = OrderedMap<EnterpriseId, EnterpriseId>();
@@ -71,7 +65,6 @@ export const meetingFolds: MeetingFolds = {
     consortium,
     { data: { consortiumId: _consortium, reportId: _report, meetingId, itemId, ...result } },
   ) => withItem(consortium, { meetingId, itemId }, () => ({ result })),
-  MinutesRecorded: unchanged,
 };
 
 /** Folds an edit of a meeting's title, or of a question on its agenda. */

@@ -3,9 +3,10 @@
 import { Map, OrderedMap } from 'immutable';
 import { addMoney, ifSet, money, subtractMoney, type EnterpriseId } from '@jointly/kernel';
 import { withUnconfirmedCommands } from '../../../authority';
+import { forInertEvents } from '../../../framework/collect';
 import { evolveByType, unchanged } from '../../../framework/fold-table';
 import { updateOrThrow, getOrThrow } from '../../../framework/get-or-throw';
-import type { ConsortiumEvent, Motion, RecordedConsortiumEvent } from '../events';
+import { consortiumEvents, type ConsortiumEvent, type Motion, type RecordedConsortiumEvent } from '../events';
 import { withAccounts } from './changed-accounts';
 import { withCalledGuarantee, withDebt, withRecovery } from './evolve-guarantees';
 import { requireMotionField } from './motion-field';
@@ -118,7 +119,6 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
   }),
   LeaveWithdrawn: (consortium, { data }) => ({ ...consortium, leaving: consortium.leaving.delete(data.enterpriseId) }),
   SharesRedeemed: withRedeemedShares,
-  RedemptionCorrected: unchanged,
   AccountsApproved: (consortium, { data: { consortiumId: _, ...approved } }) =>
     withApprovedAccounts(withFinalShares(consortium), approved),
   NetAssetsNoted: (consortium, { data: { netAssets } }) => ({
@@ -155,6 +155,7 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
   }),
   OfficerDismissed: (consortium, { data }) => ({ ...consortium, officers: consortium.officers.delete(data.personId) }),
   ConsortiumDissolved: (consortium) => ({ ...consortium, status: 'DISSOLVED' }),
+  ...forInertEvents(consortiumEvents, unchanged),
 });
 
 /** Also keeps, as `words`, the commands from signed papers that another person still has to confirm. */

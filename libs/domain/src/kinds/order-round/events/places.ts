@@ -1,6 +1,6 @@
 // The places at which members collect the goods of a round, and who collects where.
 import type { Static } from '@sinclair/typebox';
-import { defineEvent, described, named, optional } from '@jointly/kernel';
+import { defineEvent, defineInertEvent, described, named, optional } from '@jointly/kernel';
 import { enterpriseIdSchema, idSchema, nameSchema, nonEmptyListSchema, objectSchema } from '../../../framework/schemas';
 import { consentSchema } from '../../../parts/evidence';
 
@@ -28,7 +28,7 @@ export const RoundPlacesSet = defineEvent(
   { roundId: idSchema, ...severalPlacesField, pickUp: optional(nameSchema) },
 );
 
-export const RoundPlaceChosen = defineEvent(
+export const RoundPlaceChosen = defineInertEvent(
   'RoundPlaceChosen',
   'A member collects its goods at this place, in this round and in later ones.',
   {

@@ -1,6 +1,6 @@
 // Events about bookings, from the request until the asset is handed over.
 import { Type } from '@sinclair/typebox';
-import { defineEvent, named, optional, personal, described } from '@jointly/kernel';
+import { defineEvent, defineInertEvent, named, optional, personal, described } from '@jointly/kernel';
 import { consentSchema } from '../../../parts/evidence';
 import {
   amountSchema,
@@ -156,7 +156,7 @@ export const BookingReleased = defineEvent(
   },
 );
 
-export const SeriesReleased = defineEvent(
+export const SeriesReleased = defineInertEvent(
   'SeriesReleased',
   'An enterprise released the future bookings of a series. A BookingReleased follows for each.',
   {
@@ -205,7 +205,7 @@ const skippedOccurrenceSchema = named(
   }),
 );
 
-export const RecurringBookingRequested = defineEvent(
+export const RecurringBookingRequested = defineInertEvent(
   'RecurringBookingRequested',
   'An enterprise requested a series of bookings. A BookingRequested follows for each that was available.',
   {

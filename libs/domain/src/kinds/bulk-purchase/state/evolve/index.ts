@@ -4,8 +4,9 @@ import type { Command, RecordedEvent } from '@jointly/kernel';
 import { withDelegate } from '../../../../authority/delegates';
 import { withUnconfirmedCommands } from '../../../../authority/unconfirmed-commands';
 import { withChangedPart, noProgress, withToldProgress } from '../../../../parts/progress';
-import { evolveByType } from '../../../../framework/fold-table';
-import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from '../../events';
+import { forInertEvents } from '../../../../framework/collect';
+import { evolveByType, unchanged } from '../../../../framework/fold-table';
+import { bulkPurchaseEvents, type BulkPurchaseEvent, type RecordedBulkPurchaseEvent } from '../../events';
 import { tenderFolds } from '../../tender/state';
 import type { BulkPurchaseState, Purchase } from '../purchase';
 import { awardFolds } from './award';
@@ -95,6 +96,7 @@ const applyEvent = evolveByType<BulkPurchaseState, BulkPurchaseEvent>({
   ...commitmentFolds,
   ...settlementFolds,
   ...handOutFolds,
+  ...forInertEvents(bulkPurchaseEvents, unchanged),
 });
 
 function createPurchase({

@@ -2,7 +2,7 @@
 import { omit } from 'es-toolkit';
 import { type EventOf, type RecordedEvent, ifSet } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
-import { unchanged, type FoldTable } from '../../../../framework/fold-table';
+import type { FoldTable } from '../../../../framework/fold-table';
 import { amendedBooking, withBooking, withoutBooking } from '../bookings';
 import type { RecordedSharedAssetEvent } from '../../events';
 import type { Asset, BookingTerms, SharedAssetState } from '../asset';
@@ -51,9 +51,6 @@ export const bookingFolds: FoldTable<SharedAssetState, EventOf<typeof bookingEve
   // `blamedBy` names the latest event that judged whether the booking was kept. A later judgement replaces it.
   BookingExcused: (asset, { data, eventId }) => amendedBooking(asset, data, { excused: true, blamedBy: eventId }),
   BookingDisplaced: endBookingAs('DISPLACED'),
-  // Each booking of a series has events of its own.
-  RecurringBookingRequested: unchanged,
-  SeriesReleased: unchanged,
   WaitlistJoined: (asset, event) => {
     const withWaitlist = { ...asset, waitlist: asset.waitlist.push(event.data.bookingId) };
     const requestedBy = event.metadata.actor;

@@ -4,9 +4,10 @@
 import type { RecordedEvent } from '@jointly/kernel';
 import { withDelegate } from '../../../../authority/delegates';
 import { withUnconfirmedCommands } from '../../../../authority/unconfirmed-commands';
+import { forInertEvents } from '../../../../framework/collect';
 import { evolveByType, unchanged } from '../../../../framework/fold-table';
 import { withCorrectedCluster } from '../../../../parts/title';
-import type { SharedAssetEvent } from '../../events';
+import { sharedAssetEvents, type SharedAssetEvent } from '../../events';
 import { withoutOldBookings } from '../old-bookings';
 import type { Asset, SharedAssetState } from '../asset';
 import { assetFolds } from './asset';
@@ -36,4 +37,5 @@ const applyEvent = evolveByType<SharedAssetState, SharedAssetEvent>({
   ...upkeepFolds,
   ...ownershipFolds,
   ...runFolds,
+  ...forInertEvents(sharedAssetEvents, unchanged),
 });
