@@ -48,6 +48,7 @@ export * from './framework/fact-table';
 export { getOrThrow } from './framework/get-or-throw';
 export * from './catalogue/decision-steps';
 export * from './catalogue/facts';
+export { kinds } from './catalogue/kinds';
 export * from './catalogue/leaving';
 export * from './catalogue/order-outcome';
 export * from './invoices';

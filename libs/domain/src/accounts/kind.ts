@@ -12,6 +12,7 @@ import { accountProposals } from './proposals';
 export const accountKind = defineKind({
   refusals: ['Notices of payment', noticeRefusals],
   aggregates: [account],
+  topic: 'MONEY',
   events: accountEvents,
   facts: accountFacts,
   results: accountResults,

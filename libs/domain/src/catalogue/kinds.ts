@@ -15,10 +15,11 @@ import { financialYearKind } from '../accounts/years/kind';
 import { lenderRecordKind } from '../accounts/lender-record/kind';
 import { joinKind } from '../parties/duplicates/kind';
 import { programmeKind } from '../programme/kind';
-import { programKeyKind } from '../parties/program-key/kind';
+import { feedReaderKind, programKeyKind } from '../parties/program-key/kind';
 import { noticeKind } from '../parties/notices/kind';
 import { suggestionKind } from '../suggestion/kind';
 import { invoiceKind } from '../invoices/kind';
+import { restoreKind } from '../parts/restores';
 
 /**
  * Every kind of joint action, and what several kinds share, such as accounts. All lists of kinds are made from this
@@ -39,11 +40,13 @@ export const kinds = [
   accountKind,
   financialYearKind,
   invoiceKind,
+  restoreKind,
   batchKind,
   lenderRecordKind,
   programmeKind,
   joinKind,
   programKeyKind,
+  feedReaderKind,
   recordedActionKind,
   noticeKind,
   suggestionKind,

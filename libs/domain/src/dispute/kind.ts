@@ -11,6 +11,7 @@ import { disputeSettlementProcess } from './settlement';
 export const disputeKind = defineKind({
   refusals: ['Disputes', disputeRefusals],
   aggregates: [dispute],
+  topic: 'DISPUTES',
   events: disputeEvents,
   facts: disputeFacts,
   results: disputeResults,

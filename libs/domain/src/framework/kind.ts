@@ -11,6 +11,19 @@ export interface Kind {
   /** Its title in the list of refusals, and its own refusals. */
   readonly refusals?: readonly [title: string, RefusalTable];
   readonly aggregates: readonly AnyAggregate[];
+  /** Where histories list its events. The topic also decides which scope a program needs to read them in the feed. */
+  readonly topic:
+    | 'BUYING'
+    | 'EQUIPMENT'
+    | 'SELLING'
+    | 'CONSORTIA'
+    | 'MONEY'
+    | 'DISPUTES'
+    | 'PEOPLE'
+    | 'RULES'
+    | 'PLAN'
+    | 'LOOKS'
+    | 'OTHER';
   /** The module that exports its events, or a list of them. */
   readonly events: object;
   /** The facts that follow from each event type. The indicators are computed from them. */
@@ -24,7 +37,7 @@ export interface Kind {
   readonly results?: Readonly<
     Partial<Record<string, (before: never, event: never, after: never) => readonly ResultFact[]>>
   >;
-  /** What a second person decides on. */
+  /** What a second person decides on. Without this, no proposal in its streams is listed. */
   readonly proposals?: AnyProposals;
   /** The commands on other streams that follow from its events. */
   readonly process?: ReturnType<typeof defineProcessManager>;

@@ -11,6 +11,7 @@ import { fundingSettlementProcess } from './settlement';
 export const fundingKind = defineKind({
   refusals: ['Raising money', fundingRefusals],
   aggregates: [funding],
+  topic: 'MONEY',
   events: fundingEvents,
   facts: fundingFacts,
   results: fundingResults,

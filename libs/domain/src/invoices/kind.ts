@@ -23,7 +23,6 @@ import {
   type InvoiceBookEvent,
 } from './events';
 import { NumberInvoices, type InvoiceNumbers } from './numbers';
-import { restores } from '../parts/restores';
 
 export const invoiceNumbers: Aggregate<InvoiceNumbers, InvoiceBookEvent> = {
   category: 'invoiceNumbers',
@@ -81,7 +80,8 @@ function bookTaxOfDecision({ action, itemId, memberInvoice }: Static<typeof Deci
 
 export const invoiceKind: Kind = {
   refusals: ['Members’ invoices', invoiceRefusals],
-  aggregates: [invoiceNumbers, billingDetails, restores],
+  aggregates: [invoiceNumbers, billingDetails],
+  topic: 'MONEY',
   events: [
     InvoicesNumbered,
     MemberInvoiceReplaced,

@@ -1,4 +1,5 @@
 import { LogRestored, type Aggregate, type EventOf } from '@jointly/kernel';
+import type { Kind } from '../framework/kind';
 
 /** Each restore of the log from a backup starts a new, higher `epoch`. It is 0 if the log was never restored. */
 export interface Restores {
@@ -12,3 +13,5 @@ export const restores: Aggregate<Restores, EventOf<typeof LogRestored>> = {
   evolve: (_before, { data: { epoch } }) => ({ epoch }),
   commands: [],
 };
+
+export const restoreKind: Kind = { aggregates: [restores], topic: 'OTHER', events: [], facts: {} };

@@ -12,6 +12,7 @@ const events = [...programmeEvents, ...firmReportEvents];
 export const programmeKind: Kind = {
   refusals: ['Programmes', programmeRefusals],
   aggregates: [programme, firmReports],
+  topic: 'PLAN',
   events,
   facts: allWithoutFacts(events),
 };

@@ -10,6 +10,7 @@ import { sharingOutProcess } from './settlement';
 export const sharingOutKind = defineKind({
   refusals: ['Sharing money out', sharingOutRefusals],
   aggregates: [sharingOut],
+  topic: 'MONEY',
   events: sharingOutEvents,
   facts: sharingOutFacts,
   proposals: sharingOutProposals,

@@ -20,6 +20,7 @@ const suggestions: Aggregate<SuggestionsState, events.SuggestionEvent> = {
 export const suggestionKind: Kind = {
   refusals: ['Members’ suggestions', suggestionRefusals],
   aggregates: [suggestions],
+  topic: 'BUYING',
   events,
   process: openingProcess,
   facts: allWithoutFacts(events),

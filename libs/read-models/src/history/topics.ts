@@ -1,5 +1,6 @@
 // Sorts events into the few kinds by which people filter a history.
 import type { Static } from '@sinclair/typebox';
+import { kinds } from '@jointly/domain';
 import { enumSchema, parseStreamId, type RecordedEvent, type StreamId } from '@jointly/kernel';
 
 export const eventTopicSchema = enumSchema('EventTopic', 'The kind of an event, by the stream that it is in.', {
@@ -18,34 +19,21 @@ export const eventTopicSchema = enumSchema('EventTopic', 'The kind of an event, 
 });
 export type EventTopic = Static<typeof eventTopicSchema>;
 
-const categories: Readonly<Record<Exclude<EventTopic, 'OTHER'>, readonly string[]>> = {
-  BUYING: ['bulkPurchase', 'orderRound', 'supplyAgreement', 'priceList', 'suggestions'],
-  EQUIPMENT: ['sharedAsset'],
-  SELLING: ['jointSale', 'campaign', 'qualityMark'],
-  CONSORTIA: ['consortium'],
-  MONEY: [
-    'account',
-    'batch',
-    'financialYears',
-    'invoiceNumbers',
-    'billingDetails',
-    'paymentRecord',
-    'funding',
-    'sharingOut',
-  ],
-  DISPUTES: ['dispute'],
-  PEOPLE: ['enterprise', 'person', 'network', 'supplier', 'legalIdentity', 'notices'],
-  RULES: ['association', 'rulePack', 'programKeys'],
-  PLAN: ['cluster', 'programme', 'firmReport'],
-  LOOKS: ['auditPermit', 'feedReader'],
-  ACCESS: ['identity', 'signIn', 'messages'],
-};
-
-const topicByCategory = new Map(
-  Object.entries(categories).flatMap(([topic, categoriesOfTopic]) =>
-    categoriesOfTopic.map((category) => [category, topic as EventTopic]),
-  ),
-);
+/** The parties' streams are listed here. All others have their topic in their `kind.ts`. */
+const topicByCategory = new Map<string, EventTopic>([
+  ['enterprise', 'PEOPLE'],
+  ['person', 'PEOPLE'],
+  ['network', 'PEOPLE'],
+  ['supplier', 'PEOPLE'],
+  ['legalIdentity', 'PEOPLE'],
+  ['association', 'RULES'],
+  ['cluster', 'PLAN'],
+  ['auditPermit', 'LOOKS'],
+  ['identity', 'ACCESS'],
+  ['signIn', 'ACCESS'],
+  ['messages', 'ACCESS'],
+  ...kinds.flatMap(({ topic, aggregates }) => aggregates.map(({ category }) => [category, topic] as const)),
+]);
 
 /** A recorded action is listed with the joint actions of its kind, which its id names. */
 const topicByRecordedKind: Readonly<Record<string, EventTopic>> = {

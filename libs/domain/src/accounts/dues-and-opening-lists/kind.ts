@@ -34,6 +34,7 @@ const batches: Aggregate<Batches, BatchEvent> = {
 export const batchKind: Kind = {
   refusals: ['Dues and opening lists', batchRefusals],
   aggregates: [batches],
+  topic: 'MONEY',
   events: batchEvents,
   facts: allWithoutFacts(batchEvents),
   proposals: batchProposals,

@@ -20,6 +20,7 @@ const lenderRecord: Aggregate<LenderRecordState, LenderRecordEvent> = {
 export const lenderRecordKind: Kind = {
   refusals: ['Records for lenders', recordRefusals],
   aggregates: [lenderRecord],
+  topic: 'MONEY',
   events: lenderRecordEvents,
   facts: allWithoutFacts(lenderRecordEvents),
 };

@@ -69,6 +69,7 @@ const yearProposals: ProposalsOf<YearEvent, YearsState> = {
 export const financialYearKind: Kind = {
   refusals: ['Financial years', yearRefusals],
   aggregates: [financialYears],
+  topic: 'MONEY',
   events: yearEvents,
   facts: allWithoutFacts(yearEvents),
   proposals: yearProposals,

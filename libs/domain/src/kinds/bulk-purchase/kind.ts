@@ -11,6 +11,7 @@ import { settlementProcess } from './settlement';
 export const bulkPurchaseKind = defineKind({
   refusals: ['Bulk purchases', purchaseRefusals],
   aggregates: [bulkPurchase],
+  topic: 'BUYING',
   events: bulkPurchaseEvents,
   facts: bulkPurchaseFacts,
   results: bulkPurchaseResults,

@@ -12,6 +12,7 @@ import { campaignSettlementProcess } from './settlement';
 export const campaignKind = defineKind({
   refusals: ['Campaigns', campaignRefusals],
   aggregates: [campaign],
+  topic: 'SELLING',
   events: campaignEvents,
   facts: campaignFacts,
   results: campaignResults,

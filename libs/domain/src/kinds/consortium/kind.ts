@@ -15,6 +15,7 @@ export const consortiumKind = defineKind({
   // The title is for the list of all refusals.
   refusals: ['Consortia', consortiumRefusals],
   aggregates: [consortium],
+  topic: 'CONSORTIA',
   events: consortiumEvents,
   facts: consortiumFacts,
   results: consortiumResults,
@@ -25,6 +26,7 @@ export const consortiumKind = defineKind({
 /** The legal requirements of a country for consortia. */
 export const rulePackKind = defineKind({
   aggregates: [rulePack],
+  topic: 'RULES',
   events: rulePackEvents,
   facts: { RulePackWritten: noFacts },
 });

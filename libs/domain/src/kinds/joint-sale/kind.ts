@@ -11,6 +11,7 @@ import { saleSettlementProcess } from './settlement';
 export const jointSaleKind = defineKind({
   refusals: ['Joint sales', saleRefusals],
   aggregates: [jointSale],
+  topic: 'SELLING',
   events: jointSaleEvents,
   facts: jointSaleFacts,
   results: jointSaleResults,

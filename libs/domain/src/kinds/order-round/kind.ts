@@ -16,11 +16,13 @@ import { roundSettlementProcess } from './settlement';
 export const orderRoundKinds = [
   defineKind<PriceListState, PriceListEvent>({
     aggregates: [priceList],
+    topic: 'BUYING',
     events: [ArticlesListed, ListedPriceAloneCorrected],
     facts: { ArticlesListed: noFacts, ListedPriceAloneCorrected: noFacts },
   }),
   defineKind({
     aggregates: [supplyAgreement],
+    topic: 'BUYING',
     events: agreementEvents,
     facts: agreementFacts,
     proposals: agreementProposals,
@@ -28,6 +30,7 @@ export const orderRoundKinds = [
   defineKind({
     refusals: ['Price lists, supply agreements and order rounds', roundRefusals],
     aggregates: [orderRound],
+    topic: 'BUYING',
     events: roundEvents,
     facts: roundFacts,
     results: roundResults,

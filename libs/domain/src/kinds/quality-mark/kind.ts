@@ -9,6 +9,7 @@ import { markRefusals } from './refusals';
 export const qualityMarkKind: Kind = {
   refusals: ['Quality marks', markRefusals],
   aggregates: [qualityMark],
+  topic: 'SELLING',
   events: qualityMarkEvents,
   facts: allWithoutFacts(qualityMarkEvents),
   proposals: markProposals,

@@ -11,6 +11,8 @@ import { recordSettlementProcess } from './settlement';
 export const recordedActionKind = defineKind({
   refusals: ['Recorded actions', recordRefusals],
   aggregates: [recordedAction],
+  // `topicOf` lists each record with the joint actions of its own kind.
+  topic: 'OTHER',
   events: recordEvents,
   facts: recordFacts,
   results: recordResults,

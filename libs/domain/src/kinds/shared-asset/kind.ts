@@ -11,6 +11,7 @@ import { assetSettlementProcess } from './settlement';
 export const sharedAssetKind = defineKind({
   refusals: ['Shared equipment', assetRefusals],
   aggregates: [sharedAsset],
+  topic: 'EQUIPMENT',
   events: sharedAssetEvents,
   facts: sharedAssetFacts,
   results: sharedAssetResults,

@@ -34,6 +34,7 @@ const proposals: ProposalsOf<JoinEvent> = {
 export const joinKind: Kind = {
   refusals: ['Joining entries', joinRefusals],
   aggregates: [],
+  topic: 'PEOPLE',
   events: joinEvents,
   facts: {},
   proposals,

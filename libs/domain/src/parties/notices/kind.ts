@@ -16,6 +16,7 @@ const notices: Aggregate<NoticesState, NoticeEvent> = {
 export const noticeKind: Kind = {
   refusals: ['Officers’ notices', noticeRateRefusals],
   aggregates: [notices],
+  topic: 'PEOPLE',
   events: [NoticeSent, NoticeWithdrawn],
   facts: withoutFacts('NoticeSent', 'NoticeWithdrawn'),
 };

@@ -2,7 +2,6 @@
 import type { Aggregate } from '@jointly/kernel';
 import type { Kind } from '../../framework/kind';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
-import { collectEvents } from '../../framework/collect';
 import {
   ApproveProgramKey,
   CreateProgramKey,
@@ -44,12 +43,18 @@ const proposals: ProposalsOf<KeyEvent, KeysState> = {
   rejected: { ProgramKeyRevoked: 'programKeyId', ProgramKeyResumptionRejected: 'programKeyId' },
 };
 
-const events = collectEvents(keyEvents, [FeedRead]);
-
 export const programKeyKind: Kind = {
   refusals: ['Keys for programs', keyRefusals],
-  aggregates: [programKeys, feedReader],
-  events,
-  facts: allWithoutFacts(events),
+  aggregates: [programKeys],
+  topic: 'RULES',
+  events: keyEvents,
+  facts: allWithoutFacts(keyEvents),
   proposals,
+};
+
+export const feedReaderKind: Kind = {
+  aggregates: [feedReader],
+  topic: 'LOOKS',
+  events: [FeedRead],
+  facts: allWithoutFacts([FeedRead]),
 };
