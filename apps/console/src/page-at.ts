@@ -23,7 +23,7 @@ export async function renderPageAt(path: string[], member: MemberVisit, request:
   const notFound = () => renderPage(member, notFoundPage(member));
   if (hasMistypedFirm(member) && request.method !== 'POST') return notFound();
   return withoutWrongValues(member, (visit) =>
-    renderAsAsked(path, visit, request).catch((error: unknown) => {
+    renderAsAsked(path, { ...visit, forms: declaredForms }, request).catch((error: unknown) => {
       if (namesNothing(error, path)) return notFound();
       throw error;
     }),
@@ -60,10 +60,7 @@ async function renderAsAsked(path: string[], member: MemberVisit, request: Reque
   const downloads: [Sheet, Format][] = [];
   const onDownload = (sheet: Sheet, format: Format) => void downloads.push([sheet, format]);
   const render = (outlookOf?: Visit['outlookOf']) =>
-    renderPage(
-      { ...viewer, forms: declaredForms, onDownload, outlookOf },
-      { ...content, ...(member.refused && { status: 422 }) },
-    );
+    renderPage({ ...viewer, onDownload, outlookOf }, { ...content, ...(member.refused && { status: 422 }) });
   const isShown = page && !member.onForm && listDownloadParameters(member).length === 0;
   const pageResponse = isShown ? await renderWithOutlooks(viewer, render) : render();
   const download = downloads.at(-1);

@@ -12,6 +12,7 @@ import type { Format } from './downloads/download';
 import type { Sheet } from './downloads/sheet';
 import type { FirstValue } from './forms/first-values';
 import type { Guard } from './forms/guard';
+import type { FormPlace } from './forms/place';
 import type { Formatter } from './texts/formatter';
 import type { KeptCode } from './cookies/treasurers-code';
 
@@ -92,7 +93,7 @@ export interface Visit {
   /** What the form that led to this page did. */
   readonly done?: string | undefined;
   /** The declared forms by their mutations. */
-  readonly forms?: ReadonlyMap<string, Guard>;
+  readonly forms?: ReadonlyMap<string, Guard & FormPlace>;
   /** Is called during rendering with the values with which a form begins, for each guarded form. */
   readonly onForm?: (values: readonly FirstValue[]) => void;
   /** Is called during rendering for each form. See forms/outlooks.ts. */

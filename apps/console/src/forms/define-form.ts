@@ -4,6 +4,7 @@ import type { introspection_types } from '../api/schema';
 import type { MemberVisit } from '../visit';
 import type { Compared } from './changed-meanwhile';
 import type { Unguarded } from './guard';
+import type { FormPlace } from './place';
 import type { Ask } from './questions';
 
 export type { Ask };
@@ -20,7 +21,7 @@ export type Check = (form: FormData, visit: MemberVisit) => FormData | Refusal |
  * Checks and questions run in their order on every form for the mutation, so they must accept a form that lacks their
  * fields. They are declared on the server and not in the form, so they also run for a page from before an update.
  */
-interface FormRules {
+interface FormRules extends FormPlace {
   readonly checks: readonly Check[];
   readonly questions: readonly Ask[];
   /** Rewords a refusal of the API for this form. The details of `INVALID_INPUT` exist only in English. */

@@ -18,8 +18,9 @@ import { requireReturnedRows } from '../../parts/returns/rows';
 export const bulkPurchaseForms = [
   defineForm('absorbExcessCost', { unguarded: 'confirmsShown' }),
   defineForm('answerBidder', { unguarded: 'addsEntry' }),
-  defineForm('awardDirectly', { unguarded: 'confirmsShown' }),
+  defineForm('awardDirectly', { pathInAction: [], unguarded: 'confirmsShown' }),
   defineForm('buyAtKnownPrice', {
+    pathInAction: ['price'],
     unguarded: 'addsEntry',
     checks: [citeEarlierPaper, citingEarlierPaper('comparisonEvidence')],
     questions: [askAboutKnownPrice, askAboutSecondAction('BulkPurchase')],
@@ -30,6 +31,7 @@ export const bulkPurchaseForms = [
   defineForm('confirmPurchase', { unguarded: 'confirmsShown' }),
   defineForm('correctCommitment', { questions: [askAboutWaitingCorrection, showCorrection] }),
   defineForm('declareBaseline', {
+    pathInAction: [],
     unguarded: 'addsEntry',
     checks: [citeEarlierPaper],
     questions: [askAboutWaitingCorrection, askAboutBaseline, showCorrection],
@@ -44,7 +46,7 @@ export const bulkPurchaseForms = [
     questions: [showCorrection, askAboutEnclosedTotal],
   }),
   defineForm('inviteEnterprises', { unguarded: 'addsEntry', checks: [requireTicked('each.enterpriseIds.')] }),
-  defineForm('inviteSuppliers', { unguarded: 'addsEntry', checks: [requireTicked('supplierIds')] }),
+  defineForm('inviteSuppliers', { pathInAction: [], unguarded: 'addsEntry', checks: [requireTicked('supplierIds')] }),
   defineForm('leaveOutUnpaid', { unguarded: 'confirmsShown' }),
   defineForm('makeCommitment', {
     isOfferedWhileAllowed: true,
@@ -57,8 +59,9 @@ export const bulkPurchaseForms = [
   defineForm('openBulkPurchaseAgain', { unguarded: 'addsEntry' }),
   defineForm('recordBidDeadlineTold', { unguarded: 'takesStep', checks: [requireTicked('supplierIds')] }),
   defineForm('recordDelivery', { unguarded: 'addsEntry', questions: [showCorrection, askAboutFreeDelivery] }),
-  defineForm('recordHandOut', { questions: [showCorrection] }),
+  defineForm('recordHandOut', { pathInAction: ['hand-out'], questions: [showCorrection] }),
   defineForm('recordInvoice', {
+    pathInAction: [],
     unguarded: 'addsEntry',
     checks: [citeEarlierPaper, requireReturnedRows],
     questions: [
@@ -71,6 +74,7 @@ export const bulkPurchaseForms = [
   }),
   defineForm('recordLinksSent', { unguarded: 'takesStep' }),
   defineForm('recordOffer', {
+    pathInAction: [],
     unguarded: 'addsEntry',
     checks: [citeEarlierPaper],
     questions: [askAboutOffer, showCorrection],

@@ -27,15 +27,17 @@ export const campaignForms = [
   }),
   defineForm('openCampaign', { unguarded: 'addsEntry', questions: [askAboutSecondAction('Campaign')] }),
   defineForm('proposeCampaignBudget', {
+    pathInAction: [],
     checks: [citeEarlierPaper, noteRenamedLines],
     reword,
     questions: [askAboutBudgetLines, showCorrection],
   }),
   defineForm('recordCampaignCost', {
+    pathInAction: [],
     unguarded: 'addsEntry',
     checks: [citeEarlierPaper],
     questions: [askAboutWaitingCorrection, askAboutSecondCost, askAboutYear('incurredAt'), showCorrection],
   }),
-  defineForm('reportCampaignSales', { questions: [showCorrection] }),
+  defineForm('reportCampaignSales', { pathInAction: [], questions: [showCorrection] }),
   defineForm('voidCampaignCost', { unguarded: 'takesStep' }),
 ];

@@ -32,7 +32,7 @@ export const jointSaleForms = [
     questions: [askAboutSecondAction('JointSale'), askAboutKnownBuyer, askAboutTaxNote('terms.')],
   }),
   defineForm('promiseToSell', { questions: [askAboutWaitingCorrection, askAboutPromise, showCorrection] }),
-  defineForm('proposeSaleContract', { unguarded: 'confirmsShown' }),
+  defineForm('proposeSaleContract', { pathInAction: [], unguarded: 'confirmsShown' }),
   defineForm('recordSaleCost', {
     questions: [askAboutWaitingCorrection, askAboutSecondCost, askAboutYear('incurredAt'), showCorrection],
   }),
@@ -42,6 +42,7 @@ export const jointSaleForms = [
     questions: [askAboutYear('weighedAt')],
   }),
   defineForm('recordSaleDelivery', {
+    pathInAction: [],
     unguarded: 'addsEntry',
     questions: [
       askAboutWaitingCorrection,

@@ -58,9 +58,10 @@ export const moneyForms = [
   }),
   defineForm('openDispute', { unguarded: 'addsEntry' }),
   defineForm('proposeCharges', { unguarded: 'addsEntry', checks: [requireTicked('memberIds')] }),
-  defineForm('proposeDisputeOutcome', { unguarded: 'addsEntry' }),
+  defineForm('proposeDisputeOutcome', { pathInAction: [], unguarded: 'addsEntry' }),
   defineForm('proposeDues', { unguarded: 'confirmsShown' }),
   defineForm('proposeOpeningList', { unguarded: 'confirmsShown', checks: [requireShown] }),
+  defineForm('proposePaymentAccount', { path: ['money', 'details'] }),
   defineForm('reopenYear', { unguarded: 'takesStep' }),
   defineForm('replaceMemberInvoice', { unguarded: 'takesStep' }),
   defineForm('reportPayment', {

@@ -48,6 +48,7 @@ export const orderRoundForms = [
   defineForm('recordRoundExtra', { unguarded: 'addsEntry', questions: [showCorrection] }),
   defineForm('recordRoundHandOut', { checks: [requireQuantity], questions: [showCorrection] }),
   defineForm('recordRoundInvoice', {
+    pathInAction: ['invoice'],
     unguarded: 'addsEntry',
     checks: [
       citeEarlierPaper,

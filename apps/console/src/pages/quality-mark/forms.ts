@@ -5,7 +5,7 @@ import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 export const qualityMarkForms = [
   defineForm('callOffQualityMark', { unguarded: 'takesStep' }),
   defineForm('changeMarkCriteria', { checks: [citeEarlierPaper] }),
-  defineForm('recordMarkAudit', { unguarded: 'addsEntry', checks: [citeEarlierPaper] }),
+  defineForm('recordMarkAudit', { pathInAction: [], unguarded: 'addsEntry', checks: [citeEarlierPaper] }),
   defineForm('setUpQualityMark', { unguarded: 'addsEntry' }),
   defineForm('withdrawMarkLicence', { unguarded: 'takesStep' }),
 ];
