@@ -122,7 +122,7 @@ export class Sales {
     const sale = this.toSale(basis, goods, line);
     if (!sale)
       throw line.refuse('PRICE_UNIT_UNFIT', column, { per: basis.replace('KILOGRAM', 'kg'), unit: goods.unit });
-    return casePrice ? withCasePrice(line, sale, price, casePrice, this.isPreview) : sale;
+    return casePrice ? withCasePrice({ line, listedSale: sale, price, casePrice, isPreview: this.isPreview }) : sale;
   }
 
   private isCaseColumn(column: number): boolean {
