@@ -37,7 +37,13 @@ export async function readQuarters(viewer: Viewer, clusterId: string, models: Re
   });
 }
 
-/** Those who see totals get what was saved in the quarter, as in their reports. The agency gets what was recorded. */
+/**
+ * Those who see totals get the quarter's savings as they are known today, as in their reports. Others, such as the
+ * agency, get what was entered during the quarter. That figure never changes, so asking twice reveals no correction.
+ *
+ * For example, a saving of 100 in March is corrected to 80 in May. An officer then sees 80 in the first quarter. For
+ * the agency, 100 count in the first quarter and -20 in the second. A sum that would expose a member is null.
+ */
 export async function findSaved(viewer: Viewer, quarter: Quarter, models: ReadModels): Promise<Money | null> {
   const { currency } = await requireAssociation(models);
   if (viewer.seesTotals) return addUpResults(quarter.lines, currency).saved;

@@ -17,6 +17,11 @@ function sumUnpaidCredits({ saleId }: Sale, account: AccountState | undefined): 
   return sumBy(items, ({ minor, open }) => (minor < 0 ? Math.abs(open) : 0));
 }
 
+/**
+ * For example, a member was credited 1,000, of which 300 were an advance. After the reversal, its share less costs is
+ * 200. It keeps the advance, which is higher, so 700 are uncovered. If 600 of the 1,000 were paid out, only the unpaid
+ * 400 are taken back.
+ */
 function listLoweredShares(sale: Sale, { association }: Command<unknown>, known: AssociationLookups) {
   const shares = listShares(sale);
   const toStream = (id: EnterpriseId) => accountStream(association, id, bookOf(sale.saleId));
@@ -24,7 +29,8 @@ function listLoweredShares(sale: Sale, { association }: Command<unknown>, known:
   const accounts = lookUpFurther<AccountState>(known, streams);
   return shares.map((share) => {
     const { advances, inAll } = creditedTo(sale, share.enterpriseId);
-    const uncovered = inAll.minor - Math.max(advances.minor, share.proceeds.minor - share.costs.minor);
+    const covered = Math.max(advances.minor, share.proceeds.minor - share.costs.minor);
+    const uncovered = inAll.minor - covered;
     const unpaid = sumUnpaidCredits(sale, accounts[`accountOf_${share.enterpriseId}`]?.state);
     const takenBack = Math.min(uncovered, unpaid);
     const amount = money(takenBack > 0 ? -takenBack : 0, sale.currency);

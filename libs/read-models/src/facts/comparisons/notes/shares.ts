@@ -1,4 +1,6 @@
-// Notes members' parts in sales, in recorded actions and in runs of dues.
+// Notes members' parts in sales, in recorded actions and in runs of dues, for the auditor's comparisons.
+// A note changes only the fields that it has. The others keep their values from earlier notes with the same id. So
+// `{ id, billed: 500 }` and then `{ id, isWithdrawn: true }` are read as a withdrawn part that was billed 500.
 import { associationBook, creditedTo, findCountedVersion } from '@jointly/domain';
 import type { Batches, BatchEvent, RecordedAction, Sale } from '@jointly/domain';
 import { latest, type EnterpriseId } from '@jointly/kernel';
@@ -11,6 +13,7 @@ export function noteProceeds(sale: Sale, enterprise: EnterpriseId): Note<Supply>
   const times = [...sale.deliveries.values()]
     .filter(({ enterpriseId }) => enterpriseId === enterprise)
     .map(({ weighedAt }) => weighedAt);
+  // Without a delivery, the member has no price to compare. This clears the lines of an earlier share.
   if (times.length === 0) return [{ id: enterprise, lines: [] }];
   const lines = [{ quantity: Number(share.quantity.value), unit: share.quantity.unit, minor: inAll.minor }];
   const amounts = { worth: inAll.minor, billed: inAll.minor };
@@ -22,6 +25,7 @@ const recordKinds = { PURCHASE: 'GOODS', SALE: 'SALE', CAMPAIGN: 'STAND', MACHIN
 export function noteRecordPart(record: RecordedAction, enterprise: EnterpriseId): Note<Supply>[] {
   const { current } = record;
   const part = current?.parts.find(({ enterpriseId }) => enterpriseId === enterprise);
+  // The record was withdrawn, or a correction left the member out.
   if (!current || !part) return [{ id: enterprise, isWithdrawn: true }];
   const kind = recordKinds[current.kind];
   const { minor } = part.amount;
@@ -30,7 +34,7 @@ export function noteRecordPart(record: RecordedAction, enterprise: EnterpriseId)
   const lines = [{ quantity, unit: current.unit, minor }];
   const amounts = { worth: minor, billed: minor, isOpen: minor === 0 && part.subsidy.minor === 0 };
   const note = { id: enterprise, enterprise, at: current.happenedAt, ...amounts, lines, isWithdrawn: false };
-  // A split's part is compared once it has counted. A confirmation that lapses later does not withdraw it.
+  // Only a part with a `kind` is compared. A split's part gets it once it counts, and keeps it if a confirmation lapses.
   return [findCountedVersion(record)?.parts.includes(part) ? { ...note, kind } : note];
 }
 
@@ -45,12 +49,12 @@ export function noteDues(event: BatchEvent, { batches }: Batches): Note<DuesRun>
   const dues = lines.flatMap(({ kind, party, amount }) =>
     kind === chargedKind && party ? [{ ...party, ...amount }] : [],
   );
-  const standing = {
+  const stillCharged = {
     chargedIds: dues.map((member) => member.id),
     joiningFeeIds: lines.filter(({ kind }) => kind === 'JOINING_FEE').map(({ itemId }) => itemId),
   };
-  // A correction of the whole run changes its rates. One for a single member does not.
-  if (event.type === 'BatchReversed' && !event.data.replacements) return [{ id, ...standing }];
+  // A correction of the whole run changes its rates. One for a single member keeps what was `asked` before.
+  if (event.type === 'BatchReversed' && !event.data.replacements) return [{ id, ...stillCharged }];
   const asked = Object.fromEntries(dues.map((member) => [member.id, member.minor]));
-  return [{ id, book, title, isLevy, at, ...batch.period, ...standing, asked }];
+  return [{ id, book, title, isLevy, at, ...batch.period, ...stillCharged, asked }];
 }
