@@ -6,7 +6,7 @@ import { money, parseStreamId, type Aggregate, type RecordedEvent } from '@joint
 import type { AccountEvent } from '../accounts/events';
 import { postTransfer } from '../accounts/settlement/postings';
 import type { Posting } from '../accounts/state/account';
-import { withoutFacts } from '../framework/fact-table';
+import { allWithoutFacts } from '../framework/fact-table';
 import type { Kind } from '../framework/kind';
 import { defineProcessManager, type Reaction } from '../framework/process-manager';
 import { billingDetails, BillingDetailsSet } from './billing-details';
@@ -78,26 +78,21 @@ function bookTaxOfDecision({ action, itemId, memberInvoice }: Static<typeof Deci
   return postTransfer({ itemId: `${itemId}_tax`, action, amount, against: 'loss', to: 'tax' });
 }
 
+const events = [
+  InvoicesNumbered,
+  MemberInvoiceReplaced,
+  SaleInvoiceReplaced,
+  DecisionInvoiced,
+  DuesInvoiced,
+  BillingDetailsSet,
+];
+
 export const invoiceKind: Kind = {
   refusals: ['Members’ invoices', invoiceRefusals],
   aggregates: [invoiceNumbers, billingDetails],
   topic: 'MONEY',
-  events: [
-    InvoicesNumbered,
-    MemberInvoiceReplaced,
-    SaleInvoiceReplaced,
-    DecisionInvoiced,
-    DuesInvoiced,
-    BillingDetailsSet,
-  ],
-  facts: withoutFacts(
-    'InvoicesNumbered',
-    'MemberInvoiceReplaced',
-    'SaleInvoiceReplaced',
-    'DecisionInvoiced',
-    'DuesInvoiced',
-    'BillingDetailsSet',
-  ),
+  events,
+  facts: allWithoutFacts(events),
   process: defineProcessManager<AccountEvent | InvoiceBookEvent>(
     'invoice-numbers',
     {

@@ -3,6 +3,5 @@ export { AgreeOnSharing } from './agreeing';
 export * from './counting';
 export * from './distributing';
 export * from './events';
-export * from './facts';
 export { sharingOutProcess } from './settlement';
 export { defaultTerms, type SharingOutState } from './state';

@@ -5,8 +5,7 @@ import { forInertEvents } from '../../framework/collect';
 import { noFacts, withoutFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { baselineClass } from '../../joint-action/baseline';
-import type { AgreementEvent } from './agreement/events';
-import { versionIdOf, type AgreementState } from './agreement/state';
+import { versionIdOf } from './agreement/state';
 import { roundEvents, type RoundData, type RoundEvent } from './events';
 import { listTakenQuantities } from './rules/quantities';
 import { isInOrder, listTakerBaskets, type Basket, type Round, type RoundState } from './state';
@@ -137,23 +136,3 @@ export const roundFacts: FactTable<RoundState, RoundEvent> = {
   ),
   ...forInertEvents(roundEvents, noFacts),
 };
-
-export const agreementFacts: FactTable<AgreementState, AgreementEvent> = withoutFacts(
-  'SupplyTermsProposed',
-  'SupplyTermsApproved',
-  'SupplyTermsRejected',
-  'SupplyTermsLapsed',
-  'SupplyAgreementEnded',
-  'SupplierInterestStated',
-  'SupplierInterestEnded',
-  'RoundOrderCounted',
-  'PriceAloneCorrected',
-  'RoundRhythmSet',
-  'RoundRhythmStopped',
-  'RoundDateSkipped',
-  'RoundDateRestored',
-  'RoundFellDue',
-  'DueRoundNumbered',
-  'DueRoundDropped',
-  'TextEdited',
-);

@@ -1,32 +1,34 @@
 // All that the rest of the system needs to know about price lists, supply agreements and order rounds.
-import { noFacts } from '../../framework/fact-table';
-import { defineKind } from '../../framework/kind';
+import { allWithoutFacts } from '../../framework/fact-table';
+import { defineKind, type Kind } from '../../framework/kind';
 import { orderRound } from './aggregate';
 import { supplyAgreement } from './agreement/commands';
 import * as agreementEvents from './agreement/events';
 import { roundEvents } from './events';
-import { agreementFacts, roundFacts } from './facts';
+import { roundFacts } from './facts';
 import { roundResults } from './results';
 import { ListedPriceAloneCorrected } from './price-list/corrected-price';
-import { ArticlesListed, priceList, type PriceListEvent, type PriceListState } from './price-list/price-list';
+import { ArticlesListed, priceList } from './price-list/price-list';
 import { agreementProposals, roundProposals } from './proposals';
 import { roundRefusals } from './refusals';
 import { roundSettlementProcess } from './settlement';
 
-export const orderRoundKinds = [
-  defineKind<PriceListState, PriceListEvent>({
+const priceListEvents = [ArticlesListed, ListedPriceAloneCorrected];
+
+export const orderRoundKinds: Kind[] = [
+  {
     aggregates: [priceList],
     topic: 'BUYING',
-    events: [ArticlesListed, ListedPriceAloneCorrected],
-    facts: { ArticlesListed: noFacts, ListedPriceAloneCorrected: noFacts },
-  }),
-  defineKind({
+    events: priceListEvents,
+    facts: allWithoutFacts(priceListEvents),
+  },
+  {
     aggregates: [supplyAgreement],
     topic: 'BUYING',
     events: agreementEvents,
-    facts: agreementFacts,
+    facts: allWithoutFacts(agreementEvents),
     proposals: agreementProposals,
-  }),
+  },
   defineKind({
     refusals: ['Price lists, supply agreements and order rounds', roundRefusals],
     aggregates: [orderRound],
