@@ -69,6 +69,11 @@ test('An entry that awaits a second person’s approval can be corrected, replac
     expect(await text(coordinator)).toContain('withdrew an entry before it took effect');
   });
 
+  await step('can be entered again from the list of decided requests', async () => {
+    await coordinator.goto(at('tasks/done'));
+    expect(await coordinator.locator(`a[href*="purchases/${purchaseId}?again="]`).count()).toBeGreaterThan(0);
+  });
+
   await step('leads to no form for a new record, if it corrects an approved one', async () => {
     const declared = await by.coordinator.does('declareHireBaseline', { assetId, ...hireRate }, proposals);
     await by.verifier.does('decide', verdict(declared));
