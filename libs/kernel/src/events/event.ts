@@ -129,7 +129,7 @@ type Defined<D> =
     : never;
 
 /** Marks a definition from `defineInertEvent`. Its events have the mark only in their type. */
-export interface Inert {
+interface Inert {
   readonly isInert: true;
 }
 
