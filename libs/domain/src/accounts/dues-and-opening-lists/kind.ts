@@ -1,8 +1,7 @@
 // What the catalogue needs to know about dues and opening lists. They are no joint actions, and give no facts.
 import type { Aggregate } from '@jointly/kernel';
-import { noFacts } from '../../framework/fact-table';
+import { allWithoutFacts } from '../../framework/fact-table';
 import type { Kind } from '../../framework/kind';
-import { collectEvents } from '../../framework/collect';
 import { ProposeCharges } from './charges';
 import { CorrectBatch, EditBatchTitle } from './correcting';
 import { ApproveBatch, RejectBatch } from './deciding';
@@ -35,8 +34,9 @@ const batches: Aggregate<Batches, BatchEvent> = {
 export const batchKind: Kind = {
   refusals: ['Dues and opening lists', batchRefusals],
   aggregates: [batches],
+  topic: 'MONEY',
   events: batchEvents,
-  facts: Object.fromEntries(collectEvents(batchEvents).map(({ type }) => [type, noFacts])),
+  facts: allWithoutFacts(batchEvents),
   proposals: batchProposals,
   process: batchSettlementProcess,
 };
