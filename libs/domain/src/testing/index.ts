@@ -14,6 +14,7 @@ export * from './sale-story';
 export * from './specification';
 export * from './story';
 export * from './world';
+export * from './aggregate-of';
 export * from './approvals';
 export * from './good-record';
 export * from './record-story';

@@ -2,12 +2,13 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import { commandId, deadlineEventId, EventRegistry, inputRefusals, instant } from '@jointly/kernel';
 import { ifSet, nextDue, parseStreamId, systemActor } from '@jointly/kernel';
-import type { AnyAggregate, AnyCommandDefinition, AssociationId, Command, CommandDefinition } from '@jointly/kernel';
+import type { AnyCommandDefinition, AssociationId, Command, CommandDefinition } from '@jointly/kernel';
 import type { DomainEvent, EventMetadata, Instant, JsonObject, JsonValue, KeyedHash, NewFact } from '@jointly/kernel';
 import type { PersonId, RecordedEvent, Refusal, StreamId, StreamState } from '@jointly/kernel';
-import { allAggregates, allCommands, allEvents } from '../catalogue/catalogue';
+import { allCommands, allEvents } from '../catalogue/catalogue';
 import { calculateEndOfPause } from '../catalogue/closed';
 import { translateToFacts } from '../catalogue/facts';
+import { aggregateOf } from './aggregate-of';
 import { givenCommand } from './given-commands';
 import { decideOn } from './deciding';
 import { printGolden } from './golden';
@@ -291,11 +292,4 @@ export function happened<E extends DomainEvent>(
       ...metadata,
     },
   } as RecordedEvent<E>;
-}
-
-export function aggregateOf(stream: StreamId): AnyAggregate {
-  const { category } = parseStreamId(stream);
-  const aggregate = allAggregates.find((candidate) => candidate.category === category);
-  if (!aggregate) throw new Error(`No aggregate folds ${stream}.`);
-  return aggregate;
 }
