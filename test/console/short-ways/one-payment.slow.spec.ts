@@ -8,7 +8,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { flour, recordRows } from '../../support/scenes/flour';
 import { found } from '../../support/scenes/village';
-import { describeInBrowser, flawsOf, openPhoneLike } from '../browser/browser';
+import { describeInBrowser, flawsOf, lookAt, openPhoneLike } from '../browser/browser';
 import { confirmColumns, paper, send, signIn } from '../driver';
 import type { HttpPage } from '../driver/http-page';
 import { approvePayments } from './payments';
@@ -162,6 +162,9 @@ describeInBrowser('A member with several bills', () => {
       expect(await read(phone)).toContain('311.00 EUR has arrived');
       expect(await read(await open(member, '/tasks'))).not.toMatch(/Pay \d/);
       expect(await countTasks()).toBe('');
+      const [partPayer] = await signIn(server, village, [members[1]!.by]);
+      const icon = await lookAt(await open(partPayer), (shown) => shown.locator('.payment .notice svg').boundingBox());
+      expect(icon?.width).toBeLessThan(30);
       await approvePayments(await open(coordinator, '/tasks'));
     });
 

@@ -90,7 +90,7 @@ export const parts = `
 
 /* Label and value, with an optional total */
 .payment { display: grid; grid-template-columns: minmax(0, 1fr); gap: .5rem; margin-block-start: -.75rem }
-.payment svg { display: block; inline-size: 12rem; margin-inline: auto; shape-rendering: crispEdges }
+.payment details svg { display: block; inline-size: 12rem; margin-inline: auto; shape-rendering: crispEdges }
 .to-copy { display: flex; justify-content: space-between; align-items: center; gap: .5rem; word-break: break-word }
 .to-copy small + b { display: block; font-size: .9375rem }
 .to-copy button { flex: none; padding-inline: .25rem }
