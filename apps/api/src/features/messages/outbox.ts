@@ -87,6 +87,8 @@ export class Outbox {
   /** Lists the associations that have new events, or in which a message can be due by now. */
   async listDue(head: Position): Promise<AssociationId[]> {
     this.times = await this.schedule.at(head);
+    // An erased association is never searched again.
+    for (const id of this.retrying) if (!this.times.has(id)) this.retrying.delete(id);
     const now = this.parts.installation.models.clock.now();
     return [...this.times].filter(([, { at = now }]) => at <= now).map(([id]) => id);
   }
