@@ -180,6 +180,14 @@ test('An association starts anew from its archive, with the same members, balanc
         'Total Repairs owes =Loom; "A", B 1000',
         'Total Repairs owes =Loom; "A", B 2000',
       ]);
+    await page.goto(`${server.url}/anew/recorded`);
+    await page
+      .getByRole('link', { name: /Unconfirmed debts/ })
+      .first()
+      .click();
+    const shown = await page.getByRole('main').innerText();
+    expect(shown).toContain('Only debts, which count in no result');
+    expect(shown).not.toContain('participation counts');
     const text = lists['debts-between-members.csv'];
     expect(await anew.by.coordinator.does('importPastActions', { text }, proposals)).toMatchObject({ proposals: [] });
   });

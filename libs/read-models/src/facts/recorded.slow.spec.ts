@@ -70,6 +70,13 @@ function lowerBill(story: RecordStory, reason: string): RecordStory {
   return story;
 }
 
+it('A record of debts alone counts for no more than a withdrawn one, even if it was a purchase before', async () => {
+  const debts = { isDebtOnly: true, priceAlone: undefined, paidBy: [{ enterpriseId: first, amount: etb(510) }] };
+  const nothing = await figuresOf(withdraw(new RecordStory().records()));
+  expect(await figuresOf(new RecordStory().records(debts))).toEqual(nothing);
+  expect(await figuresOf(new RecordStory().records().corrects(debts))).toEqual(nothing);
+});
+
 describe.each(['OUTSIDE', 'BILLED'] as const)('A record with the settlement %s', (settlement) => {
   it.each([
     ['a purchase', { tax: etb(51) }, 'BULK_PURCHASE', { saved: 150, usedUp: 561 }],

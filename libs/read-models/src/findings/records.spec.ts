@@ -22,6 +22,18 @@ describe('Among recorded actions, the findings show', () => {
     expect(await foundBy('SPLIT_PURCHASES', withdraw(story))).toEqual([]);
   });
 
+  it('no purchase in debts that were carried over', async () => {
+    const debts = {
+      isDebtOnly: true,
+      priceAlone: undefined,
+      paidBy: [{ enterpriseId: memberId(1), amount: etb(510) }],
+    };
+    const story = withLimit(1_000);
+    for (const title of ['Earlier debts 1', 'Earlier debts 2']) story.records({ ...debts, title });
+    const aboveLimit = withLimit(500).records(debts);
+    expect([await foundBy('SPLIT_PURCHASES', story), await foundBy('UNUSUAL_RECORDS', aboveLimit)]).toEqual([[], []]);
+  });
+
   it('a purchase that is split into a record and an award', async () => {
     const story = withLimit(100_000);
     awarded(story.records({ title: 'Niger seed', amount: etb(5_000), ...daysAgo(story, 3) }));

@@ -13,7 +13,7 @@ import type { MemberVisit } from '../../visit';
 import { nameSettlement } from './figures';
 
 const recordFields = `
-  id kind splitBy title phase happenedAt reference partyName unit settlement isRepaid currency
+  id kind splitBy title phase happenedAt reference partyName unit settlement isRepaid isDebtOnly currency
   supplier { name } partyMember { name } resultsByMember { enterprise { id } participants { k } }
   paidBy { enterprise { id name } amount { ...MoneyFields } }
   memberDebts { debtor { id name } repaid { ...MoneyFields } offset { ...MoneyFields } open { ...MoneyFields } }

@@ -29,12 +29,15 @@ function namePayers({ format }: Visit, version: Version): string | undefined {
   return names?.length ? format.list(names) : undefined;
 }
 
-type Settled = Pick<Version, 'settlement' | 'isRepaid'> & { readonly payingMembers: readonly unknown[] | null };
+type Settled = Pick<Version, 'settlement' | 'isRepaid' | 'isDebtOnly'> & {
+  readonly payingMembers: readonly unknown[] | null;
+};
 
 export const isRepaidToPayer = ({ settlement, payingMembers, isRepaid }: Settled): boolean =>
   settlement === 'OUTSIDE' && !isRepaid && Boolean(payingMembers?.length);
 
 export function nameSettlement({ t }: Visit, version: Settled): string {
+  if (version.isDebtOnly) return t('change.field.isDebtOnly');
   if (version.isRepaid) return t('change.field.isRepaid');
   return isRepaidToPayer(version) ? t('code.REPAID_TO_PAYER') : t(`recorded.page.settlement.${version.settlement}`);
 }

@@ -13,7 +13,7 @@ const versionFields = `
   costs { ...MoneyFields } tax { ...MoneyFields } grant { ...MoneyFields } total { ...MoneyFields }
   saved { ...MoneyFields } priceAlone { amount currency } evidence { path } comparisonEvidence { path }
   purchaseFee commission { ...MoneyFields }
-  isRepaid payingMembers { id name } paidBy { enterprise { id } amount { ...MoneyFields } }
+  isRepaid isDebtOnly payingMembers { id name } paidBy { enterprise { id } amount { ...MoneyFields } }
   rows { enterprise { id } usedAt quantity }
   parts {
     enterprise { id name } quantity answer objection objectionEndsAt hasConfirmedDebt

@@ -74,7 +74,7 @@ export function Saving({ record, entered }: RecordProps & { readonly entered: Sh
   const visit = useMemberVisit();
   const { t } = visit;
   const { kind, phase, proof, isHard, results, settlement } = record;
-  if (phase === 'REJECTED' || phase === 'WITHDRAWN') return null;
+  if (phase === 'REJECTED' || phase === 'WITHDRAWN' || record.isDebtOnly) return null;
   const takesPapers = proof === 'LACKS_PAPERS' && mayRecord(visit) && record.proposals.length === 0;
   const exactProof = proof === 'LACKS_PAPERS' ? findMissingProof(visit, record) : proof;
   const reason =

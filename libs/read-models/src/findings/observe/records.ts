@@ -64,7 +64,7 @@ function describeRecord(version: RecordVersion, earlier: PastAction | undefined,
     happenedAt,
     value,
     papers,
-    bought: version.kind === 'SALE' ? undefined : bought,
+    bought: version.kind === 'SALE' || version.isDebtOnly ? undefined : bought,
     ...(hasSealedGoods && { hasSealedGoods }),
   };
 }
