@@ -8,6 +8,7 @@ import { freePort } from '../../support/harness/free-port';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { contractCocoa, openCocoa } from '../../support/scenes/cocoa';
+import { flour } from '../../support/scenes/flour';
 import { agreed, billed, opened } from '../../support/scenes/mill';
 import { birr, evidence, found, giveRole, kg, opening } from '../../support/scenes/village';
 import { pressInService, slot } from '../../support/scenes/workshop';
@@ -35,6 +36,7 @@ test('An association closes, nobody becomes late meanwhile, and it is reopened',
   await debtor.by.does('setBasket', { roundId, enterpriseId, lines: [{ article: 'S1', quantity: '100' }] });
   await billed(village, roundId);
   const { purchaseId } = await by.coordinator.does('openBulkPurchase', opening(village), 'purchaseId');
+  await by.coordinator.doesApproved('recordJointAction', flour(village));
 
   const loadBill = async () =>
     (await debtor.by.ask('{ myObligations { id standing dueAt lapsedAt } }')).myObligations[0];
@@ -89,6 +91,20 @@ test('An association closes, nobody becomes late meanwhile, and it is reopened',
     expect(await loadObstacles()).toEqual(['BOOKINGS', 'DELIVERIES']);
     await by.coordinator.does('scheduleMaintenance', { assetId, title: 'Closing', ...slot(20, '08:00', '18:00') });
     await by.coordinator.doesApproved('cancelJointSale', { saleId, reason: 'We close.' });
+    await eventually(loadObstacles, (obstacles) => obstacles.length === 0);
+  });
+
+  await step('A reported payment prevents it, since its bill would count as unpaid', async () => {
+    const itemId = bill.id;
+    await debtor.by.does('reportPayment', {
+      itemId,
+      amount: birr(10),
+      paidAt: '2026-01-05T08:00:00Z',
+      through: 'CASH',
+    });
+    await caughtUp(server);
+    expect(await loadObstacles()).toEqual(['ENTRIES']);
+    await debtor.by.does('withdrawPaymentNotice', { itemId });
     await eventually(loadObstacles, (obstacles) => obstacles.length === 0);
   });
 
@@ -164,6 +180,10 @@ test('An association closes, nobody becomes late meanwhile, and it is reopened',
     await by.coordinator.doesApproved('reopenAssociation', {});
     await moveClock(server, '2026-07-05T08:00:00Z');
     expect(await loadBill()).toEqual({ ...bill, dueAt: '2026-07-09T08:00:00.000Z' });
+    const { recordedActions } = await debtor.by.ask(
+      '{ recordedActions(first: 1) { nodes { parts { objectionEndsAt } } } }',
+    );
+    expect(recordedActions.nodes).toEqual([{ parts: [{ objectionEndsAt: '2026-07-09T08:00:00.000Z' }] }]);
     expect(await loadStatus()).not.toBe(status);
     expect(await loadReliability()).toMatchObject({ overdue: 0, commitments: { n: 0 } });
     await verifyQuarter();

@@ -17,7 +17,7 @@ import {
   orThrow,
   type Policy,
 } from '@jointly/kernel';
-import { allowForClosures } from '../party-states/association/closures';
+import { extendUnlessOver } from '../party-states/association/closures';
 import { findItem } from '../accounts/state/account';
 import { isOnHold } from '../accounts/state/disputed-bills';
 import { billsNamedBy } from '../accounts/state/increases';
@@ -125,7 +125,7 @@ const lineExists: Rule = ({ data: { line, lineId, side } }, _state, known) => {
 
 const isRecent: Rule = ({ data: { line }, now }, _state, { association }) => {
   const usualEnd = later(orThrow(line, 'the disputed line').dueAt, timeToDispute);
-  const until = allowForClosures(usualEnd, requireExisting(association.state).closures);
+  const until = extendUnlessOver(usualEnd, requireExisting(association.state).closures);
   if (now <= until) return undefined;
   return refusal('DISPUTE_TOO_LATE', { until: lastLocalDay(until, requireExisting(association.state).timeZone) });
 };

@@ -2,7 +2,7 @@
 // can be recorded. A booking would count as missed, for example. Only the read models know all of these things.
 import type { Static } from '@sinclair/typebox';
 import { compact, mapAsync } from 'es-toolkit';
-import { refusal } from '@jointly/domain';
+import { isLapsedNotice, refusal } from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
 import type { ReadModels } from '@jointly/installation';
 import { enumSchema, type AnyCommandDefinition, type JsonObject } from '@jointly/kernel';
@@ -34,6 +34,14 @@ async function hasOpenDisputes(models: ReadModels): Promise<boolean> {
   return waiting.length + inMediation.length > 0;
 }
 
+/** A payment that a member has reported waits too. Its notice would lapse, and the member would count as late. */
+async function hasWaitingEntries(models: ReadModels): Promise<boolean> {
+  const entered = await models.accounts.items({ first: 1 }, { book: null, status: 'ENTERED' });
+  if (entered.entries.length > 0) return true;
+  const { entries: bills } = await models.accounts.items(wholeList, { book: null, open: true, isReportedPaid: true });
+  return bills.some(({ paymentNotice }) => paymentNotice && !isLapsedNotice(paymentNotice, models.clock.now()));
+}
+
 async function awaitsDeliveries(models: ReadModels): Promise<boolean> {
   const { entries } = await models.jointSales.sales(wholeList);
   const underContract = entries.filter(({ phase }) => phase === 'CONTRACTED' || phase === 'COLLECTING');
@@ -43,7 +51,7 @@ async function awaitsDeliveries(models: ReadModels): Promise<boolean> {
 
 export const obstacleSchema = enumSchema('ClosingObstacle', 'What has to be done before an association can close.', {
   DISPUTES: 'Have the open disputes decided or withdrawn.',
-  ENTRIES: 'Have the payments and other entries that wait approved or rejected.',
+  ENTRIES: 'Check the reported payments, and have waiting entries decided.',
   BOOKINGS: 'Have the equipment returned, and its bookings cancelled.',
   DELIVERIES: 'Finish or cancel the sales to which members still have to deliver.',
   CREDIT: 'Pay out the members’ credit, or download an archive that has it.',
@@ -54,11 +62,10 @@ export const closingObstacles = defineQuery({
   waitsFor: [accounts, disputes, sharedAssets, jointSales],
   latest: true,
   async answer(_viewer, _args: object, models): Promise<Obstacle[]> {
-    const waiting = await models.accounts.items({ first: 1 }, { book: null, status: 'ENTERED' });
     const booked = await models.bookings.bookings({ first: 1 }, { statuses: ['CONFIRMED', 'IN_USE'] });
     return compact<Obstacle | false>([
       (await hasOpenDisputes(models)) && 'DISPUTES',
-      waiting.entries.length > 0 && 'ENTRIES',
+      (await hasWaitingEntries(models)) && 'ENTRIES',
       booked.entries.length > 0 && 'BOOKINGS',
       (await awaitsDeliveries(models)) && 'DELIVERIES',
       (await hasCreditOutsideArchive(models)) && 'CREDIT',

@@ -1,7 +1,8 @@
 import { ID } from '@nestjs/graphql';
 import { mapAsync } from 'es-toolkit';
-import { recordStatementFields } from '@jointly/domain';
+import { findEndOfObjection, recordStatementFields } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
+import { ifSet } from '@jointly/kernel';
 import {
   directory,
   listConcerned,
@@ -18,6 +19,7 @@ import { connectionType, type Connection } from '../../core/graphql/types/connec
 import { pageRequest, pageToConnection, withNodes } from '../../core/lists/paging';
 import { matchingPage } from '../../core/lists/search';
 import { filterAsync } from '../../core/queries/filter-async';
+import { loadLeaving } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
 import { visiblePart } from '../../core/rights/visibility';
 import { showSplit } from './split/visibility';
@@ -43,13 +45,24 @@ const hidePayers = <Version extends Pick<RecordedActionDocument, 'parts' | 'paid
     ? version
     : { ...version, paidBy: undefined, payingMemberIds: undefined };
 
+async function withTimeToObject(record: RecordedActionDocument, models: ReadModels): Promise<RecordedActionDocument> {
+  const { closures } = await loadLeaving(models);
+  if (!closures) return record;
+  const parts = record.parts.map((part) => ({
+    ...part,
+    ...ifSet({ objectionEndsAt: findEndOfObjection(part, closures) }),
+  }));
+  return { ...record, parts };
+}
+
 /** The records without the fields that the viewer may not see. */
 const visibleTo = (
   person: Viewer,
   records: readonly RecordedActionDocument[],
   models: ReadModels,
 ): Promise<RecordedActionDocument[]> =>
-  mapAsync(records, async (record) => {
+  mapAsync(records, async (stored) => {
+    const record = await withTimeToObject(stored, models);
     const viewer = await person.within(record.id);
     const visibility = { own: await person.ownEnterprises(), all: viewer.seesMembers, totals: viewer.seesTotals };
     const visible = visiblePart(visibility, recordedActionShape, record);

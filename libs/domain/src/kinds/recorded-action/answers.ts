@@ -3,10 +3,12 @@
 // it with others.
 import { isEqual, omit } from 'es-toolkit';
 import { accept, daysAfter, Decimal, inputRefusal, recordAs, type EnterpriseId, type Instant } from '@jointly/kernel';
-import { isWithinMandate } from '../../authority';
+import { isWithinMandate, type AssociationLookups } from '../../authority';
+import { requireExisting } from '../../framework/existing';
 import type { ByEnterprise } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { objectionSchema } from '../../framework/schemas';
+import { extendUnlessOver, type Closure } from '../../party-states/association/closures';
 import { actsFor, noEnterprise } from '../../party-states/enterprise/state';
 import type { RecordPart } from './events';
 import { listAskedMembers } from './member-debts';
@@ -35,9 +37,14 @@ function calculateCommitment({ enterpriseId }: ByEnterprise, { current }: Record
   return new Decimal(isAsked ? describeBurden(current, part).cost : 0);
 }
 
-const mayStillObject: RecordRule<ByEnterprise> = ({ current }, { data, now }) => {
-  const { answer, objectionEndsAt: until = now } = findPart(current, data.enterpriseId) ?? {};
-  if (answer === 'UPHELD') return refusal('ALREADY_DECIDED', { status: 'decided', field: 'enterpriseId' });
+/** Nobody can object while the association is closed. So a member that has not answered gets time after the reopening. */
+export const findEndOfObjection = ({ answer, objectionEndsAt }: Partial<RecordPart>, closures?: readonly Closure[]) =>
+  objectionEndsAt && answer === 'NONE' ? extendUnlessOver(objectionEndsAt, closures) : objectionEndsAt;
+
+const mayStillObject: RecordRule<ByEnterprise, AssociationLookups> = ({ current }, { data, now }, { association }) => {
+  const part = findPart(current, data.enterpriseId);
+  const until = findEndOfObjection(part ?? {}, requireExisting(association.state).closures) ?? now;
+  if (part?.answer === 'UPHELD') return refusal('ALREADY_DECIDED', { status: 'decided', field: 'enterpriseId' });
   return now >= until ? refusal('TOO_LATE_TO_OBJECT', { until }) : undefined;
 };
 

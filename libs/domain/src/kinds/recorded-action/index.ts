@@ -9,6 +9,7 @@ import { evolveRecordedAction, type RecordedActionState } from './state';
 export {
   ConfirmRecordedAction,
   daysToObject as daysToObjectToRecord,
+  findEndOfObjection,
   ObjectToRecordedAction,
   toPart as toRecordPart,
 } from './answers';

@@ -5,7 +5,7 @@ import { commandsOn, type ActionRule } from '../../joint-action/commands-on';
 import type { RecordedActionEvent } from './events';
 import type { RecordedAction } from './state';
 
-export type RecordRule<Data = unknown> = ActionRule<RecordedAction, Data>;
+export type RecordRule<Data = unknown, Known = unknown> = ActionRule<RecordedAction, Data, Known>;
 
 const notFound = noSuch('record', 'recordId');
 

@@ -2,6 +2,7 @@ import { daysAfter, daysBefore } from '@jointly/kernel';
 import { ConfirmRecordedAction, ObjectToRecordedAction, WithdrawRecordedAction } from '.';
 import { passDays } from '../../accounts/trust.fixture';
 import { associationStream } from '../../framework/streams';
+import { CloseAssociation, ReopenAssociation } from '../../parties/association/leaving';
 import type { ActiveAssociation } from '../../party-states/association/state';
 import {
   delegateOf,
@@ -140,6 +141,22 @@ describe('A member’s objection to a record', () => {
     story.corrects({ upholds: [enterpriseId] });
     story.does(ConfirmRecordedAction, { enterpriseId }, delegateOf(enterpriseId));
     expect(objects(story).refusal?.code).toBe('TOO_LATE_TO_OBJECT');
+  });
+
+  it.each([
+    [10, 6, undefined],
+    [10, 8, 117],
+    [91, 0, 90],
+  ])('has a week after a closure that took its time: closed on day %d, sent %d days after', (closedOn, wait, end) => {
+    const story = new RecordStory().records();
+    const { world } = story;
+    const endsAt = end && daysAfter(world.now, end);
+    passDays(story, closedOn);
+    world.approved(world.ask(CloseAssociation, {}, secondTreasurer));
+    passDays(story, 100);
+    world.approved(world.ask(ReopenAssociation, { debtors: [] }, secondTreasurer));
+    passDays(story, wait);
+    expect(objects(story).refusal?.message).toEqual(endsAt && expect.stringContaining(endsAt));
   });
 
   it('is refused after 90 days', () => {

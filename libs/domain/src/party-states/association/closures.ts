@@ -33,6 +33,10 @@ export function allowForClosures(deadline: Instant, closures: readonly Closure[]
   }, deadline);
 }
 
+/** Moves the end of the time to object or dispute. One that was over before a closure keeps its day. */
+export const extendUnlessOver = (deadline: Instant, closures: readonly Closure[] = []): Instant =>
+  closures.reduce((end, closure) => (end < closure.from ? end : allowForClosures(end, [closure])), deadline);
+
 /** The time by which figures are judged. */
 export interface FigureTime {
   /** When the last event was recorded. It never runs backwards. */
