@@ -6,7 +6,7 @@ import { isOnlyEstimated } from '../../parts/results/estimate';
 import { loadUsualPeriod } from '../../parts/results/usual-period';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
-import { keepsBooks, isCoordinator, isDownload, type MemberVisit } from '../../visit';
+import { keepsBooks, isClosed, isCoordinator, isDownload, type MemberVisit } from '../../visit';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { listTicks } from '../../parts/members/record-in-brief';
 import { Phone } from '../../parts/members/phone';
@@ -142,7 +142,7 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
   const isBeforeFirstAction = isWholeList && !rows.nodes.some(hasHistory);
   const figures = figureColumns(visit, period?.name);
   const shownFigures = isBeforeFirstAction ? { owed: figures.owed } : figures;
-  const actions = isCoordinator(visit) && (
+  const actions = isCoordinator(visit) && !isClosed(visit) && (
     <>
       <LinkButton href={linkTo('members', 'import')}>{t('people.members.import')}</LinkButton>
       <LinkButton href={linkTo('members', hasNoMembersYet ? 'names' : 'new')} look="primary" icon="add">

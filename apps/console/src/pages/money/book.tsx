@@ -8,7 +8,7 @@ import { BookShown, LinkButton, MenuLink, Notice, PageHeader, Tabs } from '../..
 import { hasLimitedPermit } from '../../components/shell/sections';
 import type { PageContent } from '../../frame';
 import { speakingOfConsortium } from '../../parts/joint-actions/book';
-import { keepsBooks, useMemberVisit, VisitContext, type MemberVisit } from '../../visit';
+import { isClosed, keepsBooks, useMemberVisit, VisitContext, type MemberVisit } from '../../visit';
 
 const document = graphql(`
   query Book($book: ID!, $isConsortium: Boolean!) {
@@ -185,7 +185,8 @@ export function BookHeader({ book, tab }: InBook & { readonly tab: Tab }) {
 function Actions({ book, tab }: InBook & { readonly tab: Tab }) {
   // The main button of a list of open items is the one that ticks them.
   const look = tab === 'receivables' || tab === 'payables' ? undefined : 'primary';
-  const { t, linkTo } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t, linkTo } = visit;
   const { consortium } = book;
   return (
     <>
@@ -204,11 +205,15 @@ function Actions({ book, tab }: InBook & { readonly tab: Tab }) {
         label={t(book.hasSeveralBanks ? 'money.banks.title' : 'money.banks.add')}
       />
       <MenuLink href={book.linkTo('opening')} label={t('opening.page')} />
-      <LinkButton href={book.linkTo('bank')}>{t('money.importStatement')}</LinkButton>
-      {!consortium && <LinkButton href={book.linkTo('entry')}>{t('money.forms.entry.title')}</LinkButton>}
-      <LinkButton href={book.linkTo(consortium ? 'entry' : 'cash')} look={look} icon="add">
-        {t(consortium ? 'money.forms.entry.title' : 'money.cash.title')}
-      </LinkButton>
+      {!isClosed(visit) && (
+        <>
+          <LinkButton href={book.linkTo('bank')}>{t('money.importStatement')}</LinkButton>
+          {!consortium && <LinkButton href={book.linkTo('entry')}>{t('money.forms.entry.title')}</LinkButton>}
+          <LinkButton href={book.linkTo(consortium ? 'entry' : 'cash')} look={look} icon="add">
+            {t(consortium ? 'money.forms.entry.title' : 'money.cash.title')}
+          </LinkButton>
+        </>
+      )}
     </>
   );
 }

@@ -6,7 +6,7 @@ import { PeriodForm, readPeriod } from '../../parts/pickers/period';
 import { getStatus, recordColumns } from '../../parts/records/columns';
 import { loadRecords, mayRecord, type ListedRecord } from '../../parts/records/listed';
 import { loadProvisionalResults } from '../../parts/results/provisional';
-import type { Visit } from '../../visit';
+import { isClosed, type Visit } from '../../visit';
 import { offerDownload } from './download';
 
 /** A longer list gets a search, filters and a choice of period. */
@@ -37,10 +37,14 @@ export const recordList: Page = async (visit) => {
   const isLong = records.length > longestShortList;
   const actions = mayRecord(visit) && (
     <>
-      <LinkButton href={linkTo('recorded', 'new')} look="primary" icon="add">
-        {t('recorded.record')}
-      </LinkButton>
-      <LinkButton href={linkTo('recorded', 'import')}>{t('recorded.page.import')}</LinkButton>
+      {!isClosed(visit) && (
+        <>
+          <LinkButton href={linkTo('recorded', 'new')} look="primary" icon="add">
+            {t('recorded.record')}
+          </LinkButton>
+          <LinkButton href={linkTo('recorded', 'import')}>{t('recorded.page.import')}</LinkButton>
+        </>
+      )}
       {await offerDownload(visit)}
     </>
   );

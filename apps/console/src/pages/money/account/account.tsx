@@ -4,7 +4,7 @@ import { days, groupBy, millisecondsBetween } from '@jointly/kernel';
 import { Card, EmptyState, LinkButton, MenuLink, Notice, Table, type TableColumns } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
-import { useMemberVisit, type Firm, type MemberVisit } from '../../../visit';
+import { isClosed, useMemberVisit, type Firm, type MemberVisit } from '../../../visit';
 import { billFor } from '../../../parts/money/bill';
 import { countedFrom, describeDays, entryName, withJoinedSteps } from '../../../parts/money/entry-name';
 import { DueBadge } from '../items/item-words';
@@ -62,7 +62,9 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
       {payments.map((payment) => (
         <>
           <PayTo of={payment} isCodeOpen />
-          <ReportAllForm payment={payment} bills={listBills(payment).filter(({ dispute }) => !dispute)} />
+          {!isClosed(visit) && (
+            <ReportAllForm payment={payment} bills={listBills(payment).filter(({ dispute }) => !dispute)} />
+          )}
           <Bills firm={firm} payment={payment} bills={listBills(payment)} />
         </>
       ))}
@@ -120,11 +122,12 @@ function Bills({ firm, payment, bills }: { firm: Firm; payment: ToPay; bills: re
           href: ({ memberInvoice }) => (memberInvoice ? linkAs(firm.id, 'invoices', memberInvoice.id) : undefined),
         },
         open: { label: t('money.columns.open'), value: 'open', place: 'key' },
-        report: !isAllEntered && {
-          label: t('money.notice.title'),
-          cell: (bill) => <ReportLink {...bill} />,
-          place: 'end',
-        },
+        report: !isAllEntered &&
+          !isClosed(visit) && {
+            label: t('money.notice.title'),
+            cell: (bill) => <ReportLink {...bill} />,
+            place: 'end',
+          },
       }}
       menu={menu}
     />

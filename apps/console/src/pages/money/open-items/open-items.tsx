@@ -18,7 +18,7 @@ import {
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
 import { lastMomentBefore } from '../../../texts/moments';
-import { useMemberVisit, isDownload, type MemberVisit } from '../../../visit';
+import { useMemberVisit, isClosed, isDownload, type MemberVisit } from '../../../visit';
 import { BookHeader, type Book } from '../book';
 import { DueBadge, dueInWords, isCredit, getPartyName, getItemWords } from '../items/item-words';
 import { mayChangeAccount, offerCorrection } from '../correct/offer';
@@ -85,7 +85,7 @@ export async function openItems(visit: MemberVisit, book: Book, side: Side): Pro
         title={count ? t(hasAllRows ? `money.count.${side}` : 'money.count.open', { count }) : undefined}
         action={
           <>
-            {book.mayRecord && rows.nodes.length > 0 && (
+            {book.mayRecord && !isClosed(visit) && rows.nodes.length > 0 && (
               <LinkButton href={book.linkTo(side === 'payables' ? 'paid' : 'received')} look="primary" icon="check">
                 {t('money.tick.open')}
               </LinkButton>
@@ -224,11 +224,12 @@ function buildColumns(visit: MemberVisit, book: Book, total: Money | true | unde
       place: 'wide-only',
     },
     open: { label: t('money.columns.open'), value: 'open', total, place: 'key' },
-    action: book.mayRecord && {
-      label: t('money.submitPayment'),
-      cell: (row) => offersPayment(row) && <a href={linkToItem(row)}>{t('money.submitPayment')}</a>,
-      place: 'end',
-    },
+    action: book.mayRecord &&
+      !isClosed(visit) && {
+        label: t('money.submitPayment'),
+        cell: (row) => offersPayment(row) && <a href={linkToItem(row)}>{t('money.submitPayment')}</a>,
+        place: 'end',
+      },
   };
 }
 
