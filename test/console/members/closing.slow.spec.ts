@@ -89,6 +89,10 @@ test('An association closes, nobody becomes late meanwhile, and it is reopened',
     await contractCocoa(village, saleId);
     expect(await by.coordinator.isRefused('closeAssociation', {})).toBe('NOT_READY_TO_LEAVE');
     expect(await loadObstacles()).toEqual(['BOOKINGS', 'DELIVERIES']);
+    const [officer] = await signIn(server, village, [by.coordinator]);
+    await open(officer);
+    for (const list of ['equipment', 'sales'])
+      expect(await officer.locator(`.notice a[href$="/${list}"]`).count()).toBe(1);
     await by.coordinator.does('scheduleMaintenance', { assetId, title: 'Closing', ...slot(20, '08:00', '18:00') });
     await by.coordinator.doesApproved('cancelJointSale', { saleId, reason: 'We close.' });
     await eventually(loadObstacles, (obstacles) => obstacles.length === 0);
@@ -144,6 +148,9 @@ test('An association closes, nobody becomes late meanwhile, and it is reopened',
     expect(await member.locator('a[href$="/tasks"] .count').count()).toBe(0);
     expect(membersHome).not.toMatch(/Reference|I paid, split it/);
     expect(await open(coordinator, '')).not.toMatch(/First steps|New purchase|nobody can approve/);
+    expect(await open(member, 'money')).not.toContain('I have paid');
+    for (const path of ['money/receive', 'members', 'recorded'])
+      expect(await open(coordinator, path)).not.toMatch(/Import a|Record (a )?payment|Tick what/);
     expect(await open(coordinator, 'recorded/new')).not.toContain('Send for approval');
     expect(await open(treasurer, 'tasks')).toContain('can’t be approved while the association is closed');
     await moveClock(server, '2026-01-07T08:00:00Z');

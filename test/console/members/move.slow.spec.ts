@@ -187,7 +187,7 @@ test('An association starts anew from its archive, with the same members, balanc
       .click();
     const shown = await page.getByRole('main').innerText();
     expect(shown).toContain('Only debts, which count in no result');
-    expect(shown).not.toContain('participation counts');
+    expect(shown).not.toMatch(/participation counts|Purchase/);
     const text = lists['debts-between-members.csv'];
     expect(await anew.by.coordinator.does('importPastActions', { text }, proposals)).toMatchObject({ proposals: [] });
   });

@@ -8,7 +8,7 @@ import { findFormat } from '../../downloads/download';
 import type { Sheet, SheetRow } from '../../downloads/sheet';
 import { moneyFields } from '../../parts/joint-actions/summary';
 import { add, sum } from '../../parts/money/amounts';
-import { nameParty } from '../../parts/records/listed';
+import { nameParty, nameRecordKind } from '../../parts/records/listed';
 import type { MemberVisit } from '../../visit';
 import { nameSettlement } from './figures';
 
@@ -57,7 +57,7 @@ function listRows(visit: MemberVisit, record: RecordWithShares): SheetRow[] {
   const { parts, paidBy } = record;
   const about = [
     { day: format.field(record.happenedAt) },
-    t(record.splitBy ? 'split.badge' : `recorded.kinds.${record.kind}`),
+    record.splitBy ? t('split.badge') : nameRecordKind(visit, record),
     record.title,
     nameParty(visit, record),
     record.reference,

@@ -3,7 +3,7 @@ import { maySend } from '../../api/mutations';
 import { Badge, Card, FinishedStage, MenuFormWithReason, MenuLink, Notice, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { withHeader } from '../../parts/page-content';
-import { mayRecord, nameParty } from '../../parts/records/listed';
+import { mayRecord, nameParty, nameRecordKind } from '../../parts/records/listed';
 import { RecordApprovalCard } from '../../parts/records/request';
 import { PaymentStep, Waiting } from '../../parts/tasks/due';
 import { joinWithDots } from '../../texts/join';
@@ -32,7 +32,7 @@ export async function recordPage(visit: MemberVisit, id: string): Promise<PageCo
   const header = {
     back: [linkTo('recorded'), t('navigation.to.recorded')] as const,
     title: record.title,
-    note: joinWithDots(t(`recorded.kinds.${record.kind}`), nameParty(visit, record), format.day(record.happenedAt)),
+    note: joinWithDots(nameRecordKind(visit, record), nameParty(visit, record), format.day(record.happenedAt)),
     badge: <Badge>{t(record.splitBy ? 'split.badge' : 'recorded.badge')}</Badge>,
     isNarrow: Boolean(firm),
   };

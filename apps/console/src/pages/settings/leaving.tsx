@@ -69,8 +69,16 @@ function ArchiveCard({ archive, leaving: status, waiting }: Status) {
   );
 }
 
+const pathsByObstacle = {
+  DISPUTES: ['disputes'],
+  ENTRIES: ['tasks'],
+  BOOKINGS: ['equipment'],
+  DELIVERIES: ['sales'],
+  CREDIT: ['money', 'pay'],
+};
+
 function ClosingCard({ leaving: status, waiting }: Status) {
-  const { t, who } = useMemberVisit();
+  const { t, who, linkTo } = useMemberVisit();
   if (who.association?.closing)
     return (
       <Card title={t('leaving.reopen.title')}>
@@ -87,7 +95,9 @@ function ClosingCard({ leaving: status, waiting }: Status) {
       <p>{t('leaving.close.help')}</p>
       {status?.obstacles.map((obstacle) => (
         <Notice key={obstacle} tone="wait">
-          {t(`leaving.obstacle.${obstacle}`)}
+          {t.rich(`leaving.obstacle.${obstacle}`, {
+            a: (text) => <a href={linkTo(...pathsByObstacle[obstacle])}>{text}</a>,
+          })}
         </Notice>
       ))}
       {isClosable && hasOtherRequests && <Notice tone="wait">{t('leaving.close.requests')}</Notice>}

@@ -5,7 +5,7 @@ import { joinWithDots } from '../../texts/join';
 import { isStaff, type MemberVisit } from '../../visit';
 import { unlessZero } from '../money/amounts';
 import { isOnlyEstimated } from '../results/estimate';
-import { nameParty, type ListedRecord } from './listed';
+import { nameParty, nameRecordKind, type ListedRecord } from './listed';
 
 const statusTones = {
   WAITING: 'wait',
@@ -35,8 +35,8 @@ export function recordColumns(visit: MemberVisit, records: readonly ListedRecord
       label: t('common.title'),
       value: 'title',
       href: ({ id }) => linkTo('recorded', id),
-      note: ({ kind, splitBy, reference }) =>
-        joinWithDots(t(splitBy ? 'split.badge' : `recorded.kinds.${kind}`), reference),
+      note: (record) =>
+        joinWithDots(record.splitBy ? t('split.badge') : nameRecordKind(visit, record), record.reference),
     },
     day: {
       label: t('common.date'),

@@ -29,6 +29,7 @@ const document = graphql(
         nodes {
           id
           kind
+          isDebtOnly
           title
           phase
           splitBy
@@ -111,6 +112,9 @@ export async function loadRecords(visit: MemberVisit, kind: Kind | null = null) 
   );
   return firm ? { ...list, rows: list.rows.map((record) => withOwnPart(record, firm.id)) } : list;
 }
+
+export const nameRecordKind = ({ t }: Visit, record: { kind: Kind; isDebtOnly?: boolean | null }): string =>
+  t(record.isDebtOnly ? 'recorded.kinds.DEBT' : `recorded.kinds.${record.kind}`);
 
 export function nameParty({ format }: Visit, record: Pick<ListedRecord, 'supplier' | 'partyName' | 'partyMember'>) {
   const party = record.supplier ?? record.partyName ?? record.partyMember;

@@ -5,6 +5,7 @@ import { sumValues } from '../../../components/table/columns';
 import { ListField, UpdateButton } from '../../../parts/lists/fields';
 import { PagedRows } from '../../../parts/lists/rows';
 import { add } from '../../../parts/money/amounts';
+import { nameRecordKind } from '../../../parts/records/listed';
 import { RepaidPayers } from '../../../parts/records/repaid-payers';
 import { joinWithDots } from '../../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
@@ -103,7 +104,8 @@ function Shares({ of: { shares, paidBy }, isDebt }: Props & { readonly isDebt: b
 }
 
 export function Actions({ list, actions }: Preview) {
-  const { t } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t } = visit;
   const heads = new Map(list.summary?.map((head) => [head.place, head]));
   const rows = sortBy(
     actions.filter(({ refusal }) => !refusal),
@@ -115,7 +117,7 @@ export function Actions({ list, actions }: Preview) {
     title: {
       label: t('list.meanings.pastActions.title'),
       value: 'title',
-      note: ({ kind, row }) => joinWithDots(t(`recorded.kinds.${kind}`), heads.get(row)?.party),
+      note: ({ kind, row }) => joinWithDots(nameRecordKind(visit, { ...heads.get(row), kind }), heads.get(row)?.party),
     },
     day: { label: t('list.meanings.pastActions.date'), day: 'happenedAt', place: 'brief' },
     total: { label: t('list.meanings.pastActions.total'), value: 'total', place: 'key', total: addUp('total') },
