@@ -13,7 +13,7 @@ it.each([
   };
   const outbox = new Outbox('PHONE', { installation: { models } } as never);
   Object.assign(outbox, { fault: 'Not delivered.', retrying: new Set(['village']) });
-  await outbox.listDue(1n as never);
+  await outbox.listDue(1n);
   await outbox.sendAll([]);
   expect(outbox.fault).toBe(fault);
 });
