@@ -33,6 +33,7 @@ export interface ReadModels extends Queries, SharedSources {
 
 /** The read models of the installation. Code that answers no query chooses the association with `of`. */
 export interface AllReadModels extends ReadModelFiles, SharedSources {
+  /** A read model has a "gap" if a fault stopped it for this association. `acceptsGap` allows reading it anyway. */
   of(association: AssociationId, acceptsGap?: AcceptsGap): ReadModels;
   /** Takes the last good state of a stopped read model. This is for names, and for what the log confirms afterwards. */
   lastGoodOf(association: AssociationId): ReadModels;

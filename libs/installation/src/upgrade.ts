@@ -1,4 +1,5 @@
 // What a new version does before and after it replaces a running server.
+// A "process" reads the log, and sends the automatic commands that follow from its events ("consequences").
 import { join } from 'node:path';
 import { allProcesses, findEndOfPause } from '@jointly/domain';
 import { CommandExecutor, type EventFeed, type EventStore } from '@jointly/event-store';
@@ -49,7 +50,10 @@ function refuseToRecord(): never {
   throw new Error('A consequence that was found before the upgrade is not recorded yet.');
 }
 
-/** A feed has all that an executor needs to read. The present server goes on writing, so no state stays valid. */
+/**
+ * Lets the executor read from the feed as if it were the store. `soleWriter` is false, since the running server goes on
+ * writing, so that a cached state may be out of date.
+ */
 const asReadOnlyStore = (feed: EventFeed) =>
   Object.create(feed, { soleWriter: { value: false }, append: { value: refuseToRecord } }) as EventStore;
 

@@ -23,7 +23,9 @@ import { downloadHeaders, exportCost, exportModels, readExportContents } from '.
 import { generateFiles } from './files';
 import { archiveListModels, readArchiveLists } from './lists';
 
-/** Compressing and encrypting a megabyte takes about 40 ms. */
+/**
+ * How many bytes cost one unit of the sender's work budget. Compressing and encrypting a megabyte takes about 40 ms.
+ */
 const bytesForUnitOfCost = 250;
 
 const accessToArchive = defineQuery({
@@ -34,7 +36,10 @@ const accessToArchive = defineQuery({
   },
 });
 
-/** Records an auditor's look. The lists are read before the log, so that it has all events that they follow from. */
+/**
+ * Reads the lists first and then the log, so that the log has every event behind the lists. If the viewer is an
+ * auditor, `inspect` records the access.
+ */
 const contentsOfArchive = defineQuery({
   waitsFor: [...exportModels, ...archiveListModels],
   latest: true,
@@ -54,7 +59,10 @@ export class Archives {
     @Inject(INSTALLATION) private readonly installation: Installation,
   ) {}
 
-  /** The passphrase is stored nowhere. That of officers does not open an auditor's file, which has the votes. */
+  /**
+   * Finds whether the viewer may download the archive, and its passphrase. That is derived from the server's secret,
+   * and stored nowhere. Officers get another passphrase than auditors, since an auditor's file shows members' votes.
+   */
   async findAccess(context: RequestContext) {
     const { viewer, allowedAt, refusal } = await this.queries.ask(context, accessToArchive, {});
     const { association, isCoordinatorOrTreasurer: hidesVotes } = viewer;
@@ -85,6 +93,7 @@ export class Archives {
   private async *deliver(bytes: Bytes, { holder }: RequestContext, viewer: Viewer, reply: FastifyReply): Bytes {
     for await (const chunk of bytes) {
       const spend = () => this.budget.spend(holder, chunk.length / bytesForUnitOfCost);
+      // `spend` throws while the budget is used up.
       while (attempt(spend)[0]) await sleep(100);
       yield chunk;
     }

@@ -49,7 +49,7 @@ export async function* generateFiles(contents: Contents, { models, keys }: Insta
   const papers = new NamedPapers(keys);
   const streamLog = () =>
     streamExport(contents.log, models, {
-      show: (entry) => papers.take(contents.hidesVotes ? withoutVote(entry) : entry),
+      show: (entry) => papers.collectFrom(contents.hidesVotes ? withoutVote(entry) : entry),
       // The operators' names belong to the host.
       nameIn: ({ event, place }) => (place.association === platform ? undefined : findName(event, opener)),
     });

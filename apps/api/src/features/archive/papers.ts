@@ -8,14 +8,18 @@ import type { Keys, SharedFiles } from '@jointly/privacy';
 const chooseEnding = (bytes: Buffer): string =>
   detectPaperType(bytes)?.split('/')[1] ?? detectWorkbookEnding(bytes) ?? 'txt';
 
-/** Collects the papers that the shown events name. So a ballot on paper is hidden with its event. */
+/**
+ * Collects the uploaded papers for an association's archive, while its log is exported. A paper is included only if an
+ * exported event names it. So if a vote is hidden, the photo of its ballot is left out too.
+ */
 export class NamedPapers {
   /** The event and the address of each paper, by its hash. The address is empty if the paper's owner was erased. */
   private readonly named = new Map<string, { readonly sequence: number; readonly address: string }>();
 
   constructor(private readonly keys: Keys) {}
 
-  take(entry: Entry): Entry {
+  /** Notes the papers that an entry of the log names, and returns the entry unchanged. */
+  collectFrom(entry: Entry): Entry {
     const { event, sequence } = entry;
     if (!event) return entry;
     for (const { uri, sha256 } of findReferences(event.data))

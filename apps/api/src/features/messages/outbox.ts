@@ -1,4 +1,6 @@
-// Sends the messages of one channel.
+// Sends the messages of one channel: email or phone. A "search" looks through an association for tasks and news of
+// which its people have not been told. It runs after new events, and at the time that the previous search set in
+// `next`.
 import { mapAsync, once } from 'es-toolkit';
 import {
   ClaimMessage,
@@ -95,7 +97,8 @@ export class Outbox {
     await this.forEachAssociation(associationIds, async (visit) => {
       const { id, next } = visit;
       const entry = orThrow(this.times.get(id), 'the time of a search');
-      // More events are likely to follow an event. So only a search that comes by the clock looks ahead.
+      // An entry has no time after an event. More events are likely to follow, so the next search is simply set within
+      // ten minutes. Only a search that comes by the clock works out when the next message is due.
       if (!entry.at) next.comeSoon();
       await this.sendIn(visit).catch((error: unknown) => skipIfStopped(error) ?? next.comeSoon());
       entry.at = next.at;
@@ -133,7 +136,7 @@ export class Outbox {
   private async forEachAssociation(ids: readonly AssociationId[], work: (visit: Visit) => Promise<void>) {
     for (const id of ids) {
       const { models: allModels, executor } = this.parts.installation;
-      // The states of hundreds of quiet associations must not fill the memory.
+      // Without new events, the states are not added to the cache. Hundreds of associations would fill the memory.
       const isQuiet = this.times.get(id)?.at !== undefined;
       const models = { ...allModels.of(id), ...(isQuiet && { load: executor.passingLoader() }) };
       const association = await loadUnlessErased(models).catch(skipIfStopped);

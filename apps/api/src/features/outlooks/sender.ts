@@ -1,4 +1,6 @@
-// Finds out whether a command's own rules refuse a person, whatever they fill in. In doubt, the answer is no: the rules
+// Finds out whether a person lacks the right to send a command, whatever they fill in, so that a page need not offer
+// its form. A "draft" is the command with the ids that are known so far. The command's own rules are tried with each
+// firm, person, cluster and book that could give the person a right. In doubt, nothing is refused here, since the rules
 // run again when the command is sent.
 import { attempt, mapAsync, uniq } from 'es-toolkit';
 import { Map } from 'immutable';
@@ -18,6 +20,7 @@ import type { Viewer } from '../../core/rights/viewer';
 import { listMissingIds } from '../joint-actions/actions-on';
 import type { Draft } from './draft';
 
+/** These refusals say that the person may not send the command. Any other may be due to the incomplete input. */
 const refusalsOfSender = [
   'NOT_PERMITTED',
   'NO_MANDATE',
@@ -28,12 +31,14 @@ const refusalsOfSender = [
 ];
 
 const draftId = '00000000-0000-4000-8000-000000000000' as CommandId;
+/** Stands for a required id that the draft lacks. */
 const unknownId = 'not_chosen';
 /** Stands for any member or person with whom the viewer has nothing to do. */
 const strangerId = 'any_stranger';
 const strangerState = { status: 'REGISTERED', membership: 'MEMBER', mandates: Map() };
 const mostInputs = 20;
 
+/** Returns a refusal only if the sender is refused with every input that is tried. */
 export async function findSenderRefusal(draft: Draft, viewer: Viewer, models: ReadModels) {
   const inputs = await listInputs(draft, viewer, models);
   if (inputs.length > mostInputs) return undefined;
@@ -80,7 +85,10 @@ async function listOwnClusters({ association, person, isLimited }: Viewer, model
   return state.grants.flatMap(({ personId, clusterIds = [] }) => (personId === person ? clusterIds : []));
 }
 
-/** Returns the first refusal. A rule that throws needs more than the draft has, and is skipped. */
+/**
+ * Loads the streams that the command would read, runs its rules, and returns the first refusal. A rule that throws
+ * needs more than the draft has, and is skipped.
+ */
 async function tryInput({ definition, ids, about }: Draft, input: object, viewer: Viewer, models: ReadModels) {
   const placeholders = listMissingIds(definition, ids).map((field) => [field, ownedId(unknownId, bookOf(about))]);
   const data = { ...Object.fromEntries(placeholders), ...input } as object;
@@ -116,7 +124,10 @@ async function findClosedRefusal(
 
 const emptyField = new Error('This field has no value yet.');
 
-/** Optional fields throw too, since filling one in may lift a refusal. */
+/**
+ * Wraps the input so that reading an empty field throws. Optional fields throw too, since filling one in may lift a
+ * refusal.
+ */
 const guardEmptyFields = ({ input: { properties } }: AnyCommandDefinition, input: object): object =>
   new Proxy(input, {
     get(target, field): unknown {

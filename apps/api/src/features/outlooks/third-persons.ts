@@ -1,7 +1,7 @@
 // Usually one officer enters something and another approves it. This file finds the cases in which a command would need
 // a third person, so that a form can warn before it is filled in. A "draft" is such a command with the ids known so
-// far.
-// In each case, `isNamed` says that the draft points to it already, and `hasNobody` that no third person exists.
+// far. In each case, `isNamed` says that the draft points to it already, and `hasNobody` that no third person exists. A
+// "stand-in" is another member's delegate, who approves where no officer can.
 import { difference, flatMapAsync } from 'es-toolkit';
 import {
   actsFor,
@@ -63,7 +63,10 @@ async function findConcernedIds(
   return ifSet({ personId: findLeaderId(state) });
 }
 
-/** Only a further officer or the firm's own delegate can confirm a mandate. */
+/**
+ * If one of two officers makes the other a delegate of the sender's own firm, neither can confirm that. It then takes a
+ * further delegate of the firm.
+ */
 async function listMandateCases({ ids: { enterpriseId } }: Draft, viewer: Viewer, models: ReadModels) {
   const officers = viewer.officersAs(offices);
   if (!enterpriseId || officers.length !== 2) return [];

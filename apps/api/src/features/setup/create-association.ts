@@ -13,6 +13,7 @@ const document = `mutation($input: CreateAssociationInput!) {
   created: createAssociation(input: $input) { userErrors { code message path values { name text } } }
 }`;
 
+/** Derives a new association's id from its name. `secret` is that of the setup link. */
 export function chooseId(http: FastifyInstance, secret: string, name: string): AssociationId {
   const routes = http.printRoutes({ commonPrefix: false });
   // The id begins the path of the association's pages, so it must not be a word in one of the server's routes.
@@ -30,7 +31,7 @@ export async function createAssociation(
   { treasurer, ...founding }: Founding & { readonly associationId: AssociationId },
 ): Promise<Refusal[]> {
   const officers = [{ person: treasurer, role: 'TREASURER' }];
-  // If a fault hid the answer, the same form completes the same association.
+  // If the answer is lost, sending the same form again completes this association, and creates no second one.
   const idempotencyKey = digest(JSON.stringify([secret, founding, treasurer]));
   const input = { ...founding, officers, idempotencyKey };
   const context = { holder: operator, correlationId: randomUUID() };

@@ -1,3 +1,5 @@
+// A setup link lets whoever opens it create one association: the server's first, or a "further" one beside others. The
+// link ends in a random secret. Its state is kept in a file that all servers share.
 import { createSecretKey, hash, randomBytes } from 'node:crypto';
 import type { Founded, SetupVisitor } from '@jointly/console-contract';
 import { daysAfter, later, type AssociationId, type Clock, type Instant } from '@jointly/kernel';
@@ -8,7 +10,7 @@ interface StoredLink {
   readonly expiresAt?: Instant;
   /** Set while a server creates the association. If that server is killed, the link ends at this time. */
   readonly claimedUntil?: Instant | undefined;
-  /** The association that an unanswered form may have created. The link can create no other one. */
+  /** Set after a fault left it unclear whether this association was created. The link can then create no other one. */
   readonly boundId?: AssociationId | undefined;
 }
 
@@ -26,13 +28,16 @@ const fileOf = (secret: string): string => (isFurther(secret) ? `setup-links/${d
 
 const resultFileOf = ({ secret, browser }: SetupVisitor): string => `setup-results/${digest(secret + browser)}`;
 
-/** The key comes from the link and the browser's cookie, and no server stores either. */
+/**
+ * The key that encrypts a result, which has the officers' sign-in codes. It is derived from the link and the browser's
+ * cookie, and no server stores either.
+ */
 const keyOf = ({ secret, browser }: SetupVisitor) => createSecretKey(digest(`key ${secret} ${browser}`), 'hex');
 
 const parse = (bytes: Buffer | undefined): StoredLink => (bytes ? (JSON.parse(bytes.toString()) as StoredLink) : {});
 const toBytes = (stored: object): Buffer => Buffer.from(JSON.stringify(stored));
 
-/** The links to the setup form. All servers share their hashes, and the links are stored nowhere. */
+/** Creates, reserves and ends setup links. Only the hash of a secret is stored. */
 export class SetupLinks {
   constructor(
     private readonly files: SharedFiles,
@@ -61,6 +66,7 @@ export class SetupLinks {
     return isOpen;
   }
 
+  /** Opens a claimed link again, so that the form can be sent once more. */
   release(secret: string, boundId?: AssociationId): Promise<void> {
     return this.update(secret, () => ({ claimedUntil: undefined, boundId }));
   }

@@ -106,7 +106,10 @@ export class Setup implements SetupServer {
     return state;
   }
 
-  /** Releases the link after a fault or a refusal, unless an earlier form has created its association. */
+  /**
+   * Creates the association. After a refusal or a fault, the link is opened again. A fault may come after the
+   * association was recorded, so the link is then bound to that id, and can't create a second one.
+   */
   private async create(secret: string, founding: Founding): Promise<SetupState> {
     const { authIssuer: issuer = localIssuerName, operatorSubject: subject } = this.settings;
     const http = this.host.httpAdapter.getInstance<FastifyInstance>();

@@ -1,4 +1,6 @@
-// Writes the open items of each book as an opening list, and notes the balances that such a list can't state.
+// Writes the opening lists of an archive, with which an association's books can begin on another installation. The
+// association has one book, and so has each consortium. A list has the book's unpaid bills and credits ("open items").
+// Other balances are noted in the file `not-imported`.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { classOfAccount, isMoneyAccount } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -10,7 +12,7 @@ import type { ArchiveLists } from './lists';
 
 const head = ['Name', 'Member number', 'Debit', 'Credit', 'Due date'];
 
-/** An opening list has 3,000 lines, and the typed balances count too. */
+/** An import takes 3,000 lines at most. This leaves room for the balances that are typed beside the file. */
 const mostItems = 2_900;
 
 export async function addOpeningLists(lists: ArchiveLists, models: ReadModels): Promise<void> {
@@ -23,7 +25,10 @@ export async function addOpeningLists(lists: ArchiveLists, models: ReadModels): 
   }
 }
 
-/** Groups the rows by party, since a further opening list can't repeat a party's amount. */
+/**
+ * Returns the rows of a book, grouped by party. A party's rows must stay in one file: the import would refuse an equal
+ * amount in a second file as a duplicate.
+ */
 async function listOpenItems(book: string | null, title: string, lists: ArchiveLists, models: ReadModels) {
   const rowsByParty = new Map<string, SheetRow[]>();
   const { entries: items } = await models.accounts.items(wholeList, { book, open: true });
@@ -43,16 +48,20 @@ async function listOpenItems(book: string | null, title: string, lists: ArchiveL
   return [...rowsByParty.values()];
 }
 
+/**
+ * Notes the balances that belong to no party. The treasurer types money, capital, loans and tax into the form of the
+ * opening list. That form has no field for the others.
+ */
 async function noteOtherAccounts(book: string | null, title: string, lists: ArchiveLists, models: ReadModels) {
   for (const { account, balance } of await models.accounts.balances(book ? { book } : {})) {
     const accountClass = classOfAccount(account, balance.minor);
     if (!balance.minor || account.startsWith('party:') || ['INCOME', 'EXPENSE'].includes(accountClass)) continue;
-    const isTyped = isMoneyAccount(account) || ['equity', 'loan', 'tax'].includes(account);
+    const hasFieldInForm = isMoneyAccount(account) || ['equity', 'loan', 'tax'].includes(account);
     const titles = await readTitles(account.split(':').slice(2), undefined, models);
     const details = [title, account, ...titles.values()].join(': ');
     // An overdraft and a tax refund are typed with a minus.
-    const isDebit = isTyped ? isMoneyAccount(account) : accountClass === 'ASSET';
+    const isDebit = hasFieldInForm ? isMoneyAccount(account) : accountClass === 'ASSET';
     const minor = isDebit ? balance.minor : -balance.minor;
-    lists.note(isTyped ? 'Type into the opening list' : `Other ${accountClass.toLowerCase()}`, details, minor);
+    lists.note(hasFieldInForm ? 'Type into the opening list' : `Other ${accountClass.toLowerCase()}`, details, minor);
   }
 }

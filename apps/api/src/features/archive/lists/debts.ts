@@ -1,4 +1,5 @@
-// Writes what members owe each other as a list of past actions. Its records count in no result, so nothing counts twice.
+// Writes what members owe each other into an archive, as a list of past actions that another installation can import.
+// The creditor stands under "Paid by". The kind "Open debt" counts in no results, since savings.ts lists those already.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { chunk, sumBy } from 'es-toolkit';
 import { maxRecordRows, type MemberDebt } from '@jointly/domain';

@@ -1,4 +1,5 @@
-// Collects the files of the lists, and writes parties, days and amounts in the same way in all of them.
+// Collects the CSV files of an archive, which another installation can import. It writes parties, days and amounts in
+// the same way in all of them.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { chunk, memoize } from 'es-toolkit';
 import { localTime } from '@jointly/domain';
@@ -6,15 +7,15 @@ import { formatMoney, money, type Instant } from '@jointly/kernel';
 import type { AssociationDocument } from '@jointly/read-models';
 import { writeCsvRow, type SheetRow } from '@jointly/tables';
 
-/** Other requests are answered between this many rows. */
+/** After this many rows, the work pauses so that the server can answer other requests. */
 export const rowsAtOnce = 500;
 
-/** Files are the same in every country, since the language of the page that will import them is unknown. */
+/** Amounts always have a decimal point, since the language of the page that will import them is unknown. */
 const writeRow = (row: SheetRow): string => writeCsvRow(row, '.');
 
 export class ArchiveLists {
   readonly files: { name: string; text: string }[] = [];
-  /** What no import takes. */
+  /** The rows of the file `not-imported`, which lists what can't be moved by an import. */
   readonly notImported: SheetRow[] = [];
   /** The ids of the parties that a row names. */
   readonly namedIds = new Set<string>();
@@ -37,7 +38,7 @@ export class ArchiveLists {
     return { amount: formatMoney(money(minor, this.association.currency)).replace(/\.\d{3}$/, '$&0') };
   }
 
-  /** Notes an amount that no import takes. */
+  /** Adds an amount to the file `not-imported`. */
   note(what: string, details: string, minor: number, partyId = '', day = ''): void {
     this.notImported.push([what, details, ...this.party(partyId), day, this.amount(minor)]);
   }

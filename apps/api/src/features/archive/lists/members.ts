@@ -1,4 +1,4 @@
-// Writes the members of each cluster as a member list.
+// Writes the member lists of an archive, which another installation can import.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { compact, orderBy } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
@@ -27,7 +27,10 @@ export async function nameParties(models: ReadModels) {
   return names;
 }
 
-/** An imported person may do everything for the member. So the widest mandate comes first, and elected ones are left out. */
+/**
+ * Lists the cells of each person who acts for a member. Only the first is imported, and may then do everything for it.
+ * So the person with the widest mandate comes first, and the elected leader of a network is left out.
+ */
 async function listContactPersons(enterpriseId: string, viewer: Viewer, models: ReadModels) {
   const mandates = await models.directory.mandatesOfEnterprise(enterpriseId);
   const granted = mandates.filter((mandate) => mandate.given !== 'ELECTED' && !hasEnded(mandate, models.clock.now()));
@@ -39,7 +42,10 @@ async function listContactPersons(enterpriseId: string, viewer: Viewer, models: 
   });
 }
 
-/** An import admits all its rows to one cluster. So each cluster has a file, and another for those that are no members. */
+/**
+ * An import admits all its rows to one cluster, so each cluster has its own file. A second file has those of its former
+ * members that another list names.
+ */
 export async function addMemberLists(lists: ArchiveLists, viewer: Viewer, models: ReadModels): Promise<void> {
   const { entries: clusters } = await models.directory.clusters(wholeList);
   for (const [index, { id: clusterId, name: cluster }] of clusters.entries()) {

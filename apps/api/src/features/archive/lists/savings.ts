@@ -1,4 +1,6 @@
-// Writes the results of all joint actions as a list of past actions, with one action for each month that it lasted.
+// Writes members' savings into an archive, as a list of past actions that another installation can import. A joint
+// action is listed once for each month in which it has results. "Amount alone" is what a member would have paid or
+// earned without the others.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { chunk, sortBy, sumBy } from 'es-toolkit';
 import { maxRecordRows, recordAgeRefusal } from '@jointly/domain';
@@ -57,7 +59,7 @@ async function* readMonths(lists: ArchiveLists, models: ReadModels) {
   }
 }
 
-/** A split keeps its neutral title, since its member's own text has to stay erasable. */
+/** An expense that a member split keeps its neutral title, since the member's own text has to stay erasable. */
 async function readTitle({ id }: ActionRef, models: ReadModels): Promise<string> {
   const [record] = await models.recordedActions.recordsById([id]);
   const title = record?.title ?? (await readTitles([id], undefined, models)).get(id) ?? '';
@@ -78,7 +80,10 @@ function titleNumberer() {
   };
 }
 
-/** Lists what each member saved, proven or estimated, with the amounts from which the import calculates the same. */
+/**
+ * Lists each member's saving, proven or estimated, with the two amounts from which the import calculates it again. A
+ * buyer that paid 900 and saved 100 gets 900 and 1,000. A seller that earned 900 and gained 100 gets 900 and 800.
+ */
 function listShares(lines: readonly ResultLine[], isSale: boolean, lists: ArchiveLists) {
   const shares = [...groupBy(lines, ({ enterprise }) => enterprise ?? '')].flatMap(([id, own]) => {
     const { membersSaved, softSaved, account, actions } = addUpResults(own, lists.association.currency);
@@ -87,10 +92,11 @@ function listShares(lines: readonly ResultLine[], isSale: boolean, lists: Archiv
     const bills = account ? [account.billed, account.paidOutside, account.earned, account.earnedOutside] : [];
     const together = compared || sumMinor(bills);
     if (!id || (!saved && (!actions || together <= 0))) return [];
-    // The import needs both amounts above zero, also for a member that paid and got nothing.
-    const aloneAbove = isSale ? -saved : saved;
-    const amount = Math.max(together, 1, 1 - aloneAbove);
-    const alone = saved || compared ? lists.amount(amount + aloneAbove) : '';
+    // The import needs both amounts above zero, so both are raised if necessary. A member that paid 0.50 and got
+    // nothing is listed with 0.51 and 0.01.
+    const aloneLessTogether = isSale ? -saved : saved;
+    const amount = Math.max(together, 1, 1 - aloneLessTogether);
+    const alone = saved || compared ? lists.amount(amount + aloneLessTogether) : '';
     return { id, saved, cells: [lists.amount(amount), alone] };
   });
   // If only the first row had an amount alone, the import would ask whether it is that of the whole action.
