@@ -56,6 +56,7 @@ type Draft = ReturnType<typeof toDraft>;
 
 const toKey = (draft: Draft): string => JSON.stringify(draft);
 
+/** Renders a page once or twice. `render` gets the function that each form calls to learn its outlook. */
 export async function renderWithOutlooks(visit: MemberVisit, render: (outlookOf: Visit['outlookOf']) => Response) {
   const drafts = new Map<string, Draft>();
   const page = render((form) => {

@@ -1,4 +1,5 @@
-// A list of joint actions that have happened, from a spreadsheet or from an app for shared expenses.
+// Tells the general reader of lists how to read past joint actions, from a spreadsheet or from an app for shared
+// expenses. A "meaning" is what a column contains. `ListKind` explains each setting.
 import { join } from 'node:path';
 import { sumBy, uniq } from 'es-toolkit';
 import type { ListKind } from '../list/kind';
@@ -55,7 +56,7 @@ export const pastActions: ListKind<Meaning, ActionLine, PastActionsKnown, readon
     if (lines.length > rows || sumBy(lines, ({ value }) => value.parts.length) > figures)
       report.fail('TOO_MANY_ACTIONS', pastActionLimits);
     checkInvoiceCosts(lines);
-    // A member's row that is not read yet may belong to any action.
+    // Rows are joined to actions only once all are read, since a member's faulty row may belong to any action.
     const lacksRows = (table: Table) =>
       table.has('member') && table.lines.some(({ status }) => status === 'WRONG' || status === 'WAITING');
     const isComplete = report.faults.length === 0 && !uniq(lines.map(({ table }) => table)).some(lacksRows);

@@ -1,4 +1,6 @@
-// The rules of this folder's forms. forms/define-form.ts says which forms need a line here.
+// Declares what the server does with the forms for recorded actions before it calls the API. `checks` can change or
+// refuse a form. `questions` ask the person to confirm something. `unguarded` says why a form is not merged with what
+// others have changed meanwhile. See forms/define-form.ts.
 import { defineForm } from '../../forms/define-form';
 import { recordChecks } from './form/checks';
 import { askAboutNewerVersion, unlessUnchanged } from './form/correction';

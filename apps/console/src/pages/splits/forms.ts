@@ -1,4 +1,6 @@
-// The rules of this folder's form. forms/define-form.ts says which forms need a line here.
+// Declares what the server does with the form for sharing an expense that one member paid before it calls the API.
+// `checks` can change or refuse a form. `questions` ask the person to confirm something. `unguarded` says why a form is
+// not merged with what others have changed meanwhile. See forms/define-form.ts.
 import { defineForm, type Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { refuse } from '../../forms/refuse';

@@ -1,3 +1,6 @@
+// Declares what the server does with the forms for members' suggestions before it calls the API. `checks` can change or
+// refuse a form. `unguarded` says why a form is not merged with what others have changed meanwhile. See
+// forms/define-form.ts.
 import { defineForm, type Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { refuse } from '../../forms/refuse';

@@ -1,3 +1,6 @@
+// Declares what the server does with the forms for raising and sharing money before it calls the API. `questions` ask
+// the person to confirm something. `unguarded` says why a form is not merged with what others have changed meanwhile.
+// See forms/define-form.ts.
 import { defineForm } from '../../forms/define-form';
 import { askAboveTarget, showCorrection } from '../corrections/compared-figures';
 import { askAboutWaitingCorrection } from '../corrections/waiting-correction';

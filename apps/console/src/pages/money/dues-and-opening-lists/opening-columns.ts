@@ -17,6 +17,10 @@ import {
   type UnusedColumn,
 } from '@jointly/tables';
 
+/**
+ * `balance` is what is unpaid, `amount` what was billed, and `charge` something on top, such as a fine. `receivable`
+ * and `payable` are a debit and a credit column.
+ */
 export const amountColumns = ['balance', 'amount', 'charge', 'paid', 'receivable', 'payable'] as const;
 export const meanings = ['name', 'memberNumber', ...amountColumns, 'side', 'currency', 'due', 'document'] as const;
 export type Meaning = (typeof meanings)[number];
@@ -106,7 +110,8 @@ function hasDueAmounts(table: Table, column: number): boolean {
   return table.hasMostly(column, mayBeWhole ? isFigure : hasDecimals);
 }
 
-const beforePayments =
+/** Matches headings such as "Amount due" and "Arrears 2026", from which payments may not have been deducted yet. */
+const mayBeBeforePayments =
   /\b(?:due?|owed|to pay|to be paid|zu zahlen|adeudado|^a payer|arrears|opening|brought|b f|previous|ini[tc]ial|anterior|\d{4})\b/;
 
 /** Returns the indexes of the columns for each meaning, after looking at what their cells contain. */
@@ -119,6 +124,7 @@ export function decide(table: Table): Columns<Meaning> {
     (column) => isSure(table, column) || !table.hasMostly(column, isFigure),
   );
   const columns = { ...otherColumns, due: dueDayColumns };
+  // In a list with "Due", "Paid" and "Balance", the first has the billed amounts.
   if (columns.balance && columns.paid && !columns.amount && dueAmountColumns.length === 1)
     return { ...columns, amount: dueAmountColumns };
   const balance = findOpenAmounts(table, dueAmountColumns);
@@ -126,7 +132,7 @@ export function decide(table: Table): Columns<Meaning> {
   // With a column of unpaid amounts, the billed and the paid amounts serve only as a check. The check needs both of
   // these columns, so one of them alone is dropped.
   // "Amount due" can be before or after the payments, so those stay for a question.
-  const mayBeBilled = balance.some((column) => beforePayments.test(wordsOf(table.headingOf(column))));
+  const mayBeBilled = balance.some((column) => mayBeBeforePayments.test(wordsOf(table.headingOf(column))));
   if (columns.paid && (columns.amount || mayBeBilled)) return { ...columns, balance };
   return { ...omit(columns, ['amount', 'paid']), balance };
 }
@@ -163,12 +169,15 @@ const isWholeAmount = (text: string): boolean => isFigure(text) && !/^(?:\+|0\d|
 export const listUnusedColumns = (table: Table): number[] =>
   difference(listSearchedColumns(table), table.columnsFor(...meanings));
 
-/** Whole numbers before the names count the rows. */
+/** Whether a column has money. Whole numbers to the left of the names are taken as the numbers of the rows. */
 const hasAmounts = (table: Table, column: number): boolean =>
   table.hasMostly(column, hasDecimals) ||
   (column > (table.columns.name?.[0] ?? 0) && table.hasMostly(column, isWholeAmount) && !hasOnlyMarks(table, column));
 
-/** Unless a column says what is open, further amounts may be fines or payments. */
+/**
+ * Lists what an unused column could mean, so that the person is asked about it. If no column has the unpaid amounts,
+ * further amounts may be those, or fines, or payments.
+ */
 export function couldMean(table: Table, { index, content }: UnusedColumn): Meaning[] {
   const isCalculated = !table.has('balance') && (table.has('paid') || table.has('amount'));
   const isMoney = content === 'FIGURES' && hasAmounts(table, index) && !namesCount(table.headingOf(index));

@@ -1,4 +1,9 @@
 // Reduces the amounts in a row of an opening list to one "debit": 100 if the party owes 100, and -100 if it is owed 100.
+// An opening list has the debts with which a book begins. A row can state a debt of 70 in three ways:
+// - as a `balance` of 70,
+// - as a billed `amount` of 90, a further `charge` of 10, and 30 `paid`,
+// - as 100 in the debit column (`receivable`) and 30 in the credit column (`payable`).
+// A payment is read with the opposite sign of its debt, so it is deducted by adding it.
 import { Decimal } from 'decimal.js';
 import { currencyDigits } from '@jointly/kernel';
 import {
@@ -56,6 +61,8 @@ function createAmountReader(table: ListTable<Meaning>, { currency, language }: K
     // or credit, so it gets the opposite sign.
     const side = readSide(figure.words) ?? readSide(sideText);
     if (side) return unsignedAmount.times(meaning === 'paid' ? -side : side);
+    // The row gets a warning for words such as "50 paid" or "50 disputed". So does a negative payment, which may be a
+    // refund or only the list's way of writing payments.
     const hasNote =
       mentionsPayment(figure.words) || (/\p{L}{5}/u.test(figure.words) && !namesMeasure(figure.words, { currency }));
     const hasUncheckedMinus = meaning === 'paid' && figure.isNegative && !table.columns.balance;
@@ -111,7 +118,8 @@ export function createDebitReader(table: ListTable<Meaning>, known: Known) {
   const readPaid = (line: Line, sign: number): Decimal =>
     Decimal.sum(0, ...choosePaidColumns(line).map((column) => readAmount(line, 'paid', sign, column)));
 
-  function readWithSides(line: Line, isSupplier: boolean, charges: Decimal): Decimal {
+  /** Reads a row with a debit or a credit column. A balance or a billed amount beside them is checked against them. */
+  function readDebitAndCredit(line: Line, isSupplier: boolean, charges: Decimal): Decimal {
     const isOwedByMember =
       !isSupplier && mayBeEitherSide(table) && line.ask('WHO_OWES', ['MEMBER', 'WE'], 'payable') === 'MEMBER';
     const payable = readAmount(line, 'payable', isOwedByMember ? owedByParty : owedToParty);
@@ -134,7 +142,7 @@ export function createDebitReader(table: ListTable<Meaning>, known: Known) {
     const has = (meaning: Meaning) => !isBlank(line.text(meaning));
     const sign = isSupplier ? owedToParty : owedByParty;
     const charges = Decimal.sum(0, ...(columns.charge ?? []).map((column) => readAmount(line, 'charge', sign, column)));
-    if (has('receivable') || has('payable')) return readWithSides(line, isSupplier, charges);
+    if (has('receivable') || has('payable')) return readDebitAndCredit(line, isSupplier, charges);
     const billed = readAmount(line, 'amount', sign);
     const paid = readPaid(line, -sign);
     if (!columns.amount)

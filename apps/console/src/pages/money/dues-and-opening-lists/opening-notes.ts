@@ -1,4 +1,6 @@
-// Looks at the cells of an opening list that are not read, but may change a debt: "Paid", or a payment's day.
+// An imported opening list has the debts with which a book begins. A column that is not imported may still say that a
+// debt has ended, with "Paid", "Waived" or a payment's day. This file finds such cells, and asks or warns about them. A
+// row's `debit` is above zero if the party owes money, and below zero if it is owed.
 import type { Decimal } from 'decimal.js';
 import { cellMeans, wordsOf, type ListLine, type ListTable } from '@jointly/tables';
 import { isBlank, isPaidMark, listUnusedColumns, mentionsPayment, saysPaid, type Meaning } from './opening-columns';
@@ -11,6 +13,7 @@ const endsDebt =
 export function createNoteReader(table: ListTable<Meaning>) {
   const { paid, balance, amount, receivable } = table.columns;
   const unusedColumns = listUnusedColumns(table);
+  // A column such as "Paid?" can have ticks or days instead of amounts.
   const markColumns = paid ? [] : unusedColumns.filter((column) => mentionsPayment(table.headingOf(column)));
 
   function mayChangeDebt(text: string, column: number, debit: Decimal): boolean {
@@ -24,11 +27,11 @@ export function createNoteReader(table: ListTable<Meaning>) {
     const markColumn = unusedColumns.find((column) =>
       markColumns.includes(column) ? isPaidMark(line.text(column)) : saysPaid(line.text(column)),
     );
-    // A paid amount or a credit says more than a mark.
+    // If the row has a paid amount or is overpaid, its figures count, and a mark only gives a warning.
     const isOverpaid = (isSupplier ? debit.gt(0) : debit.lt(0)) && (balance ?? amount ?? receivable);
-    const figuresCount = isOverpaid || !isBlank(line.text('paid'));
+    const figuresOverruleMark = isOverpaid || !isBlank(line.text('paid'));
     if (markColumn !== undefined && !debit.isZero()) {
-      if (!figuresCount) return line.ask('SETTLED', ['YES', 'NO'], markColumn) === 'YES';
+      if (!figuresOverruleMark) return line.ask('SETTLED', ['YES', 'NO'], markColumn) === 'YES';
       line.doubt('CHECK_DEBT', markColumn);
     }
     const noteColumn = unusedColumns.find(

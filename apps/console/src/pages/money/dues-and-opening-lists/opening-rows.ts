@@ -88,7 +88,7 @@ export const opening: ListKind<Meaning, OpenRow, Known> = {
       if (!party && name !== line.text('name')) throw line.refuse('NUMBER_UNFIT', 'memberNumber');
       if (!party) throw line.refuse('UNKNOWN_NAME', 'name');
       if (matches.length > 1) throw line.refuse('SAME_NAME', 'name');
-      // Below the names, a figure may count the members.
+      // A bare number among names may be the count of members in a row of totals, and not a member number.
       if (hasNames && /^\d+$/.test(line.text('name'))) line.doubt('CHECK_DEBT', 'name');
       const due = readDay(line.cell('due'));
       if (!due && !isBlank(line.text('due'))) throw line.refuse('NO_DUE_DAY', 'due');
@@ -101,7 +101,7 @@ export const opening: ListKind<Meaning, OpenRow, Known> = {
   },
 };
 
-/** The row keeps its warnings, since they may show that something is open after all. */
+/** Skips a row with nothing to pay. It keeps its warnings, since they may show that something is open after all. */
 function skipSettled(line: Line): Error {
   const warnings = line.remarks;
   const endOfLine = line.skip('NOTHING_OPEN');
@@ -109,6 +109,10 @@ function skipSettled(line: Line): Error {
   return endOfLine;
 }
 
+/**
+ * Tells the importer how to add up the list, to compare it with its totals. `amountOf` estimates the debit of a row
+ * whose amounts `rowReader` has not read.
+ */
 function sums(table: ListTable<Meaning>, { currency, parties }: Known): Sums<Meaning> {
   const decimals = currencyDigits(currency);
   const columns = table.columnsFor(...amountColumns);
