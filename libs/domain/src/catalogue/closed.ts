@@ -1,4 +1,5 @@
-// A closed association takes only commands about people, signing in and audits.
+// An association can close, for example to move to another host. It then takes only commands about people, signing in,
+// audits and leaving, and its deadlines pause until it reopens.
 import {
   daysAfter,
   endOfTime,
@@ -18,6 +19,7 @@ import { findClosing } from '../parties/association/leaving';
 import type { Leaving } from '../party-states/association/leaving';
 import type { AssociationState } from '../party-states/association/state';
 
+/** All commands on streams of these categories are still accepted. */
 const openCategories =
   'auditPermit feedReader finding identity messages paymentRecord platform programKeys signIn'.split(' ');
 
@@ -36,16 +38,17 @@ function isClosed({ association }: Command, known: Known): boolean {
 
 function withClosedRule(definition: AnyCommandDefinition, { category }: AnyAggregate): AnyCommandDefinition {
   if (openCommands.includes(definition.type.replace(/^(Approve|Reject)/, ''))) return definition;
-  const isOpen = (command: Command, _state: unknown, known: Known) => {
+  const refuseIfClosed = (command: Command, _state: unknown, known: Known) => {
     // The system finishes what follows from the last commands before the closing.
     if (command.actor === systemActor || !isClosed(command, known)) return undefined;
     // Corrections are listed with people, but are decided on the stream of whatever they correct.
     const isAboutPerson = category === 'person' && parseStreamId(definition.stream(command)).category === 'person';
     return isAboutPerson ? undefined : refusal('ASSOCIATION_CLOSED');
   };
-  return { ...definition, policies: [isOpen, ...definition.policies] };
+  return { ...definition, policies: [refuseIfClosed, ...definition.policies] };
 }
 
+/** Gives an aggregate's commands a first rule, which refuses them while the association is closed. */
 export const withClosing = (aggregate: AnyAggregate): AnyAggregate =>
   openCategories.includes(aggregate.category)
     ? aggregate

@@ -1,4 +1,6 @@
-// Says beforehand where two officers are not enough. The approving commands enforce these rules.
+// Usually one officer enters something and another approves it. An officer may not approve what concerns their own
+// firm, so some entries need a third person. This file says which, so that a form can warn before it is filled in. It
+// enforces nothing: the approving commands do that.
 import type { Static } from '@sinclair/typebox';
 import { enumSchema, type AnyCommandDefinition, type PersonId } from '@jointly/kernel';
 import { billingCommands } from './own-firm/trial';
@@ -51,6 +53,7 @@ const commandsByRule: readonly (readonly [ThirdPersonRule, readonly string[]])[]
   ['SPLIT', ['SplitExpense']],
 ];
 
+/** These commands can wait for an approval, but favour no single member. */
 const favouringNoMember = [
   'ChangeAccessRules',
   'CorrectFoundersPayee',
@@ -60,7 +63,10 @@ const favouringNoMember = [
   'VoidCampaignCost',
 ];
 
-/** An unlisted command that can wait has a rule too, if it names a member or falls under the own-firm rule. */
+/**
+ * Lists the rules that may apply to a command. One that `commandsByRule` lacks still gets a rule if it can wait for an
+ * approval (`waitsIf`), and either names a member or can change members' bills.
+ */
 export function listThirdPersonRules(
   { type, waitsIf, input }: AnyCommandDefinition,
   knownIds: object,
@@ -86,6 +92,7 @@ export function applyToFirm(rule: ThirdPersonRule, sender: PersonId, stake: Stak
   const { impartial, helpers } = stake;
   if (rule === 'SHEET') return impartial.length === 0 ? rule : undefined;
   if (rule !== 'PAYMENT') return impartial.some((officer) => officer !== sender) ? undefined : rule;
+  // A payment should be both entered and confirmed by officers who never acted for the firm.
   if (impartial.length >= 2) return impartial.includes(sender) ? undefined : 'OWN_PAYMENT';
   return impartial.length === 1 && helpers.length === 0 ? 'PAYMENT' : 'FIRM';
 }

@@ -115,7 +115,7 @@ export function debtsRefusal(lines: readonly Omit<BatchLine, 'itemId'>[], known:
     .find(Boolean);
 }
 
-const mayOwe: BatchRule<List> = ({ data: { lines } }, state, known) =>
+const hasDebtsWithinLimit: BatchRule<List> = ({ data: { lines } }, state, known) =>
   debtsRefusal([...listLines(state, isOpeningList), ...lines], known);
 
 export const ProposeOpeningList = batchCommand({
@@ -134,7 +134,7 @@ export const ProposeOpeningList = batchCommand({
     hasValidLines,
     hasValidBankAccounts,
     repeatsNothing,
-    mayOwe,
+    hasDebtsWithinLimit,
   ],
   decide: ({ id, data }, _state, known: CategoryLookups) => {
     const { book, lines, ...list } = data;

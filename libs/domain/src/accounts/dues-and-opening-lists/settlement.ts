@@ -81,6 +81,7 @@ const whenReversed = -1;
 
 /**
  * Moves the balance of an opening list's lines to the free reserve, so that the account `opening` ends at zero.
+ * With 1,000 in the bank, 200 owed by members and a loan of 500, the reserve gets 700.
  * @param sign 1 if the lines are posted, and -1 if they are reversed
  */
 function moveRestToReserve(batch: BatchPostings, causeId: string, sign: 1 | -1): Reaction[] {

@@ -1,3 +1,4 @@
+// Adds up the lines of a batch, which is a run of dues or an opening list with the balances that a book begins with.
 import { sumBy } from 'es-toolkit';
 import { money, orThrow, type Money } from '@jointly/kernel';
 import type { BatchLine } from './events';

@@ -114,6 +114,7 @@ export const IssuePaymentRecord = defineCommand<
   decide({ data, now }, record, { association, account }) {
     if (isCurrent(record, account, now)) return refuse(refusal('RECORD_IS_CURRENT'));
     const { rules, currency, timeZone, closed } = requireExisting(association.state);
+    // No payment can be entered while the association is closed, so that time must not count as a delay.
     const asOf = closed?.at ?? now;
     const counting = getCounting(timeZone);
     const figures = computeAccountFigures(account.state, currency, asOf, counting);

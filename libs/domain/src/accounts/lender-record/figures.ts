@@ -1,5 +1,7 @@
-// Computes the figures of a record for a lender from the member's account alone, so that an audit can repeat it.
-// An item's `left` is the part that was not reversed, and `open` is the unsettled part of `left`.
+// Computes a member's record of payments for a lender: its bills, how late it paid them, and its arrears. It reads only
+// the member's account, so that an audit can repeat it, also by an earlier formula. `counting` has the rules of the
+// formula's version, and `counting.followsShown` is true from version 6 on.
+// A "recorded action" (`isOfRecord`) is a joint action that officers entered after it had happened.
 import { sortBy } from 'es-toolkit';
 import {
   countDaysLate,
@@ -25,8 +27,10 @@ import type { AccountState, Item, OpenAccount } from '../state/account';
 import { allItems, findIssueDate } from '../state/items';
 import type { PaymentFigures, RecordedBill } from './schema';
 
+/** A part of a bill. `by` is the payment, set-off or write-off that settled it, and is absent while it is open. */
 interface Part extends Amount {
   readonly billedAt: Instant;
+  /** Whether it bills a recorded action that the member has not confirmed. */
   readonly isUnconfirmed: boolean;
 }
 
@@ -50,7 +54,7 @@ const requireIssueDate = (item: Item): Instant => orThrow(findIssueDate(item), '
 const isWrittenOff = ({ by }: Part): boolean => by?.kind === 'WRITE_OFF';
 const isPaidByOthers = ({ by }: Part): boolean => Boolean(by?.payer ?? by?.guaranteed);
 
-/** An unconfirmed amount is not late before it counts. */
+/** An unconfirmed amount can be late only after `countsAfter`, and never while that is null. */
 const toParts = ({ amounts, countsAfter }: DebtPart, billedAt: Instant, now: Instant): Part[] =>
   amounts.map((amount) => {
     const isUnconfirmed = countsAfter !== undefined;
@@ -58,7 +62,10 @@ const toParts = ({ amounts, countsAfter }: DebtPart, billedAt: Instant, now: Ins
     return { ...amount, billedAt, isUnconfirmed, ...(isWaiting && { lateAfter: now }) };
   });
 
-/** Returns the debt that the item leads as a bill of the record, or undefined if it does not belong there. */
+/**
+ * Returns the record's row for an item of the account, or undefined if it has none. A bill and its corrections share
+ * one row, which is made for the "leading" bill among them.
+ */
 function toBill(account: OpenAccount, item: Item, now: Instant, counting: Counting): Bill | undefined {
   const isStrict = isStrictFormula(counting);
   const bills = counting.listBillsOfRow(account.items, item);
@@ -70,7 +77,9 @@ function toBill(account: OpenAccount, item: Item, now: Instant, counting: Counti
   const isRefundable = isStrict && isUnbilled(account, item);
   if (!counting.followsShown && (isRefundable || allParts.some(({ isUnconfirmed }) => isUnconfirmed))) return undefined;
   const takesProceedsBack = counting.followsShown && item.action?.kind === 'jointSale';
-  // A recorded action had no promise, and an owner earns what it pays for using its own asset.
+  // Paying some bills on time proves nothing, so only their unpaid or late parts are listed. An unbilled prepayment can
+  // be refunded, a sale's bill only takes proceeds back, a recorded action had no promise, and an owner earns what it
+  // pays for using its own asset.
   const earnsNoTrust = isRefundable || takesProceedsBack || isOfRecord(item) || (isStrict && isOwnUse(account, item));
   const isUnpaidOrLate = (part: Part) => !part.settledAt || (counting.followsShown && isSettledLate(part));
   const parts = earnsNoTrust ? allParts.filter(isUnpaidOrLate) : allParts;
@@ -122,7 +131,10 @@ function describeBill(bill: Bill, now: Instant, format: (minor: number) => strin
   };
 }
 
-/** Calculates the most that was unpaid of these bills at one time. What was paid ahead never counts as owed. */
+/**
+ * Calculates the most that was unpaid at one time. If 100 and 50 are billed, the 100 are paid, and 80 more are billed,
+ * it is 150. What was paid ahead never counts as owed.
+ */
 function highestBalance(bills: readonly Bill[]): number {
   const changes: { at: Instant; minor: number }[] = [];
   for (const { parts } of bills)
@@ -141,7 +153,10 @@ function highestBalance(bills: readonly Bill[]): number {
   return highest;
 }
 
-/** Calculates the average days late, weighted by amount. Unsettled parts count from their due date until now. */
+/**
+ * Calculates the average days late, weighted by amount. If 300 were paid on time and 100 were 20 days late, it is 5.0.
+ * Unsettled parts count from their due date until now.
+ */
 function averageDaysLate(bills: readonly Bill[], now: Instant): string {
   let weightedDays = new Decimal(0);
   let totalAmount = 0;

@@ -1,3 +1,4 @@
+// Registers in the catalogue the signed records of payments that members hand to lenders. They change no indicator.
 import type { Aggregate } from '@jointly/kernel';
 import { allWithoutFacts } from '../../framework/fact-table';
 import type { Kind } from '../../framework/kind';

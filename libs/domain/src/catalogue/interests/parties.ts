@@ -1,4 +1,5 @@
-// Finds the suppliers and buyers that a decision is about. They are read from field names that all kinds share.
+// Finds the suppliers and buyers that a command is about, so that an officer with an interest in one can be kept from
+// deciding. It serves all kinds of joint action, and so looks for the usual field names in the input and the state.
 import { compact, uniq } from 'es-toolkit';
 
 type Fields = { readonly [name: string]: unknown };
@@ -12,7 +13,7 @@ function findPart(parts: unknown, id: unknown): Fields | undefined {
 
 /** @param input the input of a command. That of an approval may have the waiting command's input in `said`. */
 export function listOutsideParties(input: Fields, state: unknown): string[] {
-  // What a member said on paper or by phone is no dealing with the supplier.
+  // A `wordId` names what a member said on paper or by phone. Confirming that is no dealing with the supplier.
   if ('wordId' in input) return [];
   const said = (input['said'] ?? input) as Fields;
   const { offerId, invoiceId, costId, runId, bookingId, party, formerParty } = said;
@@ -22,9 +23,11 @@ export function listOutsideParties(input: Fields, state: unknown): string[] {
   >;
   const namedPart = findPart(invoices, invoiceId) ?? findPart(costs, costId) ?? findPart(runs, runId)?.['bill'];
   const offer = findPart(offers, offerId ?? award?.['offerId']) ?? tender;
+  // A command about one invoice or cost concerns only its supplier. Any other concerns the parties of the whole action.
   const deals = namedPart ? [namedPart] : [state, offer, !bookingId && recorded, proposed, contract, current];
   const ids = (compact([said, party, formerParty, ...deals]) as Fields[]).flatMap(
     ({ supplierId, supplierIds, buyerId, id }) => supplierId ?? supplierIds ?? buyerId ?? id,
   );
+  // Buyers are registered as suppliers, so their ids have the same prefix.
   return uniq(ids.map(String)).filter((id) => id.startsWith('supplier_'));
 }

@@ -1,5 +1,6 @@
 // An officer with an interest in a supplier or buyer leaves choosing it, and all approvals about it, to the others.
 // If no other officer can approve, this officer does, and the decision is marked for the auditor.
+// `asOfVersion06` is set when an audit repeats a decision of release 0.6, which checked less.
 import {
   lookUpFurther,
   firstRefusal,
@@ -39,7 +40,10 @@ function listStatingOfficers({ association, data, asOfVersion06 }: Command, stat
   return lookUpStates<{ conflicts?: PersonId[] }>(streams, known).flatMap(({ conflicts = [] }) => conflicts);
 }
 
-/** If a buyer's bill is to be written off, lists the sellers. They keep what they were credited, and the book pays. */
+/**
+ * If the command is about writing off a buyer's bill, lists the members that sold to it. They gain by the write-off,
+ * since they keep their proceeds while the association bears the loss.
+ */
 function listSellers(
   { association, data, asOfVersion06 }: Command,
   { entered, whose }: Partial<OpenAccount>,
@@ -74,6 +78,7 @@ export function withInterestRule(definition: AnyCommandDefinition): AnyCommandDe
   const isCovered = isStep ? type !== 'RecordBids' : choosingCommands.includes(type);
   if (!isCovered) return definition;
 
+  /** Refuses an officer with an interest, if an impartial one could send the command instead. */
   function leavesItToOthers(command: Command, state: object, known: AssociationLookups) {
     const interestOf = findInterests(command, state, known);
     const interest = interestOf(command.actor);
@@ -81,8 +86,9 @@ export function withInterestRule(definition: AnyCommandDefinition): AnyCommandDe
     const impartialOfficers = listOfficers(known, command.now).filter((officer) => !interestOf(officer));
     // The only impartial officer is needed for the approval, and so should not be the one who proposes.
     if (!isStep && impartialOfficers.length < 2) return undefined;
-    const isAble = (actor: PersonId) => !firstRefusal(policies, { ...command, actor, isSecond: true }, state, known);
-    return impartialOfficers.some(isAble) ? interest : undefined;
+    const couldSendIt = (actor: PersonId) =>
+      !firstRefusal(policies, { ...command, actor, isSecond: true }, state, known);
+    return impartialOfficers.some(couldSendIt) ? interest : undefined;
   }
 
   return {

@@ -1,4 +1,7 @@
 /**
+ * The own-firm rule keeps an officer from deciding alone on something by which their own firm gains. To find such a
+ * gain, a "trial" simulates the decision.
+ *
  * Every aggregate has the own-firm rule, unless this table says why not. Each key is a reason, and its value names the
  * categories of streams.
  */

@@ -66,7 +66,10 @@ export function tryOut(
   return effects;
 }
 
-/** Version 0.6 looked at an outsider's account only if a buyer's result raised its bill. */
+/**
+ * Whether the trial also simulates the accounts of suppliers and buyers. It always does, except when an audit repeats a
+ * decision of release 0.6. That release did so only if the result of a lot raised the buyer's bill.
+ */
 function followsAccounts(command: Command, { events }: Decision): boolean {
   if (!command.asOfVersion06) return true;
   if (command.type !== 'RecordSaleLotResult') return false;

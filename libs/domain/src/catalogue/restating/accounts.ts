@@ -1,10 +1,12 @@
-// A corrected entry stays in its bank account.
+// A correction replaces a whole payment, expense or transfer. If it names no bank account, as with an older program, it
+// keeps that of the entry which it `replaces`. An item's `against` and `to` are its ledger accounts.
 import { EnterIncomeOrExpense, EnterPayment, EnterTransfer } from '../../accounts';
 import { isAddedBankAccount, isBankAccount } from '../../accounts/chart';
 import { accountOfReplaced } from '../../accounts/commands/replacing';
 import { findItem } from '../../accounts/state/account';
 import { keeps } from './keeping';
 
+/** Returns the earlier bank account, unless it is the main one, or the correction moves the entry out of the bank. */
 const ifStillInBank = (earlierAccount: string | undefined, place = 'BANK') =>
   place === 'BANK' && isAddedBankAccount(earlierAccount) ? earlierAccount : undefined;
 

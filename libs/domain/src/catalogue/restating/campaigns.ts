@@ -1,3 +1,4 @@
+// The correction of a campaign's cost keeps the earlier rate of tax if it leaves that field out, as older programs do.
 import { RecordCampaignCost } from '../../kinds/campaign';
 import { ifExisting, keeps } from './keeping';
 

@@ -1,6 +1,6 @@
-// Some commands restate a whole record, such as a receipt. A program can't send a field that is newer than itself, so
-// such a field keeps its value if it is absent. The value is added before the rules run. Proposals and events
-// therefore state all that takes effect, and neither an approval nor an audit adds anything.
+// Some commands replace ("restate") a whole entry, such as a receipt. A program that was written before a field existed
+// can't send it, and would erase its value. So such a field keeps its earlier value if it is absent. The value is added
+// to the input before the rules run, so proposals and events state all that takes effect.
 import type { AnyCommandDefinition } from '@jointly/kernel';
 import { ofAccounts } from './accounts';
 import { ofCampaigns } from './campaigns';

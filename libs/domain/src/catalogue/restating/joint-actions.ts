@@ -1,3 +1,5 @@
+// These commands replace a whole entry of a purchase, a shared asset or a sale. If one of the `fields` is left out, as
+// by an older program, it keeps the value that `findEarlier` finds.
 import { Decimal, later, millisecondsBetween } from '@jointly/kernel';
 import { BuyAtKnownPrice } from '../../kinds/bulk-purchase/known-price/buy';
 import { ChangeTerms, RecordDelivery, RecordInvoice, type Terms } from '../../kinds/bulk-purchase';
@@ -6,7 +8,10 @@ import { RecordSaleLotResult } from '../../kinds/joint-sale';
 import { ChangeAccessRules, DeclareHireBaseline, RecordAcquisition } from '../../kinds/shared-asset';
 import { ifExisting, keeps } from './keeping';
 
-/** If the prepayment's date no longer fits the deadline for commitments, it moves by as much as that deadline. */
+/**
+ * Returns the earlier prepayment. If its date no longer fits the new deadline for commitments, it moves with it: a
+ * prepayment that was due three days after the old deadline is due three days after the new one.
+ */
 function findFittingPrepayment({ prepayment, commitmentsCloseAt }: Terms, newTerms: Terms) {
   if (!prepayment || !prepaymentRefusal({ ...newTerms, prepayment })) return prepayment;
   const timeToPay = millisecondsBetween(commitmentsCloseAt, prepayment.dueAt);
@@ -36,6 +41,7 @@ export const ofPurchases = [
     findEarlier(purchase, { data: { corrects = '', quantity } }) {
       const free = ifExisting(purchase)?.deliveries.get(corrects)?.freeQuantity;
       if (!free || quantity.value === '0') return undefined;
+      // No more can be free than the corrected delivery has.
       return { freeQuantity: new Decimal(free.value).gt(quantity.value) ? quantity : free };
     },
   }),
@@ -57,6 +63,7 @@ export const ofAssets = [
     fields: ['includedTaxRate'],
     findEarlier(asset, { now, data: { basis, corrects } }) {
       const rates = ifExisting(asset)?.baselines.filter((rate) => rate.basis === basis);
+      // A new price of hiring follows the latest one with the same basis.
       return corrects ? rates?.get(corrects) : rates?.maxBy((rate) => rate.verifiedAt ?? rate.correctsFrom ?? now);
     },
   }),

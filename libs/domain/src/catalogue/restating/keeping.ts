@@ -1,9 +1,11 @@
+// Some commands replace a whole entry. A program that was written before a field existed can't send it, and would erase
+// its value. So the earlier value is copied into the command's input.
 import type { AnyCommandDefinition, Command, CommandDefinition, StreamState } from '@jointly/kernel';
 import type { Absent } from '../../framework/existing';
 import { findValueAt, listAbsentFields, withValueAt } from './paths';
 
 interface Keeping<Data, State, Known> {
-  /** The patterns of the fields that keep their value. */
+  /** The fields that keep their value, such as "terms.packSize", or "rows.*.taxRate" for each row of a list. */
   readonly fields: readonly string[];
   /** Finds the values that the command replaces, in the shape of its input. No rule has checked the command yet. */
   readonly findEarlier: (state: State, command: Command<Data>, known: Known) => object | undefined;
@@ -27,6 +29,7 @@ export const keeps = <Data extends object, State, Known extends Record<string, S
   fields,
   addKeptValues(command: Command<Data>, state: State, known: Known) {
     const earlier = findEarlier(state, command, known);
+    // `keptFields` has the fields that the sender left out, as opposed to those that it cleared with null.
     const paths = fields
       .flatMap((pattern) => listAbsentFields(command.data, pattern))
       .filter((path) => command.keptFields?.includes(path) && findValueAt(earlier, path) !== undefined);

@@ -1,3 +1,5 @@
+// These commands replace a person's role, or a cluster's plan, study or training. If one of the `fields` is left out,
+// as by an older program, it keeps the value that `findEarlier` finds.
 import { GrantRole } from '../../parties/association/officers';
 import { isInForce, isLimited } from '../../party-states/association/roles';
 import { AdoptClusterPlan, CorrectTraining, RecordClusterStudy } from '../../programme';
@@ -10,7 +12,8 @@ export const ofRoles = [
       const held = ifExisting(association)?.grants.find(
         (grant) => grant.personId === data.personId && grant.role === data.role && isInForce(grant, now),
       );
-      // What is kept must not widen new limits, or a permit for another period.
+      // Nothing is kept if the command sets its own limits, or another period for an auditor. The earlier values could
+      // then give the person more rights than the sender meant.
       const hasSamePeriod = held?.scope?.start === data.scope?.start && held?.scope?.end === data.scope?.end;
       return hasSamePeriod && !isLimited(data) ? held : undefined;
     },

@@ -1,3 +1,5 @@
+// A correction replaces the whole record of a past joint action. If one of the `fields` is left out, as by an older
+// program, it keeps its value from the version that waits for approval, or else from the current one.
 import { difference, isEqual, pick } from 'es-toolkit';
 import {
   describeRepaid,
@@ -26,7 +28,11 @@ function pairRows(rows: readonly RecordRow[], earlierRows: readonly RecordRow[])
   return rows.map((row) => pairs.get(row));
 }
 
-/** A program may not know that its import named payers. So they follow the total, and never cause a refusal. */
+/**
+ * An import can name members who paid for the others and were repaid. A program that corrects the total may not know of
+ * them, so their amounts follow it: 60 and 40 become 120 and 80 if the total doubles. Payers that no longer fit are
+ * dropped, and cause no refusal.
+ */
 function keepRepaid(data: RecordStatement, earlier: RecordStatement, keepsPayers?: boolean) {
   const currency = readRecordCurrency(earlier);
   // The total of such amounts can't be calculated, and the rules will refuse them.

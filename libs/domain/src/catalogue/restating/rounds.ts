@@ -1,3 +1,6 @@
+// These commands replace a supplier's terms, or an order round's count of goods or invoice. If one of the `fields` is
+// left out, as by an older program, it keeps the value that `findEarlier` finds. `adjust` then fits the rest to it.
+// "Free goods" cost nothing, whereas "free lines" are the lines of an invoice that name no article.
 import { omit, pick } from 'es-toolkit';
 import { Decimal } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
@@ -11,7 +14,10 @@ import { getOrderedQuantity, getReceivedQuantity } from '../../kinds/order-round
 import type { Round, SupplierInvoice } from '../../kinds/order-round/state';
 import { ifExisting, keeps } from './keeping';
 
-/** An article without a line arrived as ordered. Free goods that came on top of the order still count. */
+/**
+ * Returns the quantity of an article that the new count does not list. It arrived as ordered, plus any free goods that
+ * came on top. If 10 were ordered, and the earlier count had 13 with 2 of them free, it is 12.
+ */
 function countUnlisted(round: Round, { article, quantity: free }: ArticleQuantity): string {
   const ordered = getOrderedQuantity(round, article);
   return new Decimal(getReceivedQuantity(round, article)).clamp(ordered, Decimal.sum(ordered, free)).toFixed();
@@ -30,7 +36,10 @@ function fitFreeGoods(round: Round, count: Count) {
   return { lines, freeGoods };
 }
 
-/** A credit note has either returned goods or figures of its own. Lines that only repeat the paper's are none. */
+/**
+ * Whether a correction states other figures than the credit note (`paper`) that it corrects. A credit note has either
+ * such figures or returned goods, so the goods are then not kept.
+ */
 function hasOwnFigures({ lines, freight, freeLines = [] }: InvoiceInput, paper: SupplierInvoice): boolean {
   const isRepeated = ({ article, quantity, unitPrice, taxRate }: InvoiceInput['lines'][number]) => {
     const line = paper.lines.find((earlier) => earlier.article === article);
@@ -64,6 +73,7 @@ export const ofRounds = [
       if (!paper?.returned || !data.credits || hasOwnFigures(resolveAliases(data, known), paper)) return undefined;
       return { returned: paper.returned.map((goods) => pick(goods, ['enterpriseId', 'article', 'quantity'])) };
     },
+    // If the returned goods are kept, the repeated lines and freight are dropped.
     adjust: (data) => (data.freeLines?.length ? data : { ...omit(data, ['freight']), lines: [] }),
   }),
 ];

@@ -160,6 +160,7 @@ function commitmentFacts(_before: JointSaleState, event: RecordedEvent, sale: Sa
   return listCommitments([...sale.promises.keys()], event, sale);
 }
 
+/** Under a contract, states what these members are bound to deliver, and what all members gain at its prices. */
 function listCommitments(members: readonly EnterpriseId[], event: RecordedEvent, sale: Sale): NewFact[] {
   if (!sale.contract) return [];
   const commitments = members.flatMap((enterprise) => {
@@ -183,6 +184,7 @@ function restateDeliveries(
   return ids.flatMap((id) => deliveryObligation(sale, id, event, lateAfter));
 }
 
+/** Deliveries are judged once the hand-over has ended. Only a change after that needs new facts. */
 function restateIfEnded(...change: Parameters<typeof restateDeliveries>) {
   const [, , sale] = change;
   return sale.ended ? restateDeliveries(...change) : [];
@@ -210,6 +212,7 @@ function deliveryObligation(
   );
   // A neutral outcome counts neither for nor against the member's reliability.
   const tookNoPart = quantity.value === '0' && timelyDeliveries.length === 0;
+  // A shortfall is not the member's fault if the contract was approved only after its date of delivery.
   const wasBoundTooLate = wasApprovedLate(sale) && sumGradedQuantities(timelyDeliveries).lt(quantity.value);
   const isNeutral = isReleased(sale, enterprise) || tookNoPart || wasBoundTooLate;
   if (!ended && !isNeutral) return [due];

@@ -99,23 +99,27 @@ function toChangedPart(
 }
 
 /**
- * Adds the member's answer to its share in a new version. An objection ends only if the officers change the member's
- * own rows, or say that they uphold its part. It returns with rows that were taken out and are entered again. In a split,
- * a changed cost or a returning row asks the member again.
+ * Returns a member's part in a new version of a record: its share, and what becomes of its earlier answer.
+ * - If nothing changes for the member, its answer and its time to object stay.
+ * - Otherwise it gets new time to object. On the same terms, a confirmation of 100 covers 90, but not 110.
+ * - An objection ends only if the member's own rows change, or the officers uphold its part. In a split, a changed cost
+ *   ends it too.
  */
 export function toPart(share: RecordShare, record: RecordedAction, after: Correction, now: Instant): RecordPart {
   const { current: before, objectedRows = [] } = record;
   const isSplit = findSplitAuthor(before, after) !== undefined;
-  const found = findPart(before, share.enterpriseId);
+  const storedPart = findPart(before, share.enterpriseId);
   // In a split, only the member can renew a confirmation after its objection. Its debt stays in `agreedDebts`.
-  const earlier: RecordPart | undefined = isSplit && found?.answer === 'OBJECTED' ? omit(found, ['confirmed']) : found;
-  // Rules can't compare a split's sealed texts, so each correction by its author asks the others again.
+  const earlier: RecordPart | undefined =
+    isSplit && storedPart?.answer === 'OBJECTED' ? omit(storedPart, ['confirmed']) : storedPart;
+  // A split's texts are encrypted and can't be compared, so each correction by its author asks the others again.
   const mayKeepAnswer = before !== undefined && !after.splitBy && hasSamePayers(before, after);
   const changed = toChangedPart(share, mayKeepAnswer ? earlier : undefined, after, now);
   const isTypedByMember = after.splitBy === share.enterpriseId;
   if (isTypedByMember) return { ...changed, answer: 'CONFIRMED', confirmed: describeBurden(after, share) };
   const ownRows = (rows: readonly RecordRow[]) => rows.filter((row) => row.enterpriseId === share.enterpriseId);
   const keepsRows = (rows: readonly RecordRow[]) => isEqual(ownRows(rows), ownRows(after.rows));
+  // The member is new in this version. Officers can't end an objection by removing its rows and entering them again.
   if (!before || !earlier) return !isSplit && keepsRows(objectedRows) ? { ...changed, answer: 'OBJECTED' } : changed;
   const keepsCost = describeBurden(before, earlier).cost === describeBurden(after, share).cost;
   if (!keepsRows(before.rows) || (isSplit && !keepsCost)) return changed;
@@ -123,7 +127,8 @@ export function toPart(share: RecordShare, record: RecordedAction, after: Correc
   if (isObjected && !after.upholds?.includes(share.enterpriseId)) return { ...changed, answer: 'OBJECTED' };
   const hasSameTerms =
     mayKeepAnswer && before.settlement === after.settlement && before.happenedAt === after.happenedAt;
-  if (!hasSameTerms || !isEqual(omit(earlier, ['answer', 'objectionEndsAt', 'confirmed']), share)) return changed;
-  // The time to object ends too. Otherwise the member could confirm its part, and then object again.
+  const earlierShare = omit(earlier, ['answer', 'objectionEndsAt', 'confirmed']);
+  if (!hasSameTerms || !isEqual(earlierShare, share)) return changed;
+  // Upholding a part ends the time to object. Otherwise the member could confirm its part, and then object again.
   return isObjected ? { ...earlier, answer: 'UPHELD', objectionEndsAt: now } : earlier;
 }

@@ -1,17 +1,22 @@
-// Says what each member's part in a record counts for. Both `facts.ts` and `results.ts` start from this.
+// Says which members' parts of a record count in savings and participation. A record is a joint action that was entered
+// afterwards, and a split is one that a member entered to share an expense. Both `facts.ts` and `results.ts` use this.
 import { uniq } from 'es-toolkit';
 import { gatePrice, type AmountAlone, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { RecordedActionEvent, RecordPart, CountedVersion, RecordVersion } from './events';
 import { findCurrentVersion, findPart, type RecordedAction, type RecordedActionState } from './state';
 import { listCountedParts } from './split/counting';
 
+/** What each kind of record is compared with: buying alone, selling to a trader, or hiring a machine. */
 const bases = { PURCHASE: 'STANDALONE', SALE: gatePrice, CAMPAIGN: 'STANDALONE', MACHINE: 'HIRE_RATE' };
 
 export const actionOf = ({ recordId: id }: Pick<RecordedAction, 'recordId'>) => ({ kind: 'recordedAction', id });
 
 export const isCounted = (part: RecordPart | undefined): boolean => part !== undefined && part.answer !== 'OBJECTED';
 
-/** The current version. That of a split has only the parts that count, and debts that were carried over have none. */
+/**
+ * Returns the current version. A split keeps only its confirmed parts, and none until two independent firms stand
+ * behind it. A record that only carries debts over from elsewhere keeps none.
+ */
 export function findCountedVersion(state: RecordedActionState): RecordVersion | undefined {
   if (state.status === 'ABSENT') return undefined;
   const { current, linkedFirms } = state;
@@ -33,6 +38,7 @@ export function listDays(version: CountedVersion | undefined, member: Enterprise
   return version.rows.filter((row) => row.enterpriseId === member).map(({ usedAt }) => usedAt ?? version.happenedAt);
 }
 
+/** What the member would have paid or earned alone. It is HARD if papers prove it, and SOFT if it is an estimate. */
 export function findBaseline({ kind, isHard }: CountedVersion, part: RecordPart): AmountAlone | undefined {
   if (!part.alone || !isCounted(part)) return undefined;
   return { basis: bases[kind], class: isHard ? 'HARD' : 'SOFT', minor: part.alone.minor };

@@ -1,4 +1,6 @@
-// Members can pay the supplier for the others. What such a payer paid is its outlay.
+// In a joint action that is recorded afterwards, some members may have paid the supplier for the others. `paidBy` lists
+// these payers with their amounts ("outlays"), and `isRepaid` says that they had their money back before the entry. The
+// `settlement` is BILLED if the association bills the shares, and OUTSIDE if members settle among themselves.
 import { isEqual } from 'es-toolkit';
 import {
   allocate,
@@ -20,7 +22,9 @@ type Paid = Pick<RecordStatement, 'paidBy' | 'isRepaid'>;
 export const listPayers = (statement: Paid | undefined): EnterpriseId[] =>
   statement?.paidBy?.map(({ enterpriseId }) => enterpriseId) ?? [];
 
-/** Among several payers, their order and amounts decide who is repaid by whom. */
+/**
+ * Whether two versions have the same payers. Among several, order and amounts count too: they decide who repays whom.
+ */
 export const hasSamePayers = (before: Paid, after: Paid): boolean =>
   Boolean(before.isRepaid) === Boolean(after.isRepaid) &&
   (listPayers(after).length > 1
@@ -32,7 +36,10 @@ type PayerWeight = { readonly memberId: string; readonly amount: string | number
 export const weighPayers = ({ paidBy = [] }: Paid): PayerWeight[] =>
   paidBy.map(({ enterpriseId, amount }) => ({ memberId: enterpriseId, amount: amount.minor }));
 
-/** Spreads the total over payers that have their money back. Returns no fields if the record can't have these payers. */
+/**
+ * Returns the fields for payers that have their money back. The record's total is spread by their weights: 200 with
+ * weights of 60 and 40 gives outlays of 120 and 80. Returns no fields if the record can't have these payers.
+ */
 export function describeRepaid(statement: RecordStatement, payers: readonly PayerWeight[], currency: Currency): Paid {
   const weights = new Map<string, Decimal>();
   for (const { memberId, amount } of payers)
@@ -48,7 +55,7 @@ export function describeRepaid(statement: RecordStatement, payers: readonly Paye
 const statesOnlyDebts = ({ paidBy, settlement, isRepaid, priceAlone, rows }: RecordStatement): boolean =>
   paidBy?.length === 1 && settlement === 'OUTSIDE' && !isRepaid && !priceAlone && !rows.some(({ alone }) => alone);
 
-/** The other figures of the statement must be valid. */
+/** Refuses payers that don't fit the record, or don't add up to its total. Its other figures must be checked first. */
 export function payersRefusal(statement: RecordStatement, currency: Currency): Refusal | undefined {
   const { kind, settlement, grant, paidBy = [] } = statement;
   if (statement.isRepaid && (paidBy.length === 0 || settlement === 'BILLED'))

@@ -4,6 +4,11 @@
 //
 // Example: the supplier invoices deposits of 30, members pay 30, and get 12 back for empties. The claim is 12. In a
 // later round, the supplier credits 15 without saying what for. Of that, 12 settle the claim, and 3 are a gain.
+// A billing has these figures:
+// - `paid`: the deposits that the round paid out, less those that it took in.
+// - `credits`: the suppliers' "unmarked" credits, of which nobody said whether they are a rebate or for empties.
+// - `settled`: the part of `credits` that counts as deposits coming back.
+// - `regained`: deposits that officers had given up as lost, and that came back after all.
 import { clamp } from 'es-toolkit';
 import type { DatedPart } from '../../../accounts/settlement/own-share';
 import type { AccountState } from '../../../accounts/state/account';
@@ -16,6 +21,7 @@ import { combineRecordedInvoices, standingInvoice } from './invoice';
 import { depositAmounts } from './order';
 import { isForEmpties, limitToPartOf, sumInBooks, type Bills } from './stock';
 
+/** Lists members' lines of these kinds. DEPOSIT charges a deposit, and EMPTIES refunds one with a negative amount. */
 function listBilled(articles: Articles, bills: Bills, ...kinds: string[]) {
   return bills
     .flatMap(({ lines }) => lines.filter(({ kind }) => kinds.includes(kind)))
@@ -41,7 +47,7 @@ function sumCredits(round: Round, isWanted: (line: FreeLine) => boolean = () => 
 /** Whether nobody said if a credit is a rebate or for empties. */
 const isUnmarked = ({ isRebate }: FreeLine): boolean => isRebate === undefined;
 
-/** Lists what the credits on each of the suppliers' papers change in the claim. */
+/** Lists by how much each invoice or credit note changes the claim, so that this is booked on the paper's own day. */
 export function listDepositCredits(round: Round, { settled }: BilledDeposits): DatedPart[] {
   const sumFirstPapers = (count: number): number => {
     const roundThen = { ...round, invoices: round.invoices.slice(0, count) };
@@ -98,11 +104,14 @@ function settleCredits(last: BilledDeposits, { paid, credits, early }: Flows, ac
   const morePaid = paid - last.paid;
   const claim = sumDepositClaim(account) + morePaid;
   const lost = sumLostDeposits(account);
+  // Credits settle what the book claims or has lost, but no more than this billing adds in deposits and credits. If the
+  // round now paid less than before, up to that much of an earlier settlement is undone.
   const mostSettled = Math.max(0, morePaid) + Math.max(0, credits - last.credits);
   const settleable = clamp(claim + lost, Math.min(0, morePaid), mostSettled);
   const settled = clamp(last.settled + settleable, 0, credits);
   const moreSettled = settled - last.settled;
-  // What comes back beyond the claim had been given up, unless it is early. Only two people can give it up again.
+  // What comes back beyond the claim is regained, except for `early` credits, which members will still be refunded. It
+  // is never negative, since only two officers together can give deposits up again.
   const cameBack = Math.max(0, Math.min(moreSettled - claim - early, moreSettled - morePaid, lost));
   return { paid, credits, settled, regained: last.regained + cameBack };
 }
