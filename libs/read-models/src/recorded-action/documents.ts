@@ -1,4 +1,5 @@
 // What the read model of recorded actions stores and the API shows. A member sees only its own rows and part.
+// A "split" is a record that a member entered to share an expense that it paid.
 import { Type, type Static } from '@sinclair/typebox';
 import {
   idSchema,
@@ -74,7 +75,7 @@ export type SplitEntryDocument = DocumentOf<typeof splitEntry>;
 interface SplitTexts {
   /** Set if the version is as a member typed it. */
   readonly isAsTyped?: true;
-  /** See `withOpenedTexts`. */
+  /** The member's own title and shop. They stay encrypted, so that they can be erased with the member. */
   readonly sealedTexts?: Partial<Pick<SplitEntryDocument, 'title' | 'partyName'>>;
 }
 
@@ -111,7 +112,7 @@ const versionFields = {
 };
 
 interface Repaid {
-  /** An earlier version has those that were marked when it was replaced. */
+  /** What members have repaid to the payers. An earlier version has what was marked until it was replaced. */
   readonly repayments?: readonly Repayment[];
 }
 

@@ -1,4 +1,5 @@
-// Finds what each decision on a record meant for each member, so that only those concerned are told.
+// Compares the versions of a recorded action, to find what each changed in a member's part. Only members with a change
+// are told. A "split" is a record that a member (`splitBy`) entered to share an expense.
 import { differenceBy, isEqual, omit, pick } from 'es-toolkit';
 import { listAskedMembers, recordShareFields } from '@jointly/domain';
 import { indexBy, type Instant } from '@jointly/kernel';
@@ -22,8 +23,8 @@ const figuresOf = (part: Part) => pick(part, Object.keys(recordShareFields) as (
 function compareParts(before: Part | undefined, after: Part, { splitBy }: Version): PartChange['change'] | undefined {
   if (!before) return 'ENTERED';
   if (before.answer === 'OBJECTED' && after.answer === 'UPHELD') return 'UPHELD';
-  // A member is asked again after a change of the day or of the billing too.
-  // An objector to a split may still owe, and has to know where to pay.
+  // A new time to object shows that the member is asked again, as after a change of the day or of the billing. A member
+  // whose objection stands is told only in a split: it may still owe its share, and has to know where to pay.
   const isAskedAgain =
     (splitBy !== undefined || after.answer !== 'OBJECTED') && before.objectionEndsAt !== after.objectionEndsAt;
   return isAskedAgain || !isEqual(figuresOf(before), figuresOf(after)) ? 'CORRECTED' : undefined;
@@ -38,6 +39,7 @@ function isToldOfSplit(
   { splitBy, isAsTyped }: Version,
   earlierVersions: readonly Version[],
 ): boolean {
+  // The author is told only of what officers have changed.
   if (member === splitBy) return !isAsTyped;
   const earlierParts = earlierVersions.flatMap(({ parts }) =>
     parts.filter(({ enterpriseId }) => enterpriseId === member),

@@ -1,4 +1,6 @@
 // Computes the read model of recorded actions. A record appears when it is proposed, so that its approver can see it.
+// Its document has the fields of the current version, a waiting `correction`, and the `earlierVersions`. A "split" is a
+// record that a member entered to share an expense. In a proposal, `said` is the input of the waiting command.
 import { compact, omit, pick, union, without } from 'es-toolkit';
 import {
   account,
@@ -122,7 +124,8 @@ function afterApproval(record: Document, event: RecordedOfType<Event, 'JointActi
   return record.phase === 'RECORDED' ? withConfirmedDebts({ ...approved, ...keepAgreedDebts(record) }) : approved;
 }
 
-function afterPartApproval(record: Document, { metadata }: Recorded<Event>): Document {
+/** Adds an approver to the waiting version, which still needs a further approval. */
+function afterPartialApproval(record: Document, { metadata }: Recorded<Event>): Document {
   const added = ({ approverIds }: Version) => ({ approverIds: [...approverIds, metadata.actor] });
   if (record.correction) return { ...record, correction: { ...record.correction, ...added(record.correction) } };
   return record.phase === 'WAITING' ? { ...record, ...added(record) } : record;
@@ -133,7 +136,7 @@ function afterEvent(record: Document, event: Recorded<Event>): Document {
     case 'JointActionRecorded':
       return { ...afterApproval(record, event), ...pick(event.data, ['isStartedByMember']) };
     case 'RecordPartlyApproved':
-      return afterPartApproval(record, event);
+      return afterPartialApproval(record, event);
     case 'ChangeRejected': {
       const rejected = {
         ...withRejection(record, event.metadata.actor, event.recordedAt),

@@ -1,3 +1,5 @@
+// Reads recorded actions, which are joint actions that were entered afterwards, and the debts between members that
+// follow from them. A "split" is a record that a member entered to share an expense. Only a split has an `author`.
 import { groupBy, sortBy, uniq } from 'es-toolkit';
 import { sql } from 'kysely';
 import { hasDebtAmounts, listAskedMembers, offsetDebts } from '@jointly/domain';
@@ -31,11 +33,11 @@ const hasOneOf = (column: string, ids: readonly string[]) =>
  * the splits that were taken back before any decision.
  */
 function isListed({ enterpriseId, own, isOfficer }: RecordFilter) {
-  const isOpen = isOfficer
+  const isVisibleToRole = isOfficer
     ? sql`phase != 'REJECTED' OR author IS NULL OR document ->> '$.split.rejectedAt' IS NOT NULL`
     : sql`author IS NULL AND phase IN ('RECORDED', 'WITHDRAWN')`;
   return allOf([
-    own && sql`(${isOpen} OR ${hasOneOf('concerned', own)})`,
+    own && sql`(${isVisibleToRole} OR ${hasOneOf('concerned', own)})`,
     enterpriseId && sql`${hasOneOf('concerned', [enterpriseId])} AND ${hasOneOf('named', [enterpriseId])}`,
   ]);
 }

@@ -1,4 +1,5 @@
-// Adds up records that wait for approval, by the calculation that gives their results afterwards.
+// Calculates what recorded actions will add to members' savings once they are approved. It uses the calculation that
+// gives their results afterwards. `saved` is proven by papers ("hard"), and `softSaved` is estimated.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { foreseeRecordResults, judgeRecordProof } from '@jointly/domain';
 import { addUpResults, linesOfFacts, type ResultLine } from '@jointly/indicators';
@@ -9,6 +10,7 @@ export type Locale = Parameters<typeof judgeRecordProof>[2];
 function foreseeLines(record: RecordedActionDocument, locale: Locale): ResultLine[] {
   if (record.isDebtOnly) return [];
   const statement = { ...record, rows: [...record.rows], paidBy: [...(record.paidBy ?? [])] };
+  // Proof also depends on the firms of each approver. The approver is not known yet, and is assumed to act for none.
   const oneApproverWithoutFirm = [[]];
   const isHard = judgeRecordProof(statement, oneApproverWithoutFirm, locale) === 'PROVEN';
   const parts = record.parts.map((part) => ({ ...part, objectionEndsAt: record.enteredAt }));
@@ -26,5 +28,6 @@ export async function addUpWaiting(records: readonly RecordedActionDocument[], l
     await nextTurn();
   }
   const { saved, softSaved, participants, actions } = addUpResults(lines, locale.currency);
+  // `participants` is a share, "k of n" members.
   return { saved, softSaved, memberCount: participants.k, actions, byAction };
 }

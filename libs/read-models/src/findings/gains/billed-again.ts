@@ -1,5 +1,6 @@
-// A correction may take a whole bill back and post a new one. The party then gains only the difference. If a bill of
-// 9,000 is corrected to 8,500, the gain is 500. If it is corrected to 10,000, there is none.
+// The auditor's review lists the "gains" of officers' firms, such as a bill that was taken back. But a correction may
+// take a whole bill back and post a new one. The firm then gains only the difference. If a bill of 9,000 is corrected
+// to 8,500, the gain is 500. If it is corrected to 10,000, there is none.
 import { groupBy, sumAmounts } from '@jointly/kernel';
 import { movesMoney, type FollowedPosting } from './documents';
 

@@ -62,6 +62,7 @@ function describePosting(event: Posted, tables: Tables): FollowedPosting {
   // costs.
   const subjectId = action && entry?.kind !== 'EXPENSE' ? action.id : id;
   const memberAsSupplier = party.kind === 'SUPPLIER' ? citations.get(decisionId)?.memberId : undefined;
+  // The reversal of a reversal puts the first posting back, and counts like it.
   const isReversal = undoes !== undefined && !postings.get(undoes)?.undoes;
   const isPayout = !isReversal && sumMinor(lines.filter(({ account }) => isMoneyAccount(account))) < 0;
   // Even a bill can lower the debt, if it brings a larger write-off back into effect.

@@ -45,7 +45,7 @@ function findFundingBills(gain: FollowedPosting, related: readonly FollowedPosti
 
 /**
  * Says whether the bills that should pay for the gain were paid. Undefined if there are none. Say that a buyer is
- * billed 1,000 for the firm's goods. Once it has paid 950, the gain `isInBooks`. If it pays 900, and the rest is
+ * billed 1,000 for the firm's goods. Once it has paid 950, the bill `isPaidInMoney`. If it pays 900, and the rest is
  * written off or over 30 days overdue, the funding `hasFailed`, and 100 are `missing`.
  */
 function followFunding(gain: FollowedPosting, { related, asOf }: Surroundings) {
@@ -62,8 +62,8 @@ function followFunding(gain: FollowedPosting, { related, asOf }: Surroundings) {
   );
   const isLate = missing - sumAmounts(recentBills) > toleratedGap * billed;
   const received = sumBy(payments, ({ minor, isMoney }) => (isMoney ? minor : 0));
-  const isInBooks = billed - received <= toleratedGap * billed;
-  return { isInBooks, hasFailed: !isPaid && (isLate || loss !== undefined), missing, loss };
+  const isPaidInMoney = billed - received <= toleratedGap * billed;
+  return { isPaidInMoney, hasFailed: !isPaid && (isLate || loss !== undefined), missing, loss };
 }
 
 /**
@@ -99,7 +99,7 @@ export function judgeGain(gain: FollowedPosting, surroundings: Surroundings) {
   const hasPaper = gain.hasPaper || gain.hasInvoice;
 
   function findBacking(): NonNullable<PostingNote['gain']>['backing'] {
-    if (isBanked || funding?.isInBooks) return 'MONEY';
+    if (isBanked || funding?.isPaidInMoney) return 'MONEY';
     return hasPaper && !funding?.hasFailed ? 'PAPER' : 'WORD';
   }
 
@@ -108,8 +108,9 @@ export function judgeGain(gain: FollowedPosting, surroundings: Surroundings) {
     if (funding?.hasFailed) return 'UNPAID';
     if (movesMoney(gain)) return gain.isPayout && !hasPaper && gain.accounts.includes('cash') ? 'CASH' : undefined;
     if (gain.doubt) return gain.doubt;
-    const isPaidFor = gain.accounts.length === 0 || (funding && !gain.undoes);
-    return !isPaidFor && isSingledOut(gain, surroundings) ? 'SINGLED_OUT' : undefined;
+    // A gain is not compared with those of others if it is outside the books, or if others are billed for it.
+    const needsNoComparison = gain.accounts.length === 0 || (funding && !gain.undoes);
+    return !needsNoComparison && isSingledOut(gain, surroundings) ? 'SINGLED_OUT' : undefined;
   }
 
   const doubt = findDoubt();
