@@ -142,7 +142,7 @@ function explainMissingRole({ code, values }: Refusal, t: Translate['optional'],
   const [, namesInApi] = who.split('somebody with the role ');
   if (!namesInApi) {
     const translated = t(`whoMay.${camelCase(who.replace('’', ''))}`);
-    return translated && t(`refusal.${code}`, { who: translated });
+    return code === 'NOT_PERMITTED' && translated ? t('refusal.NOT_PERMITTED', { who: translated }) : undefined;
   }
   const roles = namesInApi.split(' or ').map((name) => name.toUpperCase().replaceAll(' ', '_'));
   const familiar = roles.filter((role) => familiarRoles.includes(role));

@@ -171,10 +171,10 @@ export class PurchaseStory extends Story<'purchaseId'> {
   invoice(
     lines: { kind: purchases.CostKind; minor: number }[],
     number = `A-${this.id.slice(-4)}`,
-    creditNote: { credits?: string } = {},
+    earlier: { credits?: string; corrects?: string } = {},
   ): string {
     const amounts = lines.map(({ kind, minor }) => ({ kind, amount: this.money(minor) }));
-    const invoice = { supplierId, number, lines: amounts, evidence: paper, ...creditNote };
+    const invoice = { supplierId, number, lines: amounts, evidence: paper, ...earlier };
     const recorded = this.does(purchases.RecordInvoice, invoice, treasurer);
     const invoiceId = idIn(recorded, 'invoiceId');
     if (recorded.events.some(({ data }) => 'awaitsApproval' in data))

@@ -254,7 +254,7 @@ test('The review lists what a record gives without a posting', async () => {
   await officers.do('changeRules', { salesTax: '0.19' }, officers.village.by.coordinator);
   const rows = equalRows(0, 2, 3);
 
-  await step('a corrected invoice gives only the difference', async () => {
+  await step('a corrected invoice gives only the difference: a quarter of 1,000, with tax', async () => {
     const supplierId = await buySeed(officers);
     await officers.goTo(1, 7);
     const { bulkPurchases } = await officers.village.by.treasurer.ask(
@@ -270,7 +270,10 @@ test('The review lists what a record gives without a posting', async () => {
       evidence: paper('GG-4471'),
       corrects: invoices[0].id,
     });
-    expect([await gainsOf(0, 12_000), await gainsOf(0, 250)]).toEqual([[], [expect.any(String)]]);
+    expect([await gainsOf(0, 14_280), await gainsOf(0, 297.5)]).toEqual([
+      [],
+      [expect.stringMatching(/^BILL_REDUCED \w+$/)],
+    ]);
   });
   await step('a lower rate of tax on the same goods is marked until it is corrected', async () => {
     const untaxed = [{ ...rows[0], taxRate: '0' }, ...rows.slice(1)];
