@@ -31,10 +31,10 @@ function findContent(table: ListTable<string>, index: number): ColumnContent | u
 }
 
 /** Asks what each such column contains, and reads it as the person says. Tables with the same headings share a question. */
-export function askAboutUnusedColumns<Known>(
-  kind: ListKind<string, unknown, Known, unknown>,
-  tables: readonly ListTable<string>[],
-  main: ListTable<string>,
+export function askAboutUnusedColumns<Meaning extends string, Value, Known>(
+  kind: ListKind<Meaning, Value, Known, unknown>,
+  tables: readonly ListTable<Meaning>[],
+  main: ListTable<Meaning>,
   known: Known,
 ): void {
   const firstTables = new Map([main, ...tables].toReversed().map((table) => [hashLayout(table), table]));
@@ -46,9 +46,9 @@ export function askAboutUnusedColumns<Known>(
   }
 }
 
-function askAboutTable<Known>(
-  kind: ListKind<string, unknown, Known, unknown>,
-  table: ListTable<string>,
+function askAboutTable<Meaning extends string, Value, Known>(
+  kind: ListKind<Meaning, Value, Known, unknown>,
+  table: ListTable<Meaning>,
   known: Known,
   nameColumn: (letters: string) => string,
 ): void {
@@ -64,7 +64,7 @@ function askAboutTable<Known>(
     const hasOwnAnswer = table.prefix && table.report.given(`UNUSED_${content}:${inOwnSheet}`);
     const column = hasOwnAnswer ? inOwnSheet : nameColumn(columnName(index));
     const values = { column, text: table.headingOf(index) };
-    const answer = table.report.askPerson(`UNUSED_${content}:${column}`, [...meanings, 'IGNORE'], values);
+    const answer = table.report.askPerson(`UNUSED_${content}:${column}`, [...meanings, 'IGNORE' as const], values);
     return answer && answer !== 'IGNORE' ? { index, meaning: answer } : [];
   });
   for (const { index, meaning } of answers) table.assign(index, meaning);
