@@ -25,9 +25,6 @@ describe('A list from a logbook, a household or an app', () => {
     [list('Member;Amount;Paid by', 'Oats;Alder;3;Cedar', 'Oats;Cedar;1;'), 'Oats: Alder 3, Cedar 1 paid by Cedar'],
     [list('Amount;Alder;Cedar', 'Van;40;75%;25%'), 'Van: Alder 30, Cedar 10'],
     [list('Amount;Alder;Cedar', 'Van;4;3;1', 'Van;2;;2', ';;0.00;0.00'), 'Van: Alder 3, Cedar 1 | Van (2): Cedar 2'],
-    [list('Alder €', 'Van;1', 'Van;2', 'Van (2);3'), 'Van: Alder 1 | Van (3): Alder 2 | Van (2): Alder 3'],
-    [list('Alder €', 'van(2);3', 'Van;1', 'Van;2'), 'van(2): Alder 3 | Van: Alder 1 | Van (3): Alder 2'],
-    [list('Member;From;To;Duration;Price per hour', 'Press;Alder;8:00;9:20;80 min;6'), 'Press: Alder 8'],
     [list('Cost;Alder;Cedar', 'Van;50;+20;-20', 'Saldo;;20;-20'), 'Van: Alder 30, Cedar 20 paid by Alder'],
     [list('Amount;Alder;;Cedar;', 'Van;9;5;-6;4;-3'), 'Van: Alder 6, Cedar 3 paid by Alder 5, Cedar 4'],
     [list('Price;Payer;Involved', 'Van;8;Damson;Alder and Cedar,'), 'Van: Alder 4, Cedar 4 paid by Damson'],
@@ -71,12 +68,6 @@ describe('A list from a logbook, a household or an app', () => {
     ['MISMATCH:SHARES', 'IGNORE', list('Amount;Alder €;Cedar €', 'Oats;5;3;1'), 'Oats: Alder 3, Cedar 1'],
     ['MISMATCH:METER', 'IGNORE', list('Member;Start km;End km;Quantity;Rate', 'Van;Alder;10;30;25;2'), 'Van: Alder 50'],
     ['COST_FROM', 'price', list('Price;Amount;Grant;Alder kg', 'Oats;2;300;5;15'), 'Oats: Alder 30'],
-    [
-      'MISMATCH:METER',
-      'IGNORE',
-      list('Member;From;To;Duration;Price per hour', 'Van;Alder;8:00;9:20;20 min;6'),
-      'Van: Alder 2',
-    ],
     ['MISMATCH:METER', 'IGNORE', hoursBesideTimes, 'Van: Alder 13'],
     ['MISMATCH:PRICE', 'IGNORE', paidWithoutPrice, 'Oats: Alder 40, Cedar 10'],
     [

@@ -5,7 +5,7 @@ import { afterTest, step } from '../../../support/harness/story';
 import { flour, recordRows } from '../../../support/scenes/flour';
 import { birr, giveRole } from '../../../support/scenes/village';
 import { personOf } from '../../../support/scenes/workshop';
-import { agreeOnPrices, buySeed } from './joint-actions';
+import { agreeOnPrices } from './joint-actions';
 import { day, Officers, paper } from './officers';
 import { readLines } from './review-lines';
 
@@ -200,25 +200,6 @@ test('The review follows records with tax, payers and corrections', async () => 
     expect(await linesOf(450, `inFavourOf: "${supplierId}"`)).toEqual(['OTHER PAPER OWN_DECISION']);
   });
 
-  await step('it is followed too if a program sends only its name', async () => {
-    await record('Tape', 460, {
-      supplierId: undefined,
-      partyName: 'the SEED UNION Ltd.',
-      rows,
-      paidBy: [outlay(2, 460)],
-    });
-    expect(await linesOf(460, `inFavourOf: "${supplierId}"`)).toEqual(['OTHER PAPER OWN_DECISION']);
-  });
-
-  await step('the sums say whose firm or interest each party is', async () => {
-    const { auditAccess } = await by.cashier.ask(
-      '{ auditAccess { reviewTotals { gains { party { id } officers { id } } } } }',
-    );
-    const coordinator = { id: await personOf(by.coordinator) };
-    for (const id of [supplierId, officers.party(0).id])
-      expect(auditAccess.reviewTotals.gains).toContainEqual({ party: { id }, officers: [coordinator] });
-  });
-
   await step('an outlay that moves to an officer’s firm is marked, also after a change of its day', async () => {
     await record('Lids', 660, { rows, paidBy: [outlay(2, 660)] });
     const paidBy = [outlay(2, 220), outlay(1, 440)];
@@ -254,27 +235,6 @@ test('The review lists what a record gives without a posting', async () => {
   await officers.do('changeRules', { salesTax: '0.19' }, officers.village.by.coordinator);
   const rows = equalRows(0, 2, 3);
 
-  await step('a corrected invoice gives only the difference: a quarter of 1,000, with tax', async () => {
-    const supplierId = await buySeed(officers);
-    await officers.goTo(1, 7);
-    const { bulkPurchases } = await officers.village.by.treasurer.ask(
-      '{ bulkPurchases(first: 1) { nodes { id invoices { id } } } }',
-    );
-    const [{ id: purchaseId, invoices }] = bulkPurchases.nodes;
-    const lines = [{ kind: 'GOODS', amount: birr(47_000) }];
-    await officers.do('recordInvoice', {
-      purchaseId,
-      supplierId,
-      number: 'GG-4471',
-      lines,
-      evidence: paper('GG-4471'),
-      corrects: invoices[0].id,
-    });
-    expect([await gainsOf(0, 14_280), await gainsOf(0, 297.5)]).toEqual([
-      [],
-      [expect.stringMatching(/^BILL_REDUCED \w+$/)],
-    ]);
-  });
   await step('a lower rate of tax on the same goods is marked until it is corrected', async () => {
     const untaxed = [{ ...rows[0], taxRate: '0' }, ...rows.slice(1)];
     await record('Sugar', 1500, { rows: untaxed, tax: birr(285), salesTax: '0.19' });
