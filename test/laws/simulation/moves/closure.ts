@@ -5,7 +5,7 @@ import { ifSet, money } from '@jointly/kernel';
 import { listDebts } from '../books';
 import type { Play } from '../play';
 import type { Moves } from './course';
-import { anyBill, memberOf, movedPayment, payRest, waitPastDue } from './lateness';
+import { anyBill, billOfRecord, memberOf, movedPayment, payRest, waitPastDue } from './lateness';
 import { pay } from './payments';
 
 function closeAndReopen(play: Play): void {
@@ -17,8 +17,7 @@ function closeAndReopen(play: Play): void {
   play.officer(domain.ReopenAssociation, { debtors });
 }
 
-function closeAroundDueDay(play: Play): void {
-  const bill = anyBill(play);
+function closeAroundDueDay(play: Play, bill = anyBill(play)): void {
   waitPastDue(play, bill, [3, -5, 0, 1, 40]);
   if (play.dice.oneIn(3)) pay(play, bill, { amount: money(Math.ceil(bill.open * 0.4), 'ETB') });
   closeAndReopen(play);
@@ -40,4 +39,5 @@ function closeInExtraWeek(play: Play): void {
 export const closureMoves: Moves = {
   'it is closed around a due day': closeAroundDueDay,
   'it is closed while a reopened bill has its week': closeInExtraWeek,
+  'it is closed while a recorded bill has no answer': (play) => closeAroundDueDay(play, billOfRecord(play)),
 };

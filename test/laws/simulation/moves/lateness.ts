@@ -43,7 +43,8 @@ function recordTrade(play: Play, kind: 'PURCHASE' | 'SALE', enterpriseId: Enterp
 const billOfPurchase = (play: Play) => anyBillOf(play, buyAtKnownPrice(play));
 const billOfRound = (play: Play) => anyBillOf(play, advance(play, round, round.open(play)));
 const billOfFair = (play: Play) => anyBillOf(play, callFair(play).campaignId);
-const billOfRecord = (play: Play) => anyBillOf(play, recordTrade(play, 'PURCHASE', play.dice.pick(members), 800_00));
+export const billOfRecord = (play: Play) =>
+  anyBillOf(play, recordTrade(play, 'PURCHASE', play.dice.pick(members), 800_00));
 
 function duesOrOldBill(play: Play): AccountItem {
   associationMoves['dues are charged']!(play);

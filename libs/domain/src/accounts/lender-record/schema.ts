@@ -44,7 +44,7 @@ export type RecordedBill = Static<typeof billSchema>;
 
 export const paymentFiguresSchema = named(
   'PaymentFigures',
-  'All bills of a member in 24 months, and all that is still unpaid, in the association’s own book. Of unbilled prepayments and recorded actions, only what is unpaid or was paid late is listed. Recorded actions are left out of `billed`, `highestBalance` and `daysLate`.',
+  'All bills of a member in 24 months, and all that is still unpaid, in the association’s own book. Of unbilled prepayments and recorded actions, only what is unpaid or was paid late is listed. Recorded actions are left out of `billed` and `highestBalance`, and can only raise `daysLate`.',
   objectSchema({
     currency: described(currencySchema, 'The currency of all amounts, ISO 4217.'),
     startsAt: described(instantSchema, 'The beginning of the 24 months.'),

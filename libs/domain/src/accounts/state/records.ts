@@ -3,6 +3,7 @@
 // group, and is a credit on its account. A match says that a credit settled a debit.
 import { daysAfter, latest, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
+import { extendUnlessOver } from '../../party-states/association/closures';
 import { isOfRecord, isOutlay } from '../chart';
 import type { Item, Match, OpenAccount } from './account';
 import { billsOfDebt, findDebtId } from './debts';
@@ -35,7 +36,8 @@ export function findStartOfCounting(
   const isContested = (bill: Item) =>
     isOnHold(account.items, bill) || account.objectedRecords?.has(bill.action?.id ?? '');
   if (!followsShown || unconfirmed.some(isContested)) return null;
-  return daysAfter(unconfirmed.map((bill) => bill.countsFrom ?? requireItemDate(bill)).reduce(latest), daysToAnswer);
+  const enteredAt = unconfirmed.map((bill) => bill.countsFrom ?? requireItemDate(bill)).reduce(latest);
+  return extendUnlessOver(daysAfter(enteredAt, daysToAnswer), account.closures);
 }
 
 /** Whether the credit is an outlay, and the bill is the payer's share in the same record. */

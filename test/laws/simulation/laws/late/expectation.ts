@@ -2,10 +2,10 @@
 // not say which part a later entry is for. So it gives bounds, which are equal in all plain cases.
 import { sortBy, sumBy, uniq } from 'es-toolkit';
 import { billsCovering, findOpenDispute } from '@jointly/domain';
-import { countDaysLate, daysAfter, later, sumMinor, type Instant } from '@jointly/kernel';
+import { countDaysLate, daysAfter, later, latest, sumMinor, type Instant } from '@jointly/kernel';
 import { withoutClosedDays } from '../../deeds/closures';
 import { isOutlay } from '../../books';
-import { findDueDate, listCredits } from '../../deeds/due-days';
+import { findDueDate, findLastMoment, listCredits } from '../../deeds/due-days';
 import type { Item, Page } from './diary';
 import type { Deadline, ShownDebt } from './shown-debt';
 
@@ -58,7 +58,11 @@ function isOnlyOfficersWord(debt: ShownDebt, bill: Item): boolean {
   const { today } = debt;
   if (!isUnconfirmed(debt, bill)) return false;
   if (findAnswer(today, bill) === 'OBJECTED' || findOpenDispute(today.account.items, bill)) return true;
-  return today.to <= daysAfter(findTellingDate(bill), daysToAnswer);
+  const endOfDay = (at: Instant) => findLastMoment(later(at, 1), debt.timeZone);
+  let end = daysAfter(findTellingDate(bill), daysToAnswer);
+  for (const { closedAt, reopenedAt } of today.closures)
+    if (end >= endOfDay(closedAt)) end = latest(end, daysAfter(endOfDay(reopenedAt), 7));
+  return today.to <= end;
 }
 
 /** Lists the bills that a deadline was for, as they are today. Only a dispute can lift a deadline that has passed. */
