@@ -202,7 +202,7 @@ export class Reader<Model extends ReadModel> {
   }
 
   private conditions(columns: Columns) {
-    return columnConditions({ ...columns, association: this.association });
+    return columnConditions(columns, this.association);
   }
 
   private async documents<Name extends Table<Model>>(table: Name, condition: string, parameters: unknown[]) {
@@ -222,10 +222,11 @@ export class Reader<Model extends ReadModel> {
 export type Columns = Readonly<Record<string, string | number | null | readonly string[] | Period | undefined>>;
 
 /** SQL with a question mark for each parameter. */
-function columnConditions(columns: Columns): { text: string; parameters: unknown[] } {
+function columnConditions(columns: Columns, association: AssociationId): { text: string; parameters: unknown[] } {
   const conditions: string[] = [];
   const parameters: unknown[] = [];
-  for (const [column, value] of Object.entries(columns)) {
+  for (const column of Object.keys(columns)) {
+    const value = columns[column];
     if (value === undefined) continue;
     if (value && typeof value === 'object' && 'until' in value) {
       conditions.push(`"${column}" >= ? AND "${column}" < ?`);
@@ -237,6 +238,8 @@ function columnConditions(columns: Columns): { text: string; parameters: unknown
     conditions.push(value === null ? `"${column}" IS ?` : `"${column}" IN (${placeholders})`);
     parameters.push(...allowedValues);
   }
+  conditions.push('"association" IN (?)');
+  parameters.push(association);
   return { text: conditions.join(' AND '), parameters };
 }
 
