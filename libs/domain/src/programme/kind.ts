@@ -5,13 +5,14 @@ import { firmReports } from './firm-reports/commands';
 import { programmeRefusals } from './refusals';
 import { programme } from './selection/commands';
 import { programmeEvents } from './selection/events';
-import { withoutFacts } from '../framework/fact-table';
+import { allWithoutFacts } from '../framework/fact-table';
 
 const events = [...programmeEvents, ...firmReportEvents];
 
 export const programmeKind: Kind = {
   refusals: ['Programmes', programmeRefusals],
   aggregates: [programme, firmReports],
+  topic: 'PLAN',
   events,
-  facts: withoutFacts(...events.map(({ type }) => type)),
+  facts: allWithoutFacts(events),
 };

@@ -9,19 +9,17 @@ import { forSheet } from './subjects';
 
 const sources = ['amount', 'total', 'price'] as const;
 
-/** A price may be rounded to cents, a quantity to two decimals, and a cost to a whole number. That explains up to 1 %. */
+/**
+ * Whether a cost is price times quantity. A price may be rounded to cents, a quantity to two decimals, and a cost to a
+ * whole number. That explains up to 1 %. So 250 fits 300 kg at 0.83, which make 249.
+ */
 function fitsPrice(cost: string, { price = '0', quantity = '0' }: Figures, decimals: number): boolean {
   const byPrice = Decimal.mul(price, quantity);
   const ofPrice = new Decimal(price).decimalPlaces() >= decimals ? (Number(quantity) / 2) * 10 ** -decimals : 0;
   const ofQuantity = new Decimal(quantity).decimalPlaces() >= 2 ? Number(price) * 0.005 : 0;
   const rounding = ofPrice + ofQuantity + (cost.includes('.') ? 0 : 0.5);
-  return (
-    isAbout(cost, byPrice, decimals) ||
-    byPrice
-      .minus(cost)
-      .abs()
-      .lte(Math.min(rounding, Number(cost) / 100))
-  );
+  const gap = byPrice.minus(cost).abs();
+  return isAbout(gap, 0, decimals) || gap.lte(Math.min(rounding, Number(cost) / 100));
 }
 
 /** Whether a figure that is not read, such as a discount, may explain a difference. */
@@ -33,7 +31,7 @@ function hasUnreadFigures({ table, cells }: Line): boolean {
 /**
  * Returns the figures without those that contradict the cost. If "Paid" says 10.00 for 15 kg at 2.00, the person says
  * which of them is the cost. A grant may explain a difference. A total may also differ by the freight and the tax.
- * @param priceFactor see `Stated`
+ * @param priceFactor turns a price with tax into one without, or the reverse, since only one column may include it
  * @throws Unanswered
  */
 export function settleCost<Stated extends Figures>(
@@ -57,6 +55,10 @@ export function settleCost<Stated extends Figures>(
   return hasOtherPrice || hasOtherTotal ? chooseCost(line, figures, byPrice) : figures;
 }
 
+/**
+ * Asks which column has the cost, and drops the others. A program that sent no answer only gets a remark, if tax or an
+ * unread figure may explain the difference.
+ */
 function chooseCost<Stated extends Figures>(line: Line, figures: Stated, byPrice: string | undefined): Stated {
   const { table } = line;
   const { amount, total } = figures;
@@ -74,13 +76,6 @@ function chooseCost<Stated extends Figures>(line: Line, figures: Stated, byPrice
   if (!cost) throw line.refuse('NO_ACTION_AMOUNT');
   line.doubt('COST_CHOSEN', at, { sum: cost });
   return { ...omit(figures, sources), [source === 'total' ? source : 'amount']: cost } as unknown as Stated;
-}
-
-/** Checks a figure that may differ for a good reason. A person is asked, and a program gets a remark. */
-export function verifyOrDoubt(line: Line, code: Check['code'], fits: boolean, at: Meaning, sum: string): void {
-  const { report } = line.table;
-  if (report.mayAsk(`MISMATCH:${code}`)) line.verify(code, fits, at, sum);
-  else if (!report.count(code, fits)) line.doubt('MISMATCH', at, { sum });
 }
 
 /** Checks a figure against the sum of its parts. A program that sent no answer has to correct a row that differs. */

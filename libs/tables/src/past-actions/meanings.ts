@@ -67,6 +67,8 @@ export interface Head {
   /** Such as "2027-01-31". */
   readonly day: string;
   readonly kind: (typeof actionKinds)[number];
+  /** Whether its rows are what members still owe the payer. */
+  readonly isDebtOnly?: true;
   readonly title: string;
   /** The supplier or buyer, as the list writes it. */
   readonly party: string;
@@ -89,6 +91,8 @@ export interface ActionLine {
   readonly whole: Figures;
   readonly parts: readonly Part[];
   readonly payers?: readonly Part[];
+  /** Whether the quantities of its parts count equal shares, and no goods. */
+  readonly countsShares?: true;
   /** Whether a share was derived from the cost, so that their sum proves nothing. */
   readonly hasDerivedShare?: boolean;
   /** The units that its quantities and their headings name. */

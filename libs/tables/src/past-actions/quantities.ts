@@ -3,7 +3,6 @@ import { memoize, once } from 'es-toolkit';
 import { textIn, type Cell } from '../cell';
 import { writtenDay } from '../day';
 import type { Figure } from '../list/figures';
-import { verifyOrDoubt } from './cost';
 import { addUp, isBlank } from './figures';
 import type { Line, Meaning, Table } from './meanings';
 import { findFactor, findUnit, isSameUnit, toHours } from './units';
@@ -42,6 +41,10 @@ export class QuantityReader {
     return sum.isZero() ? undefined : { value: sum.toDecimalPlaces(6).toFixed(), unit };
   }
 
+  /**
+   * A stated quantity counts, and the readings only check it. Without one, 120 to 180 km give 60 km, and 8:00 to 9:30
+   * give 1.5 hours.
+   */
   private readMain(line: Line): Measured {
     const stated = this.readCell(line, 'quantity');
     if (this.table.has('quantity') && (toHours(line.text('start')) ?? toHours(line.text('end')))) {
@@ -92,12 +95,17 @@ export class QuantityReader {
   }
 }
 
-/** Compares stated hours with the times of day. These may go past midnight, and a break may explain a difference. */
+/**
+ * Compares stated hours or minutes with the times of day. 22:00 to 1:20 fits 3.3 hours and 200 minutes. A break may
+ * explain a difference.
+ */
 function checkTimes(line: Line, value: string, unit = 'h'): void {
   const hours = (Number(toHours(line.text('end'))) - Number(toHours(line.text('start'))) + 24) % 24;
-  // Hours may be rounded to one decimal.
-  if (hours && isSameUnit(unit, 'h'))
-    verifyOrDoubt(line, 'METER', Math.abs(Number(value) - hours) <= 0.051, 'quantity', hours.toFixed(2));
+  const isInMinutes = isSameUnit(unit, 'min');
+  const length = isInMinutes ? hours * 60 : hours;
+  // The figure may be rounded to one decimal.
+  if (length && (isInMinutes || isSameUnit(unit, 'h')))
+    line.verifyOrDoubt('METER', Math.abs(Number(value) - length) <= 0.051, 'quantity', length.toFixed(2));
 }
 
 /** A workbook stores 8.30 as 8.3. */

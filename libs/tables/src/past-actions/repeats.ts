@@ -1,7 +1,7 @@
 // A member can have several rows in one action, such as for a second order. A row can also be there twice by mistake.
 import { groupBy, isEqual, uniqBy } from 'es-toolkit';
 import { wordsOf } from '../headings';
-import { tryLine } from '../list/read-lines';
+import { tryLines } from '../list/read-lines';
 import { endOfLine } from '../list/table';
 import { sumOf } from './figures';
 import type { ListedAction, ReadLine } from './meanings';
@@ -35,12 +35,18 @@ export function refuseRepeats(lines: readonly ReadLine[]): void {
 /**
  * Returns the function that numbers actions with the same day and title, as in "Van hire (2)", since records have to
  * differ. It asks about one that may be a copy, because it has the same figures or stands in another table.
+ * @param isListed whether the list itself has an action of this name. "Van", "Van" and "Van (2)" make the second "Van (3)".
  */
-export function twinNumberer() {
-  const earlier: ReadLine[] = [];
+export function twinNumberer(isListed: (action: ListedAction) => boolean) {
+  let first: ReadLine | undefined;
+  let number = 1;
   const seen = new Set<string>();
+  function withNextNumber(action: ListedAction): ListedAction {
+    number++;
+    const numbered = { ...action, title: `${action.title.slice(0, 190)} (${number})` };
+    return isListed(numbered) ? withNextNumber(action) : numbered;
+  }
   return (line: ReadLine, action: ListedAction): ListedAction => {
-    const [first] = earlier;
     const figures = JSON.stringify([action.amount, action.parts]);
     if (first && (seen.has(figures) || first.table !== line.table)) {
       const mayAsk = line.table.report.mayAsk('ACTION_TWICE');
@@ -48,8 +54,8 @@ export function twinNumberer() {
         throw line.refuse('ACTION_REPEATED', 'title', { first: first.place });
     }
     seen.add(figures);
-    earlier.push(line);
-    return first ? { ...action, title: `${action.title.slice(0, 190)} (${earlier.length})` } : action;
+    first ??= line;
+    return line === first ? action : withNextNumber(action);
   };
 }
 
@@ -62,7 +68,7 @@ export function checkInvoiceCosts(lines: readonly ReadLine[]): void {
     const [first, second] = uniqBy(goods, ({ value }) => wordsOf(value.head.title));
     if (!first || !second || uniqBy(goods, costOf).length > 1) continue;
     const at = first.text('amount') ? 'amount' : 'total';
-    tryLine(second, () => {
+    tryLines([second], () => {
       if (second.ask('INVOICE_COST', ['GOOD', 'INVOICE'], at) === 'INVOICE') throw second.refuse('NO_ACTION_AMOUNT');
     });
   }

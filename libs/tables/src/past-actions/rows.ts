@@ -1,6 +1,7 @@
 // Reads the rows of one table, in one of three layouts: a row for each member, a column for each member, or the names
 // of the participants in one cell.
-import { partition, sortBy, sumBy } from 'es-toolkit';
+import { partition, sumBy } from 'es-toolkit';
+import { listAllLines } from '../list/sums';
 import { findLegend, isNote, isUnused } from './entries';
 import { FigureCells } from './figure-cells';
 import { hasMinus } from './figures';
@@ -17,7 +18,7 @@ import { memberColumnsReader } from './member-columns';
 import { findFirstLines, memberRowReader } from './member-rows';
 import { settleNameColumn } from './name-column';
 import { payerReader } from './payers';
-import { repaymentSkipper } from './repayments';
+import { isOpenDebt, repaymentSkipper } from './repayments';
 import { SharedByReader } from './shared-by';
 import { findTotals } from './totals';
 import { settleUnknownColumns, type MemberColumn } from './unknown-columns';
@@ -84,7 +85,7 @@ function figuresReader(
 }
 
 function sortLines(table: Table) {
-  const allLines = sortBy([...table.lines, ...table.leftOut], ['row']);
+  const allLines = listAllLines(table);
   const totals = findTotals(table, allLines);
   const legend = findLegend(table, allLines);
   const lines = allLines.filter((line) => !totals.has(line) && !legend.has(line));
@@ -115,7 +116,7 @@ export function rowReader(table: Table, known: PastActionsKnown): (line: Line) =
     if (line === table.lines[0] && !line.text('title') && !/\p{N}/u.test(line.cells.join('')))
       throw line.refuse('SECOND_HEADINGS');
     if (incompleteLines.has(line)) throw line.skip('ACTION_LEFT_OUT');
-    skipRepayment(line);
+    if (!isOpenDebt(first)) skipRepayment(line);
     const head = readHead(line, first);
     const figures = readFigures(line);
     const cancelledAt = line.cells.findIndex((cell) => saysCancelled.test(`${cell}`));

@@ -53,6 +53,7 @@ function isHarmless(table: PriceTable, index: number): boolean {
   return hasRowNumbers || texts.every((text) => harmlessFigure.test(text));
 }
 
+/** Lists the meanings that at least half of the column's first cells could have, and that no other column has. */
 function listMeanings(table: PriceTable, index: number): Meaning[] {
   if (isHarmless(table, index) || table.report.answerTo(toQuantityCode(table, index))) return [];
   const lines = table.lines.filter((line) => isStated(line.text(index))).slice(0, 50);
@@ -72,7 +73,7 @@ export function couldMean(table: PriceTable, { index }: UnusedColumn): Meaning[]
   const { report } = table;
   const code = `MANY_COLUMNS:${hashLayout(table)}`;
   const meanings = listMeanings(table, index);
-  if (meanings.length === 0 || (report.isUnattended && !report.given(code))) return meanings;
+  if (meanings.length === 0 || !report.mayAsk(code)) return meanings;
   const asked = report.questions.find((question) => question.code === code);
   if (asked) return asked.answer === 'ASK' ? meanings : [];
   const unclearColumns = findUnusedColumns(table).filter((column) => listMeanings(table, column).length > 0);
@@ -82,7 +83,7 @@ export function couldMean(table: PriceTable, { index }: UnusedColumn): Meaning[]
     : [];
 }
 
-/** Nobody is asked this question, but programs may answer it. */
+/** Release 0.6 asked this question about a column. Programs may still send its answer. */
 const toQuantityCode = (table: PriceTable, index: number) =>
   `QUANTITY_IN:${wordsOf(table.headingOf(index)).slice(0, 40)}`;
 

@@ -1,8 +1,9 @@
-// Below the three figures, tabs choose how they are broken down.
+// The tabs below the main figures of the results page. They break the results down by action, member, kind or month.
 import { withQuery } from '../../address/with-query';
 import { Tabs } from '../../components';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import { ByAction, ByKind, ByMember, ByMonth, type BreakdownProps } from './tables';
+import { noFirm } from '../../address/no-firm';
 
 const tables = { actions: ByAction, members: ByMember, kinds: ByKind, months: ByMonth };
 const names = Object.keys(tables) as (keyof typeof tables)[];
@@ -11,13 +12,13 @@ const names = Object.keys(tables) as (keyof typeof tables)[];
 export function linkToPart({ address, linkAs }: MemberVisit, ...part: string[]): string {
   const choices = [...address.searchParams].filter(([name]) => ['from', 'until', 'cluster', 'kind'].includes(name));
   // A link without a firm shows the page to the viewer as an officer.
-  return withQuery(linkAs(undefined, 'results', ...part), Object.fromEntries(choices));
+  return withQuery(linkAs(noFirm, 'results', ...part), Object.fromEntries(choices));
 }
 
 export function Breakdown({ part, ...props }: BreakdownProps & { readonly part: string | undefined }) {
   const visit = useMemberVisit();
   const { t, address } = visit;
-  // Released addresses ask the first page for the members' table, as in `?members.download=csv`.
+  // An address without a tab can still ask for the members' table, as programs do with `?members.download=csv`.
   const usual = /[?&]members\./.test(address.search) ? 'members' : 'actions';
   const chosen = names.find((name) => name === part) ?? usual;
   const ChosenTable = tables[chosen];

@@ -1,8 +1,11 @@
+// Words what a fair offers to a member. All members pledge the same amount, `fixedPledge`, which is the most that each
+// pays. Each line of the budget can say what it would cost a member `alone`.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import type { Deal } from '../../components';
 import type { Visit } from '../../visit';
 import { isAboveZero, subtract, sum } from '../money/amounts';
+import { withOneStop } from './full-stop';
 
 export const fairDealFields = graphql(`
   fragment FairDealFields on Campaign {
@@ -32,7 +35,7 @@ export const fairDealFields = graphql(`
   }
 `);
 
-/** Undefined unless members can join a fair. */
+/** Returns undefined if the campaign is no fair, or if no attempt to raise its money is open. */
 export function describeFair(
   { t, format }: Visit,
   { title, fair, compared, attempts }: ResultOf<typeof fairDealFields>,
@@ -51,6 +54,6 @@ export function describeFair(
     per: t('fair.atMost'),
     comparison: alone && t('fair.alone', { amount: format.money(alone) }) + savingText,
     note: t('fair.terms', { count: fair.minimumMembers }),
-    deadline: t('fair.joinBy', { day: format.deadline(funding.closesAt) }),
+    deadline: withOneStop(t('fair.joinBy', { day: format.deadline(funding.closesAt) })),
   };
 }

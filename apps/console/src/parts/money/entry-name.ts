@@ -3,6 +3,7 @@ import type { NameIn, Translate } from '@jointly/languages';
 import { joinWithCommas } from '../../texts/join';
 import type { MemberVisit } from '../../visit';
 import { plus } from './amounts';
+import type { Money } from '../../texts/formatter';
 
 interface Entry {
   readonly at: string;
@@ -10,12 +11,13 @@ interface Entry {
   readonly correctsDay?: boolean;
   readonly kind: NameIn<'money.entryKinds'>;
   readonly item: { readonly id: string; readonly isPrepayment: boolean; readonly isOutlay?: boolean | null } | null;
-  readonly amount: { readonly amount: string; readonly currency: string };
+  readonly amount: Money;
 }
 
 /**
- * Returns the name of an account's entry, which is usually the name of its kind. Outlays and prepayments have names of
- * their own. So do corrections after a dispute, whose ids begin with "outcome_". `isOwn` words it for the member.
+ * Returns the name of an account's entry, which is usually the name of its kind. Prepayments have names of their own,
+ * and so have outlays, which a member paid to a supplier for the others. So do corrections after a dispute, whose ids
+ * begin with "outcome_". `isOwn` words the name for the member whose account it is.
  */
 export function entryName(
   t: Translate,

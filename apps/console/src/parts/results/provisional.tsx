@@ -1,4 +1,5 @@
-// What past actions will add to the results once they are approved, and where to find them afterwards.
+// Past joint actions count in the results only once they are approved. Until then, a notice says what they will add,
+// and who has to approve them. `saved` is the proven saving, and `softSaved` the estimated one.
 import { uniq } from 'es-toolkit';
 import { withQuery } from '../../address/with-query';
 import { graphql, type ResultField } from '../../api/graphql';
@@ -10,6 +11,7 @@ import { moneyFields } from '../joint-actions/summary';
 import { isAboveZero, isBelowZero, isZero, negate } from '../money/amounts';
 import { nameSome } from '../tasks/approvers';
 import { describeSaving, hasEstimate, isOnlyEstimated } from './estimate';
+import { noFirm } from '../../address/no-firm';
 
 const document = graphql(
   `
@@ -39,14 +41,9 @@ const document = graphql(
 );
 type Waiting = ResultField<typeof document, 'waitingResults'>;
 
-/** A link without a firm shows the page to the viewer as an officer. */
-const noFirm = undefined;
-
-const getYear = ({ format }: MemberVisit, at: string): string => format.field(at).slice(0, 4);
-
 /** Leads to the results of the calendar years that these days span. */
 export function linkToResultsOf(visit: MemberVisit, days: readonly string[]): string {
-  const years = days.map((day) => getYear(visit, day)).sort();
+  const years = days.map((day) => visit.format.year(day)).sort();
   return withQuery(visit.linkAs(noFirm, 'results'), { from: `${years[0]}-01-01`, until: `${years.at(-1)}-12-31` });
 }
 
@@ -63,7 +60,10 @@ export async function loadProvisionalResults(visit: MemberVisit) {
   return waiting && <ProvisionalResults of={waiting} />;
 }
 
-/** Returns words such as "once Bea approves". */
+/**
+ * Returns words such as "once Bea approves". Any of an approval's `persons` can give it. Unless it `isLast`, a third
+ * person has to approve after them.
+ */
 function describeCondition(visit: MemberVisit, { approvals }: Waiting): string {
   const { t, format, who } = visit;
   const isViewersTurn = approvals.every(
@@ -76,6 +76,9 @@ function describeCondition(visit: MemberVisit, { approvals }: Waiting): string {
   return t('results.provisional.onceApproved', { names: format.list(names), count: names.length });
 }
 
+/**
+ * Chooses the sentence for no saving, a saving, a saving beside a loss, or a loss, which is written without its sign.
+ */
 function describeFigures(visit: MemberVisit, waiting: Waiting): string {
   const { t, format } = visit;
   const values = { count: waiting.memberCount, condition: describeCondition(visit, waiting) };
@@ -94,7 +97,7 @@ export function ProvisionalResults({ of: waiting }: { readonly of: Waiting }) {
   const { t, linkAs, who, address } = visit;
   const { actions: count, firstHappenedAt, lastHappenedAt, approvals } = waiting;
   if (!firstHappenedAt || !lastHappenedAt) return null;
-  const years = uniq([firstHappenedAt, lastHappenedAt].map((day) => getYear(visit, day))).join('–');
+  const years = uniq([firstHappenedAt, lastHappenedAt].map((day) => visit.format.year(day))).join('–');
   const mayApprove = approvals.some(({ persons }) => persons.some((person) => isViewer(who, person)));
   const href = linkAs(noFirm, mayApprove ? 'tasks' : 'recorded');
   return (

@@ -1,5 +1,6 @@
-// The one rule that dates the postings of a trade: they count on the day when it happened, whenever it is entered.
-// Invoices keep their day of issue, and bills their time to pay. The books move a day of a closed year to the open one.
+// Dates the postings of a trade, such as a purchase, a sale or the use of a machine. They count on the day when it
+// happened (`tradedAt`). Goods that came on 17 December count in December, even if they are billed in January. Invoices
+// keep their day of issue, and bills their time to pay. The books move a day of a closed year to the open one.
 import { compact } from 'es-toolkit';
 import { ifSet, instantSchema, optional, type DomainEvent, type Instant, type RecordedEvent } from '@jointly/kernel';
 import { defineProcessManager, type Consequence } from '../../framework/process-manager';
@@ -17,14 +18,8 @@ export interface TradeDay {
  * Dates a trade by the last of its times, such as those of its deliveries. A correction counts on the day of what it
  * corrects. If an earlier release posted that without a day, the correction gets none either.
  */
-export const dateTrade = (times: Iterable<Instant | undefined>, corrected?: TradeDay): TradeDay =>
-  ifSet({
-    tradedAt: corrected
-      ? corrected.tradedAt
-      : compact([...times])
-          .sort()
-          .at(-1),
-  });
+export const dateTrade = (times: readonly (Instant | undefined)[], corrected?: TradeDay): TradeDay =>
+  ifSet({ tradedAt: corrected ? corrected.tradedAt : compact(times).sort().at(-1) });
 
 /** The fields in which events state their true day. The date on a supplier's paper comes before that of the goods. */
 const dayFields = ['invoicedAt', 'incurredAt', 'acquiredAt', 'tradedAt'];

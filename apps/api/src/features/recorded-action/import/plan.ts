@@ -80,7 +80,10 @@ function planBesideRecord(action: PlannedAction, record: RecordedActionDocument,
 /** The reader numbers equal titles of one day by their order, as in "Van (2)". */
 const twinNumber = / \(\d\d?\)$/;
 
-/** A later export may have another order. So each title goes to the action that has the figures of its record. */
+/**
+ * A later export may have another order. So each title goes to the action that has the figures of its record. If "Van"
+ * was recorded with 30 and "Van (2)" with 50, a list with 50 before 30 changes nothing.
+ */
 async function renumber(twins: PlannedAction[], find: RecordFinder['find']): Promise<PlannedAction[]> {
   const unmatched = [...twins];
   const matches: (PlannedAction | undefined)[] = [];
@@ -107,11 +110,17 @@ async function planTogether(
   if (!first || !second) return actions;
   if (actions.some(({ input, refusal }) => refusal ?? recordFiguresRefusal(input, currency))) return actions;
   if (!keyOfInvoice(first.input))
-    return second.input.title === `${first.input.title} (2)` ? renumber(actions, find) : actions;
+    return actions.some(({ input }) => input.title === `${first.input.title} (2)`) ? renumber(actions, find) : actions;
   const goods = actions.map(({ input }) => input);
   const earlier = uniq(compact(goods.map((good) => find(good) ?? find(omit(good, ['reference'])))));
   const joined = earlier.length < 2 && earlier.every(({ reference }) => reference) && joinGoods(goods, currency);
   return joined ? [{ ...planAsNew(first.listed, joined), isJoined: true }] : actions;
+}
+
+/** A list's payers have their money back, except those of open debts. */
+function describePayers({ payers = [], isDebtOnly }: ListedAction, input: RecordInput, currency: string) {
+  const repaid = describeRepaid(input, payers, currency);
+  return isDebtOnly ? { ...omit(repaid, ['isRepaid']), isDebtOnly } : repaid;
 }
 
 export const withoutPayers = (input: RecordInput) => omit(input, ['paidBy', 'isRepaid']);
@@ -123,7 +132,7 @@ async function loadCheck(viewer: Viewer, models: ReadModels) {
     const { input, recordId } = action;
     if (!action.isSent || action.refusal) return action;
     const refusal = await refusalNow(RecordJointAction, input, viewer, models);
-    if (refusal && input.paidBy) return check({ ...action, input: withoutPayers(input) });
+    if (refusal && input.isRepaid) return check({ ...action, input: withoutPayers(input) });
     return {
       ...action,
       refusal: refusal ?? (await repeatedRecordRefusal(input, models)) ?? twinRefusal(recordId, input),
@@ -143,7 +152,7 @@ export async function planImport(viewer: Viewer, list: SentList, models: ReadMod
   const groups = new Map<string, PlannedAction[]>();
   for (const [index, listed] of (reading.summary ?? []).entries()) {
     const input = await completeRecord({ ...toRecord(listed), ...(list.isEstimate && { isEstimate: true }) }, models);
-    const asNew = planAsNew(listed, { ...input, ...describeRepaid(input, listed.payers ?? [], currency) });
+    const asNew = planAsNew(listed, { ...input, ...describePayers(listed, input, currency) });
     const key = records.keyOfInvoice(input) || deriveRecordId({ ...input, title: input.title.replace(twinNumber, '') });
     getOrAdd(groups, key, () => []).push(asNew);
     if (index % actionsAtOnce === 0) await letOthersGo();
