@@ -227,7 +227,7 @@ function columnConditions(columns: Columns, association: AssociationId): { text:
   const parameters: unknown[] = [];
   for (const column of Object.keys(columns)) {
     const value = columns[column];
-    if (value === undefined) continue;
+    if (value === undefined || column === 'association') continue;
     if (value && typeof value === 'object' && 'until' in value) {
       conditions.push(`"${column}" >= ? AND "${column}" < ?`);
       parameters.push(value.from, value.until);
