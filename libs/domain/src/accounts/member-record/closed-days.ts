@@ -1,5 +1,5 @@
 // The days on which the association was closed don't add to the delay of a bill that was past its due date.
-import { later, millisecondsBetween, type Instant } from '@jointly/kernel';
+import { daysBefore, earliest, later, millisecondsBetween, type Instant } from '@jointly/kernel';
 import { allowForClosures, type Closure } from '../../party-states/association/closures';
 import type { OpenAccount } from '../state/account';
 import type { Counting } from './counting';
@@ -13,5 +13,8 @@ export function withoutClosedDays(amount: Amount, closures: readonly Closure[], 
   if (closures.length === 0) return amount;
   const endedAt = amount.settledAt ?? amount.by?.postedAt;
   const lateAfter = allowForClosures(amount.lateAfter, closures, endedAt && findEndOfDay(endedAt, counting));
-  return { ...amount, lateAfter, dueAt: later(amount.dueAt, millisecondsBetween(amount.lateAfter, lateAfter)) };
+  const dueAt = later(amount.dueAt, millisecondsBetween(amount.lateAfter, lateAfter));
+  // A change of the clocks can push a deadline at midnight into the next day. Counting from noon finds the right day.
+  const midnight = later(findEndOfDay(daysBefore(lateAfter, 0.5), counting), 1);
+  return { ...amount, lateAfter, dueAt: earliest(dueAt, midnight) };
 }
