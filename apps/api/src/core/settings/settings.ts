@@ -137,7 +137,7 @@ export class Settings extends MessageSettings implements InstallationSettings {
     'The time at which a controlled clock starts on a new log.',
     '2026-01-05T08:00:00.000Z',
   )
-  @Checked((time) => new Date(time).toJSON() !== time && 'it must be an instant in UTC')
+  @Checked((time) => new Date(time).toJSON() !== time && 'it must be an instant in UTC, with milliseconds')
   clockStart = '2026-01-05T08:00:00.000Z';
 
   @Setting(
