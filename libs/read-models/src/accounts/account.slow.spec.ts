@@ -18,8 +18,7 @@ import { days, later, systemActor, type Instant } from '@jointly/kernel';
 import type { ReadModels } from '../read-models';
 import { sealed, lookAt } from '../testing/look-at';
 import { buildBalanceSheet, sumResultsByAction } from './balance-sheet';
-import { standingAt } from './documents';
-import { dueClockAt } from './overdue';
+import { dueClockAt, standingAt } from './overdue';
 import type { ItemFilter } from './conditions';
 
 const first = memberId(1);

@@ -3,8 +3,8 @@ import { mapValues } from 'es-toolkit';
 import { idSchema } from '@jointly/domain';
 import { addMoney, described, groupBy, money, moneySchema } from '@jointly/kernel';
 import { defineDocument, type DocumentOf } from '../document';
-import { listOverdue, type ItemDocument } from './documents';
-import { overdueLongerThan, type DueClock } from './overdue';
+import type { ItemDocument } from './documents';
+import { listOverdue, overdueLongerThan, type DueClock } from './overdue';
 
 export const agedDebtShape = defineDocument(
   'AgedDebt',

@@ -1,16 +1,16 @@
 // Turns accounting dates into days in the association's time zone. Statements are sorted by these days and not by the
 // exact time. A payment that is entered for today is dated at the day's first moment, and would otherwise come before
 // this morning's bill.
-import type { AssociationEvent } from '@jointly/domain';
+import { advanceTime, type AssociationEvent } from '@jointly/domain';
 import { localDay, type Instant } from '@jointly/kernel';
 import { wholeAssociation, type Recorded } from '@jointly/projections';
 import type { AccountTables } from './tables';
 
-/** Notes the association's time zone, and since when it is closed. */
+/** Notes the association's time zone, and when it was closed. */
 export function noteCalendar(event: Recorded<AssociationEvent>, { timeZones }: AccountTables): void {
   if (event.type === 'AssociationFounded') timeZones.put(wholeAssociation, { timeZone: event.data.timeZone });
-  if (event.type === 'AssociationClosed') timeZones.update(wholeAssociation, { closedAt: event.recordedAt });
-  if (event.type === 'AssociationReopened') timeZones.update(wholeAssociation, { closedAt: undefined });
+  if (event.type === 'AssociationClosed' || event.type === 'AssociationReopened')
+    timeZones.update(wholeAssociation, { time: advanceTime(timeZones.getOrThrow(wholeAssociation).time, event) });
 }
 
 /** The day, such as "2026-12-31". */

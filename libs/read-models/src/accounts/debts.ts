@@ -1,7 +1,7 @@
 // The account knows which bills form one debt. Their documents repeat this, and name the dispute that holds them.
 import { billsOfDebt, findOpenDispute, listOpenAmounts, type AccountEvent, type OpenAccount } from '@jointly/domain';
-import { ifSet, orThrow } from '@jointly/kernel';
-import { wholeAssociation } from '@jointly/projections';
+import { ifSet, orThrow, type Instant } from '@jointly/kernel';
+import { wholeAssociation, type Recorded } from '@jointly/projections';
 import type { AccountTables, EventOfType } from './tables';
 
 export function updateDebt(
@@ -20,12 +20,18 @@ export function updateDebt(
 }
 
 /** Notes until when a member may pay the bills that were reopened in the week before their due dates, or later. */
-export function noteTimeToPay({ data }: AccountEvent, account: OpenAccount, tables: AccountTables): void {
-  for (const bill of listChangedBills(data, account)) {
+export function noteTimeToPay(event: Recorded<AccountEvent>, account: OpenAccount, tables: AccountTables): void {
+  for (const bill of listChangedBills(event.data, account)) {
+    if (event.type === 'DebtsPostponed') keepEarlierDeadlines(bill.itemId, event.recordedAt, tables);
     const amounts = listOpenAmounts(account, bill, tables.timeZones.getOrThrow(wholeAssociation).timeZone);
     const isExtended = amounts.at(-1)?.dueAt !== tables.items.get(bill.itemId)?.dueAt;
     tables.items.update(bill.itemId, { openAmounts: isExtended ? amounts : undefined });
   }
+}
+
+function keepEarlierDeadlines(billId: string, until: Instant, { items }: AccountTables): void {
+  const { openAmounts, beforeReopenings = [] } = items.getOrThrow(billId);
+  items.update(billId, { beforeReopenings: [...beforeReopenings, { until, openAmounts }] });
 }
 
 /**

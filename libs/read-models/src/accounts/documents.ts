@@ -13,7 +13,6 @@ import {
   described,
   enumSchema,
   money,
-  latest,
   moneySchema,
   nullable,
   optional,
@@ -24,7 +23,6 @@ import {
 } from '@jointly/kernel';
 import { bookId, evidence, sealedText, defineDocument, id, type DocumentOf } from '../document';
 import { paymentNoticeShape } from './notice-document';
-import type { DueClock } from './overdue';
 
 export const ledgerShape = defineDocument(
   'LedgerAccount',
@@ -232,6 +230,8 @@ export interface ItemDocument extends Omit<
   readonly worth?: number;
   /** For a bill that was reopened late: what is open by the ends of its time to pay, the earliest first. */
   readonly openAmounts?: readonly OpenAmount[] | undefined;
+  /** What `openAmounts` was until each reopening of the association, the earliest first. */
+  readonly beforeReopenings?: readonly (Pick<ItemDocument, 'openAmounts'> & { readonly until: Instant })[];
   /** For a debt that was corrected: the ids of all its bills, in the order of posting. */
   readonly debtBillIds?: readonly string[];
   /** For a payment: the ids of the bills that the member had reported as paid, and that this payment is for. */
@@ -258,34 +258,6 @@ export const isWriteOff = ({ kind }: ItemDocument): boolean => kind === 'WRITE_O
 /** Whether the member's notice that it has paid holds back the reminders of this bill. */
 export const areRemindersPaused = ({ paymentNotice }: ItemDocument, now: Instant): boolean =>
   paymentNotice?.pauseEndsAt ? now < paymentNotice.pauseEndsAt : false;
-
-/** When the time to pay ends for the item's first open amount. That is its due date, or later for a reopened bill. */
-export const findDeadline = ({ dueAt, openAmounts }: ItemDocument): Instant | null =>
-  dueAt && latest(dueAt, openAmounts?.[0]?.dueAt ?? dueAt);
-
-/**
- * Lists the overdue parts of an item. If 60 are due on 1 March and a reopened 40 on 20 March, only the 60 are overdue
- * on 10 March. An item that is read for a past date can have another open amount than its parts add up to. The parts
- * are then filled in order, and the last takes the rest.
- */
-export function listOverdue(item: ItemDocument, clock: DueClock): OpenAmount[] {
-  if (!item.dueAt || standingAt(item, clock) !== 'OVERDUE') return [];
-  let rest = item.open.minor;
-  const amounts = item.openAmounts ?? [{ minor: rest, dueAt: item.dueAt }];
-  return amounts.flatMap((amount) => {
-    const minor = amount === amounts.at(-1) ? rest : Math.min(rest, amount.minor);
-    rest -= minor;
-    return minor > 0 && amount.dueAt < clock.overdueBefore ? { ...amount, minor } : [];
-  });
-}
-
-/** The status of an item at a point in time. */
-export const standingAt = (item: ItemDocument, clock: DueClock): ItemStanding => {
-  if (item.open.minor === 0) return 'SETTLED';
-  const dueAt = findDeadline(item);
-  const isPastDue = dueAt !== null && dueAt < clock.overdueBefore;
-  return isPastDue && item.disputeId === null ? 'OVERDUE' : 'DUE';
-};
 
 /** What is open of a bill in another currency, at the rate at which it was recorded. */
 export function openInForeignCurrency({ kind, foreignAmount, worth, open }: ItemDocument) {

@@ -5,6 +5,7 @@ export * from './documents';
 export { reviewGroupSchema, type CountedOutflow, type ReviewGroup } from './outflows/documents';
 export type { CheckedPayment, MisdirectedPayment } from './outflows/member-payments';
 export type { ReviewPeriod } from './outflows/queries';
+export { findDeadline, listOverdue, standingAt, withDeadlinesAt } from './overdue';
 export { PromptnessQueries } from './association-record';
 export { accounts } from './projection';
 export type { InBook, ItemFilter } from './conditions';

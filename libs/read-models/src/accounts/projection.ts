@@ -60,7 +60,7 @@ function retitleItems({ type, data }: Recorded<BatchEvent>, { items, retitledBat
 /** The read model of accounts: every item with its history, and every entry in the books. */
 export const accounts = defineProjection({
   name: 'accounts',
-  foldVersion: 40,
+  foldVersion: 41,
   categories: ['account', 'association', 'financialYears', 'batch'],
   aggregates: [account],
   tables,
@@ -70,6 +70,7 @@ export const accounts = defineProjection({
     else if (event.stream.startsWith('batch-')) retitleItems(event as Recorded<BatchEvent>, tables);
     else applyFold(folds, event as Recorded<AccountEvent>, tables);
     if (event.type === 'ItemPosted' || event.type === 'ItemDisputed') updateDebt(event, after as OpenAccount, tables);
-    if (event.stream.startsWith('account-')) noteTimeToPay(event as AccountEvent, after as OpenAccount, tables);
+    if (event.stream.startsWith('account-'))
+      noteTimeToPay(event as Recorded<AccountEvent>, after as OpenAccount, tables);
   },
 });

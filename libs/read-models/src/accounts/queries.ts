@@ -2,7 +2,8 @@
 // debt, a payment, a write-off or a transfer. It is ENTERED by one person, and counts once it is POSTED. Its `since` is
 // the number of the first event about it, and its `moved` says how much money it moves in each money account.
 import { uniq } from 'es-toolkit';
-import { earliest, ifSet, money, sumMinor, type Instant } from '@jointly/kernel';
+import { findJudgingTime } from '@jointly/domain';
+import { ifSet, money, sumMinor, type Instant } from '@jointly/kernel';
 import { wholeAssociation } from '@jointly/projections';
 import { sql } from 'kysely';
 import { parseDocument } from '../documents';
@@ -71,8 +72,8 @@ export class AccountQueries {
 
   /** No bill becomes overdue while the association is closed. */
   async dueClock(now: Instant): Promise<DueClock> {
-    const { timeZone = 'UTC', closedAt = now } = (await this.reader.get('timeZones', wholeAssociation)) ?? {};
-    return dueClockAt(earliest(now, closedAt), timeZone);
+    const { timeZone = 'UTC', time } = (await this.reader.get('timeZones', wholeAssociation)) ?? {};
+    return dueClockAt(findJudgingTime(now, time ?? {}), timeZone);
   }
 
   yearsOfAllBooks() {

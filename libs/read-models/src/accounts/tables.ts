@@ -1,15 +1,15 @@
 // The database tables of the read model of accounts. Every table also has the columns `association` and `sequence`.
 import { documents, rows, type RecordedOfType, type Writers } from '@jointly/projections';
-import type { AccountEvent } from '@jointly/domain';
-import { latest, type Instant } from '@jointly/kernel';
+import type { AccountEvent, FigureTime } from '@jointly/domain';
+import { latest } from '@jointly/kernel';
 import type { ItemDocument } from './documents';
 import type { EntryRow, MonthTotal, OpenChangeRow } from './rows';
 import type { Outflow } from './outflows/documents';
 import type { BookYears } from './years/documents';
 
 export const tables = {
-  /** The time zone of each association, by its id. */
-  timeZones: documents<{ readonly timeZone: string; readonly closedAt?: Instant | undefined }>(),
+  /** The time zone and the closures of each association, by its id. */
+  timeZones: documents<{ readonly timeZone: string; readonly time?: FigureTime }>(),
   /** The closings and account numbers of each book. */
   years: documents<BookYears>({ indexes: [['association']] }),
   /** The batches that got another title, by their ids. They tell the search that old items have changed. */

@@ -1,5 +1,6 @@
-import { etb, idIn, memberId, PurchaseStory } from '@jointly/domain/testing';
-import { days, later } from '@jointly/kernel';
+import { CloseAssociation, ReopenAssociation } from '@jointly/domain';
+import { coordinator, etb, idIn, memberId, PurchaseStory } from '@jointly/domain/testing';
+import { days, daysAfter, later } from '@jointly/kernel';
 import { lookAt } from '../testing/look-at';
 import { agedDebts } from './ageing';
 
@@ -22,6 +23,32 @@ it('A bill is overdue only with the part that a wrong payment did not hide, for 
       ]);
       const unfinished = await accounts.yearsOfBook(null).unfinishedItems(now);
       expect(unfinished).toMatchObject([{ minor: etb(19_000 + 5_500 + rest).minor }]);
+    }
+  });
+});
+
+it('A reopening leaves the ages of debts on earlier days as they were', async () => {
+  const story = new PurchaseStory({ wants: ['100', '200'] }).charge();
+  const billedAt = story.world.now;
+  // The first closure moves the due date from day 30 to day 77. The second lasts from day 87 to day 147.
+  for (const openDays of [10, 17]) {
+    story.wait(openDays).world.approved(story.world.ask(CloseAssociation, {}, coordinator));
+    story
+      .wait(60)
+      .world.approved(story.world.ask(ReopenAssociation, { debtors: [{ enterpriseId: first }] }, coordinator));
+  }
+  await lookAt(story, async ({ accounts }) => {
+    for (const [day, age] of [
+      [50, 'notDue'],
+      [80, 'upTo30Days'],
+      [130, 'upTo30Days'],
+      [167, 'upTo30Days'],
+      [168, 'upTo60Days'],
+    ] as const) {
+      const at = daysAfter(billedAt, day);
+      const items = await accounts.yearsOfBook().openAt(at, 10);
+      const debt = agedDebts(items, await accounts.dueClock(at)).find(({ partyId }) => partyId === first);
+      expect({ day, ...debt }).toMatchObject({ day, [age]: etb(9_500) });
     }
   });
 });

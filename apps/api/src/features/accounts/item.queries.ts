@@ -8,6 +8,7 @@ import {
   listOverdue,
   openInForeignCurrency,
   standingAt,
+  withDeadlinesAt,
   type ItemDocument,
   type ItemStanding,
 } from '@jointly/read-models';
@@ -40,9 +41,13 @@ export async function itemAt(now: Instant, models: ReadModels): Promise<(item: I
     const minor = sumMinor(listOverdue(item, dueClock));
     return minor > 0 && minor < item.open.minor ? money(minor, item.open.currency) : null;
   }
+  function findExtension(item: ItemDocument): Instant | null {
+    const deadline = findDeadline(withDeadlinesAt(item, dueClock));
+    return item.open.minor > 0 && deadline !== item.dueAt ? deadline : null;
+  }
   return (item) => ({
     standing: standingAt(item, dueClock),
-    extendedDueAt: item.open.minor > 0 && findDeadline(item) !== item.dueAt ? findDeadline(item) : null,
+    extendedDueAt: findExtension(item),
     overduePart: findOverduePart(item),
     // An item can have been on the other side at a past date. It then has no stored reference.
     paymentReference: item.inFavourOf === 'ASSOCIATION' ? (item.billReference ?? makePaymentReference(item.id)) : null,
