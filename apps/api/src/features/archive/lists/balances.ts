@@ -3,7 +3,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { classOfAccount, isMoneyAccount } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { getOrAdd, later } from '@jointly/kernel';
-import { wholeList } from '@jointly/read-models';
+import { wholeList, type ItemDocument } from '@jointly/read-models';
 import type { SheetRow } from '@jointly/tables';
 import { readTitles } from '../../financial-years/statement-names';
 import type { ArchiveLists } from './lists';
@@ -12,6 +12,12 @@ const head = ['Name', 'Member number', 'Debit', 'Credit', 'Due date'];
 
 /** An opening list has 3,000 lines, and the typed balances count too. */
 const mostItems = 2_900;
+
+/** A closure or a reopened bill can have given the member more time, also for a part of the bill. */
+function divideByDeadline({ partyId, inFavourOf, open, dueAt, openAmounts }: ItemDocument) {
+  const amounts = openAmounts?.length ? openAmounts : [{ minor: open.minor, dueAt }];
+  return amounts.map((amount) => ({ partyId, inFavourOf, ...amount }));
+}
 
 export async function addOpeningLists(lists: ArchiveLists, models: ReadModels): Promise<void> {
   const { entries: consortia } = await models.consortia.consortia(wholeList);
@@ -27,14 +33,14 @@ export async function addOpeningLists(lists: ArchiveLists, models: ReadModels): 
 async function listOpenItems(book: string | null, title: string, lists: ArchiveLists, models: ReadModels) {
   const rowsByParty = new Map<string, SheetRow[]>();
   const { entries: items } = await models.accounts.items(wholeList, { book, open: true });
-  for (const { partyId, inFavourOf, open, dueAt } of items) {
+  for (const { partyId, inFavourOf, minor, dueAt } of items.flatMap(divideByDeadline)) {
     const party = lists.party(partyId);
     const isDebit = inFavourOf === 'ASSOCIATION';
-    const sides = isDebit ? [lists.amount(open.minor), ''] : ['', lists.amount(open.minor)];
+    const sides = isDebit ? [lists.amount(minor), ''] : ['', lists.amount(minor)];
     // A bill is due at the first moment after its last day.
     const row = [...party, ...sides, dueAt && lists.day(later(dueAt, -1))];
     if (party[0]) getOrAdd(rowsByParty, partyId, () => []).push(row);
-    else lists.note(isDebit ? 'Owed by no named party' : 'Owed to no named party', title, open.minor);
+    else lists.note(isDebit ? 'Owed by no named party' : 'Owed to no named party', title, minor);
     await nextTurn();
   }
   const { entries: waiting } = await models.accounts.items(wholeList, { book, status: 'ENTERED' });
