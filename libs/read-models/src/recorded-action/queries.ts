@@ -85,7 +85,8 @@ export class RecordedActionQueries {
   waiting({ currency, timeZone }: Locale) {
     return this.reader.cached(['waiting', currency, timeZone], async () => {
       const isWaiting = sql`AND "decidedAt" IS NULL AND author IS NULL AND document ->> 'phase' = 'WAITING'`;
-      const records = sortBy(await this.reader.find('records', {}, isWaiting), ['since']);
+      const waitingRecords = sortBy(await this.reader.find('records', {}, isWaiting), ['since']);
+      const records = waitingRecords.filter(({ isDebtOnly }) => !isDebtOnly);
       return { records, figures: await addUpWaiting(records, { currency, timeZone }) };
     });
   }

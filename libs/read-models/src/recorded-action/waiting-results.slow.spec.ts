@@ -67,3 +67,10 @@ test.each(kinds)('Waiting records with %j have the figures that their approval g
     expect((await recordedActions.waiting(locale)).records).toEqual([]);
   });
 });
+
+test('A carried debt is not among the records that will add results', async () => {
+  const story = new RecordStory();
+  const paidBy = [{ enterpriseId: memberId(1), amount: etb(510) }];
+  expect(story.enters({ paidBy, priceAlone: undefined, isDebtOnly: true }).refusal).toBeUndefined();
+  expect((await lookAt(story, ({ recordedActions }) => recordedActions.waiting(locale))).records).toHaveLength(0);
+});

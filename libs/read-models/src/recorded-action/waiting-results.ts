@@ -7,7 +7,6 @@ import type { RecordedActionDocument } from './documents';
 export type Locale = Parameters<typeof judgeRecordProof>[2];
 
 function foreseeLines(record: RecordedActionDocument, locale: Locale): ResultLine[] {
-  if (record.isDebtOnly) return [];
   const statement = { ...record, rows: [...record.rows], paidBy: [...(record.paidBy ?? [])] };
   const oneApproverWithoutFirm = [[]];
   const isHard = judgeRecordProof(statement, oneApproverWithoutFirm, locale) === 'PROVEN';
