@@ -8,7 +8,6 @@ import type { RecordedActionDocument } from './documents';
 export type Locale = Parameters<typeof judgeRecordProof>[2];
 
 function foreseeLines(record: RecordedActionDocument, locale: Locale): ResultLine[] {
-  if (record.isDebtOnly) return [];
   const statement = { ...record, rows: [...record.rows], paidBy: [...(record.paidBy ?? [])] };
   // Proof also depends on the firms of each approver. The approver is not known yet, and is assumed to act for none.
   const oneApproverWithoutFirm = [[]];
