@@ -154,7 +154,7 @@ export const itemShape = defineDocument(
     ),
     evidence: optional(evidence, 'The paper that was entered with it, such as a bank slip.'),
     dueAt: nullable(instantSchema, 'When it is due, if it is a debt.'),
-    extendedDueAt: nullable(instantSchema, 'For a bill that was reopened late: when the member’s time to pay ends.'),
+    extendedDueAt: nullable(instantSchema, 'After a late correction or a closure: when the member’s time to pay ends.'),
     overduePart: nullable(moneySchema, 'What is overdue, if the member still has time for a reopened rest.'),
     standing: described(
       enumSchema('AccountItemStanding', 'The state of an account item.', {

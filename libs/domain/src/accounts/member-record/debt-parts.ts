@@ -18,6 +18,7 @@ import {
   findFirstDeadline,
   findOwnDueDate,
   isSettledLate,
+  withCalendarDays,
   withReversalsDate,
   type Amount,
 } from './time-to-pay';
@@ -75,7 +76,7 @@ function toPart(account: OpenAccount, billsOfDate: readonly Item[], dueAt: Insta
     minor: sumBy(bills, ({ left }) => left),
     unsigned: sumUnsigned(account, bills),
     amounts: listAmounts(account, billsOfDate, dueAt, counting).map((amount) =>
-      withoutClosedDays(amount, closures, counting),
+      withCalendarDays(withoutClosedDays(amount, closures, counting), counting),
     ),
   };
 }

@@ -5,7 +5,16 @@
 // its open amount rises, for example because a payment is reversed. Such a reversal can also name a new due date.
 // `counting.lateAfter` gives the end of a due day. `counting.followsShown` is false only where an audit repeats an old formula.
 import { sortBy, sumBy } from 'es-toolkit';
-import { daysAfter, earliest, later, latest, type Instant } from '@jointly/kernel';
+import {
+  days,
+  daysAfter,
+  daysBefore,
+  earliest,
+  later,
+  latest,
+  millisecondsBetween,
+  type Instant,
+} from '@jointly/kernel';
 import { currentDueDate, type Item, type Items } from '../state/account';
 import { isRefundOfRound, requireItemDate } from '../state/items';
 import type { Counting } from './counting';
@@ -90,6 +99,19 @@ export function dateSettlement(credit: Item, bill: Item, { followsShown, formula
 }
 
 export const findEndOfDay = (at: Instant, counting: Counting): Instant => counting.lateAfter(later(at, 1));
+
+/**
+ * Days late are counted in steps of 24 hours from `lateAfter`. If the clocks changed before the payment, this moves
+ * `lateAfter` by up to that hour. A bill due on 20 March and paid at 00:00 on 5 April is then 16 days late, and not 15.
+ */
+export function withCalendarDays(amount: Amount, counting: Counting): Amount {
+  const { settledAt, lateAfter } = amount;
+  if (!counting.followsShown || !settledAt || !isSettledLate(amount)) return amount;
+  const daysLate = Math.round(millisecondsBetween(lateAfter, findEndOfDay(settledAt, counting)) / days(1));
+  const first = daysBefore(settledAt, daysLate);
+  const last = later(first, days(1) - 1);
+  return { ...amount, lateAfter: earliest(latest(first, lateAfter), last) };
+}
 
 /** Counting from noon, a change of the clocks can't add a day. */
 export const findEndOfWeek = (at: Instant, counting: Counting): Instant =>

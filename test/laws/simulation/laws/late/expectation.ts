@@ -114,8 +114,11 @@ function countDaysUntilPaid(debt: ShownDebt, deadline: Deadline, [least, most]: 
   function countDays(owed: number, settlements: typeof credits): number {
     let rest = owed;
     const last = sortBy(settlements, ['at']).find(({ minor }) => (rest -= minor) <= 0);
-    const end = withoutClosedDays(deadline.at, last?.at ?? today.to, today.closures, debt.timeZone);
-    return owed > 0 ? countDaysLate(deadline.at, end) : 0;
+    if (owed <= 0) return 0;
+    const until = last ? findLastMoment(later(last.at, 1), debt.timeZone) : today.to;
+    const end = withoutClosedDays(deadline.at, until, today.closures, debt.timeZone);
+    // A payment counts as made at noon, so that a change of the clocks moves it into no other day.
+    return countDaysLate(deadline.at, last ? daysAfter(end, -0.5) : end);
   }
   // A payment may be for another due date of the debt, or take the place of the entry that it corrects.
   const isPlain = (bill: Item) => findDueDate(today.account, bill) === findDueDate(today.account, bills[0]!);

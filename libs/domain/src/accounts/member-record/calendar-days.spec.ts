@@ -1,0 +1,21 @@
+import { countDaysLate, later } from '@jointly/kernel';
+import { startOfDate } from '../../parts/time-zone';
+import { getCounting } from './counting';
+import { withCalendarDays } from './time-to-pay';
+
+describe.each(['Europe/Berlin', 'America/Santiago', 'Africa/Addis_Ababa'])('In %s', (timeZone) => {
+  const counting = getCounting(timeZone);
+
+  it.each(['2026-03-20', '2026-03-28', '2026-08-30', '2026-10-24'])(
+    'a bill that is due on %s is late by the days of the calendar, at any hour of payment',
+    (dueDay) => {
+      const startOfDay = (daysLate: number) => startOfDate(dueDay, timeZone, daysLate);
+      const deadline = { minor: 1, dueAt: startOfDay(1), lateAfter: counting.lateAfter(startOfDay(1)) };
+      for (let daysLate = 0; daysLate <= 20; daysLate++)
+        for (const settledAt of [startOfDay(daysLate), later(startOfDay(daysLate + 1), -1)]) {
+          const { lateAfter } = withCalendarDays({ ...deadline, settledAt }, counting);
+          expect(countDaysLate(lateAfter, settledAt)).toBe(daysLate);
+        }
+    },
+  );
+});
