@@ -24,7 +24,7 @@ function TargetChart({
   const write = (value: string | null) => (value === null ? '–' : formatFigure(visit, target, value));
   const details = joinWithDots(
     t('programme.target', { figure: write(target.value) }),
-    standing === 'BEHIND' && t('programme.cycle.expected', { figure: write(target.expected) }),
+    standing === 'BEHIND' && t('programme.cycle.expected.soFar', { figure: write(target.expected) }),
     // The chart begins with the plan, also in a report on a later period.
     describeBases(visit, {
       ...target,
