@@ -25,7 +25,10 @@ export const tokenCommand = (): Command =>
 
 const patienceInMs = 2_000;
 
-/** A token needs no server. If none answers, only what looks like a full name or an officer's handle is doubted. */
+/**
+ * Whether the subject seems to belong to no person. The running server is asked. If none answers, a subject is doubted
+ * only if it has a blank or a slash, as a full name or an officer's handle does.
+ */
 async function seemsUnlinked(who: string, dataDir: string): Promise<boolean> {
   const server = (await findRunningServer(dataDir)) && (await reachServer({ dataDir }));
   const answer =

@@ -1,4 +1,5 @@
 // What GraphiQL shows when it opens. The page is the same for everybody: only the link to it can have tokens and ids.
+// A "job" is a file in docs/examples/jobs, with the GraphQL operations for one common task of an app.
 import { readJobs } from './jobs';
 
 interface Tab {

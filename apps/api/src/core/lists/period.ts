@@ -13,11 +13,11 @@ interface RequestedPeriod {
 
 /** Returns the period from `start` until before `end`. @throws Fault BAD_USER_INPUT if it is invalid or too long */
 export function requirePeriod(
-  { start: from, end: until, isAsRecorded = true }: RequestedPeriod,
+  { start: from, end: until, isAsRecorded: hasShortNames = true }: RequestedPeriod,
   maxDays: number,
 ): Period {
-  const startField = isAsRecorded ? 'start' : 'periodStartsAt';
-  const endField = isAsRecorded ? 'end' : 'periodEndsAt';
+  const startField = hasShortNames ? 'start' : 'periodStartsAt';
+  const endField = hasShortNames ? 'end' : 'periodEndsAt';
   if (!from || !until) throw badInput(`Give both ${startField} and ${endField}.`, { field: endField });
   if (from >= until) throw badInput(`${endField} must be after ${startField}.`, { field: endField });
   if (millisecondsBetween(from, until) > days(maxDays))

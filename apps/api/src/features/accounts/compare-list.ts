@@ -121,11 +121,13 @@ export async function compareList(viewer: Viewer, args: BankRowsArgs, models: Re
     reference: referenceOf(row),
     minor: parseSignedAmount(row, list.currency),
     partyIds: withoutBook(findParties(row)),
+    // The person has answered that this row is a new payment, although an entry of the book fits it.
     isCalledNew: list.affirmed.has(`NEW_PAYMENT:${row.place}`),
   }));
   const comparedEntries = entries.filter((item) => !isOwnEntryOfOtherBank(item, [account]));
   const lines = comparedEntries.map((item) => {
     const line = toBookLine(item, { account, datedUntil }, models);
+    // The entry's reference may name other parties than its own, since one member can pay for another.
     const namedIds = line.day < period.firstDay ? [] : findNamedParties(line.reference);
     return { ...line, partyIds: withoutBook([item.partyId]), namedIds };
   });

@@ -1,3 +1,4 @@
+// A corrected bill leaves several items on an account, which form one debt. These fields add such items up.
 import { sumBy } from 'es-toolkit';
 import { billsNamedBy } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -63,8 +64,9 @@ export const leftToEnter = defineField(itemShape, 'leftToEnter', {
   async answer(viewer, { id }, models) {
     const [storedItem] = await models.accounts.itemsById([id]);
     const item = orThrow(storedItem, 'an item that is shown');
-    const end = await findCutOff(viewer, { partyId: item.partyId, book: item.bookId });
-    if (end) return (await cutOffAt(end, item, viewer, models)).open;
+    // An auditor gets what was open at the end of the permit's period.
+    const permitEnd = await findCutOff(viewer, { partyId: item.partyId, book: item.bookId });
+    if (permitEnd) return (await cutOffAt(permitEnd, item, viewer, models)).open;
     const remainders = await viewer.once(loadRemainders, toAccountKey(item), () => loadRemainders(item, models));
     return money(remainders.get(id)?.minor ?? item.open.minor, item.open.currency);
   },

@@ -32,18 +32,20 @@ export async function readKnownForRows(
     uniqBy([...owedItems, ...writtenOffBills], ({ id }) => id),
     ['since'],
   );
+  // An entry has the status ENTERED until a second person approves it.
   const waiting = await models.accounts.items(wholeList, { status: 'ENTERED', book: book ?? null });
-  const enteredIds = new Set(
+  const idsWithWaitingEntry = new Set(
     waiting.entries.flatMap(({ settlesId, furtherBillIds }) => [settlesId, ...furtherBillIds]),
   );
-  const laterIds = new Set(idsOf(payableItems.filter((item) => isLaterInstalment(item, models.clock.now()))));
+  const laterInstalmentIds = new Set(idsOf(payableItems.filter((item) => isLaterInstalment(item, models.clock.now()))));
   const known: Known = {
     items: payableItems.map(({ id, partyId, inFavourOf, open, writtenOff, disputeId }) => ({
       id,
       partyId,
       open: formatMoney(billsOfNamedDebts.has(id) ? addMoney(open, writtenOff) : open),
       direction: inFavourOf === 'ASSOCIATION' ? 'IN' : 'OUT',
-      isSetAside: disputeId !== null || open.minor === 0 || enteredIds.has(id) || laterIds.has(id),
+      // An item is set aside if the member is not asked to pay it now.
+      isSetAside: disputeId !== null || open.minor === 0 || idsWithWaitingEntry.has(id) || laterInstalmentIds.has(id),
     })),
     members: await loadMemberReferences(models, book),
     parties: await loadKnownParties(models),

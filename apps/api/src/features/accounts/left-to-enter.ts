@@ -1,4 +1,5 @@
 // Works out what stays open on an account once its waiting entries are approved. Only that is offered for payment.
+// If a bill of 100 has a payment of 40 that waits (status ENTERED), the bill's "remainder" is 60.
 import type { ReadModels } from '@jointly/installation';
 import { idsOf } from '@jointly/kernel';
 import { wholeList, type ItemDocument } from '@jointly/read-models';
@@ -14,7 +15,10 @@ type Account = Pick<ItemDocument, 'bookId' | 'partyId'>;
 
 export const toAccountKey = ({ bookId, partyId }: Account): string => `${bookId} ${partyId}`;
 
-/** Lists the items that an entry settles, in their order. A payment that names none pays what is due first, but no disputed bill. */
+/**
+ * Lists the items that an entry settles, in their order. A reversal settles the item that it undoes. A payment that
+ * names no bill pays what is due first. It skips disputed bills, and advances that are reserved for a joint action.
+ */
 async function listSettledIds(entry: ItemDocument, openItems: readonly ItemDocument[], { accounts }: ReadModels) {
   if (entry.undoesId) return [entry.undoesId];
   const namedIds = compact([entry.settlesId, ...entry.furtherBillIds]);
@@ -44,6 +48,7 @@ export async function loadRemainders({ bookId: book, partyId: party }: Account, 
   if (entries.length === 0) return remainders;
   const { entries: openItems } = await models.accounts.items(wholeList, { book, party, open: true });
   for (const item of openItems) remainders.set(item.id, { minor: item.open.minor, entryIds: [] });
+  // The entries that name a bill come first. The others cover what is left.
   for (const entry of sortBy(entries, [({ settlesId }) => (settlesId ? 0 : 1)])) {
     const settledIds = await listSettledIds(entry, openItems, models);
     cover(compact(settledIds.map((id) => remainders.get(id))), entry);

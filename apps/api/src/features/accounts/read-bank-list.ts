@@ -21,6 +21,7 @@ export async function readBankList(viewer: Viewer, args: BankRowsArgs, models: R
   const choices = checkedChoices(args.choices, bank.meanings);
   const list = await readListInThread(bank, {
     content: decodeContent(args),
+    // With `isUnattended`, the parser asks how the list shows fees only if the list leaves that unclear.
     known: { currency, decimals: currencyDigits(currency), isUnattended: true },
     choices: withAnswers(choices, { DAY_ORDER: dayOrder, DECIMAL_MARK: decimalMark }),
   }).catch(refuseUnreadable);

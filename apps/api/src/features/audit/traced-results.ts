@@ -54,7 +54,7 @@ async function readParts(
     const linesOfEachAction = await results.linesByAction();
     return new Map(linesOfEachAction.map((lines) => [lines[0]?.action.id ?? associationsKey, lines]));
   }
-  // One late entry can have rows of both years.
+  // `end` is the end of an auditor's permit. An entry that was made later can have lines on both sides of it.
   const lines = (await results.lines(subject)).filter(({ at }) => !end || at < end);
   if (subject.action) return groupBy(lines, ({ enterprise }) => enterprise ?? associationsKey);
   return groupBy(lines, ({ action }) => action.id);

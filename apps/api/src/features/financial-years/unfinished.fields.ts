@@ -61,6 +61,7 @@ export const unfinishedWork = defineField('Query', 'unfinishedWork', {
     const overdrawnAmounts = balances
       .filter(([account, minor]) => isMoneyAccount(account) && minor < 0)
       .map(([, minor]) => -minor);
+    // The account `empties` has the deposits on returnable packaging that suppliers have yet to credit.
     const deposits = balances
       .filter(([account, minor]) => account === 'empties' && minor > 0)
       .map(([, minor]) => minor);

@@ -1,4 +1,4 @@
-// Loads the comparisons of the review, as far as the viewer's permit covers them.
+// Loads the comparisons for the review of a period's money, as far as the viewer's audit permit covers them.
 import { associationBook, momentBefore } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { earliest, idsOf, later, latest, type Instant } from '@jointly/kernel';
@@ -19,8 +19,13 @@ async function loadMemberships(book: string, { directory, consortia }: ReadModel
   return spansByMember.flatMap(([enterprise, spans]) => spans.map((span) => ({ book, enterprise, ...span })));
 }
 
-/** An auditor can't know of later bills. So its `now` is the permit's end, or the last late entry that it covers. */
-async function findKnowledge(viewer: Viewer, models: ReadModels) {
+/**
+ * Finds which events the comparisons may use (`knowledge`), and the time that counts as `now`. An auditor may use the
+ * events up to the permit's end, and the "late entries": those recorded afterwards that belong to the permit's period.
+ * `lateSequences` has their numbers in the log. If a permit ends with December and its last late entry was recorded on
+ * 20 January, `now` is 20 January. A viewer without such an end gets all events and the present time.
+ */
+async function findAuditCutOff(viewer: Viewer, models: ReadModels) {
   const scope = findVisibleScope(viewer);
   const now = models.clock.now();
   if (!scope?.end) return { knowledge: {}, now };
@@ -54,7 +59,7 @@ export async function loadComparisons(viewer: Viewer, requestedPeriod: Requested
   return models.comparisons.ofPeriod({
     period,
     overdue: await loadOverdue(period.periodEndsAt, models),
-    ...(await findKnowledge(viewer, models)),
+    ...(await findAuditCutOff(viewer, models)),
     mandates: await models.directory.mandates(),
     loadMemberships: (book) => loadMemberships(book, models),
   });

@@ -1,6 +1,8 @@
 // The review of the money, for officers and for auditors of a period. It lists the entries by which money left the
 // books or a claim was given up. A line has `marks` if something about it deserves a look. A line's
 // `routine` is null unless the line is of an everyday kind, which the totals show apart from the groups.
+// A line has a `gain` if it lowered the debt of an officer's firm or paid that firm. The same holds for a supplier or
+// buyer in which an officer has stated an interest. The gain's `backing` says what evidence there is for it.
 import { ArgsType, ID, PickType } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { mapAsync, mapValues, sumBy } from 'es-toolkit';

@@ -52,7 +52,8 @@ const quartersOfYear = [0, 3, 6, 9].map((first) => ({ first, count: 3 }));
 async function findCases(period: Period, models: ReadModels): Promise<Observed[]> {
   const { associationRecord, promptness } = models;
   const time = await models.indicators.time();
-  // No payment could be recorded for what fell due while the association was closed.
+  // A case `counts` if it was settled in time. Any other case is left out if it fell due while the association was
+  // closed, since no payment could be recorded then. `findJudgingTime` moves only the times within such a closure.
   const items = (await promptness.cases(period)).filter(({ at, counts }) => counts || findJudgingTime(at, time) === at);
   const invoices = items.filter(({ of: caseKind }) => caseKind === 'suppliersPaid');
   // A supplier's invoice concerns the members that committed in its joint action. A ratio is shown only if it concerns

@@ -66,6 +66,8 @@ export const billChanges = defineField(JointAction, 'billChanges', {
   waitsFor: [facts],
   async answer(viewer, { id, enterpriseId }, models) {
     if (!(await viewer.sees(enterpriseId))) return null;
+    // Machines, consortia and quality marks last for years. An auditor sees their bills as of the permit's end, with
+    // the later entries that belong to the permit's period.
     const isCutOff = viewer.isAuditing && isLasting(id) && !(await viewer.actsFor(enterpriseId));
     const known = isCutOff
       ? { asOf: viewer.auditedUntil, lateSequences: listLateSequences(await loadPermittedScope(viewer, models)) }

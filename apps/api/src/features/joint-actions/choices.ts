@@ -1,4 +1,5 @@
-// Chooses the parts and members with which `viewerActions` tries a command.
+// The field `viewerActions` finds out what a person can do in a joint action by trying its commands. Many commands need
+// the id of a member or of a part, such as a booking. This file chooses the ids to try.
 import { partition } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import { groupBy, idsOf, type AnyCommandDefinition } from '@jointly/kernel';
@@ -9,10 +10,15 @@ import type { CommandTarget, Ids } from './kind';
 /** Fields that can name any enterprise, whether or not it takes part yet. */
 export const memberFields = ['enterpriseId', 'fromEnterpriseId', 'to'];
 
-/** One is not enough, since the viewer may once have acted for it. */
+/** One is not enough: a command may be refused for a member only because the viewer once acted for that member. */
 const membersPerGroup = 3;
 
-/** Lists the ways to fill in a field. One way may fill in several fields. */
+/**
+ * Lists the values to try in a field, such as `[{ costId: 'cost_1' }, { costId: 'cost_2' }]`. One choice may fill in
+ * several fields.
+ * @param state the state of the joint action
+ * @param ids the ids that are known already
+ */
 export async function findChoices(
   field: string,
   target: CommandTarget,
@@ -30,8 +36,8 @@ export async function findChoices(
 }
 
 /**
- * A command that names the viewer's own enterprise is listed only if that enterprise is given. A command that names
- * only a part, such as a guarantee, is listed whoever's part it is. The viewer's own parts are then tried last.
+ * Deals with the choices about the viewer's own enterprises, unless `ids` names an enterprise. They are dropped if the
+ * command takes an `enterpriseId`. If it names only a part, such as a guarantee, they are tried last.
  */
 export async function narrowChoices(
   choices: readonly Ids[],

@@ -1,5 +1,6 @@
-// Finds the commands that `actionsOn` has no input for, such as those about one booking or about another member. They
-// are listed only while they are possible, since the refusal for one part or member could reveal something about it.
+// Finds the commands that a viewer can send in a joint action and that need a further id, such as that of a booking or
+// of another member. Each is tried with sample ids, and is listed if one of them is accepted. Refusals are not listed,
+// since they could reveal something about that booking or member.
 import { flatMapAsync, mapAsync, memoize } from 'es-toolkit';
 import { CorrectCluster, CorrectEntry, RecordPastUse, SetBasket, whoMayAsk } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -31,9 +32,13 @@ export const commonCommands = new Map<AnyCommandDefinition, string>([
 /** A person who records something about a member is assumed to have the member's signed paper. */
 const signedPaper = { evidence: {} };
 
-const isMembersOwn = memoize((definition: AnyCommandDefinition) => whoMayAsk(definition) === 'delegate');
+const isOnlyForDelegates = memoize((definition: AnyCommandDefinition) => whoMayAsk(definition) === 'delegate');
 
-/** The possible commands on a joint action that need further ids. */
+/**
+ * Lists these commands. `dueAt` is the first deadline after which a command is no longer possible.
+ * @param target the joint action's aggregate, and in `id` the name of the field for its id, such as "purchaseId"
+ * @param ids the ids that are known already, by their fields
+ */
 export async function findFurtherActions(
   target: CommandTarget,
   ids: Ids,
@@ -68,7 +73,7 @@ export async function findFurtherActions(
 function listCandidates(target: CommandTarget, ids: Ids) {
   const singleCommands = listCommands(target)
     .filter((definition) => listMissingIds(definition, ids).length > 0)
-    .filter((definition) => 'enterpriseId' in ids || !isMembersOwn(definition))
+    .filter((definition) => 'enterpriseId' in ids || !isOnlyForDelegates(definition))
     .map((definition) => ({ mutation: fieldName(definition.type), definition }));
   return [...singleCommands, ...listMutations];
 }

@@ -1,4 +1,6 @@
-// Delivers a message that this server has claimed.
+// Delivers a message that this server has claimed in the log, so that no other server sends it. The provider's receipt
+// has a `doubt` if the provider may not have taken the message, and a `reportId` if a delivery report will follow.
+// A message can tell a member of orders that an officer took by phone. `recordAsTold` begins the day to object to them.
 import { RecordMessageRefused, RecordMessageSent, type AwaitedReport, type Contact } from '@jointly/domain';
 import { ifSet, orThrow, type PersonId } from '@jointly/kernel';
 import type { Letter } from '@jointly/messages';
@@ -34,7 +36,7 @@ export async function deliver(
     const current = await reloadContacts(context, personId, noticeId);
     return handOver(contactsAfter(channel, current.contacts), sending);
   };
-  // A warning about a lost phone also goes to the person's other contacts.
+  // `isWarned` means that the person's phone is reported as lost. The message then also goes to another contact.
   const copy = isWarned ? sendToOthers().catch(() => undefined) : undefined;
   // If a text message has gone by e-mail too, its loss would not matter.
   const isMailed = receipt.reportId !== undefined && (await copy) !== undefined;

@@ -1,3 +1,6 @@
+// A provider reports whether a text message has arrived, is delayed or is lost. A lost one is replaced by an e-mail.
+// Two things depend on the arrival. An order that an officer took by phone binds a member a day after the member was
+// told of it. And a supplier must be told if a tender's deadline has moved.
 import { Inject, Injectable, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 import type { FastifyInstance, FastifyPluginCallback } from 'fastify';
@@ -116,7 +119,11 @@ export class DeliveryReports implements OnModuleInit, OnModuleDestroy {
     await closeIfOverdue(message, models);
   }
 
-  /** Some networks report nothing. So a message counts after a day, unless it is delayed or its loss may have been missed. */
+  /**
+   * Some networks report nothing. So a message counts as delivered after a day, unless it is delayed or the report of
+   * its loss may have been missed. `requireReport` sets `isRequired`, after which only a report can prove the delivery.
+   * It returns true only for the call that sets the flag.
+   */
   private async judgeAfterDay(message: AwaitedReport, report: Report | undefined, models: ReadModels): Promise<void> {
     if (report && this.judgedDelays.has(report)) return;
     const mayBeMissed = !this.installation.channels.PHONE?.fetchReport && this.awaitedAtStart?.has(message.reportId);

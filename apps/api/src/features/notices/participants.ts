@@ -1,4 +1,4 @@
-// Says which members a notice is for.
+// Says which members get an officer's notice about a joint action.
 import { uniq } from 'es-toolkit';
 import {
   fundingStream,
@@ -23,7 +23,11 @@ const membersOf = (entries: Iterable<{ readonly enterpriseId: EnterpriseId }>): 
 
 const openBookingStatuses: readonly BookingStatus[] = ['REQUESTED', 'HELD', 'CONFIRMED', 'IN_USE', 'WAITLISTED'];
 
-/** Who takes part, by the category of the action's stream. A campaign has only those who pledged money. */
+/**
+ * Who takes part, by the category of the action's stream. A campaign has only those who pledged money. `words` are the
+ * answers that an officer entered for members, and that wait for approval. They count until the order is placed with
+ * the supplier, which sets a round's `order` or a purchase's `confirmation`.
+ */
 const participantsByCategory: Readonly<Record<string, (action: never) => EnterpriseId[]>> = {
   orderRound: (round: Round) => membersOf([...listTakerBaskets(round), ...(round.order ? [] : round.words.values())]),
   bulkPurchase: ({ commitments, confirmation, demands, words }: Purchase) => [

@@ -54,7 +54,10 @@ const quantitiesBeforeOrder = {
   free: null,
 };
 
-/** The lines of a basket before the order. `most` is the largest quantity that the member accepts. */
+/**
+ * The lines of a basket before the order. `most` is the largest quantity that the member accepts. `kept` is what it
+ * gets, and `charged` is what it pays for. Until the order, both are the wanted quantity, cut to the article's limit.
+ */
 function listWantedLines({ round, articles }: LoadedRound, lines: readonly BasketLine[]) {
   return lines.map(({ article: code, quantity, most = quantity }) => {
     const article = requireListedArticle(articles, code);
@@ -99,6 +102,7 @@ export function calculateProvenSavingOnLines(
   lines: readonly ValuedLine[],
   { basis, unprovenArticles, currency }: LoadedRound['round'],
 ): Money | null {
+  // STANDALONE means that the prices alone come from an independent quote or price list.
   if (basis !== 'STANDALONE') return null;
   return calculateSavingOnLines(
     lines.filter(({ article }) => !unprovenArticles?.includes(article.code)),
@@ -119,7 +123,7 @@ function createContent(
 ) {
   const { currency } = round;
   const lines = once(priceLines);
-  const listChargedLines = () => lines().map(({ article, kept, amount }) => ({ article, quantity: kept, amount }));
+  const listKeptLines = () => lines().map(({ article, kept, amount }) => ({ article, quantity: kept, amount }));
   return {
     get lines() {
       return lines();
@@ -137,10 +141,10 @@ function createContent(
       return calculateMostToPay(round, articles, wantedLines);
     },
     get savingOnGoods() {
-      return calculateSavingOnLines(listChargedLines(), currency);
+      return calculateSavingOnLines(listKeptLines(), currency);
     },
     get provenSavingOnGoods() {
-      return calculateProvenSavingOnLines(listChargedLines(), round);
+      return calculateProvenSavingOnLines(listKeptLines(), round);
     },
   };
 }

@@ -1,6 +1,12 @@
 // Usually one officer enters something and another approves it. If the entry concerns a firm for which officers act, a
 // third person may be needed. This file lists those firms, so that a form can warn before it is filled in.
-// `thirdPersonRuleSchema` explains each rule.
+// A "draft" is the form's command with the ids that are known so far. These rules get special treatment here:
+// - SAME_FIRM: all coordinators and treasurers have acted for one firm in this joint action.
+// - NEXT_STEP: the same, but the third person takes the next step, and needs a role for it.
+// - GAIN: the entry favours the firm of the other officers. With BOTH_GAIN, it favours the sender's firm too.
+// - INVOICE: their firm is the supplier, and its invoice needs approval, as it does above the `tolerance`.
+// - OWN_PAYMENT: it is a payment of the sender's firm. Two people are enough if another officer enters it.
+// `thirdPersonRuleSchema` has all rules. A "stand-in" is another member's delegate, who approves where no officer can.
 import { difference, flatMapAsync, uniq } from 'es-toolkit';
 import {
   applyToFirm,

@@ -45,6 +45,10 @@ export const phoneOrderShape = defineDocument(
   },
 );
 
+/**
+ * What the member said. An order round has `lines`, a bulk purchase a `quantity` with its maximum price, and a joint
+ * sale the `promised` grades. A pledge has an `amount`, and a booking has `start` and `end`.
+ */
 interface Said {
   readonly lines?: readonly BasketLine[];
   readonly quantity?: Quantity;
@@ -55,6 +59,7 @@ interface Said {
   readonly end?: Instant;
 }
 
+/** `since` is the number of the proposal's event. That event has the order in `said`, or else as its own fields. */
 export function readSaid({ since }: ProposalDocument, models: ReadModels): Said {
   const { data } = eventAt(since, models).event;
   return (data['said'] ?? data) as Said;

@@ -86,20 +86,27 @@ const presentTerms = defineQuery({
 });
 
 const enterRow: MutationHandler = async ({ send, ask }, { actionId, version, isWithdrawal, corrects, ...row }) => {
+  // Most joint actions take one kind of answer. A shared asset takes two: a pledge comes first, and a booking last.
   const kinds = listAnswerKinds(actionId as string);
-  const answer = row['start'] || row['end'] ? kinds.at(-1) : kinds[0];
-  if (!answer) throw unknownId('joint action that takes orders by phone', 'actionId');
-  const wordId = (corrects as string | undefined)?.replace(/^proposal_/, '');
-  const basketFields = answer.kind === 'BASKET' && { skipIfSame: true, ...ifSet({ version }) };
-  const data = { ...row, ...ifSet({ corrects: wordId }), ...basketFields, [answer.idField]: actionId } as JsonObject;
+  const answerKind = row['start'] || row['end'] ? kinds.at(-1) : kinds[0];
+  if (!answerKind) throw unknownId('joint action that takes orders by phone', 'actionId');
+  const replacedEntryId = (corrects as string | undefined)?.replace(/^proposal_/, '');
+  const basketFields = answerKind.kind === 'BASKET' && { skipIfSame: true, ...ifSet({ version }) };
+  const data = {
+    ...row,
+    ...ifSet({ corrects: replacedEntryId }),
+    ...basketFields,
+    [answerKind.idField]: actionId,
+  } as JsonObject;
   if (isWithdrawal) {
-    if (!answer.withdrawal) throw new MalformedCommand([inputRefusal('isWithdrawal', 'must be absent for a booking')]);
-    const [command, fields] = answer.withdrawal;
+    if (!answerKind.withdrawal)
+      throw new MalformedCommand([inputRefusal('isWithdrawal', 'must be absent for a booking')]);
+    const [command, fields] = answerKind.withdrawal;
     return send(command, { ...data, ...fields });
   }
-  if (answer.kind !== 'COMMITMENT') return send(answer.command, data);
+  if (answerKind.kind !== 'COMMITMENT') return send(answerKind.command, data);
   const termsVersion = version ?? (await ask(presentTerms, actionId as string)).version;
-  return send(answer.command, { ...data, termsVersion });
+  return send(answerKind.command, { ...data, termsVersion });
 };
 
 type Row = { readonly enterpriseId: string; readonly start?: string };

@@ -37,7 +37,10 @@ class IndependenceArgs {
   periodEndsAt?: Instant | null;
 }
 
-/** The first tie of each joint action, the earliest first. A withdrawn record or a lone buyer links nobody. */
+/**
+ * A "tie" records that enterprises acted together in a joint action. This lists the first tie of each joint action, the
+ * earliest first. A withdrawn record or a lone buyer links nobody.
+ */
 async function listFirstTies({ action }: Scope, models: ReadModels): Promise<Tie[]> {
   const actionIds = action === undefined ? undefined : new Set([action].flat());
   const ties = (await models.ties.byOwnDays()).filter(
@@ -70,6 +73,7 @@ export const independence = defineField(clusterShape, 'independence', {
     const { timeZone } = await requireAssociation(models);
     const afterNow = later(models.clock.now(), 1);
     const askedEnd = periodEndsAt ?? afterNow;
+    // With `isAsRecorded: false`, an error calls the arguments `periodStartsAt` and `periodEndsAt`.
     if (periodStartsAt) requirePeriod({ start: periodStartsAt, end: askedEnd, isAsRecorded: false }, daysInTenYears);
     const end = seesOnlyQuarters(viewer) ? await lastQuarterEnd(models, askedEnd) : earliest(askedEnd, afterNow);
     const firstTies = await listFirstTies(await findClusterScope(viewer, id, models), models);

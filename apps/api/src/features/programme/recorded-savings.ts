@@ -21,7 +21,8 @@ export function readRecordedSavings({ from, until }: Period, models: ReadModels,
     await nextTurn();
     const { currency } = await requireAssociation(models);
     const version = await versionAt(asOf);
-    // A new formula corrects all earlier actions in its first quarter, so that no saving counts twice.
+    // Usually only the actions that the quarter concerns are read. If the formula's version changed in the quarter, all
+    // are read. The quarter then has the new formula's effect on earlier actions, and no saving counts twice.
     const period = (await versionAt(from)) === (await versionAt(until)) ? { from, until } : undefined;
     const lines = (await models.results.linesByAction(undefined, { asOf, period, version })).flat();
     return listSavings(lines, currency, measure).map((saving) => ({ ...saving, minor: sign * saving.minor }));
@@ -51,7 +52,10 @@ export async function readClusterFinder(end: Instant, models: ReadModels) {
   return ({ actionId }: ActionSaving) => placements.get(actionId)?.findLast(({ at }) => at <= end)?.clusterId ?? '';
 }
 
-/** Returns the quarter's sum for each cluster that has savings, or null if it is withheld. */
+/**
+ * Returns the quarter's sum for each cluster that has savings. A sum is null if it would reveal one member's saving.
+ * @param own the viewer's enterprises, whose savings the viewer could subtract
+ */
 async function calculateShownSavings(quarter: Period, own: readonly string[], models: ReadModels) {
   const findCluster = await readClusterFinder(quarter.until, models);
   const savingsByCluster = groupBy(await readRecordedSavings(quarter, models), findCluster);

@@ -79,9 +79,10 @@ export const quarterTotals = defineField('Query', 'quarterTotals', {
     const hasFewParticipants = Math.max(takingPart, participants.k) < smallestGroup;
     if (hasFewParticipants && !(await wasShownAtEnd(period, version, models))) return null;
     const counts = { start, end, formulaVersion: version, members, takingPart, participants };
-    // An officer who sees the other joint actions could subtract them from the quarter's savings.
-    const action = await listWithheldActions(viewer, models);
-    const withheldLines = await models.results.lines({ action }, { period, version });
+    // An officer with a firm may not see the totals of joint actions of one or two members. If the quarter has such an
+    // action, its savings are withheld too, since the officer could subtract all other actions from them.
+    const withheldIds = await listWithheldActions(viewer, models);
+    const withheldLines = await models.results.lines({ action: withheldIds }, { period, version });
     if (withheldLines.length > 0) return { ...counts, achieved: null, saved: null };
     const own = viewer.seesTotals ? [] : await viewer.ownEnterprises();
     const recorded = sumOfLargeGroup(await readRecordedSavings(period, models), own);

@@ -118,7 +118,7 @@ async function createSearchReader(args: ProposalsArgs, viewer: Viewer, models: R
   const filter = { status: toFilter(args.statuses), kind: toFilter(args.kinds), about: args.about ?? undefined };
   return async (request: ProposalPageRequest) => {
     const page = await models.proposals.list(request, filter, namedIds);
-    const asked = keepAskedSort(page.entries, args.aboutRecords);
+    const asked = filterByAboutRecords(page.entries, args.aboutRecords);
     const listed = await filterAsync(keepNeedingOthers ? await keepNeedingOthers(asked) : asked, async (proposal) => {
       if (!(await isListed(proposal, args, viewer, models))) return false;
       return !args.withoutDormant || !(await dormancy.answer(viewer, proposal, models));
@@ -133,21 +133,30 @@ function createWaitingReader(
   viewer: Viewer,
   models: ReadModels,
 ) {
-  // Every page counts the viewer's tasks. Trying the rules for 50 imported records would take most of its time.
-  const keepOwn = (proposals: readonly ProposalDocument[], isLikeKept?: boolean) =>
-    (isLikeKept && viewer.isCoordinatorOrTreasurer ? withOwnInvolvement : keepDecidable)(proposals, viewer, models);
-  const keepOwnRecords = createRecordFilter(keepOwn, models, !allRecords);
+  // Every page counts the viewer's tasks, and trying the rules for 50 imported records would take most of its time. So
+  // once a coordinator or treasurer can decide on one record, similar records skip the rules. `withOwnInvolvement`
+  // drops no proposal: it only prepares each one for the viewer.
+  const keepForViewer = (proposals: readonly ProposalDocument[], hasSimilarPassed?: boolean) =>
+    (hasSimilarPassed && viewer.isCoordinatorOrTreasurer ? withOwnInvolvement : keepDecidable)(
+      proposals,
+      viewer,
+      models,
+    );
+  const keepRecordsForViewer = createRecordFilter(keepForViewer, models, !allRecords);
   return async (request: ProposalPageRequest) => {
     const page =
       aboutRecords && about
         ? await models.proposals.open(request, about)
         : await models.proposals.openFor(viewer.person, request, toFilter(kinds));
-    const [records, others] = partition(keepAskedSort(page.entries, aboutRecords), isAboutRecord);
-    return { ...page, visible: sortBy([...(await keepOwn(others)), ...(await keepOwnRecords(records))], ['since']) };
+    const [records, others] = partition(filterByAboutRecords(page.entries, aboutRecords), isAboutRecord);
+    return {
+      ...page,
+      visible: sortBy([...(await keepForViewer(others)), ...(await keepRecordsForViewer(records))], ['since']),
+    };
   };
 }
 
-const keepAskedSort = (proposals: readonly ProposalDocument[], aboutRecords: ProposalsArgs['aboutRecords']) =>
+const filterByAboutRecords = (proposals: readonly ProposalDocument[], aboutRecords: ProposalsArgs['aboutRecords']) =>
   typeof aboutRecords === 'boolean' ? proposals.filter((entry) => isAboutRecord(entry) === aboutRecords) : proposals;
 
 /**

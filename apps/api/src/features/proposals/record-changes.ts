@@ -1,5 +1,7 @@
 // What people see of a recorded action that waits for approval. A delegate who stands in for an officer is a
 // competitor. That delegate sees the price and the officers' rows, and no total from which other rows would follow.
+// A change has the versions `before` and `after`. Its `proof` says whether the saving is proven, or why it is not. A
+// "split" is a record that a member entered for a shared expense. An "outlay" is what a member paid for the others.
 import { mapAsync } from 'es-toolkit';
 import {
   associationStream,
@@ -45,11 +47,14 @@ export async function loadWaitingRecord(proposal: ProposalDocument, { person }: 
   if (!waiting) return undefined;
   const { change, approvedBy, association } = waiting;
   const stateOf = await loadConcernedMembers(change, models);
+  // `firmsOf` lists the members in either version for which a person ever acted.
   const firmsOf = findFirmsIn(change, stateOf);
-  const firmsWithPart = findFirmsIn({ ...change, before: undefined }, stateOf);
-  // Somebody who has had their say is told what an impartial approver would make of it.
-  const firmsOfNext = [proposal.proposedById, ...approvedBy].includes(person) ? [] : firmsWithPart(person);
-  const firmsOfApprovers = [...approvedBy.map(firmsWithPart), firmsOfNext];
+  const firmsInNewVersionOf = findFirmsIn({ ...change, before: undefined }, stateOf);
+  // A viewer who has proposed or approved the change is told what proof an approver without a firm would give it.
+  const firmsOfNextApprover = [proposal.proposedById, ...approvedBy].includes(person)
+    ? []
+    : firmsInNewVersionOf(person);
+  const firmsOfApprovers = [...approvedBy.map(firmsInNewVersionOf), firmsOfNextApprover];
   const proof = change.after && judgeRecordProof(change.after, firmsOfApprovers, association, change.before);
   return { ...waiting, firmsOf, proof };
 }
@@ -57,12 +62,12 @@ export async function loadWaitingRecord(proposal: ProposalDocument, { person }: 
 /** Whether the viewer may see all rows and the bill. The award committee may while its approvals are needed. */
 export async function seesWholeRecord(proposal: ProposalDocument, viewer: Viewer, models: ReadModels) {
   if (viewer.seesMembers) return true;
-  // A split replaces only what its author typed too.
+  // The author of a split has typed all of it, and also any version that it replaces.
   if (proposal.mutation === 'splitExpense') return proposal.proposedById === viewer.person;
   return viewer.holds('AWARD_COMMITTEE') && ((await loadWaiting(proposal, models))?.approvalsNeeded ?? 1) > 1;
 }
 
-/** If every row of a split has the quantity 1, that only stands for a tick. */
+/** Hides the quantities of a split in equal shares. Each is 1, which only says that the member takes part. */
 function withoutEqualShares(changes: readonly FieldChange[]): readonly FieldChange[] {
   const values = changes.flatMap(({ before, after }) => [...before, ...after]);
   if (values.some(({ field, value }) => field === 'quantity' && value !== '1')) return changes;
@@ -83,13 +88,13 @@ export async function showRecordChanges(
   const repayments = waiting ? await loadRepayments(waiting.recordId, waiting.change, models) : [];
   if (await seesWholeRecord(proposal, viewer, models))
     return [...(isSplit ? withoutEqualShares(changes) : changes), ...proof, ...repayments];
-  if (!waiting) return keepOpenChanges(changes, []);
+  if (!waiting) return keepVisibleChanges(changes, []);
   const officersFirms = [waiting.proposal.by, ...waiting.approvedBy].flatMap(waiting.firmsOf);
   const { before, after } = waiting.change;
   const price = listChanges(describePrice(before, officersFirms), describePrice(after, officersFirms), {});
   const hasRepayments = listChanges({}, { hasRepayments: repayments.length > 0 || undefined }, {});
   return [
-    ...keepOpenChanges(changes, [...officersFirms, ...(await viewer.ownEnterprises())]),
+    ...keepVisibleChanges(changes, [...officersFirms, ...(await viewer.ownEnterprises())]),
     ...price,
     ...proof,
     ...hasRepayments,
@@ -97,7 +102,7 @@ export async function showRecordChanges(
 }
 
 /** The fields that say nothing about a member's quantity or amount. */
-const openFields = new Set(
+const harmlessFields = new Set(
   `command kind title clusterId happenedAt supplierId partyName partyMemberId machineId reference unit priceAlone
   unitPriceAlone comparedAt hasAgentHelped settlement purchaseFee salesTax isTurnover isEstimate reason payTo
   isRepaid isDebtOnly defaultBorneBy interestedOfficers`.split(/\s+/),
@@ -106,12 +111,12 @@ const openFields = new Set(
 const isName = ({ type }: TypedValue): boolean => type === 'REFERENCE';
 const isOutlay = ({ field }: TypedValue): boolean => field === 'outlayCredited' || field === 'outlayTakenBack';
 
-/** Keeps the open fields, and the rows of these firms. What a payer paid would reveal the total. */
-function keepOpenChanges(changes: readonly FieldChange[], firms: readonly string[]): FieldChange[] {
+/** Keeps the harmless fields, and the rows of these firms. What a payer paid would reveal the total. */
+function keepVisibleChanges(changes: readonly FieldChange[], firms: readonly string[]): FieldChange[] {
   const isShownFirm = ({ value }: TypedValue) => firms.includes(value as string);
   return changes.map((change) => {
     const { field, before, after } = change;
-    if (openFields.has(field)) return change;
+    if (harmlessFields.has(field)) return change;
     if (field === 'paidBy') return { field, before: before.filter(isName), after: after.filter(isName) };
     if (after.some(isOutlay)) return { field, before: [], after: [] };
     if (field === 'upholds') return { ...change, after: after.filter(isShownFirm) };

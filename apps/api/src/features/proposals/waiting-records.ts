@@ -15,7 +15,11 @@ type KeepDecidable = (proposals: readonly ProposalDocument[], isLikeKept?: boole
 
 export const isAboutRecord = ({ subjectId }: ProposalDocument): boolean => subjectId.startsWith('recorded_');
 
-/** One person's new records that post nothing have the same first approvers. Any other proposal is a group of its own. */
+/**
+ * Returns a key that records with the same approvers share. These are one person's new records in one cluster that post
+ * nothing to the books (OUTSIDE) and have no approval yet. Any other proposal is a group of its own. `said` is the
+ * input with which the record was entered.
+ */
 function findGroup({ id, subjectId, proposedById, data }: ProposalDocument, partlyApproved: readonly string[]): string {
   const { settlement, corrects, clusterId } = (data['said'] ?? {}) as Partial<RecordInput>;
   const isPlain = settlement === 'OUTSIDE' && !corrects && !partlyApproved.includes(subjectId);
@@ -31,8 +35,8 @@ export function createRecordFilter(
   models: ReadModels,
   isLimited: boolean,
 ): KeepDecidable {
-  const isGroupOpen = new Map<string, boolean>();
-  const keptSorts = new Set<string>();
+  const canDecideByGroup = new Map<string, boolean>();
+  const keptKeys = new Set<string>();
   let room = isLimited ? mostRecords : Infinity;
   return async (proposals) => {
     if (room === 0 || proposals.length === 0) return [];
@@ -41,13 +45,13 @@ export function createRecordFilter(
     for (const proposal of proposals) {
       if (room === 0) break;
       const group = findGroup(proposal, partlyApproved);
-      if (isGroupOpen.get(group) === false) continue;
+      if (canDecideByGroup.get(group) === false) continue;
       // An officer may have an interest in the supplier, or in the member that sent a split.
       const { supplierId, enterpriseId } = (proposal.data['said'] ?? {}) as JsonObject;
-      const sort = JSON.stringify([group, supplierId, enterpriseId]);
-      const decidable = await keepDecidable([proposal], keptSorts.has(sort));
-      if (decidable.length > 0) keptSorts.add(sort);
-      if (!isGroupOpen.has(group)) isGroupOpen.set(group, decidable.length > 0);
+      const similarityKey = JSON.stringify([group, supplierId, enterpriseId]);
+      const decidable = await keepDecidable([proposal], keptKeys.has(similarityKey));
+      if (decidable.length > 0) keptKeys.add(similarityKey);
+      if (!canDecideByGroup.has(group)) canDecideByGroup.set(group, decidable.length > 0);
       room -= decidable.length;
       kept.push(...decidable);
     }

@@ -11,6 +11,7 @@ const proofOfPapers = defineQuery({
   async answer(_viewer, { id }: { readonly id: string }, models) {
     const record = orThrow((await models.recordedActions.recordsById([id]))[0], 'the record');
     const association = await requireAssociation(models);
+    // The proof depends on the papers and on each approver's firms. An impartial approver leaves only the papers.
     const oneApproverWithoutFirm = [[]];
     return {
       byPapers: judgeRecordProof(
@@ -25,9 +26,10 @@ const proofOfPapers = defineQuery({
 export const proof = defineField(recordedActionShape, 'proof', {
   description: 'Whether its saving is proven, or why not. Before the approval, this is only about its papers.',
   type: recordProofSchema,
-  async resolve({ id, isHard, approvedAt }: RecordedActionDocument, { ask }) {
-    if (isHard) return 'PROVEN';
+  async resolve({ id, isHard: isProven, approvedAt }: RecordedActionDocument, { ask }) {
+    if (isProven) return 'PROVEN';
     const { byPapers } = await ask(proofOfPapers, { id });
+    // If an approved record is unproven despite good papers, it is a sale in which all its approvers took part.
     return byPapers === 'PROVEN' && approvedAt ? 'APPROVER_SELLS' : byPapers;
   },
 });

@@ -1,3 +1,5 @@
+// The queries for "records": joint actions that were entered after they happened. A "split" is a record that a member
+// entered for a shared expense. An "outlay" (`paidBy`) is what a member paid to the supplier for the others.
 import { ID } from '@nestjs/graphql';
 import { mapAsync } from 'es-toolkit';
 import { findEndOfObjection, recordStatementFields } from '@jointly/domain';
@@ -24,27 +26,28 @@ import type { Viewer } from '../../core/rights/viewer';
 import { visiblePart } from '../../core/rights/visibility';
 import { showSplit } from './split/visibility';
 
-/** Members learn of a record only once two officers have stated it. */
+/** Members see a record once it is approved, and a split only if it concerns them. Whoever sees totals sees both. */
 async function maySee(viewer: Viewer, record: RecordedActionDocument): Promise<boolean> {
   const own = await viewer.ownEnterprises();
-  const isOpen = record.split
+  const isShownToMember = record.split
     ? listConcerned(record).some((member) => own.includes(member))
     : record.approvedAt !== null;
-  return isOpen || (await viewer.within(record.id)).seesTotals;
+  return isShownToMember || (await viewer.within(record.id)).seesTotals;
 }
 
-const withTextsOfSplit = (record: RecordedActionDocument, models: ReadModels): RecordedActionDocument => ({
+const withDecryptedTexts = (record: RecordedActionDocument, models: ReadModels): RecordedActionDocument => ({
   ...withOpenedTexts(record, models),
   ...(record.correction && { correction: withOpenedTexts(record.correction, models) }),
   earlierVersions: record.earlierVersions.map((version) => withOpenedTexts(version, models)),
 });
 
-/** Only those who see a row or an outlay of a version learn who paid. */
+/** Takes a version that is filtered for the viewer. If no share and no outlay is left in it, it hides who paid. */
 const hidePayers = <Version extends Pick<RecordedActionDocument, 'parts' | 'paidBy'>>(version: Version): Version =>
   version.parts.length > 0 || version.paidBy?.length
     ? version
     : { ...version, paidBy: undefined, payingMemberIds: undefined };
 
+/** Extends the members' time to object if the association was closed meanwhile. */
 async function withTimeToObject(record: RecordedActionDocument, models: ReadModels): Promise<RecordedActionDocument> {
   const { closures } = await loadLeaving(models);
   if (!closures) return record;
@@ -68,7 +71,7 @@ const visibleTo = (
     const visible = visiblePart(visibility, recordedActionShape, record);
     const shown = { ...hidePayers(visible), earlierVersions: visible.earlierVersions.map(hidePayers) };
     if (!record.split) return shown;
-    return withTextsOfSplit(visibility.all ? shown : showSplit(record, shown, visibility.own), models);
+    return withDecryptedTexts(visibility.all ? shown : showSplit(record, shown, visibility.own), models);
   });
 
 export async function recordsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {

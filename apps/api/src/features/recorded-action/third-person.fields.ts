@@ -73,7 +73,7 @@ async function readChange(args: PlannedRecordArgs, models: ReadModels): Promise<
   return recordFiguresRefusal(after, currency) ? undefined : { before, after, currency };
 }
 
-async function haveOthersFirms({ bookkeepers, person }: Viewer, models: ReadModels): Promise<boolean> {
+async function haveAllOtherOfficersFirms({ bookkeepers, person }: Viewer, models: ReadModels): Promise<boolean> {
   const mandates = await mapAsync(without(bookkeepers, person), (officer) =>
     models.directory.mandatesOfPerson(officer),
   );
@@ -82,7 +82,7 @@ async function haveOthersFirms({ bookkeepers, person }: Viewer, models: ReadMode
 
 async function findNeed(args: PlannedRecordArgs, viewer: Viewer, models: ReadModels) {
   const change = await readChange(args, models);
-  if (!change) return (await haveOthersFirms(viewer, models)) ? 'POSSIBLE' : 'NOT_NEEDED';
+  if (!change) return (await haveAllOtherOfficersFirms(viewer, models)) ? 'POSSIBLE' : 'NOT_NEEDED';
   if (countApprovalsNeeded(change, viewer) > 1) return 'ABOVE_LIMIT';
   const firmsOf = findFirmsIn(change, await loadConcernedMembers(change, models));
   const needsThird = (after: RecordChange['after']) =>

@@ -1,4 +1,6 @@
-// What became of the suggestions that the viewer answered. The member's ordinary tasks say when it is asked to act.
+// In a suggestion, a member asks who else wants something. It is "opened" once officers start a joint action for it.
+// These fields say what became of the suggestions that the viewer answered. An `Interest` is one member's answer
+// together with that joint action. The member's ordinary tasks say when it is asked to act.
 import { Type, type Static } from '@sinclair/typebox';
 import { flatMapAsync, once } from 'es-toolkit';
 import {
@@ -45,7 +47,7 @@ type Opened = Static<typeof openedShape>;
 
 const answerCommands = ['registerDemand', 'makeCommitment', 'promiseToSell', 'pledge'];
 
-async function loadEnd(id: string, { association, load }: ReadModels): Promise<ActionEnd> {
+async function loadActionState(id: string, { association, load }: ReadModels): Promise<ActionEnd> {
   const stream = orThrow(titledStream({ association, data: { id } }), 'the stream of a joint action');
   return (await load<ActionEnd>(stream)).state;
 }
@@ -53,18 +55,21 @@ async function loadEnd(id: string, { association, load }: ReadModels): Promise<A
 async function mayOpen(viewer: Viewer, suggestion: SuggestionDocument, models: ReadModels): Promise<boolean> {
   const { status, clusterId, actionId } = suggestion;
   if (status === 'CLOSED' || !viewer.officersAs(['COORDINATOR'], [clusterId]).includes(viewer.person)) return false;
-  return !actionId || hasFallenThrough(await loadEnd(actionId, models));
+  return !actionId || hasFallenThrough(await loadActionState(actionId, models));
 }
 
 /** Whether no member has been asked yet. A sale asks as soon as it is opened. */
 async function isInPreparation({ actionId, suggestion: { kind } }: Interest, models: ReadModels): Promise<boolean> {
   if (kind === 'SALE') return false;
   if (kind === 'PURCHASE') return requireExisting(await loadPurchase(actionId, models)).invitations.isEmpty();
-  const { commissionedAt, ended } = await loadEnd(actionId, models);
+  const { commissionedAt, ended } = await loadActionState(actionId, models);
   return !commissionedAt && !ended && (await models.fundings.ofAction(actionId)).length === 0;
 }
 
-/** A member that is asked again has to see what changed. One tap would also drop the limits of its request. */
+/**
+ * Whether the member has sent this command before, and is asked for it again. It then gets no ready-made answer, since
+ * it has to see what changed. That answer would also drop the limits of its earlier request.
+ */
 async function isAskedAgain({ actionId, suggestion, answer }: Interest, command: string, models: ReadModels) {
   if (suggestion.kind !== 'PURCHASE') return false;
   const { demands, commitments } = requireExisting(await loadPurchase(actionId, models));
@@ -87,7 +92,7 @@ async function describeInterest(
   const command = answerCommands.find((name) => ownTasks.some((task) => task.command === name));
   if (command && (await isAskedAgain(interest, command, models))) return [];
   if (command) return [{ ...ids, status: 'READY', command, ...(await proposeAnswer(interest, viewer, models)) }];
-  const isCalledOff = hasFallenThrough(await loadEnd(actionId, models));
+  const isCalledOff = hasFallenThrough(await loadActionState(actionId, models));
   const given = !isCalledOff && (await findGivenAnswer(interest, models));
   if (given) return [{ ...ids, status: 'SENT', ...given }];
   if (suggestion.status === 'CLOSED' || suggestion.expiresAt <= models.clock.now()) return [];
@@ -124,7 +129,7 @@ export const wasCalledOff = defineField(suggestionShape, 'wasCalledOff', {
   waitsFor: suggestionModels,
   async answer(_viewer, { id }, models) {
     const { actionId } = await requireSuggestion(id, models);
-    return actionId ? hasFallenThrough(await loadEnd(actionId, models)) : false;
+    return actionId ? hasFallenThrough(await loadActionState(actionId, models)) : false;
   },
 });
 

@@ -1,4 +1,6 @@
 // Entries of a menu that open a form. The form is then shown in place of the page.
+// An address opens an entry with `?form=<name>&row=<row>`. A refused form or a draft (an earlier entry that fills a
+// form) opens it too. Each entry that may be meant becomes a candidate of the page, and the best `fit` is shown.
 import type { ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
 import { Unmerged } from '../first-values';
@@ -33,12 +35,12 @@ interface MenuStepProps extends EntryProps {
   /** The value of `form` in the address: the mutation, if there is only one. */
   readonly name: string;
   readonly isDangerous?: boolean;
-  /** From `measureFit`, if a refusal or a draft should open the step without its address. */
+  /** How well a refused form or a draft matches this step: the higher, the better. Undefined if neither does. */
   readonly fit?: number | undefined;
   readonly children?: ComponentChildren;
 }
 
-/** A form hides other forms' refusals and drafts from its content. An entry that stands inside of it needs them. */
+/** Returns the visit with the request's refusal and draft. A form around the entry may have removed them from it. */
 const useVisitOfEntry = () => ({ ...useVisit(), ...usePageState().entered });
 
 /** Returns the entry's address, and whether this request has it. Without `row`, an address means the page's own entry. */
@@ -54,14 +56,17 @@ function useAddress({ name, row = '' }: MenuStepProps) {
   };
 }
 
-/** An entry that opens its children, for a step that is more than one plain form. */
+/**
+ * An entry that opens its children, for a step that is more than one plain form.
+ * @param contexts Preact's contexts at this place. The opened step is rendered with them.
+ */
 export function MenuStep(props: MenuStepProps, contexts: object) {
   const { title: label, heading, note, button, isWide, isDangerous, children } = props;
   const visit = useVisitOfEntry();
   const page = usePageState();
   const row = useContext(RowContext);
   const { href, isAsked } = useAddress(props);
-  // The page is rendered only to read the present values of its forms.
+  // With `onForm`, the page is not shown. It is rendered only to read the present values of its forms.
   if (visit.onForm) return <Unmerged>{children}</Unmerged>;
   const fit = isAsked ? Infinity : props.fit;
   if (fit !== undefined) {

@@ -1,4 +1,5 @@
 // Renders a page with its menu. If the request is meant for the form of a menu's entry, it renders that form instead.
+// Such a form is called a "step". The steps are known only after the page was rendered, so it may be rendered twice.
 import { maxBy } from 'es-toolkit';
 import type { ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
@@ -18,9 +19,13 @@ interface Content {
   readonly isNarrow?: boolean | undefined;
 }
 
-/** Users' texts can't contain this, since their angle brackets are escaped. */
+/** The HTML that marks the menu's place. Users' texts can't contain it, since their angle brackets are escaped. */
 const slot = renderToString(<PageMenuSlot />);
 
+/**
+ * Renders the content, and then the menu with the entries that the content has added. `asked` is the form that fits the
+ * request best. It has no `step` if it stands on the page itself.
+ */
 function render(visit: Visit, children: ComponentChildren, contexts?: object) {
   const { refused, draft, wrongValues } = visit;
   const page = new PageState({ refused, draft, wrongValues }, visit.outlookOf);
@@ -69,6 +74,7 @@ const withMissingStep = ({ t }: Visit, page: Content): Content => ({
  */
 function findLostForm(visit: Visit, forms: readonly FormIdentity[]): FormData | undefined {
   const { refused } = visit;
+  // The field `do` names a form's mutation.
   if (!refused?.form.has('do')) return undefined;
   const isGone = refused.reasons.some(({ code }) => code === 'FORM_GONE');
   const isShown = forms.some((form) => (isGone ? isRefused(visit, form) : form.mutation === refused.form.get('do')));
@@ -92,7 +98,8 @@ export function renderWithMenus(
   frame: (content: Content) => ComponentChildren,
 ): string {
   const { html, forms, asked } = render(visit, frame(content));
-  // A form that has made a key is done. The answer to it is the page, which shows the key's secret.
+  // `secret` is set after a form has created a key, and the page itself has to show it. `onForm` is set if the page is
+  // rendered only to read the values of its forms.
   if (visit.secret || visit.onForm) return html;
   if (asked?.step) return render(visit, frame(pageOfStep(visit, content, asked.step)), asked.step.contexts).html;
   const lostForm = visit.forms && findLostForm(visit, forms);

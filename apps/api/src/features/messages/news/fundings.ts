@@ -1,4 +1,5 @@
 // Tells those who pledged money how the funding ended, or that its deadline or its target has changed.
+// Only the funding of a trade fair has a `fixedPledge`, the one amount that members can pledge.
 import { filterAsync, mapAsync } from 'es-toolkit';
 import { isRecent, startOfNews, loadActionTitle, type FindNews } from '../../joint-actions/news';
 import type { FundingDocument } from '@jointly/read-models';

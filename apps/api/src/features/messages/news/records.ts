@@ -1,5 +1,6 @@
 // Tells a member its own part in a recorded action. The new records of one day are one piece of news, so that an
 // imported list costs one message.
+// A "split" is a record that a member (`splitBy`) entered for an expense that it paid and shares with others.
 import { flatMapAsync, groupBy, partition } from 'es-toolkit';
 import { addMoney, daysBefore, formatMoney, localDay } from '@jointly/kernel';
 import { withOpenedTexts, type PartChange } from '@jointly/read-models';
@@ -25,6 +26,7 @@ const describePart = ({
   ...(quantity && !splitBy && { quantity: { value: quantity, unit } }),
 });
 
+/** Names the news. A member is asked to confirm its part in a split, or if another member paid for it. */
 function nameChange({ change, isAskedToConfirm }: PartChange): FoundNews['became'] {
   return isAskedToConfirm && (change === 'ENTERED' || change === 'CORRECTED') ? `SPLIT_${change}` : `RECORD_${change}`;
 }
@@ -68,7 +70,10 @@ export const newsOfRejectedSplits: FindNews = async (member, models) =>
     return [{ subjectId: record.id, title: record.title, became: 'SPLIT_REJECTED', version }];
   });
 
-/** A debtor is told once a day at most that a lowered mark has reopened its debt. */
+/**
+ * A creditor can lower the amount that it has marked as repaid, which reopens the debt. The debtor is told of this once
+ * a day at most.
+ */
 export const newsOfUndoneRepayments: FindNews = async (member, models) =>
   flatMapAsync(await models.recordedActions.debtsOfMember(member), async ({ debtorId, recordedActionId, undone }) => {
     const reopenedAt = undone?.reopenedAt;

@@ -176,6 +176,7 @@ function findPlanRefusal(row: Row, { members, evidence }: List): Refusal | undef
   if (plan.is === 'UNCLEAR') return refusal(plan.why);
   // A row with an `id` is sent to add its person, so it must not look as if that had been done.
   if (member.id && !evidence && asksForMandate(row)) return refusal('EVIDENCE_NEEDED');
+  // The row says that its person is an officer. If the plan has a new person's name, that officer was not found.
   const lacksOfficer = member.officerId && plan.is !== 'LEFT' && 'name' in plan.differences.person;
   if (lacksOfficer) return refusal('NOT_FOUND', { thing: 'officer' });
   return plan.is === 'LEFT' && members.length === 1 ? refusal('FORMER_MEMBER') : undefined;

@@ -1,4 +1,5 @@
-// Compares an action in a list with the record that was entered for it before.
+// Compares a past action in an imported spreadsheet (the "list") with the record that was entered for it before. A
+// record has versions: the earlier ones, the present one, and perhaps a `correction` that waits for approval.
 import type { Static } from '@sinclair/typebox';
 import { compact, isEqual, pick } from 'es-toolkit';
 import {
@@ -34,9 +35,9 @@ export const isRemoved = ({ phase, correction }: RecordedActionDocument): boolea
  * and after its supplier was registered. So each version is looked up too, by the name of its party.
  */
 export async function loadRecordFinder(models: ReadModels) {
-  const { identify, keyOf } = await loadPartyNames(models);
+  const { identify, keyOf: keyOfParty } = await loadPartyNames(models);
   const all = await models.recordedActions.records(wholeList);
-  // The neutral title of a member's split identifies nothing.
+  // The expenses that members split all have the same stored title, so that title identifies nothing.
   const entries = all.entries.filter(({ split, title }) => !split || title !== splitTitle);
   // Of two records with one identity, the later entry in the map wins.
   const records = [...entries.filter(isRemoved), ...entries.filter((record) => !isRemoved(record))];
@@ -50,12 +51,15 @@ export async function loadRecordFinder(models: ReadModels) {
     byId.get(id) ?? (days.has(input.happenedAt) ? byIdentity.get(identify(input)) : undefined);
   /** The key is empty without a party or a number, since such actions never count as one invoice. */
   const keyOfInvoice = ({ kind, happenedAt, reference, ...party }: Parameters<typeof identify>[0]): string =>
-    toNumberKey(reference) !== null && keyOf(party)
-      ? [kind, happenedAt, keyOf(party), reference].join(' ').toLowerCase()
+    toNumberKey(reference) !== null && keyOfParty(party)
+      ? [kind, happenedAt, keyOfParty(party), reference].join(' ').toLowerCase()
       : '';
   const byInvoice = new Map(records.map((record) => [keyOfInvoice(record), record]));
   byInvoice.delete('');
-  /** Finds the record that has more or fewer goods of the same invoice. It gets the list's title, which names the goods. */
+  /**
+   * Finds the record that has more or fewer goods of the same invoice. A title names the goods, so "Oil, Rice" in the
+   * list finds the record "Rice". The result has the list's title.
+   */
   function findByGoods(input: RecordInput) {
     const record = byInvoice.get(keyOfInvoice(input));
     const hasSameGood = record?.title.split(', ').some((good) => input.title.split(', ').includes(good));
@@ -73,7 +77,11 @@ const toFigures = (shares: readonly RecordShare[]) =>
     ]),
   );
 
-/** Payers are compared only if both name some, so a record that was imported without them stays unchanged. */
+/**
+ * Whether the list names other members as having paid the supplier. Only payers of the kinds that an import enters are
+ * compared: those who have their money back (`isRepaid`), and the creditor of an old debt (`isDebtOnly`). So a record
+ * that was imported without payers stays unchanged.
+ */
 const hasOtherPayers = ({ paidBy }: RecordInput, version: RecordVersionDocument) =>
   paidBy && (version.isRepaid || version.isDebtOnly) && !isEqual(new Set(paidBy), new Set(version.paidBy));
 
@@ -88,7 +96,11 @@ export function compareFigures(input: RecordInput, record: RecordedActionDocumen
   return listVersions(record).some(hasSameFigures) ? 'CORRECTED' : 'DIFFERENT';
 }
 
-/** A list may replace only a record that has nothing that the list can't state, such as papers or bills. */
+/**
+ * Whether the list may replace the record. It may not if the record has something that a list can't state, such as
+ * papers or bills. The settlement OUTSIDE means that nothing was billed.
+ * @param isJoined whether the action joins several goods of one invoice. Only then can its rows have rates of tax.
+ */
 export function canBeReplaced(record: RecordedActionDocument, input: RecordInput, isJoined?: boolean): boolean {
   const { evidence, comparisonEvidence, settlement, tax, machineId, rows, correction, paidBy, isRepaid } = record;
   const hasDebts = paidBy?.length && !isRepaid;

@@ -1,4 +1,6 @@
 // Plans what the import does with each action of a list. The preview shows this plan, and the import carries it out.
+// The list is a spreadsheet of past actions, and each action becomes a record. "Twins" are actions of one day that have
+// the same title. "Payers" are the members that paid the supplier for the others.
 import { setImmediate as letOthersGo } from 'node:timers/promises';
 import { compact, omit, pick, pull, uniq } from 'es-toolkit';
 import {
@@ -58,7 +60,15 @@ const keptFields = [
   'hasAgentHelped',
 ] as const;
 
-function planBesideRecord(action: PlannedAction, record: RecordedActionDocument, { choices }: SentList): PlannedAction {
+/**
+ * Plans an action that has a record already. Unless it is unchanged, the person is asked whether to KEEP the record or
+ * to SEND the list's figures as a correction. The answer KEEP to the question `RECORD` is a default for all records.
+ */
+function planForExistingRecord(
+  action: PlannedAction,
+  record: RecordedActionDocument,
+  { choices }: SentList,
+): PlannedAction {
   const refusal = action.refusal ?? recordFiguresRefusal(action.input, record.currency);
   if (refusal) return { ...action, refusal };
   const status = isRemoved(record) ? 'REMOVED' : compareFigures(action.input, record);
@@ -77,7 +87,7 @@ function planBesideRecord(action: PlannedAction, record: RecordedActionDocument,
   return { ...action, input, recordId: record.id, status, question, isSent: answer === 'SEND' };
 }
 
-/** The reader numbers equal titles of one day by their order, as in "Van (2)". */
+/** The parser numbers equal titles of one day by their order, as in "Van (2)". */
 const twinNumber = / \(\d\d?\)$/;
 
 /**
@@ -100,7 +110,10 @@ async function renumber(twins: PlannedAction[], find: RecordFinder['find']): Pro
   });
 }
 
-/** Renumbers twins, or joins an invoice's goods. These stay apart if one is faulty, or if they were recorded one by one. */
+/**
+ * Plans a group of actions. Without an invoice, they are twins and are renumbered. With one, they are its goods and are
+ * joined into one action. Goods stay apart if one is faulty, or if they were recorded one by one.
+ */
 async function planTogether(
   actions: PlannedAction[],
   { find, keyOfInvoice }: RecordFinder,
@@ -117,7 +130,7 @@ async function planTogether(
   return joined ? [{ ...planAsNew(first.listed, joined), isJoined: true }] : actions;
 }
 
-/** A list's payers have their money back, except those of open debts. */
+/** A list's payers count as repaid. The exception is an action that only carries over an open debt (`isDebtOnly`). */
 function describePayers({ payers = [], isDebtOnly }: ListedAction, input: RecordInput, currency: string) {
   const repaid = describeRepaid(input, payers, currency);
   return isDebtOnly ? { ...omit(repaid, ['isRepaid']), isDebtOnly } : repaid;
@@ -140,7 +153,10 @@ async function loadCheck(viewer: Viewer, models: ReadModels) {
   };
 }
 
-/** Each action passes the checks of `recordJointAction`, and is compared with the list's earlier ones. @throws UnreadableTable */
+/**
+ * Each action passes the checks of `recordJointAction`, and is compared with the list's earlier ones.
+ * @throws UnreadableTable
+ */
 export async function planImport(viewer: Viewer, list: SentList, models: ReadModels) {
   const reading = await readActions(list, models);
   const association = await requireAssociation(models);
@@ -161,7 +177,7 @@ export async function planImport(viewer: Viewer, list: SentList, models: ReadMod
   for (const group of groups.values()) {
     for (const asNew of await planTogether(group, records, currency)) {
       const record = records.find(asNew.input, asNew.recordId) ?? records.findByGoods(asNew.input);
-      actions.push(await check(record ? planBesideRecord(asNew, record, list) : asNew));
+      actions.push(await check(record ? planForExistingRecord(asNew, record, list) : asNew));
       if (asNew.isJoined || actions.length % actionsAtOnce === 0) await letOthersGo();
     }
   }

@@ -1,5 +1,7 @@
 // Refuses an invoice or a machine's use that a record and another action would both count. No single stream knows
 // both, so the server checks the read models, at the entry and again at the approval.
+// A "record" is a joint action that was entered after it happened. A "trade" is a record, an order, an invoice or the
+// like in the read model `trades`. Its `reference` is the invoice's number, and `since` is its place in the log.
 import { once } from 'es-toolkit';
 import { deriveRecordId, recordRefusal, refusal, splitTitle, type RecordInput } from '@jointly/domain';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
@@ -30,7 +32,10 @@ async function keepSameParty<Found extends InvoiceTerms>(
 const listSameInvoices = async (invoice: InvoiceTerms, models: ReadModels) =>
   keepSameParty(await models.trades.withNumber(invoice.reference), invoice, models);
 
-/** An opening list has posted its invoices. A record that was billed before that list came can still be corrected. */
+/**
+ * Whether the record would bill an invoice that is in the opening balances already. A record that was billed before
+ * these balances were entered can still be corrected.
+ */
 async function billsOpeningInvoice(record: RecordInput, models: ReadModels): Promise<boolean> {
   if (record.settlement !== 'BILLED') return false;
   const listed = await keepSameParty(await models.trades.openingInvoicesWithNumber(record.reference), record, models);
@@ -42,7 +47,11 @@ async function billsOpeningInvoice(record: RecordInput, models: ReadModels): Pro
 /** The read models that `repeatedRecordRefusal` and `findSimilarIds` read. */
 export const modelsOfRepeats = [trades, directory, sharedAssets];
 
-/** Of two records that were entered at the same moment, only the first is approved. */
+/**
+ * Returns the test whether another action's trade has priority over the record: it counts already, or was entered
+ * earlier. So of two equal records that wait, only the first can be approved.
+ * @param ownEntry the record's own waiting trade, if the record is being approved
+ */
 function comesBefore(record: RecordInput, ownEntry?: Trade) {
   const getId = once(() => record.corrects ?? deriveRecordId(record));
   return ({ actionId, status, since }: Trade) =>
@@ -57,12 +66,15 @@ export async function repeatedRecordRefusal(record: RecordInput, models: ReadMod
     : repeatedUseRefusal(record, isEarlier, models);
 }
 
-/** Also refuses the same record under another id. An id follows neither a correction nor a party's registration. */
+/**
+ * Like `repeatedRecordRefusal`, but also refuses the same record under another id. Ids are derived from the content at
+ * the first entry. So the same action gets another id after a correction, or after its supplier was registered.
+ */
 async function countedRecordRefusal(record: RecordInput, models: ReadModels, isApproval: boolean) {
   const { kind, happenedAt, corrects } = record;
   const ownEntry = isApproval ? await models.trades.waiting(corrects ?? deriveRecordId(record)) : undefined;
   const isEarlier = comesBefore(record, ownEntry);
-  // A corrected split keeps the neutral title of all splits, which identifies nothing.
+  // The expenses that members split all have the same stored title, so that title identifies nothing.
   if (corrects && record.title === splitTitle) return repeatedRecordRefusal(record, models, isEarlier);
   const { identify } = await loadPartyNames(models);
   const identity = identify(record);
@@ -77,9 +89,11 @@ type Invoice = { readonly number: string; readonly supplierId?: string; readonly
 async function recordedInvoiceRefusal({ number: reference, supplierId: sender, roundId }: Invoice, models: ReadModels) {
   const supplierId = sender ?? (roundId && (await loadRound(roundId, models)).round.supplierId);
   const invoices = await listSameInvoices({ kind: 'PURCHASE', reference, ...ifSet({ supplierId }) }, models);
+  // Only records have `rows`.
   return invoices.some(({ rows, status }) => rows && status === 'COUNTED') ? refusal('INVOICE_RECORDED') : undefined;
 }
 
+/** Checks an invoice that comes with a delivery. The purchase's `confirmation` is its order to the supplier. */
 async function enclosedInvoiceRefusal(input: { purchaseId: string; invoice?: Invoice }, models: ReadModels) {
   const purchase = await loadPurchase(input.purchaseId, models);
   if (!input.invoice || purchase.status === 'ABSENT' || !purchase.confirmation) return undefined;
@@ -118,6 +132,7 @@ export async function sendUnlessCounted(work: MutationContext, ...request: Param
   // The command's own refusal comes first, and a request that is sent again gets its first answer.
   const dryRun = work.rehearsed().send(...request);
   const isNew = await dryRun.then(({ repeated }) => !repeated).catch(() => false);
+  // An approval has the input of the approved command in `said`.
   const input = (data['said'] ?? data) as JsonObject;
   const repeatRefusal = isNew && (await work.ask(check, { input, isApproval: 'said' in data }));
   if (repeatRefusal) throw new MalformedCommand([repeatRefusal]);

@@ -1,4 +1,6 @@
 // Finds the joint actions that a record may repeat. They are a warning for both officers, and refuse nothing.
+// `terms` describes the record, and a "trade" is an existing record, order, invoice or the like. In both, `minor` is
+// the total, and `goods` is the amount without costs and tax.
 import { filterAsync, intersection, uniq, xor } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import type { Trade, TradeTerms } from '@jointly/read-models';
@@ -17,7 +19,7 @@ const goodsOf = ({ minor, goods = minor }: TradeTerms): number => goods;
 /** Allows for a typo in the name, unless both parties are registered. */
 async function hasLikeParty(terms: TradeTerms, trade: Trade, models: ReadModels): Promise<boolean> {
   const { keyOf } = await loadPartyNames(models);
-  // The shop of a split is sealed.
+  // If a member entered the expense (`splitBy`), the shop's name is encrypted and can't be compared.
   if ([terms, trade].some((side) => side.splitBy && !keyOf(side))) return false;
   return terms.supplierId && trade.supplierId ? keyOf(terms) === keyOf(trade) : isAlike(keyOf(terms), keyOf(trade));
 }

@@ -1,4 +1,5 @@
-// Completes what a member typed, and sends it as a split. A split that is sent twice is entered once.
+// The mutation for a split: an expense that one member paid and shares with others. It adds the day, the cluster and a
+// number to what the member typed. A split that is sent twice is entered once.
 import { Type } from '@sinclair/typebox';
 import { isEqual, omit, pick } from 'es-toolkit';
 import {

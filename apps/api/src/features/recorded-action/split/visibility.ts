@@ -1,4 +1,6 @@
-// What members see of a split. Its author sees what it typed. The others see their own row, the payer and where to pay.
+// What members see of a split, which is an expense that one member paid and shares with others. Its author sees what it
+// typed. The others see their own row, the payer and where to pay (`payTo`). Officers can correct a split, so only a
+// version with `isAsTyped` is the author's own.
 import { omit, pick } from 'es-toolkit';
 import type { EnterpriseId } from '@jointly/kernel';
 import {
@@ -11,7 +13,7 @@ type Own = readonly EnterpriseId[];
 
 const isNamedIn = (version: Version, own: Own): boolean => listNamed(version).some((id) => own.includes(id));
 
-/** The receipt counts as a list of several members, which its author may open. */
+/** Members can't open a paper about several members, such as this receipt. `seesLists` lets the author open it. */
 const withOwnReceipt = <Cited extends Pick<Version, 'evidence'>>(cited: Cited): Cited =>
   cited.evidence ? { ...cited, evidence: { ...cited.evidence, seesLists: true } } : cited;
 
@@ -20,7 +22,12 @@ const pickTypedFigures = (version: Version, own: Own) => ({
   parts: version.parts.map((part) => (own.includes(part.enterpriseId) ? part : omit(part, ['objection']))),
 });
 
-/** @param visible is what any member with these enterprises may see of `record` */
+/**
+ * Adds to `visible` what the author has typed. For other members, it removes `payTo` from versions that don't name
+ * them.
+ * @param visible the record as the general rules show it to the viewer
+ * @param own the enterprises for which the viewer acts
+ */
 export function showSplit(record: Document, visible: Document, own: Own): Document {
   const isOwnSplit = record.split && own.includes(record.split.by);
   const show = <Shown extends Version>(version: Version, shown: Shown): Shown => {
@@ -37,6 +44,7 @@ export function showSplit(record: Document, visible: Document, own: Own): Docume
     ...split,
     ...(splitEntry && { splitEntry: withOwnReceipt(splitEntry) }),
     ...(correction?.isAsTyped && { correction: withOwnReceipt(correction) }),
+    // The author learns the reason for a rejection only if the last request was its own, and not an officer's.
     ...(record.split?.isLastToAsk && pick(record, ['rejectionReason'])),
   };
 }
