@@ -51,8 +51,10 @@ async function renderAsAsked(path: string[], member: MemberVisit, request: Reque
   const content = firmChoice ?? (page && (await withNotices(name, page)(viewer, ...rest))) ?? missingPage(member, path);
   const { file, movedTo } = content;
   if (movedTo) return redirectTo(movedTo);
+  // This throws if a stopped read model has answered. A page warns that it may be incomplete, but a file can't.
   if (file) requireComplete(member.answers);
   if (file) return fileResponse(file.name, file.extension, 'text/plain; charset=utf-8', file.content);
+  // `readChoice` throws if the address asks for an unknown format.
   for (const parameter of listDownloadParameters(member))
     readChoice(member, parameter, [...Object.keys(formats), 'hledger']);
   // While the page is rendered, a table whose download the address asks for hands over its sheet, which is sent
@@ -61,8 +63,10 @@ async function renderAsAsked(path: string[], member: MemberVisit, request: Reque
   const onDownload = (sheet: Sheet, format: Format) => void downloads.push([sheet, format]);
   const render = (outlookOf?: Visit['outlookOf']) =>
     renderPage({ ...viewer, onDownload, outlookOf }, { ...content, ...(member.refused && { status: 422 }) });
-  const isShown = page && !member.onForm && listDownloadParameters(member).length === 0;
-  const pageResponse = isShown ? await renderWithOutlooks(viewer, render) : render();
+  // A form's outlook says whether the viewer may send it, and whether it needs a third person. Only a page that a
+  // person sees needs outlooks. `onForm` is set if the page is rendered just to read its forms' current values.
+  const needsOutlooks = page && !member.onForm && listDownloadParameters(member).length === 0;
+  const pageResponse = needsOutlooks ? await renderWithOutlooks(viewer, render) : render();
   const download = downloads.at(-1);
   if (!download) return pageResponse;
   requireComplete(member.answers);

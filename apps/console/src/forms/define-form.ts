@@ -26,7 +26,10 @@ interface FormRules extends FormPlace {
   readonly questions: readonly Ask[];
   /** Rewords a refusal of the API for this form. The details of `INVALID_INPUT` exist only in English. */
   readonly reword?: (refusal: Refusal, form: FormData) => Refusal;
-  /** Without this reason, the server merges in what other people have changed since the form was opened. */
+  /**
+   * By default, the server merges in what other people have changed since the form was opened. This option turns the
+   * merge off, and its value says why the form needs none.
+   */
   readonly unguarded?: Unguarded;
   /** Whether the form adds to a total without creating an id. Sending the same again then needs a confirmation too. */
   readonly addsToTotal?: (form: FormData) => boolean;

@@ -1,7 +1,16 @@
-/** Where a form is. With a path, a proposer can enter a waiting or rejected entry again, with corrections. */
+/**
+ * Says which page has a form. An entry that waits for approval or was rejected links to that page, so that its proposer
+ * can enter it again with corrections.
+ */
 export interface FormPlace {
-  /** The path below the page of its joint action. An empty path means that page itself. */
+  /**
+   * The path below the joint action's page. In a purchase, `['price']` means `/purchases/<id>/price`, and `[]` means
+   * `/purchases/<id>`.
+   */
   readonly pathInAction?: readonly string[];
-  /** The path of one of the association's own forms. Bookkeeping forms have none, since each consortium has them too. */
+  /**
+   * The path of a form outside of joint actions, such as `['money', 'details']`. Forms that each consortium has too,
+   * such as those for bookkeeping, have none.
+   */
   readonly path?: readonly string[];
 }

@@ -66,8 +66,10 @@ async function mergeAndSend(
   const comparison = declaration.merge
     ? await declaration.merge(sentForm, member)
     : await keepOthersChanges(sentForm, member, render, declaration.isOfferedWhileAllowed);
+  // A premise is something that the person relied on without typing it, such as the amount on a button.
   const reasons = unionWith(comparison.reasons, await checkPremises(sentForm, member, render), isEqual);
-  // A stopped read model gives the same old values again, so the comparison can't have found a later change.
+  // Both comparisons need the current values. `areIncomplete` means that a read model has stopped and gives old ones. A
+  // change by somebody else could then go unnoticed, so a form that was compared is refused.
   const wasCompared =
     declaration.merge ?? [firstValuesField, subjectField, premisesField].some((name) => sentForm.has(name));
   if (wasCompared && member.answers?.areIncomplete)

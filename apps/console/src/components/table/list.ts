@@ -193,7 +193,7 @@ function selectAndSortRows<Row>(
 ): readonly Row[] {
   const chosenFilter = Object.entries(filters).find(([name]) => name === state.get('show'))?.[1];
   const [defaultFilter] = Object.values(filters);
-  // The page shows which filter is in force, but a file can't.
+  // For a download, `readChoice` throws if the filter is unknown. A file can't show that the default was used instead.
   if (defaultFilter && state.get('download')) readChoice(visit, state.nameOf('show'), Object.keys(filters));
   const filter = chosenFilter ?? defaultFilter;
   // A filter that is only a label keeps all rows.

@@ -92,7 +92,7 @@ function createLoader<Row>(state: TableState, load: Load<Row>) {
 }
 
 /**
- * Loads the page of a list that the address names, or all pages for a download or after "Select all".
+ * Loads the page of a list that the address names, or all pages for a download.
  * @throws Withheld if the viewer may not see the list
  */
 export async function loadPage<Row>({ address }: Visit, load: Load<Row>, id?: string): Promise<Connection<Row>> {

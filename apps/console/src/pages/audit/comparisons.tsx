@@ -1,4 +1,8 @@
-// The tables of the review that show money which never came in, and baselines that are far from the price paid.
+// The auditor's review has four tables that compare figures. A row has a mark if it deserves a look.
+// - `members` compares the value of what each member got with what it was billed.
+// - `gaps` lists the cases in which bills are missing or too low.
+// - `officerPrices` compares the prices of officers' firms with those of other members.
+// - `baselines` compares the price of acting alone, on which a saving rests, with the joint price.
 import { Alert, Badge, Notice, Table, type TableColumns } from '../../components';
 import { joinWithDots } from '../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../visit';

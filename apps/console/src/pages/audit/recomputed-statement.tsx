@@ -25,6 +25,10 @@ const document = graphql(`
   }
 `);
 
+/**
+ * A statement `isInForce` unless its year was reopened since. It `isReached` if the auditor's permit covers the year's
+ * entries up to the closing. Only then can it be recomputed.
+ */
 type Statement = ResultRow<typeof document, 'closedStatements'>;
 
 /** Whether the API refused the query because of this argument. */

@@ -51,10 +51,15 @@ export const markFields = graphql(`
 `);
 
 type MarkedLine = ResultOf<typeof markFields>;
+/**
+ * `earlier` is the number of the log entry that the line repeats or is compared with. `doubt` is set if an officer's
+ * firm gains in an unusual way. `percent` is the rise of a price, and `usualPercent` is that of other goods.
+ */
 type Detail = MarkedLine['markDetails'][number];
 
 function describeDetail({ t, format }: AuditVisit, detail: Detail): string {
   const { mark, subject, comparedAt, amount, difference, enterprise, limit, usualPercent } = detail;
+  // Without an earlier entry, this mark means an unusually high fee whose bank statement later entries cite too.
   if (mark.endsWith('_REUSED') && !detail.earlier) return t('review.unusualFee');
   const formatPrice = (price: Detail['priceAfter']) => (price ? `${format.price(price)} ${price.currency}` : '');
   // Each mark's sentence uses only some of these values. The others are filled with blanks.

@@ -88,6 +88,10 @@ const document = graphql(
   [entryFields, markFields],
 );
 
+/**
+ * One line of the review. `givenUp` is what was given up, credited or lost without a payment. A line in favour of an
+ * officer's firm has a `backing`, which is its proof: MONEY that moved, a PAPER, or only the officers' WORD.
+ */
 export type Line = NonNullable<ResultField<typeof document, 'auditAccess'>['fullReview']>['nodes'][number];
 
 /** Returns the default period of the audit pages: that of the permit, or else the last twelve months. */

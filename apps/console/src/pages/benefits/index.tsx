@@ -1,5 +1,7 @@
 // "Was it worth it?": what a member saved and gained, what membership cost it, and what it owns.
 // A stake is the member's share in something that is owned jointly, such as a machine.
+// `saved` is a proven saving, and `softSaved` an estimated one. A row `isCompared` if it has costs or income that count
+// in the proven saving.
 import type { ComponentChildren } from 'preact';
 import { Card, Facts, LinkButton, Table } from '../../components';
 import type { Page } from '../../page';
@@ -64,6 +66,7 @@ function Balance({ enterprise, total, stakes, byAction }: Benefits) {
   if (!account) return null;
   const machines = byAction.filter((row) => row.kind === 'SHARED_ASSET' && !isRecorded(row));
   const changesOfShares = stakes.flatMap((stake) => stake.changeInValue ?? []);
+  // Only the dividends of consortia are added. Those of machines would count their surplus twice.
   const dividends = add(
     account.dividends,
     ...machines.flatMap((row) => (row.account ? negate(row.account.dividends) : [])),

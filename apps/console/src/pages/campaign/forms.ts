@@ -1,6 +1,10 @@
-// Declares what the server does with the forms for campaigns and fairs before it calls the API. `checks` can change or
-// refuse a form. `questions` ask the person to confirm something. `unguarded` says why a form is not merged with what
-// others have changed meanwhile. See forms/define-form.ts.
+// Declares what the server does with the forms for campaigns and fairs before it calls the API.
+// - `checks` can change or refuse a form. `questions` ask the person to confirm something.
+// - By default, a form is merged with what others have changed since it was opened. `unguarded` says why a form needs
+//   no merge: it adds a new entry (`addsEntry`), or takes a step and sends no saved values back (`takesStep`).
+// - `pathInAction` is the form's address below the page of its joint action, and `[]` is that page itself. A waiting or
+//   rejected entry links there, so that its proposer can enter it again.
+// - `reword` fits a refusal of the API to the form.
 import { defineForm } from '../../forms/define-form';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { askAboutBudgetLines, askAboutCostPerMember } from '../../parts/prices-alone/questions';

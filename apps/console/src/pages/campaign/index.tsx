@@ -60,6 +60,8 @@ async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent 
   const { fair } = campaign;
   // A fair is a campaign with equal shares. It has a `deal` while members can still join.
   const deal = firm && describeFair(visit, campaign);
+  // `isFunded` is false if every attempt to raise the money failed or was cancelled. Such a fair is shown as still
+  // raising money.
   const hasTooFewMembers = fair && campaign.phase === 'UNDERWAY' && !isFunded(campaign);
   const phase = needsMoney(campaign) || hasTooFewMembers ? 'FUNDING' : campaign.phase;
   const { stages, current } = campaignProgress(phase, visit);
@@ -111,6 +113,7 @@ function CallOff({ campaign }: CampaignProps) {
 }
 
 function ForMember({ campaign, firm }: CampaignProps & { readonly firm: Firm }) {
+  // While members can still join a fair, only its budget follows the offer. `isFinished` folds it into one line.
   if (describeFair(useVisit(), campaign)) return <Budget campaign={campaign} isFinished />;
   const isBilledFair = campaign.fair && isFunded(campaign);
   return (

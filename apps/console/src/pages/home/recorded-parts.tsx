@@ -1,4 +1,5 @@
-// A member may get no messages, and would otherwise not learn that it can object to a record.
+// Officers can record a past joint action, with a part for each member. A member can object to its part for some time.
+// Home says so, since the member may get no messages.
 import { graphql } from '../../api/graphql';
 import { Notice } from '../../components';
 import { uses } from '../../components/shell/sections';
@@ -24,7 +25,10 @@ const document = graphql(`
   }
 `);
 
-/** One line, while the member can still object to an unanswered part in one of the latest records. */
+/**
+ * Returns a notice if the member can still object to a part that it has not answered. It ignores records that are among
+ * the member's tasks already, and expenses that a member has split (`splitBy`).
+ */
 export async function loadRecordedPartsNotice(visit: MemberVisit, firm: Firm, tasks: readonly Waiting[]) {
   const { t, format, linkAs } = visit;
   if (!uses(visit, 'recorded') || isClosed(visit)) return null;

@@ -10,14 +10,17 @@ import { isInvitationTo, loadOpenedSuggestions } from './opened-suggestions';
 export async function loadTaskCards(visit: MemberVisit, forms: SuggestedForms) {
   const { firm } = visit;
   const { cards, invitations } = await loadOpenedSuggestions(visit, forms, firmShown(visit));
-  const question = firm && (await loadShareQuestion(visit, firm));
+  // This card asks the member to confirm its share of what another member paid.
+  const shareQuestion = firm && (await loadShareQuestion(visit, firm));
   const debts = firm && (await loadMemberDebtTotals(visit, firm));
-  const owesMembers = Boolean(question ?? debts?.toPay);
+  const owesMembers = Boolean(shareQuestion ?? debts?.toPay);
   return {
-    cards: [cards, question?.card, debts?.card],
+    cards: [cards, shareQuestion?.card, debts?.card],
     invitationCount: invitations.length,
     owesMembers,
     hasAnyTask: owesMembers || invitations.length > 0,
-    shows: (task: Waiting) => task === question?.task || invitations.some((opened) => isInvitationTo(opened, task)),
+    // Whether one of the cards shows this task.
+    shows: (task: Waiting) =>
+      task === shareQuestion?.task || invitations.some((opened) => isInvitationTo(opened, task)),
   };
 }

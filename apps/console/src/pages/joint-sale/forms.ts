@@ -1,6 +1,10 @@
-// Declares what the server does with the forms for joint sales before it calls the API. `checks` can change or refuse a
-// form. `questions` ask the person to confirm something. `unguarded` says why a form is not merged with what others
-// have changed meanwhile. See forms/define-form.ts.
+// Declares what the server does with the forms for joint sales before it calls the API.
+// - `checks` can change or refuse a form. `questions` ask the person to confirm something.
+// - By default, a form is merged with what others have changed since it was opened. `unguarded` says why a form needs
+//   no merge: it adds a new entry (`addsEntry`), takes a step and sends no saved values back (`takesStep`), agrees to
+//   what the page showed (`confirmsShown`), or sends one answer that replaces the earlier one (`statesChoice`).
+// - `pathInAction` is the form's address below the page of its joint action, and `[]` is that page itself. A waiting or
+//   rejected entry links there, so that its proposer can enter it again.
 import { defineForm } from '../../forms/define-form';
 import { askAboutYear } from '../../parts/money/long-ago';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';

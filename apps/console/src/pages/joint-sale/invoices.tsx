@@ -8,9 +8,11 @@ import type { StaffSale } from './staff.query';
 export function showInvoicing(visit: MemberVisit, sale: StaffSale) {
   const { t, linkTo } = visit;
   const { id, terms, contract, lots, phase } = sale;
+  // The buyer gets invoices only if the sale has a rate of tax, even if that is "0".
   if (!terms.taxRate || !contract?.buyer || phase === 'CANCELLED' || !keepsBooks(visit)) return null;
   const book = visit.book?.id;
   const detailsLink = withQuery(linkTo('invoices', 'details'), { buyer: contract.buyer.id, book });
+  // A lot is one shipment. It is invoiced once its `result` says what the buyer accepted.
   const isBilled = lots.some(({ result }) => result);
   const expectsInvoice = !isBilled || lots.some(({ result }) => !result);
   return (

@@ -6,6 +6,10 @@ import { WaitingEntries } from '../../parts/money/waiting-entries';
 import { useVisit } from '../../visit';
 import type { OfSale, StaffSale } from './staff.query';
 
+/**
+ * A lot is one shipment to the buyer. If the buyer was `billed` 1,000 and has `paid` 600, up to 600 can be `shared`
+ * among the members, and the open 400 can be written off.
+ */
 type Lot = StaffSale['unsettledLots'][number];
 
 const isShared = ({ shared }: Lot): boolean => isAboveZero(shared);
@@ -85,8 +89,15 @@ function GiveUpForm({ bill }: OfBill) {
 export function PartPayments({ sale }: OfSale) {
   const { t } = useVisit();
   const lots = sale.unsettledLots.filter((lot) => isAboveZero(lot.paid) || isShared(lot));
-  const keepsBooks = hasRightTo(sale, 'shareSaleProceeds', 'NOTHING_TO_SHARE', 'ABOVE_PAID_FOR_LOT', 'SAME_PERSON');
-  if (lots.length === 0 || !keepsBooks) return null;
+  // The three codes are refusals to ignore, since they don't mean that the viewer lacks the right.
+  const mayShareProceeds = hasRightTo(
+    sale,
+    'shareSaleProceeds',
+    'NOTHING_TO_SHARE',
+    'ABOVE_PAID_FOR_LOT',
+    'SAME_PERSON',
+  );
+  if (lots.length === 0 || !mayShareProceeds) return null;
   return (
     <Card title={t('sale.partPayment.title')}>
       {lots.map((lot) => (

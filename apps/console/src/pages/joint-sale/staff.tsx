@@ -36,6 +36,7 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
   if (!data) return undefined;
   const { sale } = data;
   const mainTable = chooseMainTable(sale);
+  // Only a sale that was opened with a known buyer has `promisesDueAt`. It has no offers to compare.
   const comparesOffers = !sale.contract && !sale.promisesDueAt;
   return withHeader(
     {

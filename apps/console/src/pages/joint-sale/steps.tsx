@@ -1,4 +1,6 @@
 // Chooses the steps that an officer is offered in a joint sale, and where each of them stands on the page.
+// A step is named after its mutation. Only a sale that was opened with a known buyer has `promisesDueAt`.
+// `unconfirmedSheet` is the latest list of weighed deliveries, which can be corrected until it is confirmed.
 import { union } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { Form, MenuForm, Notice, Row } from '../../components';

@@ -1,6 +1,7 @@
-// Declares what the server does with the forms for members, suppliers and networks before it calls the API. `checks`
-// can change or refuse a form. `questions` ask the person to confirm something. `unguarded` says why a form is not
-// merged with what others have changed meanwhile. See forms/define-form.ts.
+// Declares what the server does with the forms for members, suppliers and networks before it calls the API.
+// - `checks` can change or refuse a form. `questions` ask the person to confirm something.
+// - By default, a form is merged with what others have changed since it was opened. `unguarded` says why a form needs
+//   no merge: it adds a new entry (`addsEntry`), or takes a step and sends no saved values back (`takesStep`).
 import { defineForm } from '../../forms/define-form';
 import { sendChanges } from '../../parts/members/send-changes';
 import { requireTicked } from '../../parts/lists/require-ticked';

@@ -1,6 +1,12 @@
-// Declares what the server does with the forms for bookkeeping before it calls the API. `checks` can change or refuse a
-// form. `questions` ask the person to confirm something. `unguarded` says why a form is not merged with what others
-// have changed meanwhile. See forms/define-form.ts.
+// Declares what the server does with the forms for bookkeeping before it calls the API.
+// - `checks` can change or refuse a form. `questions` ask the person to confirm something.
+// - By default, a form is merged with what others have changed since it was opened. `unguarded` says why a form needs
+//   no merge: it adds a new entry (`addsEntry`), takes a step and sends no saved values back (`takesStep`), or agrees
+//   to what the page showed (`confirmsShown`).
+// - `pathInAction` is the form's address below the page of its dispute, and `[]` is that page itself. A waiting or
+//   rejected entry links there, so that its proposer can enter it again. `path` does the same for a form outside of
+//   joint actions.
+// - `reword` fits a refusal of the API to the form.
 import { defineForm } from '../../forms/define-form';
 import { askAboutDueDate } from '../../forms/due-date';
 import { requireTicked } from '../../parts/lists/require-ticked';

@@ -34,6 +34,12 @@ export const articleFields = graphql(`
 `);
 export type Article = ResultOf<typeof articleFields>;
 
+/**
+ * A basket is what one member orders in a round. `paperWaits` means that a basket from paper waits for approval.
+ * `waived` is the amount that the member need not pay ahead.
+ * In a line, the member wants `quantity`, and accepts up to `most` to fill a case. `planned` is its share of the goods,
+ * and `taken` is what it got. `unsigned` is the part of that which it neither accepted in its basket nor signed for.
+ */
 export const basketFields = graphql(`
   fragment BasketFields on Basket {
     number
@@ -154,6 +160,10 @@ export const roundFields = graphql(`
 `);
 export type Round = ResultOf<typeof roundFields>;
 
+/**
+ * A case is ordered once members accept the share `fillFrom` of it. Freight is free if the goods are worth `freeFrom`.
+ * A member signs a slip once what it takes beyond its basket is worth `slipFrom`.
+ */
 export const termsFields = graphql(`
   fragment SupplyTermsFields on SupplyTerms {
     expiresAt

@@ -1,6 +1,12 @@
-// Declares what the server does with the forms for order rounds before it calls the API. `checks` can change or refuse
-// a form. `questions` ask the person to confirm something. `unguarded` says why a form is not merged with what others
-// have changed meanwhile. See forms/define-form.ts.
+// Declares what the server does with the forms for order rounds before it calls the API.
+// - `checks` can change or refuse a form. `questions` ask the person to confirm something.
+// - By default, a form is merged with what others have changed since it was opened. `unguarded` says why a form needs
+//   no merge: it adds a new entry (`addsEntry`), takes a step and sends no saved values back (`takesStep`), agrees to
+//   what the page showed (`confirmsShown`), or sends one answer that replaces the earlier one (`statesChoice`).
+// - `merge` replaces the default merge.
+// - `pathInAction` is the form's address below the page of its joint action. A waiting or rejected entry links there,
+//   so that its proposer can enter it again.
+// - `addsToTotal` says whether the form adds to a total. Sending the same form again then needs a confirmation.
 import { defineForm } from '../../forms/define-form';
 import { askAboutDueDate, keepRecordedDueDate } from '../../forms/due-date';
 import { requireShown } from '../../parts/lists/load-list';

@@ -1,4 +1,5 @@
-// The fields of one row, for each kind of answer.
+// An officer enters what members said by phone into a grid, with one row for each member. This file has a row's fields
+// for each kind of answer: a basket in a round, an order in a purchase, a promise to sell, a pledge or a booking.
 import { maxBy, range } from 'es-toolkit';
 import { Decimal } from '@jointly/kernel';
 import { Hidden, Input, showsNextRow } from '../../components';
@@ -9,12 +10,16 @@ import type { GridRow } from './rows';
 import { listPaths } from './typed';
 import { beforeTax } from '../../parts/money/registered';
 
+/**
+ * `sheet` describes the joint action. `path` begins the names of the row's fields. `order` is the earlier answer that
+ * the row corrects, if any.
+ */
 type Props = GridRow & { readonly sheet: Sheet };
 
-/** A correction is meant to differ from what it corrects, so no figure is asked about. */
-const figure = { required: false, expected: null } as const;
+/** `expected: null` turns off the question about a figure that is far from the earlier one, which may be wrong. */
+const figureProps = { required: false, expected: null } as const;
 
-/** With more articles, a basket has lines in which one names them. */
+/** Up to this many articles each get a field. With more, the officer types an article's name on each line. */
 const mostListedArticles = 6;
 const linesAtOnce = 6;
 
@@ -27,7 +32,7 @@ const ListedArticles = ({ sheet, path, order }: Props) => (
           name={`${path}.lines.${index}.quantity`}
           label={name}
           value={order?.lines.find(({ code }) => code === id)?.quantity.value}
-          {...figure}
+          {...figureProps}
         />
       </>
     ))}
@@ -36,6 +41,7 @@ const ListedArticles = ({ sheet, path, order }: Props) => (
 
 function NamedArticles({ sheet: { articles }, path, order }: Props) {
   const { t, refused } = useVisit();
+  // The button for more articles saves nothing. The form comes back as `refused`, and gets further empty lines.
   const asksForMore = refused?.form.get('ask') === path;
   const typedCount = refused ? listPaths(refused.form, `${path}.lines`).length : 0;
   const count = (typedCount || (order?.lines.length ?? 0) + linesAtOnce) + (asksForMore ? linesAtOnce : 0);
@@ -56,7 +62,7 @@ function NamedArticles({ sheet: { articles }, path, order }: Props) {
             label={t('common.quantity')}
             placeholder={showsNextRow}
             value={order?.lines[index]?.quantity.value}
-            {...figure}
+            {...figureProps}
           />
         </div>
       ))}
@@ -93,14 +99,14 @@ function Commitment({ sheet: { unit, currency, prices, salesTax }, path, memberI
         label={t('purchase.fields.quantity', { unit })}
         unit={unit}
         value={quantity}
-        {...figure}
+        {...figureProps}
       />
       <Input
         name={`${path}.maximumLandedUnitPrice`}
         label={beforeTax(visit, { salesTax }, t('phone.maximum', { currency, unit }))}
         currency={currency}
         value={price ?? suggestMaximum(prices, memberId)}
-        {...figure}
+        {...figureProps}
       />
     </div>
   );
@@ -115,8 +121,14 @@ function Promised({ sheet: { unit, currency, grades }, path, order }: Props) {
     return (
       <div class="pair">
         <Hidden values={{ [`${line}.grade`]: grade }} />
-        <Input name={`${line}.quantity`} label={label} unit={unit} value={quantity} {...figure} />
-        <Input name={`${line}.leastPrice`} label={t('phone.least')} currency={currency} value={price} {...figure} />
+        <Input name={`${line}.quantity`} label={label} unit={unit} value={quantity} {...figureProps} />
+        <Input
+          name={`${line}.leastPrice`}
+          label={t('phone.least')}
+          currency={currency}
+          value={price}
+          {...figureProps}
+        />
       </div>
     );
   });
@@ -125,7 +137,7 @@ function Promised({ sheet: { unit, currency, grades }, path, order }: Props) {
 function Pledge({ sheet: { currency, fixedPledge }, path, order }: Props) {
   const { t, format } = useVisit();
   const hint = fixedPledge && t('fair.join', { total: format.money(fixedPledge) });
-  return <Input name={`${path}.amount`} currency={currency} value={order?.amount} hint={hint} {...figure} />;
+  return <Input name={`${path}.amount`} currency={currency} value={order?.amount} hint={hint} {...figureProps} />;
 }
 
 function Booking({ path, order }: Props) {

@@ -123,6 +123,11 @@ export async function loadChoices(visit: MemberVisit, id: string) {
 }
 export type Choices = Awaited<ReturnType<typeof loadChoices>>;
 
+/**
+ * Loads the data of one grid. A joint action has an entry in `phoneOrders` for each kind of answer that it takes, such
+ * as pledges and bookings. The address chooses the kind, and the default is the first. Fields that this kind of joint
+ * action lacks get empty values.
+ */
 export async function loadSheet(visit: MemberVisit, id: string, kindInAddress: string | undefined) {
   const { node } = await visit.query(document, { id });
   if (!node || !('phoneOrders' in node)) return undefined;

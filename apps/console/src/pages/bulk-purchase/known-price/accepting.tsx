@@ -75,15 +75,24 @@ const prefix = 'invoice.';
 
 const hasNumber = (form: FormData): boolean => readText(form, 'invoice.number').trim() !== '';
 
-/** Drops the preset amounts if no invoice came. */
+/**
+ * Requires both the invoice's number and its paper, or neither. With neither, no invoice came, and its prefilled fields
+ * are dropped. With both, the next page says that members are billed, unless more goods are to come (`isLast` is
+ * false).
+ */
 export const completeInvoice: Check = (form, { t }) => {
-  const isSent = hasNumber(form);
+  const hasInvoiceNumber = hasNumber(form);
   const hasPaper = listAttached(form, 'invoice.evidence').length > 0;
-  if (isSent !== hasPaper) return refuse('HALF_AN_INVOICE', isSent ? 'invoice.evidence' : 'invoice.number');
-  if (isSent && form.get('isLast') !== 'false') form.set('notice.done', t('purchase.known.billed'));
-  return toForm([...form].filter(([name]) => isSent || !name.startsWith(prefix)));
+  if (hasInvoiceNumber !== hasPaper)
+    return refuse('HALF_AN_INVOICE', hasInvoiceNumber ? 'invoice.evidence' : 'invoice.number');
+  if (hasInvoiceNumber && form.get('isLast') !== 'false') form.set('notice.done', t('purchase.known.billed'));
+  return toForm([...form].filter(([name]) => hasInvoiceNumber || !name.startsWith(prefix)));
 };
 
+/**
+ * Asks for confirmation if the invoice's total differs from the agreed one. `askAboutTotal` expects the fields without
+ * the prefix `invoice.`.
+ */
 export const askAboutEnclosedTotal: Ask = async (form, visit) => {
   if (!hasNumber(form)) return [];
   const questions = await askAboutTotal(

@@ -110,7 +110,10 @@ export const loadEarlierPurchase = async ({ query }: MemberVisit, id: string) =>
 
 const findOffer = ({ offers, award }: Purchase) => offers.find(({ id }) => id === award?.offerId) ?? offers.at(-1);
 
-/** What may be the same next time. Prices in a foreign currency are left out, since their rate is old. */
+/**
+ * Reads the values that a repeated purchase begins with. Prices in a foreign currency are left out, since their
+ * exchange rate is out of date.
+ */
 function readFigures(purchase: Purchase) {
   const { title, item, terms, knownPrice, confirmation, baselines, currency } = purchase;
   const offer = findOffer(purchase);
@@ -140,16 +143,17 @@ function readFigures(purchase: Purchase) {
 /** A correction also keeps the dates and papers. */
 export function readWholePurchase(purchase: Purchase) {
   const evidence = findOffer(purchase)?.evidence;
+  // A baseline is the price of buying alone. If it was entered without a paper of its own, it cites the offer's paper.
   const baseline = purchase.baselines.at(-1);
-  const provenBaseline = baseline?.evidence.sha256 === evidence?.sha256 ? undefined : baseline;
+  const baselineWithOwnPaper = baseline?.evidence.sha256 === evidence?.sha256 ? undefined : baseline;
   return {
     ...readFigures(purchase),
     taxRate: purchase.terms.taxRate,
     salesTax: purchase.salesTax,
     isRejected: !purchase.award,
     evidence,
-    comparisonEvidence: provenBaseline?.evidence,
-    comparedAt: provenBaseline?.quotedAt,
+    comparisonEvidence: baselineWithOwnPaper?.evidence,
+    comparedAt: baselineWithOwnPaper?.quotedAt,
     commitmentsCloseAt: purchase.terms.commitmentsCloseAt,
     prepaymentDueAt: purchase.terms.prepayment?.dueAt,
   };
@@ -198,7 +202,10 @@ const recordDocument = graphql(
   [moneyFields],
 );
 
-/** A record has no unit price, so it is calculated. Mixed goods have none. */
+/**
+ * Reads a past purchase that was recorded afterwards. Its unit price is its amount divided by its quantity. A record of
+ * mixed goods has no quantities, and so gives no price.
+ */
 function readRecord(record: ResultField<typeof recordDocument, 'recordedAction'>): Earlier {
   const { title: name, unit, rows, costs, currency } = record;
   const quantity = Decimal.sum(0, ...rows.map((row) => row.quantity ?? 0));

@@ -1,4 +1,5 @@
 // The fields of a purchase at a known price. Those that most purchases don't need are folded.
+// `earlier` has the values of the purchase that is repeated or corrected. It is empty for a new purchase.
 import { range } from 'es-toolkit';
 import { Checkbox, FieldGroup, Hidden, Input, Stack } from '../../../components';
 import { EarlierPaper } from '../../../parts/corrections/earlier-paper';
@@ -44,7 +45,10 @@ export function Goods({ earlier: { item, supplier }, suppliers }: FieldsProps) {
   );
 }
 
-/** An earlier price is no measure for the new one if it was rejected, or if both prices are compared anyway. */
+/**
+ * A field asks for confirmation if the typed price is far from the earlier one. `expected: null` turns that off. The
+ * question is useless if the earlier price was rejected, or if the price is compared with the price alone anyway.
+ */
 const omitExpected = ({ isRejected, priceAlone }: Earlier) => (isRejected || priceAlone ? { expected: null } : {});
 
 export function Price({ earlier, currency }: FieldsProps) {

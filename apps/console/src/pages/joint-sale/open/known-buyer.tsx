@@ -1,4 +1,6 @@
-// The form of a sale whose buyer and price are known.
+// The form of a sale whose buyer and price are known. `earlier` is the sale that is copied, if any. A grade is a class
+// of quality. `prices` are the buyer's, and `gatePrices` are those that traders pay a member that sells alone.
+// A hidden field `same.x` names another field, whose value the server copies into `x`.
 import { Checkbox, FieldGroup, Hidden, Input } from '../../../components';
 import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
@@ -37,6 +39,10 @@ function GradePrices({ index, ...opening }: Opening & { readonly index: number }
   );
 }
 
+/**
+ * Two folded sections: further grades, and rare terms. The first also opens if a grade or a row after the first was
+ * refused.
+ */
 function FurtherChoices(opening: Opening) {
   const { t, refused } = useVisit();
   const { earlier } = opening;
@@ -116,6 +122,6 @@ export const nameAfterGoods: Check = (form, { format }) => {
   return form;
 };
 
-/** A browser does not insist on a choice if the list has only one supplier, and no buyer. */
+/** Refuses the form without a buyer. Browsers don't enforce the choice if the list has one supplier and no buyer. */
 export const requireBuyer: Check = (form) =>
   form.get('knownBuyer.buyerId') === '' ? question('BUYER_NOT_CHOSEN', '', {}, 'knownBuyer.buyerId') : form;

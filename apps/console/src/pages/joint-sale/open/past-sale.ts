@@ -1,4 +1,5 @@
-// Gives a sale that was recorded afterwards the form of an ordinary one, for "Start a sale like this".
+// "Start a sale like this" fills in the form for a new sale from an earlier one. This file converts a past sale that
+// was only recorded into the shape of a sale that was run here. Gate prices are what a member gets when it sells alone.
 import Decimal from 'decimal.js';
 import { graphql } from '../../../api/graphql';
 import type { MemberVisit } from '../../../visit';
@@ -29,6 +30,7 @@ const document = graphql(`
   }
 `);
 
+/** A recorded sale has no terms, so it gets the defaults. */
 const usualTerms = {
   advance: null,
   taxRate: null,

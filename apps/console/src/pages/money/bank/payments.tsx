@@ -32,6 +32,7 @@ const groups = ['CHOOSE', 'UNKNOWN', 'SURE', 'FEE', 'OUT', 'ENTERED'] as const;
 
 function classifyMatch(match: Match): (typeof groups)[number] {
   const { certainty, direction, isFee } = match;
+  // Such a match rests only on an earlier payment with the same text, which any member could have written.
   if (isOnlyRemembered(match)) return 'CHOOSE';
   const isUnmatchedPayout = certainty === 'UNKNOWN' && direction !== 'IN';
   if (!isUnmatchedPayout) return certainty;

@@ -7,6 +7,7 @@
 // A row without a party is not entered.
 // A "match" is a payment with the party and the open bills ("items") that the API found for it. Its `certainty` is
 // SURE, CHOOSE if the person has to choose, UNKNOWN if nothing fits, or ENTERED if the payment is recorded already.
+// A match `isOnlyRemembered` if it rests only on an earlier payment with the same text. The person has to confirm it.
 import { ifSet } from '@jointly/kernel';
 import { rowText, type ListRow } from '@jointly/tables';
 import type { TableColumns } from '../../../components';

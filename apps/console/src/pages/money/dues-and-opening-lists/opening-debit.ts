@@ -4,6 +4,8 @@
 // - as a billed `amount` of 90, a further `charge` of 10, and 30 `paid`,
 // - as 100 in the debit column (`receivable`) and 30 in the credit column (`payable`).
 // A payment is read with the opposite sign of its debt, so it is deducted by adding it.
+// `line.doubt` adds a warning to a row, and `line.refuse` marks it as wrong. `line.ask` returns the answer to a
+// question about the whole list. Until the person has answered, it throws, and the row waits.
 import { Decimal } from 'decimal.js';
 import { currencyDigits } from '@jointly/kernel';
 import {
@@ -79,7 +81,7 @@ const mayBeEitherSide = (table: ListTable<Meaning>): boolean =>
   !table.columns.receivable && eitherSide.test(wordsOf(table.headingFor('payable')));
 
 /** A lone column "Credit" beside billed amounts can have the payments. */
-const mayCreditPayments = (table: ListTable<Meaning>): boolean =>
+const mayCreditColumnHavePayments = (table: ListTable<Meaning>): boolean =>
   !table.columns.receivable && !table.columns.paid && readSide(table.headingFor('payable')) !== undefined;
 
 /** Several columns of payments can be instalments. One of them can also be their total, or be for another year. */
@@ -95,7 +97,10 @@ function choosePaidColumns(line: Line): readonly number[] {
   return columns.filter((column) => answer === 'ALL' || answer === columnName(column));
 }
 
-/** Takes a payment off a debit, unless the person says that the list has done so. */
+/**
+ * Asks whether the list has deducted its payments already. A debit of 100 with 30 paid stays 100 if so, and otherwise
+ * becomes 70. The question quotes the column with this `meaning`.
+ */
 function afterPayment(line: Line, meaning: Meaning, debit: Decimal, paid: Decimal): Decimal {
   if (paid.isZero()) return debit;
   return line.ask('PAID_TAKEN_OFF', ['YES', 'NO'], meaning) === 'NO' ? debit.plus(paid) : debit;
@@ -134,7 +139,8 @@ export function createDebitReader(table: ListTable<Meaning>, known: Known) {
     const billed = readAmount(line, 'amount', sign);
     const paid = readPaid(line, -sign);
     if (billed.isZero()) return afterPayment(line, payable.isZero() ? 'receivable' : 'payable', debit, paid);
-    if (billed.plus(paid).abs().eq(debit.abs()) && !mayCreditPayments(table)) return debit;
+    // The row states its debt twice, so both must agree: 100 billed and 30 paid fit a debit of 70.
+    if (billed.plus(paid).abs().eq(debit.abs()) && !mayCreditColumnHavePayments(table)) return debit;
     throw line.refuse('TWO_AMOUNTS', 'amount');
   }
 

@@ -58,12 +58,16 @@ export const opening: ListKind<Meaning, OpenRow, Known> = {
   // Lists are read in a worker, which loads this module from its built file.
   file: join(__dirname, 'opening-rows.js'),
   meanings,
+  // These meanings can have several columns.
   several: ['paid', 'charge'],
+  // An amount in a cell that is merged over several rows counts only once.
   countsOnce: amountColumns,
+  // The list needs one column of each group.
   needs: [
     ['name', 'memberNumber'],
     ['amount', 'balance', 'receivable', 'payable'],
   ],
+  // For these meanings, a heading that only hints at the meaning is enough.
   takesProposed: ['side', 'currency', 'due', 'document'],
   decide,
   couldMean,
@@ -82,6 +86,7 @@ export const opening: ListKind<Meaning, OpenRow, Known> = {
       // A row that looks like a total is kept if it names a party, such as a supplier called "Total Energy".
       if (line.isTotal && !party) throw line.skip('TOTAL');
       const isSupplier = party?.kind === 'SUPPLIER';
+      // The debit is above zero if the party owes money, and below zero if it is owed.
       const debit = readDebit(line, isSupplier);
       line.amount = debit.toNumber();
       if (isMarkedAsPaid(line, debit, isSupplier) || debit.isZero()) throw skipSettled(line);

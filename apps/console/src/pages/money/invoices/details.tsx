@@ -57,7 +57,7 @@ function DetailsForm({ title, details, form, children }: DetailsProps) {
   );
 }
 
-async function loadBuyerForm(visit: MemberVisit, enterpriseId: string) {
+async function loadMemberForm(visit: MemberVisit, enterpriseId: string) {
   const { enterprise } = await visit.query(buyerDocument, { id: enterpriseId });
   if (!enterprise?.buyerDetails) return null;
   const title = visit.format.name(enterprise);
@@ -70,6 +70,10 @@ async function loadBuyerForm(visit: MemberVisit, enterpriseId: string) {
   );
 }
 
+/**
+ * Returns the form for the buyer of a joint sale, who is registered as a supplier. Returns null if there is no such
+ * buyer, or the viewer does not keep the book.
+ */
 async function loadSaleBuyerForm(visit: MemberVisit, supplierId: string, book: string | null) {
   const details = await loadSaleBuyerDetails(visit, supplierId, book);
   const form = { mutation: 'setSaleBuyerDetails', values: { supplierId, book: book ?? undefined } } as const;
@@ -114,7 +118,7 @@ async function loadSellerForm(visit: MemberVisit, book: string | null) {
 export async function detailsPage(visit: MemberVisit): Promise<PageContent | undefined> {
   const { t, linkTo, address } = visit;
   const book = address.searchParams.get('book');
-  const buyerId = address.searchParams.get('member') ?? (book ? undefined : firmShown(visit)?.id);
+  const memberId = address.searchParams.get('member') ?? (book ? undefined : firmShown(visit)?.id);
   const supplierId = address.searchParams.get('buyer');
   const saleBuyerForm = supplierId ? await loadSaleBuyerForm(visit, supplierId, book) : undefined;
   if (saleBuyerForm === null) return undefined;
@@ -125,6 +129,6 @@ export async function detailsPage(visit: MemberVisit): Promise<PageContent | und
       back: [linkTo('invoices'), t('invoices.title')],
       isNarrow: true,
     },
-    saleBuyerForm ?? (await (buyerId ? loadBuyerForm(visit, buyerId) : loadSellerForm(visit, book))),
+    saleBuyerForm ?? (await (memberId ? loadMemberForm(visit, memberId) : loadSellerForm(visit, book))),
   );
 }

@@ -98,6 +98,11 @@ export const invoiceFields = graphql(`
     }
   }
 `);
+
+/**
+ * An invoice goes to a member (`enterprise`) or to the buyer of a joint sale, who is registered as a `supplier`. Only
+ * an invoice for dues has `periodEndsAt`. `increase` is a part of the total that is due later than the rest.
+ */
 export type Invoice = ResultOf<typeof invoiceFields>;
 
 /** Whether it is an invoice that was neither cancelled nor replaced. */

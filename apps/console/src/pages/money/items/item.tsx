@@ -97,6 +97,13 @@ const document = graphql(
   [itemFields, debtFields, differenceFields, noticeFields],
 );
 
+/**
+ * - `debt` is the whole debt that the item belongs to, with later increases. `namedDebt` is the part of it that a
+ *   write-off of this item covers.
+ * - `notice` is the member's report that it has paid this bill.
+ * - `countedAt` is set for a payment that was entered late and without a receipt. For the member's reliability, the
+ *   payment counts from that later day, so the page offers to add a receipt.
+ */
 type ItemDetails = Extract<ResultField<typeof document, 'node'>, { __typename: 'AccountItem' }>;
 
 const isReduced = ({ amount, originalAmount }: ItemDetails): boolean => amount.amount !== originalAmount.amount;

@@ -14,8 +14,9 @@ import type { Item } from './items.query';
 import type { Waiting } from './waiting';
 
 interface OfferedFormsProps extends ItemProps {
+  /** The whole debt that the item belongs to. A bill of 100 and its later increase of 20 are one debt of 120. */
   readonly debt: Debt;
-  /** What a write-off of the item covers. */
+  /** What a write-off of the item covers. For an increase, that is only the increase. Otherwise it equals `debt`. */
   readonly namedDebt: Debt;
   /** Set if the item is a line of a run of dues or of an opening list. */
   readonly line: { readonly party: { readonly id: string } | null } | null;
@@ -32,6 +33,7 @@ export function OfferedForms({ waiting: waitingEntries, foreignOpen, line: batch
   const hasUncovered = Number(uncoveredAmount) > 0;
   const mayChange = waitingEntries.length === 0 && mayChangeAccount(visit, book, item.party);
   const canBeWrittenOff = isAboveZero(namedDebt.open) && !isReservedCredit(item) && !item.undoes;
+  // A party can still pay a debt that was written off.
   const canBePaidLate =
     !hasUncovered && waitingEntries.length === 0 && item.inFavourOf === 'ASSOCIATION' && isAboveZero(debt.writtenOff);
   return (
@@ -87,7 +89,8 @@ function isReversible({ id, kind, paidAt, categoryAccount, batch, party, action,
   // A batch's entry without a party is changed only with its batch.
   const isBoundToBatch = batch && !party;
   if (kind === 'WRITE_OFF' || kind === 'REVERSAL') return !isDifference && !isBoundToBatch;
-  // A joint action's transfer is corrected in that action, unless people gave up deposits with it.
+  // A joint action's transfer is corrected in that action. The exception is one that gave up deposits on empties, such
+  // as crates.
   return kind === 'TRANSFER' && (!action || fromAccount === 'empties');
 }
 

@@ -1,3 +1,6 @@
+// Checks the form on which a bookkeeper ticks the debts that were paid. Only that form has the field `isTickList`.
+// The fields of a row share a prefix, such as `each.payments.3.`. The row's tick box has the prefix itself as its name.
+// Its value is a query string with the party's id, its name (`about`), the open amount (`owed`) and the `direction`.
 // Each ticked row gets the questions that the form for a single payment asks.
 import { flatMapAsync, uniqBy } from 'es-toolkit';
 import type { Ask, Check } from '../../../forms/define-form';
@@ -39,6 +42,7 @@ export const askAboutTickedYears: Ask = (form, visit) => {
   return flatMapAsync(prefixes, async (prefix) => [...(await ask(toSinglePayment(form, prefix), visit))]);
 };
 
+/** Turns one row into the form for a single payment: `each.payments.3.amount` becomes `payments.0.amount`. */
 function toSinglePayment(form: FormData, prefix: string): FormData {
   const choice = new URLSearchParams(readText(form, prefix));
   const fields = [...fieldsAfter(prefix, form), ...choice];

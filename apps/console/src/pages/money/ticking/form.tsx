@@ -12,6 +12,10 @@ import { isLateToday, toPartyFields } from '../payments/pay';
 import { TillField } from '../till';
 import { noReference } from '../../../parts/money/reference';
 
+/**
+ * An open amount that comes IN or goes OUT. `leftToEnter` is the part for which no payment has been entered yet.
+ * `billIds` is empty if the amount is no bill, such as a credit to refund.
+ */
 type Debt = OpenDebt & { readonly note?: string | undefined };
 
 interface Props {
@@ -82,7 +86,10 @@ export function TickForm(props: Props) {
   );
 }
 
-/** The bills of a past action are usually paid. Elsewhere the person says what is, unless there is no choice. */
+/**
+ * Whether rows are ticked at first. They are for a recorded past action, whose bills are usually paid already, for a
+ * single debt, and if the address asks for it.
+ */
 function startsTicked({ address }: MemberVisit, { debts, actionId }: Props): boolean {
   const isPastAction = actionId?.startsWith('recorded_') ?? false;
   return isPastAction || debts.length === 1 || address.searchParams.has('ticked');
@@ -92,7 +99,10 @@ function startsTicked({ address }: MemberVisit, { debts, actionId }: Props): boo
 const isUsuallyPaid = ({ dispute, action, billIds }: Debt): boolean =>
   !dispute && (action !== null || billIds.length > 0);
 
-/** A row's number follows from its bill. So a refused row keeps what was typed, although the entered rows are gone. */
+/**
+ * A row's number is a hash of its debt's id, and not its position. If only some rows are saved, a refused row thus
+ * keeps its field names, and with them what was typed.
+ */
 const toRowPrefix = ({ id }: Debt): string => `each.payments.${parseInt(hash('sha256', id).slice(0, 10), 16)}.`;
 
 function buildColumns(visit: MemberVisit, props: Props): TableColumns<Debt> {
@@ -134,7 +144,10 @@ function buildColumns(visit: MemberVisit, props: Props): TableColumns<Debt> {
   };
 }
 
-/** The tick that chooses a row. forms/requests.ts explains the names of its fields. */
+/**
+ * The tick box of a row. Its value has the payment's fixed fields as a query string. The server uses the value of
+ * `ifAll.…` if "Select all" is ticked. `same.…` makes it copy the chosen account into the row.
+ */
 function Choice({ debt, book, isTicked }: { readonly debt: Debt; readonly book: Book; readonly isTicked: boolean }) {
   const { party, direction, billIds } = debt;
   const about = nameDebtor(useMemberVisit(), debt);

@@ -32,6 +32,7 @@ export async function paymentsOfSide(visit: MemberVisit, book: Book, side: Side)
   return tickPage(visit, { book, debts, back: book.backTo(side) });
 }
 
+/** False if entries that wait for approval already cover the whole debt. */
 const isLeftToEnter = ({ leftToEnter }: OpenDebt): boolean => isAboveZero(leftToEnter);
 
 interface Listing {

@@ -36,7 +36,11 @@ const savingLabels = {
 } as const;
 type Medium = keyof typeof savingLabels;
 
-/** Lists what the association kept or bore, and what is no saving. The download has one line for both. */
+/**
+ * Lists the lines between members' savings and the net saving. `borne` is the association's own cost of the joint
+ * actions, less its fees. `uncounted` is income that is no saving, such as a grant for wear. With 100 borne and 30
+ * uncounted, the page shows -70 and -30. The download has one line of -100.
+ */
 function listAssociationsPart(
   t: Visit['t'],
   { borneByAssociation: borne, uncounted }: Statement,

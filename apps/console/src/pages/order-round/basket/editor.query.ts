@@ -179,7 +179,10 @@ export async function loadEditing(visit: MemberVisit, basket: BasketId, baskets:
   );
   // The page has several forms. Only the basket's form has the field `searched`.
   const form = visit.form?.has('searched') ? visit.form : undefined;
+  // `first` has the saved lines from which the person began. What differs from them is the person's change.
   const { draft: incomingDraft, first } = chooseDraft(visit, basket, baskets, form);
+  // A person can have the basket open on several screens. `screens` has the id of this form and of those whose unsaved
+  // changes it shows, so that it replaces only these changes.
   const screens = form ? readText(form, 'screens') : writeScreens(visit, basket);
   const view = readView(form);
   const { articles, sections, chosen, basis, unprovenArticles, version } = await loadArticles(
@@ -193,6 +196,7 @@ export async function loadEditing(visit: MemberVisit, basket: BasketId, baskets:
   const draftOfListedArticles = new Map(
     [...incomingDraft].filter(([code]) => chosen.some((article) => article.code === code)),
   );
+  // An article's step is the quantity that its buttons + and − add or remove. `applyStep` carries out such a click.
   const findStep = (code: string) => [...articles.nodes, ...chosen].find((article) => article.code === code)?.step;
   const draft = form
     ? applyStep(draftOfListedArticles, readText(form, 'ask'), findStep, visit.format)

@@ -90,7 +90,11 @@ async function loadPrices(visit: MemberVisit, supplierId: string, currency: stri
   );
 }
 
-/** Asks the API for the limits that the preview shows. An answer that the person gave comes first, and counts. */
+/**
+ * A list can limit how much of an article is available. The preview always reads such limits, but the API finds their
+ * column only if the question LIMIT_FOR has an answer. So this adds the answer "for all members together". If the
+ * person gave another answer, that one comes first and counts.
+ */
 function withLimits<Value>(list: LoadedList<Value>): LoadedList<Value> {
   const answers = [...(list.choices.answers ?? []), { question: 'LIMIT_FOR', answer: 'ALL' }];
   return { ...list, choices: { ...list.choices, answers } };

@@ -131,7 +131,10 @@ export function FreeLines({ currency, lines = [] }: FreeLinesProps) {
   );
 }
 
-/** A credit for the association has to say whether it is for empties, since only a rebate is a gain. */
+/**
+ * Refuses a negative free line for the association unless `isRebate` is answered. A rebate is a gain. A credit for
+ * empties, such as returned crates, only pays back their deposit.
+ */
 export const requireKindOfCredit: Check = (form) => {
   const rows = [...form.keys()].flatMap((name) => /^(freeLines\.\d+)\.isRebate$/.exec(name)?.[1] ?? []);
   const unclearRow = rows.find((row) => {
