@@ -1,4 +1,7 @@
 // Writes the report's sections about recomputed figures: each closed statement, and the period of a permit.
+// A line of a yearly statement has the amount that was `signed` at the closing, and the one `recomputed` from the
+// events. An auditor's permit for a period hides earlier events. `given` is what the server states for those. `backing`
+// splits the year's saving by its evidence.
 import { describeBacking, listStatementDays, selectReportedPeriod } from '@jointly/audit';
 import type { ComparedLine, RecomputedStatement, Verdict } from '@jointly/audit';
 import { associationBook } from '@jointly/domain';

@@ -11,6 +11,7 @@ import {
 } from '@jointly/kernel';
 import { fault, type Remark } from './check';
 
+/** The commands that need a cause if the system sends them: those on accounts, and the start of a fair's funding. */
 const causedCommands = indexBy(
   allAggregates.flatMap(({ category, commands }) =>
     commands.filter(({ type }) => category === 'account' || type === 'FundFair'),
@@ -35,6 +36,7 @@ export class Causes {
     if (this.incompleteLogs.has(association)) return [];
     this.awaitConsequences(event);
     if (actor !== systemActor || !commandId || !(stream.startsWith('account-') || command === 'FundFair')) return [];
+    // One command can record several events. Only the first uses up the cause.
     if (this.lastCommandIds.get(stream) === commandId) return [];
     this.lastCommandIds.set(stream, commandId);
     const key = `${causationId} ${command} ${stream}`;

@@ -1,4 +1,7 @@
 // Checks that a recorded action had all its approvals, and that it records what was approved.
+// A recorded action is a joint action that was entered after it happened. Its last approval is the event
+// `ChangeApproved`, and the next event of its stream states the result. A change has the versions `before` and `after`.
+// A withdrawal has no `after`.
 import { mapValues, omit, pick } from 'es-toolkit';
 import {
   associationStream,
@@ -38,7 +41,8 @@ function readApproval({ association: associationId, stream, metadata }: Recorded
   const streamOf = (member: string) => enterpriseStream(associationId, member);
   const sources = [associationStream(associationId), ...listConcernedMembers(waiting.change).map(streamOf)];
   const readRevisions = new Map(metadata.authority.map((read) => [read.stream, read.revision]));
-  // A rule or a mandate may have changed while the approval was being decided.
+  // The approvals needed depend on whether approvers act for firms in the record. That is unknown if a stream is
+  // hidden, or has changed since the command read it. The approvals then count as complete.
   const knowsInterests = sources.every(
     (source) => !history.isHidden(source) && history.at(source).revision <= (readRevisions.get(source) ?? Infinity),
   );
@@ -52,6 +56,7 @@ function readApproval({ association: associationId, stream, metadata }: Recorded
 }
 type Approval = NonNullable<ReturnType<typeof readApproval>>;
 
+/** Picks what was entered for a version. Papers are compared by their hashes. */
 const statementIn = (version: Partial<RecordVersion>) => ({
   ...pick(version, Object.keys(recordStatementFields) as (keyof RecordVersion)[]),
   ...mapValues(pick(version, ['evidence', 'comparisonEvidence']), (paper) => paper?.sha256),
@@ -87,6 +92,7 @@ function pairWithApproved({ data, metadata, recordedAt }: RecordedEvent, approva
     'payers’ amounts': [payersRefusal(stated, currency) === undefined, true],
     authors: [pick(stated, ['splitBy', 'isCorrectedByOfficers']), describeSplit(record.current, after)],
     totals: [stated.total, calculateRecordTotal(after, currency)],
+    // A record may claim a proven saving (`isHard`) only if it has the proof. It may always claim less.
     proofs: [stated.isHard, stated.isHard && proof === 'PROVEN'],
   };
 }

@@ -1,5 +1,7 @@
 // Calculates the savings that a member's own pages show. They follow from its bills as they stand in the accounts, after
 // credit notes, decisions of mediators and write-offs.
+// A fact is what one event means for the results. Facts are turned into dated lines, which are added up. An export for
+// a period hides the earlier events, and has their facts and lines in its `opening`.
 import { addUpResults, linesOfFacts, type ResultLine, type ResultRow } from '@jointly/indicators';
 import { getOrAdd, groupBy, type Currency, type RecordedEvent, type ResultFact } from '@jointly/kernel';
 import type { Entry } from '../entry';
@@ -24,6 +26,7 @@ export class MemberSavings {
   private readonly currencies = new Map<string, Currency>();
   private currency: Currency | undefined;
 
+  /** @param isAsked whether an id is that of the member whose savings are wanted */
   constructor(private readonly isAsked: (enterprise: unknown) => boolean) {}
 
   /** Starts from the opening values of a period. Only that period's results are then listed. */

@@ -1,3 +1,6 @@
+// Recomputes the accounts of a yearly statement. A book is the accounts of the association or of one consortium. A
+// column is the statement's year or the year before, and lies between two cuts. A cut selects the postings that are
+// dated before a time and were recorded before an event. Amounts are in minor units.
 import {
   balancesOfYear,
   feeLines,
@@ -47,6 +50,7 @@ export class ReplayedBook {
     if (isChangeByDispute(event.data)) this.mediatedIds.add(itemId);
   }
 
+  /** With `isGross`, the statement shows a party's debts apart from its credit, so the debts are added up too. */
   sumColumn({ opening, closing, isGross }: Column): ColumnSums {
     return {
       balances: Object.fromEntries(balancesOfYear(this.sumBalances(opening), this.sumBalances(closing))),
@@ -55,6 +59,7 @@ export class ReplayedBook {
     };
   }
 
+  /** The cash in the books at the end of the day on which the cash was counted. */
   sumCashAtCount({ countedAt, timeZone, sequence }: SignedStatement): number {
     const nextDay = localTime(countedAt, timeZone).add({ days: 1 }).startOfDay();
     return this.sumBalances({ until: instant(nextDay.epochMilliseconds), sequence }).get('cash') ?? 0;
@@ -64,6 +69,7 @@ export class ReplayedBook {
     const balances = new Map<string, number>();
     for (const { lines } of this.postings.filter((posting) => isBeforeCut(posting, cut))) {
       for (const { account, minor } of lines) addTo(balances, account, minor);
+      // Joint actions post their fees straight to the reserve. A statement also shows them as income.
       const isOfAction = lines.some(({ account }) => account.startsWith('action:'));
       const fee = isOfAction ? sumAccount('reserve', lines) : 0;
       for (const [account, minor] of feeLines(fee)) addTo(balances, account, minor);
@@ -71,6 +77,7 @@ export class ReplayedBook {
     return balances;
   }
 
+  /** Adds up the losses that come from bills which mediators changed. */
   private sumMediated(cut: Cut): number {
     const transfers = this.postings.filter(
       (posting) => this.mediatedIds.has(findCauseOfLoss(posting.itemId) ?? '') && isBeforeCut(posting, cut),

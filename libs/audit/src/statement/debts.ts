@@ -1,3 +1,6 @@
+// Recomputes what each party owed at the end of a year. An item is an entry on a party's account, such as a bill. Each
+// change of its open amount is kept with its date. A bill of 100 in December, paid in January, has the changes +100 and
+// -100. A cut at New Year selects only the first, so the debt is 100.
 import { dateOpenAmounts, getAccountingDate, paymentOfDifference, redateOpenAmounts } from '@jointly/domain';
 import type { AccountEvent, DatedItem, MatchingEvent, OpenLedger, RecordedAccountEvent } from '@jointly/domain';
 import { addTo, getOrAdd, orThrow, sumMinor, type Instant, type RecordedEvent } from '@jointly/kernel';
@@ -20,6 +23,7 @@ export class Debts {
     this.nextRevisions.set(event.stream, event.revision + 1);
     if (event.type === 'ItemEntered' || event.type === 'ItemPosted') this.noteItem(event);
     if (event.type === 'ItemRedated') this.noteNewDate(event, sequence);
+    // `standing` lists the items that the event affects, with their new open amounts.
     if ('standing' in event.data) this.noteOpenAmounts(event as MatchingEvent, sequence);
   }
 
@@ -68,6 +72,7 @@ export class Debts {
     this.items.set(id, { ...this.getItem(id), ...change });
   }
 
+  /** Gives the domain's functions access to the items. They call `addChange` for each change of an open amount. */
   private openLedger(sequence: number): OpenLedger {
     return {
       getItem: (id) => this.getItem(id),

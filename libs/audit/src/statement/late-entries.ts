@@ -1,6 +1,8 @@
 // Finds the events that were recorded after a permit's period and belong to it. These are the entries that are dated in
 // the period, what changes the savings of its deliveries and uses, and the closings of its years. What is entered after
 // a closing counts in the next year, unless the year is reopened.
+// For example, an auditor's permit covers 2025. A payment of 30 December that is entered on 5 January is a late entry.
+// A later event is any event that was recorded after the period, whether it belongs to the period or not.
 import { associationStream, bookOf, coversYear, findFinancialYear, getAccountingDate } from '@jointly/domain';
 import { isWithin, listDecisionSteps, type ActiveAssociation, type YearsState } from '@jointly/domain';
 import { daysAfter, daysBefore, ifSet, latest, parseStreamId, type Instant, type RecordedEvent } from '@jointly/kernel';
@@ -22,8 +24,11 @@ interface Period {
 interface LaterEvent {
   readonly sequence: number;
   readonly event: RecordedEvent;
+  /** What the event changes in the results of joint actions. */
   readonly changes: readonly FactChange[];
-  /** The first day on which it can count, if earlier years of its book have been closed ever since. */
+  /**
+   * The end of its book's last closed year when it was recorded. It can't count earlier, unless that year is reopened.
+   */
   openFrom: Instant | undefined;
 }
 

@@ -1,4 +1,7 @@
-// Adds to late entries what led to them: their causes, the rest of their commands, their approvals and their papers.
+// A late entry was recorded after an auditor's period, but belongs to it. This file adds the events that led to late
+// entries: their causes, the rest of their commands, their approvals and their papers.
+// Each event has links and keys. A selected event brings in every event that has one of its links as a key. For
+// example, `ItemPosted` links to its item's id, which is a key of the earlier `ItemEntered`.
 import { compact } from 'es-toolkit';
 import { getOrAdd, type RecordedEvent } from '@jointly/kernel';
 
@@ -15,7 +18,7 @@ const isOfAccount = ({ stream }: RecordedEvent): boolean => stream.startsWith('a
 const inStream = ({ stream }: RecordedEvent, ids: readonly unknown[]): string[] =>
   compact(ids).map((id) => `${stream} ${id as string}`);
 
-/** Lists the keys by which a covered event leads to others. */
+/** Lists the keys by which a selected event leads to others. */
 function listLinks({ event, proposalIds }: Candidate): string[] {
   const { type, data, metadata } = event;
   const correction = type === 'ItemPosted' && data['undoes'] && `replaces ${data['undoes'] as string}`;
@@ -26,7 +29,10 @@ function listLinks({ event, proposalIds }: Candidate): string[] {
   return [metadata.causationId, ...inStream(event, ids)];
 }
 
-/** Lists the keys by which an event is reached. One command can enter things of both years, so dates come first. */
+/**
+ * Lists the keys by which an event is reached. One command can enter things of two years. So an event that is dated
+ * outside the period is not reached through its command.
+ */
 function listKeys({ event, belongs, proposalIds }: Candidate): string[] {
   const { eventId, type, data, metadata } = event;
   if (type === 'ItemPosted' || type === 'ItemRedated') return inStream(event, [`dates ${data['itemId'] as string}`]);

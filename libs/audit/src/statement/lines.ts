@@ -1,4 +1,6 @@
 // Lays out a signed statement and its recomputation as lines, and pairs them.
+// The statement is that of a closed financial year. Its notes are the figures beside the accounts, such as savings. A
+// saving is hard if it is proven, and soft if it is estimated.
 import { mapValues, pick, sortBy } from 'es-toolkit';
 import { buildSections, momentBefore, withDebtsApart, type AccountGroup, type FinancialYear } from '@jointly/domain';
 import { localDay } from '@jointly/kernel';
@@ -45,7 +47,11 @@ export const isAgreeing = (line: ComparedLine): boolean =>
 
 type Saving = 'membersSaved' | 'softSaved' | 'borneByAssociation' | 'uncounted' | 'saved';
 
-/** Lists the savings with the signs that a printed statement gives them. */
+/**
+ * Lists the savings with the signs that a printed statement gives them. `uncounted` is income that is no saving, such
+ * as a grant. If members saved 200, and the association bore 30 and got a grant of 10, then GAIN_OR_LOSS is -20,
+ * UNCOUNTED is -10, and SAVED is 170.
+ */
 export const nameSavings = (read: (name: Saving) => number): Amounts => ({
   MEMBERS_SAVED: read('membersSaved'),
   GAIN_OR_LOSS: read('uncounted') - read('borneByAssociation'),

@@ -1,3 +1,5 @@
+// Recomputes yearly statements from the events that an export shows. A statement has a column for its year and one for
+// the year before. An export for a period hides the earlier events, and has `opening` values in their place.
 import { associationBook, type AccountEvent } from '@jointly/domain';
 import { addUpResults, linesOfFacts, type ResultLine } from '@jointly/indicators';
 import { getOrAdd, type RecordedEvent, type ResultFact } from '@jointly/kernel';
@@ -15,7 +17,9 @@ import type { Amounts, ColumnSums, StatementSums } from './sums';
 export class StatementReplay {
   private readonly reader: ResultFactReader;
   private readonly books = new Map<string, ReplayedBook>();
+  /** What the events mean for the results of joint actions. The savings follow from these facts. */
   private readonly facts: ResultFact[];
+  /** Computes savings by the formula of early releases. Only a statement without `showsResults` needs it. */
   private readonly formerSavings: FormerSavings | undefined;
 
   constructor(statements: readonly SignedStatement[], opening?: Opening) {
@@ -24,7 +28,7 @@ export class StatementReplay {
     this.formerSavings = statements.every(({ showsResults }) => showsResults) ? undefined : new FormerSavings();
   }
 
-  /** The number of late events so far whose effect on savings was taken from the server. */
+  /** The number of events so far that were recorded after the period, and whose effect on savings the server states. */
   get givenEventCount(): number {
     return this.reader.givenEventCount;
   }

@@ -1,3 +1,6 @@
+// Finds the days on which a change counts in the results, so that it can be assigned to a year. A fact is what an event
+// means for the results of a joint action, and its field `fact` names its type. A later fact replaces an earlier one
+// with the same `standingKey`. The standing facts are those that were not replaced.
 import { isEqual, xor } from 'es-toolkit';
 import { StandingFacts, standingKey } from '@jointly/indicators';
 import { getOrAdd, type Instant, type ResultFact } from '@jointly/kernel';
@@ -44,6 +47,7 @@ export class ResultDates {
     const concernsAllSellers = fact.fact === 'proceeds' || fact.fact === 'owedByBuyer';
     if (concernsAllSellers)
       return standing.named('tookPart').map((deed) => standing.dateOf({ ...deed, at: recordedAt }));
+    // A fact about a machine's monthly invoice is dated by the last use on that invoice.
     const datingFact = this.invoicedUses.get(fact.action.part) ?? fact;
     return [standing.dateOf({ at: recordedAt, ...datingFact })];
   }

@@ -1,4 +1,6 @@
 // What a server does with its whole log: it recomputes a statement for a page, and prepares statements for an export.
+// A statement is that of a closed financial year. `scope` is what an auditor's permit shows. The auditor can't
+// recompute what hidden events contribute, and has to take those sums as `given`.
 import { earliest, later } from '@jointly/kernel';
 import { isInScope, type VisibleScope } from '../exports/scope';
 import type { ShownFigure } from '../figures/figures';
@@ -48,7 +50,10 @@ async function addGivenSums(source: LogSource, { scope, statements, pause }: Exp
   return completed;
 }
 
-/** Adds what backed the year's saving at its closing. Payments that the permit hides don't count. */
+/**
+ * Adds the backing, which splits the year's saving by its evidence at the closing, such as payments in the books.
+ * Payments that the permit hides don't count. Statements of early releases lack `showsResults`, and get no backing.
+ */
 async function addBacking({ results, directory }: PeriodSource, statement: ShownStatement, scope: VisibleScope) {
   const { book, year, currency, closedAt, sequence: upTo, resultsVersion: version } = statement;
   if (!statement.showsResults) return statement;

@@ -1,4 +1,4 @@
-// What a server says about a closed statement.
+// The statement of a closed financial year, as a server states it. The audit recomputes it from the events.
 import { associationBook, bookOf, type buildSections } from '@jointly/domain';
 import type { ResultLine } from '@jointly/indicators';
 import type { Currency, Instant, Money } from '@jointly/kernel';
@@ -22,8 +22,10 @@ export type Sections = ReturnType<typeof buildSections>;
 export type BothYears = Readonly<Record<'amount' | 'previous', Money>>;
 
 interface SignedFigures extends Sections {
+  /** The proven saving (`isHard`) and the estimated one. */
   readonly membersSaved: readonly (BothYears & { readonly isHard: boolean })[];
   readonly borneByAssociation: BothYears | null;
+  /** What the association took in that is no saving, such as grants. */
   readonly uncounted: BothYears | null;
   readonly saved: BothYears | null;
   readonly reducedByMediators: BothYears;
@@ -38,20 +40,22 @@ export interface SignedStatement {
   readonly reopenedAt: Instant | null;
   readonly currency: Currency;
   readonly timeZone: string;
-  /** These two name the formula of its savings, as the event `YearClosed` does. */
+  /**
+   * Whether its savings follow the formula of the results, in `resultsVersion`. Early releases used another formula.
+   */
   readonly showsResults: boolean;
   readonly resultsVersion: number;
   readonly year: Column;
   readonly previousYear: Column;
   readonly figures: SignedFigures;
-  /** Only an export has this. Nobody signed it. */
+  /** Splits the saving by its evidence. Only an export has this, and nobody signed it. */
   readonly backing?: Backing;
   readonly countedAt: Instant;
   /** The cash in the books at the end of the day of the count, in minor units. */
   readonly cashInBooks: number;
 }
 
-/** The association's statement has the savings of all books. */
+/** Selects the results of one book in the column's year. The association's statement has those of all books. */
 export const selectLines = (lines: readonly ResultLine[], book: string, { opening, closing }: Column) =>
   lines
     .filter(({ at }) => opening.until <= at && at < closing.until)

@@ -12,8 +12,12 @@ interface Part {
   readonly message: Message;
 }
 
-/** A message with what it does to the wallet. */
+/**
+ * A message with what it does to the wallet. Its `sign` is 1 for money in and -1 for money out, and `charged` is its
+ * fee. Amounts are in minor units.
+ */
 interface Entry extends Part, Step {
+  /** WORDING until the person has said what such a message means, and NO_PAYMENT if they say that it moved no money. */
   obstacle?: PlacedRow['obstacle'];
 }
 
@@ -33,6 +37,7 @@ export function readMessages(text: string, books: Books, report: Report): Unchec
   // It is a list of messages only if at least half of its parts are messages.
   if (parts.filter(({ message }) => message.isMessage).length * 2 < parts.length) return undefined;
   const entries = readEntries(parts, books, report);
+  // These are the signs with which each message's balance follows from an earlier balance.
   const fits = findFittingSigns(entries);
   const payments = entries.filter(({ amount, day, message }) => amount && day && !message.hasFailed);
   for (const alike of groupBy(payments, ({ message }) => message.wording).values()) settleSign(alike, fits, report);
@@ -85,10 +90,12 @@ function toRow(entry: Entry, fits: FittingSigns, { decimals }: Books, report: Re
   const { row, text, message, day = '', amount, sign, charged, obstacle } = entry;
   // Whether the message's balance follows from an earlier one. Undefined if that can't be checked.
   const doesFit = fits.get(entry)?.some((fitting) => fitting === (sign ?? fitting));
+  // A message that reports a failure still counts if its balance shows that the money moved.
   const isPending = message.hasFailed && !(doesFit && sign);
   if (doesFit !== undefined && !isPending) report.count('BALANCE', doesFit);
   // Only the balances can show that a message without a payment has none that was overlooked.
   const isRead = (message.payment || doesFit) && !Number.isNaN(amount + charged);
+  // `hasRivals` means that another figure could be the payment, or that the fees are unclear.
   const isUnclear = message.mayBeTwoMessages || (!doesFit && (message.hasRivals || charged > amount));
   const unclearAmount = isUnclear ? 'SEVERAL_AMOUNTS' : undefined;
   const doubt = doesFit === false ? 'BALANCE' : unclearAmount;

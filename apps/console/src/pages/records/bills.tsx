@@ -4,8 +4,10 @@ import { loadOpenDebts, nameDebtor } from '../../parts/money/open-debts';
 import { firmShown, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 
 export async function loadBills(visit: MemberVisit, actionId: string) {
+  // Null loads the bills of all parties. Undefined means that the viewer has no firm, and so no bills.
   const partyId = keepsBooks(visit) ? null : firmShown(visit)?.id;
   const debts = partyId === undefined ? [] : await loadOpenDebts(visit, { actionId, partyId });
+  // `leftToEnter` is what stays open once all waiting entries, such as payments, are approved.
   return debts.map((debt) => ({ ...debt, waits: debt.leftToEnter.amount !== debt.open.amount }));
 }
 

@@ -1,4 +1,5 @@
-// All records as a file, the latest day first, with one row for each member that has a share or paid.
+// Offers all recorded joint actions as a file, the latest day first. Each has a row for every member that has a share
+// (`parts`), paid the supplier (`paidBy`), or has a debt to another member (`memberDebts`).
 import { uniqBy } from 'es-toolkit';
 import { beginList, mapBatches, readBatches } from '../../api/all';
 import { graphql, type ResultRow } from '../../api/graphql';
@@ -38,10 +39,10 @@ type RecordWithShares = ResultRow<typeof document, 'recordedActions'>;
 
 function listMemberCells({ t }: MemberVisit, record: RecordWithShares, memberId: string | undefined) {
   const part = record.parts.find(({ enterprise }) => enterprise?.id === memberId);
-  const outlay = record.paidBy?.find(({ enterprise }) => enterprise?.id === memberId);
+  const supplierPayment = record.paidBy?.find(({ enterprise }) => enterprise?.id === memberId);
   const debts = record.memberDebts.filter(({ debtor }) => debtor?.id === memberId);
   const quantity = part?.quantity ? [{ amount: part.quantity }, record.unit] : [null, null];
-  const amounts = [part?.amount, part?.tax, part && add(part.amount, part.tax), outlay?.amount, part?.alone];
+  const amounts = [part?.amount, part?.tax, part && add(part.amount, part.tax), supplierPayment?.amount, part?.alone];
   const answer = part && t(`recorded.answers.${part.answer}`);
   const results = record.resultsByMember?.find(({ enterprise }) => enterprise?.id === memberId);
   // A share counts if the results have its member as a participant.

@@ -1,4 +1,6 @@
 // The figures of one version of a record, as its page and a replay show them.
+// A record is a joint action that was entered after it happened. It has the phase RECORDED once it is approved. A part
+// is one member's share. The saving is proven (`saved`) if the record `isHard`, and otherwise estimated (`softSaved`).
 import { present, type Column, type TableColumns } from '../../components';
 import type { SummaryFigure } from '../../parts/joint-actions/summary';
 import { nameColumn } from '../../parts/members/member-column';
@@ -17,6 +19,7 @@ export const nameQuantity = ({ t }: Visit, version: Version) =>
 
 export const hasObjection = ({ parts }: Version): boolean => parts.some(({ answer }) => answer === 'OBJECTED');
 
+/** Finds what this member paid to the supplier for the group. */
 export const findOutlay = ({ paidBy }: Version, memberId: string | undefined) =>
   paidBy?.find(({ enterprise }) => enterprise?.id === memberId)?.amount;
 
@@ -33,10 +36,15 @@ type Settled = Pick<Version, 'settlement' | 'isRepaid' | 'isDebtOnly'> & {
   readonly payingMembers: readonly unknown[] | null;
 };
 
+/**
+ * Whether the members are to repay those who paid the supplier, outside the association's books. `isRepaid` rules that
+ * out: it means that the payers had their money back before the record was entered.
+ */
 export const isRepaidToPayer = ({ settlement, payingMembers, isRepaid }: Settled): boolean =>
   settlement === 'OUTSIDE' && !isRepaid && Boolean(payingMembers?.length);
 
 export function nameSettlement({ t }: Visit, version: Settled): string {
+  // Such a record only carries over what members still owe its payer, and counts in no result.
   if (version.isDebtOnly) return t('change.field.isDebtOnly');
   if (version.isRepaid) return t('change.field.isRepaid');
   return isRepaidToPayer(version) ? t('code.REPAID_TO_PAYER') : t(`recorded.page.settlement.${version.settlement}`);

@@ -1,4 +1,6 @@
 // Officers enter a member's objection from paper, and answer objections by correcting or upholding the record.
+// A record is a joint action that was entered after it happened, and a part is one member's share in it. To uphold it
+// is to end an objection without changing the figures. `splitBy` names the member that entered it as its own expense.
 import { flattenObject, mapValues, pick, pickBy } from 'es-toolkit';
 import { withQuery } from '../../address/with-query';
 import { Checkbox, Hidden, Input, LinkButton, MenuForm, Row } from '../../components';
@@ -28,6 +30,7 @@ export function ObjectionFromPaper({ record, part }: RecordProps & { readonly pa
   );
 }
 
+/** A record without bills and papers is an estimate. Its approval needs no third person. */
 const isEstimate = ({ settlement, evidence, comparisonEvidence }: Corrected): boolean =>
   settlement === 'OUTSIDE' && !evidence && !comparisonEvidence;
 

@@ -1,4 +1,6 @@
 // A member's own part in a record, which it can confirm or object to.
+// A record is a joint action that was entered after it happened. It has the phase RECORDED once it is approved. It is a
+// split if a member (`splitBy`) entered it to share an expense.
 import { omit } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { Button, Card, Facts, Input, MenuForm, MutationForm, Notice, RestsOn, Row } from '../../components';
@@ -59,6 +61,7 @@ function Answer({ record, part }: PartProps) {
   const values = { recordId: record.id, enterpriseId: enterprise?.id };
   const mayObject = answer !== 'OBJECTED' && maySend(record, 'objectToRecordedAction');
   const isUnanswered = answer === 'NONE';
+  // Once a member has confirmed its debt to the payer, an objection does not end that debt.
   const staysOwed = hasConfirmedDebt && record.memberDebts?.some(({ debtor }) => debtor?.id === enterprise?.id);
   return (
     <>

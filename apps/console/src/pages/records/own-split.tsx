@@ -1,4 +1,5 @@
-// A split as its author sees it: where it stands, who has answered, and how to mend it.
+// A split is an expense that one member paid and shares with others. This file shows it to that member, its author:
+// whether it is approved, who has answered, and how to correct it.
 import { withQuery } from '../../address/with-query';
 import { MenuForm, MenuLink, Notice, Table } from '../../components';
 import { nameColumn } from '../../parts/members/member-column';
@@ -9,7 +10,7 @@ import { OwnPart } from './own-part';
 import type { Part, RecordProps, ShownRecord } from './query';
 import { Saving } from './standing';
 
-/** The page of a new split shows its figures. A correction's are in its form. */
+/** Says that the split or its correction waits for approval, and lets the author withdraw that request. */
 export function WaitingSplit({ record: { phase, parts, proposals, correction } }: RecordProps) {
   const { t } = useMemberVisit();
   const [request] = proposals;
@@ -41,7 +42,8 @@ export function WaitingSplit({ record: { phase, parts, proposals, correction } }
 }
 
 /**
- * The API tries a correction with the split's present figures. Only these two refusals would stay whatever is typed.
+ * `viewerActions` says how the API would answer a correction with the present figures. Other figures could avoid every
+ * refusal but these two.
  */
 const mayCorrect = ({ viewerActions }: ShownRecord): boolean =>
   viewerActions.some(

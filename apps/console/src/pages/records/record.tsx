@@ -1,4 +1,6 @@
 // `/recorded/<id>`: a record with all its parts for officers and auditors, and with its own part for a member.
+// A record is a joint action that was entered after it happened. It is a split if a member (`splitBy`) entered it to
+// share an expense. `firm` is set only in a member's view. `toDecide` has the requests that the viewer may decide.
 import { maySend } from '../../api/mutations';
 import { Badge, Card, FinishedStage, MenuFormWithReason, MenuLink, Notice, Table } from '../../components';
 import type { PageContent } from '../../frame';
@@ -25,7 +27,7 @@ export async function recordPage(visit: MemberVisit, id: string): Promise<PageCo
   const { t, format, linkTo } = visit;
   const firm = isStaff(visit) ? undefined : visit.firm;
   const { recordedAction: record, toDecide } = await visit.query(recordDocument, { id, firm: firm?.id ?? null });
-  // A delegate who stands in sees a new record only on its card.
+  // A delegate who approves in place of an officer can't read a new record. They see its card among their tasks.
   if (!record) return toDecide?.length ? { title: '', body: null, movedTo: linkTo('tasks') } : undefined;
   const [request] = record.proposals;
   const approvalCard = request && Boolean(toDecide?.length) && <RecordApprovalCard of={request} />;
@@ -79,10 +81,11 @@ async function describeRecord(visit: MemberVisit, record: ShownRecord, firm: Fir
 
 function ForMember({ record, firm }: RecordProps & { readonly firm: Firm }) {
   const { t, format } = useMemberVisit();
-  const outlay = findOutlay(record, firm.id);
+  const paidToSupplier = findOutlay(record, firm.id);
   const part = record.parts.find(({ enterprise }) => enterprise?.id === firm.id);
   if (record.splitBy === firm.id) return <OwnSplit record={record} part={part} />;
-  if (!part && outlay) return <Notice>{t('recorded.payers.onlyPaid', { amount: format.money(outlay) })}</Notice>;
+  if (!part && paidToSupplier)
+    return <Notice>{t('recorded.payers.onlyPaid', { amount: format.money(paidToSupplier) })}</Notice>;
   if (!part) return <Notice>{t('recorded.page.noPart')}</Notice>;
   return (
     <>

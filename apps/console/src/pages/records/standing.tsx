@@ -1,4 +1,7 @@
 // Where a record stands: what waits for approval, why it has ended, and what it saved.
+// A record is a joint action that was entered after it happened. It has the phase RECORDED once it is approved. Its
+// saving is proven (`saved`) if it `isHard`, and otherwise estimated (`softSaved`). `splitBy` is set if a member
+// entered it to share an expense. A record with `isDebtOnly` only carries over debts, and saves nothing.
 import { Card, Facts, FinishedStage, Notice, Stat, Stats } from '../../components';
 import { Changes } from '../../parts/approvals/changes';
 import { Warnings } from '../../parts/approvals/warnings';
@@ -20,6 +23,7 @@ import { Papers } from './versions';
 export function WaitingRequest({ of: request }: { readonly of: ShownRecord['proposals'][number] }) {
   const visit = useMemberVisit();
   const { t, format } = visit;
+  // The request is for a new record ("entry"), a correction or a withdrawal.
   const sort = getRequestSort(request);
   const isSplit = request.mutation === 'splitExpense';
   const byline = t('decision.from', {

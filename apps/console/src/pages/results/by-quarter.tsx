@@ -1,4 +1,6 @@
 // The results for a development agent or the agency: a cluster's totals by quarter, without any member's money.
+// Only the agency has `visibleUntil`, the end of the last finished quarter. A ratio is `k` out of `n`. `saved` is the
+// proven saving, and `softSaved` the estimated one.
 import { orThrow } from '@jointly/kernel';
 import { readChoice } from '../../address/parameters';
 import { graphql } from '../../api/graphql';

@@ -1,6 +1,7 @@
 // Declares what the server does with the forms for settings, roles and signing in before it calls the API. `checks` can
 // change or refuse a form. `unguarded` says why a form is not merged with what others have changed meanwhile. See
 // forms/define-form.ts.
+// `path` names the page that has the form, so that a waiting or rejected entry can be entered again there.
 import { defineForm } from '../../forms/define-form';
 import { sendChanges } from '../../parts/members/send-changes';
 import { requireTicked } from '../../parts/lists/require-ticked';

@@ -1,6 +1,9 @@
 // Declares what the server does with the forms for shared assets before it calls the API. `checks` can change or refuse
 // a form. `questions` ask the person to confirm something. `unguarded` says why a form is not merged with what others
 // have changed meanwhile. See forms/define-form.ts.
+// `pathInAction` says where a form is, so that a waiting or rejected entry can be entered again there. It is the path
+// below the asset's page, and `[]` is that page itself. With `isOfferedWhileAllowed`, a form is still sent after it has
+// disappeared from its page, so that the API can say why it is too late.
 import { defineForm } from '../../forms/define-form';
 import { requireTicked } from '../../parts/lists/require-ticked';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';

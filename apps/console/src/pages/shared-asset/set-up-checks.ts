@@ -8,7 +8,8 @@ import { citeEarlierPaper, citingEarlierPaper } from '../../parts/corrections/ea
 import { askAboutGaps } from '../../parts/prices-alone/gaps';
 import { readPrice } from '../../parts/prices-alone/questions';
 
-const choiceField = 'acquisition.isAlreadyOwned';
+/** The answer is "true" if the machine is owned already, "false" if its price is still to pay, or "plan". */
+const originField = 'acquisition.isAlreadyOwned';
 const figureFields = ['acquisition.price.amount', 'tariff.member.amount', 'hireRate.rate.amount'];
 const neededFields = [
   'acquisition.price.amount',
@@ -32,7 +33,7 @@ function withUsualValues(typedForm: FormData): FormData {
   if (!isFilled(form, 'acquisition.salvage.amount')) form.set('acquisition.salvage.amount', '0');
   if (!isFilled(form, 'tariff.nonMember.amount'))
     form.set('tariff.nonMember.amount', readText(form, 'tariff.member.amount'));
-  if (form.get(choiceField) === 'true') form.delete('acquisition.supplierId');
+  if (form.get(originField) === 'true') form.delete('acquisition.supplierId');
   if (!isFilled(form, 'hireRate.rate.amount')) form.delete('hireRate.includedTaxRate.percent');
   form.set('hireRate.per', form.get('tariff.basis') === 'METER' ? 'METER' : 'HOUR');
   return form;
@@ -41,10 +42,10 @@ function withUsualValues(typedForm: FormData): FormData {
 /** A machine without figures is a plan. With figures, the person has to say whether its price is still owed. */
 const completeSetUp: Check = (form) => {
   if (!form.has('acquisition.price.amount')) return form;
-  const choice = readText(form, choiceField);
+  const choice = readText(form, originField);
   const isPlan = choice === 'plan' || (!choice && !figureFields.some((name) => isFilled(form, name)));
   if (isPlan) return withoutFields(form, setUpFieldPattern);
-  if (!choice) return refuse('ORIGIN_NEEDED', choiceField);
+  if (!choice) return refuse('ORIGIN_NEEDED', originField);
   const path = findMissingField(form);
   return path ? refuse('SET_UP_INCOMPLETE', path) : withUsualValues(form);
 };
@@ -53,7 +54,7 @@ export const setUpChecks = [citeEarlierPaper, citingEarlierPaper('comparisonEvid
 
 /** Asks if the hire rate is far above the tariff. A price by the booking can't be compared with it. */
 export const askAboutSetUpPrices: Ask = (form, visit) => {
-  if (form.get('tariff.basis') === 'BOOKING' || form.get(choiceField) === 'plan') return [];
+  if (form.get('tariff.basis') === 'BOOKING' || form.get(originField) === 'plan') return [];
   const prices = {
     alone: [readPrice(form, visit, 'hireRate.rate')],
     together: [readPrice(form, visit, 'tariff.member')],

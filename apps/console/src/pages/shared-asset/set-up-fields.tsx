@@ -1,5 +1,7 @@
 // The fields that open a machine for bookings with one approval: its value, its tariff and a hire rate. The browser
 // requires none of them, since a machine that is only planned has none. `completeSetUp` checks them.
+// The style sheet shows or hides `if-bought` and `unless-planned` by the answer to `isAlreadyOwned`. In a browser that
+// can't do that, `Condition` says which answer the fields are for.
 import type { ComponentProps } from 'preact';
 import { Condition, Input, Stack } from '../../components';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';

@@ -12,6 +12,7 @@ import type { Firm, MemberVisit } from '../../visit';
 import { toTypedForm, type OwnSplit } from './earlier';
 import { hasFigure, mostRowsInForm, readRows, toBlankRow, withRows, type TypedRow } from './typed';
 
+/** `firm` is the member that paid. `members` finds members by name, and `presentIds` lists those that have not left. */
 export interface Setting extends Awaited<ReturnType<typeof loadMemberNames>> {
   readonly firm: Firm;
   readonly corrected: OwnSplit | undefined;
@@ -29,6 +30,7 @@ export const findReplacedId = ({ corrected }: Setting) => (corrected?.phase === 
 const withMembers = (rows: readonly TypedRow[], ids: readonly string[]): TypedRow[] =>
   uniqBy([...rows, ...ids.map(toBlankRow)], ({ id }) => id).slice(0, mostRowsInForm);
 
+/** Lists the members in the firm's own recent splits, and those whose splits the firm has confirmed. */
 function listPartners({ own, shared }: LatestSplits): string[] {
   const named = own.flatMap(({ parts }) => parts.map(({ enterprise }) => enterprise?.id));
   const payers = shared.filter(({ part }) => part.answer === 'CONFIRMED').map(({ split }) => split.splitBy);
@@ -50,6 +52,7 @@ export async function beginForm(
   form.set('happenedAt.start', format.field(corrected?.happenedAt ?? format.now));
   const replacedId = findReplacedId(setting);
   if (replacedId) form.set('corrects', replacedId);
+  // `earlier` is corrected or copied. A correction keeps all its rows, and a copy drops the members that have left.
   const rows = earlier
     ? readRows(form).filter(({ id }) => corrected ?? presentIds.includes(id))
     : [{ ...toBlankRow(firm.id), isTicked: true }];

@@ -1,6 +1,8 @@
 // Declares what the server does with the forms for raising and sharing money before it calls the API. `questions` ask
 // the person to confirm something. `unguarded` says why a form is not merged with what others have changed meanwhile.
 // See forms/define-form.ts.
+// `reword` replaces the API's refusal of a field with a text for people. With `isOfferedWhileAllowed`, a form is still
+// sent after it has disappeared from its page, so that the API can say why it is too late.
 import { defineForm } from '../../forms/define-form';
 import { askAboveTarget, showCorrection } from '../corrections/compared-figures';
 import { askAboutWaitingCorrection } from '../corrections/waiting-correction';

@@ -36,6 +36,7 @@ interface FundingStepsProps {
 export function FundingSteps({ action, members, needsMoney, target, suppliers }: FundingStepsProps) {
   const { t, format } = useVisit();
   const { currency } = action;
+  // Only a fair has a `fixedPledge`, the one amount that each member can pledge.
   const { target: currentTarget, fixedPledge } = action.fundings.at(-1) ?? {};
   const deadline = format.fieldInDays(14);
   const fields = {
@@ -62,7 +63,7 @@ export function FundingSteps({ action, members, needsMoney, target, suppliers }:
     openFunding: needsMoney && maySendStep('openFunding'),
     closeFunding: isRaising && !fixedPledge && maySendStep('closeFunding'),
   };
-  const otherSteps = {
+  const menuSteps = {
     closeFunding: Boolean(fixedPledge) && maySendStep('closeFunding'),
     recordGrant: maySendStep('recordGrant'),
     openFunding: !needsMoney && maySendStep('openFunding'),
@@ -71,7 +72,7 @@ export function FundingSteps({ action, members, needsMoney, target, suppliers }:
     <NextSteps
       steps={offered(nextSteps)}
       buttons={offered({ pledge: members.length > 0 })}
-      also={offered(otherSteps)}
+      also={offered(menuSteps)}
       values={{ actionId: action.id }}
       fieldsOf={(step) => fields[step] && [fields[step], <SinceLastChange action={action} />]}
     />

@@ -1,3 +1,5 @@
+// The questions in the preview of an imported list, such as whether its prices include tax. `said` has the person's
+// settings so far. The answer to a question is in `said['answer.<code>']`.
 import type { ComponentChildren } from 'preact';
 import { partition, sortBy } from 'es-toolkit';
 import type { ListRow, Question } from '@jointly/tables';
@@ -19,6 +21,7 @@ const mostRadioButtons = 6;
  */
 export function listQuestionFields({ questions, said, rows, kind }: LoadedList<unknown>) {
   const generalQuestions = questions.filter(({ code }) => withoutSubject(code) !== 'COLUMN' && !isAboutSource(code));
+  // A question about a category asks for its tax rate. If that rate is optional, it counts as answered while empty.
   const [categories, requiredQuestions] = partition(
     generalQuestions,
     (question) => isAboutCategory(question.code) && isAnswered(question, said),

@@ -1,4 +1,6 @@
 // What each party still owes or is still owed, in a joint action or in a whole book.
+// A book is a set of accounts. An item is one entry in it, such as a bill. A debt joins the items that are paid
+// together. If 100 is `open` and a payment of 30 waits for approval, 70 is `leftToEnter`.
 import { chunk, groupBy, sortBy } from 'es-toolkit';
 import type { VariablesOf } from 'gql.tada';
 import { idsOf } from '@jointly/kernel';
@@ -86,7 +88,7 @@ type Selection = Omit<VariablesOf<typeof document>, 'after'>;
 /** One payment can name this many bills. */
 const mostBills = 51;
 
-/** A party pays its bills of one joint action together. A disputed or foreign bill stands alone. */
+/** A party pays its bills of one joint action together. Disputed bills and those in another currency stay apart. */
 function toDebtKey({ id, party, action, book, inFavourOf, dispute, foreignOpen }: Item): string {
   // The costs of a running action can be owed to several unnamed payees. A record has only one.
   const hasOnePayee = party || action?.id.startsWith('recorded_');

@@ -11,6 +11,9 @@ interface Line {
   readonly isBeforeTax?: boolean | null;
 }
 
+/**
+ * A booking has `start` and `end`, a pledge has an `amount`, and an order of goods or a promise to sell has `lines`.
+ */
 interface Order {
   readonly lines: readonly Line[];
   readonly amount?: Money | null | undefined;
@@ -21,6 +24,7 @@ interface Order {
 function describeLine(visit: Visit, line: Line): string {
   const { name, quantity, price } = line;
   const { t, format } = visit;
+  // With a grade's name, the price is the least that the member sells for. Without, it is the most that it pays.
   const limit =
     price &&
     t(name ? 'phone.atLeast' : 'phone.atMost', {

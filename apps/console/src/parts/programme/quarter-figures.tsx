@@ -1,4 +1,6 @@
 // A cluster's savings, participation and kept commitments over some quarters. A null figure is withheld.
+// `saved` is the proven saving, and `softSaved` the estimated one. A ratio is `k` out of `n`. `participantsSoFar`
+// counts the members that took part since the first of these quarters.
 import { Decimal } from 'decimal.js';
 import { sumBy } from 'es-toolkit';
 import type { ResultOf } from 'gql.tada';

@@ -1,4 +1,6 @@
 // What a member got out of the association, and what it put in.
+// Its `stakes` are what it has put into shared assets and consortia, with their present `value`. `saved` is its proven
+// saving, and `softSaved` the estimated one.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Card, Facts, Figure } from '../../components';

@@ -9,7 +9,10 @@ import type { ToDo } from './to-do';
 /** A deadline needs attention on its last three days. */
 const urgentDays = 3;
 
-/** "Due 13 Nov". `at` is the first moment after the deadline. */
+/**
+ * "Due 13 Nov". `at` is the first moment after the deadline. With `isByDay`, there is time until the end of that day,
+ * as for a bill. `isFirst` says that this is the earliest due day of several bills.
+ */
 export function Due({ at, isByDay, isFirst }: Readonly<{ at: string; isByDay: boolean; isFirst?: boolean }>) {
   const { t, format } = useVisit();
   const daysLeft = format.daysLeft(at);
@@ -24,6 +27,10 @@ export function Due({ at, isByDay, isFirst }: Readonly<{ at: string; isByDay: bo
   );
 }
 
+/**
+ * The note below a title says what the task is `about` or, failing that, what to do (`go`). `as` adds the member for
+ * which the viewer acts, or the joint action.
+ */
 export const ToDos = ({ all: toDos }: { readonly all: readonly ToDo[] }) =>
   toDos.length === 0 ? (
     <EmptyState icon="check" title={useVisit().t('tasks.none')} />

@@ -23,7 +23,10 @@ import { findRefusalsOfSender } from './refusals';
 import { Replay, type LoadStream } from './replay';
 import { Upgrades } from './upgrades';
 
-/** The second event of the deadline "closes" is named "closes#1". */
+/**
+ * Whether the event belongs to the group's command or deadline. The events of a deadline have no command id. They are
+ * named "closes", "closes#1" and so on.
+ */
 function continues({ events }: EventGroup, { stream, metadata }: StoredEvent): boolean {
   const [first] = events;
   if (stream !== first.stream || metadata.commandId !== first.metadata.commandId) return false;
@@ -95,9 +98,11 @@ export class Rights {
     if (!commandId || !command) return uncheckable('it names no command');
     const definition = commandsByType.get(command);
     if (!definition) return uncheckable(`this build does not know the command ${command}`);
-    const lacksIds = this.upgrades.lacksSentInput(event);
-    if (lacksIds) this.noteOlderServer(group);
-    const hasFormerRights = !lacksIds && !readSentInput(event.metadata);
+    // Today's servers record the ids in a command's input. A command without them has the wider rights of earlier
+    // releases, but only until the upgrade is over.
+    const lacksIdsAfterUpgrade = this.upgrades.lacksSentInput(event);
+    if (lacksIdsAfterUpgrade) this.noteOlderServer(group);
+    const hasFormerRights = !lacksIdsAfterUpgrade && !readSentInput(event.metadata);
     try {
       return this.judgeCommand({ definition, hasFormerRights, ...group });
     } catch (error) {
@@ -129,6 +134,7 @@ export class Rights {
     const { refusals, isComplete } = findRefusalsOfSender(command, replay);
     if (!isComplete) this.noteUnchecked(command.sequence, event);
     if (!refusals[0]) return [];
+    // Today's rules refuse the command. That is no fault if the rules of its own release allowed it.
     const formerly = findRefusalsOfSender(command, replay, { ...replay.command, asOfVersion06 });
     const refusal = formerly.refusals.find((candidate) => !wasAllowedFormerly(command, candidate, this.history));
     if (!refusal || this.stoodInFormerly(command))
@@ -136,6 +142,10 @@ export class Rights {
     return [this.explainByRace(command) ?? fault(`${actor} was not allowed to do this: ${refusal.message}`)];
   }
 
+  /**
+   * Whether the actor could stand in for an officer under an earlier release. An unconfirmed appointment as a delegate
+   * then already gave an officer a conflict of interest.
+   */
   private stoodInFormerly(command: LoggedCommand): boolean {
     if (!command.hasFormerRights) return false;
     const state = withFormerInterests(command.events[0].stream, command.state);

@@ -24,7 +24,8 @@ const secondPersonNeeded: Refusal = {
 /** These rules refuse a command that took effect at once, although it takes two people or favours its sender's firm. */
 function listWaitingRules(logged: LoggedCommand): Rule[] {
   const { definition, events, hasFormerRights } = logged;
-  // Earlier releases let fewer commands wait.
+  // A step, such as an approval, does not wait itself. Earlier releases (`hasFormerRights`) let fewer commands wait. If
+  // an event stores the command, it did wait.
   if (definition.isStep || hasFormerRights || events.some(storesCommand)) return [];
   const asLogged = withOwnFirmRule({ ...definition, decide: () => ({ events }) });
   return [
@@ -43,7 +44,8 @@ function areAllIdsRecorded({ definition, events }: LoggedCommand, { command }: R
 
 /**
  * Runs every rule, so that no refusal hides another. Refusals of the content, such as a price, are ignored: the events
- * don't state all of the input, and such rules change between releases.
+ * don't state all of the input, and such rules change between releases. A rule gives `unknownAnswer` if it needs data
+ * that is hidden or was not recorded. `isComplete` is false if a rule about the sender could not be checked.
  */
 export function findRefusalsOfSender(command: LoggedCommand, replay: Replay, asSent = replay.command) {
   const { definition } = command;

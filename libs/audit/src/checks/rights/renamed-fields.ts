@@ -1,5 +1,8 @@
-// Where the log has the input fields that a command's events don't state under their own names.
-// A command needs an entry only if a rule that looks at the sender reads such a field.
+// The audit rebuilds a command's input from its events. This file finds the fields that the events don't state under
+// their own names. For example, the `itemId` of `ReverseItem` is the event's `undoes`. A command needs an entry only if
+// a rule that looks at the sender reads such a field.
+// `data` is one event's data, and `state` is its stream's state before the command. A "word" is a command from a signed
+// paper, which waits for a second person. `said` is the input of a waiting command.
 import { compact } from 'es-toolkit';
 import { waitingElection } from '@jointly/domain';
 import type { AccountState, ActiveAssociation, Batches, Network, Round, UnconfirmedCommands } from '@jointly/domain';
@@ -54,7 +57,10 @@ function findEntry({ itemId }: JsonObject, { state }: LoggedCommand) {
   return account.status === 'OPEN' ? account.entered.get(itemId as string) : undefined;
 }
 
-/** Earlier releases singled out fewer members. Their approval looked up those, and the member of a stand-in. */
+/**
+ * Lists the members that a batch favours. Earlier releases (`hasFormerRights`) counted fewer. For those, they are the
+ * members whose streams the approval read, apart from the one whose delegate stood in for an officer.
+ */
 function listSingledOutMembers({ events: [{ metadata }], hasFormerRights, proposedInput = {} }: LoggedCommand) {
   if (!hasFormerRights) return proposedInput['favouredIds'] ?? compact([proposedInput['partyId']]);
   const { memberId } = (metadata.lookups?.['input'] ?? {}) as JsonObject;

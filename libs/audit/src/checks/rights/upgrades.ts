@@ -1,5 +1,5 @@
-// Commands of earlier releases have no recorded ids, and are judged more mildly. So a forger must not be able to pass a
-// command off as an old one.
+// Today's servers record the ids in each command's input, which `readSentInput` returns. Commands of earlier releases
+// lack them, and are judged more mildly. So a forger must not be able to pass a command off as an old one.
 import { days, getOrAdd, later, readSentInput, systemActor } from '@jointly/kernel';
 import type { AssociationId, Instant, RecordedEvent } from '@jointly/kernel';
 
@@ -9,6 +9,7 @@ const longestUpgrade = days(7);
 export class Upgrades {
   /** When each association's log got its first command with recorded ids. */
   private readonly times = new Map<AssociationId, Instant>();
+  /** Whether any log began with commands without ids. If none did, there was no older server that could run on. */
   private hasOlderCommands = false;
   /** When each association's log got its first command from a later version than 0.6. */
   private readonly timesAfter06 = new Map<AssociationId, Instant>();

@@ -1,4 +1,6 @@
 // Draws the network of one period. Shapes tell the roles apart, so the picture also works in black and white.
+// A mark is one shape. It stands for one or more members, or for one or more joint actions (`ties`). A hub is one of
+// the members with the most partners. A linking member connects its group to another.
 import { sortBy } from 'es-toolkit';
 import { orThrow } from '@jointly/kernel';
 import { classes } from '../../../components';

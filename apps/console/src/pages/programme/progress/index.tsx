@@ -13,6 +13,7 @@ import { TargetCharts } from './target-charts';
 
 export async function progressPage(visit: MemberVisit, cluster: ChosenCluster): Promise<PageContent | undefined> {
   const { t } = visit;
+  // Only the development agency has `visibleUntil`, since it sees nothing after the last finished quarter.
   const isAgency = Boolean(cluster.visibleUntil);
   const period = isAgency ? { start: null, end: null } : readPeriod(visit);
   const progress = await loadProgress(visit, cluster.id, { start: null, end: period.end, chartStart: period.start });

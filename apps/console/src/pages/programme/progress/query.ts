@@ -77,7 +77,11 @@ export interface Period {
   readonly end: string | null;
 }
 
-/** Loads the state at the period's end. Returns undefined for a viewer who may not follow the cluster. */
+/**
+ * Loads the state at the period's end. Returns undefined for a viewer who may not follow the cluster. A revision of the
+ * plan still counts if it was adopted in the quarter after the period. With `ignoresLaterPlans`, only a plan that was
+ * adopted before the period's end counts.
+ */
 export async function loadProgress(
   visit: MemberVisit,
   id: string,

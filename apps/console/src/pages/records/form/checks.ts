@@ -1,4 +1,6 @@
 // Turns the typed form into the request for `recordJointAction`: names become ids, and what does not apply is left out.
+// A record's settlement is BILLED if its money goes through the association's books, and OUTSIDE if it does not. Its
+// papers are the invoice (`evidence`) and the proof of the price alone (`comparisonEvidence`).
 import type { Refusal } from '@jointly/console-contract';
 import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
@@ -83,6 +85,7 @@ const requireDateOfComparison: Check = (request) => {
 const hasPaper = (request: FormData, name: string): boolean =>
   request.has(`${name}.uri`) || listAttached(request, name).length > 0;
 
+/** A record without bills and papers is an estimate. Two officers are enough for it, even if their firms took part. */
 const markEstimate: Check = (request) => {
   const hasPapers = hasPaper(request, 'evidence') || hasPaper(request, 'comparisonEvidence');
   if (request.get('settlement') === 'OUTSIDE' && !hasPapers) request.set('isEstimate', 'true');
@@ -99,7 +102,7 @@ const explainBilling: Check = (request) => {
   return hasPaper(request, 'evidence') ? request : refuse('BILL_NEEDS_PAPER', 'evidence');
 };
 
-/** Other forms send the mutation's own fields, and pass unchanged. */
+/** Only the typed form has `rowCount`. Other forms send the mutation's own fields, and pass unchanged. */
 export const recordChecks = [
   nameMembers,
   namePayers,

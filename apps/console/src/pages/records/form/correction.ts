@@ -1,4 +1,5 @@
 // Fills the form with the record that is corrected, and notices if that record changes while the form is open.
+// A record is a joint action that was entered after it happened. Its statement is all that was entered about it.
 import { differenceBy } from 'es-toolkit';
 import { graphql } from '../../../api/graphql';
 import type { Ask } from '../../../forms/define-form';
@@ -45,10 +46,12 @@ export async function loadCorrected(visit: MemberVisit, id: string) {
   const statement = correction ?? ownStatement;
   const objections = phase === 'RECORDED' ? parts.filter(({ answer }) => answer === 'OBJECTED') : [];
   const version = shortHash([statement, objections, phase === 'WITHDRAWN']);
+  // To uphold a member's part is to end its objection. The waiting correction does that for these members.
   const upheldIds = proposals
     .flatMap(({ changes }) => changes ?? [])
     .filter(({ field }) => field === 'upholds')
     .flatMap(({ after }) => after.flatMap(({ subject }) => subject?.id ?? []));
+  // In an expense that a member has split (`splitBy`), only a part whose debt was once confirmed can be upheld.
   const upholdable = objections.filter(({ hasConfirmedDebt }) => !splitBy || hasConfirmedDebt);
   return { ...statement, id, splitBy, objections, upholdable, upheldIds, version };
 }
@@ -64,8 +67,10 @@ export function toTypedForm({ format }: MemberVisit, record: Corrected, { member
     title: record.title,
     reference: record.reference,
     unit: record.unit,
+    // REPAID exists only in the form: members will repay the payer. `isRepaid` means that they did before the entry.
     settlement:
       record.settlement === 'OUTSIDE' && record.paidBy?.length && !record.isRepaid ? 'REPAID' : record.settlement,
+    // This day decides who gets an odd cent, so a correction keeps it.
     tieBreakAt: record.tieBreakAt ?? record.happenedAt,
     clusterId: record.cluster?.id,
     machineId: record.machine?.id,

@@ -1,4 +1,5 @@
-// The parts of the form outside of its rows. Each kind has its own words for them.
+// The fields of the form that records a past joint action, apart from the members' rows. Their labels depend on the
+// kind of action. `corrected` is the record that the form corrects, if there is one.
 import { difference } from 'es-toolkit';
 import { Checkbox, Field, Hidden, Input, Notice, Stack } from '../../../components';
 import { readText } from '../../../forms/form-text';
@@ -139,6 +140,10 @@ export function AgentsHelp({ form, choices }: PartProps) {
   return applies ? <Checkbox name="hasAgentHelped">{t('change.field.hasAgentHelped')}</Checkbox> : null;
 }
 
+/**
+ * Asks how the money is settled: nothing is owed (OUTSIDE), members will repay the one that paid (REPAID), or it goes
+ * through the association's books (BILLED). An association that is registered for sales tax gets a further note.
+ */
 export function MoneyChoice({ kind, corrected }: PartProps) {
   const visit = useVisit();
   const { t } = visit;
@@ -155,6 +160,7 @@ export function MoneyChoice({ kind, corrected }: PartProps) {
   );
 }
 
+/** Shows the members' objections. Each one that the correction may end (`upholdable`) has a tick box for that. */
 export function Objections({ corrected }: PartProps) {
   const { t, format } = useVisit();
   if (!corrected?.objections.length) return null;

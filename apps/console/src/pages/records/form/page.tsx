@@ -22,7 +22,9 @@ import { kinds, readKind } from './typed';
 export const recordForm: Page = async (visit) => {
   const { t, linkTo } = visit;
   if (!keepsBooks(visit)) return undefined;
+  // While the person types, the page's script asks for the outputs: calculated texts, such as each member's share.
   if (visit.form?.get('ask') === 'outputs') return answerScript(await loadOutputs(visit, visit.form));
+  // The address can name an earlier record: `corrects` to correct it, or `from` to copy it into a new one.
   const correctedId = readParameter(visit, 'corrects');
   const id = correctedId || readParameter(visit, 'from');
   const earlier = /^recorded_\w{1,60}$/.test(id) ? await loadCorrected(visit, id) : undefined;

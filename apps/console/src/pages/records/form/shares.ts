@@ -1,4 +1,5 @@
-// Asks the API what the typed figures come to for each member.
+// Asks the API what each member's share would be, by the figures typed into the form that records a past joint action.
+// `doubts` lists the typed texts that can't be read clearly. An outlay is what a member paid to the supplier.
 import { Decimal } from 'decimal.js';
 import { graphql } from '../../../api/graphql';
 import type { Ask } from '../../../forms/define-form';
@@ -126,8 +127,12 @@ async function loadOutlays(visit: MemberVisit, form: FormData) {
   });
 }
 
+/**
+ * Returns the texts that the form shows while the person types, by the ids of their elements: each member's share, the
+ * totals, and a warning if the approval will need a third person.
+ */
 export async function loadOutputs(visit: MemberVisit, form: FormData): Promise<Outputs> {
-  // Payers that are repaid already move no cent of tax.
+  // Who paid can decide who gets an odd cent of tax. That does not apply under OUTSIDE, where nothing is owed.
   const paidBy = form.get('settlement') === 'OUTSIDE' ? [] : await loadOutlays(visit, form);
   const calculated = await loadShares(visit, form, paidBy);
   const partyMember = readText(form, 'partyMember').trim();

@@ -7,10 +7,11 @@ type Rates = Readonly<Record<(typeof rateNames)[number], string | null>>;
 interface EarlierTerms extends Rates {
   readonly kind: string;
   readonly settlement: string;
+  /** For a campaign or a machine: whether the annual statement shows its total as both income and cost. */
   readonly isTurnover: boolean | null;
 }
 
-/** A record that is billed already keeps its terms. */
+/** Fills in the association's fee and tax rate. The correction of a billed purchase keeps that purchase's rates. */
 export function presetTerms({ format, who }: MemberVisit, form: FormData, corrected?: EarlierTerms): void {
   const billed = corrected?.settlement === 'BILLED' ? corrected : undefined;
   const rates = billed?.kind === 'PURCHASE' ? billed : who.association?.rules;

@@ -1,4 +1,5 @@
-// The form as it was typed. It keeps the fields of all kinds, so that a change of the kind loses nothing.
+// Reads and writes the texts in the form that records a past joint action. The form keeps the fields of all kinds, so
+// that a change of the kind loses nothing. The kind CAMPAIGN is a fair.
 import { mapValues, range } from 'es-toolkit';
 import { readText } from '../../../forms/form-text';
 import { withoutFields } from '../../../forms/requests';
@@ -23,14 +24,17 @@ const unusedFields: Readonly<Record<Kind, readonly string[]>> = {
   MACHINE: [...rateFields, 'commission.amount', 'grant.amount', 'unit'],
 };
 
-/** The fields that the form neither shows nor sends. Only a group that is or was registered taxes a sale. */
+/**
+ * The fields that the form neither shows nor sends. A sale has a field for tax only if the association has a rate of
+ * sales tax, or if the sale that is corrected had tax.
+ */
 export function listUnusedFields(form: FormData): readonly string[] {
   const kind = readKind(form);
   const isTaxed = readText(form, 'salesTax.percent') || (form.has('corrects') && readText(form, 'tax.amount'));
   return kind === 'SALE' && !isTaxed ? [...unusedFields.SALE, 'tax.amount'] : unusedFields[kind];
 }
 
-/** A record that was settled outside has no terms of billing. */
+/** Under OUTSIDE and REPAID the association bills nobody, so the terms of billing are not sent either. */
 export const listUnsentFields = (form: FormData): string[] => [
   ...listUnusedFields(form),
   ...(['OUTSIDE', 'REPAID'].includes(readText(form, 'settlement')) ? [...rateFields, 'isTurnover'] : []),

@@ -1,4 +1,6 @@
 // The actions in the preview of a spreadsheet, with what the import does with each.
+// An action is NEW unless it has a record already. If the two differ, its `question` asks whether to KEEP the record or
+// to SEND the spreadsheet's figures in its place.
 import { sortBy } from 'es-toolkit';
 import { Badge, Row, Stack, type TableColumns } from '../../../components';
 import { sumValues } from '../../../components/table/columns';
@@ -12,6 +14,7 @@ import type { PlannedAction, Preview } from './preview.query';
 
 export const needsAnswer = ({ question }: PlannedAction): boolean => question?.answer === null;
 
+/** Whether the action may be a duplicate of another joint action, or of an earlier row. */
 export const mayRepeat = ({ similarActions, similarRow }: PlannedAction): boolean =>
   similarActions.length > 0 || similarRow !== null;
 
@@ -104,6 +107,7 @@ function Shares({ of: { shares, paidBy }, isDebt }: Props & { readonly isDebt: b
 
 export function Actions({ list, actions }: Preview) {
   const { t } = useMemberVisit();
+  // A head has what the spreadsheet says about a whole action, such as its supplier. Its `place` is the action's row.
   const heads = new Map(list.summary?.map((head) => [head.place, head]));
   const rows = sortBy(
     actions.filter(({ refusal }) => !refusal),

@@ -41,10 +41,12 @@ function ImportPreview(preview: Preview) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const { list, actions } = preview;
+  // `isSent` means that the import will send the action for approval.
   const count = actions.filter(({ isSent }) => isSent).length;
   const keptCount = actions.filter(({ status, isSent }) => status !== 'NEW' && !isSent).length;
   const similarCount = actions.filter(mayRepeat).length;
   const hasOpenQuestion = actions.some(needsAnswer);
+  // An action with `isDebtOnly` only carries over what members still owe each other, so it has no saving.
   const hasDebts = list.summary?.some(({ isDebtOnly }) => isDebtOnly);
   const effect = hasDebts ? 'recorded.import.debts' : 'recorded.import.effect';
   const showsNoSaving = count > 0 && !hasDebts && actions.every(({ saved }) => !saved);
@@ -89,6 +91,7 @@ function Template() {
 export const importRecords: Page = async (visit) => {
   const { t, linkTo } = visit;
   if (!keepsBooks(visit)) return undefined;
+  // The preview is undefined until a list is sent. It is a text with the reason if the list can't be read.
   const preview = visit.form && (await loadPreview(visit));
   const isRead = typeof preview === 'object';
   return withHeader(
