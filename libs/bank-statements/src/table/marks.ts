@@ -32,14 +32,18 @@ export function markReader(payments: readonly Payment[], table: BankTable): (tex
     const directions = askAboutMarks(marks, report);
     return (text) => directions.get(toMark(text));
   }
-  // Only rare unknown marks are left. They are asked about if they stand beside known ones, and an amount has no mark.
+  // Only rare unknown marks are left. They are asked about if they stand beside known ones, unless every amount states
+  // its own direction (`written.mark`), as in "250 CR".
   const furtherMarks =
     marks.every(isUnknown) || payments.every(({ written }) => written.mark) ? [] : marks.filter(isUnknown);
   const directions = askAboutEach(furtherMarks, 'OUT', report);
   return (text) => directionInSide(text) ?? directions.get(toMark(text));
 }
 
-/** Asks for one mark of each direction, and then about each of the others. */
+/**
+ * Asks for one mark of each direction, and then about each of the others. In place of a mark, the person can answer
+ * NONE, or BOTH if all marks mean money in.
+ */
 function askAboutMarks(marks: readonly string[], report: Report) {
   // This statement may lack the mark that was chosen for an earlier one.
   const choose = (code: string, among: readonly string[], ...further: string[]) =>

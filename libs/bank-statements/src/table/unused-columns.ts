@@ -1,5 +1,7 @@
 // A bank statement often has columns that are not read. This file finds those that could change an amount, its
 // direction or who paid, so that the person who imports it is asked about them.
+// `table.headed` lists the columns by the meanings of their whole headings, and `table.proposed` by guesses from single
+// words. `table.chosen` has the person's own choices. The meaning `side` is a direction in words, such as "CR".
 import { columnName, type UnusedColumn } from '@jointly/tables';
 import type { Books } from '../list';
 import type { BankTable, Meaning } from './meanings';
@@ -26,8 +28,8 @@ function mayGiveDirections(table: BankTable, column: number): boolean {
   if (!isHeaded && !table.hasMostly(column, directionInCell)) return false;
   // The dashes in "45,-" and "450/-" are no signs.
   const hasSigns = /(?<!\d[.,/]-?)[\p{Pd}−(]|dr/iu.test(table.cells('amount').join(' '));
-  const hasClues = !table.has('amount') || table.has('side') || table.has('balance') || hasSigns;
-  return !hasClues && new Set(table.cells(column)).size > 1;
+  const showsDirections = !table.has('amount') || table.has('side') || table.has('balance') || hasSigns;
+  return !showsDirections && new Set(table.cells(column)).size > 1;
 }
 
 /** Whether a column of figures looks like money that the other columns don't account for, such as a fee. */

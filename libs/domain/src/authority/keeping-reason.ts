@@ -1,3 +1,5 @@
+// A "change" is a command that waits for a second person. The reason for rejecting it may name people. So it is
+// encrypted with the key of a "subject", and is erased together with that subject.
 import { optional, type AnyCommandDefinition, type Command, type JsonObject } from '@jointly/kernel';
 import { requireWaitingChange, type HasChanges } from '../framework/proposed-changes';
 import { objectSchema, reasonSchema } from '../framework/schemas';
@@ -5,7 +7,7 @@ import type { AssociationLookups, MemberLookups } from './parties';
 
 type Lookups = AssociationLookups & Partial<MemberLookups>;
 
-/** Finds the member that takes back its own request. Its reason is erased with it. */
+/** Returns the member's id if it takes back its own request. `said` is the input of that request. */
 function findWithdrawingMember({ actor, data }: Command, action: HasChanges, { enterprise }: Lookups) {
   const { by, said } = requireWaitingChange(action, data['changeId'] as string);
   return by === actor && enterprise?.state.status === 'REGISTERED' ? said['enterpriseId'] : undefined;

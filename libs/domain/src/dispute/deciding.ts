@@ -167,7 +167,11 @@ function isLateDebt(dispute: Dispute, now: Instant, { account, association }: Me
   return wasLateAt(requireExisting(account.state), listDisputedBills(dispute, account), judgedAt, counting);
 }
 
-/** What the proposed outcome restores of an amount that the earlier decision took off before the debt was late. */
+/**
+ * Calculates what the proposed outcome restores of an earlier decision's reduction. If a bill of 100 was lowered to 70,
+ * and the new outcome says 90, that is 20. The member gets new time to pay them. Returns undefined if the debt was late
+ * at an earlier decision already (`wasLate`), or does not count for reliability (`observed`).
+ */
 function findRestoredAmount(dispute: Dispute, { account }: AccountLookups): number | undefined {
   const { outcomeId, wasLate, amount: disputed, proposed } = dispute;
   const bill = findItem(account.state, dispute.of.lineId);
@@ -202,6 +206,7 @@ export const [ApproveDisputeOutcome, TurnDownDisputeOutcome] = disputeApproval({
       const { association, account } = known;
       const outcome = omit(orThrow(proposedOutcome, 'the proposed outcome'), ['by']);
       const dueAt = daysAfter(now, getRules(association).paymentDueDays);
+      // A new outcome replaces the earlier one, and so cancels that one's reduction.
       const liftsReduction = isReductionInForce(account, earlierOutcomeId) || undefined;
       const wasLate = isLateDebt(dispute, now, known) || undefined;
       const debt = ifSet({

@@ -10,7 +10,10 @@ export const collectEvents = <Modules extends readonly object[]>(
   ...modules: Modules
 ): EventDefinitionsIn<Modules[number]>[] => withField(modules.flatMap(Object.values), 'upcasters');
 
-/** Gives each inert event of a module or a list the same entry, in a table of folds or of facts. */
+/**
+ * An inert event changes no state and has no facts. This gives each inert event of a module or a list the same entry,
+ * for a table of folds or of facts.
+ */
 export function forInertEvents<Source extends object, Entry>(events: Source, entry: Entry) {
   const entries = withField<EventDefinition>(Object.values(events), 'isInert').map(({ type }) => [type, entry]);
   return Object.fromEntries(entries) as Record<InertType<EventOf<Source>>, Entry>;

@@ -8,7 +8,10 @@ import {
 import { requireExisting, type Existing } from './existing';
 import { changeFolds, type HasChanges } from './proposed-changes';
 
-/** How each event type changes a state. A missing or unknown type does not compile. Inert events are left out. */
+/**
+ * How each event type changes a state. A missing or unknown type does not compile. Events that are declared as "inert"
+ * change no state, and are left out.
+ */
 export type FoldTable<State, E extends DomainEvent> = {
   readonly [Type in Exclude<E['type'], InertType<E>>]: Fold<State, RecordedEventOfType<E, Type>>;
 };
@@ -21,7 +24,10 @@ type Fold<State, Event> =
 /** For an event type that does not change the state. */
 export const unchanged = <State>(state: State): State => state;
 
-/** An event that may come first can also come again, as for a second funding. The commands that wait then stay. */
+/**
+ * Carries the commands that wait for a second person (`changes`) over to a newly created state. An event with `creates`
+ * can come again in the same stream, as when a second funding opens.
+ */
 const withWaitingChanges = <State>(created: State, { changes }: HasChanges): State =>
   changes ? { ...created, changes } : created;
 

@@ -78,7 +78,8 @@ function unsharedLoss(fund: FundingHistory, funding: Funding, { pool, asset }: P
   if (!funding.isRaised || pool.state.status === 'ABSENT') return money(0, fund.currency);
   // What the givers of other cancelled fundings bear.
   const borneAlready = lossesAlreadyCovered(fund, funding.fundingId);
-  // A loss is a surplus below zero. With `spent`, a cost counts only once it is paid or written off.
+  // A loss is a surplus below zero. With `spent`, a cost counts only once it is paid or written off. "Worn" grants paid
+  // for an asset that is now retired. That money is gone too, but is not among the asset's costs.
   const loss = calculateWornGrants(fund, funding, asset.state) - unsharedSurplus(pool.state, borneAlready, 'spent');
   const maximumLoss = isForUpkeep(fund, funding, asset.state) ? upkeepSince(funding, asset.state) : loss;
   return money(Math.max(0, Math.min(loss, maximumLoss)), fund.currency);

@@ -46,6 +46,7 @@ const input = objectSchema({ actionId: described(idSchema, whatIsFunded), target
 export type OpeningLookups = AssociationLookups & ActionsLookups;
 type Rule = Policy<Static<typeof input>, FundingState, OpeningLookups>;
 
+/** Nobody opens a fair's funding by hand until it has raised money once. The approval of its budget opens it. */
 const isToBeFunded: Rule = ({ actor }, state, known) => {
   const isOpenedByApproval = 'fair' in known.campaign.state && !isEverRaised(state);
   return actor === systemActor || (canBeFunded(known) && !isOpenedByApproval) ? undefined : refusal('NOTHING_TO_FUND');
@@ -94,6 +95,7 @@ export const OpenFunding = defineCommand<Static<typeof input>, FundingState, Ope
     if (!canBeFunded(known)) return accept();
     const { paymentDueDays } = getRules(known.association);
     const ids = { action: requireActionReference(known, actionId), fundingId: newFundingId(commandId) };
+    // `roundsAlike` selects the present rule for odd cents, which fundings of earlier releases lack.
     return accept({ type: 'FundingOpened', data: { ...ids, ...terms, paymentDueDays, roundsAlike: true } });
   },
 });

@@ -2,6 +2,8 @@
 //
 // Example: the target is 1,000, a grant gives 400, and two members pledge 600 and 300. The missing 600 are "called" in
 // proportion to the pledges, so the members pay 400 and 200.
+//
+// A funding has an `outcome` once it has closed, and `isRaised` if it ever reached its target.
 import { sumBy } from 'es-toolkit';
 import {
   addMoney,
@@ -89,7 +91,10 @@ export function calculateAmountsToCall(funding: Funding): ReadonlyMap<Enterprise
 export const openOrRaisedFundings = (state: FundingState): readonly Funding[] =>
   state.status === 'ABSENT' ? [] : [...state.fundings.values()].filter(({ isRaised, outcome }) => isRaised || !outcome);
 
-/** The `key` decides on odd cents. It names the member, so that a pledge that is entered again moves none. */
+/**
+ * The `key` decides who bears an odd cent. It names the member, so that entering a pledge again moves no cent. Fundings
+ * of earlier releases lack `roundsAlike`, and go by the pledge's id.
+ */
 const listCalledPledges = ({ fundingId, contributions, roundsAlike }: Funding) =>
   [...contributions].map(([member, { pledgeId, called }]) => ({
     key: roundsAlike ? `${fundingId}/${member}` : pledgeId,
@@ -142,7 +147,10 @@ export const partOfAction = ({ action, fundingId: part }: OfFunding) => ({ ...ac
 
 export const fundingIds = ({ action }: FundingHistory, { fundingId }: Funding) => ({ action, fundingId });
 
-/** The costs that the givers of cancelled fundings already cover, in minor units, leaving out one funding. */
+/**
+ * The costs that the givers of cancelled fundings already cover, in minor units, leaving out one funding. `wornGrants`
+ * paid for an asset that was retired. They are a part of `lost`, but were never among the costs.
+ */
 export function lossesAlreadyCovered(state: FundingState, exceptFundingId?: string): number {
   if (state.status === 'ABSENT') return 0;
   return sumBy([...state.fundings.values()], ({ lost, wornGrants, fundingId }) =>

@@ -65,7 +65,9 @@ export interface Funding {
   readonly staysOpenUntil?: Instant;
   /** The days from the close of the funding to the due date. */
   readonly paymentDueDays: number;
+  /** Set if a pledge's id has no effect on which member bears an odd cent. Earlier releases did not set it. */
   readonly roundsAlike?: true;
+  /** For a trade fair: the only amount that members can pledge. */
   readonly fixedPledge?: Money;
   readonly minimumMembers?: number;
   readonly contributions: Map<EnterpriseId, Contribution>;

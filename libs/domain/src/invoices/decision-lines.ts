@@ -35,6 +35,10 @@ export interface TaxedAction {
 /**
  * Stores an invoice's amounts by tax rate, in case mediators lower it later. A reduction can move between a bill and
  * its corrections, and must keep its tax. So a correction gets the amounts of its bill, unless it adds a rate.
+ *
+ * Example: a bill has 107 at 7 % and 119 at 19 %, and a correction adds 11.90 at 19 %. For the correction, `taxedItems`
+ * gets 107 and 119. `taxedIncreases` gets the 11.90, for a dispute that is only about this increase.
+ * @param isApartFromBill set for a refund of deposits on empties, or its correction. It keeps its own amounts.
  */
 export function noteTaxedItem(
   { taxedItems = Map(), taxedIncreases = Map() }: Pick<TaxedAction, 'taxedItems' | 'taxedIncreases'>,
@@ -58,6 +62,7 @@ export function noteTaxedItem(
 /**
  * Returns the amounts at each tax rate of the bill that a decision changes. The change is split in proportion to these
  * amounts. The list is empty if the bill states no tax. `undoes` is the id of the changed item on the member's account.
+ * @param lowersIncrease whether the dispute is only about an increase of the bill
  */
 export function billedAmounts(
   action: TaxedAction,
@@ -69,8 +74,8 @@ export function billedAmounts(
   const isChangedItem = (_amounts: GrossAmounts, itemId: string) => undoes.startsWith(itemId);
   const amountsOfIncrease = lowersIncrease && taxedIncreases?.find(isChangedItem);
   if (amountsOfIncrease) return amountsOfIncrease;
-  const hasRatesPerBill = allocations === undefined;
-  if (hasRatesPerBill) return taxedItems?.find(isChangedItem) ?? [];
+  const isNoBulkPurchase = allocations === undefined;
+  if (isNoBulkPurchase) return taxedItems?.find(isChangedItem) ?? [];
   const toChargeId = (id: string) => partId('charge', id, enterpriseId);
   const billingId = allocations.findKey((_billing, id) => undoes.startsWith(toChargeId(id)));
   // A prepayment goes by the member's largest bill, which has the goods.

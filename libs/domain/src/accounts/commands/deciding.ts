@@ -46,7 +46,11 @@ interface Confirming extends OnItem {
 const namesFormerParty: AccountRule<Confirming> = ({ data: { itemId, formerParty } }, state) =>
   isEqual(getEntry(state, itemId).movedFrom?.party, formerParty) ? undefined : noSuch('payment', 'formerParty');
 
-/** No amount is written off twice, since the spare approval would forgive a later increase. */
+/**
+ * Checks a write-off against the bill that it is `meantFor` or, with `coversDebt`, against all bills of that debt. It
+ * may exceed what is open only if nothing of them was written off (`lost`) before. Otherwise the same amount could be
+ * written off twice, and the unused write-off would forgive a later increase.
+ */
 function writeOffRefusal(state: AccountState, { meantFor, amount, coversDebt }: Entered): Refusal | undefined {
   const bill = findItem(state, meantFor);
   if (!bill) return undefined;
@@ -97,7 +101,10 @@ const hasNotApproved: AccountRule<OnItem> = ({ actor, now, data }, state, known)
   return actor === firstApprovedBy || isOfSameMember ? refusal('ALREADY_APPROVED') : undefined;
 };
 
-/** The first approver can still reject, but must not keep a stand-in from doing so. */
+/**
+ * `isSecond` asks only whether the actor could be the second person. The first approver can still reject, but does not
+ * count as that person. Otherwise a member's delegate could not stand in.
+ */
 const mayRejectAsSecond: AccountRule<OnItem> = (command, state, known) =>
   command.isSecond ? hasNotApproved(command, state, known) : undefined;
 

@@ -1,4 +1,7 @@
 // The system puts a disputed item on hold, and releases it when the dispute ends.
+// A debt is a first bill with the later bills that replace or raise it. Suppose that a bill of 100 is raised by an
+// "increase" of 20. A dispute about the first bill holds all 120. One about the increase holds only 20, and is marked
+// `isIncreaseOnly`. The exception is marked `coversDebt`: such a dispute names the increase, but holds all 120.
 import { omit } from 'es-toolkit';
 import { ifSet, optional, instantSchema, accept, type Money, type StreamState } from '@jointly/kernel';
 import type { AssociationLookups } from '../../authority';
@@ -39,7 +42,10 @@ export const DisputeItem = systemCommand({
     itemId: idSchema,
     disputeId: optional(idSchema),
     dueAt: optional(instantSchema),
-    /** If set, only so many minor units get the new due date. */
+    /**
+     * The minor units of a late debt that an earlier decision took off, and that a new decision makes the member owe
+     * again. If set, only they get the new `dueAt`, and the rest of the debt stays late.
+     */
     restored: optional(positiveIntegerSchema),
   },
   lookups: ({ association, data: { party, itemId, action } }) => ({
@@ -51,11 +57,13 @@ export const DisputeItem = systemCommand({
     const item = findItem(state, itemId);
     const isDisputed = disputeId !== undefined;
     const agreesWithDispute = isDisputed === (dispute.state.status === 'OPEN');
+    // `excused` is set if mediators decided that the item does not count against the member's reliability.
     const { excused } = dispute.state;
     const changesNothing = item?.disputed === disputeId && item?.excused === excused && dueAt === undefined;
     if (!item || !agreesWithDispute || changesNothing) return accept();
     const account = requireExisting(state);
     const isDecided = dispute.state.status === 'DECIDED' || undefined;
+    // A dispute counts from the start of its day, so a bill that is due on that day is disputed in time.
     const countsFrom = isDisputed ? startOfDueDay(now, requireExisting(association.state).timeZone) : undefined;
     // A new dispute does not inherit the scope of an earlier one.
     const coversDebt = statesWholeDebt(account.items, item, dispute.state.amount) || undefined;
@@ -68,6 +76,7 @@ export const DisputeItem = systemCommand({
     };
     const postings = new Postings(account, now);
     if (restored && dueAt) {
+      // `decidedBy` lists the events that have ended disputes about the item.
       const isRepeated = cause && item.decidedBy?.includes(cause.eventId);
       if (isRepeated) return accept();
       deferRestoredAmount(postings, { ...item, isIncreaseOnly }, restored, dueAt);

@@ -1,5 +1,9 @@
-// The items of a recorded action follow its day and invoice number, and the member's answer. Amounts change by
-// `PostObligation`. This command reads the record's present state, so that repeating it changes nothing.
+// Updates an account after a change of a "record", which is a joint action that was entered afterwards. The items get
+// the record's corrected day and invoice number, and the account notes whether the member has confirmed or objected.
+// Amounts change by `PostObligation`. This command reads the record's present state, so repeating it changes nothing.
+//
+// A member can have two kinds of item for a record: its share, and its "outlay". The outlay is a credit for what it
+// paid to the supplier for the group. `paidBy` lists these members.
 import { accept, ifSet, money, partId, type Instant, type StreamState } from '@jointly/kernel';
 import { recordedActionStream } from '../../framework/streams';
 import { isPartConfirmed, type AnsweredPart } from '../../joint-action/record-confirmation';
@@ -29,7 +33,7 @@ type Details = { readonly datedAt: Instant; readonly document?: string };
 const findPart = (version: Version | undefined, { id }: Party) =>
   version?.parts.find(({ enterpriseId }) => enterpriseId === id);
 
-/** What the party's items have to say. Undefined if the record no longer bills it. */
+/** Finds the right day and invoice number for the party's items. Undefined if the record no longer bills the party. */
 function findDetails(version: Version | undefined, party: Party, action: Action): Details | undefined {
   if (version?.settlement !== 'BILLED') return undefined;
   const { happenedAt: datedAt, supplierId, reference: document, paidBy = [] } = version;
@@ -58,7 +62,7 @@ function postAgain(postings: Postings, item: Item, details: Details): void {
 function restateItems(postings: Postings, action: Action, details: Details): void {
   const items = originalsForSameThing(postings.account.items, { action });
   const isOutdated = ({ datedAt, document }: Item) => datedAt !== details.datedAt || document !== details.document;
-  // What a dispute restores later on an older bill stays there.
+  // The latest item shows whether this was done already. An older bill keeps its day if a dispute restores it later.
   if (!items.slice(-1).some(isOutdated)) return;
   for (const item of items) if (item.left > 0 && isOutdated(item)) postAgain(postings, item, details);
 }
@@ -81,6 +85,7 @@ export const FollowRecord = systemCommand({
   lookups: ({ association, data }) => ({ record: recordedActionStream(association, data.action.id) }),
   decide: ({ now, data: { party, action } }, account, { record }: RecordLookups) => {
     if (account.status === 'ABSENT') return accept();
+    // Free credit is matched with open debts only after the last of these postings.
     const matchesOnce = true;
     const postings = new Postings(account, now, {}, matchesOnce);
     for (const shareOrOutlay of [action, { ...action, part: outlayPart }]) {

@@ -43,6 +43,7 @@ export const PostObligation = systemCommand({
 
     const { document, formerDocuments, purpose, leaves } = data;
     const namedItem = findItem(state, data.undoes);
+    // A decision states what it `leaves` owed: 70 if mediators lower a bill from 100 to 70.
     const lowersDebtByDecision = isPostedByDecision(data.itemId) && leaves && namedItem && namedItem.minor > 0;
     const amount = lowersDebtByDecision ? leaves : (obligation.amount ?? findCancelledAmount(state, obligation));
     if (!amount) return accept(...replacedReductionEvents(state, data));
@@ -93,6 +94,8 @@ function withDebtId({ items }: OpenAccount, obligation: Obligation, bill: NewIte
 function markChangeByDispute({ items }: OpenAccount, event: Postings['events'][number]): AccountEvent {
   if (!isChangeByDispute(event.data)) return event;
   const bill = items.get(event.data.undoes ?? '');
+  // `isIncreaseOnly` marks a dispute that is only about a later increase of a debt. The credit note then has the tax
+  // rates of that increase.
   const lowersIncrease = bill && !bill.undoes && billsOfIncrease(items, bill).some((item) => item.isIncreaseOnly);
   // A dispute is no part of the trade. So its reduction is not dated back when a corrected bill repeats it.
   const date = !isOfRecord(event.data) && ifSet({ datedAt: event.data.countsFrom });

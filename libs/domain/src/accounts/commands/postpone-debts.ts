@@ -28,6 +28,7 @@ function listInterruptedDebts(account: OpenAccount, { closedAt, reopenedAt }: In
   return openItems(account).flatMap((debt) => {
     const { itemId, action, open, lost } = debt;
     const dueAt = currentDueDate(account.items, debt);
+    // `sumShown` gives the amount that the account showed as open at that time.
     if (!dueAt || dueAt >= endOfWeek || sumShown([debt], closedAt) === 0) return [];
     const wasOverdue = endOfDueDay(dueAt, timeZone) < closedAt;
     return { itemId, ...ifSet({ action }), open, ...(lost > 0 && { lost }), dueAt: wasOverdue ? dueAt : endOfWeek };
@@ -43,6 +44,7 @@ export const PostponeDebts = defineCommand<Input, AccountState, AssociationLooku
   policies: [systemOnly],
   decide({ data }, account, { association }) {
     const { timeZone } = requireExisting(association.state);
+    // `endOfDueDay` counts midnight towards the day before. The added millisecond keeps it in its own day.
     const endOfDay = (at: Instant) => endOfDueDay(later(at, 1), timeZone);
     const closure = { from: endOfDay(data.closedAt), until: endOfDay(data.reopenedAt) };
     if (account.status === 'ABSENT' || account.closures?.some((noted) => isEqual(noted, closure))) return accept();

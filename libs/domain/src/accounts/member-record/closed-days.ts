@@ -9,8 +9,14 @@ import { findEndOfDay, type Amount } from './time-to-pay';
 export const listClosuresSince = ({ closures = [] }: OpenAccount, dueAt: Instant): Closure[] =>
   closures.filter(({ from }) => dueAt < from);
 
+/**
+ * Moves the deadline of a part of a bill by the closed days that passed before it was settled. If it was due on day 8,
+ * and the association was closed from day 10 to day 100, it counts as due on day 98. `lateAfter` is the end of its due
+ * day.
+ */
 export function withoutClosedDays(amount: Amount, closures: readonly Closure[], counting: Counting): Amount {
   if (closures.length === 0) return amount;
+  // An amount that was written off has no `settledAt`. `by` is then the write-off.
   const endedAt = amount.settledAt ?? amount.by?.postedAt;
   const lateAfter = allowForClosures(amount.lateAfter, closures, endedAt && findEndOfDay(endedAt, counting));
   return { ...amount, lateAfter, dueAt: later(amount.dueAt, millisecondsBetween(amount.lateAfter, lateAfter)) };

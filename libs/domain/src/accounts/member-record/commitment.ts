@@ -1,5 +1,9 @@
-// States a member's debt as one commitment, under the id of its first bill that stands. Its other bills are stated as
-// neutral, so that they count for nothing. Only debts that count for reliability have `observed`.
+// Turns a member's debt into facts for its reliability. A debt is a first bill with the bills that replace or raise it,
+// and counts as one commitment. Its first bill that was not fully reversed "leads" it. If a bill of 100 is raised by
+// 20, the first bill is stated with 120, and the increase as neutral, so that it counts for nothing.
+//
+// A debt has a "part" for each due date. Only debts that count for reliability have `observed`. `counting` has the
+// rules of one version of the formula of reliability.
 import { sumBy } from 'es-toolkit';
 import type { ObligationFact } from '@jointly/indicators';
 import { money, neutral, orThrow, shareOfValue, sumMinor, type EnterpriseId } from '@jointly/kernel';
@@ -55,6 +59,7 @@ export function factsAboutBill(
   if (!bill.observed) return [{ fact: 'otherDebt', unpaid: 0, ...debt }, ...disputeFacts];
 
   const { graceDays } = bill.observed;
+  // `unbilled` marks any payment that the member could get back.
   const unbilledField = (isUnbilled(account, bill) || isOwnUse(account, bill)) && { unbilled: true as const };
   const observedAmounts = observeDebt(
     parts.map((part) => excuseIncreases(account.items, bills, part)),
@@ -83,7 +88,10 @@ function unpaidFields(parts: readonly DebtPart[]) {
   return { unpaid: sumMinor(unpaidParts), ...(writtenOff > 0 && { writtenOff }), unpaidParts };
 }
 
-/** The facts of a dispute mark only the bill that it names. This moves the marks to the bill that leads the debt. */
+/**
+ * States whether the debt is excused (`aside`) or still `disputed`. The dispute's own facts mark only the bill that it
+ * names, which may not be the one that leads the debt.
+ */
 function describeDisputes(account: OpenAccount, bill: Item, isLeading: boolean, counting: Counting): ObligationFact[] {
   const disputedBills = counting.listDisputed(account.items, bill);
   if (disputedBills.length === 0) return [];

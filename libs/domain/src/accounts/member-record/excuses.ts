@@ -1,5 +1,7 @@
 // Mediators can excuse a late debt, or only an increase of it. A bill of 100 is raised by 20, and those 20 are excused.
 // If the member paid the 100 late too, that still counts against it.
+// A bill's `isIncreaseOnly` says that its dispute was only about the increase. A "part" of a debt is what is due on one
+// date. `counting` groups bills into debts, by the rules of one version of the formula of reliability.
 import { sumBy } from 'es-toolkit';
 import { currentDueDate, type Item, type Items, type OpenAccount } from '../state/account';
 import { isExcused } from '../state/disputed-bills';
@@ -17,7 +19,10 @@ export function isDebtExcused(account: OpenAccount, bill: Item, counting: Counti
   return !listParts(account, otherBills, counting).some((part) => isUnpaidOrLate(part, counting));
 }
 
-/** Treats the excused increases in a part like unsigned goods, which never count against the member. */
+/**
+ * Raises a part's `unsigned` to cover its excused increases. That field is the amount that never counts against the
+ * member, usually for goods that it did not sign for.
+ */
 export function excuseIncreases(items: Items, bills: readonly Item[], part: DebtPart): DebtPart {
   if (!bills.some(({ excused, isIncreaseOnly }) => excused && isIncreaseOnly)) return part;
   const excusedBills = bills.filter((bill) => isExcused(items, bill) && currentDueDate(items, bill) === part.dueAt);

@@ -3,6 +3,9 @@
 // A bill of 100 is due on 31 March. On 5 March, another member's payment of 40 is entered for it, so the account shows
 // only 60. That payment is moved on 10 May, which reopens the 40. The 60 are late after 31 March, and the 40 after 17 May.
 // If the member paid 60 in March, that payment counts for the amount that it saw.
+//
+// A bill's `shown` is the history of its open amount. An `Amount` is a piece of a bill that is open, or was settled
+// `by` one credit. It has `replaced` if that credit corrects a wrong entry, and is then called a correction.
 import { clamp, partition, sortBy, sumBy, uniq } from 'es-toolkit';
 import { later, latest, sumMinor, type Instant } from '@jointly/kernel';
 import type { Item, Items } from '../state/account';
@@ -35,12 +38,11 @@ export function withTimeToPay(amounts: Amount[], bills: readonly Item[], lateAft
   const weekBefore = latest(billedAt, findWeekBefore(lateAfter, counting));
   // A bill with less than a week to pay must be shown for all of its first day.
   const firstDayEndsAt = latest(weekBefore, endOfDay(billedAt));
-  // These are the last moments before each reopening on that first day.
-  const gaps = listReopenings(bills).flatMap(({ at }) =>
+  const momentsBeforeReopenings = listReopenings(bills).flatMap(({ at }) =>
     at > weekBefore && at <= firstDayEndsAt ? later(at, -1) : [],
   );
-  const laterChanges = changes.filter((at) => at > (gaps[0] ?? firstDayEndsAt));
-  const hidden = Math.max(...[...gaps, firstDayEndsAt, lateAfter].map(hiddenAt));
+  const laterChanges = changes.filter((at) => at > (momentsBeforeReopenings[0] ?? firstDayEndsAt));
+  const hidden = Math.max(...[...momentsBeforeReopenings, firstDayEndsAt, lateAfter].map(hiddenAt));
   if (hidden <= 0) return amounts;
   return postponeHidden(amounts, { hidden, hiddenAt, lateAfter, days: uniq(laterChanges.map(endOfDay)) }, counting);
 }

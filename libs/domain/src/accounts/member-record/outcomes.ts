@@ -1,5 +1,9 @@
 // Judges how each amount of a debt was paid. An outcome goes from "1" (in time) to "0" (not within the grace period).
 // With 30 days of grace, a payment that is 6 days late gets "0.8". `neutral` counts neither for nor against the member.
+//
+// A debt has a "part" for each due date. A part consists of amounts, each open or settled `by` one credit. `lateAfter`
+// is the end of an amount's time to pay, and `earnsUntil` the end of the due day before any correction moved it.
+// `counting.followsShown` is false only where an audit repeats a formula before version 6.
 import { sortBy } from 'es-toolkit';
 import type { Discharge } from '@jointly/indicators';
 import {
@@ -79,9 +83,10 @@ function observeAmount(amount: Amount, { graceDays }: DebtPart, { followsShown }
   if (!by || !at) return { outcome: '0', observedAt: by ? dueAt : endOfGrace, unpaid: true };
   if (by.payer ?? by.guaranteed)
     return { outcome: '0', observedAt: by.paidAt ? observedAt(dueAt, by.paidAt, graceDays) : dueAt };
-  // A credit of the kind `OBLIGATION` is a set-off. Older formulas let it use the grace period.
-  const hasGrace = !followsShown && !(by.countsFrom && isOfRecord(by));
-  if (by.kind === 'OBLIGATION' && at <= (hasGrace ? endOfGrace : latest(dueAt, lateAfter)))
+  // A credit of the kind `OBLIGATION` is a set-off. Older formulas let it use the grace period, unless it was a
+  // backdated credit from a recorded action.
+  const setOffHasGrace = !followsShown && !(by.countsFrom && isOfRecord(by));
+  if (by.kind === 'OBLIGATION' && at <= (setOffHasGrace ? endOfGrace : latest(dueAt, lateAfter)))
     return { outcome: neutral, observedAt: dueAt };
   if (at <= lateAfter) return { outcome: '1', observedAt: at, paidAt: at };
   return {

@@ -1,5 +1,7 @@
-// Gives a member time for an amount that mediators restore to a late debt. The amount moves to a new part of its bill,
-// so that the rest of the bill keeps its due date.
+// Gives a member time to pay an amount that mediators restore to a late debt.
+//
+// Example: mediators lowered a bill from 100 to 70, and the 70 are overdue. A second decision restores the 30. They are
+// taken off the bill again, and posted as a new part of it with a new due date. The 70 stay overdue.
 import { sortBy } from 'es-toolkit';
 import { ifSet, negateMoney, type Instant } from '@jointly/kernel';
 import { partsOfBill } from '../state/continued-bills';
@@ -9,6 +11,7 @@ import { billPartId, deferralId, wholeBillId } from '../state/item-ids';
 import { itemsOfDecisions, type Item } from '../state/items';
 import { buildReversal, type Postings } from './postings';
 
+/** Takes `minor` units from the disputed bills that a decision had lowered, beginning with the largest open amount. */
 export function deferRestoredAmount(postings: Postings, disputedBill: Item, minor: number, dueAt: Instant): void {
   const { items } = postings.account;
   const wasLowered = ({ itemId }: Item) => itemsOfDecisions(items).some(({ undoes }) => undoes === itemId);
@@ -26,6 +29,7 @@ function moveToNewPart(postings: Postings, bill: Item, minor: number, dueAt: Ins
   const billId = wholeBillId(bill.itemId);
   const itemId = billPartId(billId, partsOfBill(account.items, billId).length + 1);
   const lowering = buildReversal(account, deferralId(itemId), bill.itemId, minor);
+  // `isFollowed` keeps free credit from settling other bills before the new part is posted.
   postings.post(lowering, [], { isFollowed: true });
   postings.post({
     itemId,
@@ -34,6 +38,7 @@ function moveToNewPart(postings: Postings, bill: Item, minor: number, dueAt: Ins
     dueAt,
     debtId: findDebtId(account.items, bill),
     ...ifSet({ action, against, guaranteed, document, formerDocuments }),
+    // With `observed`, the new part counts for the member's reliability, as its bill does.
     ...(observed && { observed: { graceDays: observed.graceDays, reference: observed.reference } }),
   });
 }

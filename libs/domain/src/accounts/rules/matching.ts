@@ -24,13 +24,16 @@ export function undoMatches(draft: Draft, reversedId: string): void {
   const originalId = findOriginalItemId(draft.account.items, reversedId);
   // The original's open amount is below zero as long as it is matched for more than is left of it.
   const excess = (): number => -draft.item(originalId).open;
+  // Matches are undone in this order until no excess is left: write-offs, ordinary matches, `ownShares` and `lasting`.
+  // The last two occur only in recorded actions. `ownShares` settle a member's share with what it paid to the supplier
+  // for the group. `lasting` matches should survive a correction, such as those with money that was paid out.
   const latestFirst = draft.getMatches(originalId).toReversed();
   const writeOffs = latestFirst.filter((match) => findWriteOff(draft, match));
   const [lasting, otherMatches] = partition(latestFirst, (match) => outlastsCorrection(draft.account, match));
-  const [ownShares, setOffs] = partition(otherMatches, ({ debit }) =>
+  const [ownShares, ordinaryMatches] = partition(otherMatches, ({ debit }) =>
     isShareOfOutlay(draft.item(debit), draft.item(originalId)),
   );
-  for (const match of [...writeOffs, ...setOffs, ...ownShares, ...lasting]) draft.reduce(match, excess());
+  for (const match of [...writeOffs, ...ordinaryMatches, ...ownShares, ...lasting]) draft.reduce(match, excess());
 }
 
 /** Matches a new item with one that it names. A payment also replaces a write-off of that item. */

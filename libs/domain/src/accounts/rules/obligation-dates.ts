@@ -21,8 +21,9 @@ export function dateObligation(
 }
 
 /**
- * The cancellation of a mistake gets the date of that mistake. The correction of a written-off bill changes the loss,
- * and so can't count before the write-off.
+ * The cancellation of a mistake (`isVoid`) gets the date of the item that it `undoes`. An obligation that `corrects` a
+ * written-off bill changes the loss, and so can't count before the write-off. A joint action that was entered
+ * afterwards (`isOfRecord`) keeps its own day even then.
  */
 function findAccountingDate(obligation: Obligation, account: OpenAccount): Instant | undefined {
   const { action, datedAt, undoes, isVoid, corrects } = obligation;

@@ -1,5 +1,12 @@
 // The loss on a debt is the smaller of what was approved to be written off, and what is unpaid. A write-off keeps its
 // approved amount in `left`, and counts in the books only as far as it is matched.
+//
+// Example: an unpaid bill of 100 is written off. A credit note of 30 lowers the loss to 70, and leaves 30 of the
+// write-off unused (`open`). If that note is voided, these 30 cover the bill again.
+//
+// A match says for how much two items settle each other. An item's `changed` lists what its posting did to earlier
+// matches. A `Draft` is a working copy of the account: `draft.by` is the item that is being posted, and `draft.changes`
+// are its changes so far.
 import { uniq } from 'es-toolkit';
 import { sumMinor } from '@jointly/kernel';
 import { findOriginalItemId, type Item, type Match } from '../state/account';
@@ -37,7 +44,11 @@ function sumRecovered(draft: Draft, { itemId }: Item, bills: readonly Item[]): n
   return -sumMinor(changes.filter(({ debit, credit, minor }) => minor < 0 && [debit, credit].includes(itemId)));
 }
 
-/** Release 0.6 could match a write-off with another bill than the increase that it names. It then covers the debt. */
+/**
+ * Lists the bills that a write-off covers. If it is `meantFor` a later increase of a debt, it covers only that
+ * increase, unless it has `coversDebt`. Release 0.6 could match it with another bill of the debt, and it then covers
+ * them all.
+ */
 function listCoveredBills(draft: Draft, { meantFor, coversDebt }: Item, matchedBill: Item): Item[] {
   const { items } = draft.account;
   const bills = billsNamedBy(items, draft.item(meantFor ?? matchedBill.itemId), coversDebt);

@@ -1,4 +1,6 @@
-// How each event changes an account.
+// How each event changes an account. items.ts describes the fields of an item.
+// A bill that raises an earlier debt is an "increase". A dispute or write-off that names one applies either to that
+// increase alone (`isIncreaseOnly`) or to the whole debt (`coversDebt`).
 import { isEqual, unionWith } from 'es-toolkit';
 import { Map, OrderedMap, Set } from 'immutable';
 import { ifSet, orThrow, type RecordedEvent } from '@jointly/kernel';
@@ -75,11 +77,12 @@ function withDispute(
   const { itemId, disputeId, excused, isDecided } = data;
   const item = getOrThrow(before.items, itemId);
   // Up to release 0.5, a dispute had no `countsFrom`, and held only the bill that it named.
-  const isEarlyHold = disputeId !== undefined && !data.countsFrom;
-  const isIncreaseOnly = isEarlyHold && namesIncrease(before.items, item) ? true : data.isIncreaseOnly;
+  const isFromOldRelease = disputeId !== undefined && !data.countsFrom;
+  const isIncreaseOnly = isFromOldRelease && namesIncrease(before.items, item) ? true : data.isIncreaseOnly;
   const { decidedBy: earlierEndings = [] } = item;
   const decidedBy = disputeId === undefined ? [...earlierEndings, metadata.causationId] : earlierEndings;
   const disputedAt = disputeId === undefined ? undefined : (data.countsFrom ?? occurredAt);
+  // A hold is the period of one dispute. This ends the running one, while earlier ones keep their `until`.
   const endedHolds = (item.holds ?? []).map((hold) => ({ until: occurredAt, ...hold }));
   const holds = disputeId === undefined ? endedHolds : [...endedHolds, { from: occurredAt }];
   let account = withChangedItem(before, itemId, { disputed: disputeId, disputedAt, holds, excused, decidedBy });
@@ -91,7 +94,10 @@ function withDispute(
   return withEffects(account, data);
 }
 
-/** A confirmation that ends because the row was raised still holds for the earlier bills. */
+/**
+ * Notes whether the member confirms its part in a recorded action, or objects to it. A confirmation also ends when
+ * officers raise that part. The bills so far then stay confirmed.
+ */
 function withAnswer(before: OpenAccount, { data }: RecordedAccountEvent<'RecordAnswerNoted'>): OpenAccount {
   const { action, isConfirmed, isObjected = false } = data;
   const toggle = (isListed: boolean, ids = Set<string>()) => (isListed ? ids.add(action.id) : ids.delete(action.id));

@@ -35,6 +35,7 @@ export const listOtherLeftovers = (state: AccountState, action: Action): Item[] 
 export const sumOtherLeftovers = (state: AccountState, action: Action): number =>
   sumBy(listOtherLeftovers(state, action), signedAmountLeft);
 
+/** The id of the part of a correction that goes to the reserve, because its leftovers were sold. */
 export const soldPartId = (itemId: string): string => `${itemId}_sold`;
 
 /**
@@ -48,6 +49,7 @@ export function splitOffSoldPart(account: OpenAccount, transfer: NewItem): NewIt
   const earlierParts = itemsOfReserve(account.items).filter(
     (item) => item.itemId.endsWith('_sold') && isOfAction(item, action),
   );
+  // In the example, this is min(10 - 30, 0) = -20. A negative transfer to the reserve adds to it.
   const sold = Math.min(sumTransfers(account, isForLeftovers) + amount.minor, -sumBy(earlierParts, signedAmountLeft));
   return [
     { ...transfer, amount: money(amount.minor - sold, amount.currency) },

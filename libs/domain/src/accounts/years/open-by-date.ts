@@ -13,7 +13,9 @@ export interface DatedItem {
   readonly openMinor: number;
   /** Its own accounting date, even if that is in a closed year. */
   readonly ownDate: Instant;
+  /** The latest date on which its open amount rose. */
   readonly openedAt: Instant;
+  /** For an item of a record: the date from which each of its matches counts. */
   readonly matchDates?: Readonly<Record<string, Instant>>;
 }
 
@@ -30,6 +32,7 @@ export type MatchingEvent = RecordedAccountEvent<
 >;
 type Match = MatchingEvent['data']['matches'][number];
 
+/** A "record" is a joint action that was entered after it had happened. */
 const isOfRecord = (actionId?: string | null): boolean => actionId?.startsWith('recorded_') === true;
 
 /** A record is corrected on its own day, as if it had been right from the start. So nothing becomes open later by it. */

@@ -24,6 +24,8 @@ export function listOutsideParties(input: Fields, state: unknown): string[] {
   const namedPart = findPart(invoices, invoiceId) ?? findPart(costs, costId) ?? findPart(runs, runId)?.['bill'];
   const offer = findPart(offers, offerId ?? award?.['offerId']) ?? tender;
   // A command about one invoice or cost concerns only its supplier. Any other concerns the parties of the whole action.
+  // `recorded` is the purchase of an asset, which has nothing to do with its bookings. `proposed` is a contract or
+  // terms that wait for approval, and `current` is the approved version of a recorded action.
   const deals = namedPart ? [namedPart] : [state, offer, !bookingId && recorded, proposed, contract, current];
   const ids = (compact([said, party, formerParty, ...deals]) as Fields[]).flatMap(
     ({ supplierId, supplierIds, buyerId, id }) => supplierId ?? supplierIds ?? buyerId ?? id,

@@ -29,9 +29,10 @@ function pairRows(rows: readonly RecordRow[], earlierRows: readonly RecordRow[])
 }
 
 /**
- * An import can name members who paid for the others and were repaid. A program that corrects the total may not know of
- * them, so their amounts follow it: 60 and 40 become 120 and 80 if the total doubles. Payers that no longer fit are
- * dropped, and cause no refusal.
+ * An import can name members who paid for the others (`paidBy`) and were repaid. A program that corrects the total may
+ * not know of them, so their amounts follow it: 60 and 40 become 120 and 80 if the total doubles. Payers that no longer
+ * fit are dropped, and cause no refusal.
+ * @param keepsPayers whether the correction leaves `paidBy` out, so that the earlier payers apply
  */
 function keepRepaid(data: RecordStatement, earlier: RecordStatement, keepsPayers?: boolean) {
   const currency = readRecordCurrency(earlier);
@@ -54,6 +55,7 @@ export const ofRecords = [
       'isDebtOnly',
       'rows.*.taxRate',
     ],
+    // `keptFields` are those that the sender left out. `said` is the input of the version that waits.
     findEarlier(state, { data, keptFields }) {
       const record = ifExisting(state);
       const waiting = Object.values(record?.changes ?? {}).find(({ command }) => command === RecordJointAction.type);

@@ -16,12 +16,16 @@ export const campaignResults: ResultTable<CampaignState, CampaignEvent> = {
     const { campaignId: id, spent, enterpriseIds, parts, tradedAt } = data;
     const action = { kind, id };
     const { alone, compared, tax } = comparedSpending(campaign);
+    // `parts` has the members' savings. It is empty if nothing can be compared.
     const baselines = parts.length > 0 ? [{ ...standalone, minor: alone }] : [];
     const isCancelled = data.reason !== undefined;
     const users = isCancelled ? [] : enterpriseIds;
+    // All that a cancelled campaign spent is lost. Otherwise only what exceeds its recorded costs is, such as an
+    // advance that was written off.
     const lost = isCancelled ? spent.minor : Math.max(0, spent.minor - totalSpent(campaign));
     const amounts = { spent: spent.minor, compared, lost, ...(tax > 0 && !isCancelled && { tax }) };
     const pooled: ResultFact = { fact: 'pooled', action, ...amounts, baselines, users };
+    // A campaign can be ended again to correct it. Its last day (`tradedAt`) is then stated only if it has changed.
     const { ended } = requireExisting(before);
     const keepsDay = ended && ended.tradedAt === tradedAt;
     return keepsDay ? [pooled] : [{ fact: 'happened', action, at: tradedAt ?? occurredAt }, pooled];

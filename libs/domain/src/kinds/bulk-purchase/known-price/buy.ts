@@ -1,4 +1,9 @@
-// Opens or corrects a purchase at a known price. Its approval is that of an award, in ../commands/awarding/award.ts.
+// Opens or corrects a purchase at a known price. The coordinator enters goods, supplier and prices in one "statement".
+// That proposes an award, the choice of the supplier, which is approved in ../commands/awarding/award.ts.
+//
+// The command has three layers. `stating` records the statement. `correctedByTwo` makes it wait for a second person if
+// it corrects an approved price, and adds the commands that approve and reject it (`steps`). `approvingAward` extends
+// the approving step.
 import {
   accept,
   defineCommand,
@@ -78,7 +83,7 @@ const stating = defineCommand<Statement, BulkPurchaseState, Lookups, BulkPurchas
 const mayApproveCorrection: StatementPolicy = (command, state, known) => {
   const roleRefusal = firstRefusal(mayApproveAwards, command, state, known);
   if (state.status === 'ABSENT') return roleRefusal;
-  // The role comes last, since it is waived for a stand-in.
+  // The role comes last, since it is waived for a member's delegate who stands in for a missing officer.
   return (
     hasNoConflict(state, command, known) ??
     ownSupplyRefusal(command.data.supplierMemberId, command, known) ??

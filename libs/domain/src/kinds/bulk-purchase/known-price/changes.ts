@@ -1,4 +1,6 @@
 // What the approver of a known price sees: the goods, both prices, the quantities and the deadline.
+// The second price is the "price alone", which a member would pay by itself. The purchase stores it as a baseline. Its
+// basis is STANDALONE if a recent, separate paper proves it.
 import { pick } from 'es-toolkit';
 import { ifSet, type Instant, type JsonObject } from '@jointly/kernel';
 import { priceSmallestOrder, toStatedOffer, type Figures, type Statement } from './statement';
@@ -8,7 +10,10 @@ import { calculateOfferValue } from '../rules/pool';
 import type { Purchase } from '../state/purchase';
 import { judgeBasis } from './rules';
 
-/** Fields that are set to undefined are shown in another form, or beside the changes. */
+/**
+ * The result is laid over the proposal's own fields, so undefined hides a field. For example, a single price tier is
+ * shown as `unitPrice`, and `tiers` is hidden.
+ */
 function describeFigures(figures: Figures, purchase: Purchase, isSavingProven: boolean): Values {
   const { item, tiers, charges = [], priceAlone, minimumMembers = 1, maximumQuantity } = figures;
   const hasOnePrice = tiers.length === 1 && Number(tiers[0]?.from) === 0;
@@ -33,11 +38,11 @@ function describeFigures(figures: Figures, purchase: Purchase, isSavingProven: b
     ...terms,
     minimumMembers: minimumMembers > 1 ? minimumMembers : undefined,
     largestValue: toMoney(value, purchase),
-    ...Object.fromEntries(replacedFields.map((field) => [field, undefined])),
+    ...Object.fromEntries(hiddenFields.map((field) => [field, undefined])),
   };
 }
 
-const replacedFields = ['priceAlone', 'estimatedValue', 'comparisonEvidence', 'clusterId', 'suggestionId', 'reason'];
+const hiddenFields = ['priceAlone', 'estimatedValue', 'comparisonEvidence', 'clusterId', 'suggestionId', 'reason'];
 
 /** Describes the price whose award is proposed or approved. Undefined in any other purchase. */
 export function describeKnownPrice(purchase: Purchase): Values | undefined {
@@ -51,6 +56,7 @@ export function describeKnownPrice(purchase: Purchase): Values | undefined {
   return describeFigures(figures, purchase, baseline?.basis === 'STANDALONE');
 }
 
+/** The approver of a correction sees the new values (`effects`) beside the present ones (`before`). */
 export const changesOfCorrectedPrice = {
   effects(input: JsonObject, purchase: Purchase, now: Instant): Values {
     const statement = input as Statement;

@@ -1,4 +1,6 @@
-// Checks a statement by the rules that the long way applies to terms, baselines, offers and awards.
+// Checks a "statement": the one input with which a coordinator opens or corrects a purchase at a known price. It has to
+// meet the same rules as terms, baselines, offers and awards that are entered one by one. Its `priceAlone` is what a
+// member would pay by itself. Each rule returns a refusal, or undefined if it is met.
 import { isEqual } from 'es-toolkit';
 import { Decimal, inputRefusal, type Command, type Policy } from '@jointly/kernel';
 import { getRules, type AssociationLookups } from '../../../authority';
@@ -37,13 +39,19 @@ const describeGoods = ({ item, packSize, prepayment }: Pick<Statement, 'item' | 
   prepayment?.waivedForGoodRecord === true,
 ];
 
-/** Orders stay through a correction. A member's maximum protects it against another price, but not against these. */
+/**
+ * Goods, packages and prepayment are fixed once members are invited. Their orders stay through a correction, and a
+ * member's maximum price protects it only against a higher price.
+ */
 const keepsGoods: StatementRule = ({ invitations, item, terms }, { data }) =>
   invitations.isEmpty() || isEqual(describeGoods({ ...terms, item }), describeGoods(data))
     ? undefined
     : refusal('GOODS_ARE_FIXED');
 
-/** A maximum price does not limit the tax that a registered association adds. So no rate may rise after an order. */
+/**
+ * An association that is registered for tax adds it on top of a member's maximum price. So no rate may rise once a
+ * member has ordered.
+ */
 const raisesNoAddedTax: StatementRule = (purchase, { data }, { association }) => {
   const salesTax = findOutputTax(purchase, getRules(association));
   if (salesTax === undefined || purchase.commitments.isEmpty()) return undefined;

@@ -1,4 +1,6 @@
-// Turns a statement into the events that the long way records one by one: terms, baseline, offer and proposed award.
+// A coordinator opens or corrects a purchase at a known price with one input, the "statement". This file turns it into
+// the events that other purchases record step by step: terms, baseline, offer and proposed award. The baseline is the
+// "price alone", which a member would pay by itself. It is DECLARED at first, and VERIFIED once it is approved.
 import { isEqual, pick } from 'es-toolkit';
 import { ifSet, type Command } from '@jointly/kernel';
 import { salesTaxField } from '../rules/tax';
@@ -60,13 +62,16 @@ function correctedTermsEvents(
   return events;
 }
 
-/** Auditors get a finding if an approved price alone is changed, as on the long way. */
+/** Whether an approved price alone is changed. The new one is then marked `isAfterOffer`, which auditors are shown. */
 const changesPriceAlone = ({ baselines }: Purchase, { priceAlone }: Statement): boolean =>
   baselines.some(
     ({ status, schedule }) => status === 'VERIFIED' && schedule[0]?.unitPrice.amount !== priceAlone?.amount,
   );
 
-/** A baseline needs a paper. An estimate without one of its own cites the offer. */
+/**
+ * Rejects baselines that still wait, and declares the new one. `isWithOffer` has it approved together with the award. A
+ * baseline needs evidence, so an estimate without a paper of its own cites the offer.
+ */
 function baselineEvents({ id, data, now, actor }: Stating, purchase: Purchase): BulkPurchaseEvent[] {
   const { purchaseId, baselines } = purchase;
   const rejections = [...baselines.filter(({ status }) => status === 'DECLARED').keys()].map((baselineId) => ({

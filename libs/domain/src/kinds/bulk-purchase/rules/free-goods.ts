@@ -22,6 +22,7 @@ const hasFreeGoods = ({ freeQuantity }: Pick<Delivery, 'freeQuantity'>): boolean
 const fillsOrdersFirst = ({ deliveries }: Purchase): boolean =>
   deliveries.filter(hasFreeGoods).every(({ fillsOrders }) => fillsOrders === true);
 
+/** Marks a new delivery whose free goods first make up for what is missing of members' orders. */
 export const fillsOrdersField = (purchase: Purchase, delivery: Pick<Delivery, 'freeQuantity'>) =>
   hasFreeGoods(delivery) && fillsOrdersFirst(purchase) && { fillsOrders: true as const };
 
@@ -34,7 +35,10 @@ export function shareFreeGoods(purchase: Purchase, paidParts: ReadonlyMap<Enterp
   );
 }
 
-/** Whether members were billed with other free goods than there are now. */
+/**
+ * Whether members were billed with other free goods than there are now. An invoice's `sharedBy` has the members'
+ * quantities at the time when it was billed to them.
+ */
 export const changesFreeGoods = (purchase: Purchase): boolean =>
   purchase.invoices.some(({ voided, sharedBy }) => {
     if (voided || !sharedBy) return false;

@@ -45,6 +45,8 @@ export function billMember(purchase: Purchase, member: MemberAllocation, salesTa
     return { lines: sumLines(bill.lines), taxes: [], tax: money(0, amount.currency) };
   }
   const earlier = memberCostOf(purchase, enterpriseId);
+  // `resold` has the earlier costs by kind and rate. It is absent before the first bill, and if the terms state no
+  // rate. In that case everything has the association's own rate.
   const earlierCosts = earlier.resold ?? [{ kind: 'GOODS', minor: earlier.cost.minor, taxRate: salesTax }];
   const costs = [...earlierCosts, ...listResoldParts(purchase, lines, salesTax)];
   const before = withRelief(purchase, earlierCosts, earlier.charged.minor);

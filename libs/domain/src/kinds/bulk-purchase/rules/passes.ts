@@ -34,6 +34,8 @@ const feeLine = { lineId: 'fee', kind: 'FEE' } as const;
  */
 export function planPasses(purchase: Purchase, invoiceId: string): Pass[] {
   const invoice = getOrThrow(purchase.invoices, invoiceId);
+  // `sharedBy` has the quantities by which the invoice is shared. If they change, they move to `sharedBefore`, and
+  // `sharedBy` is absent until the invoice is shared again.
   const { voided, sharedBy, sharedBefore } = invoice;
   const presentQuantities: Accepted = purchase;
   const share = (quantities: Accepted): Pass => makePass(purchase, invoiceId, quantities, 1);
@@ -89,12 +91,13 @@ function shareLine(purchase: Purchase, invoiceId: string, holders: Map<string, D
   const { lineId, kind, lineAmount, tax } = line;
   const takers = holders.delete(associationBook);
   if (takers.isEmpty()) return [];
+  // A credit note for `returned` goods is shared by the quantities that went back.
   const method = getOrThrow(invoices, invoiceId).returned ? 'PROPORTIONAL' : terms.allocation[kind];
   // The association holds what was accepted beyond the commitments, and bears only costs that go by quantity.
   const weights = method === 'EQUAL' ? takers.map(() => new Decimal(1)) : holders;
   const weightList = [...weights].map(([id, weight]) => ({ id, weight }));
   // The purchase and the line determine who gets the odd cents, so an invoice that is entered again moves none.
-  // Purchases of earlier releases go by the invoice's id, which their reversals must repeat.
+  // Purchases of earlier releases lack `roundsAlike`. They go by the invoice's id, which their reversals must repeat.
   const tieBreaker = { action, line: `${roundsAlike ? kind : invoiceId}/${lineId}` };
   const nets = allocate(money(lineAmount.minor - tax, currency), weightList, tieBreaker);
   const taxes = tax === 0 ? undefined : allocate(money(tax, currency), weightList, tieBreaker);

@@ -10,7 +10,9 @@ import { sharedCost } from './tax';
 /** What the association paid for accepted goods that no member took, in minor units. */
 export function calculateSurplusCost(purchase: Purchase): number {
   return sumBy([...purchase.invoices.values()], (invoice) => {
+    // Only invoices that are billed to members count. `sharedBy` has the quantities by which they were divided.
     if (invoice.allocationId === undefined || !invoice.sharedBy?.accepted) return 0;
+    // The weights are the quantities that each member and the association pay for.
     const weights = weighHolders(purchase, invoice, invoice.sharedBy);
     const surplus = weights.get(associationBook, 0);
     const quantity = Decimal.sum(0, ...weights.values());
@@ -27,6 +29,7 @@ export function calculateSurplusCost(purchase: Purchase): number {
 export function leftoversField(purchase: Purchase) {
   const { borne, fromReserve, leftovers = 0, currency } = purchase;
   const writtenOff = borne > fromReserve ? Math.min(calculateSurplusCost(purchase), borne - fromReserve) : 0;
+  // The purchase's `leftovers` is what earlier billings have written off.
   const change = Math.max(0, writtenOff) - leftovers;
   return change !== 0 && { leftovers: money(change, currency) };
 }

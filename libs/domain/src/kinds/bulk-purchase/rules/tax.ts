@@ -1,4 +1,6 @@
-// Sales tax on invoices and on members' charges.
+// Sales tax on suppliers' invoices and on members' charges. An association that is "registered" for tax reclaims the
+// supplier's tax, and adds tax to members' bills. `salesTax` is its own rate. `terms.taxRate` is the rate on the goods,
+// which a purchase may leave out.
 import { addMoney, money, sumMoney, type Currency, type Money, type NewFact, ifSet } from '@jointly/kernel';
 import { getRules, type AssociationLookups } from '../../../authority';
 import type { Terms, InvoiceLine } from '../events/schemas';
@@ -53,8 +55,9 @@ export const withoutTax = (facts: readonly NewFact[], tax = 0): NewFact[] =>
   });
 
 /**
- * Finds the rate of a registered association. Terms with a rate of tax fix it. Otherwise the first bill does, and the
- * present rule applies again after all invoices were voided.
+ * Finds the association's own rate for this purchase. Undefined if it is not registered. If the terms have a `taxRate`,
+ * the own rate was stored with them. Otherwise it is that of the first billing ("allocation") whose invoice still
+ * stands or is being corrected. Without such a billing, the association's present rule applies.
  */
 export function findOutputTax(purchase: Purchase, rules: { readonly salesTax?: string }): string | undefined {
   const { invoices, allocations, terms, salesTax } = purchase;
@@ -75,6 +78,9 @@ export function salesTaxField(terms: Terms, { association }: AssociationLookups,
   return ifSet({ salesTax: isFixed ? before.salesTax : outputTax({ terms }, getRules(association)) });
 }
 
-/** Members' maximum prices don't limit the tax that a registered association adds, so the terms have to. */
+/**
+ * Whether a line has a higher rate than the terms state. Members' maximum prices don't limit the tax that a registered
+ * association adds, so only this check protects them.
+ */
 export const exceedsAgreedRate = ({ terms }: Purchase, lines: readonly InvoiceLine[]): boolean =>
   lines.some(({ kind, amount, taxRate }) => amount.minor > 0 && Number(taxRate) > Number(findAgreedRate(terms, kind)));
