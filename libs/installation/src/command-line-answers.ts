@@ -1,4 +1,5 @@
-// What a server answers to `jointly setup`, `sign-in` and `token`. These requests are no part of the API.
+// What a server answers to `jointly setup`, `sign-in`, `token` and `association erase`. These requests are no part of
+// the API.
 
 /** The paths of these requests begin with this. No association can have this path, as its id has no hyphen. */
 export const commandLinePath = '/command-line';
@@ -22,8 +23,11 @@ export interface SignInLink {
 /** The answer to each request, by the last part of its path. */
 export interface CommandLineAnswers {
   readonly 'setup-link': { readonly path: string };
+  /** Withdraws a setup link. The answer is empty. */
   readonly withdraw: object;
+  /** Whether the `sub` of a token belongs to a person. */
   readonly subject: { readonly isLinked: boolean };
+  /** The association's name, and how many of its uploaded papers and sealed bids are still stored. */
   readonly erase: { readonly name: string; readonly papers: number; readonly bids: number };
   readonly officers: readonly ListedOfficer[];
   readonly 'sign-in-links': readonly SignInLink[];

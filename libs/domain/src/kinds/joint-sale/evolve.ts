@@ -1,6 +1,7 @@
 // Makes the state of a joint sale from its events. The state also tracks each item that the sale posts to an account,
 // with its purpose: a lot's id for the buyer's bill, or `ofBuyer`, `ofMembers` or `ofSuppliers`. The sale's phase
-// follows from which of these items are still open.
+// follows from which of these items are still open. A sale with `knownBuyer` was opened with its buyer's offer. "Gate
+// prices" are what traders pay a member that sells alone. `withoutSharedProceeds` marks the members' parts as outdated.
 import { Map, Set } from 'immutable';
 import { ifSet, type Instant, type PersonId, type RecordedEvent } from '@jointly/kernel';
 import { withDelegate } from '../../authority/delegates';
@@ -151,6 +152,7 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
   },
   SaleProceedsShared: (sale, { data, metadata: { actor: by } }) => {
     const { shareId, fromBuyer, fromReserve, lost, tradedAt, isFinal = false } = data;
+    // `borne` sums the advances that members keep above their due. `lost` is the part that the association bears.
     const totals = {
       borne: sale.borne + fromBuyer.minor + fromReserve.minor + lost.minor,
       lost: sale.lost + lost.minor,

@@ -1,5 +1,6 @@
 // The buyer's invoice for a lot, in a sale whose terms have a rate of tax. An issued invoice never changes, so each
-// correction gets a credit note or a further invoice for the difference.
+// correction gets a credit note or a further invoice for the difference. A lot is the members' deliveries that go to
+// the buyer together.
 import { sumBy } from 'es-toolkit';
 import { addMoney, Decimal, ifSet, money, sumMinor, type Instant, type Money } from '@jointly/kernel';
 import { correctingTaxes, reverseBilledLine, sumLines } from '../../billing/correction';
@@ -35,6 +36,7 @@ export function invoiceLot(
   const taxes = correctingTaxes(before, after).toReversed();
   const dates = { deliveredAt: findDeliveryTime(sale, lot) ?? sale.openedAt, dueAt };
   const total = invoiceTotal(lines, taxes, sale.currency);
+  // A buyer's invoice has the same form as a member's. `lastOf: 1` says that it is the only one of its billing.
   return { memberInvoice: { billingId: chargeId, ...ifSet({ corrects }), ...dates, lines, taxes, total, lastOf: 1 } };
 }
 

@@ -1,4 +1,5 @@
-// The phase of a sale follows from what was delivered, judged and paid.
+// The phase of a sale follows from what was delivered, judged and paid. Members' deliveries go to the buyer in lots.
+// The buyer "judges" a lot by saying how much of it is accepted.
 import type { Static } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import { enumSchema } from '@jointly/kernel';
@@ -50,6 +51,7 @@ export function salePhase(sale: Sale): JointSalePhase {
   if (!isJudged(sale)) return awaitsFirstDelivery ? 'CONTRACTED' : 'COLLECTING';
   if (!isComplete(sale)) return 'DELIVERED';
   const areMembersPaid = sale.shared?.isFinal === true && !isOpen(sale, ofMembers);
+  // With `gateCorrection`, the traders' prices were corrected, and the proceeds have to be shared again.
   if (!areMembersPaid || sale.gateCorrection) return 'PAID';
   const isEverythingPaid = sale.open.every((openItemCount) => openItemCount === 0);
   return isEverythingPaid ? 'CLOSED' : 'PAID_OUT';

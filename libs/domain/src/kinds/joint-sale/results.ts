@@ -1,5 +1,8 @@
 // Translates a sale into the facts behind members' results: who delivered (`tookPart`), when (`happened`), and what
-// each member's proceeds are compared with (`compared`).
+// each member's proceeds are compared with (`compared`). Two more facts are stated:
+// - `proceeds` is what members have earned while the buyer has paid only a part.
+// - `charged` is the association's commission, which is a cost without a supplier. It is no gain until members bear it.
+//   A commission of 50 is stated as 50. Sharing the proceeds adds -50 under the id 'shared', so nothing is left.
 import { latest, type EnterpriseId, type Instant, type RecordedEvent, type ResultFact } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import type { ResultTable } from '../../framework/fact-table';
@@ -65,7 +68,10 @@ function happened(sale: Sale): ResultFact[] {
   return times.length > 0 ? [{ fact: 'happened', action: actionOf(sale), at: times.reduce(latest) }] : [];
 }
 
-/** States the day of the sale and of its commission again. A corrected cost counts whole with its first item. */
+/**
+ * States the sale and its commissions again after a corrected weighing has moved their day. A corrected commission has
+ * several account items. Its present amount is stated for the first item, and zero for the others.
+ */
 function redatedFacts(sale: Sale): ResultFact[] {
   const charges = [...sale.costs.values()].flatMap(({ supplierId, itemIds = [], amount, tradedAt }) =>
     supplierId || !tradedAt

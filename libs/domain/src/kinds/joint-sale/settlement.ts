@@ -78,7 +78,10 @@ const eventsBeforeSharing: ReadonlySet<string> = new Set<JointSaleEvent['type']>
 const shareIfPaid = ({ type, association, data: { saleId = '' } }: RecordedEvent): Consequence[] =>
   eventsBeforeSharing.has(type) ? [{ type: 'SharePaidSale', association, data: { saleId } }] : [];
 
-/** The deadline for promises may have waited for a rejected one. Any command makes the sale record that deadline. */
+/**
+ * The deadline for promises may wait for a promise on paper that nobody has confirmed yet. `WordTurnedDown` rejects
+ * such a paper. Any command then makes the sale record its deadline, and `SharePaidSale` is a harmless one.
+ */
 function wakeAfterRejection({ type, association, stream }: RecordedEvent): Consequence[] {
   if (type !== 'WordTurnedDown') return [];
   const { category, id } = parseStreamId(stream);

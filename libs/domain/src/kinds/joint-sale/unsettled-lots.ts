@@ -23,7 +23,11 @@ function listOpenItems(accounts: BuyerAccounts, buyerId: string, lotId: string) 
   return openItems(account).filter(({ kind, action }) => kind === 'OBLIGATION' && action?.part === lotId);
 }
 
-/** Lists the lots whose bills are right, but open. What was written off counts as paid: the association bears it. */
+/**
+ * Lists the lots whose bills are open and need no correction. A lot is the deliveries that go to the buyer together.
+ * `billed` and `paid` are without tax. `shared` is the part payment that was shared among the members already. What was
+ * written off counts as paid, since the association bears it.
+ */
 export function listUnsettledLots(sale: Sale, accounts: BuyerAccounts) {
   const toMoney = (minor: number) => money(minor, sale.currency);
   return [...sale.lots].flatMap(([lotId, lot]) => {

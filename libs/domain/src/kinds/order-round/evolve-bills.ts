@@ -10,6 +10,7 @@ import type { Round } from './state';
 export function withBill(round: Round, data: RoundData<'RoundMemberBilled'>): Round {
   const { enterpriseId, memberInvoice, sums } = data;
   const earlierBill = round.bills.get(enterpriseId);
+  // This is the amount for goods that the member neither ordered nor signed for.
   const unsigned = (earlierBill?.unsigned ?? 0) + (data.unsigned ?? 0);
   const bill = {
     billingId: earlierBill?.billingId ?? memberInvoice.billingId,
@@ -20,6 +21,8 @@ export function withBill(round: Round, data: RoundData<'RoundMemberBilled'>): Ro
   };
   const billing = orThrow(round.billing, 'the billing of a member’s invoice');
   const toItemId = (billingId: string) => partId('item', billingId, enterpriseId);
+  // The document may cancel earlier refunds for empty crates, each by an account item of its own. `postingIds` keeps
+  // these items, so that they move with the bills if the day of arrival is corrected.
   const cancellationIds = data.cancelsRefunds?.map(({ billingId }) =>
     partId('item', memberInvoice.billingId, toItemId(billingId)),
   );
@@ -27,6 +30,7 @@ export function withBill(round: Round, data: RoundData<'RoundMemberBilled'>): Ro
     ...round,
     ...(round.postingIds && cancellationIds && { postingIds: [...round.postingIds, ...cancellationIds] }),
     ...noteTaxedItem(round, memberInvoice, toItemId, isApartFromBill(data)),
+    // `done` counts the members that have their document.
     billing: { ...billing, done: billing.done + 1 },
     bills: round.bills.set(enterpriseId, bill),
   };

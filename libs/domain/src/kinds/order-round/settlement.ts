@@ -62,8 +62,11 @@ const continueIfUnfinished = ({ roundId, goesOn }: OfRound & { readonly goesOn?:
   goesOn ? [{ type: 'ContinueRound', data: { roundId } }] : [];
 
 /**
- * Posts a member's invoice or credit note to its account. A credit note lowers the debt of the invoice that it
- * corrects.
+ * Posts a member's invoice or credit note to its account. `undoes` names the earlier item that it is taken off.
+ * - A refund for empty crates stands apart from the bill. `lowersRefund` names a billing that refunded too much.
+ * - Any other document is a part of the bill (`corrects: true`). With `revises`, a dispute's decision still counts.
+ *
+ * `unsigned` is the amount for goods that the member neither ordered nor signed for.
  */
 function postMemberDebt(data: RoundData<'RoundMemberBilled'>) {
   const { enterpriseId, memberInvoice, lowersRefund, cancelsRefunds = [], unsigned = 0 } = data;

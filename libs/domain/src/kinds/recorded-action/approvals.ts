@@ -1,5 +1,6 @@
 // Lets a record, its correction or its withdrawal wait for the approvals that `findMissingApprovals` asks for. If no
-// officer can give the impartial one, `withStandIn` asks another member's delegate, after the other officer.
+// officer can give the impartial one, `withStandIn` asks another member's delegate, after the other officer. A record
+// is a joint action that was entered afterwards.
 import {
   accept,
   lookUpFurther,
@@ -51,18 +52,23 @@ const inBothClusters =
     return requires(command, state, known) ?? (isMoved ? requires(command, { ...state, clusterId }, known) : undefined);
   };
 
-const keepsBooks = inBothClusters(requiresBookkeeperRole);
-const approvesAwards = inBothClusters(requiresRole('COORDINATOR', 'TREASURER', 'AWARD_COMMITTEE'));
+const bookkeeperRefusal = inBothClusters(requiresBookkeeperRole);
+const awardRoleRefusal = inBothClusters(requiresRole('COORDINATOR', 'TREASURER', 'AWARD_COMMITTEE'));
 
+/**
+ * Who may approve or reject the waiting change: a coordinator or treasurer, or also the award committee if several
+ * approvals are needed. Nobody approves twice. If only the impartial approval is missing, people with a stake are
+ * refused. Like every policy, this returns a refusal, or undefined if the person may go on.
+ */
 const mayDecide: RolePolicy = (command, state, known) => {
   const { association, actor } = command;
   const waiting = known.association.state.status === 'ACTIVE' && findWaitingRecord(state, known.association.state);
-  const requiresDecidingRole = waiting && waiting.approvalsNeeded > 1 ? approvesAwards : keepsBooks;
+  const requiresDecidingRole = waiting && waiting.approvalsNeeded > 1 ? awardRoleRefusal : bookkeeperRefusal;
   const roleRefusal = isNotClusterAgent(command, state, known) ?? requiresDecidingRole(command, state, known);
   if (!waiting || waiting.approvedBy.length === 0) return roleRefusal;
   const { proposal, change, approvedBy } = waiting;
   // Once its proposer has lost the role, a change can only be rejected. Any officer may do that, so nobody stands in.
-  if (keepsBooks({ ...command, actor: proposal.by, now: proposal.at }, state, known)) return roleRefusal;
+  if (bookkeeperRefusal({ ...command, actor: proposal.by, now: proposal.at }, state, known)) return roleRefusal;
   const firmsOf = lookUpFirms(association, change, known);
   const { officersNeeded, isComplete } = findMissingApprovals(waiting, firmsOf);
   // The rules ask for fewer approvals by now. An earlier approver may then complete the change.
@@ -94,6 +100,7 @@ export function waitingForApprovals<Data, Known extends AssociationLookups, E ex
   mayApprove: Policy<Data, RecordedActionState, Known>,
 ): CommandDefinition<Data, RecordedActionState, Known> {
   const waiting = needsSecondPerson({ ...definition, replacesWaiting: withAnyInput }, () => true, mayApprove);
+  // The steps are the commands that approve and reject. Only the rejection has `findProposer`.
   const steps = (waiting.steps ?? []).map((step) =>
     step.findProposer ? keepingReason(step, 'recordId') : countingApprovals(step),
   );
@@ -103,4 +110,8 @@ export function waitingForApprovals<Data, Known extends AssociationLookups, E ex
 /** Like `waitingForApprovals`, for the commands of officers. */
 export const needsApprovals = <Data, Known extends AssociationLookups, E extends DomainEvent>(
   definition: CommandDefinition<Data, RecordedActionState, Known, E>,
-) => waitingForApprovals<Data, Known, E>({ ...definition, policies: [keepsBooks, ...definition.policies] }, mayDecide);
+) =>
+  waitingForApprovals<Data, Known, E>(
+    { ...definition, policies: [bookkeeperRefusal, ...definition.policies] },
+    mayDecide,
+  );

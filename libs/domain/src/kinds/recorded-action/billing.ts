@@ -1,5 +1,8 @@
-// What a billed record makes each party owe, and when a record may be billed.
+// A record is a joint action that was entered afterwards. This file says when it may be billed, and what each party
+// then owes. A `statement` is one version of a record, and a change leads from the version `before` to the one `after`.
 // An "outlay" is what a member paid to the supplier for the others.
+//
+// Example: A paid 90 for A, B and C. Each of the three owes 30, and A has a further debt of -90 for its outlay.
 import { groupBy, partition } from 'es-toolkit';
 import {
   ifSet,
@@ -83,7 +86,8 @@ export function buildPostings(commandId: CommandId, change: RecordChange): Recor
     const { party, minor, isOutlay } = debt;
     const key = identifyDebt(debt);
     const { happenedAt: datedAt, reference } = orThrow(newDebts.has(key) ? after : before, 'the billed version');
-    // A reduction with the number would keep that number in use after a withdrawal.
+    // Only an increase carries the invoice's number (`reference`). On a reduction, the number would stay in use after
+    // the record is withdrawn.
     const raisesInvoice = party.kind === 'SUPPLIER' && minor * (newDebts.get(key) ?? 0) > 0;
     const posting = { itemId: newId('charge', commandId, key), party, amount: money(minor, currency), datedAt };
     return { ...posting, ...ifSet({ isOutlay, document: raisesInvoice ? reference : undefined }) };
@@ -115,7 +119,7 @@ export function billingRefusal(id: AssociationId, change: RecordChange, known: C
   );
 }
 
-/** The opening list has all that was owed until its day. */
+/** Refuses bills up to the day of the book's opening balances, since those include all that was owed until then. */
 function openingRefusal(id: AssociationId, { happenedAt, rows }: RecordStatement, known: AssociationLookups) {
   const { book } = lookUpFurther<Batches>(known, { book: batchStream(id) });
   const days = [happenedAt, ...rows.flatMap(({ usedAt }) => usedAt ?? [])];

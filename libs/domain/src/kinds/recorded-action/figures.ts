@@ -1,4 +1,7 @@
-// Checks that the figures of a statement fit together, so that each member's share can be calculated.
+// Checks that the figures of a joint action that is entered afterwards fit together, so that each member's share can be
+// calculated. The `statement` has the totals, and rows for the members. A row states its own `amount`, or shares the
+// rest of the total by its quantity. What a member would have paid or earned alone is in its row's `alone`, or follows
+// from `priceAlone` for one unit.
 import { compact } from 'es-toolkit';
 import { Decimal, inputRefusal, money, sumMinor, type Currency, type Refusal } from '@jointly/kernel';
 import { findFirstRefusal } from '../../framework/first-refusal';
@@ -61,6 +64,7 @@ function quantityRefusal(statement: RecordStatement, { quantity, amount }: Recor
   return largeQuantityRefusal({ value: quantity, unit }, field);
 }
 
+/** A member's rows must differ in day or rate of tax. Without `priceAlone`, all or none of them must have `alone`. */
 function repeatedMemberRefusal({ rows, priceAlone }: RecordStatement, row: RecordRow, index: number) {
   const earlierRows = rows.slice(0, index).filter(({ enterpriseId }) => enterpriseId === row.enterpriseId);
   if (earlierRows.some(({ usedAt, taxRate }) => usedAt === row.usedAt && taxRate === row.taxRate))

@@ -1,5 +1,6 @@
-// Finds the members that have a stake in a record. The general own-firm rule looks at accounts, and so would miss a
-// record that posts nothing.
+// Finds the members that have a stake in a record, which is a joint action that was entered afterwards. If an officer's
+// firm has one, somebody impartial may have to approve. The general rule on officers' own firms looks at accounts, and
+// so would miss a record that posts nothing.
 import { compact, isEqual, sumBy, uniq } from 'es-toolkit';
 import { Decimal, type EnterpriseId } from '@jointly/kernel';
 import { listDebtChanges } from './billing';
@@ -33,6 +34,11 @@ const roundingOf = ({ fee }: RecordShare): number => (fee ? 3 : 2);
 
 const typedFigures = ['amount', 'alone', 'taxRate'] as const;
 
+/**
+ * Whether the member is the only one, has a figure that others lack, or does better for each unit than the average. In
+ * a purchase, that is a lower cost, or a higher price for buying `alone`, which raises its saving. In a sale, it is the
+ * reverse. `sign` turns each figure so that higher is better for the member.
+ */
 function hasSpecialAmount(member: EnterpriseId, { after, currency }: RecordChange): boolean {
   const shares = after ? calculateRecordShares(after, currency) : [];
   const own = shares.find(({ enterpriseId }) => enterpriseId === member);
@@ -66,7 +72,7 @@ function isAboveAverage(own: RecordShare, shares: readonly RecordShare[], figure
   return atAverage.plus(roundingOf(own)).lt(figureOf(own));
 }
 
-/** A gain of fewer members may be one of the two officers' firms alone. */
+/** At least this many members must share a gain. Two could be just the firms of the proposer and the approver. */
 const leastSharing = 3;
 
 /** Whether the member would owe less or be owed more, unless all members gain and its own rows stay as they are. */

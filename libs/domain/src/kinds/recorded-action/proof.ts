@@ -1,4 +1,5 @@
-// Judges whether the saving of a record is proven, or only an estimate.
+// Judges whether the saving of a record is proven (`isHard`), or only an estimate. A record is a joint action that was
+// entered afterwards. Its saving is measured against the "price alone", which a member would have had by itself.
 import type { Static } from '@sinclair/typebox';
 import { isEqual, pick } from 'es-toolkit';
 import { enumSchema, type EnterpriseId } from '@jointly/kernel';

@@ -1,4 +1,8 @@
-// A record waits as a proposed change. Beside its input, the approver sees what follows from it and what it replaces.
+// Says what the approver of a record is shown. A record is a joint action that was entered afterwards, and a split is
+// an expense that a member entered to share it. `current` is the version that counts so far.
+//
+// The approver sees the command's input. `effects` adds what follows from it, and hides a field by setting it to
+// undefined. `before` gives the values that are replaced. An "outlay" is what a member paid for the others.
 import { compact, isEqual, omit, pick, uniq } from 'es-toolkit';
 import { indexBy, money, orThrow, sumMoney, type Currency, type JsonObject } from '@jointly/kernel';
 import type { ProposalsOf } from '../../framework/proposals';
@@ -63,7 +67,7 @@ function describeFigures(statement: RecordStatement, versions: readonly (RecordS
     return { enterpriseId, ...(share && describeShare(share, statement)) };
   });
   return {
-    // In a joint sale's proposal, `priceAlone` names the source of that price.
+    // The price is shown under another name, since `priceAlone` names the source of a price in a joint sale.
     priceAlone: undefined,
     unitPriceAlone: statement.priceAlone,
     total: calculateRecordTotal(statement, currency),
@@ -114,7 +118,7 @@ const changesOfRecord = {
     current ? { ...pick(current, statementFields), ...describeFigures(current, [input as RecordInput, current]) } : {},
 };
 
-/** The member's texts are sealed, so the API adds the old ones. */
+/** A split's texts are encrypted, so `before` lacks them, and the API adds them. */
 const changesOfSplit = {
   effects(input: JsonObject, { current }: RecordedAction) {
     const after = toSplitStatement(input as SplitInput);

@@ -1,5 +1,8 @@
 // Records a joint action that has happened, corrects the record, or withdraws it. Only one change waits at a time, so
 // the approver sees the differences that will be posted.
+//
+// The record's `current` is the version that counts. `changes` has the waiting command, with its input in `said`. A
+// "split" is a record that a member entered itself, to share an expense with others.
 import { difference, isEqual, omit, pick } from 'es-toolkit';
 import {
   accept,
@@ -212,7 +215,10 @@ const proposeRecord = needsApprovals(
   }),
 );
 
-/** The proposal itself says which odd cents it keeps, so that its approver sees the shares that take effect. */
+/**
+ * A correction keeps the rounding of the version that it replaces: who gets an odd cent, and each row's tax. This is
+ * added to the input before it is proposed, so that the approver sees the shares that take effect.
+ */
 export const RecordJointAction: typeof proposeRecord = {
   ...proposeRecord,
   decide(command, state, known) {

@@ -1,5 +1,6 @@
-// Translates a record into the facts behind results. Each change states the members' parts anew, so an earlier version
-// leaves nothing behind. Write-offs and disputes of its bills follow from the accounts.
+// Translates a record, which is a joint action that was entered afterwards, into the facts behind savings and
+// participation. Each change states the members' parts anew, so an earlier version leaves nothing behind. Write-offs
+// and disputes of its bills follow from the accounts. A record that was settled OUTSIDE posts no bills.
 import { compact, isEqual, sumBy } from 'es-toolkit';
 import {
   noProceeds,
@@ -78,7 +79,10 @@ function describeProceeds(version: CountedVersion | undefined): SaleProceeds {
 
 const noBill = { bill: 0, compared: 0, baselines: [] };
 
-/** The posted bill of a member that objects stays, and counts like one for things without a baseline. */
+/**
+ * Returns the member's `bill` with tax, the part without tax that is `compared`, and what it would have paid or earned
+ * alone (`baselines`). If the member objects, a posted bill stays, but has no baseline and so shows no saving.
+ */
 function compareBill(version: CountedVersion | undefined, member: EnterpriseId) {
   const part = findPart(version, member);
   if (!version || !part) return noBill;

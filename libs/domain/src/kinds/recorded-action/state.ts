@@ -1,4 +1,5 @@
-// The state of a recorded action: the version that counts, and the one change that may wait for approval.
+// The state of a joint action that was entered afterwards: the version that counts, and the one change that may wait
+// for approval. A "split" is such a record that a member entered itself, to share an expense with others.
 import { union, uniqBy } from 'es-toolkit';
 import { parseStreamId, type EnterpriseId, type PersonId, type RecordedEvent } from '@jointly/kernel';
 import type { Party } from '../../accounts/events';
@@ -28,8 +29,9 @@ export interface RecordedAction extends HasChanges {
   readonly repayments?: readonly Repayment[];
   /** Who has approved the waiting change so far. */
   readonly approvedBy: readonly PersonId[];
-  /** Set if the record began as a member's split. */
+  /** Set if the record began as a split. `requestCount` counts the member's first entry and its corrections. */
   readonly split?: { readonly by: EnterpriseId; readonly requestCount: number };
+  /** For each member that confirmed a split: the other firms in it with which it has a delegate in common. */
   readonly linkedFirms?: LinkedFirms;
 }
 
@@ -102,7 +104,7 @@ export const newRecord = (recordId: string, { clusterId }: RecordStatement): Rec
   approvedBy: [],
 });
 
-/** The stream of a record begins with its proposal. */
+/** The stream of a record begins with its proposal, which has the command's input in `said`. */
 const recordOfProposal = ({ stream, data }: RecordedEvent) =>
   newRecord(parseStreamId(stream).id, data['said'] as RecordStatement);
 

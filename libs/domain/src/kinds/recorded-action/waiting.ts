@@ -2,6 +2,10 @@
 // - A billed record above the limit for direct awards needs as many approvals as an award.
 // - If the officers have a stake of their own, somebody without a stake must approve too, except for an estimate.
 // - A member's split needs one officer, or two for a shop price. An officer who is its author counts as one.
+//
+// A record is a joint action that was entered afterwards. An estimate is a record without bills and papers. A split is
+// an expense that a member entered to share it. A firm is "singled out" if it gains more than others, as the supplier
+// does.
 import { without } from 'es-toolkit';
 import type { EnterpriseId, Instant, PersonId } from '@jointly/kernel';
 import type { ActiveAssociation } from '../../party-states/association/state';
@@ -52,6 +56,7 @@ export function findWaitingRecord(state: RecordedActionState, association: Activ
   if (state.status === 'ABSENT') return undefined;
   const [proposal] = Object.values(state.changes ?? {});
   if (!proposal) return undefined;
+  // `said` is the input of the waiting command. That of a withdrawal has no rows.
   const after = 'rows' in proposal.said ? readProposedStatement(proposal.said) : undefined;
   const change: RecordChange = { before: state.current, after, currency: association.currency };
   const approvalsNeeded = after?.splitBy
@@ -69,7 +74,11 @@ export function hasStake(person: PersonId, { change, proposal, approvedBy }: Dec
   return firmsOf(person).some((firm) => firmsOfOthers.includes(firm) || isSingledOut(firm, change));
 }
 
-/** An ordinary row is no obstacle for a third person, since all members may have taken part. */
+/**
+ * Whether somebody impartial still has to approve. An approver without a firm in the record is always enough.
+ * - Of several approvers, one must have no stake. Merely taking part is no stake, since all members may have done so.
+ * - A single approver is not enough if that person or the proposer has a stake, or if both take part in a sale.
+ */
 function lacksImpartialApproval(waiting: Decision, firmsOf: FirmsOf): boolean {
   const { change, proposal, approvedBy } = waiting;
   if (change.after?.splitBy || changesOnlyEstimate(change)) return false;

@@ -25,7 +25,7 @@ export interface Message {
 /** A text message whose provider has not reported yet. */
 export type AwaitedReport = FieldValues<typeof DeliveryReportAwaited.schema.properties> & {
   readonly since: Instant;
-  /** Set once a day without a report no longer decides whether the message counts as delivered. */
+  /** Usually a message counts as delivered after a day without a report. Once this is set, only a report decides. */
   readonly isRequired?: true;
 };
 

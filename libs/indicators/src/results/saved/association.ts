@@ -1,5 +1,13 @@
 // Builds the association's own lines: what a joint action cost it by its books, less what it kept. The amount is
 // negative if it kept more. For a joint action in a consortium's book, the consortium takes the association's place.
+//
+// A line has amounts that count in the results at one time. A "hard baseline" is a proven price for acting alone.
+// `uncompared` is the worth of things without one, and `uncounted` is income that is no saving. The lines follow from
+// these facts, in minor units:
+// - `borne`: a cost or, if negative, a fee. With `isFinancing`, only capital or a loan changed.
+// - `accrued`: a charge for using a machine, which a monthly invoice posts. The machine's owner gets `rent` of it.
+// - `worn`: a machine's depreciation. With `isGranted`, a grant or a gift paid for it.
+// - `pooled`: what a campaign spent of its members' contributions and its grants.
 import { clamp, sumBy } from 'es-toolkit';
 import { addTo, sumMinor, type Instant } from '@jointly/kernel';
 import { isRecorded } from '../../scope';
@@ -19,7 +27,7 @@ export const ownLine = ({ action }: StandingFacts, at: Instant, amounts: ResultL
 export function buildAssociationLines(facts: StandingFacts): ResultLine[] {
   const billDates = findLastUseByBill(facts);
   const costByTime = new Map<Instant, number>();
-  // A monthly charge counts with its use, and not with the invoice that posts it.
+  // A monthly charge counts with its use. Its invoice states the same income as `borne`, so it is taken out there.
   for (const charge of facts.named('accrued')) {
     const { invoice, minor, rent } = charge;
     const usedAt = facts.dateOf(charge);

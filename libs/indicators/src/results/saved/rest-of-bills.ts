@@ -1,5 +1,8 @@
 // Accounts for what members pay beyond the things that are compared with a hard baseline. Mostly they get something
 // for it, such as other goods or a deposit, or it is tax. Then it is `uncompared`. Otherwise it is their loss.
+//
+// A hard baseline is a proven price for acting alone. If a bill of 130 has 100 for goods with such a price, 20 of tax
+// and a deposit of 10, its rest is 30. A "place" is a member with a part of the joint action, such as one booking.
 import { sumBy } from 'es-toolkit';
 import { getOrAdd, groupBy, ifSet, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { ResultLine } from '../line';
@@ -32,6 +35,11 @@ export const listHardPlaces = (lines: readonly ResultLine[]): Set<string> =>
 const isOnBill = ({ heading, action }: FactNamed<'item'>): boolean =>
   heading === 'billed' || (heading === 'earned' && kindOfAction(action) === 'JOINT_SALE');
 
+/**
+ * Adds up each bill, and takes off what the comparisons cover and what is only prepaid. A bill consists of the `item`s
+ * on the member's account less their write-offs (`lost`), of amounts that were settled outside the books, and of
+ * charges for a monthly invoice (`accrued`).
+ */
 function listRests(facts: StandingFacts, comparisons: readonly ResultLine[]): Rest[] {
   const rests = new Map<string, Rest>();
   const restAt = ({ enterprise, action: { part } }: Place, at: Instant): Rest => {
@@ -77,6 +85,7 @@ function isLoss(facts: StandingFacts, rest: Rest, hardPlaces: ReadonlySet<string
 export const sumUncomparedSpending = ({ spent, lost, compared, baselines }: FactNamed<'pooled'>): number =>
   spent - lost - (baselines.length > 0 ? compared : 0);
 
+/** In a campaign (`pooled`), the rest is lost in proportion to the spending for which nobody got anything. */
 function calculateLoss(facts: StandingFacts, rest: Rest, hardPlaces: ReadonlySet<string>): number {
   const [pool] = facts.named('pooled');
   if (!pool) return isLoss(facts, rest, hardPlaces) ? rest.minor : 0;

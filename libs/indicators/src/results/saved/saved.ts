@@ -3,6 +3,7 @@
 //
 // So each amount that outsiders charged is in exactly one of four places: a member's `costTogether`, the association's
 // `borneByAssociation`, `subsidy`, or `uncompared`. A sale has the opposite signs. Amounts are in minor units.
+// `uncompared` is for tax, deposits and things without a "hard baseline", which is a proven price for acting alone.
 import type { ResultLine } from '../line';
 import { kindOfAction } from '../rows';
 import type { StandingFacts } from '../standing-facts';
@@ -14,6 +15,11 @@ import { restateBills } from './restated-bills';
 import { withholdMargin, type StockUse } from './stock';
 import { withholdGain, withholdUnsharedCharges } from './withheld-gain';
 
+/**
+ * Builds the result lines for the savings of one joint action.
+ * @param stockUse for an order round: how its margin is set against the leftovers of other rounds
+ * @param version the version of the formula. From 6 on, a campaign's grants are shared to the last cent.
+ */
 export function buildSavings(recorded: StandingFacts, stockUse: StockUse | undefined, version: number): ResultLine[] {
   if (!hasSavings(recorded)) return [];
   const facts = restateBills(recorded);

@@ -1,6 +1,6 @@
-// A thing without a hard baseline is worth its bill, and at most its cost. So the association's gain on it is withheld
-// from the savings. If uses without a hire rate pay 400 and the machine costs 80, then 320 are withheld. A later repair
-// of 100 releases 100 of them.
+// A saving needs a "hard baseline", which is a proven price for acting alone. If the association bills a thing without
+// one above its cost, that gain proves no saving, and is withheld from the savings. If uses without a hire rate pay 400
+// and the machine costs 80, then 320 are withheld. A later repair of 100 releases 100 of them.
 import { sortBy, sumBy } from 'es-toolkit';
 import { groupBy, sumMinor, type Instant } from '@jointly/kernel';
 import type { ResultLine } from '../line';
@@ -30,6 +30,9 @@ const amountNames = ['cost', 'billed', 'received', 'paid'] as const;
 type Amounts = Record<(typeof amountNames)[number], number>;
 type Change = Partial<Amounts> & { readonly at: Instant };
 
+/**
+ * Lists what members were billed. A campaign (`pooled`) counts as one bill at its end, without spending that was lost.
+ */
 function listBills(facts: StandingFacts, lines: readonly ResultLine[]): Change[] {
   const [pool] = facts.named('pooled');
   const [end] = facts.named('happened');
@@ -66,6 +69,7 @@ const listTaxInTariff = (facts: StandingFacts): Change[] =>
     return { at: use.at, cost: paid, billed: tax, received: scale(tax, use.received, use.billed), paid };
   });
 
+/** Lists all changes of the four amounts. `cost` is added up from what members pay and what the association bears. */
 function listChanges(facts: StandingFacts, lines: readonly ResultLine[], version: number): Change[] {
   const lostTax = version >= 6 && kindOfAction(facts.action) === 'BULK_PURCHASE' ? listLostTax(facts) : [];
   const isFee = ({ action, comparison }: ResultLine) => action.kind === 'sharedAsset' && !comparison;

@@ -1,5 +1,9 @@
 // Shares the proceeds of a sale among its members. After the final sharing, a verifier confirms or rejects the gain:
 // how much more the members got than traders would have paid them.
+//
+// The goods go to the buyer in lots, and each lot has its own bill. "Gate prices" are the traders' prices.
+// `gateCorrection` is set if they were corrected after a sharing. A sale with `knownBuyer` was opened with its buyer's
+// offer. The system shares its proceeds, and its prices are checked in place of its gain.
 import { Type } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import { accept, daysAfter, ifSet, money, newId, partId, described, recordAs, type Command } from '@jointly/kernel';
@@ -138,7 +142,7 @@ export const ShareSaleProceeds = needsSecondPerson(shareSaleProceeds, (_sale, { 
  * A large cost or a price that only one person has seen needs a second person, who then shares the proceeds. So does a
  * gain that singles out an officer's firm, since that officer may have confirmed the buyer's payment.
  */
-function needsPerson(sale: Sale, command: Command<unknown>, known: AssociationLookups): boolean {
+function mustBeSharedByPerson(sale: Sale, command: Command<unknown>, known: AssociationLookups): boolean {
   const recorders = [...sale.costs.values(), ...(sale.replacedCosts ?? [])].flatMap(({ by }) => by ?? []);
   const hasUnseenCosts = recorders.some((actor) => costsAreSeenByAnother(sale, { ...command, actor }, known));
   const hasUnseenPrices = sale.gateCorrection !== undefined && !isGainProven(sale);
@@ -158,11 +162,14 @@ export const SharePaidSale = saleCommand({
     if (isPaymentReversed) return accept(...takeBackShares(sale, command, known));
     const isShared = sale.shared?.isFinal && !sale.gateCorrection;
     const isDue = sale.knownBuyer && !isShared && !sale.deliveries.isEmpty() && isComplete(sale);
-    return isDue && !needsPerson(sale, command, known) ? decideSharing(command, sale, known) : accept();
+    return isDue && !mustBeSharedByPerson(sale, command, known) ? decideSharing(command, sale, known) : accept();
   },
 });
 
-/** An estimate becomes proven by its verifier, so the mandates of all sellers are searched for that person. */
+/**
+ * The verifier must not act for a seller. `interestedIds` is set if people who do have noted or checked the gate
+ * prices. Only the verifier then proves the gain, so the mandates of all sellers are searched for that person.
+ */
 const isImpartial: SaleRule<unknown, AssociationLookups> = (sale, command, known) =>
   sale.interestedIds ? sellsNothing(sale, command, known) : isNoDelegate(sale, command, known);
 

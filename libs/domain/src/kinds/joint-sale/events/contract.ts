@@ -1,4 +1,5 @@
-// Events of a joint sale from its opening to the contract with a buyer.
+// Events of a joint sale from its opening to the contract with a buyer. A sale "to a known buyer" is opened with that
+// buyer's offer. "Gate prices" are what traders pay a member that sells alone. The gain is measured against them.
 import type { Static } from '@sinclair/typebox';
 import { defineEvent, moneySchema, named, optional, personal, quantitySchema, described } from '@jointly/kernel';
 import { consentSchema, evidenceAbout } from '../../../parts/evidence';
@@ -43,6 +44,7 @@ export const JointSaleOpened = defineEvent(
     ...suggestionField,
     currency: currencySchema,
     promisesDueAt: optional(promisesDueAt, 'The deadline for promises. Only a sale to a known buyer has one.'),
+    /** In a sale to a known buyer: set if the goods go to the buyer in several shipments. */
     hasSeveralLots: optionalFlag(),
   },
 );
@@ -152,7 +154,7 @@ export const SaleContracted = defineEvent(
     ...contract,
     /** In a member's reliability, a promise of this value or more counts fully, and a smaller one in proportion. */
     reference: moneySchema,
-    /** If it replaces a contract with another deadline: the members that are asked, as after `SaleDateMoved`. */
+    /** If it replaces a contract with another deadline: the members that are asked whether they keep their promises. */
     askedIds: optional(listSchema(enterpriseIdSchema, 500)),
     interestedIds,
   },

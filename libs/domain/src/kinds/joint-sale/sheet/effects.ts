@@ -1,4 +1,6 @@
-// What a confirmed weighing sheet records, and what its approver is shown.
+// A weighing sheet lists what several members brought to a joint sale. Once a second person has approved it, it records
+// their deliveries, the lots in which these go to the buyer, and the costs. The sale's last sheet also ends the time to
+// deliver. This file builds these events, and what the approver is shown. `grounds` are warnings for the approver.
 import { compact, uniq } from 'es-toolkit';
 import { daysAfter, defineIdKind, groupBy, newId, type Command } from '@jointly/kernel';
 import { dateTrade } from '../../../accounts/settlement/trade-day';

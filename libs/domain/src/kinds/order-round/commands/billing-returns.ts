@@ -1,5 +1,6 @@
-// A return changes its member's bill in the step that records, approves or voids its credit note. If the round has
-// other unbilled changes, a treasurer checks those and bills them together with the return.
+// If a member's goods go back to the supplier, the supplier's credit note lowers that member's bill. The command that
+// records, approves or voids the credit note bills this at once. If the order round has other unbilled changes, a
+// treasurer checks those and bills them together with the return. A "paper" is a supplier's invoice or credit note.
 import type { Command } from '@jointly/kernel';
 import type { AccountState } from '../../../accounts/state/account';
 import type { RoundEvent } from '../events';
@@ -17,10 +18,15 @@ function withoutWaitingPaper(round: Round): Round {
   return paper?.approval === 'AWAITED' ? withVoidedPaper(round, paper.owed.invoiceId) : round;
 }
 
+/** An entry of goods taken or empties returned names its recorder in `by` until it is billed. */
 const hasUncheckedEntry = (entries: Round['empties']) =>
   entries?.some((lines) => lines.some(({ by }) => by !== undefined));
 
-/** A paper that waits or was rejected marks the round as unbilled too, so the figures are compared. */
+/**
+ * Whether billing the round again would change nothing, and no count or price waits for a second person. `isUnbilled`
+ * is also set by a paper that waits or was rejected. So the figures are compared with the last billing: the members'
+ * bills, the cost that is left to the association (`borne`), and its claim for deposits.
+ */
 function isAsBilled(round: Round, articles: Articles, account: AccountState): boolean {
   const { billing, isUnbilled, receipt, handOuts, empties } = round;
   if (!billing) return false;

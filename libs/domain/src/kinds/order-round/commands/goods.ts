@@ -68,7 +68,10 @@ const hasValidFreeGoods: RoundRule<Count> = (round, { data: { lines, freeGoods =
     return decimalsRefusal(free, article, field);
   });
 
-/** Free goods that an earlier release has shared keep their members. */
+/**
+ * With `fillsOrders`, free goods first go to the members that would get less than was ordered for them. Free goods that
+ * an earlier release recorded without this flag stay without it, so that the same members keep them.
+ */
 function fillsOrdersField({ receipt }: Round, article: string) {
   const earlier = receipt?.free?.get(article);
   return (!earlier || earlier.fillsOrders) && { fillsOrders: true as const };

@@ -1,5 +1,6 @@
-// Free goods come on top of the plan. If 110 kg come for the price of 100, members that ordered 60 and 40 kg take 66
-// and 44 kg, and pay for 60 and 40.
+// Shares the goods that a supplier adds free of charge. They come on top of the "plan", which is each member's part of
+// the goods that are paid for. If 110 kg come for the price of 100, members that ordered 60 and 40 kg take 66 and 44
+// kg, and pay for 60 and 40.
 import { allocateQuantity, Decimal, oncePerState, type EnterpriseId } from '@jointly/kernel';
 import { divideFreeGoods, type Weights } from '../../../billing/free-goods';
 import { getOrThrow } from '../../../framework/get-or-throw';
@@ -7,7 +8,7 @@ import type { FreeGoods } from '../events/billing';
 import type { Round } from '../state';
 import { createTieIds } from './ties';
 
-/** Each member's part of the goods that are paid for. */
+/** `allotted` is the plan for the order. `replanned` replaces it if another quantity arrived. */
 export const findPaidPlan = ({ allotted, replanned }: Round, article: string) =>
   replanned.get(article) ?? allotted.get(article);
 
@@ -20,7 +21,10 @@ function shareByWeights(round: Round, { article, unitDecimals }: FreeGoods, quan
   return new Map(weights.map((member) => [member.id, parts.get(tieIdOf(numberOf(member)))]));
 }
 
-/** The free part of each member that gets any of the article. Up to release 0.6, free goods filled up no orders. */
+/**
+ * The free part of each member that gets any of the article. With `fillsOrders`, free goods first go to the members
+ * that would get less than was ordered for them. Receipts up to release 0.6 lack that flag.
+ */
 function shareArticle(round: Round, free: FreeGoods, plan: Plan): Map<EnterpriseId, Decimal> {
   const ordersToFill = free.fillsOrders && round.allotted.get(free.article);
   const members = [...plan.merge(ordersToFill ?? plan).keys()];
@@ -34,7 +38,7 @@ function shareArticle(round: Round, free: FreeGoods, plan: Plan): Map<Enterprise
 
 type Plan = NonNullable<ReturnType<typeof findPaidPlan>>;
 
-/** The parts depend on the free goods, the plan and the baskets' places. Billing a member changes none of them. */
+/** Caches the parts until the free goods, the plan or the baskets change. Billing a member changes none of them. */
 const shareOnce = oncePerState((free: FreeGoods) =>
   oncePerState((plan: Plan) =>
     oncePerState((_baskets: Round['baskets'], round: Round) => shareArticle(round, free, plan)),

@@ -1,3 +1,6 @@
+// Decides how the deposits on returned crates and bottles ("empties") are posted. A "document" is a member's invoice or
+// credit note, and `rightBill` is the member's whole bill as it should be now.
+//
 // Empties that come back after the billing are refunded apart from the bill. As a correction of the bill, the refund
 // would be offset against what a dispute has taken off it. A wrong count is corrected where it was credited.
 import { ifSet, sumMinor, type EnterpriseId } from '@jointly/kernel';
@@ -46,7 +49,15 @@ function listCancelledRefunds({ refunds = [] }: MemberBill, rightBill: RightBill
     .filter(({ minor }) => minor > 0);
 }
 
-/** Returns the fields that say how the empties of a member's next document are posted. */
+/**
+ * Says how the empties of a member's next document are posted. At most one field is set:
+ * - `cancelsRefunds`: the whole bill is taken back, and these refunds with it.
+ * - `isForEmpties`: the document counts as a refund although it has goods, such as goods for 3 and empties for 5.
+ * - `recountsEmpties`: it corrects a count that was deducted on the bill itself.
+ * - `lowersRefund`: it corrects a count that was too high in the latest refund, whose billing is `refundedIn`.
+ *
+ * Without a field, a document that has only empties is a new refund, and any other belongs to the bill.
+ */
 export function classifyEmpties(
   round: Round,
   member: EnterpriseId,

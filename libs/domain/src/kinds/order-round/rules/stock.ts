@@ -1,6 +1,10 @@
 // Calculates what a billed round leaves on the association's shelf, and what it takes in for goods whose saving nobody
 // has proved. Results set the two against each other across rounds. Amounts are in minor units, and include tax unless
 // the association is registered for it.
+//
+// A "hard baseline" is a proven price for buying alone. Of a bill's `goods`, `covered` is the value of those that have
+// a price alone. `extras` are articles beside the price list, such as goods from the shelf. "Free lines" are the lines
+// of a supplier's invoice that are no articles. `borne` is the round's cost that members don't pay.
 import { clamp, sumBy, union } from 'es-toolkit';
 import { Decimal, getOrAdd, sumMinor } from '@jointly/kernel';
 import { sumDecimalTexts } from '../../../framework/decimal-texts';
@@ -51,7 +55,10 @@ function calculateUncomparedPart(
 const calculateMargin = (round: Round, bill: MemberBill): number =>
   sumFromShelf(round, bill, 'GOODS') + calculateUncomparedPart(round, bill.sums, bill.sums.fee);
 
-/** Only the deposits that a release up to 0.6 billed are a gain or a cost. The books hold all later ones apart. */
+/**
+ * Returns the part of these deposits that was booked as a gain or a cost. Only releases up to 0.6 did that. Their
+ * billings have no `deposits`, and a later billing of the same round keeps their amount in `former`.
+ */
 const limitToGained = ({ billing }: Round, deposits: number): number =>
   billing?.deposits ? limitToPartOf(0 - (billing.deposits.former?.paid ?? 0), deposits) : deposits;
 
@@ -95,6 +102,14 @@ function sumOwnFreeLines(round: Round): number {
   );
 }
 
+/**
+ * Calculates the round's figures for the results:
+ * - `leftovers`: the cost of the goods that nobody took, as far as members' bills don't cover it.
+ * - `margin`: what the association keeps for goods without a hard baseline.
+ * - `deposits`: the deposits on goods from the shelf, less their refunds.
+ * - `refunds`: what members got back for the supplier's crates.
+ * - `credits`: the share of suppliers' credits to the association that falls on goods without a hard baseline.
+ */
 export function calculateStock(round: Round) {
   const bills = [...round.bills.values()];
   const fromShelf = (...kinds: BilledLine['kind'][]) => sumBy(bills, (bill) => sumFromShelf(round, bill, ...kinds));
@@ -102,11 +117,11 @@ export function calculateStock(round: Round) {
   const empties = sumMinor(bills.flatMap(({ lines }) => lines.filter(({ kind }) => kind === 'EMPTIES')));
   const ownCharges = sumOwnFreeLines(round) + (round.billing?.deposits?.settled ?? 0);
   // Members can pay more for the delivery than it cost, as when their scales show more than the supplier's.
-  const unpaidDelivery = (round.billing?.borne.minor ?? 0) + fromShelf('GOODS') + deposits - ownCharges;
+  const deliveryCostNotBilled = (round.billing?.borne.minor ?? 0) + fromShelf('GOODS') + deposits - ownCharges;
   const values = { goods: sumBy(bills, ({ sums }) => sums.goods), covered: sumBy(bills, ({ sums }) => sums.covered) };
-  const overpaid = calculateUncomparedPart(round, values, Math.max(0, -unpaidDelivery));
+  const overpaid = calculateUncomparedPart(round, values, Math.max(0, -deliveryCostNotBilled));
   return {
-    leftovers: Math.min(calculateLeftovers(round, bills), Math.max(0, unpaidDelivery)),
+    leftovers: Math.min(calculateLeftovers(round, bills), Math.max(0, deliveryCostNotBilled)),
     margin: sumBy(bills, (bill) => calculateMargin(round, bill)) + overpaid,
     deposits,
     refunds: 0 - limitToGained(round, empties - fromShelf('EMPTIES')),

@@ -1,4 +1,5 @@
-// Lists an enterprise's uses of a month on one invoice.
+// Lists an enterprise's uses of a shared asset in one month on one invoice. Until then, their bills wait in
+// `uninvoiced`.
 import { ifSet, money, orThrow, partId, sumMinor, type Deadline, type Instant } from '@jointly/kernel';
 import type { BilledLine } from '../../../invoices/content';
 import type { SharedAssetEvent } from '../events';
@@ -19,10 +20,12 @@ export function invoiceDue({ uninvoiced }: Asset): Deadline[] {
 export function invoiceEvent(asset: Asset): SharedAssetEvent {
   const uses = usesOfNextInvoice(asset);
   const firstUse = orThrow(uses[0], 'a use to invoice');
+  // `member` says whether the enterprise is one. `credits` names an issued invoice that these bills lower.
   const { assetId, enterpriseId, member, chargeId, dueAt, tradedAt, credits: corrects } = firstUse;
   const lines = uses.map((use) => toLine(use, asset));
   const total = money(sumMinor(lines), asset.currency);
   const billingId = partId('billing', chargeId, 'month');
+  // `tradedAt` is when the uses count in the books. `lastOf: 1` says that the billing has only this invoice.
   const content = { deliveredAt: tradedAt ?? requireInvoiceTime(firstUse), dueAt, lines, taxes: [], total, lastOf: 1 };
   const memberInvoice = { billingId, ...ifSet({ corrects }), ...content };
   const data = { assetId, enterpriseId, member, ...ownersPart(asset, total), ...ifSet({ tradedAt }), memberInvoice };

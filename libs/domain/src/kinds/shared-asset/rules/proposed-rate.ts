@@ -1,4 +1,5 @@
-// What the verifier of a corrected hire rate is shown.
+// The uses of a shared machine are compared with the rate for hiring one, to measure what members save. If that rate is
+// corrected, its verifier is shown the wrong rate, and how many savings change.
 import type { Instant } from '@jointly/kernel';
 import type { Asset, HireBaseline } from '../state/asset';
 import { findWrongRate } from './baseline';
@@ -16,7 +17,7 @@ export function describeWrongRate({ baselineId }: Declared, asset: Asset) {
   return { rate, per, includedTaxRate };
 }
 
-/** Says how many bills are compared again. A new rate reaches none. */
+/** Counts the bills that are compared again. The result is empty unless a use was compared with the wrong rate. */
 export function describeReach({ baselineId }: Declared, asset: Asset, now: Instant) {
   const wrongRate = findReplacedRate(asset, baselineId);
   if (!wrongRate?.isCompared) return {};
