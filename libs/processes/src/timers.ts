@@ -22,7 +22,7 @@ export interface TimersOptions {
   readonly database: ProcessDatabase;
   readonly aggregates: readonly AnyAggregate[];
   readonly clock: Clock;
-  /** The end of the log when the server started. Streams whose deadlines may end before it are only loaded there. */
+  /** The end of the log when the server started. */
   readonly endAtStart?: Position;
   /**
    * Returns a stream's state at revision `atLeast` or later. The cache of states may be behind the feed, and the
@@ -54,7 +54,10 @@ export class Timers implements Process {
   private readonly aggregates: ReadonlyMap<string, AnyAggregate>;
   /** Streams with new events, with the last revision seen. */
   private readonly changedStreams = new Map<StreamId, number>();
-  /** Streams whose stored timer is ahead of the feed, with the last revision for which that timer is right. */
+  /**
+   * Streams that were loaded at a later revision than the feed has reached, with that revision. Their timers already
+   * reflect the events up to it, so those events are skipped.
+   */
   private readonly validUntil = new Map<StreamId, number>();
   /** Streams that can have no deadline any more. They are never loaded. */
   private readonly endedStreams = new Set<StreamId>();
@@ -88,6 +91,10 @@ export class Timers implements Process {
     this.changedStreams.set(stream, revision);
   }
 
+  /**
+   * Stores the timers of the changed streams. While old events are read after a start, a stream is put off if a later
+   * event may end its deadlines for good. Such a stream may then never have to be loaded.
+   */
   async flush({ through, caughtUp }: FeedBatch): Promise<void> {
     const isCatchingUp = !caughtUp && through < (this.options.endAtStart ?? 0n);
     const streams = new Map([...this.changedStreams].filter(([stream]) => !(isCatchingUp && this.mayStillEnd(stream))));

@@ -6,6 +6,10 @@ import { placeholders, type Place, type TableWriter } from './table-writer';
 /** Running a statement costs about as much as storing a row, so rows share one. */
 const rowsPerInsert = 16;
 
+/**
+ * Writes a read model's table of plain rows, which have no key. `place` has the association and the number of the event
+ * that is being folded. `waitingCount` and `changes` are about documents with keys, so they report nothing here.
+ */
 export class RowWriter<Row extends { [Column in keyof Row]: SqlValue }> implements Rows<Row>, TableWriter {
   readonly waitingCount = 0;
   /** The statements by the number of rows that they insert. */

@@ -1,9 +1,11 @@
-// The account knows which bills form one debt. Their documents repeat this, and name the dispute that holds them.
+// Copies what an account's state knows about a debt into the documents of its bills. A debt has several bills if it was
+// corrected. A bill is "reopened" if its open amount rises again, as after a reversed payment.
 import { billsOfDebt, findOpenDispute, listOpenAmounts, type AccountEvent, type OpenAccount } from '@jointly/domain';
 import { ifSet, orThrow } from '@jointly/kernel';
 import { wholeAssociation } from '@jointly/projections';
 import type { AccountTables, EventOfType } from './tables';
 
+/** Stores on each bill of the event's debt the ids of all its bills, and the open dispute about it. */
 export function updateDebt(
   { type, data }: EventOfType<'ItemPosted' | 'ItemDisputed'>,
   { items }: OpenAccount,
@@ -29,8 +31,9 @@ export function noteTimeToPay({ data }: AccountEvent, account: OpenAccount, tabl
 }
 
 /**
- * Lists a member's open bills whose time to pay an event may have extended. Of the debts that it changed, these are the
- * bills whose open amount has ever changed, that continue an earlier bill, or that were due already when first shown.
+ * Lists a member's open bills whose time to pay an event may have extended. The event's `standing` names the items that
+ * it changed, and all bills of their debts are checked. `shown` is the history of a bill's open amount. A bill is
+ * listed if that amount has changed, if it continues an earlier bill, or if it was due already when first shown.
  */
 export const listChangedBills = (data: AccountEvent['data'], { items }: OpenAccount) =>
   ('standing' in data ? data.standing : [])

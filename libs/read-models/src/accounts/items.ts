@@ -158,6 +158,8 @@ export function updateOpenAmounts(
   noteOpenChanges(event, tables);
   const paidAt = 'paidAt' in data ? data.paidAt : undefined;
   const happenedAt = paidAt ?? occurredAt;
+  // A correction that is dated back has the time of its entry in `countsFrom`. If it frees a payment, the refund is
+  // owed only from then. This does not apply to joint actions that were recorded afterwards.
   const freedAt = event.type === 'ItemPosted' && !isOfRecord(event.data) && event.data.undoes && event.data.countsFrom;
   for (const { itemId, open: unmatchedMinor, lost: writtenOffMinor = 0, dueAt } of data.standing) {
     const item = tables.items.getOrThrow(itemId);

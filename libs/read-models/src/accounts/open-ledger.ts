@@ -1,3 +1,6 @@
+// Keeps the history of what is unpaid ("open") of each account item. A bill of 100 on 1 March with a payment of 60 on 9
+// March has the changes +100 and -60. The domain computes and dates the changes, and this file stores them.
+// A change in a closed year counts on the first open day (`datedAt`), and keeps its own date in `belongsAt`.
 import {
   dateOpenAmounts,
   redateOpenAmounts,
@@ -20,7 +23,8 @@ function toDatedItem(item: ItemDocument): DatedItem {
 /** The changes of one event, by item and date. */
 type NewChanges = Map<string, Map<Instant, number>>;
 
-const openLedger = (book: string | null, changes: NewChanges, tables: AccountTables): OpenLedger => ({
+/** Gives the domain access to the stored items. The changes that it adds are collected in `changes`. */
+const createLedger = (book: string | null, changes: NewChanges, tables: AccountTables): OpenLedger => ({
   getItem: (id) => toDatedItem(tables.items.getOrThrow(id)),
   updateItem: (id, dates) => tables.items.update(id, dates),
   addChange(item, minor, date) {
@@ -40,11 +44,11 @@ const openLedger = (book: string | null, changes: NewChanges, tables: AccountTab
 export function noteOpenChanges(event: MatchingEvent | EventOfType<'ItemRedated'>, tables: AccountTables): void {
   const { book = null } = event.data;
   const changes: NewChanges = new Map();
-  const ledger = openLedger(book, changes, tables);
+  const ledger = createLedger(book, changes, tables);
   if (event.type === 'ItemRedated') redateOpenAmounts(event, ledger);
   else dateOpenAmounts(event, ledger);
-  const standing = event.type === 'ItemRedated' ? [] : event.data.standing;
-  const dueDates = new Map(standing.map(({ itemId, dueAt }) => [itemId, dueAt]));
+  const changedItems = event.type === 'ItemRedated' ? [] : event.data.standing;
+  const dueDates = new Map(changedItems.map(({ itemId, dueAt }) => [itemId, dueAt]));
   for (const [item, minorByDate] of changes) {
     const dueAt = dueDates.has(item) ? (dueDates.get(item) ?? null) : tables.items.getOrThrow(item).dueAt;
     for (const [date, minor] of minorByDate) {

@@ -1,4 +1,9 @@
 // Keeps the deposits of each member and round, so that they can be added up over all suppliers and years.
+// A member pays deposits on crates and bottles, and gets them back for the "empties" that it returns.
+// - `billed` is the billed deposits, less the refunds for empties.
+// - `beyond` is what its empties are worth above the deposits that it paid: 3 if it paid 12 and returned 15.
+// - `unitDeposits` lists the different deposits on one unit, such as "0.15".
+// - `hasReturnsByDeposit` says that it returned empties of any supplier, named by their deposit and not by an article.
 import { union } from 'es-toolkit';
 import type { RoundEvent } from '@jointly/domain';
 import { sumMinor } from '@jointly/kernel';
@@ -32,6 +37,7 @@ export function addBilledDeposits(event: Billed, tables: RoundTables): void {
   }));
 }
 
+/** Notes returned empties. The round then waits for an officer, who has to bill them. */
 export function noteEmpties(event: Returned, tables: RoundTables): void {
   const { roundId, byDeposit, beyondDeposits } = event.data;
   tables.rounds.update(roundId, { work: 'WAITS' });

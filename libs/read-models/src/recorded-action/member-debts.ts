@@ -90,7 +90,9 @@ export function noteMark(
   if (!highestMark || total.minor >= highestMark.total.minor)
     return table.put(key, { ...omit(debt, ['undone']), highestMark: { total, markedAt: recordedAt } });
   const earlierDebts = listDebts(before);
+  // The mark is below the highest one. If it is above the previous one, it undoes nothing more.
   if (total.minor > findMemberDebt(earlierDebts, debtorId, creditorId).repaid) return;
+  // A debtor that had repaid too much was owed the difference. A lower mark reduces that claim.
   const wasOwedBack = findMemberDebt(earlierDebts, creditorId, debtorId).open > 0;
   const reopening = (debt.open > 0 || wasOwedBack) && { reopenedAt: recordedAt };
   table.put(key, { ...debt, undone: { ...undone, ...highestMark, undoneAt: recordedAt, ...reopening } });

@@ -1,4 +1,8 @@
-// Lists what joint actions of all kinds bought and sold, so that a record which repeats one of them is found by an index.
+// Lists what joint actions of all kinds bought and sold, so that nothing is entered a second time as a "record" of a
+// past action. A record may repeat an order, one invoice or all invoices together, so each of these is a "trade".
+// A trade has a name within its action: "order", "delivery", the id of an invoice, lot or cost, or "sum" for their
+// total. A record's approved version is named "record", and its proposed one "waiting".
+// `minor` is a trade's total, `goods` is the part for the goods, and `paper` is the hash of its invoice's file.
 import { difference, omit, sumBy } from 'es-toolkit';
 import {
   batchCategory,
@@ -165,7 +169,7 @@ const folds: { readonly [Type in Event['type']]?: (event: EventOf<Type>, writer:
   },
   InvoiceVoided: ({ data }, writer) => writer.remove(data.invoiceId),
   MemberCostAllocated: ({ data }, writer) => writer.addMembers([data.enterpriseId]),
-  // Only the opening of a round names its supplier.
+  // Only the opening of a round names its supplier. So the order is stored now, and is void until it is placed.
   OrderRoundOpened: ({ data }, writer) => writer.putOrder(data.supplierId, 0, 'VOID'),
   RoundOrderPlaced: ({ data, occurredAt }, writer) =>
     writer.changeOrder({ status: 'COUNTED', minor: data.total.minor, happenedAt: occurredAt }),

@@ -1,5 +1,7 @@
-// Checks the reading of a list against its rows of totals. Any total can confirm the reading. It contradicts the reading
-// only if it must be its column's sum, because a false alarm would stop a program's import.
+// Checks an imported list against its own rows of totals. Any total that fits counts as a passed check. One that
+// differs is reported only if it must be its column's sum, because a false alarm would stop a program's import.
+// A total's "label" is what it says beside the word: "paid" for "Total paid", "" for "Total", and undefined without
+// such a word. `column.doubt` notes a figure that a total may or may not include, and that can so explain a difference.
 import { memoize, round } from 'es-toolkit';
 import { writtenDay } from '../day';
 import { writtenFigure } from '../figure';
@@ -23,10 +25,10 @@ interface Total {
   readonly cells: readonly { index: number; column: SummedColumn; border: number }[];
 }
 
-const isNamedTotal = ({ remarks }: Line): boolean => remarks[0]?.code === 'TOTAL';
+const isSkippedAsTotal = ({ remarks }: Line): boolean => remarks[0]?.code === 'TOTAL';
 
 const isTotal = (line: Line | undefined): boolean =>
-  line?.status === 'SKIPPED' && isNoEntry(line) && (isNamedTotal(line) || readTotalLabel(line.cells) !== undefined);
+  line?.status === 'SKIPPED' && isNoEntry(line) && (isSkippedAsTotal(line) || readTotalLabel(line.cells) !== undefined);
 
 /**
  * Whether a total must be its column's sum. "Total" must, and "Total paid" need not. "Total March" must, unless it
@@ -37,7 +39,7 @@ function mustFit(line: Line, above?: Line, below?: Line): boolean {
   // A total below "Total VAT" may include it.
   if (above && isTotal(above) && !mustFit(above)) return false;
   if (!label) return label === '';
-  if (label === 'balance') return isNamedTotal(line);
+  if (label === 'balance') return isSkippedAsTotal(line);
   const isPeriod = /^\d{4}$/.test(label) || writtenDay(`1 ${label.replace(/ \d+$/, '')} 2000`) !== undefined;
   return isPeriod && !isTotal(above) && !isTotal(below);
 }
@@ -113,7 +115,7 @@ export function checkTotals(
       index,
       ...column.compare(border, line.cell(index), sums, listOpenings(line.table, sums)),
     }));
-    // The rows above those of a subtotal may have no subtotal of their own.
+    // A subtotal may cover only some of the rows next to it (`fitsSomeRows`). A lone final total must cover all.
     const isOverall = totals.length === 1 && line === lines.at(-1) && !readTotalLabel(line.cells);
     const wrong = results.find(
       ({ fits, isUnclear, fitsSomeRows }) => !fits && !isUnclear && (isOverall || !fitsSomeRows),

@@ -23,16 +23,25 @@ function findLikelyKind(table: Table): Kind | undefined {
   return uniq([...kinds, ...listKindsIn(table.cells('title'))]).length === 1 ? kinds[0] : undefined;
 }
 
-/** If a row has no kind, the person names the kind of all such rows, or of each title. */
+/**
+ * Returns the function that reads a row's kind. NONE means that the row is no joint action. The person who imports the
+ * list is asked about an unknown word. For rows without a kind, that person gives one kind for all, or answers BY_TITLE
+ * and is then asked about each title. The likely kind is proposed only in a preview, where a person can check it.
+ */
 export function kindReader(table: Table, { isPreview }: PastActionsKnown) {
   const getLikelyKind = once(() => findLikelyKind(table));
-  const getCode = once(() => forSheet(compact(['KIND', getLikelyKind()]).join(':'), table));
+  const getQuestionCode = once(() => forSheet(compact(['KIND', getLikelyKind()]).join(':'), table));
   const askAbout = (line: Line, meaning: 'kind' | 'title') =>
     line.ask(`KIND_OF:${toSubject(line.text(meaning))}`, [...actionKinds, 'NONE'], meaning);
   return (line: Line): Kind | 'NONE' => {
     const name = wordsOf(line.text('kind'));
     if (name) return getKindsByName().get(name) ?? askAbout(line, 'kind');
-    const answer = line.ask(getCode(), [...actionKinds, 'BY_TITLE'], 'title', isPreview ? getLikelyKind() : undefined);
+    const answer = line.ask(
+      getQuestionCode(),
+      [...actionKinds, 'BY_TITLE'],
+      'title',
+      isPreview ? getLikelyKind() : undefined,
+    );
     return answer === 'BY_TITLE' ? askAbout(line, 'title') : answer;
   };
 }

@@ -1,5 +1,7 @@
 // Joins the lines of a list to actions. Lines with the same kind, day, title, party and reference are one action,
 // if the list has a row for each member.
+// In a line's value, `head` names the action, `whole` has the figures of the whole action, and `parts` has those of
+// each participant. `tryLines` returns undefined if a step refuses a line or waits for an answer.
 import { groupBy } from 'es-toolkit';
 import { tryLines } from '../list/read-lines';
 import { calculateAmounts } from './amounts';
@@ -10,7 +12,7 @@ import { separateFigures } from './scope';
 import { separateTax } from './tax';
 import { convertPrices, findOnlyUnit } from './units';
 
-const nameAction = ({ kind, isDebtOnly, day, title, supplierId, partyMemberId, party, reference }: Head): string =>
+const toActionKey = ({ kind, isDebtOnly, day, title, supplierId, partyMemberId, party, reference }: Head): string =>
   JSON.stringify(
     [isDebtOnly ? 'DEBT' : kind, day, title, supplierId ?? partyMemberId ?? party, reference].map((text) =>
       text.replace(/\.$/, ''),
@@ -20,6 +22,7 @@ const nameAction = ({ kind, isDebtOnly, day, title, supplierId, partyMemberId, p
     .toLowerCase()
     .replaceAll(' ', '');
 
+/** Returns the one action of these lines, or none if no member took part. A cost without participants is refused. */
 function toAction(lines: readonly ReadLine[], known: PastActionsKnown): ListedAction[] {
   const [first] = lines;
   if (!first) return [];
@@ -44,12 +47,13 @@ function toAction(lines: readonly ReadLine[], known: PastActionsKnown): ListedAc
 }
 
 export function joinToActions(allLines: readonly ReadLine[], known: PastActionsKnown): ListedAction[] {
-  const linesByName = groupBy(allLines, ({ value }) => nameAction(value.head));
-  return Object.values(linesByName).flatMap((lines) => {
+  const linesByKey = groupBy(allLines, ({ value }) => toActionKey(value.head));
+  return Object.values(linesByKey).flatMap((lines) => {
     if (lines.some(({ table }) => table.has('member'))) return tryLines(lines, () => toAction(lines, known)) ?? [];
-    const number = twinNumberer((action) => nameAction(action) in linesByName);
+    // Here each row is a whole action. Rows with the same key get numbered titles, such as "Van hire (2)".
+    const withNumberedTitle = twinNumberer((action) => toActionKey(action) in linesByKey);
     return lines.flatMap(
-      (line) => tryLines([line], () => toAction([line], known).map((action) => number(line, action))) ?? [],
+      (line) => tryLines([line], () => toAction([line], known).map((action) => withNumberedTitle(line, action))) ?? [],
     );
   });
 }

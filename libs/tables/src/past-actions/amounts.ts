@@ -1,4 +1,8 @@
 // Calculates the amounts of one action from the figures that its rows state, and checks them against each other.
+// `whole` has the figures of the whole action, and `parts` those of each participant. A participant without a
+// `memberId` is an outsider. `first` is the action's first row, which gets all questions, warnings and refusals.
+// `amount` is for the goods, `costs` is freight, and `total` may include the freight or not. `price` is for one unit.
+// `alone` and `priceAlone` are the amount and the price that a member would have had without the others.
 import { Decimal } from 'decimal.js';
 import { unlessUnanswered } from '../list/report';
 import { chooseSize, withComparison } from './comparison';
@@ -58,6 +62,7 @@ function findAmount(first: ReadLine, { whole, parts }: Stated, decimals: number)
   const fits = (figure: Decimal.Value) => isSumOfShares(amount, figure, decimals, parts.length);
   if (whole.quantity && !quantity.isZero())
     verifySum(first, 'TOTAL_COLUMN', quantity.eq(whole.quantity), 'quantity', quantity.toFixed());
+  // If a share was calculated as the rest of the cost, the sum of the shares proves nothing.
   if (first.value.hasDerivedShare) return amount;
   if (whole.amount && byParts) verifySum(first, 'SHARES', fits(whole.amount), 'amount', amount);
   if (whole.total && (byParts ?? whole.amount ?? byPrice)) {
@@ -106,7 +111,10 @@ function withoutIncludedCosts(first: ReadLine, { whole, parts }: Stated, decimal
   return areIncluded ? { ...whole, amount: undefined, price: undefined, costs: undefined } : whole;
 }
 
-/** Takes the outsiders' parts out of an action, with their share of what all participants paid together. */
+/**
+ * Takes the outsiders' parts out of an action. If an outsider took 10 of 40 kg, a freight of 8 becomes 6. The result
+ * has no `amount` if each member has its own.
+ */
 function withoutOutsiders({ whole, parts }: Stated, amount: string): Amounts {
   const size = chooseSize(parts);
   const isMember = ({ memberId }: Part) => memberId !== undefined;
@@ -133,6 +141,7 @@ export function calculateAmounts(first: ReadLine, asListed: Stated, decimals: nu
   const stated = withSettledCosts(first, asListed, decimals);
   const parts = completeParts(first, stated);
   if (parts.some(({ quantity, amount }) => !quantity && !amount)) throw first.refuse('NO_SHARES');
+  // Freight and grants in members' rows are added up and shared anew, with a warning.
   const withSums = { ...stated.whole };
   for (const meaning of ['costs', 'grant'] as const) {
     if (!parts.some((part) => part[meaning])) continue;
@@ -141,7 +150,7 @@ export function calculateAmounts(first: ReadLine, asListed: Stated, decimals: nu
   }
   const whole = withoutIncludedCosts(first, { whole: withSums, parts }, decimals);
   const amount = findAmount(first, { whole, parts }, decimals);
-  // The tax was calculated before the cost was chosen.
+  // If the person chose which column has the cost, the tax may be from another column. So it is calculated again.
   if (whole.taxRate && first.table.report.given(forSheet('COST_FROM', first.table)))
     whole.tax = multiply(addUp([amount, whole.costs]).toFixed(), toRate(whole.taxRate));
   const amounts = withoutOutsiders(withComparison(first, { whole, parts }, amount, decimals), amount);

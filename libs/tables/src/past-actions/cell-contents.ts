@@ -58,8 +58,11 @@ export function askAboutPair(line: Line, index: number, position?: string): Cont
 }
 
 /**
- * Returns the tests for a table whose members' columns have these indexes. A cell's own words decide first, as in "5
- * kg". Then the row's sum does, and then the person.
+ * Returns the tests for a table whose members' columns have these indexes:
+ * - `isTotalMoney`: whether the column "Total" is surely a cost, and no sum of quantities.
+ * - `contentOfWords`: what a cell contains by its own words, as in "5 kg". Undefined if they don't say.
+ * - `contentOfRow`: what the other cells contain, by the row's sum or else by the person's answer.
+ * - `areOutlays`: whether a row's only figure is what that member paid for all, and not its own share.
  */
 export function contentFinder(table: Table, known: PastActionsKnown, indexes: readonly number[]) {
   const { currency, decimals, isPreview } = known;

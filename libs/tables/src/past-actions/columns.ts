@@ -1,4 +1,9 @@
-// Settles the columns of a list of past actions. A member's name outweighs any other meaning of a heading.
+// Decides what each column in an imported list of past actions means. A member's name outweighs any other meaning of a
+// heading.
+// - `member` has one participant's name in each row, and `sharedBy` has all their names in one cell.
+// - `share` is one member's own column. Any column with unclear figures gets it too, and is asked about later.
+// - `alone` and `priceAlone` are the amount and the unit price without the group, as in a shop.
+// - `costs` is freight, and `end` is the reading of a meter or a clock after a use.
 import { omit, range } from 'es-toolkit';
 import { textIn } from '../cell';
 import { writtenDay } from '../day';
@@ -46,26 +51,32 @@ const hasOnlyWordsOrDays = (table: Table, index: number): boolean =>
     .cells(index)
     .every((cell) => !/\p{N}/u.test(`${cell}`) || (/[-/\p{L}]/u.test(`${cell}`) && writtenDay(`${cell}`)));
 
+/**
+ * Corrects the meanings that the headings gave, by looking at the cells. A heading has a `role` if it says whether its
+ * column is what a member paid or its share, as "Paid by Alder" does. `table.proposed` has the meanings that were only
+ * guessed from a part of a heading.
+ */
 export function decide(table: Table, known: PastActionsKnown): Columns<Meaning> {
-  const split = headingSplitter(table, known);
+  const readHeading = headingSplitter(table, known);
   const { length } = table.heading.cells;
-  // The last member's second column has no heading.
-  const indexes = range(split(length).role ? length + 1 : length);
+  // A name can span two columns. The last member's second column then lies beyond the last heading.
+  const indexes = range(readHeading(length).role ? length + 1 : length);
   const furtherMeanings = findFurtherMeanings(table, known);
   const hasNameLists = indexes.some((index) => furtherMeanings.get(index) === 'sharedBy');
-  const namedColumns = new Set(indexes.filter((index) => split(index).isMember));
+  const columnsOfMembers = new Set(indexes.filter((index) => readHeading(index).isMember));
   const isFigure = (text: string) => {
     const words = writtenFigure(text)?.words;
     return words === '' || (words !== undefined && isMeasure(words, known.currency));
   };
   const hasFigures = (index: number) => table.cells(index).some((cell) => isFigure(textIn(cell)));
-  const hasMemberColumns = namedColumns.size > 0 || !(table.has('member') || table.has('memberNumber') || hasNameLists);
+  const hasMemberColumns =
+    columnsOfMembers.size > 0 || !(table.has('member') || table.has('memberNumber') || hasNameLists);
   const hasTicks = (index: number) => hasMemberColumns && table.cells(index).some((cell) => isTick(textIn(cell)));
   const hasPercentages = (index: number) => [table.headingOf(index), ...table.cells(index)].join('').includes('%');
   const findMeaning = (index: number): Meaning | undefined => {
-    const { role } = split(index);
+    const { role } = readHeading(index);
     if (role && (hasFigures(index) || !table.isFilled(index))) return role;
-    if (namedColumns.has(index)) return 'share';
+    if (columnsOfMembers.has(index)) return 'share';
     if (furtherMeanings.has(index)) return furtherMeanings.get(index);
     const meaning = ([...meanings, 'month', 'other'] as const).find((candidate) =>
       table.columns[candidate]?.includes(index),
@@ -75,7 +86,7 @@ export function decide(table: Table, known: PastActionsKnown): Columns<Meaning> 
     if (meaning === 'tax' && hasPercentages(index)) return 'taxRate';
     if (meaning === 'saved' && hasPercentages(index)) return undefined;
     // "Savings Group" and "Member 7" may be members that are not registered under these names.
-    const isDoubtful = table.proposed[meaning]?.includes(index) || (meaning === 'member' && namedColumns.size > 0);
+    const isDoubtful = table.proposed[meaning]?.includes(index) || (meaning === 'member' && columnsOfMembers.size > 0);
     if (isDoubtful && meaning !== 'date' && hasFigures(index)) return 'share';
     // An app's "Receipt" is a link to a photo.
     if (meaning === 'reference' && hasNameLists && table.hasMostly(index, (text) => text.includes('://')))
@@ -84,7 +95,7 @@ export function decide(table: Table, known: PastActionsKnown): Columns<Meaning> 
     if (meaning === 'title' && table.hasMostly(index, isFigure)) return 'share';
     // "Paid", "VAT" and "Delivery" can also have a yes, a no or a date.
     if (['amount', 'tax', 'costs'].includes(meaning) && hasOnlyWordsOrDays(table, index)) return undefined;
-    if (meaning === 'member' && namedColumns.size > 0) return table.columns.title ? undefined : 'title';
+    if (meaning === 'member' && columnsOfMembers.size > 0) return table.columns.title ? undefined : 'title';
     return refine(meaning, table.headingOf(index));
   };
   const columns: Partial<Record<Meaning, number[]>> = {};
@@ -92,7 +103,7 @@ export function decide(table: Table, known: PastActionsKnown): Columns<Meaning> 
     const meaning = findMeaning(index);
     if (meaning) columns[meaning] = [...(columns[meaning] ?? []), index];
   }
-  if (!columns.member && columns.memberNumber && namedColumns.size === 0) {
+  if (!columns.member && columns.memberNumber && columnsOfMembers.size === 0) {
     columns.member = columns.memberNumber;
     delete columns.memberNumber;
   }
@@ -101,6 +112,7 @@ export function decide(table: Table, known: PastActionsKnown): Columns<Meaning> 
     (index) => table.isFilled(index) && !mentions(table.headingOf(index), 'description'),
   );
   if (titles?.length) columns.title = titles;
+  // Without titles, the actions may be in the columns. The person can then swap rows and columns.
   if (!columns.title && !(columns.date && columns.member)) offerToTurn(table, known, columns.share?.length ?? 0);
   return withoutSpares(withoutUnitPrices(table, columns));
 }

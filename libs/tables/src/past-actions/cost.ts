@@ -1,4 +1,6 @@
 // A list can state a cost up to three times: as an amount, as a total, and as price times quantity. They must agree.
+// `costs` is freight. `report.count` notes a check, and returns whether it passed. `report.mayAsk` is false if a
+// program imports the list and has sent no answer to that question.
 import { Decimal } from 'decimal.js';
 import { omit } from 'es-toolkit';
 import { writtenFigure } from '../figure';
@@ -15,9 +17,9 @@ const sources = ['amount', 'total', 'price'] as const;
  */
 function fitsPrice(cost: string, { price = '0', quantity = '0' }: Figures, decimals: number): boolean {
   const byPrice = Decimal.mul(price, quantity);
-  const ofPrice = new Decimal(price).decimalPlaces() >= decimals ? (Number(quantity) / 2) * 10 ** -decimals : 0;
-  const ofQuantity = new Decimal(quantity).decimalPlaces() >= 2 ? Number(price) * 0.005 : 0;
-  const rounding = ofPrice + ofQuantity + (cost.includes('.') ? 0 : 0.5);
+  const roundingOfPrice = new Decimal(price).decimalPlaces() >= decimals ? (Number(quantity) / 2) * 10 ** -decimals : 0;
+  const roundingOfQuantity = new Decimal(quantity).decimalPlaces() >= 2 ? Number(price) * 0.005 : 0;
+  const rounding = roundingOfPrice + roundingOfQuantity + (cost.includes('.') ? 0 : 0.5);
   const gap = byPrice.minus(cost).abs();
   return isAbout(gap, 0, decimals) || gap.lte(Math.min(rounding, Number(cost) / 100));
 }
@@ -49,10 +51,10 @@ export function settleCost<Stated extends Figures>(
   const fits = (cost: string) =>
     [1, priceFactor].some((factor) => fitsPrice(`${Number(cost) / factor}`, figures, decimals)) ||
     Math.abs(Number(cost) - Number(byPrice)) < Number(figures.grant) * 1.01;
-  const hasOtherPrice =
+  const doesPriceDiffer =
     stated && byPrice && !table.report.count('PRICE', fits(stated) || (!amount && fitsTotal(byPrice)));
-  const hasOtherTotal = amount && total && !table.report.count('TOTAL_COLUMN', fitsTotal(amount));
-  return hasOtherPrice || hasOtherTotal ? chooseCost(line, figures, byPrice) : figures;
+  const doesTotalDiffer = amount && total && !table.report.count('TOTAL_COLUMN', fitsTotal(amount));
+  return doesPriceDiffer || doesTotalDiffer ? chooseCost(line, figures, byPrice) : figures;
 }
 
 /**

@@ -1,4 +1,5 @@
 // Reads the day of an action. Groups often write only the month, leave out the year, or write a date only once.
+// `line.ask` returns the answer of the person who imports the list. Without an answer, it throws, and the row waits.
 import { memoize, once, uniq } from 'es-toolkit';
 import type { Cell } from '../cell';
 import { withDayForNumber, writtenDay } from '../day';
@@ -14,9 +15,9 @@ const leapYear = '2024';
 const isYear = (text: string): boolean => /^20\d\d$/.test(text);
 
 /** Turns "March 2025", "Mar-25", "03/2025" or "2025-03" into the month's first day. */
-function findFirstOfMonth(text: string, hasMonths: boolean): string | undefined {
+function findFirstOfMonth(text: string, isMonthColumn: boolean): string | undefined {
   // Elsewhere, "Mar 25" and "03/25" are days without a year.
-  const shortYear = hasMonths ? /(?<!\d{4})[-/ '’](\d\d)$/ : /(?<=\p{L}\.?)[-'’](\d\d)$/u;
+  const shortYear = isMonthColumn ? /(?<!\d{4})[-/ '’](\d\d)$/ : /(?<=\p{L}\.?)[-'’](\d\d)$/u;
   const [, before = '', year, after = ''] = /^(.*?)\b(20\d\d)\b(.*)$/.exec(text.replace(shortYear, ' 20$1')) ?? [];
   if (!year) return undefined;
   const month = wordsOf(`${before} ${after}`);
@@ -66,6 +67,7 @@ const fillDates = (lines: readonly Line[]) =>
 /** The date that is typed for all rows is that of the first table. Each further table may be another order. */
 function findTypedDate(line: Line, { isPreview }: PastActionsKnown): string {
   const { prefix, sheet, heading, above } = line.table;
+  // The first table is in the main sheet, which has no `prefix`, and has only title rows above it.
   if (!prefix && heading.row <= above.length + 1) return line.text('date');
   const proposed = isPreview ? findDateIn([sheet, ...above.flatMap(({ cells }) => cells)]) : undefined;
   const code = `DATE_OF:${prefix}${heading.row}`;
@@ -99,17 +101,21 @@ function yearReader(table: Table, lines: readonly Line[], { isPreview }: PastAct
 /** Returns the function that reads a line's day. It gives an empty text if there is none. @throws Unanswered */
 export function dateReader(table: Table, lines: readonly Line[], known: PastActionsKnown) {
   const { report } = table;
-  const hasMonths = /^(?:month|mois|mes|monat|maand|mese)$/.test(wordsOf(table.headingFor('date')));
-  const isWhole = memoize((text: string) => Boolean(writtenDay(`${withDayForNumber(text)}`)));
+  const isMonthColumn = /^(?:month|mois|mes|monat|maand|mese)$/.test(wordsOf(table.headingFor('date')));
+  const isFullDate = memoize((text: string) => Boolean(writtenDay(`${withDayForNumber(text)}`)));
   const samples = uniq(table.cells('date').map(String)).map((text) =>
-    isWhole(text) ? text : withYear(text, leapYear),
+    isFullDate(text) ? text : withYear(text, leapYear),
   );
   const readDay = memoize(dayReader(samples, table.title, report));
   const readYear = yearReader(table, lines, known);
   const dates = fillDates(lines);
-  const isDate = (text: string) => isWhole(text) || findFirstOfMonth(text, hasMonths);
+  const isDate = (text: string) => isFullDate(text) || findFirstOfMonth(text, isMonthColumn);
   const lacksYear = (text: string) =>
-    (hasMonths || /\D/.test(text)) && !isDate(text) && isDate(withYear(text, leapYear));
+    (isMonthColumn || /\D/.test(text)) && !isDate(text) && isDate(withYear(text, leapYear));
+  /**
+   * Without a column of dates, the first of these counts: a date that the person typed for this row, a confirmed date
+   * in its title or in a note above it, and the date that was typed for all rows (`constants`).
+   */
   function findWritten(line: Line): string | undefined {
     if (table.columns.date) return dates.get(line);
     if (line.text('date') !== table.constants['date']) return line.text('date');
@@ -126,8 +132,8 @@ export function dateReader(table: Table, lines: readonly Line[], known: PastActi
     if (!stated) return '';
     const written = stated.slice(0, 100);
     const text = lacksYear(written) ? withYear(written, readYear(line)) : written;
-    if (isWhole(text)) return readDay(text) ?? '';
-    const day = findFirstOfMonth(text, hasMonths);
+    if (isFullDate(text)) return readDay(text) ?? '';
+    const day = findFirstOfMonth(text, isMonthColumn);
     if (day && !report.notes.some(({ code }) => code === 'ONLY_MONTH')) report.note('ONLY_MONTH', { text: written });
     return day ?? '';
   };

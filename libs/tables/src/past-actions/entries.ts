@@ -1,4 +1,6 @@
-// Tells the rows of actions from notes, prepared rows and legends.
+// Tells the rows of actions in an imported list from notes, unused rows of a template, and legends.
+// A list names its participants in one of three ways: one in each row (`member`), a column for each (`share`), or all
+// in one cell (`sharedBy`). `outlay` is what one member paid, and `end` is a meter's reading after a use.
 import { isFilled } from '../cell';
 import { isBlank, isDitto, isZero } from './figures';
 import { figureMeanings, moneyMeanings, type Line, type Table } from './meanings';
@@ -7,9 +9,9 @@ import { isTick, saysNo } from './ticks';
 /** Whether a row is a note or a heading between the actions, such as "March". */
 export function isNote(line: Line): boolean {
   const { date = [], title = [] } = line.table.columns;
-  const isNamed = line.text(date[0]) && line.text(title[0]);
+  const hasDateAndTitle = line.text(date[0]) && line.text(title[0]);
   const figures = line.table.columnsFor(...figureMeanings, 'end', 'share', 'outlay');
-  return !isNamed && ['member' as const, ...figures].every((at) => isBlank(line.text(at)));
+  return !hasDateAndTitle && ['member' as const, ...figures].every((at) => isBlank(line.text(at)));
 }
 
 /**
@@ -20,6 +22,7 @@ export function isUnused(line: Line, first: Line, memberColumns: readonly number
   const hasTitle = !isDitto((line.text('member') ? first : line).text('title'));
   if (hasTitle && (first.text('date') || !line.table.has('share') || line.table.has('member'))) return false;
   const saysNothing = (text: string) => isZero(text) || saysNo(text) || (!hasTitle && isTick(text));
+  // Beside a cell of names, a price may be the whole cost, so it shows that the row is used.
   const price = line.table.has('sharedBy') ? 'price' : undefined;
   const measure = line.table.has('quantity') ? 'quantity' : 'end';
   return ([measure, 'moreQuantity', price, ...moneyMeanings, ...memberColumns] as const).every((at) =>

@@ -1,4 +1,6 @@
 // Reads the quantities, prices and amounts in a list of past actions.
+// `at` points to a cell by its column's meaning, such as 'amount', or by the index of a member's own column. A figure's
+// `words` are the text beside it, such as "kg". The column `converted` repeats a foreign amount in another currency.
 import { Decimal } from 'decimal.js';
 import { memoize, once, uniq } from 'es-toolkit';
 import { textIn, type Cell } from '../cell';
@@ -65,7 +67,11 @@ export class FigureCells {
     this.quantities = new QuantityReader(table, (line, meaning) => this.read(line, meaning));
   }
 
-  /** Reads one cell, or a part of it. Undefined if it is blank or zero. */
+  /**
+   * Reads one cell, or a part of it. Undefined if it is blank or zero. A vague figure, such as "~5" or "5?", is
+   * refused.
+   * @param isMoney whether it is an amount with the currency's decimals. Unit prices and quantities can have more.
+   */
   readSigned(line: Line, at: At<Meaning>, isMoney = false, cell: Cell = line.cell(at)): Figure | undefined {
     if (isBlank(textIn(cell))) return undefined;
     const figure = (isMoney ? this.readMoney : this.readFine)(cell);

@@ -1,4 +1,9 @@
 // Finds the columns whose headings count only together with their cells: payers, lists of names and meter readings.
+// - `member` names one participant, and `sharedBy` names all in one cell. `share` is one member's own column.
+// - `splitAmounts` lists the shares, as in "60;30". `payerWeight` says how many shares the payer bears.
+// - `appData` are an app's internal columns, such as "Timestamp". They get the meaning `other`, and are not read.
+// `table.headed` has the columns whose whole heading is known, and `table.proposed` those with only a known word.
+// Likewise, `means` compares a whole heading with a word in all languages, and `mentions` looks for the word in it.
 import { difference, intersection } from 'es-toolkit';
 import { textIn } from '../cell';
 import { writtenDay } from '../day';
@@ -56,14 +61,14 @@ function findUse(table: Table, allIndexes: readonly number[]): Found {
     const end = find('end', test);
     return start === undefined || end === undefined || start === end ? undefined : { start, end };
   }
-  const isStated = table.has('quantity') || table.has('amount') || table.has('total');
+  const hasQuantityOrCost = table.has('quantity') || table.has('amount') || table.has('total');
   const meter = findReadings((text) => writtenFigure(text)?.words === '' && !writtenDay(text));
   // "Opening balance" and "Closing balance" beside an amount are no meter.
-  if (meter && (!isStated || findUnit(table.headingOf(meter.end)))) return meter;
+  if (meter && (!hasQuantityOrCost || findUnit(table.headingOf(meter.end)))) return meter;
   const hasHours = isSameUnit(findUnit(table.headingFor('quantity')) ?? '', 'h');
   const hasPriceOfRow = table.columns.price && !isPerUnit(table.headingFor('price'));
-  if (!hasHours && (isStated || hasPriceOfRow)) return {};
-  const quantity = isStated ? undefined : find('duration', (text) => toHours(text) ?? findUnit(text));
+  if (!hasHours && (hasQuantityOrCost || hasPriceOfRow)) return {};
+  const quantity = hasQuantityOrCost ? undefined : find('duration', (text) => toHours(text) ?? findUnit(text));
   return { ...findReadings(toHours), quantity };
 }
 

@@ -1,3 +1,5 @@
+// Reads the "head" of a row in an imported list of past actions: its day, kind, title, supplier or buyer, and
+// reference.
 import { unlessUnanswered } from '../list/report';
 import { kindReader } from './action-kind';
 import { dateReader } from './dates';
@@ -25,6 +27,7 @@ export function headReader(table: Table, lines: readonly Line[], known: PastActi
     if (isDitto(texts.title)) throw line.refuse('NO_TITLE', 'title');
     const day = unlessUnanswered(() => readDay(first));
     if (day === '') throw line.refuse('NO_DAY', 'date');
+    // A row may only say what a member still owes the payer. It is stored as a purchase, so its kind is not asked for.
     const isDebtOnly = isOpenDebt(first);
     const kind = isDebtOnly ? 'PURCHASE' : unlessUnanswered(() => readKind(first));
     if (kind === 'NONE') throw line.skip('NO_JOINT_ACTION', 'title', { text: first.text('kind') || texts.title });

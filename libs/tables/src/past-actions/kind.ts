@@ -1,5 +1,6 @@
 // Tells the general reader of lists how to read past joint actions, from a spreadsheet or from an app for shared
-// expenses. A "meaning" is what a column contains. `ListKind` explains each setting.
+// expenses. A "meaning" is what a column contains. `member` names one participant, and `sharedBy` names all in one
+// cell. `share` has one member's part, and `outlay` what one member paid.
 import { join } from 'node:path';
 import { sumBy, uniq } from 'es-toolkit';
 import type { ListKind } from '../list/kind';
@@ -35,10 +36,15 @@ export const pastActions: ListKind<Meaning, ActionLine, PastActionsKnown, readon
   name: 'pastActions',
   file: join(__dirname, 'kind.js'),
   meanings,
+  // More than one column can have these meanings.
   several: ['share', 'outlay'],
+  // The person can type one value for all rows in place of these columns.
   constants: ['date', 'title', 'unit', 'price', 'payer'],
+  // A table needs one meaning of each group.
   needs: [['date'], ['title'], ['member', 'share', 'sharedBy', 'payer', 'outlay']],
+  // For these, a heading counts even if only one of its words is known.
   takesProposed: ['party'],
+  // These count only once if their cell is merged over several rows.
   countsOnce: ['quantity', ...moneyMeanings, 'share'],
   readsAllSheets: true,
   reshape: (rows, choices = {}) => joinUnitRow(turnOnRequest(rows, choices)),
@@ -47,6 +53,7 @@ export const pastActions: ListKind<Meaning, ActionLine, PastActionsKnown, readon
   couldMean,
   rowReader,
   sums,
+  // Rows with the same shape were read alike, so the person checks only one of them.
   shapeOf: ({ value: { head, whole, parts } }) =>
     [head.kind, Object.keys(whole), Object.keys(parts[0] ?? {})].join(' '),
   check(lines, known, report) {

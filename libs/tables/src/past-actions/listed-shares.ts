@@ -1,5 +1,5 @@
-// Reads shares that are listed in one cell. They stand in the order of the names, as in "60;30", or beside the names, as
-// in "Alder 60, Birch 30".
+// Reads shares that are listed in one cell of an imported list. The column `sharedBy` names the participants. Their
+// shares stand beside the names, as in "Alder 60, Birch 30", or in the column `splitAmounts`, as in "60;30".
 import { Decimal } from 'decimal.js';
 import { uniq } from 'es-toolkit';
 import { verifySum } from './cost';
@@ -35,21 +35,23 @@ export function readListedShares(
   if (!names || !shares) return undefined;
   const sum = addUp(shares);
   if (shares.length !== names.length || sum.isZero()) throw line.refuse('NO_SHARES');
-  const at = (['amount', 'total'] as const).find((meaning) => figures[meaning]) ?? 'price';
-  const stated = addUp(cells.readList(line, at));
-  const fits = stated.isZero() || isSumOfShares(sum, stated, known.decimals, shares.length);
+  const costColumn = (['amount', 'total'] as const).find((meaning) => figures[meaning]) ?? 'price';
+  const writtenCost = addUp(cells.readList(line, costColumn));
+  const fits = writtenCost.isZero() || isSumOfShares(sum, writtenCost, known.decimals, shares.length);
   // Figures that don't add up to the cost may be percentages or weights.
   const areWeights = !fits && line.ask('CELLS:LIST', ['QUANTITIES', 'AMOUNTS'], 'title') === 'QUANTITIES';
-  const rate = stated.isZero() ? 1 : Decimal.div(figures[at] ?? 0, stated);
+  const exchangeRate = writtenCost.isZero() ? 1 : Decimal.div(figures[costColumn] ?? 0, writtenCost);
   const parts = readAllNames(names, readMember).flatMap((owner, index) => {
     const memberId = owner === 'IGNORE' ? undefined : owner.memberId;
     const share = shares[index];
     if (!share) return [];
-    return areWeights ? { memberId, quantity: share } : { memberId, amount: multiply(share, rate) };
+    return areWeights ? { memberId, quantity: share } : { memberId, amount: multiply(share, exchangeRate) };
   });
-  if (areWeights && at === 'price' && line.ask('PRICE_FOR:price', ['UNIT', 'ROW'], at) === 'ROW')
+  // `whole` has the figures of the whole action. The person says whether a "Price" is for one share or for the row.
+  if (areWeights && costColumn === 'price' && line.ask('PRICE_FOR:price', ['UNIT', 'ROW'], costColumn) === 'ROW')
     return { whole: { ...figures, amount: figures.price, price: undefined }, parts, units: [] };
-  if (areWeights || stated.isZero()) return { whole: figures, parts, units: [] };
-  verifySum(line, 'SHARES', fits, at, sum.toFixed());
-  return { whole: { ...figures, [at]: undefined }, parts, units: [] };
+  if (areWeights || writtenCost.isZero()) return { whole: figures, parts, units: [] };
+  // The members' amounts replace the row's cost, once they are checked against it.
+  verifySum(line, 'SHARES', fits, costColumn, sum.toFixed());
+  return { whole: { ...figures, [costColumn]: undefined }, parts, units: [] };
 }

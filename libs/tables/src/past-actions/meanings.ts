@@ -4,15 +4,24 @@ import type { ListLine, ListTable } from '../list/table';
 
 /** These columns say which action a row belongs to. */
 export const headMeanings = ['date', 'kind', 'title', 'party', 'reference'] as const;
+/**
+ * `amount` is for the goods, and `costs` is freight. `total` may include freight and tax. `alone` is what the goods
+ * would have cost or earned without the group, and `priceAlone` is the same for one unit.
+ */
 export const moneyMeanings = ['amount', 'alone', 'saved', 'costs', 'tax', 'grant', 'total'] as const;
 export const figureMeanings = ['quantity', 'price', 'priceAlone', ...moneyMeanings, 'taxRate'] as const;
 
-/** No heading has these meanings. The person chooses them. */
+/** These columns add to the quantity, take from it, or lower the price. Only the person can give them that meaning. */
 export const adjustments = ['moreQuantity', 'lessQuantity', 'discount'] as const;
 
 /**
- * `share` is any further column with figures. In a list without the column `member`, it is one member's column. `outlay`
- * has what one member paid. `sharedBy` names all participants in one cell, and `splitAmounts` has their shares.
+ * - `member` names one participant in each row.
+ * - `share` is any further column with figures. In a list without the column `member`, it is one member's column.
+ * - `payer` names who paid for all, and `payerWeight` says how many shares that payer bears.
+ * - `sharedBy` names all participants in one cell, and `splitAmounts` has their shares, such as "60;30".
+ * - `outlay` has what one member paid, as below "Paid by Alder".
+ * - `converted` repeats a foreign amount in another currency.
+ * - `start` and `end` are the readings of a meter or a clock.
  */
 export const meanings = [
   ...headMeanings,
@@ -59,7 +68,7 @@ export interface PastActionsKnown {
   readonly decimals: number;
   readonly members: readonly KnownParty[];
   readonly suppliers: readonly KnownParty[];
-  /** Whether a person sees the questions. Only then is an answer that the list shows proposed. */
+  /** Whether a person sees the questions and can check proposed answers. Otherwise a program imports the list. */
   readonly isPreview?: boolean;
 }
 

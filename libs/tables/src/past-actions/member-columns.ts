@@ -15,7 +15,16 @@ const toEqualParts = (columns: readonly MemberColumn[]): Part[] =>
     quantity: '1',
   }));
 
-/** @param isSigned whether a member's cell in any row has a minus */
+/**
+ * Returns the function that reads a row as the figures of the `whole` action and the members' `parts`. The members'
+ * cells can have:
+ * - Ticks: each ticked member gets a quantity of 1. `countsShares` says that this is one equal share, and no goods.
+ * - Figures with signs from an app, such as 60, -30 and -30 if the first member paid 90 for three.
+ * - Quantities or amounts, such as "5 kg" or "12.50".
+ * - What a member paid for all, if the person says so (`areOutlays`). All members with a column then share equally.
+ * @param columns each has its member as `owner`. While that is unclear, `requireOwner` throws, and the row waits.
+ * @param isSigned whether a member's cell in any row has a minus
+ */
 export function memberColumnsReader(
   table: Table,
   known: PastActionsKnown,

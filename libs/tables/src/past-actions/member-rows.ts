@@ -27,6 +27,11 @@ export function findFirstLines(lines: readonly Line[]): Map<Line, Line> {
   return firstLines;
 }
 
+/**
+ * Returns the function that reads a row. "Alder, 5 kg" gives that member's figures in `parts`. A row without a name
+ * gives the figures of the `whole` action. A member without a quantity or a cost took no part. Its row may still state
+ * something for the action, such as the price, but its own shop cost (`alone`) and saving are dropped.
+ */
 export function memberRowReader(
   table: Table,
   known: PastActionsKnown,

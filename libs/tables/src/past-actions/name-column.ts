@@ -40,17 +40,19 @@ function mayNamePayers(table: Table, index: number): boolean {
  */
 export function settleNameColumn(table: Table, known: PastActionsKnown): void {
   const { report } = table;
-  const [member] = table.columns.member ?? [];
-  const index = member ?? table.columns.payer?.[0];
+  const [memberColumn] = table.columns.member ?? [];
+  const index = memberColumn ?? table.columns.payer?.[0];
   if (index === undefined) return;
   if (table.has('sharedBy')) {
-    if (index === member) table.assign(index, table.has('payer') ? undefined : 'payer');
+    if (index === memberColumn) table.assign(index, table.has('payer') ? undefined : 'payer');
   } else if (hasListsOfNames(table, known)) {
     table.assign(index, 'sharedBy');
-  } else if (index !== member || mayNamePayers(table, index)) {
+  } else if (index !== memberColumn || mayNamePayers(table, index)) {
+    // The answer is everybody in the list (NAMED), all MEMBERS, or only the PAYER, who is then the one participant.
     const answer = report.askPerson('SHARED_BY', sharingGroups, { text: table.headingOf(index) });
     // For a program that sent no answer, "Payer name" is the participant, like any other name.
-    const staysMember = !report.mayAsk('SHARED_BY') && (index === member || table.proposed.member?.includes(index));
+    const staysMember =
+      !report.mayAsk('SHARED_BY') && (index === memberColumn || table.proposed.member?.includes(index));
     table.assign(index, answer === 'PAYER' || staysMember ? 'member' : 'payer');
   }
 }

@@ -8,7 +8,12 @@ import { memberReader, readAllNames } from './names';
 import { toSubject } from './subjects';
 import { requireOwner, type MemberColumn } from './unknown-columns';
 
-/** Returns the function that reads a row's payers from their own columns, or else from their names. */
+/**
+ * Returns the function that reads a row's payers from their own columns, or else from the names in the column `payer`.
+ * "Alder; Birch" beside the amount "70;50" gives two payers with amounts. A single name gives one without an amount.
+ * "All" and "All but Cedar" (`findExceptions`) give none. A payer without a `memberId` is an outsider, or unknown.
+ * @param outlays the columns with what one member paid, such as "Paid by Alder"
+ */
 export function payerReader(
   table: Table,
   known: PastActionsKnown,
@@ -18,7 +23,7 @@ export function payerReader(
   const names = getNameLists(known);
   const readMember = memberReader(known, table.report);
   function readPayer(name: string): Part {
-    // A payer changes no share, so an unclear one does not stop a program.
+    // A payer changes no share. So if a program imports the list and can't be asked, an unclear name is ignored.
     const canRead = names.isOneMember(name) || table.report.mayAsk(`MEMBER:${toSubject(name)}`);
     const payer = canRead ? readMember(name) : 'IGNORE';
     return payer === 'IGNORE' ? { memberId: undefined } : payer;

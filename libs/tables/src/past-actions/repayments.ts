@@ -1,4 +1,8 @@
 // Finds the rows that are no joint actions: repayments between members, income and deleted rows.
+// A "mark" says so outright, such as the category "Reimbursement". A "hint" only suggests it, such as a title. A
+// "transfer" is a row in which one member paid the whole amount for one other. `sharedBy` names a row's participants.
+// `means` compares a whole text with a word in all languages, and `mentions` looks for the word in it. The word
+// `outlay` stands for "paid", and `appData` for an app's own headings, such as "Is reimbursement".
 import { difference, once } from 'es-toolkit';
 import { writtenFigure } from '../figure';
 import { wordsOf } from '../headings';
@@ -15,7 +19,7 @@ const repaymentCategory = /^(?=.*[-‐-―−(])\W*11(?:[.,]0+)?\W*$/;
 /** Such a row says what its member still owes the payer. It is imported, although it is no joint action. */
 export const isOpenDebt = (line: Line): boolean => line.table.has('payer') && means(line.text('kind'), 'openDebt');
 
-interface Sign {
+interface Clue {
   readonly text: string;
   /** Whether the list marks the row so. A title only gives a hint. */
   readonly isMark: boolean;
@@ -30,11 +34,12 @@ function markFinder(table: Table) {
   const flags = findColumns(
     (heading) => means(heading, 'deleted') || (means(heading, 'appData') && mentions(heading, 'repayment')),
   );
-  return (line: Line, isTransfer: boolean): Sign | undefined => {
+  return (line: Line, isTransfer: boolean): Clue | undefined => {
     const flag = flags.find((index) => isTick(line.text(index)) || /^\W*1(?:[.,]0+)?$/.test(line.text(index)));
     if (flag !== undefined) return { text: table.headingOf(flag), isMark: true };
     if (means(line.text('title'), 'deleted')) return { text: line.text('title'), isMark: true };
     for (const text of categories.map((index) => line.text(index))) {
+      // The person has already said which kind of action this category is.
       if (table.report.given(`KIND_OF:${toSubject(text)}`)) continue;
       if (repaymentCategory.test(text)) return { text: 'categoryid -11', isMark: true };
       if (means(text, 'repayment')) return { text, isMark: true };
@@ -47,7 +52,7 @@ function markFinder(table: Table) {
 }
 
 /** A title hints at a repayment by a word such as "Settling", or by both names, as in "Birch D. paid Alder B.". */
-function findHint(title: string, names: readonly string[], mayBeTransfer: boolean): Sign | undefined {
+function findHint(title: string, names: readonly string[], mayBeTransfer: boolean): Clue | undefined {
   const words = wordsOf(title);
   const named = new Set(names.map((name) => wordsOf(name).split(' ')[0]));
   const namesBoth = named.size === 2 && [...named].every((name) => name && words.split(' ').includes(name));
@@ -68,7 +73,7 @@ function ownCategoryFinder(table: Table, isTransfer: (line: Line) => boolean) {
   const unread = difference([...table.heading.cells.keys()], Object.values(table.columns).flat());
   const listWords = (line: Line) => unread.map((index) => line.text(index)).filter((text) => /\p{L}/u.test(text));
   const getUsualWords = once(() => new Set(table.lines.filter((line) => !isTransfer(line)).flatMap(listWords)));
-  return (line: Line): Sign | undefined => {
+  return (line: Line): Clue | undefined => {
     const text = isTransfer(line) && listWords(line).find((word) => !getUsualWords().has(word));
     return text ? { text, isMark: false } : undefined;
   };
@@ -81,12 +86,13 @@ function ownCategoryFinder(table: Table, isTransfer: (line: Line) => boolean) {
 export function repaymentSkipper(
   table: Table,
   known: PastActionsKnown,
-  columns: readonly number[],
+  memberColumns: readonly number[],
   isFromApp: boolean,
 ) {
   const findMark = markFinder(table);
   const names = getNameLists(known);
-  const listFilled = (line: Line) => columns.filter((index) => !isZero(line.text(index)) && !saysNo(line.text(index)));
+  const listFilled = (line: Line) =>
+    memberColumns.filter((index) => !isZero(line.text(index)) && !saysNo(line.text(index)));
   const findOwnCategory = ownCategoryFinder(table, (line) => movesWholeAmount(line, listFilled(line)));
   return (line: Line): void => {
     const filled = listFilled(line);
@@ -97,14 +103,14 @@ export function repaymentSkipper(
     const parties = isForOneOther ? [...involved, line.text('payer')] : involved;
     // A row that names only its payer does not show where the money went.
     const mayBeTransfer = isTransfer || (involved.length === 0 && table.has('payer') && !table.has('member'));
-    const sign =
+    const clue =
       findMark(line, isTransfer) ?? findHint(line.text('title'), parties, mayBeTransfer) ?? findOwnCategory(line);
-    if (!sign && isTransfer) line.doubt('FOR_ONE_MEMBER');
-    if (!sign) return;
-    const code = `REPAYMENT:${toSubject(sign.text)}`;
-    const values = { text: sign.text.slice(0, 60), title: line.text('title').slice(0, 60) };
+    if (!clue && isTransfer) line.doubt('FOR_ONE_MEMBER');
+    if (!clue) return;
+    const code = `REPAYMENT:${toSubject(clue.text)}`;
+    const values = { text: clue.text.slice(0, 60), title: line.text('title').slice(0, 60) };
     if (!isFromApp && !table.report.mayAsk(code)) line.doubt(code, 'title', values);
-    else if (line.ask(code, ['YES', 'NO'], 'title', sign.isMark ? 'YES' : undefined, values) === 'YES')
+    else if (line.ask(code, ['YES', 'NO'], 'title', clue.isMark ? 'YES' : undefined, values) === 'YES')
       throw line.skip('NO_JOINT_ACTION', 'title', values);
   };
 }

@@ -6,18 +6,26 @@ import { endOfLine } from '../list/table';
 import { sumOf } from './figures';
 import type { ListedAction, ReadLine } from './meanings';
 
-/** Rows that may be copies get a question of their own. */
+/**
+ * Asks whether a member's further row is to be added to its earlier ones. Rows can be added only if they state the same
+ * kinds of figure. A row with equal figures or from another table may be a copy, and gets a separate question.
+ */
 function isAdded(line: ReadLine, earlier: readonly ReadLine[]): boolean {
   const [part = {}] = line.value.parts;
-  const listSizes = ({ value }: ReadLine) =>
+  const listFilledFields = ({ value }: ReadLine) =>
     value.parts.flatMap(({ quantity, amount, alone }) => [quantity, amount, alone].map(Boolean));
-  if (!earlier.every((twin) => isEqual(listSizes(twin), listSizes(line)))) return false;
+  if (!earlier.every((twin) => isEqual(listFilledFields(twin), listFilledFields(line)))) return false;
   const mayBeCopy = earlier.some(({ table, value }) => table !== line.table || isEqual(value.parts[0], part));
   const code = mayBeCopy ? 'MEMBER_TWICE:COPY' : 'MEMBER_TWICE';
   return line.ask(code, ['ADD', 'CORRECT'], 'member') === 'ADD';
 }
 
-/** Refuses each line that repeats its action, or a member whose figures are not to be added. @throws Unanswered */
+/**
+ * Checks the lines of one action. Only one of them may be without a member, and so be about the whole action. A
+ * member's further line is refused unless it is to be added. After a refusal, `endOfLine` ends the reading of the
+ * action.
+ * @throws Unanswered
+ */
 export function refuseRepeats(lines: readonly ReadLine[]): void {
   const linesByKey = new Map<string, ReadLine[]>();
   for (const line of lines) {
@@ -59,7 +67,10 @@ export function twinNumberer(isListed: (action: ListedAction) => boolean) {
   };
 }
 
-/** Without prices, the same cost beside all goods of an invoice may be the whole invoice's. It must not be added up then. */
+/**
+ * Asks about an invoice whose rows have no prices and all the same cost. "Flour 90" and "Salt 90" may cost 90 each
+ * (GOOD), or 90 together (INVOICE). In the second case a row is refused, since its own cost is unknown.
+ */
 export function checkInvoiceCosts(lines: readonly ReadLine[]): void {
   const unpriced = lines.filter((line) => line.value.head.party && line.value.head.reference && !line.text('price'));
   const invoices = groupBy(unpriced, ({ value: { head } }) => `${head.day} ${head.party} ${head.reference}`);

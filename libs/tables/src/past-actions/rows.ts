@@ -1,5 +1,6 @@
-// Reads the rows of one table, in one of three layouts: a row for each member, a column for each member, or the names
-// of the participants in one cell.
+// Reads the rows of one table of past actions, in one of three layouts: a row for each member (the column `member`), a
+// column for each member (`share`), or the names of the participants in one cell (`sharedBy`). An `outlay` column has
+// what one member paid. `firstLines` maps each member's row to the first row of its action.
 import { partition, sumBy } from 'es-toolkit';
 import { listAllLines } from '../list/sums';
 import { findLegend, isNote, isUnused } from './entries';
@@ -40,6 +41,7 @@ function typedPriceReader(table: Table) {
   // An unknown column may still turn out to be the price.
   const isSettled = report.questions.every(({ code, answer }) => answer ?? !code.startsWith('UNUSED_FIGURES'));
   const needsPrice = isSettled && report.mayAsk('ALL:price') && table.cells(...moneyColumns).length === 0;
+  // An empty column of prices loses its meaning, so that the typed price counts in its place.
   if (needsPrice) for (const index of columns.price ?? []) table.assign(index);
   let firstUnit: string | undefined;
   return (line: Line, row: RowFigures): RowFigures => {
@@ -84,7 +86,7 @@ function figuresReader(
   return { skipRepayment, readFigures };
 }
 
-function sortLines(table: Table) {
+function classifyLines(table: Table) {
   const allLines = listAllLines(table);
   const totals = findTotals(table, allLines);
   const legend = findLegend(table, allLines);
@@ -93,6 +95,10 @@ function sortLines(table: Table) {
   return { lines, totals, legend, entries, firstLines: findFirstLines(table.has('member') ? lines : []) };
 }
 
+/**
+ * Returns the function that reads a row. That function throws to refuse a row, or to skip it with a reason. It returns
+ * undefined for a row that needs no mention, such as an unused one, and for one that waits for an answer.
+ */
 export function rowReader(table: Table, known: PastActionsKnown): (line: Line) => ActionLine | undefined {
   if (isTooLong(table)) {
     table.report.fail('TOO_MANY_ACTIONS', pastActionLimits);
@@ -101,8 +107,9 @@ export function rowReader(table: Table, known: PastActionsKnown): (line: Line) =
   const memberColumns = settleUnknownColumns(table, known);
   const indexes = memberColumns.map(({ index }) => index);
   if (indexes.length === 0) settleNameColumn(table, known);
-  const { lines, totals, legend, entries, firstLines } = sortLines(table);
+  const { lines, totals, legend, entries, firstLines } = classifyLines(table);
   const incompleteLines = keepActionsWhole(table, [...entries], firstLines);
+  // Freight or tax that stands only in a row of totals would be lost, so that row is refused.
   const unstated = (['costs', 'tax'] as const).filter((meaning) => !lines.some((line) => line.text(meaning)));
   const readHead = headReader(table, lines, known);
   const { skipRepayment, readFigures } = figuresReader(table, known, [...entries], memberColumns, firstLines);

@@ -1,4 +1,7 @@
 // In a member's row, a figure can be that member's own or that of the whole action. This file tells them apart.
+// If the rows of Alder and Birch both have a freight of 6, the action's freight may be 6 or 12. Where the figures don't
+// show which, the person is asked. The action's figures go to `whole`, and each member's stay in its part.
+// `first` is the action's first row. `alone` and `priceAlone` are the amount and the unit price without the group.
 import { compact, omit, sortBy, uniq } from 'es-toolkit';
 import { unlessUnanswered } from '../list/report';
 import { multiply } from './figures';
@@ -28,6 +31,7 @@ function isAboutAction(first: ReadLine, rowCount: number, parts: readonly Part[]
 
   const ask = (code: string) =>
     first.ask(forSheet(`${code}:${meaning}`, first.table), ['ACTION', 'MEMBER'], meaning) === 'ACTION';
+  // Freight, tax, a grant or a total that stands only once is the action's.
   if (!['amount', 'alone', 'saved'].includes(meaning)) return values.length === 1 || ask('REPEATED');
   if (values.length === 1) {
     const isOnlyParticipant = parts.length === 1 && (rowCount === 1 || Boolean(parts[0]?.quantity));
@@ -53,7 +57,10 @@ function isPriceOfRow(first: ReadLine, parts: readonly Part[], meaning: 'price' 
   return (isRising || Boolean(table.report.given(code))) && first.ask(code, ['UNIT', 'ROW'], meaning) === 'ROW';
 }
 
-/** Filters by a test that may ask. All its questions are asked at once. @throws Unanswered */
+/**
+ * Filters by a test that may ask. The first pass collects all questions, and the second throws if one is open.
+ * @throws Unanswered
+ */
 const filterAsking = <Item>(items: readonly Item[], test: (item: Item) => boolean): Item[] =>
   items.filter((item) => unlessUnanswered(() => test(item)) ?? true).filter(test);
 

@@ -1,4 +1,6 @@
 // Reads a list that has a row for each action, and names its participants in one cell or not at all.
+// That cell is in the column `sharedBy`. `outlays` are columns with what one member paid, such as "Paid by Alder".
+// `findExceptions` gives ["Cedar"] for "All but Cedar", an empty list for "All", and undefined for plain names.
 import { memoize, once, uniq, uniqBy } from 'es-toolkit';
 import { wordsOf } from '../headings';
 import type { FigureCells } from './figure-cells';
@@ -37,7 +39,10 @@ export class SharedByReader {
     const texts = this.lines.flatMap((line) => [line.text('payer'), line.text('sharedBy')]);
     return uniq(texts.flatMap((text) => this.names.findExceptions(text) ?? this.names.split(text)));
   });
-  /** It throws while a name is unclear. `once` would return undefined after that. */
+  /**
+   * Lists everybody that any row or column names. It throws while a name is unclear, so it can't use `once`, which
+   * would return undefined at the next call.
+   */
   private readonly listNamed = memoize((): Participant[] => {
     const payers = this.outlays.map(({ owner, index }) => ({ ...requireOwner(owner), name: `${index}` }));
     return uniqBy([...this.readNames(this.listNames()), ...payers], identify);

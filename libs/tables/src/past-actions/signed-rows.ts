@@ -42,7 +42,11 @@ function hasPlainShares(table: Table, indexes: readonly number[]): boolean {
   return !table.has('outlay') && table.lines.some(isPlain);
 }
 
-/** Undefined for a list of plain shares or quantities. The function that it returns gives undefined for such a row. */
+/**
+ * Returns the function that reads a row's shares and payers, or undefined if the list has only plain shares. That
+ * function returns undefined for a row that is to be read as plain figures, such as one with quantities.
+ * @param indexes the members' columns. `filled` has those with an entry in the row.
+ */
 export function signedRowReader(
   table: Table,
   { decimals, isPreview }: PastActionsKnown,
@@ -62,10 +66,13 @@ export function signedRowReader(
     const read = (some: readonly SignedCell[]) => readShares(line, some, cost, payers);
     const shares =
       balancedCount > 0 ? read(withMissingPeople(line, allCells, decimals)) : (read(allCells) ?? read(cells));
-    const areNoShares =
+    // `hasDerivedShare` is set if the cells were read as balances, from which the payer's own share follows.
+    const fitsOnlyAsBalances =
       shares?.hasDerivedShare && !isSumOfShares(sumOf(allCells, 'amount'), cost, decimals, allCells.length);
-    // Balances in a list of shares are refused. So is a row that fits neither, but a program gets the plain reader's answer.
-    if (shares ? balancedCount < 0 && areNoShares : isPreview) throw line.refuse('SIGNS_UNFIT');
+    // Balances in a list of shares are refused. A row that fits neither reading is refused in a person's preview. In a
+    // program's import, it is read as plain figures.
+    if (shares ? balancedCount < 0 && fitsOnlyAsBalances : isPreview) throw line.refuse('SIGNS_UNFIT');
+    // Columns such as "Paid by Alder" (`outlay`) must add up to the cost.
     const paid = sumOf(payers, 'amount').toFixed();
     if (table.has('outlay') && paid !== cost) line.verify('TOTAL_COLUMN', false, 'amount', paid);
     return shares && { ...shares, whole, units: [] };

@@ -1,4 +1,6 @@
 // A record has its amounts without tax, and the tax beside them. A list can give the tax as amounts or as a rate.
+// `whole` has the figures of the whole action, and `parts` those of each participant. `costs` is freight. The result's
+// `priceFactor` lets a later check accept a unit price with tax beside an amount without it, or the reverse.
 import { Decimal } from 'decimal.js';
 import { mapValues, pick, uniq } from 'es-toolkit';
 import { addUp, isAbout, multiply, sumOf } from './figures';
@@ -49,9 +51,9 @@ export function separateTax(first: ReadLine, stated: Stated, { decimals, isPrevi
   const taxOnTop = calculateTax(sum);
   const priceFactor = sum.div(sum.plus(taxOnTop)).toNumber();
   const hasTaxOnTop = (figure: Decimal) => isAbout(figure, sum.plus(taxOnTop), decimals, parts.length);
-  const haveMembersPaidTax = hasTaxOnTop(sumOf(parts, 'amount'));
-  if (hasTaxOnTop(total) || haveMembersPaidTax) {
-    const factor = haveMembersPaidTax ? goods.div(sum.plus(taxOnTop)) : 1;
+  const doPartsIncludeTax = hasTaxOnTop(sumOf(parts, 'amount'));
+  if (hasTaxOnTop(total) || doPartsIncludeTax) {
+    const factor = doPartsIncludeTax ? goods.div(sum.plus(taxOnTop)) : 1;
     const netParts = parts.map((part) => ({ ...part, total: undefined, amount: multiply(part.amount, factor) }));
     return { whole: { ...whole, total: undefined, tax: taxOnTop.toFixed() }, parts: netParts, priceFactor };
   }

@@ -22,21 +22,23 @@ function checkBlankQuantity(line: Line): void {
 }
 
 /**
- * Returns the figures of the whole action, in which a quantity of 1 is one share. So 30 kg at 2.00 become an amount of
- * 60. Beside three ticks, an amount of 20 stays 20 or becomes 60, as the person answers.
+ * Returns the amounts of the whole action, without a quantity or unit prices, since the members' parts count shares. So
+ * 30 kg at 2.00 become an amount of 60. Likewise, the shop's unit price (`priceAlone`) becomes its amount (`alone`).
+ * Beside three ticks, an amount of 20 stays 20 or becomes 60, as the person answers.
  * @param isForAll whether the row's amounts are known to be for all participants together
  * @throws Unanswered
  */
 export function toEqualShares(
   line: Line,
   read: ReturnType<FigureCells['readAll']>,
-  count: number,
+  participantCount: number,
   decimals: number,
   isForAll = false,
 ) {
   const { figures, units, priceUnits } = read;
   convertPrices(line, figures, priceUnits, units[0]);
   const hasCost = figures.amount ?? figures.total;
+  // A zero gives no figure, so the cells are checked too. `end` is a meter's reading after a use.
   const statesQuantity = figures.quantity ?? /\d/.test(line.text('quantity') + line.text('end'));
   // The quantity is zero, so nothing was bought or used.
   if (statesQuantity && !figures.quantity && !hasCost && !figures.costs) {
@@ -54,7 +56,7 @@ export function toEqualShares(
   for (const meaning of ['amount', 'alone', 'saved'] as const) {
     const at = line.table.has(meaning) ? meaning : 'price';
     if (whole[meaning] && !isForAll && line.ask(`TICKED:${meaning}`, ['ACTION', 'MEMBER'], at) === 'MEMBER')
-      whole[meaning] = multiply(whole[meaning], count);
+      whole[meaning] = multiply(whole[meaning], participantCount);
   }
   if (price && quantity) {
     const { amount, total } = settleCost(line, { ...whole, price, quantity }, decimals);

@@ -1,4 +1,5 @@
-// Some groups keep a row for each member, and a column for each action or product. Such a table is turned on request.
+// Some groups keep a row for each member, and a column for each action or product. The person who imports such a table
+// can have it "turned", which swaps its rows and columns.
 import { range } from 'es-toolkit';
 import { isFilled, textIn, type Rows } from '../cell';
 import type { ListChoices } from '../choices';
@@ -8,9 +9,11 @@ import { getNameLists } from './name-lists';
 /** A row becomes a column, and the last column that can be named is ZZ. */
 const mostRows = 700;
 
+/** Asks whether to turn a table whose first column names members. An import by a program only gets a note. */
 export function offerToTurn(table: Table, known: PastActionsKnown, figureColumnCount: number): void {
   const { isMember } = getNameLists(known);
   const namesMembers = table.cells(0).filter((cell) => isMember(textIn(cell))).length > 1;
+  // This is offered only for the first table of the main sheet. Tables in other sheets have a `prefix`.
   if (!namesMembers || table.prefix || table.heading.row !== table.above.length + 1) return;
   if (table.report.isUnattended) table.report.note('ACTIONS_IN_COLUMNS');
   else if (figureColumnCount > 1) table.report.ask('TURNED', ['YES', 'NO']);

@@ -1,4 +1,6 @@
-// A column with figures and an unknown heading may be a member's, or may have a field such as the shop price.
+// Finds out whose or what the remaining columns with figures are, in an imported list of past actions. "Alder" may be a
+// participant's column, and "Market" may be a field such as the shop price. Until now, both have the meaning `share`. A
+// column with what one participant paid, such as "Paid by Alder", has the meaning `outlay`.
 import { columnName } from '../choices';
 import { Unanswered, unlessUnanswered } from '../list/report';
 import { isBlank } from './figures';
@@ -11,7 +13,7 @@ export interface MemberColumn {
   readonly index: number;
   /** The unit or the currency in its heading. */
   readonly measure: string;
-  /** Undefined while the question about its name is open. */
+  /** The participant. An outsider has no `memberId`. Undefined while the question about its name is open. */
   readonly owner: Part | undefined;
 }
 
@@ -23,26 +25,36 @@ export function requireOwner(owner: Part | undefined): Part {
 /** Asks about each unknown column, and gives it the field that the person names. Returns the participants' columns. */
 export function settleUnknownColumns(table: Table, known: PastActionsKnown): MemberColumn[] {
   const fields = figureMeanings.filter((meaning) => !table.columns[meaning]);
-  const readings = (['start', 'end'] as const).filter((meaning) => !table.has(meaning) && !table.has('quantity'));
-  const readColumn = memberReader(known, table.report, fields);
+  const meterReadings = (['start', 'end'] as const).filter((meaning) => !table.has(meaning) && !table.has('quantity'));
+  const readMemberOrField = memberReader(known, table.report, fields);
   const readMember = memberReader(known, table.report);
-  const split = headingSplitter(table, known);
+  const readHeading = headingSplitter(table, known);
   const { isOneMember } = getNameLists(known);
-  function ask(index: number) {
-    const { name, role } = split(index);
-    const hasNames = table.has('member') || (table.has('sharedBy') && role !== 'outlay');
+  /**
+   * Returns one of four results:
+   * - a participant, such as `{ memberId }` for "Alder"
+   * - a field, such as 'priceAlone' if the person says that "Market" is the shop price
+   * - 'IGNORE' for a column that is not read
+   * - undefined while the question about a participant's name is open
+   */
+  function identifyColumn(index: number) {
+    // A heading such as "Paid by Alder" or "Share of Alder" has a `role`, and so is known to name a participant.
+    const { name, role } = readHeading(index);
+    // If the rows name the participants, one each (`member`) or all in one cell (`sharedBy`), no column is a share.
+    const mustBeField = table.has('member') || (table.has('sharedBy') && role !== 'outlay');
     // A member that never paid has an empty column, and may still share.
     const isEmpty = table.cells(index).every((cell) => isBlank(`${cell}`));
-    if (isEmpty && (hasNames || !isOneMember(name))) return 'IGNORE';
-    if (!hasNames) return unlessUnanswered(() => (role ? readMember(name) : readColumn(name, columnName(index))));
+    if (isEmpty && (mustBeField || !isOneMember(name))) return 'IGNORE';
+    if (!mustBeField)
+      return unlessUnanswered(() => (role ? readMember(name) : readMemberOrField(name, columnName(index))));
     const column = table.prefix + columnName(index);
-    const options = [...fields, ...readings, ...adjustments, 'IGNORE' as const];
+    const options = [...fields, ...meterReadings, ...adjustments, 'IGNORE' as const];
     return table.report.ask(`UNUSED_FIGURES:${column}`, options, { column, text: table.headingOf(index) }) ?? 'IGNORE';
   }
   const memberColumns: MemberColumn[] = [];
   for (const index of table.columnsFor('share', 'outlay')) {
-    const answer = ask(index);
-    if (typeof answer !== 'string') memberColumns.push({ index, measure: split(index).measure, owner: answer });
+    const answer = identifyColumn(index);
+    if (typeof answer !== 'string') memberColumns.push({ index, measure: readHeading(index).measure, owner: answer });
     else if (answer !== 'IGNORE') table.assign(index, answer);
   }
   return memberColumns;

@@ -1,4 +1,7 @@
 // Reconciles the price of a unit with that of its case. If they differ by more than rounding, the person is asked.
+// A `Sale` has a row's unit, its `caseSize`, and the `factor` that turns the listed price into that of one unit.
+// `askOrGuess` returns the answer, or else the `likely` one. With `isOpen`, the row is not imported without an answer.
+// `isPreview` is set if a person imports the list, and not a program. `report.given` reads an answer without asking.
 import { decimal, estimateFigure } from './figures';
 import { calculateRatio, findCases, highestDiscount, usualSizes, type Case, type TwoPrices } from './find-case';
 import { askOrGuess } from './guesses';
@@ -19,7 +22,11 @@ const priceByCase = ({ price, casePrice }: TwoPrices, sale: Sale): Sale => ({
   factor: casePrice / price / (sale.caseSize ?? 1),
 });
 
-/** If a case explains the difference, the person is asked about its size. Otherwise one of the prices must be chosen. */
+/**
+ * Asks for the size of the case if one explains both prices, and otherwise which price counts. With 2.00 a unit and
+ * 24.00 a case, the `exactCase` has 12 units. A `namedCase` stands in the row's words, as in "Juice 12 x 1 l", and may
+ * have a discount, as at 22.00.
+ */
 function askAboutDifference(row: TwoPrices): Sale {
   const { exactCase, namedCase } = findCases(row);
   if (!exactCase) return choosePrice(row, namedCase);

@@ -31,9 +31,13 @@ export const prices: ListKind<Meaning, ListedArticle, PriceListKnown> = {
   name: 'prices',
   file: join(__dirname, 'kind.js'),
   meanings,
+  // More than one column can have these meanings. A `tierPrice` applies from the quantity in `from` on.
   several: ['variety', 'from', 'tierPrice'],
+  // The person can type one value for all rows in place of these columns.
   constants: ['unit', 'tax'],
+  // For these, a heading counts even if only one of its words is known.
   takesProposed: ['code', 'name', 'article', 'variety', 'section', 'unit', 'content', 'from'],
+  // A table needs one meaning of each group.
   needs: [
     ['name', 'article'],
     ['price', 'unitPrice', 'casePrice', 'grossPrice'],

@@ -1,4 +1,7 @@
 // Decides which columns of a price list have the articles' names and codes.
+// A column `article` may have either. A column `number`, such as "No.", may have codes or only count the rows.
+// `meanings.of` lists the columns with a meaning, and `meanings.drop` takes it from those that pass a test. `earlier`
+// has the articles of the supplier's last list. `isPreview` is set if a person imports the list, and not a program.
 import { uniq } from 'es-toolkit';
 import { wordsOf } from '../headings';
 import { countsRows } from './codes';

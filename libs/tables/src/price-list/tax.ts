@@ -21,9 +21,9 @@ const highestUsualRate = 0.27;
 const mostRates = 6;
 
 /**
- * Returns the function that asks whether the prices of a column include tax. The heading proposes the answer. If only a
- * note such as "All prices include VAT" says so, the person has to answer. So it is in a preview of a list that says
- * nothing, unless the rate is 0.
+ * Returns the function that asks whether the prices of a column include tax. The heading usually proposes the answer.
+ * Nothing is proposed (`isOpen`) if only a note such as "All prices include VAT" says so. If the list says nothing
+ * about tax, a person who previews it has to answer too, unless the rate is 0.
  */
 export function inclusionAsker(table: PriceTable, priceColumn: number, notes: readonly string[], isPreview = false) {
   const { columns, chosen, report } = table;

@@ -1,4 +1,6 @@
-// Reads the notes and result facts that a reader may know, up to a limit for one query.
+// Reads the rows behind the auditor's comparisons and the evidence for savings, up to a limit for one query.
+// A "result fact" states something such as a member's bill or saving. A "note" adds details, such as what the member
+// got. Notes are stored under a "subject" in the column `actionId`: a joint action's id, or a name such as "dues".
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { sql } from 'kysely';
 import { StandingFacts } from '@jointly/indicators';
@@ -68,6 +70,7 @@ export class KnownRows {
     return result;
   }
 
+  /** Merges the notes with the same id. Later fields replace earlier ones, and `enteredAt` is the time of the first. */
   async notes<Fields>(subject: string): Promise<Noted<Fields>[]> {
     const byId = new Map<string, Note<Fields>>();
     for await (const page of this.pages('supplyNotes', subject))

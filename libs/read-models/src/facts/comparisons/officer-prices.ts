@@ -1,4 +1,7 @@
 // Compares what the firms of officers paid for a unit with what the other members paid for the same thing.
+// If an officer's firm paid 8 a kg for 100 kg, and the others' median is 10, its `advantage` is 200.
+// A "supply" is something that one member got, with the lines of its bill. Its `worth` is what it should cost. Its
+// `paidShare` is the part of the bill that is left after disputes and write-offs, and is 1 without either.
 import { median, orderBy, partition, sumBy } from 'es-toolkit';
 import { associationBook } from '@jointly/domain';
 import { groupBy, orThrow, type Instant } from '@jointly/kernel';
@@ -9,6 +12,7 @@ import type { Noted, Offices } from './notes/note';
 type Dealing = Pick<BilledSupply, 'enterprise' | 'book' | 'actionId' | 'at' | 'enteredAt'>;
 export type OfficerTest = (dealing: Dealing) => boolean;
 
+/** Lists the mandates by which officers act for firms. One that is RECORDED_ON_BEHALF is not confirmed yet. */
 export function listOfficersMandates(offices: readonly Offices[], mandates: readonly MandateDocument[]) {
   const officerIds = new Set(offices.flatMap(({ holders }) => holders.map(({ personId }) => personId)));
   return mandates.filter(({ personId, given }) => officerIds.has(personId) && given !== 'RECORDED_ON_BEHALF');
@@ -63,7 +67,15 @@ function describeOthers(others: readonly Price[]) {
   };
 }
 
-/** Tariffs change, dues go by size and proceeds by grade. So there, a price that another member had too is no favour. */
+/**
+ * Whether an officer's price is marked for the auditor. Differences within the tolerance don't count.
+ * - In a sale, it must be above the others' highest price, since proceeds go by grade.
+ * - Any other price must be below the others' median. That is enough for goods with one price, and for the dues of a
+ *   firm that got another class in the year before (`isReclassified`).
+ * - If costs are shared by an agreed rule (`isShare`), unit prices may differ. The firm must also have paid less of its
+ *   agreed share (`ofWorth`) than the others, or less than a third of the median.
+ * - The rest must also be below the others' lowest price, since tariffs change and dues go by size.
+ */
 function isFavoured({ supply, price, ofWorth }: Price, others: ReturnType<typeof describeOthers>): boolean {
   if (supply.kind === 'SALE') return price > (1 + tolerance) * others.highest;
   if (price >= (1 - tolerance) * others.usual) return false;

@@ -44,17 +44,25 @@ function listStatedGains(record: RecordVersion) {
   });
 }
 
-/** Adds what corrections gave to what the record itself states. Without `record`, it is withdrawn. */
+/**
+ * Adds what corrections gave to what the record itself states. `positions[id].unposted` is what a member gained by
+ * corrections outside the books, such as 50 if its share fell from 100 to 50. `takerIds` are the members that gained at
+ * the cost of others. `isBilled` says whether the record is billed through the books.
+ * @param record undefined if the record is withdrawn
+ */
 export function listUnpostedGains(record: RecordVersion | undefined, { positions, takerIds, isBilled }: Claims) {
   const stated = indexBy(record ? listStatedGains(record) : [], 'partyId');
   const claims = record ? listClaims(record) : {};
   return uniq([...stated.keys(), ...Object.keys(positions)]).flatMap((partyId) => {
     const gain = stated.get(partyId) ?? { partyId, gained: 0, hasPaper: false };
     // What corrections gave the member. Its outlay or proceeds are deducted, since they are listed in full already.
-    const relief = Math.max(0, (positions[partyId]?.unposted ?? 0) - (claims[partyId] ?? 0));
-    const relieved = relief > 0 ? { ...gain, gained: gain.gained + relief, hasPaper: false, isGrant: false } : gain;
-    if (relieved.gained <= 0) return [];
-    const isTaken = takerIds.includes(partyId) && (relief > 0 || !isBilled);
-    return isTaken ? { ...relieved, doubt: 'REDIRECTED' as const } : relieved;
+    const gainByCorrections = Math.max(0, (positions[partyId]?.unposted ?? 0) - (claims[partyId] ?? 0));
+    const wholeGain =
+      gainByCorrections > 0
+        ? { ...gain, gained: gain.gained + gainByCorrections, hasPaper: false, isGrant: false }
+        : gain;
+    if (wholeGain.gained <= 0) return [];
+    const isAtCostOfOthers = takerIds.includes(partyId) && (gainByCorrections > 0 || !isBilled);
+    return isAtCostOfOthers ? { ...wholeGain, doubt: 'REDIRECTED' as const } : wholeGain;
   });
 }

@@ -104,6 +104,7 @@ export function observeApprovals(event: Recorded, tables: Tables): void {
  * it is not routine, and is absent for such a payment.
  */
 function noteOwnMatter(event: Recorded, { id, by, ownMatter }: Entry, tables: Tables): void {
+  // The event says who approved in place of a third officer: the interested officer, or another member's delegate.
   const variant = event.metadata.lookups?.['withoutThirdOfficer'];
   if (variant !== 'INTERESTED_OFFICER' && variant !== 'DELEGATE') return;
   const isPaymentWithBankEvidence = !ownMatter;
@@ -114,6 +115,7 @@ function noteOwnMatter(event: Recorded, { id, by, ownMatter }: Entry, tables: Ta
   if (isFirstMandate) return;
   addMark(id, { mark: 'INTERESTED_OFFICER', ownMatter, isByDelegate: variant === 'DELEGATE' }, tables);
   const month = namePeriod(variant, event.recordedAt, localMonth, tables);
+  // Releases up to 0.6 took months and years in UTC. `formerKeys` keeps the ids of their findings working.
   const formerKeys = [`${localMonth(event.recordedAt, 'UTC')} ${variant}`];
   const details = { variant, personIds: [by, actor], formerKeys } satisfies Partial<Found>;
   tally(tables, 'WITHOUT_THIRD_OFFICER', `${month} ${variant}`, toStep(event), details);

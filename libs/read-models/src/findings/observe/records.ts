@@ -1,4 +1,6 @@
-// Stores what the rules need to know of recorded actions. Only the version that counts is compared.
+// Stores what the search for unusual patterns (findings) needs to know of joint actions that were recorded afterwards.
+// Only the latest approved version of such a record is kept. `observation` reads and writes one stored summary.
+// A "paper" is an uploaded file, and a "price alone" is what a member would have paid without the others.
 import { compact, maxBy, sumBy } from 'es-toolkit';
 import {
   pricePerUnit,
@@ -49,8 +51,10 @@ function describeRecord(version: RecordVersion, earlier: PastAction | undefined,
     comparisonEvidence && ({ as: 'BASELINE', sha256: comparisonEvidence.sha256 } as const),
   ]);
   const rules = readRules(tables);
+  // `limits` has only the limits that the total stays within.
   const limits = findLimitsKept(value, rules);
   const needsSealedBids = Boolean(rules.sealedBidsAbove?.minor) && !limits.SEALED_BIDS;
+  // If a member entered the record (`splitBy`), the name of its goods is encrypted, and `splitTitle` stands in for it.
   const hasSealedGoods = Boolean(version.splitBy ?? earlier?.hasSealedGoods) && title === splitTitle;
   const bought = {
     supplierId: version.supplierId,
@@ -74,16 +78,16 @@ function describeRecord(version: RecordVersion, earlier: PastAction | undefined,
  * encrypted name count as one piece. Their unit is the record's id, so that they are compared with no other record.
  */
 function describePrices({ recordId, unit = '', parts, total }: RecordVersion, hasSealedGoods: boolean) {
-  const isMixed = hasSealedGoods || parts.every(({ quantity }) => quantity === undefined);
+  const countsAsOnePiece = hasSealedGoods || parts.every(({ quantity }) => quantity === undefined);
   function priceOf(group: readonly RecordPart[], minorOf: (part: RecordPart) => number) {
-    const quantity = isMixed ? new Decimal(1) : sumDecimalsBy(group, (part) => part.quantity ?? 0);
+    const quantity = countsAsOnePiece ? new Decimal(1) : sumDecimalsBy(group, (part) => part.quantity ?? 0);
     const minor = sumBy(group, minorOf);
     return minor > 0 && quantity.gt(0) ? pricePerUnit(new Decimal(minor), quantity, total.currency) : undefined;
   }
-  const groups = isMixed ? [parts] : parts.map((part) => [part]);
+  const groups = countsAsOnePiece ? [parts] : parts.map((part) => [part]);
   const pricesAlone = compact(groups.map((group) => priceOf(group, ({ alone }) => alone?.minor ?? 0)));
   return {
-    unit: isMixed ? recordId : unit,
+    unit: countsAsOnePiece ? recordId : unit,
     priceAlone: maxBy(pricesAlone, ({ amount }) => Number(amount)),
     pricePaid: priceOf(parts, ({ amount, subsidy, fee }) => amount.minor + subsidy.minor - (fee?.minor ?? 0)),
   };

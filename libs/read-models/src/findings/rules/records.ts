@@ -1,3 +1,6 @@
+// Looks for unusual patterns (findings) among joint actions that were recorded afterwards. A finding's id is made from
+// its `key`. `formerKeys` keep the ids of earlier releases working, which took months in UTC. `steps` are the finding's
+// events, and `parts` are the joint actions that it lists.
 import { chunk, uniq } from 'es-toolkit';
 import { groupBy, localMonth } from '@jointly/kernel';
 import { mostSteps, type Found, type Observed, type PastAction } from '../observed';

@@ -1,4 +1,7 @@
-// Stores the notes of an event. The casts are safe, since each function gets the states of its own category.
+// Stores the "notes" from which the auditor's review compares members' bills and prices. Most notes say what one member
+// got and was billed, and are stored under the joint action's id. Notes on dues, on enterprises' classes and on who
+// holds office are stored under the fixed names in `subjects`. "Backing" notes have the evidence for savings.
+// The casts are safe, since each function gets the states of its own category.
 import { uniq } from 'es-toolkit';
 import { associationBook, bookkeepingRoles } from '@jointly/domain';
 import type { ActiveAssociation, Asset, Consortium, Purchase, Round } from '@jointly/domain';
@@ -11,7 +14,9 @@ import { noteUses } from './uses';
 import { noteBacking, toBackingSubject } from '../../backing/notes';
 
 export const noteTables = {
-  /** Each body lists `Note`s of one event with the same `at`, the time of what members got, if the notes state it. */
+  /**
+   * `body` lists notes of one event as JSON. `at` is when the members got the things, and `asOf` when it was recorded.
+   */
   supplyNotes: rows<{ actionId: string; at: Instant | null; asOf: Instant; body: string }>({
     columns: ['actionId', 'at', 'asOf', 'body'],
     indexes: [['association', 'actionId', 'at']],
@@ -60,7 +65,7 @@ export function storeNotes(event: Recorded, folded: Folded, { supplyNotes }: Wri
   }
   if (category === 'sharedAsset') store(id, noteUses(event as never, after as Asset));
   if (category === 'batch') store(subjects.dues, noteDues(event as never, after as never));
-  // The stands follow from result facts. This note only lets a query find the campaign.
+  // A campaign's result facts already say which members had a stand. This note only lets a query find the campaign.
   if (event.type === 'CampaignEnded') store(id, [{ id, at: event.occurredAt }]);
   if (event.type === 'EnterpriseReclassified') store(subjects.classes, [{ id: event.eventId, enterprise: id }]);
   for (const [actionId, facts] of groupBy(folded.resultFacts, ({ action }) => action.id)) {
