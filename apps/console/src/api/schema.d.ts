@@ -4469,6 +4469,7 @@ export type introspection_types = {
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
     'PurchaseDeal': { kind: 'OBJECT'; name: 'PurchaseDeal'; fields: { 'alone': { name: 'alone'; type: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; } };
+      'aloneQuantity': { name: 'aloneQuantity'; type: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; } };
       'hasTax': { name: 'hasTax'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'highest': { name: 'highest'; type: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };

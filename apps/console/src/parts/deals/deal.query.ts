@@ -34,6 +34,10 @@ export const purchaseDealFields = graphql(`
         value
         unit
       }
+      aloneQuantity {
+        value
+        unit
+      }
       hasTax
     }
   }

@@ -18,9 +18,11 @@ export function describePurchase({ t, format }: Visit, purchase: ResultOf<typeof
     closesAt > format.now &&
     withOneStop(t(deal ? 'deal.orderBy' : 'deal.answerBy', { day: format.deadline(closesAt) }));
   if (!deal) return { offer: item.name, note: t('deal.noPrice'), deadline };
-  const { price, highest, alone, quantity, hasTax } = deal;
+  const { price, highest, alone, aloneQuantity, quantity, hasTax } = deal;
   // The saving is rounded down: 8.45 against 10.00 alone is 15%.
   const percent = alone ? Decimal.sub(alone.amount, price.amount).times(100).divToInt(alone.amount).toNumber() : 0;
+  const shopTier = aloneQuantity && t('deal.ifYouTake', { quantity: format.quantity(aloneQuantity) });
+  const shopPrice = alone && present([format.price(alone), shopTier]).join(' ');
   return {
     offer: t('deal.from', { item: item.name, name: format.name(award?.supplier) }),
     price: `${format.price(price)} ${price.currency}`,
@@ -29,7 +31,7 @@ export function describePurchase({ t, format }: Visit, purchase: ResultOf<typeof
       quantity && t('deal.ifYouTake', { quantity: format.quantity(quantity) }),
       highest && t('deal.atMost', { price: format.price(highest) }),
     ]).join(', '),
-    comparison: alone && t('deal.shop', { price: format.price(alone), percent: Math.max(percent, 0) }),
+    comparison: shopPrice && t('deal.shop', { price: shopPrice, percent: Math.max(percent, 0) }),
     note: t(hasTax ? 'purchase.price.taxIncluded' : 'purchase.price.allIncluded'),
     deadline,
   };

@@ -32,6 +32,16 @@ describe('The deal of a purchase', () => {
     expect(dealOf(begin(rules, terms).award(), salesTax)?.price.amount).toBe(amount);
   });
 
+  it('names the quantity of a shop price that has tiers', () => {
+    const { purchase } = begin({}, {}).award();
+    const withShop = (schedule: object[]) => {
+      const baselines = [{ status: 'VERIFIED', basis: 'STANDALONE', schedule }];
+      return calculateDeal({ ...purchase, baselines } as never, null);
+    };
+    expect(withShop(tiers)).toMatchObject({ alone: { amount: '10' }, aloneQuantity: kg(10) });
+    expect(withShop(tiers.slice(0, 1))).not.toHaveProperty('aloneQuantity');
+  });
+
   it('names a quantity if freight is shared equally', () => {
     const allocation = { ...begin({}, {}).award().purchase.terms.allocation, FREIGHT: 'EQUAL' };
     const story = begin({}, { allocation }, { charges: [{ kind: 'FREIGHT', amount: etb(40) }] });

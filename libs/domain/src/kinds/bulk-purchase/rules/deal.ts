@@ -29,6 +29,7 @@ export const dealShape = named(
     price: described(unitPriceSchema, 'If the purchase just reaches its threshold.'),
     highest: optional(unitPriceSchema, 'The maximum that members are asked to agree to, if it is higher.'),
     alone: optional(unitPriceSchema, 'By a verified and proven price list, with the same tax on goods.'),
+    aloneQuantity: optional(quantitySchema, 'The quantity for which `alone` holds, if that list has tiers.'),
     quantity: optional(quantitySchema, 'The order for which `price` holds, if some costs are shared equally.'),
     hasTax: described(Type.Boolean(), 'False if no rate above zero is known.'),
   }),
@@ -73,6 +74,7 @@ export function calculateDeal(purchase: Purchase, salesTax: string | null): Stat
     hasTax: tax > 0 || goodsFactor.gt(1),
     ...(maximum && new Decimal(maximum.amount).gt(total.amount) && { highest: addTax(maximum) }),
     ...(alone && { alone: multiply(alone, goodsFactor) }),
+    ...(alone && shop.schedule.length > 1 && { aloneQuantity: quantityFromDecimal(equalPart, item.unit) }),
     ...(isByHead && { quantity: quantityFromDecimal(taken, item.unit) }),
   };
 }
