@@ -19,7 +19,7 @@ import {
 import type { Party } from '../accounts/events';
 import { memberParty, supplierParty } from '../accounts/settlement/postings';
 import type { AccountState } from '../accounts/state/account';
-import { getMatches } from '../accounts/state/balances';
+import { sumPayments } from '../accounts/state/balances';
 import {
   isWithinMandate,
   isNotClusterAgent,
@@ -30,7 +30,6 @@ import {
   type AssociationLookups,
   type PolicyOn,
 } from '../authority';
-import { getOrThrow } from '../framework/get-or-throw';
 import { withAssociation } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
 import { amountSchema, idSchema, nameSchema, reasonSchema, type FieldValues, personalText } from '../framework/schemas';
@@ -151,18 +150,9 @@ const canBeWithdrawn: FundRule<{ readonly grantId: string }> = (fund, { data }) 
 /** `own` is the book's own account. */
 type OwnLookups = AssociationLookups & { readonly own: StreamState<AccountState> };
 
-/** Refuses a grant that is owed on the book's own account (its grantor has none), if a payment for it came in. */
-const hasReceivedNoPayment: FundRule<{ readonly grantId: string }, OwnLookups> = (
-  _fund,
-  { data: { grantId } },
-  { own },
-) => {
-  const { state: account } = own;
-  if (account.status === 'ABSENT' || !account.items.has(grantId)) return undefined;
-  // A match says which credit settled a debt. That can also be a write-off.
-  const credits = getMatches(account, grantId).map(({ credit }) => getOrThrow(account.items, credit));
-  return credits.some(({ kind }) => kind === 'PAYMENT') ? refusal('GRANT_SETTLED') : undefined;
-};
+/** Refuses a grant that is owed on the book's own account (its grantor has none), while a payment for it stands. */
+const hasReceivedNoPayment: FundRule<{ readonly grantId: string }, OwnLookups> = (_fund, { data }, { own }) =>
+  sumPayments(own.state, data.grantId) > 0 ? refusal('GRANT_SETTLED') : undefined;
 
 const withdrawGrant = fundingCommand({
   type: 'WithdrawGrant',

@@ -6,13 +6,17 @@ import { OpenFunding, RecordGrant } from '.';
 const code = ({ refusal }: { readonly refusal: { readonly code: string } | undefined }) => refusal?.code;
 
 describe('A grant', () => {
-  it('can’t be withdrawn once it is paid, also if the grantor has no account', () => {
+  it('can’t be withdrawn while it is paid, also if the grantor has no account', () => {
     const story = new CampaignStory().budgets(2_100);
     story.does(OpenFunding, { target: etb(2_100), closesAt: later(story.world.now, days(10)) });
     const grant = { grantor: 'Ministry', goesBack: 'FIRST', amount: etb(1_200), evidence: paper } as const;
     const obligationId = idIn(story.does(RecordGrant, grant), 'grantId');
-    story.pay('association', 1_200_00, { obligationId });
+    const paymentId = idIn(story.pay('association', 1_200_00, { obligationId }), 'itemId');
     expect(code(story.withdrawsGrant())).toBe('GRANT_SETTLED');
+    story.reverse('association', paymentId);
+    expect(story.openOn('association')).toEqual({ [obligationId]: 1_200_00 });
+    expect(code(story.withdrawsGrant())).toBeUndefined();
+    expect(story.openOn('association')).toEqual({});
   });
 
   it('is no longer owed once it is withdrawn, also after the campaign was ended twice with rising costs', () => {
