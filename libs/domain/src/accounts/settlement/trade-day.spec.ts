@@ -136,6 +136,19 @@ it('A campaign’s unspent money, later costs and later grants count on its last
   expect(sumByDate(story, member)).toEqual({ [calledAt]: 700, [happenedAt]: -200 });
 });
 
+it('A campaign’s corrected cost keeps its stated day when the last day is corrected', () => {
+  const story = new CampaignStory().budgets(2_100).raises(700, 0);
+  const happenedAt = wait(story, 1);
+  const incurredAt = wait(story, 1);
+  const cost = { line: 'Stands', amount: etb(1_500), supplierId, evidence: paper };
+  const corrects = idIn(story.does(RecordCampaignCost, { ...cost, incurredAt }), 'costId');
+  story.does(EndCampaign, { happenedAt: incurredAt });
+  story.does(RecordCampaignCost, { ...cost, amount: etb(1_400), corrects });
+  story.spends(300);
+  story.does(EndCampaign, { happenedAt });
+  expect(sumByDate(story, supplierId)).toEqual({ [incurredAt]: -1_400, [happenedAt]: -300 });
+});
+
 it('Uses of two months that are entered together count in their own months', () => {
   const story = new AssetStory({ rules: { ...easyRules, isInvoicedMonthly: true } });
   const starts = [wait(story, 1), wait(story, 31)];

@@ -103,8 +103,10 @@ export const RecordCampaignCost = campaignCommand<CreditorLookups & FundingLooku
     const { counted: countingId, waiting: waitingIds } = findReplacedCosts(campaign, corrects);
     const wrongCost = countingId === undefined ? undefined : getOrThrow(campaign.costs, countingId);
     const debt = supplierDebt({ now, data: { ...ifSet({ dueAt: wrongCost?.dueAt }), ...data } }, known);
-    const usualDate = dateTrade([campaign.ended?.tradedAt ?? now], campaign.costs.get(corrects ?? ''));
-    const date = data.incurredAt ? { tradedAt: data.incurredAt } : usualDate;
+    const correctedCost = campaign.costs.get(corrects ?? '');
+    const incurredAt = data.incurredAt ?? correctedCost?.incurredAt;
+    const usualDate = dateTrade([campaign.ended?.tradedAt ?? now], correctedCost);
+    const date = incurredAt ? { incurredAt, tradedAt: incurredAt } : usualDate;
     const cost = { ...data, ...debt, ...date, ...ifSet({ corrects: countingId }) };
     const overspendingRefusal = costRefusal(campaign, costId, { ...cost, by }, known);
     if (overspendingRefusal) return refuse(overspendingRefusal);
