@@ -1,8 +1,8 @@
 import { days, later, type PersonId } from '@jointly/kernel';
 import { endOfDueDay } from '../../accounts/due-day';
 import { allCommands } from '../../catalogue/catalogue';
-import { committee, coordinator, delegateOf, memberId, SaleStory, treasurer } from '../../testing';
-import { AnswerSaleDate, MoveSaleDate } from './commands';
+import { committee, coordinator, delegateOf, memberId, paper, SaleStory, treasurer } from '../../testing';
+import { AnswerSaleDate, MoveSaleDate, MoveSalePromise } from './commands';
 
 /** Proposes a deadline in so many days. The result approves it, and returns the code of a refusal. */
 function moves(story: SaleStory, dayCount: number) {
@@ -59,6 +59,18 @@ describe('The last day for deliveries', () => {
     moves(story, 20)();
     answers(story, 2, true);
     expect([answers(story, 2, false), outcomes(story.ends())]).toEqual(['DATE_NOT_MOVED', ['NEUTRAL', '0']]);
+  });
+
+  it.each([
+    ['earlier', 20, 'NEUTRAL'],
+    ['later', 40, '0'],
+  ])('that was moved %s asks the right member once a promise is moved to it', (_title, dayCount, outcome) => {
+    const story = new SaleStory().contracts(100);
+    moves(story, dayCount)();
+    const move = { fromEnterpriseId: memberId(1), enterpriseId: memberId(2), evidence: paper };
+    story.confirms(story.does(MoveSalePromise, move));
+    expect(outcomes(story.ends())).toEqual(['NEUTRAL', outcome]);
+    expect(story.sale.dateStandings?.keySeq().toArray()).toEqual([memberId(2)]);
   });
 
   it('can be extended after it has passed, so that a member can still deliver and keep its promise', () => {

@@ -30,6 +30,7 @@ import { chargeWithTax, withInvoice } from './invoice';
 import { withPartPayments } from './sharing';
 import { withItemStatus, withOpenItem } from './open-items';
 import { noteAdvanceItem, withMovedDays } from './moved-days';
+import { withMovedStanding } from './moved-promise';
 import { addDatedSharing } from './trade-day';
 import { withAdvance, withDelivery } from './evolve-deliveries';
 
@@ -68,10 +69,11 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     }),
   },
   SalePromised: (sale, event) => {
-    const { enterpriseId, promised } = event.data;
+    const { enterpriseId, promised, standingFrom } = event.data;
     const { promises } = sale;
     const newPromises = promised.length > 0 ? promises.set(enterpriseId, promised) : promises.delete(enterpriseId);
-    return { ...withoutSharedProceeds(sale), promises: newPromises, progress: withChangedPart(sale.progress, event) };
+    const changedSale = withMovedStanding(withoutSharedProceeds(sale), standingFrom, enterpriseId);
+    return { ...changedSale, promises: newPromises, progress: withChangedPart(sale.progress, event) };
   },
   SalePromiseLapsed: (sale, event) => ({
     ...sale,

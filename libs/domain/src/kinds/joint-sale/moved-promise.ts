@@ -11,6 +11,12 @@ export const listMemberDeliveries = ({ deliveries }: Sale, member: EnterpriseId)
   ...deliveries.filter(({ enterpriseId }) => enterpriseId === member),
 ];
 
+/** A moved deadline affects the right member as it affected the wrong one. An excuse stays with its member. */
+export function withMovedStanding(sale: Sale, from: EnterpriseId | undefined, to: EnterpriseId): Sale {
+  if (!from || !sale.dateStandings?.has(from)) return sale;
+  return { ...sale, dateStandings: sale.dateStandings.delete(to).mapKeys((id) => (id === from ? to : id)) };
+}
+
 /**
  * Whether the move also shares the proceeds again. It does only after a final sharing. An officer shares them later
  * instead if other changes wait to be shared. The same holds if the wrong member was released from its promise, since

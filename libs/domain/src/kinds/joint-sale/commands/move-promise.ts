@@ -9,7 +9,7 @@ import { findConsent, mayMove, moveFields, recordMove, type MovedBetween } from 
 import type { Consent } from '../../../parts/evidence';
 import type { JointSaleEvent } from '../events';
 import { withDelivery } from '../evolve-deliveries';
-import { listMemberDeliveries, isSharedAgain } from '../moved-promise';
+import { listMemberDeliveries, isSharedAgain, withMovedStanding } from '../moved-promise';
 import { refusal } from '../refusals';
 import { hasRoomForMember, type SaleRule } from '../rules';
 import type { Sale } from '../state';
@@ -38,8 +38,10 @@ function movingEvents(command: Confirmed, sale: Sale): JointSaleEvent[] {
     const weighing = { ...ofRightMember, grade, quantity, weighedAt, movedFrom, ...ifSet({ plots: plots?.slice() }) };
     return [deliveredEvent(sale, command, weighing, movedFrom), removedEvent(movedFrom, wrongDelivery, weighing)];
   });
+  const promised = [...sale.promises.get(fromEnterpriseId, [])];
+  const standingField = sale.dateStandings?.has(fromEnterpriseId) && { standingFrom: fromEnterpriseId };
   return [
-    { type: 'SalePromised', data: { ...ofRightMember, promised: [...sale.promises.get(fromEnterpriseId, [])] } },
+    { type: 'SalePromised', data: { ...ofRightMember, promised, ...standingField } },
     ...deliveries,
     {
       type: 'SalePromised',
@@ -53,7 +55,7 @@ function withMove(sale: Sale, { enterpriseId, fromEnterpriseId }: MovedBetween, 
   const promises = sale.promises.mapKeys((id) => (id === fromEnterpriseId ? enterpriseId : id));
   return events.reduce<Sale>(
     (movedSale, event) => (event.type === 'SaleDelivered' ? withDelivery(movedSale, event.data) : movedSale),
-    { ...sale, promises },
+    { ...withMovedStanding(sale, fromEnterpriseId, enterpriseId), promises },
   );
 }
 
