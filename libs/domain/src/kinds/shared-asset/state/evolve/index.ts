@@ -27,8 +27,8 @@ export const evolveSharedAsset = withUnconfirmedCommands(
 
 const applyEvent = evolveByType<SharedAssetState, SharedAssetEvent>({
   ...assetFolds,
-  // The title is not part of the state.
   ClusterCorrected: withCorrectedCluster,
+  // The title is not part of the state.
   TitleCorrected: unchanged,
   TextEdited: unchanged,
   ...bookingFolds,
