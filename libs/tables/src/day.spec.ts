@@ -16,6 +16,8 @@ describe('writtenDay: a typed date', () => {
     'Mar 9th, 2027',
     'Tue 9 Mar 2027 14:05',
     '9-mar-27',
+    'mar. 09.03.27',
+    'Mar 9 27 14.05',
     'mardi 9 mars 2027',
     '9 de marzo del 2027',
     '9. März 2027',
@@ -23,6 +25,13 @@ describe('writtenDay: a typed date', () => {
   ])('is read with its month as a number or a word: %s', (text) => {
     expect(writtenDay(text)).toEqual({ day: '2027-03-09' });
   });
+
+  it.each(['18.01.27', '18.01.2027', '18. 1. 2027', '18.01.27 14.05', '18/01/27', '2027-01-18'])(
+    'is the same after a weekday: %s',
+    (text) => {
+      for (const weekday of ['Mon', 'Mo.,', 'lundi']) expect(writtenDay(`${weekday} ${text}`)?.day).toBe('2027-01-18');
+    },
+  );
 
   it('gives the date order if it is clear, and both readings if it is not', () => {
     expect(writtenDay('29/03/2027')).toEqual({ day: '2027-03-29', order: 'DAY_FIRST' });
@@ -37,6 +46,7 @@ describe('writtenDay: a typed date', () => {
     '2027',
     '202712',
     'mars 2027',
+    'invoice 18.01.27',
     'invoice of 9 March 2027',
     '9 March to 12 March 2027',
     '45127788',

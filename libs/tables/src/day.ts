@@ -62,11 +62,16 @@ const weekdays = new Set(
 const timeAtEnd =
   /(?:[\sT,]+|[._@/|-](?=\d\d?:))(?:(?:at|à|a las)\s+)?\d{1,2}[:h.]\d{2}(?:[:.]\d{2})?(?:[.,]\d+)?\s*(?:[ap]\.?\s?m\.?)?\s*(?:Z|UTC|GMT|[+-]\d{2}:?\d{2})?$/i;
 
+/** Drops a weekday before a date in numbers. The end of "Mon 18.01.27" would otherwise look like a time. */
+export function withoutWeekday(text: string): string {
+  const [word = ''] = /^\D+(?=\d+([-/.])\s?\d+\1\s?\d)/.exec(text) ?? [];
+  return weekdays.has(plainLetters(word)) ? text.slice(word.length) : text;
+}
+
 /** The day in a text that contains a day and nothing else. A time before or after it is ignored. */
 export function writtenDay(text: string, language?: Language): WrittenDay | undefined {
   if (text.length > 60) return undefined;
-  const plain = withPlainDigits(text)
-    .trim()
+  const plain = withoutWeekday(withPlainDigits(text).trim())
     // Hungarians and Czechs write a blank after each dot: "2026. 03. 09.".
     .replace(/^(\d+\.)\s*(\d\d?\.)\s*(?=\d)/, '$1$2')
     .replace(/^\d{1,2}:\d{2}(:\d{2})?\s+/, '')

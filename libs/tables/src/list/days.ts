@@ -1,6 +1,6 @@
 // Reads the days of a list. The whole column is examined first, since one cell alone can be ambiguous.
 import type { Cell } from '../cell';
-import { withDayForNumber, writtenDay } from '../day';
+import { withDayForNumber, withoutWeekday, writtenDay } from '../day';
 import type { Report } from './report';
 
 /**
@@ -35,7 +35,7 @@ export function dayReader(cells: readonly Cell[], title: string, report: Report)
   };
 }
 
-const withCentury = (text: string): string => `20${text.trim()}`;
+const withCentury = (text: string): string => `20${withoutWeekday(text).trim()}`;
 
 /**
  * Finds out whether the two-digit years of a column are first or last, since "26-01-18" can be read both ways. The
@@ -43,7 +43,7 @@ const withCentury = (text: string): string => `20${text.trim()}`;
  * first, and seven years apart if the year is last.
  */
 function placeOfYear(cells: readonly string[]): 'FIRST' | 'LAST' | 'UNCLEAR' {
-  const days = cells.filter((text) => writtenDay(text));
+  const days = cells.filter((text) => writtenDay(text)).map(withoutWeekday);
   const shortDates = days.flatMap((text) => {
     const [, first, mark, month, last] = /^\s*(\d\d)([-/.])(\d\d)\2(\d\d)(?!\d)/.exec(text) ?? [];
     const isPossible = mark && writtenDay(withCentury(text));

@@ -12,7 +12,6 @@ import type { Figures, Line, ListedAction, Part, ReadLine } from './meanings';
 import { addUpByMember } from './repeats';
 import type { Stated } from './scope';
 import { forSheet } from './subjects';
-import { toRate } from './tax';
 import { mentions } from './words';
 
 type Amounts = Pick<ListedAction, 'amount' | 'costs' | 'tax' | 'grant' | 'priceAlone' | 'parts'>;
@@ -152,7 +151,7 @@ export function calculateAmounts(first: ReadLine, asListed: Stated, decimals: nu
   const amount = findAmount(first, { whole, parts }, decimals);
   // If the person chose which column has the cost, the tax may be from another column. So it is calculated again.
   if (whole.taxRate && first.table.report.given(forSheet('COST_FROM', first.table)))
-    whole.tax = multiply(addUp([amount, whole.costs]).toFixed(), toRate(whole.taxRate));
+    whole.tax = multiply(addUp([amount, whole.costs]).toFixed(), whole.taxRate);
   const amounts = withoutOutsiders(withComparison(first, { whole, parts }, amount, decimals), amount);
   if (!amounts.tax || first.value.head.kind !== 'SALE') return amounts;
   first.doubt('TAX_OF_SALE');

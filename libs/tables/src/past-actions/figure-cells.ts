@@ -27,6 +27,10 @@ const mostDecimals = 6;
 
 const saysCents = /\b(?:cents?|ct|centimes|centavos|pence)\b/i;
 
+/** Returns a rate as a fraction. A workbook stores 21 % as 0.21, but a written "0.5 %" is half a percent. */
+const toRate = (value: Decimal.Value, words = ''): string =>
+  Decimal.div(value, Number(value) < 1 && !words.includes('%') ? 1 : 100).toFixed();
+
 export class FigureCells {
   private readonly readMoney;
   private readonly readFine;
@@ -121,7 +125,8 @@ export class FigureCells {
     }
     // A price for all rows counts only where the list has no cost.
     if (!this.table.columns.price && (figures.amount ?? figures.total)) delete figures.price;
-    if (this.isTaxRate(line, figures)) Object.assign(figures, { tax: undefined, taxRate: figures.tax });
+    if (figures.tax && this.isTaxRate(line, figures))
+      Object.assign(figures, { tax: undefined, taxRate: toRate(figures.tax) });
     return { figures, units, priceUnits };
   }
 
@@ -136,7 +141,7 @@ export class FigureCells {
   }
 
   private isTaxRate(line: Line, { tax, amount, costs, total }: Figures): boolean {
-    if (!tax || !this.mayTaxBeRates() || (total && addUp([amount, costs, tax]).eq(total))) return false;
+    if (!this.mayTaxBeRates() || (total && addUp([amount, costs, tax]).eq(total))) return false;
     return line.ask('TAX_FIGURES', ['AMOUNTS', 'RATES'], 'tax') === 'RATES';
   }
 
@@ -153,21 +158,20 @@ export class FigureCells {
     const isList = meaning === 'amount' && line.text('payer').includes(';') && line.text(meaning).includes(';');
     const { value, words = '' } = (isList ? addUpList(meaning) : this.read(line, meaning, isMoney)) ?? {};
     if (!value) return undefined;
-    if (meaning === 'taxRate') return { value };
+    if (meaning === 'taxRate') return { value: toRate(value, words) };
     // The total of the members' columns can be a quantity.
     if (meaning === 'total' && !this.table.has('member') && isUnit(words)) return { value, unit: words };
     const unitOfHeading = isMoney ? undefined : this.unitOfHeading(heading);
     const [perUnit = '', unit = unitOfHeading] = (isMoney ? null : pricedPer.exec(` ${words}`)) ?? [];
     this.requireOwnCurrency(line, meaning, ` ${words}`.replace(perUnit, ''), heading);
-    const percent = meaning === 'price' ? this.readDiscount(line) : 0;
-    const factor = Decimal.sub(100, percent).div(saysCents.test(heading) ? 10_000 : 100);
+    const discount = meaning === 'price' ? this.readDiscount(line) : 0;
+    const factor = Decimal.sub(1, discount).div(saysCents.test(heading) ? 100 : 1);
     return { value: factor.times(value).toFixed(), unit };
   }
 
-  /** A workbook stores 10 % as 0.1. */
   private readDiscount(line: Line): Decimal.Value {
     const { value = 0, words } = this.readSigned(line, 'discount') ?? {};
     if (Number(value) >= 100 || (words && words !== '%')) throw line.refuse('NOT_A_FIGURE', 'discount');
-    return Number(value) < 1 && !words ? Decimal.mul(value, 100) : value;
+    return toRate(value, words);
   }
 }

@@ -70,6 +70,24 @@ describe('A list with a row for each member and action', () => {
   });
 
   it.each([
+    ['0.5 %', '1', '199'],
+    ['0,5%', '1', '199'],
+    ['1 %', '2', '198'],
+    ['20', '40', '160'],
+    ['0.2', '40', '160'],
+  ])('reads %s as a rate of tax and as a discount', async (rate, tax, discounted) => {
+    const taxed = await read(list('Amount;VAT %', `Alder;200;${rate}`), { TAX_IN_AMOUNTS: 'NO' });
+    const reduced = await read(list('kg;Price;Off', `Alder;1;200;${rate}`), { 'UNUSED_FIGURES:G': 'discount' });
+    expect([...taxed.actions, ...reduced.actions]).toMatchObject([{ tax }, { amount: discounted }]);
+  });
+
+  it('finds a short year at the start of dates that follow a weekday', async () => {
+    const rows = ['Mon 26-01-19', 'Tue 26-01-27'].map((date) => `${date};Purchase;Flour;Alder;3`);
+    const { actions } = await read(['Date;Kind;Title;Member;Amount', ...rows].join('\n'));
+    expect(actions.map(({ day }) => day)).toEqual(['2026-01-19', '2026-01-27']);
+  });
+
+  it.each([
     ['3 MEMBER_REPEATED', list('Amount;Alone', 'Alder;3;5', 'alder;4;')],
     ['2 TAX_RATES_DIFFER', list('Amount;VAT', 'Alder;3;5%', 'Cedar;4;20%')],
     ['3 BELOW_ZERO', list('Amount', 'Alder;3', 'Cedar;-4')],

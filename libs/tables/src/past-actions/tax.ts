@@ -10,9 +10,6 @@ import { forSheet } from './subjects';
 
 const saysWithoutTax = /\b(?:ht|net|neto|netto|excl|ex|base|sin)\b/i;
 
-/** A workbook stores 21 % as 0.21. */
-export const toRate = (figure: string): Decimal => Decimal.div(figure, Number(figure) < 1 ? 1 : 100);
-
 /** Returns the function that gives the tax on a sum, or the tax in it. Undefined if the action has none. */
 function taxCalculator(first: ReadLine, { whole, parts }: Stated) {
   const amount = whole.tax ? new Decimal(whole.tax) : sumOf(parts, 'tax');
@@ -20,7 +17,7 @@ function taxCalculator(first: ReadLine, { whole, parts }: Stated) {
   const rates = uniq(parts.map(({ taxRate }) => taxRate ?? whole.taxRate));
   if (rates.length > 1) throw first.refuse('TAX_RATES_DIFFER');
   if (!rates[0]) return undefined;
-  const rate = toRate(rates[0]);
+  const rate = new Decimal(rates[0]);
   return (sum: Decimal, isIncluded = false) => sum.times(rate).div(isIncluded ? rate.plus(1) : 1);
 }
 
