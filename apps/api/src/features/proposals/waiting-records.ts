@@ -1,15 +1,14 @@
 // An imported list makes hundreds of records wait at once. They must neither hide other proposals nor slow every page.
 import type { RecordInput } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import type { JsonObject } from '@jointly/kernel';
 import type { ProposalDocument } from '@jointly/read-models';
 
 /** As many as one `decide` takes. */
 const mostRecords = 50;
 
 /**
- * Keeps the proposals on which the viewer can decide. `isLikeKept` says that one with the same group, supplier and
- * author was kept before, so that the slow check of the rules may be skipped.
+ * Keeps the proposals on which the viewer can decide. `isLikeKept` says that one of the same group was kept before,
+ * so that the slow check of the rules may be skipped.
  */
 type KeepDecidable = (proposals: readonly ProposalDocument[], isLikeKept?: boolean) => Promise<ProposalDocument[]>;
 
@@ -21,9 +20,10 @@ export const isAboutRecord = ({ subjectId }: ProposalDocument): boolean => subje
  * input with which the record was entered.
  */
 function findGroup({ id, subjectId, proposedById, data }: ProposalDocument, partlyApproved: readonly string[]): string {
-  const { settlement, corrects, clusterId } = (data['said'] ?? {}) as Partial<RecordInput>;
+  const { settlement, corrects, clusterId, supplierId } = (data['said'] ?? {}) as Partial<RecordInput>;
   const isPlain = settlement === 'OUTSIDE' && !corrects && !partlyApproved.includes(subjectId);
-  return isPlain ? `${proposedById} ${clusterId}` : id;
+  // An officer may have an interest in one supplier.
+  return isPlain ? `${proposedById} ${clusterId} ${supplierId}` : id;
 }
 
 /**
@@ -36,7 +36,6 @@ export function createRecordFilter(
   isLimited: boolean,
 ): KeepDecidable {
   const canDecideByGroup = new Map<string, boolean>();
-  const keptKeys = new Set<string>();
   let room = isLimited ? mostRecords : Infinity;
   return async (proposals) => {
     if (room === 0 || proposals.length === 0) return [];
@@ -46,11 +45,7 @@ export function createRecordFilter(
       if (room === 0) break;
       const group = findGroup(proposal, partlyApproved);
       if (canDecideByGroup.get(group) === false) continue;
-      // An officer may have an interest in the supplier, or in the member that sent a split.
-      const { supplierId, enterpriseId } = (proposal.data['said'] ?? {}) as JsonObject;
-      const similarityKey = JSON.stringify([group, supplierId, enterpriseId]);
-      const decidable = await keepDecidable([proposal], keptKeys.has(similarityKey));
-      if (decidable.length > 0) keptKeys.add(similarityKey);
+      const decidable = await keepDecidable([proposal], canDecideByGroup.has(group));
       if (!canDecideByGroup.has(group)) canDecideByGroup.set(group, decidable.length > 0);
       room -= decidable.length;
       kept.push(...decidable);
