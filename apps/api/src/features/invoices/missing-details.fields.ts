@@ -65,7 +65,7 @@ async function listMissingOfRound(id: string, models: ReadModels) {
 
 async function listMissingOfPurchase(id: string, models: ReadModels) {
   const { commitments } = await loadPurchase(id, models);
-  return listMissingForMembers(id, [...commitments.keys()], models);
+  return listMissingForMembers(id, [...commitments.filter(({ released }) => !released).keys()], models);
 }
 
 const kinds = [
