@@ -35,8 +35,6 @@ async function findAuditCutOff(viewer: Viewer, models: ReadModels) {
   return { knowledge: { end: scope.end, lateSequences }, now: earliest(now, latest(lastAt, scope.end)) };
 }
 
-const mostOpenItems = 20_000;
-
 /** Loads members' overdue bills in all books. Like `debtsByAge`, it goes by accounting dates. */
 async function loadOverdue(periodEndsAt: Instant | null, { accounts, consortia, clock }: ReadModels) {
   const asOf = periodEndsAt ? earliest(momentBefore(periodEndsAt), clock.now()) : clock.now();
@@ -44,7 +42,7 @@ async function loadOverdue(periodEndsAt: Instant | null, { accounts, consortia, 
   const consortiumIds = idsOf((await consortia.consortia(wholeList)).entries);
   const bills = [];
   for (const book of [associationBook, ...consortiumIds]) {
-    const items = await accounts.yearsOfBook(toStoredBook(book)).openBefore(later(asOf, 1), mostOpenItems);
+    const items = await accounts.yearsOfBook(toStoredBook(book)).openBefore(later(asOf, 1), Number.MAX_SAFE_INTEGER);
     const debts = items.filter((item) => item.inFavourOf === 'ASSOCIATION' && item.partyId.startsWith('enterprise_'));
     for (const debt of debts)
       for (const amount of listOverdue(debt, dueClock))
