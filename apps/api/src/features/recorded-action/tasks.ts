@@ -2,6 +2,8 @@
 import {
   ConfirmRecordedAction,
   daysToObjectToRecord,
+  extendUnlessOver,
+  findEndOfObjection,
   recordedAction,
   RecordJointAction,
   SplitExpense,
@@ -10,7 +12,7 @@ import type { ReadModels } from '@jointly/installation';
 import { daysBefore, localDay } from '@jointly/kernel';
 import { hasObjectionToAnswer, type RecordedActionDocument } from '@jointly/read-models';
 import { filterAsync } from '../../core/queries/filter-async';
-import { loadEnterprise } from '../../core/queries/states';
+import { loadEnterprise, loadLeaving } from '../../core/queries/states';
 import type { CommandTarget, Steps } from '../joint-actions/kind';
 import type { FindTasks } from '../joint-actions/tasks';
 
@@ -56,9 +58,12 @@ async function areAllErased(payerIds: readonly string[] | undefined, models: Rea
 export const findSharesToConfirm: FindTasks = async ({ own, models }) => {
   if (own.length === 0) return [];
   const now = models.clock.now();
-  const firstDay = localDay(daysBefore(now, daysToObjectToRecord), 'UTC');
+  const { closures } = await loadLeaving(models);
+  // Older records are read only while a closure still extends their time to object.
+  const closure = closures?.find(({ from }) => now < extendUnlessOver(from, closures));
+  const firstDay = localDay(daysBefore(closure?.from ?? now, daysToObjectToRecord), 'UTC');
   const parts = (await models.recordedActions.partsToConfirmFrom(firstDay)).filter(
-    ({ enterpriseId, objectionEndsAt = now }) => own.includes(enterpriseId) && now < objectionEndsAt,
+    (part) => own.includes(part.enterpriseId) && now < (findEndOfObjection(part, closures) ?? now),
   );
   return (await filterAsync(parts, async ({ payerIds }) => !(await areAllErased(payerIds, models)))).map(
     ({ recordId, enterpriseId }) => ({
