@@ -143,7 +143,16 @@ test('An association starts anew from its archive, with the same members, balanc
     await send('members/import', 'former-members-2', chooseWeavers);
     expect(await sendOpeningList({ CASH: '50.00', BANK: '-20.00', TAX: '-7.00' })).toEqual([]);
     await send('recorded/import', 'past-actions');
-    await send('recorded/import', 'debts-between-members');
+    // Home takes the years of the waiting records from these days.
+    const readWaiting = async () => {
+      await caughtUp(server);
+      return coordinator.ask('{ waitingResults { actions firstHappenedAt lastHappenedAt } }');
+    };
+    const waitingWithoutDebts = await readWaiting();
+    await send('recorded/import', 'debts-between-members', async (isPreview) => {
+      if (isPreview) expect(await page.getByRole('main').innerText()).not.toContain('approves the list');
+    });
+    expect(await readWaiting()).toEqual(waitingWithoutDebts);
     await approveAll(server, anew);
     for (const number of [/M-\d/.exec(lists['former-members-1.csv']!)![0], '10'])
       await coordinator.doesApproved('endMembership', {
@@ -190,6 +199,35 @@ test('An association starts anew from its archive, with the same members, balanc
     expect(shown).not.toMatch(/participation counts|Purchase/);
     const text = lists['debts-between-members.csv'];
     expect(await anew.by.coordinator.does('importPastActions', { text }, proposals)).toMatchObject({ proposals: [] });
+  });
+
+  await step('a carried debt stays a debt when it is upheld or corrected on its page', async () => {
+    const { coordinator } = anew.by;
+    const [recordId] = /recorded_\w+/.exec(page.url())!;
+    const follow = async (name: string) => {
+      await caughtUp(server);
+      await page.goto(`${server.url}/anew/recorded/${recordId}`);
+      await page.getByRole('link', { name }).first().click();
+    };
+    const sendAndApprove = async () => {
+      await page.getByRole('button', { name: 'Send for approval' }).click();
+      expect(await page.getByRole('alert').allTextContents()).toEqual([]);
+      await approveAll(server, anew);
+      const record = `{ recordedAction(id: "${recordId}") { isDebtOnly reference parts { answer } } }`;
+      return (await coordinator.ask(record)).recordedAction;
+    };
+    const object = async (memberNumber: string) => {
+      const enterpriseId = await findId(coordinator, memberNumber);
+      await coordinator.does('objectToRecordedAction', { recordId, enterpriseId, reason: 'Too much.', evidence });
+    };
+    await object('8');
+    await follow('Uphold the record');
+    const parts = expect.arrayContaining([{ answer: 'UPHELD' }]);
+    expect(await sendAndApprove()).toMatchObject({ isDebtOnly: true, parts });
+    await object('9');
+    await follow('Correct the record');
+    await page.locator('[name=reference]').fill('B-7');
+    expect(await sendAndApprove()).toMatchObject({ isDebtOnly: true, reference: 'B-7' });
   });
 
   await step('a repeated opening list is refused with the row of its file, or with its field', async () => {

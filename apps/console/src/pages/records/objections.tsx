@@ -53,6 +53,7 @@ function restate({ format }: Visit, record: Corrected, currency: string): Record
     salesTax: percent(record.salesTax),
     isTurnover: record.isTurnover && 'true',
     isRepaid: record.isRepaid && 'true',
+    isDebtOnly: record.isDebtOnly && 'true',
     isEstimate: isEstimate(record) && 'true',
     evidence: cited(record.evidence),
     comparisonEvidence: cited(record.comparisonEvidence),

@@ -17,7 +17,7 @@ import { withPayers } from './typed-payers';
 /** A record and its waiting correction have the same fields, but share no GraphQL type. */
 const statementFields = `
   kind title happenedAt partyName reference unit comparedAt settlement hasAgentHelped
-  purchaseFee salesTax isTurnover isRepaid tieBreakAt commission { amount }
+  purchaseFee salesTax isTurnover isRepaid isDebtOnly tieBreakAt commission { amount }
   cluster { id } supplier { id } partyMember { id } machine { id }
   amount { amount } costs { amount } tax { amount } grant { amount } priceAlone { amount }
   evidence { ...EarlierPaperFields } comparisonEvidence { ...EarlierPaperFields }

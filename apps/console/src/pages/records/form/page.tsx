@@ -73,6 +73,7 @@ function RecordForm({ outputs, ...parts }: PartProps & { readonly outputs: Outpu
           seenVersion: readText(form, 'seenVersion'),
           tieBreakAt: readText(form, 'tieBreakAt'),
           copiedKind: readText(form, 'copiedKind') || undefined,
+          isDebtOnly: corrected?.isDebtOnly ? 'true' : undefined,
         }}
       />
       {!corrected && <KindButtons {...parts} />}

@@ -70,7 +70,7 @@ function ImportPreview(preview: Preview) {
     >
       <Hidden values={{ isEstimate: 'true', 'notice.waiting': t('recorded.import.done', { count }) }} />
       <p>{t(isEmpty ? 'recorded.import.empty' : effect)}</p>
-      {count > 0 && <p>{t('recorded.import.oneApproval')}</p>}
+      {count > 0 && !hasDebts && <p>{t('recorded.import.oneApproval')}</p>}
       {keptCount > 0 && <p>{t('recorded.import.kept', { count: keptCount })}</p>}
       {similarCount > 0 && <Notice tone="wait">{t('recorded.import.similarCount', { count: similarCount })}</Notice>}
       {showsNoSaving && <Notice tone="wait">{t('recorded.import.noComparison')}</Notice>}
