@@ -10,6 +10,7 @@ const document = graphql(`
       kind
       title
       unit
+      currency
       supplier {
         id
         name
@@ -17,7 +18,6 @@ const document = graphql(`
       }
       amount {
         amount
-        currency
       }
       priceAlone {
         amount
@@ -25,6 +25,9 @@ const document = graphql(`
       }
       rows {
         quantity
+        amount {
+          amount
+        }
       }
     }
   }
@@ -44,12 +47,12 @@ const usualTerms = {
 export async function loadPastSale({ query, t }: MemberVisit, id: string) {
   const { recordedAction: record } = await query(document, { id });
   if (record?.kind !== 'SALE') return null;
-  const { title, amount: paid, priceAlone } = record;
+  const { title, currency, priceAlone } = record;
   const unit = record.unit ?? '';
   const grade = t('sale.open.usualGrade');
   const quantity = Decimal.sum(0, ...record.rows.map((row) => row.quantity ?? 0));
-  const price =
-    paid && quantity.gt(0) ? { ...paid, amount: Decimal.div(paid.amount, quantity).toDP(4).toFixed() } : null;
+  const paid = record.amount?.amount ?? Decimal.sum(0, ...record.rows.map((row) => row.amount?.amount ?? 0));
+  const price = quantity.gt(0) ? { amount: Decimal.div(paid, quantity).toDP(4).toFixed(), currency } : null;
   const listPrices = (unitPrice: typeof priceAlone) => (unitPrice ? [{ grade, unitPrice }] : []);
   return {
     title,
