@@ -38,10 +38,7 @@ const document = graphql(`
     myMessages {
       offered
     }
-    suppliers(first: 100) {
-      pageInfo {
-        hasNextPage
-      }
+    suppliers(first: 100, isBuyer: false) {
       nodes {
         status
       }
