@@ -4,7 +4,7 @@ import { demo, type DemoOptions } from './demo';
 
 /** `npm run demo` starts here. */
 const program = new Command('demo')
-  .description('start a server with the stories of three clusters on it, in a temporary directory')
+  .description('start a server with the stories of several associations on it, in a temporary directory')
   .option('--json', 'print one line of JSON when it is ready: url, tokens, query, variables', false)
   .addOption(
     new Option('--port <number>', 'the port to listen on (default: 4000, or any that is free)')
