@@ -64,6 +64,8 @@ interface TableOptions<Row> extends Pick<CardProps, 'note' | 'action'> {
     readonly name: string;
     readonly value: (row: Row) => string;
     readonly isTicked?: boolean | ((row: Row) => boolean);
+    /** Replaces "Select all", if the rows are only a part of a list. */
+    readonly allLabel?: string | false;
   };
   /** The form around the rows, for tick boxes and fields. Without it, ticked rows are sent to this page. */
   readonly form?: Omit<MutationFormProps, 'children'>;

@@ -102,7 +102,7 @@ function Rows<Row>({ select, rowId, menu, list }: Listed<Row>) {
       <thead class={select && !select.isTicked ? 'selects-all' : undefined}>
         <tr>
           {/* A table that ticks rows by itself has no "Select all". */}
-          {select && (select.isTicked ? <td /> : <SelectAll list={list} />)}
+          {select && (select.isTicked ? <td /> : <SelectAll list={list} select={select} />)}
           {columns.map((column) => (
             <Heading column={column} list={list} />
           ))}
@@ -157,7 +157,7 @@ function Rows<Row>({ select, rowId, menu, list }: Listed<Row>) {
  * "Select all" leads to all matching rows on one page, each with its own tick. While all rows are ticked, the style
  * sheet shows "Select none" in its place.
  */
-function SelectAll<Row>({ list: { state, shown, matching } }: { readonly list: List<Row> }) {
+function SelectAll<Row>({ list: { state, shown, matching }, select }: Pick<Listed<Row>, 'list' | 'select'>) {
   const { t } = useVisit();
   const hasOtherPages = shown.length < matching.length;
   const renderLink = (ticks: 'all' | 'none', label: string) => (
@@ -173,7 +173,7 @@ function SelectAll<Row>({ list: { state, shown, matching } }: { readonly list: L
   );
   return (
     <th scope="col" class={state.isAllSelected ? 'pick all-ticked' : 'pick'}>
-      {renderLink('all', t('table.selectAll'))}
+      {renderLink('all', select?.allLabel || t('table.selectAll'))}
       {renderLink('none', t('table.selectNone'))}
     </th>
   );

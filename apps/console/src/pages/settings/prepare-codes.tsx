@@ -29,6 +29,7 @@ export function Prepare({ data, sheets }: PrepareProps) {
   );
   const candidatesNotSignedIn = candidates.filter(({ id }) => !signedInIds.has(id));
   const rows = preselectedGroup ? candidatesNotSignedIn : candidates;
+  const hasOtherPages = data.enterprises?.pageInfo.hasNextPage || address.searchParams.has('after');
   return (
     <>
       <Card title={t('people.codes.choosePeople')} note={t('people.codes.twoPeopleHelp')}>
@@ -50,6 +51,7 @@ export function Prepare({ data, sheets }: PrepareProps) {
             name: 'personIds',
             value: (person) => person.id,
             isTicked: preselectedGroup === 'people' || preselectedGroup === 'members',
+            allLabel: hasOtherPages && t('table.selectAllOnPage'),
           }}
           form={{ mutation: 'prepareSignInSheet', then: address.pathname }}
           buttons={
