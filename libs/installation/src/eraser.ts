@@ -26,6 +26,7 @@ export class Eraser {
   async erase(association: AssociationId): Promise<void> {
     // A subject is a person or a firm with a key of its own.
     const subjects = this.keys.store.destroyAll(association);
+    // This waits until other servers on the same log can see that the keys are gone.
     await this.keys.settled();
     await this.removeFiles(association, subjects).catch(({ message }: Error) => {
       // The processes would retry the store's own error, and the other associations would have to wait.

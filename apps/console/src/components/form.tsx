@@ -1,4 +1,5 @@
 // Forms that send a mutation.
+// `IfSendable` replaces a form with a notice if the viewer may not send its mutation.
 import { randomUUID } from 'node:crypto';
 import { isUndefined, omitBy } from 'es-toolkit';
 import { createContext, type ComponentChildren } from 'preact';
@@ -72,6 +73,7 @@ function SendableForm({
   const visit = useVisit();
   // A button named `ask` also shows the form again as it was typed.
   const askedForm = visit.form?.has('ask') && isSameForm(visit.form, { mutation, values }) ? visit.form : undefined;
+  // A refusal or draft may also fit a menu's form. That form is not opened if this one fits at least as well.
   useAsCandidate({ mutation, values });
   usePageState().forms.push({ mutation, values });
   // Fields show what was typed if the visit has a refused form. Only the fields of that one form must do so. So each

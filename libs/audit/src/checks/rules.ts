@@ -36,6 +36,7 @@ export function rules(hasServerFigures: boolean): Check {
   /** The consortia that have hidden votes, each with its association. */
   const withHiddenVotes = new Map<StreamId, AssociationId>();
   const check: Check = (entry) => {
+    // `rights.take` only collects a command's events. The command is judged here once an entry no longer belongs to it.
     const remarks: Remark[] = rights.judgeBefore(entry);
     const { association, stream } = entry.place;
     // An event is not admitted if it or an earlier event of its stream is hidden or missing.

@@ -37,6 +37,7 @@ export class StatementTitles {
     return Object.fromEntries([...this.titles].filter(([key]) => keys.includes(key)));
   }
 
+  /** Takes the titles that the server put into the export with `listFor`. */
   private takeGiven({ figure, value = '' }: ShownFigure): void {
     if (figure !== statementsFigure) return;
     for (const { titles = {} } of (JSON.parse(value) as ShownStatement[]).toReversed())
@@ -46,6 +47,7 @@ export class StatementTitles {
   private takeEvent({ type, stream, data }: Pick<StoredEvent, 'type' | 'stream' | 'data'>, sequence: number): void {
     const { title, name, account, book = associationBook } = data as Partial<Record<string, string>>;
     const { id } = parseStreamId(stream);
+    // A stream's first event with a `title` names its joint action. Only these two types can rename it.
     if (type === 'TitleCorrected' || type === 'JointActionRecorded' || !this.titles.has(id)) this.note(id, title);
     if (type === 'CategorySet') this.note(`${book} ${account}`, name);
     if (type === 'YearClosed') this.titlesByClosing.set(sequence, new Map(this.titles));

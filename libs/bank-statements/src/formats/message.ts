@@ -47,6 +47,7 @@ export function parseMessage(text: string, { currency }: Books) {
   const amounts = findAmounts(simpleText);
   const listFigures = (label?: keyof typeof labels) =>
     amounts.flatMap((amount) => (amount.label === label ? amount.figure : []));
+  // `findAmounts` labels an amount by the words near it, such as "fee". The first one without a label is the payment.
   const [payment = '', ...rivals] = uniq(listFigures());
   const [balance = ''] = listFigures('BALANCE');
   const fees = listFigures('FEE');

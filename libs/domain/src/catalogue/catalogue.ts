@@ -81,6 +81,7 @@ export const allAggregates: readonly AnyAggregate[] = [
       .map(withInterestRule)
       .map(withKeptValues),
   }))
+  // These two add the commands for orders by phone, and the rule that refuses commands in a closed association.
   .map(withPhoneOrders)
   .map(withClosing);
 

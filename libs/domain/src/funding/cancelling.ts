@@ -1,6 +1,7 @@
 // Returns the money of a funding, because its plan was given up or because the joint action is over. The givers are
 // the members who pledged and the grantors. Each gets back what it gave, less its part of what was spent or lost.
 // A funding has an `outcome` once it has closed, and `isRaised` if it ever reached its target.
+// `shareLoss` divides a loss among the givers. Those who are repaid last bear it first.
 import { pick } from 'es-toolkit';
 import {
   accept,

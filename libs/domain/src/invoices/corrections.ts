@@ -88,6 +88,7 @@ export const InvoiceDecision = numbersCommand({
     if (numbers.billings.has(billingId) || !hasInvoices) return accept();
     const rules = getRules(known.association);
     // The total is split among the tax rates of the changed item: an earlier decision's document, or else the bill.
+    // With `lowersIncrease`, the dispute was only about a later increase of the bill, whose own rates then apply.
     const amountsByTaxRate =
       numbers.decisions.get(data.undoes) ?? billedAmounts(known.action.state, data, rules, lowersIncrease);
     const dueAt = total.minor > 0 ? daysAfter(now, rules.paymentDueDays) : now;

@@ -74,6 +74,7 @@ export class CommandTask implements Task<Answer> {
     const statesByName: Record<string, StreamState> = {};
     for (const [index, [name]] of lookups.entries()) statesByName[name] = orThrow(states[index], 'a looked-up stream');
     this.known = withFurther(statesByName, furtherStates);
+    // `findPause` returns a time only while the stream's deadlines must wait, as they do in a closed association.
     this.areDeadlinesPaused = (await this.findPause(log)) !== undefined;
   }
 

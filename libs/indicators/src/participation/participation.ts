@@ -116,6 +116,8 @@ export function countStepsPerAction(involvements: readonly Involvement[], asOf: 
     const sums = group
       .map((involvement) => countInvolvement(involvement, asOf))
       .reduce((sum, counts) => addCounts(sum, counts));
+    // `Counts` is a list of numbers with fixed places, which `nameSteps` names. `deriveSteps` turns each step into 1 if
+    // it was reached or else 0, and keeps the numbers of obligations and payments.
     return { enterprise, steps: deriveSteps(sums) };
   });
 }

@@ -139,6 +139,7 @@ export function observedParts(
 export function listLateParts({ unpaid, writtenOff = 0, dueAt, unpaidParts }: Obligation, asOf: Instant): UnpaidPart[] {
   if (unpaid === 0) return [];
   const parts = unpaidParts ?? [{ dueAt, lateAfter: dueAt, minor: unpaid, writtenOff }];
+  // `lateAfter` ends the due day. An unconfirmed bill also has `countsAfter`, which ends the member's time to answer.
   return parts.filter(({ lateAfter, countsAfter = lateAfter }) => lateAfter < asOf && countsAfter < asOf);
 }
 

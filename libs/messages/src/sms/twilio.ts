@@ -74,6 +74,9 @@ export class Twilio implements Provider {
     return { found: 'Twilio accepts the sign-in.', ...(type === 'Trial' && { warning: trialLimits }) };
   }
 
+  /**
+   * Returns an empty report if the message was delivered, a `loss` if it failed, and undefined while that is unknown.
+   */
   async fetchReport(sid: string): Promise<Report | undefined> {
     const answer = await this.api.ask<Message>(`${this.path}/Messages/${encodeURIComponent(sid)}.json`);
     if (answer.status >= 300) throw this.refusal(answer);

@@ -138,6 +138,9 @@ export class IndicatorQueries {
     return figures;
   }
 
+  /**
+   * Reads stored totals, and folds no facts. The last argument of `readTotals` only sorts the reasons for declining.
+   */
   private async figuresOfAllAt(asOf: Instant): Promise<FiguresAt> {
     await nextTurn();
     const sequence = await readSequenceAt(this.reader, asOf);

@@ -35,6 +35,8 @@ export function figureReader(cells: readonly Cell[], decimals: number, language:
     const valueBy = (decimalMark?: string) => (second && second.mark === decimalMark ? second : first);
     // Until the person has answered, `require` throws and the row waits.
     const askForMark = () => marks[report.require('DECIMAL_MARK', ['DOT', 'COMMA'], describeFirstAmbiguity(cell))];
+    // `intendedValue` goes by the language and the currency's decimals. It is undefined if these leave both values
+    // open.
     const clearValue = decimals > 0 && mark ? valueBy(mark) : intendedValue(figure, decimals, language);
     const { value } = clearValue ?? valueBy(askForMark());
     const result = { isNegative: figure.isNegative, value, words: figure.words };

@@ -1,3 +1,5 @@
+// A question never pauses the reading. It is added to the report, and shown afterwards. The list is then read again
+// from its start, with a new report that has all answers so far.
 import type { Cell } from '../cell';
 import type { ListChoices } from '../choices';
 import type { Check, Question, Remark } from './reading';

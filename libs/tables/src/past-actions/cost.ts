@@ -73,6 +73,7 @@ function chooseCost<Stated extends Figures>(line: Line, figures: Stated, byPrice
   const values = { amount: amount ?? 0, total: total ?? 0, sum: byPrice ?? 0 };
   const headings = { amountHeading: table.headingFor('amount'), totalHeading: table.headingFor('total') };
   const at = amount ? 'amount' : 'total';
+  // Without an answer, `ask` throws and the row waits. The list is read again once the person has answered.
   const source = line.ask(code, options, at, undefined, { ...values, ...headings });
   const cost = { amount, total, price: byPrice }[source];
   if (!cost) throw line.refuse('NO_ACTION_AMOUNT');
@@ -83,5 +84,6 @@ function chooseCost<Stated extends Figures>(line: Line, figures: Stated, byPrice
 /** Checks a figure against the sum of its parts. A program that sent no answer has to correct a row that differs. */
 export function verifySum(line: Line, code: Check['code'], fits: boolean, at: Meaning, sum: string): void {
   if (!fits && !line.table.report.mayAsk(`MISMATCH:${code}`)) throw line.refuse('SUM_DIFFERS', at, { sum });
+  // If they differ, this asks the person whether to refuse such rows, or to take them with a warning.
   line.verify(code, fits, at, sum);
 }

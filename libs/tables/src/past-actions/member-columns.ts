@@ -58,6 +58,8 @@ export function memberColumnsReader(
       throw line.refuse('NOT_100_PERCENT', 'title', { sum: sum.toFixed() });
     const parts = new Map<string | number, Part>();
     for (const { index, owner, value, words } of cells) {
+      // A cell is a 'quantity' or an 'amount'. Its own words decide first, as in "5 kg". For a member with two columns,
+      // the person is asked next. Otherwise the row's sum decides, or a further question.
       const content = contentOfWords(words) ?? askAboutPair(line, index, pairs.get(index)) ?? findContent();
       const { memberId } = requireOwner(owner);
       if (content === 'amount') figureCells.requireOwnCurrency(line, index, words, '');

@@ -1,4 +1,6 @@
 // Finds the members, suppliers and kinds that a list names. Only an equal name counts. Any other is asked about.
+// `report.require` returns the answer or the proposed one. Without either, it throws `Unanswered`, and the row waits.
+// The list is read again with all answers so far.
 import { compact, memoize, orderBy } from 'es-toolkit';
 import { wordsOf } from '../headings';
 import { Unanswered, unlessUnanswered, type Report } from '../list/report';

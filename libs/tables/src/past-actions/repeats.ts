@@ -1,4 +1,6 @@
 // A member can have several rows in one action, such as for a second order. A row can also be there twice by mistake.
+// `line.ask` returns the person's answer. Without one, it throws, and the row waits until the list is read again.
+// `line.refuse` marks a row as wrong, and returns `endOfLine`. `tryLines` catches both errors.
 import { groupBy, isEqual, uniqBy } from 'es-toolkit';
 import { wordsOf } from '../headings';
 import { tryLines } from '../list/read-lines';

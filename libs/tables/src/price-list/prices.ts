@@ -3,6 +3,8 @@
 // is what a member would pay alone, and savings are measured against it.
 // `line.ask` returns the person's answer, or else the proposed answer in its fourth argument. If there is neither, it
 // throws, and the row waits.
+// `askOrGuess` returns the answer, or else `likely`. With `isOpen`, the row is taken only once the person answers.
+// `isPreview` means that a person sees the result before the import. The list is read again after each answer.
 import { isBnn } from './bnn';
 import { findTierQuantity } from './columns';
 import { decimal, holdsMostly, estimateFigure, smallestFigure, type Figures } from './figures';

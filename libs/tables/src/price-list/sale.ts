@@ -213,6 +213,7 @@ export class Sales {
     if (group === 'MULTIPACK') return ask('PRICE_PER', ['UNIT', 'CASE', 'KILOGRAM', 'WRITTEN']);
     const options = answersByGroup[group];
     const hasCase = (goods.caseSize ?? 1) !== 1;
+    // `askOrGuess` returns the answer, or else `likely`. With `isOpen`, the row is taken only once the person answers.
     const guess = { likely: options[0], isOpen: this.isPreview && !this.isStated(line, column, group) };
     // A price for "kg" or "1 l" is that of a kilogram or a litre already.
     const isUnitKilogram = sizeInKilogramsOrLitres(goods.unit) === 1 && group !== 'KILOGRAM';

@@ -1,6 +1,8 @@
 // Finds the sections of a price list. A row with one text and no price is the heading of a section. Several such rows
 // below each other are its levels: "Dairy" above "Cheese" gives the section "Dairy · Cheese". The person can turn
 // headings off by answering the question `CATEGORIES`, and can keep only the lowest level by answering `LEVELS`.
+// The list is read again after each answer. `report.given` looks an answer up. `report.ask` also lists the question,
+// and falls back on the proposed answer. With `isPreview`, a person sees the result before the import.
 import { partition, uniq } from 'es-toolkit';
 import { textIn, type Cell } from '../cell';
 import { cut } from './codes';

@@ -1,5 +1,8 @@
 // Says what a column that is not read could mean for the prices. If "5" beside "kg" were ignored, one kilogram would be
 // sold for the price of five. The cells decide what is offered, since no list of headings is ever complete.
+// The person is asked to choose among the meanings that `couldMean` returns, and the list is then read again.
+// `report.ask` lists a question, and returns its answer if it has one. `mayAsk` is false if a program imports the list
+// and has sent no answer.
 import { omit, pickBy, uniq } from 'es-toolkit';
 import { columnName } from '../choices';
 import { wordsOf } from '../headings';

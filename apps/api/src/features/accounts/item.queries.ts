@@ -36,12 +36,14 @@ function markLapsedNotice({ paymentNotice: notice }: ItemDocument, now: Instant)
 
 /** Returns the function that adds to a stored item what the API computes, such as whether it is overdue at `now`. */
 export async function itemAt(now: Instant, models: ReadModels): Promise<(item: ItemDocument) => Item> {
+  // This clock stands still while the association is closed, so that no bill becomes overdue then.
   const dueClock = await models.accounts.dueClock(now);
   function findOverduePart(item: ItemDocument): Money | null {
     const minor = sumMinor(listOverdue(item, dueClock));
     return minor > 0 && minor < item.open.minor ? money(minor, item.open.currency) : null;
   }
   function findExtension(item: ItemDocument): Instant | null {
+    // The time to pay can end after the due date, as for a bill that a reversed payment has opened again.
     const deadline = findDeadline(withDeadlinesAt(item, dueClock));
     return item.open.minor > 0 && deadline !== item.dueAt ? deadline : null;
   }

@@ -130,6 +130,7 @@ export const recordPhoneOrders = defineMutation(
       const refusals = inputRefusals(actionSchema, action);
       if (refusals.length > 0) return toUndecidedAnswer(refusals);
       const answers: Answer[] = [];
+      // A row's name is part of its idempotency key. All rows are in one group, so they run in their order.
       const nameOf = (_row: Row, index: number) => `${index}`;
       const list = { field: 'rows', items: rows, idempotencyKey, nameOf, groupOf: () => 'all' };
       const { answer } = await carryOutEach(list, async (row, envelope, within) => {

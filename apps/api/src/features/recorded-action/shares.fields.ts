@@ -64,6 +64,8 @@ export const recordShares = defineField('Query', 'recordShares', {
     const statement = withWholeDays({ ...figures, settlement: 'BILLED' as const }, timeZone);
     if (recordFiguresRefusal(statement, currency)) return [];
     const before = viewer.isCoordinatorOrTreasurer ? await loadVersion(args.corrects, models) : undefined;
+    // The day decides who gets odd cents, so a correction uses the earlier version's day for that. It also keeps each
+    // row's stated tax if the amounts are unchanged.
     return calculateRecordShares(keepRowTaxes(keepOddCents(statement, before), before), currency);
   },
 });

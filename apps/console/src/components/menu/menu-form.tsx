@@ -47,6 +47,7 @@ const useVisitOfEntry = () => ({ ...useVisit(), ...usePageState().entered });
 function useAddress({ name, row = '' }: MenuStepProps) {
   const visit = useVisit();
   const isOfPage = useContext(RowContext) === undefined;
+  // Each call of `count` adds one. So a second entry with the same name and row gets the row "<row>-2".
   const count = usePageState().count(`${name} ${row}`);
   const uniqueRow = count > 1 ? `${row}-${count}` : row;
   const askedRow = visit.address.searchParams.get('row');

@@ -74,6 +74,7 @@ export const DisputeItem = systemCommand({
       itemId,
       ...ifSet({ disputeId, countsFrom, isIncreaseOnly, excused, isDecided }),
     };
+    // `deferRestoredAmount` changes `postings`, which collects the new `events` and has the `account` after them.
     const postings = new Postings(account, now);
     if (restored && dueAt) {
       // `decidedBy` lists the events that have ended disputes about the item.

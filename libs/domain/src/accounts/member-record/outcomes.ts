@@ -4,6 +4,7 @@
 // A debt has a "part" for each due date. A part consists of amounts, each open or settled `by` one credit. `lateAfter`
 // is the end of an amount's time to pay, and `earnsUntil` the end of the due day before any correction moved it.
 // `counting.followsShown` is false only where an audit repeats a formula before version 6.
+// `observedAt` is when an outcome is known: at the payment, or at the end of the grace period if that comes first.
 import { sortBy } from 'es-toolkit';
 import type { Discharge } from '@jointly/indicators';
 import {

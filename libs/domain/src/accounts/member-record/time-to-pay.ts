@@ -56,6 +56,7 @@ export function findCountedDueDate(items: Items, bill: Item, counting: Counting)
   const { dues, observed } = bill;
   const dueAt = currentDueDate(items, bill);
   if (!counting.followsShown || observed) return dueAt;
+  // A date counts as missed if a reversal (`undoes`) set the next one only after a deadline had passed undisputed.
   const missed = dues.slice(0, -1).find((due, nth) => {
     const { lateAfter } = findFirstDeadline(items, bill, due.dueAt, counting);
     const { undoes, postedAt = lateAfter } = items.get(dues[nth + 1]?.by ?? '') ?? {};

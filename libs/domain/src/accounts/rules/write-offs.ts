@@ -7,6 +7,8 @@
 // A match says for how much two items settle each other. An item's `changed` lists what its posting did to earlier
 // matches. A `Draft` is a working copy of the account: `draft.by` is the item that is being posted, and `draft.changes`
 // are its changes so far.
+// `draft.reduce` lowers a match, which opens both items again. `draft.matchPair` matches what is open of two items.
+// Both change the draft, by at most the given amount.
 import { uniq } from 'es-toolkit';
 import { sumMinor } from '@jointly/kernel';
 import { findOriginalItemId, type Item, type Match } from '../state/account';

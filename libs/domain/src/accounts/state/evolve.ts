@@ -1,6 +1,8 @@
 // How each event changes an account. items.ts describes the fields of an item.
 // A bill that raises an earlier debt is an "increase". A dispute or write-off that names one applies either to that
 // increase alone (`isIncreaseOnly`) or to the whole debt (`coversDebt`).
+// `withEffects` applies two lists of an event. `matches` changes how much debts and credits settle of each other, and
+// `standing` gives the touched items' due dates.
 import { isEqual, unionWith } from 'es-toolkit';
 import { Map, OrderedMap, Set } from 'immutable';
 import { ifSet, orThrow, type RecordedEvent } from '@jointly/kernel';
@@ -117,6 +119,7 @@ export function evolveAccount(before: AccountState, event: RecordedEvent<Account
   for (const { itemId, open, dueAt } of event.data.standing) {
     const item = getOrThrow(account.items, itemId);
     if (item.minor <= 0 || !dueAt) continue;
+    // `shown` is the history of the open amount. A part that was split off a bill begins with that bill's history.
     const shown = item.shown ?? listShownAsWhole(account.items, item, event.recordedAt);
     account = withChangedItem(account, itemId, { shown: shown.concat({ at: event.recordedAt, open }) });
   }

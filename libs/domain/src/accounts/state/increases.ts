@@ -11,6 +11,8 @@ import { itemsOfDecisions, type Item, type Items } from './items';
 
 /** The bill that first asked for this amount, before it was issued again or deferred. */
 function findOrigin(items: Items, bill: Item): Item {
+  // A deferred part does not name its bill. The item under its `deferralId` does, since it took the amount off that
+  // bill.
   const earlierId = bill.continues?.billId ?? items.get(deferralId(bill.itemId))?.undoes;
   const earlierBill = earlierId === undefined ? undefined : items.get(earlierId);
   return earlierBill ? findOrigin(items, earlierBill) : bill;

@@ -1,6 +1,7 @@
 // Sums what order rounds and purchases have left in the association's store: deposits on empty crates and bottles, and
 // leftover goods that were written off. Both are read from the transfers on the book's own account. A transfer goes
 // from the ledger account `against` to the account `to`. Amounts are in minor units.
+// A reversal (`undoes`) is not summed, since `signedAmountLeft` is only what was not reversed of a transfer.
 import { sumBy } from 'es-toolkit';
 import { money } from '@jointly/kernel';
 import type { Action, NewItem } from '../events';

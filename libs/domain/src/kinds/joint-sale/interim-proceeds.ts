@@ -3,6 +3,8 @@
 // something again after a correction.
 //
 // Example: the buyer was billed 1,000, and the 600 that it has paid were shared. `price` is 1,000, and `shared` 600.
+// `listShares` calculates each member's share as it would be now. `creditedTo` returns what was recorded: the member's
+// last `share`, and its advances and proceeds so far (`inAll`).
 import { sumBy } from 'es-toolkit';
 import { gatePrice, noProceeds, sumAmounts, type AmountAlone, type SaleProceeds } from '@jointly/kernel';
 import { taxOfLot } from './invoice';

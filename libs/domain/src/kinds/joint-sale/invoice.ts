@@ -31,6 +31,7 @@ export function invoiceLot(
   const after = untaxedLines.map((line) => (rate.isZero() ? line : { ...line, taxRate: rate.toFixed() }));
   const { billingId: corrects, lines: before = [] } = lot.invoiced ?? {};
   if (sumMinor(after) === sumMinor(before) && taxOnLines(after) === taxOnLines(before)) return {};
+  // Lines with the same kind, price and rate are added up: 100 kg before and 90 kg after give one line of -10 kg.
   const lines = sumLines([...before.map(reverseBilledLine), ...after]);
   // If the rate was corrected, the wrong one comes first, as it does among the lines.
   const taxes = correctingTaxes(before, after).toReversed();

@@ -23,6 +23,7 @@ function sumUnpaidCredits({ saleId }: Sale, account: AccountState | undefined): 
  * 400 are taken back.
  */
 function listLoweredShares(sale: Sale, { association }: Command<unknown>, known: AssociationLookups) {
+  // `listShares` calculates the shares as they would be now. `inAll` is what a member was credited, with its advances.
   const shares = listShares(sale);
   const toStream = (id: EnterpriseId) => accountStream(association, id, bookOf(sale.saleId));
   const streams = Object.fromEntries(shares.map(({ enterpriseId: id }) => [`accountOf_${id}`, toStream(id)]));

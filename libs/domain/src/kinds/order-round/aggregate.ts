@@ -53,6 +53,7 @@ export const orderRound: Aggregate<RoundState, RoundEvent> = {
   initial: { status: 'ABSENT' },
   evolve: evolveRound,
   commands: [
+    // This takes all commands of the module. The named ones come first, since programs may rely on their order.
     ...collectCommands(commands, [
       'OpenOrderRound',
       'ChangeRoundDeadline',

@@ -33,6 +33,7 @@ function committedFacts(
   const hasEarlierCommitment = earlierBasket?.statedIn !== undefined;
   if (!binding && !hasEarlierCommitment) return [];
   const value = money(binding ? basket.limit : 0, after.currency);
+  // `statedIn` is the event behind the earlier fact. `factIds` derives that fact's id from it, and sets `supersedes`.
   const ids = factIds('committed', eventId, earlierBasket?.statedIn);
   return [roundFact(after, { fact: 'committed', enterprise, quantity: basketQuantity(1), value, binding, ...ids })];
 }

@@ -23,6 +23,7 @@ export const roundSettlementProcess = defineSettlement<RoundEvent | AgreementEve
   RoundOrderPlaced: ({ data }) => countOrder(data),
   RoundOrderCorrected: ({ data }) => countOrder(data),
   OrderRoundCancelled: ({ data }) => countOrder(data),
+  // This entry posts nothing. For each event listed here, `defineSettlement` redates the items in its `movedDays`.
   RoundReceiptRecorded: onlyMovesDays,
   ArticleAllotted: ({ data }) => continueIfUnfinished(data),
   // An invoice with `grounds` for approval is owed only once it is approved.

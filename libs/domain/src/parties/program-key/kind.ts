@@ -33,6 +33,10 @@ const describeProposal =
     data: { programKeyId },
   });
 
+/**
+ * `opened` makes a proposal from an event, with the commands that decide it. `leftOut` hides fields from the approver.
+ * `approved` and `rejected` list the events that end a proposal, each with the field that has its id.
+ */
 const proposals: ProposalsOf<KeyEvent, KeysState> = {
   opened: {
     ProgramKeyProposed: describeProposal('PROGRAM_KEY', RevokeProgramKey.type),

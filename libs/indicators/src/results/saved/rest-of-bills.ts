@@ -3,6 +3,8 @@
 //
 // A hard baseline is a proven price for acting alone. If a bill of 130 has 100 for goods with such a price, 20 of tax
 // and a deposit of 10, its rest is 30. A "place" is a member with a part of the joint action, such as one booking.
+// `locateBill` gives the place of a use's monthly invoice, or else that of the use. `scale(amount, part, whole)` is
+// amount × part / whole, or the full amount if `whole` is 0.
 import { sumBy } from 'es-toolkit';
 import { getOrAdd, groupBy, ifSet, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { ResultLine } from '../line';

@@ -30,6 +30,7 @@ const toShare = (part: number, whole: number): number => (whole > 0 ? clamp(part
 
 /** Returns a function that says which shares of a line's saving are paid and confirmed, in one joint action. */
 function createShareFinder(facts: StandingFacts, notes: Noted<BackingNote>[], isOfOfficer: OfficerTest): FindShares {
+  // A note under a bill's key says what was `paid` in money. One under a member's id says when the member confirmed.
   const notesById = indexBy(notes, 'id');
   const itemsByMember = groupBy(facts.named('item'), ({ enterprise }) => enterprise);
   // A sale's gain leaves out what the buyer still owes. So its paid share is the money among all that is settled.

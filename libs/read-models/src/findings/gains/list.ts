@@ -68,6 +68,7 @@ export async function listPostingNotes(reader: Reader<typeof findings>, request:
   const { own, related, payouts, isComplete } = await readPostings(reader, request, [...firmIds, ...interests.keys()]);
   const byAction = groupBy(related, ({ actionId = '' }) => actionId);
   const reversals = groupBy(own, ({ undoes = '' }) => undoes);
+  // A reversal is a gain only as far as the same decision did not bill that party again.
   const gains = deductNewBills(own).filter((posting) => posting.gained > 0 && isOfOfficer(posting));
   const gainNotes = gains.flatMap((gain) =>
     noteGain(gain, reversals.get(gain.id) ?? [], period, {
@@ -96,6 +97,7 @@ function noteGain(
 ): PostingNote[] {
   const { since, datedAt, partyId, amount, gained } = posting;
   const minor = Math.max(0, gained - Math.abs(sumAmounts(reversals)));
+  // `backing` is the proof: MONEY, a PAPER or only the officers' WORD. `detail` is the mark, and `loss` the write-off.
   const { backing, detail, loss } = judgeGain(posting, surroundings);
   const note = { since, datedAt, amount: money(gained, amount.currency), detail: minor > 0 ? detail : undefined };
   const notes = isInPeriod(period, posting) ? [{ ...note, gain: { partyId, backing, minor } }] : [];

@@ -91,6 +91,7 @@ function classifyRecord(event: Recorded, { entries }: Tables): Partial<Entry> | 
   const id = toRecordEntryId(recordId as string);
   const paper = withSealPlaces(evidence as { uri: SealedField; sha256: string }, event);
   const earlier = entries.get(id);
+  // A record has one entry. With the same paper, that entry keeps its fields. `replaced` lists its former papers.
   const firstUse = earlier?.paper?.sha256 === paper.sha256 && earlier;
   const uses = earlier ? [...(earlier.replaced ?? []), { sequence: earlier.sequence, paper: earlier.paper }] : [];
   const replaced = uses.filter((use) => use.paper?.sha256 !== paper.sha256);

@@ -1,6 +1,7 @@
 // Tells a member its own part in a recorded action. The new records of one day are one piece of news, so that an
 // imported list costs one message.
 // A "split" is a record that a member (`splitBy`) entered for an expense that it paid and shares with others.
+// `version` tells a piece of news apart from earlier news of the same kind about the same record.
 import { flatMapAsync, groupBy, partition } from 'es-toolkit';
 import { addMoney, daysBefore, formatMoney, localDay } from '@jointly/kernel';
 import { withOpenedTexts, type PartChange } from '@jointly/read-models';

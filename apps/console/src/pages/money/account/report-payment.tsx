@@ -106,6 +106,7 @@ export function ReportAllForm({ payment, bills }: { readonly payment: ToPay; rea
   const { amount, reference } = payment;
   const isWholeAmount = bills.every(mayReport) && sum(bills.map(({ open }) => open))?.amount === amount.amount;
   if (!isWholeAmount || bills.length < 2 || bills.length > mostBillsInPayment) return null;
+  // Each field `each..<row>.` becomes a request, together with the other fields. `else.` fills an empty reference.
   return (
     <MenuForm
       mutation="reportPayment"

@@ -287,6 +287,7 @@ function listTransferOptions(visit: MemberVisit, book: Book) {
     label: t('money.bank.asTransfer', { account }),
   });
   if (!book.hasSeveralBanks) return ['CASH', 'MOBILE', 'BANK', 'LOAN', 'TAX'].map(toOption);
+  // A till holds the book's money: BANK, CASH, MOBILE, or an added bank account ("bank:…").
   const tillOptions = Object.entries(listTills(visit, book))
     .filter(([till]) => till !== form?.get('through'))
     .map(([till, name]) => ({

@@ -90,6 +90,7 @@ export const opening: ListKind<Meaning, OpenRow, Known> = {
       const debit = readDebit(line, isSupplier);
       line.amount = debit.toNumber();
       if (isMarkedAsPaid(line, debit, isSupplier) || debit.isZero()) throw skipSettled(line);
+      // `joinName` adds the member number to the name. If it did and nothing matches, the number is blamed.
       if (!party && name !== line.text('name')) throw line.refuse('NUMBER_UNFIT', 'memberNumber');
       if (!party) throw line.refuse('UNKNOWN_NAME', 'name');
       if (matches.length > 1) throw line.refuse('SAME_NAME', 'name');
@@ -125,6 +126,7 @@ function sums(table: ListTable<Meaning>, { currency, parties }: Known): Sums<Mea
   const findParties = nameFinder(parties);
   function amountOf(line: Line): number {
     const add = (meaning: Meaning) => sumBy(table.columnsFor(meaning), (index) => read(line.cell(index)));
+    // A lone column such as "Payable" can have what members owe. The person says so by answering `WHO_OWES`.
     if (add('receivable') || add('payable'))
       return add('receivable') + add('payable') * (table.report.given('WHO_OWES') === 'MEMBER' ? 1 : -1);
     const open = table.has('balance') ? add('balance') : add('amount') + add('charge') - add('paid');

@@ -45,6 +45,7 @@ function describeWithinAction(visit: MemberVisit, debt: Debt): string {
   return joinWithCommas(side, describeDebt(visit, { ...debt, action: null }));
 }
 
+/** `RestsOn` makes the form ask again if the open amounts have changed since it was shown. */
 export function TickForm(props: Props) {
   const { debts, then } = props;
   const visit = useMemberVisit();

@@ -238,6 +238,10 @@ function Unsaved() {
   );
 }
 
+/**
+ * A basket can be open on several screens. The hidden field `firstLines` has the saved lines with which this form
+ * began, so that the person's changes can be told apart. `screens` names the forms whose unsaved changes it replaces.
+ */
 export function BasketEditor({ editing, roundId, enterpriseId, isFromPaper }: EditorProps) {
   const { t, format, linkTo, refused } = useMemberVisit();
   const { view, quote, problem } = editing;

@@ -93,6 +93,7 @@ export const RecordSaleCost = saleCommand({
     const { id, now, data } = command;
     const { costId: replacedId, dueAt: _dueAt, corrects, incurredAt, ...cost } = data;
     const wrongCost = costs.get(corrects ?? replacedId ?? '');
+    // `dateCost` keeps the day of a corrected cost. A new cost gets that of the last weighing, or else today.
     const date = incurredAt ? { tradedAt: incurredAt } : dateCost(sale, now, wrongCost);
     const ownDayField = (incurredAt ?? wrongCost?.hasOwnDay) && { hasOwnDay: true as const };
     // A correction keeps the cost's id. With another creditor or day, the wrong cost is removed and a new one recorded.

@@ -29,6 +29,7 @@ export function listCountedParts<Part extends Answered>(
   if (!splitBy) return parts.filter(({ answer }) => answer !== 'OBJECTED');
   const confirmedParts = parts.filter(({ answer }) => answer === 'CONFIRMED');
   const hasAuthorRow = parts.some(({ enterpriseId }) => enterpriseId === splitBy);
+  // An author without a share has nothing to confirm, and counts as agreeing.
   const firms = [...confirmedParts.map(({ enterpriseId }) => enterpriseId), ...(hasAuthorRow ? [] : [splitBy])];
   const areIndependent = (firm: EnterpriseId, partner: EnterpriseId) =>
     firm !== partner && !links[firm]?.includes(partner) && !links[partner]?.includes(firm);
@@ -51,6 +52,7 @@ export function listLinkedFirms(
   const listDelegates = (id: EnterpriseId) => {
     const firm = stateOf(id);
     const mandates = firm.status === 'ABSENT' ? [] : [...firm.mandates.values()];
+    // A mandate has `awaits` until a second person confirms it.
     return mandates.filter(({ isElected, awaits }) => !isElected && !awaits).map(({ personId }) => personId);
   };
   const delegates = listDelegates(member);
