@@ -118,6 +118,7 @@ export class Follower {
     const relevantEvents = events.filter(
       ({ position }, index) => position > this.position && !this.isIgnored(upcastEvents[index] ?? null),
     );
+    // A group has at most one command's events for each stream. Its events are handled concurrently.
     for (const group of groupByCommands(relevantEvents)) {
       if (signal.aborted) return;
       const handlings: Promise<void>[] = [];
@@ -129,7 +130,9 @@ export class Follower {
     if (!signal.aborted) this.lastHandled = lastEvent;
   }
 
-  /** Offers the event to the process's `note`. Returns whether nothing more has to be done. */
+  /**
+   * Offers the event to `note`, a shortcut for what is only kept in memory. Returns whether `handle` can be skipped.
+   */
   private tryNote(event: StoredEvent): boolean {
     if (!this.process.note || this.parking.has(event.stream)) return false;
     const upcast = tryUpcast(event, this.registry);

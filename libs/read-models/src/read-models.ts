@@ -140,7 +140,8 @@ export interface ReadModelFiles {
 
 /**
  * Opens the files of all read models for reading. A projector must have created them before.
- * @param repairs see `openReadModel`
+ * @param repairs the projector's status, if it runs in this process. It is told of damaged files, and its
+ * `requireWhole` refuses queries on a read model that has stopped.
  */
 export function openReadModels(
   path: string,

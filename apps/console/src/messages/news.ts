@@ -1,5 +1,6 @@
 // Writes the paragraphs of a message that tell a member what has happened. The field `became` of a piece of news says
 // what happened, such as `ARRIVED` or `INVOICE`, and selects its texts.
+// Each piece is also written with short names, as `brief`. A text message uses that if it has no room for `sentences`.
 import type { MessageInput, News } from '@jointly/console-contract';
 import { shorten } from '@jointly/messages';
 import { findPathOfAction, getIdPrefix } from '../parts/joint-actions/folders';

@@ -100,6 +100,8 @@ interface ParsedLine {
 export async function* readExport(lines: AsyncIterable<string> | Iterable<string>): AsyncGenerator<AuditInput> {
   let lastPosition: Position = { association: platform, sequence: 0 };
   let previousEvent: StoredEvent | undefined;
+  // A log gets a new id when it moves to another store. So the id may change after a checkpoint, if the next checkpoint
+  // confirms it. `noteEvent` returns the id that a line should have.
   const logIds = new ExportedIds();
   for await (const line of lines) {
     try {

@@ -109,6 +109,7 @@ export class LateEntries {
       if (event.type === 'ItemPosted' && !belongs) nextYearsPostings.add(event.eventId);
       return { ...later, belongs, proposalIds: listDecisionSteps(event).map(({ id }) => id) };
     });
+    // `selectWithLinked` keeps the events that belong, and adds those linked to them, as by one command or proposal.
     return new Map(
       selectWithLinked(candidates).map(({ sequence, event, changes }) => {
         const facts = changes.filter((change) => this.countsIn(period, change, event)).map(({ fact }) => fact);

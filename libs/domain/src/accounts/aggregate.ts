@@ -20,6 +20,7 @@ export const account: Aggregate<AccountState, AccountEvent> = {
   commands: collectCommands(commands),
   deadlines,
   passDeadline,
+  // Settled items that are over a year old are compressed in memory.
   compact: packOldItems,
 };
 
@@ -42,6 +43,7 @@ function deadlines(state: AccountState): readonly Deadline[] {
       ? [
           {
             name: item.itemId,
+            // The due date moves if the association was closed, since the member could not pay then.
             due: daysAfter(allowForClosures(dueAt, listClosuresSince(state, dueAt)), item.observed.graceDays),
           },
         ]

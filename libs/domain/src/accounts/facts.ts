@@ -44,6 +44,10 @@ export const accountFacts: FactTable<AccountState, AccountEvent> = {
     factsAboutItems(account, [data.itemId], association, getCounting(...formula)),
 };
 
+/**
+ * An event's `standing` lists the items that it changed. If one is an owner's earnings from using its own asset,
+ * `ownCharges` adds the charge for that use. `formula` is the time zone and the version of the reliability formula.
+ */
 function factsAboutChangedItems(
   _before: AccountState,
   event: RecordedAccountEvent<'ItemPosted' | 'ItemRejected' | 'AdvancesFreed' | 'ItemDisputed' | 'DebtsPostponed'>,
@@ -65,6 +69,7 @@ function factsAboutItems(
   return uniqBy(bills, ({ itemId }) => itemId).flatMap((bill) => factsAboutBill(account, bill, association, counting));
 }
 
+/** A payment can come with a second item, its "difference", such as a small rest that was written off. */
 function debtsPaidBy(account: OpenAccount, payment: string): string[] {
   const credits = [payment, differenceId(payment)].filter((id) => account.items.has(id));
   return uniq(credits.flatMap((id) => getMatches(account, id).map(({ debit }) => debit)));

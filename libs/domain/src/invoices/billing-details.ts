@@ -49,7 +49,10 @@ export const BillingDetailsSet = defineEvent(
 );
 export type BillingDetailsEvent = EventOf<typeof BillingDetailsSet>;
 
-/** No decision depends on the details. The note is here so that a command that leaves it out can keep it. */
+/**
+ * No decision depends on the details. If `SetSellerDetails` leaves out the note, the catalogue
+ * (`restating/tax-notes.ts`) copies it from this state into the input before `decide` runs.
+ */
 interface KeptDetails {
   readonly taxNote?: string;
 }

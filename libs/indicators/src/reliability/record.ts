@@ -99,6 +99,7 @@ const listOverdueParts = (obligation: Obligation, asOf: Instant) =>
  * longest delay counts. The result is null if no payment was late.
  */
 function calculateDaysLate(obligation: Obligation, asOf: Instant): number | null {
+  // A discharge says how a share of the obligation ended. Its `outcome` is '1' if that share was paid on time.
   const ofPayments = obligation.discharges.map(({ outcome, paidAt, lateAfter = obligation.dueAt }) =>
     paidAt && outcome !== '1' ? countDaysLate(lateAfter, paidAt) : 0,
   );

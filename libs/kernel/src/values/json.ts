@@ -34,7 +34,8 @@ const misleadingText: readonly (readonly [RegExp, why: string])[] = [
  * @throws NotCanonical with the path of the first value that breaks a rule
  */
 export function canonicalJson(value: unknown, path = '$'): string {
-  // `JSON.stringify` writes most values in less than half the time.
+  // `JSON.stringify` writes most values in less than half the time. `sortedCopy` sorts the keys for it, and returns
+  // undefined for a value that needs the slow way or has to be refused.
   const copy = sortedCopy(value);
   const text = copy === undefined ? undefined : JSON.stringify(copy);
   if (text !== undefined && !suspiciousText.test(text)) return text;

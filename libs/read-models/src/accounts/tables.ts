@@ -14,7 +14,10 @@ export const tables = {
   years: documents<BookYears>({ indexes: [['association']] }),
   /** The batches that got another title, by their ids. They tell the search that old items have changed. */
   retitledBatches: documents<{ readonly title: string }>({ indexes: [['association']] }),
-  /** The lines of the books in double entry. */
+  /**
+   * The lines of the books in double entry. `at` is the time of recording, `datedAt` the accounting date, and `day` its
+   * local day. `belongsAt` is the original date, if that lay in a closed year.
+   */
   entries: rows<EntryRow>({
     columns: [
       'book',

@@ -1,6 +1,8 @@
 // Reads a list of any kind, such as a price list or a bank's list. The headings propose what each column means, and the
 // cells decide. Whatever is not read is reported. Each row that is read gets a "shape": a key that is equal for rows
 // that are written and read alike. A person then needs to check only one row of each shape.
+// Nothing waits for a person. `report` collects faults, notes and questions (together `told`), and the list is read
+// again with the `answers` so far. The steps store their results on the tables' lines, such as each line's `value`.
 import { range, sumBy } from 'es-toolkit';
 import { textIn } from '../cell';
 import { describeColumns } from '../choices';

@@ -40,6 +40,8 @@ function toAction(lines: readonly ReadLine[], known: PastActionsKnown): ListedAc
     for (const figures of [line.value.whole, ...line.value.parts])
       convertPrices(line, figures, line.value.priceUnits, unit);
   const payers = joinPayers(lines);
+  // `separateFigures` decides which figures are about the whole action, and which about one member. `separateTax` takes
+  // the tax out of them. A question or a fault is reported on the `first` line.
   const stated = separateTax(first, separateFigures(first, lines), known);
   const amounts = calculateAmounts(first, stated, known.decimals);
   for (const line of lines.slice(1)) if (!line.value.parts[0]?.memberId) line.skip('NO_PART');

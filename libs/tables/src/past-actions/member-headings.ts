@@ -57,6 +57,7 @@ export function headingSplitter(table: Table, known: PastActionsKnown) {
 
   const headings = table.heading.cells.map((_, index) => splitOffMeasure(index));
   const roles = headings.map(({ name }) => splitOffRole(name));
+  // These are the second columns of names that span two. They count only if the table has several such pairs.
   const pairEnds = [...headings.keys(), headings.length].filter(
     (index) => isSecondOfPair(table, index) && !splitOffMeasure(index).answer,
   );

@@ -2,12 +2,22 @@
 // A `Sale` has a row's unit, its `caseSize`, and the `factor` that turns the listed price into that of one unit.
 // `askOrGuess` returns the answer, or else the `likely` one. With `isOpen`, the row is not imported without an answer.
 // `isPreview` is set if a person imports the list, and not a program. `report.given` reads an answer without asking.
+//
+// Asking only adds a question to the report. After the person answers, the whole list is read again with all answers so
+// far. So one answer can lead to a further question, and holds for all rows that ask with the same code:
+// - `TWO_PRICES:NEAR`: does the CASE or the UNIT price count? The case's price is within 25 % of what its units cost.
+// - `TWO_PRICES`: the same, for a larger difference.
+// - `CASE_FROM_PRICES`: may the size of a case be derived from the two prices?
+// - `CASE_SIZE:<subject>`: how many units does the case have?
+//
+// `report.count` tallies the rows whose prices agree or differ, and `line.doubt` adds a warning. Neither stops a row.
 import { decimal, estimateFigure } from './figures';
 import { calculateRatio, findCases, highestDiscount, usualSizes, type Case, type TwoPrices } from './find-case';
 import { askOrGuess } from './guesses';
 import type { PriceLine } from './meanings';
 import { calculateCaseCost, describeExample, matchesCasePrice, type Sale } from './sale-cost';
 
+/** Returns the sale as listed if both prices agree to the cent. If they differ by rounding, the case's price counts. */
 export function withCasePrice(row: TwoPrices): Sale {
   const { line, listedSale, price, casePrice } = row;
   const pricesAgree = matchesCasePrice(price, listedSale, casePrice);
@@ -40,7 +50,8 @@ function askAboutDifference(row: TwoPrices): Sale {
 
 function choosePrice(row: TwoPrices, namedCase: Case | undefined): Sale {
   const { report } = row.line.table;
-  // A program that answers only `TWO_PRICES` means the row without the case in its name.
+  // With the case from the name, the row may ask `TWO_PRICES:NEAR`. So a program that answers only `TWO_PRICES` means
+  // the row without that case.
   const ignoresName = !row.isPreview && report.given('TWO_PRICES') && !report.given('TWO_PRICES:NEAR');
   const sale = namedCase && !ignoresName ? namedCase : row.listedSale;
   return askWhichPrice(row, sale) === 'CASE' ? priceByCase(row, withMissingSize(row, sale)) : sale;
@@ -53,6 +64,7 @@ function withMissingSize(row: TwoPrices, sale: Sale): Sale {
   if (sale.caseSize || !sale.unit || ratio < 1.5) return sale;
   const { report } = line.table;
   const subject = decimal(Math.round(ratio * 10) / 10);
+  // A person is asked only after choosing a price, since CASE is a guess until then. A program may send the size.
   const isAsked = report.given(`CASE_SIZE:${subject}`) || (isPreview && report.given('TWO_PRICES'));
   return isAsked ? askForSize(line, { ...sale, caseSize: Math.round(ratio) }, subject) : sale;
 }

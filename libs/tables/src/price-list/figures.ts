@@ -77,6 +77,7 @@ export class Figures {
     const unknownLanguage = undefined;
     // A price for one unit can have more decimals than its currency.
     const usualDecimals = 3;
+    // `figureReader` takes the decimal mark from the person's answer in the report, or else infers it from `cells`.
     this.read = memoize(figureReader(cells, usualDecimals, unknownLanguage, table.report));
     // This reader has a report of its own, so nobody gets its question.
     const answers = [{ question: 'DECIMAL_MARK', answer: table.report.answerTo('DECIMAL_MARK') ?? '' }];

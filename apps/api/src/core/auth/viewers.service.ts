@@ -115,6 +115,8 @@ export class Viewers {
   async associationsOf(holder: TokenHolder): Promise<AssociationId[]> {
     const { installation } = this;
     const login = toLogin(holder);
+    // `PerAssociation` caches the login's person in each association, and reads it again after new events there. The
+    // last line drops the associations in which this token was signed out.
     const follow = () => new PerAssociation(installation, (association) => this.personOf(login, association));
     const people = await getOrAdd(this.peopleByLogin, JSON.stringify(login), follow).at(
       await installation.models.head(),

@@ -98,7 +98,10 @@ export class Mutations {
     return false;
   }
 
-  /** Creates the context for a mutation's handler. The ids of the commands that it sends are added to `commands`. */
+  /**
+   * Creates the context for a mutation's handler. The ids of the commands that it sends are added to `commands`.
+   * `keptFields` are absent fields that keep their earlier value. `rehearsed` gives a context that records nothing.
+   */
   private createContext(
     context: RequestContext,
     input: Envelope,

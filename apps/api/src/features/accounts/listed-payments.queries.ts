@@ -32,6 +32,7 @@ async function readRows(viewer: Viewer, list: BankRowsArgs, models: ReadModels) 
 type Row = Awaited<ReturnType<typeof readRows>>[number];
 
 function isRowOfPayment(row: Row, { party, direction, amount, paidAt }: ListedPayment): boolean {
+  // A row has a `currency` only if that differs from the book's.
   if (!amount || row.currency) return false;
   const isSameMoney = row.direction === direction && Number(row.amount) === Number(formatMoney(amount));
   if (!isSameMoney) return false;

@@ -38,6 +38,7 @@ export async function loadReview(viewer: Viewer, requestedPeriod: RequestedPerio
   );
   const lines = completeReview({ entries, outflows, misdirected, unseal: (text) => unseal(text, models) });
   const firms = await models.comparisons.officersFirms(await models.directory.mandates());
+  // This follows the period's postings, to note what officers' firms gained by them.
   const followed = await models.findings.postingNotes({ period, now: models.clock.now(), ...firms });
   return {
     ...addPostingNotes(lines, followed.notes),

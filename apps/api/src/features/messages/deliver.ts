@@ -29,6 +29,7 @@ export async function deliver(
   const message = { personId, messageId, ...ifSet({ noticeId }) };
   const sending = prepareSending(letter, message, models, parts);
   const { contacts, isWarned } = await reloadContacts(context, personId, noticeId);
+  // `handOver` tries one contact after the other. It returns nothing if no address exists, and throws for a retry.
   const receipt = await handOver(contacts, sending);
   if (!receipt) return;
   const { channel, doubt } = receipt;
@@ -47,6 +48,7 @@ export async function deliver(
   // After a crash before the last of these steps, the message is sent again, and that one's report is awaited.
   await awaitReport(receipt, { ...message, ...followUp, ...ifSet({ topics }) }, models, parts);
   await sendAsSystem(RecordMessageSent, { ...message, channel }, models, messageId);
+  // Without `isFinal`, this marks only the message as failed, and not the address.
   if (doubt) await sendAsSystem(RecordMessageRefused, { personId, messageId, channel }, models);
 }
 

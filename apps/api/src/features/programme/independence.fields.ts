@@ -43,6 +43,7 @@ class IndependenceArgs {
  */
 async function listFirstTies({ action }: Scope, models: ReadModels): Promise<Tie[]> {
   const actionIds = action === undefined ? undefined : new Set([action].flat());
+  // For an action that was entered afterwards, `byOwnDays` sets `recordedAt` to the day on which it happened.
   const ties = (await models.ties.byOwnDays()).filter(
     ({ parties, actionId }) => parties.length > 1 && (actionIds?.has(actionId) ?? true),
   );

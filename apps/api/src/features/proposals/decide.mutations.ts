@@ -130,6 +130,8 @@ async function decideOnOne(
     if (!repeated) await requireNoHistory(context, proposal.subjectId);
   }
   if (type === `Approve${CloseAssociation.type}`) await requireClosable(context, { type }, input);
+  // `sendUnlessCounted` refuses what would count twice, such as an invoice that a record has already.
+  // `withInvitedMembers` adds the present members to the approval of a known price.
   const outcome = await sendUnlessCounted(context, { type }, await withInvitedMembers(type, input, context.ask));
   // A consortium's net assets limit what its meeting can pay out. The approved entry may have changed them, so they are
   // recorded again while a meeting still has something to decide.

@@ -56,6 +56,7 @@ export class Sessions {
     const listOthers = (sessions: readonly ListedSession[]) =>
       sessions.filter((listed) => listed.id !== id && isActive(listed));
     // The session moves to the front of the list, so the ones beyond the limit are those that were used longest ago.
+    // `files.change` stores the new list, and returns the list from before the change.
     const sessionsBefore = await this.files.change(session, (sessions) => [
       markUsed(sessions),
       ...listOthers(sessions),

@@ -203,6 +203,10 @@ interface LinesProps extends Pick<Campaign, 'currency'> {
   readonly findFormerName?: (index: number) => string | undefined;
 }
 
+/**
+ * The placeholder `showsNextRow` lets the style sheet hide the next row until this one is filled in. A `CorrectedInput`
+ * also sends its old figure, so that a change can be shown for confirmation.
+ */
 export function LineFields({ currency, lines = [], findFormerName }: LinesProps) {
   const { t } = useVisit();
   const rowCount = Math.min(maxLines, lines.length + emptyRows);

@@ -22,6 +22,7 @@ interface PromiseFieldsProps {
 export function PromiseFields({ sale: { item, terms, currency, gatePrices }, promised }: PromiseFieldsProps) {
   const { t } = useVisit();
   const { unit } = item;
+  // The person has to confirm a figure that is far from `expected`. With null, nothing is compared.
   return terms.grades.map((grade, index) => {
     const { quantity, leastPrice } = findForGrade(promised, grade) ?? {};
     const name = `promised.${index}`;

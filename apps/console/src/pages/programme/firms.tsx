@@ -109,7 +109,10 @@ function OwnReport({ values: clusterAndYear, reports, enterpriseId }: YearProps 
   );
 }
 
-/** The forms with which a coordinator corrects or withdraws a firm's report, from a paper that the firm gave. */
+/**
+ * The forms with which a coordinator corrects or withdraws a firm's report, from a paper that the firm gave.
+ * `RecordedFigure` is a hidden field with the old figure, so that the change can be shown for confirmation.
+ */
 function CorrectFromPaper({ values, report }: Pick<YearProps, 'values'> & { readonly report: FirmReport }) {
   const { t } = useVisit();
   const reportValues = { ...values, enterpriseId: report.enterprise?.id, form: 'correct' };

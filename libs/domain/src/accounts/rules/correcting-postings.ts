@@ -6,6 +6,8 @@
 // reduction has to shrink or grow with it. `decided-amounts.ts` has the rule and an example.
 //
 // An item's `left` is the part that was not reversed. A reversal names the item that it reverses in `undoes`.
+// Amounts above zero raise what the party owes. A "debt" is a bill with its increases. A "chain" is a bill with those
+// that were issued again in its place, each of which `continues` an earlier one. `nth` is the order of posting.
 import { orderBy, partition, sortBy, sumBy } from 'es-toolkit';
 import { ifSet, money, sumMinor, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -39,6 +41,7 @@ import { calculateRestorableAmount } from './taken-back';
 export const nextItemId = ({ events }: Postings, { itemId }: Obligation): string =>
   events.length === 0 ? itemId : numberedId(itemId, events.length + 1);
 
+/** Builds a reversal of as much of the item as possible, up to `limit`. Its sign is opposite to the item's. */
 const nextReversal = (postings: Postings, obligation: Obligation, reversedId: string, limit: number): NewItem =>
   buildReversal(postings.account, nextItemId(postings, obligation), reversedId, limit);
 

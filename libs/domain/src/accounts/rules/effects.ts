@@ -56,6 +56,8 @@ export function computePosting(
   const draft = new Draft(withPostedItem(before, item), itemId);
   const originalId = undoes === undefined ? undefined : findOriginalItemId(before.items, undoes);
 
+  // A bill that is issued again, or that of a recorded action, gets the payments that corrections took off earlier
+  // bills.
   const regains = regainsPayments({ minor: item.amount.minor, ...item });
   if (regains) settleAsBefore(draft, originalId ?? itemId, now);
   else if (undoes !== undefined && !isSwap) undoMatches(draft, undoes);

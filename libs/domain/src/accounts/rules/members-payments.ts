@@ -13,7 +13,10 @@ import { findKnownDate } from '../state/items';
 import { isUnconfirmed } from '../state/records';
 import type { Draft } from './draft';
 
-/** Lists the open debts that the member's free credit can settle. */
+/**
+ * Lists the open debts that the member's free credit can settle. It leaves out advances for a joint action (`bound`),
+ * the items of another `payer`, such as a guarantor, and bills that a dispute has put on hold.
+ */
 export const listPayableDebts = ({ account }: Pick<Draft, 'account'>): Item[] =>
   openItems(account)
     .filter(({ kind, minor, bound, payer }) => minor > 0 && kind !== 'WRITE_OFF' && !bound && !payer)

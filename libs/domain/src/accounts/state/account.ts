@@ -115,6 +115,7 @@ export function openAccount(
   };
 }
 
+/** Copies a posting without these fields. */
 const keepFieldsOfItem = createOmitter([
   'matches',
   'standing',
@@ -180,6 +181,7 @@ export function withPostedItem(
   });
   const account = withItem(isOriginal ? before : withReducedItem(before, undoes, size), item);
   let { items } = account;
+  // A bill that raises an earlier one joins its debt. If the event names no debt, `chooseDebtId` infers it.
   if (isOriginal && item.kind === 'OBLIGATION')
     items = withJoinedDebt(
       items,

@@ -128,6 +128,7 @@ const evolveCampaignEvents = evolveByType<CampaignState, CampaignEvent>({
   ...forInertEvents(campaignEvents, unchanged),
 });
 
+/** Applies an event. If its actor acted as a member's delegate, `withDelegate` adds that person to `delegates`. */
 export const evolveCampaign = (state: CampaignState, event: RecordedEvent<CampaignEvent>): Campaign =>
   withDelegate(evolveCampaignEvents(state, event), event);
 

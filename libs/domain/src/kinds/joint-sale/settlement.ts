@@ -75,6 +75,7 @@ const eventsBeforeSharing: ReadonlySet<string> = new Set<JointSaleEvent['type']>
   'SaleWeighingClosed',
 ]);
 
+/** The command itself checks whether the buyer has paid. Repeating it changes nothing. */
 const shareIfPaid = ({ type, association, data: { saleId = '' } }: RecordedEvent): Consequence[] =>
   eventsBeforeSharing.has(type) ? [{ type: 'SharePaidSale', association, data: { saleId } }] : [];
 

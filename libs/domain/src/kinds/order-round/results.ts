@@ -37,6 +37,10 @@ export const roundResults: ResultTable<RoundState, RoundEvent> = {
   RoundBillingFinished: (_before, { occurredAt }, round) => [stockFact(round, occurredAt)],
 };
 
+/**
+ * States the association's own part: leftovers, its margin and deposits. It counts on the day when the goods arrived,
+ * so it is stated again if that day is corrected (`movedDays`).
+ */
 function stockFact(round: Round, eventTime: Instant): ResultFact {
   const at = round.receipt?.receivedAt ?? eventTime;
   return { fact: 'stock', action: actionOf(round), book: bookOf(round.roundId), ...calculateStock(round), at };

@@ -84,6 +84,7 @@ export const ConfirmRecordedAction = memberRecordCommand({
     if (!current?.splitBy) return accept({ type: 'RecordedActionConfirmed', data });
     const firms = listSplitFirms(current);
     const members = lookUpMembers(association, firms, known);
+    // These are the other firms in the split for which one of this member's delegates ever acted.
     const linkedFirms = listLinkedFirms(data.enterpriseId, actor, firms, (id) => members[id]?.state ?? noEnterprise);
     return accept({ type: 'RecordedActionConfirmed', data: { ...data, linkedFirms } });
   },

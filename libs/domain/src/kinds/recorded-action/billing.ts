@@ -100,6 +100,7 @@ export function markErased(postings: readonly RecordPosting[], id: AssociationId
   const streamOf = (party: Party) =>
     party.kind === 'SUPPLIER' ? supplierStream(id, party.id) : enterpriseStream(id, party.id);
   const streams = Object.fromEntries(parties.map((party) => [party.id, streamOf(party)]));
+  // If these streams are not loaded yet, `lookUpFurther` throws. The executor then loads them and decides again.
   const states = lookUpFurther<{ readonly status: string }>(known, streams);
   return postings.map((posting): RecordPosting =>
     states[posting.party.id]?.state.status === 'ERASED' ? { ...posting, isErased: true } : posting,

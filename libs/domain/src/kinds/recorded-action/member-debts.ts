@@ -97,6 +97,7 @@ export function listMemberDebts(version: PaidVersion | undefined, repayments: re
   const debtOf = (pair: Pair) => getOrAdd(debts, keyOfPair(pair), () => ({ ...pair, ...noDebt }));
   for (const { total, ...pair } of repayments) {
     debtOf(pair).repaid = total.minor;
+    // This adds an empty debt in the other direction, which gets what was repaid too much.
     debtOf(reverse(pair));
   }
   for (const { minor, agreed, ...pair } of assignToPayers(version)) {

@@ -65,6 +65,7 @@ function createSharer(statement: RecordStatement, members: readonly Member[], cu
 function createEvenWeigher(statement: RecordStatement, netOf: PartOf) {
   const { rows, costs, tax } = statement;
   const weigh = createTaxWeigher(statement);
+  // No row has a rate here, so this is the unrounded value of all their goods.
   const valueOf = (someRows: readonly RecordRow[]) => weigh(someRows).valueWithoutRate;
   const sizeOf = sumRowQuantities(rows).isZero() ? valueOf : sumRowQuantities;
   const costPerSize = Decimal.div(costs?.minor ?? 0, sizeOf(rows));
@@ -84,6 +85,8 @@ function shareTax(statement: RecordStatement, share: Share, goodsOf: PartOf, cos
   if (!hasTaxRates(statement)) return share('tax', tax, isOwedToPayers ? createEvenWeigher(statement, netOf) : netOf);
   const weigh = createTaxWeigher(statement);
   const { taxByRates, valueWithoutRate } = sumByRates(statement);
+  // Rows with a rate bear the tax that their rates give. The rest falls on the other rows and the costs. If all rows
+  // have a rate, they share the whole tax.
   const ratedTax = valueWithoutRate > 0 ? Math.min(tax, taxByRates) : tax;
   const ratedTaxOf = share('rated tax', ratedTax, ({ rows }) => weigh(rows).taxByRates);
   const restOf = share('tax', tax - ratedTax, (member) => weigh(member.rows).valueWithoutRate.plus(costsOf(member)));
@@ -94,6 +97,8 @@ function shareTax(statement: RecordStatement, share: Share, goodsOf: PartOf, cos
 export function shareAmounts(statement: RecordStatement, members: readonly Member[], currency: Currency) {
   const { costs, commission, grant, rows } = statement;
   const share = createSharer(statement, members, currency);
+  // The rest is what neither the grant nor the rows' own amounts cover. Rows without an amount share it by quantity. A
+  // negative rest is a discount, which the rows share by their amounts.
   const rest = amountToShare(statement);
   const restOf = share('goods', rest, (member) => weighForRest(rest, member.rows));
   const goodsOf = (member: Member) => sumOwnAmounts(member.rows) + restOf(member);

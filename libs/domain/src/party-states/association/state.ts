@@ -95,6 +95,7 @@ export const evolveAssociation = evolveByType<AssociationState, AssociationEvent
     ...association,
     proposedRules: { ...data, by },
   }),
+  // `withGrants` sets the new grants, and updates `leftOffice`.
   RoleGranted: (state, event) => withGrants(state, withRole(state.grants, event.data, event.metadata.actor), event),
   RoleConfirmed: (state, event) => withGrants(state, withConfirmedRole(state.grants, event.data), event),
   RoleRevoked: (state, event) => withGrants(state, withoutRole(state.grants, event.data), event),

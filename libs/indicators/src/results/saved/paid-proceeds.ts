@@ -34,6 +34,7 @@ export function countPaidProceeds(facts: StandingFacts): StandingFacts {
   const paid = calculatePaidPrice(price, tax, open);
   const sellers = takeOffUnpaid(proceeds.sellers, Math.max(0, shared - paid));
   const isMoreToCome = Math.min(paid, shared) < price;
+  // In `facts.with`, a seller's new `compared` replaces its earlier one. Without baselines, it shows no gain.
   if (isMoreToCome && !hasGain(sellers, proceeds))
     return facts.with(facts.named('compared').map((use) => ({ ...use, baselines: [] })));
   return facts.with([

@@ -107,6 +107,7 @@ const isOwnPaymentWithOlderSlip = ({ entry, mark }: Use, earlier: Use): boolean 
 
 function isRepeat(use: Use, earlier: Use): boolean {
   const areOfDifferentSeries = earlier.series && use.series && earlier.series !== use.series;
+  // An entry `isOutside` if it is a recorded action that posts nothing. Two of these may share a receipt.
   if (areOfDifferentSeries || (use.entry.isOutside && earlier.entry.isOutside)) return false;
   const hoursApart = Math.abs(hoursBetween(earlier.entry.datedAt, use.entry.datedAt));
   return hoursApart < Math.min(earlier.hours, use.hours) || isOwnPaymentWithOlderSlip(use, earlier);
@@ -147,6 +148,7 @@ export function findRepeats(entries: readonly Entry[], unseal: Unseal): Repeat[]
   const comparedEntries = distinctEntries.filter(({ comparedAs }) => comparedAs);
   const routines = new Routines(comparedEntries, unseal);
   const uses = comparedEntries.flatMap((entry) => listUses(entry, unseal));
+  // `billed` is all that a bill asks for.
   const usesByBills = uses.filter(({ entry }) => entry.billed);
   const billsByCitation = groupBy(usesByBills, ({ cited }) => cited);
   const groups = [...groupBy(uses, ({ key }) => key).values()].filter(({ length }) => length > 1);

@@ -52,6 +52,7 @@ export async function addMemberLists(lists: ArchiveLists, viewer: Viewer, models
     const { entries: enterprises } = await models.directory.enterprises(wholeList, { clusterId });
     const files = new Map<string, SheetRow[][]>();
     for (const { id, membership, village } of enterprises) {
+      // `lists.party` returns a party's name and number as cells, and adds its id to `namedIds`.
       if (membership !== 'MEMBER' && !lists.namedIds.has(id)) continue;
       const [person = personHead.map(() => ''), ...others] = await listContactPersons(id, viewer, models);
       const row = [...lists.party(id), models.name(village), cluster, ...person];

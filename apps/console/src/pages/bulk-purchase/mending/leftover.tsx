@@ -22,6 +22,7 @@ function findLeftover(purchase: StaffPurchase) {
   const seesEveryShare = shares.length === committed.members;
   if (!seesEveryShare) return undefined;
   const acceptedTotal = new Decimal(acceptedQuantity.value);
+  // A return to the supplier that names no member came out of the leftover.
   const sentBack = validInvoices(purchase)
     .flatMap(({ returned }) => returned ?? [])
     .flatMap(({ enterprise, quantity }) => (enterprise ? [] : quantity.value));

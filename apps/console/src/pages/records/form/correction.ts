@@ -110,6 +110,7 @@ export const unlessUnchanged =
     if (!record) return questions;
     const earlierForm = toTypedForm(visit, record, await loadChoices(visit));
     presetTerms(visit, earlierForm, record);
+    // A question's `answer` is the value that confirms it, and contains the doubted figure.
     return differenceBy(questions, await ask(earlierForm, visit), ({ answer }) => answer);
   };
 

@@ -70,8 +70,10 @@ function RecordForm({ outputs, ...parts }: PartProps & { readonly outputs: Outpu
       <Hidden
         values={{
           kind,
+          // A correction carries the version that it began with, and the day that decides who gets an odd cent.
           seenVersion: readText(form, 'seenVersion'),
           tieBreakAt: readText(form, 'tieBreakAt'),
+          // A copy keeps the earlier record's unit while it has this kind.
           copiedKind: readText(form, 'copiedKind') || undefined,
         }}
       />

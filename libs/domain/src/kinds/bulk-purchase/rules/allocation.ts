@@ -83,6 +83,8 @@ export function allocateInvoices(
   taxRate?: string,
 ): Allocation {
   const { currency } = purchase;
+  // A pass divides one invoice into the members' `parts`. A new invoice has one pass, and a voided one has a negative
+  // pass. An invoice that is shared again has both, the negative one first.
   const passes = invoiceIds.flatMap((invoiceId) => planPasses(purchase, invoiceId));
   const linesByMember = new Map<EnterpriseId, AllocatedLine[]>();
   for (const { enterpriseId, ...line } of passes.flatMap(({ parts }) => parts))

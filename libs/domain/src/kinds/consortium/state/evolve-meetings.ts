@@ -25,6 +25,7 @@ export const meetingFolds: FoldTable<ConsortiumState, MeetingEvent> = {
       proxies,
       items: toAgenda(items),
     };
+    // Excesses are expenses above the officers' limit. Those that wait go to this meeting if it is to approve them.
     return { ...withExcessesOnAgenda(consortium, data), meetings: consortium.meetings.set(meetingId, meeting) };
   },
   MeetingCancelled: (consortium, { data }) => ({

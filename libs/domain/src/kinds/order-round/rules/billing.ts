@@ -131,11 +131,16 @@ function calculateBilling(round: Round, articles: Articles, book: OwnBook): Omit
   const membersWithChanges = bills
     .filter(({ enterpriseId, lines }) => listCorrections(round, enterpriseId, lines).length > 0)
     .map((bill) => ({ enterpriseId: bill.enterpriseId, freight: bill.sums.freight }));
+  // Members' documents are written in batches, which take the bills from this cache.
   billsOfBilling.keep(membersWithChanges, articles, indexBy(bills, 'enterpriseId'));
 
   const { supplierTotal, awaited, borne, deposits } = calculateAssociationCost(round, articles, book.account);
+  // What the reserve doesn't pay is written off. `shelf.unsold` is the part of that for leftovers, and
+  // `shelf.recovered` is what sales from the shelf reverse of earlier write-offs.
   const { fromReserve, shelf } = divideBorneCost(round, bills, borne, book);
   const figures = { sums, borne: money(borne, currency), fromReserve: money(fromReserve, currency), deposits, shelf };
+  // A first billing counts on the day when the goods arrived, and a later one keeps the day of the last. Some amounts
+  // count on other days, such as a supplier's credit for empties on the day of its paper.
   const tradeDay = dateTrade([round.receipt?.receivedAt], lastBilling);
   const { total, change } = listOtherDays(round, figures, book.account, tradeDay.tradedAt);
   return {

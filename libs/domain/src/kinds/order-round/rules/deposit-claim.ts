@@ -9,6 +9,8 @@
 // - `credits`: the suppliers' "unmarked" credits, of which nobody said whether they are a rebate or for empties.
 // - `settled`: the part of `credits` that counts as deposits coming back.
 // - `regained`: deposits that officers had given up as lost, and that came back after all.
+//
+// `sumInBooks` adds up amounts with their tax, or without it if the association is registered for tax.
 import { clamp } from 'es-toolkit';
 import type { DatedPart } from '../../../accounts/settlement/own-share';
 import type { AccountState } from '../../../accounts/state/account';
@@ -128,6 +130,7 @@ export function calculateDeposits(
   const credits = sumCredits(round, isUnmarked);
   const early = sumEarlyCredits(round, articles, bills, paid);
   if (!last.former) return settleCredits(last, { paid, credits, early }, account);
+  // `limitToPartOf` keeps `paid` between zero and the former amount, which may be negative.
   const former = { paid: limitToPartOf(last.former.paid, paid), credits: Math.min(last.former.credits, credits) };
   return {
     ...settleCredits(last, { paid: paid - former.paid, credits: credits - former.credits, early }, account),

@@ -26,6 +26,7 @@ function scheduleReversals(writeOffs: readonly Item[], amount: number, from: Ins
   const balances = days.map((day) =>
     sumBy(writeOffs, (item) => (requireItemDate(item) <= day ? signedAmountLeft(item) : 0)),
   );
+  // No more can be reversed up to a day than the lowest balance from that day on.
   const takenBy = (index: number) => (index < 0 ? 0 : clamp(Math.min(...balances.slice(index)), 0, amount));
   return days.map((datedAt, index) => ({ datedAt, minor: takenBy(index) - takenBy(index - 1) }));
 }
@@ -38,7 +39,10 @@ function subtractParts(parts: readonly DatedPart[], earlierParts: readonly Dated
     .filter(({ minor }) => minor !== 0);
 }
 
-/** Dates what the round's sales from the shelf reverse of other joint actions' write-offs. */
+/**
+ * Dates what the round's sales from the shelf reverse of other joint actions' write-offs (`recovered`), less what the
+ * round writes off for its own leftovers (`unsold`).
+ */
 function listRecovered(round: Round, { shelf }: Figures, account: AccountState, tradedAt: Instant) {
   if (shelf.recovered === 0) return [];
   const writeOffs = listOtherLeftovers(account, actionOf(round));

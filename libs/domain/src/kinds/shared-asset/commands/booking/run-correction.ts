@@ -50,6 +50,7 @@ export const CorrectCompletedRun = needsSecondPerson(
       const formerDebt = { costId: bill.costId, ...ifSet({ supplierId: bill.supplierId }) };
       const isOtherSupplier = supplierId !== bill.supplierId;
       // If the supplier changes, the debt moves from the former supplier to the new one, under a new id.
+      // `dateTrade` gives the moved debt the `tradedAt` of the original bill.
       const movedDebtField = isOtherSupplier
         ? {
             moved: { ...supplierDebt(command, known), costId, cost: bill.cost, former: formerDebt },
