@@ -55,6 +55,7 @@ export class PeriodReplay {
     return periodFigures(sources, { ...this.opening, asOf });
   }
 
+  /** Adds to the balance of the account's group and, for a member or supplier, to that party's own balance. */
   private post(account: string, minor: number): void {
     for (const key of balanceKeys(account)) addTo(this.balances, key, minor);
   }

@@ -19,6 +19,7 @@ export class Debts {
   private readonly nextRevisions = new Map<string, number>();
 
   take(event: RecordedEvent<AccountEvent>, sequence: number): void {
+    // A gap in the revisions means that the export hides an event of this account.
     if (event.revision !== (this.nextRevisions.get(event.stream) ?? 0)) return;
     this.nextRevisions.set(event.stream, event.revision + 1);
     if (event.type === 'ItemEntered' || event.type === 'ItemPosted') this.noteItem(event);

@@ -43,6 +43,7 @@ export class ResultDates {
   listDays({ fact, former }: FactChange, recordedAt: Instant): Instant[] {
     if (fact.fact === 'tookPart') return xor(fact.times, former?.fact === 'tookPart' ? former.times : []);
     if (fact.fact === 'happened') return former?.fact === 'happened' ? [fact.at, former.at] : [fact.at];
+    // `dateOf` picks the member's last delivery or use, or else the day of the action, or else the given `at`.
     const standing = this.getStanding(fact.action.id);
     const concernsAllSellers = fact.fact === 'proceeds' || fact.fact === 'owedByBuyer';
     if (concernsAllSellers)

@@ -38,6 +38,7 @@ function askForAccount(rows: readonly PlacedRow[], books: Books, report: Report)
 function checkBalances({ opening, closing, rows }: Statement, report: Report): void {
   if (!opening || !closing) return;
   const sum = round(Number(opening.amount) + sumBy(rows, (row) => signs[row.direction] * Number(row.amount)), 3);
+  // `count` notes the check as passed or failed, and returns whether it passed.
   if (!report.count('BALANCE', sum === Number(closing.amount)))
     report.askPerson('CLOSING_BALANCE', ['IGNORE'], { text: closing.amount, sum: `${sum}` });
 }

@@ -130,6 +130,7 @@ function billMatcher(bills: readonly Bill[], openItems: OpenItems): (row: BankRo
  * has paid may have a similar name.
  */
 function nameMatcher(known: Known, openItems: OpenItems): (row: BankRow) => Match {
+  // The first finder also remembers whose earlier `payments` had the same words. The second does not.
   const findParties = partyFinderAmong(known);
   const findNamedParties = partyFinderAmong({ ...known, payments: [] });
   return (row) => {

@@ -111,6 +111,8 @@ const hasSign = ({ sign }: Entry): boolean => sign !== undefined;
 function settleSignsAndFees(table: BankTable, entriesByCurrency: readonly (readonly Entry[])[], books: Books): void {
   const entries = entriesByCurrency.flat();
   const payments = entries.filter(isPayment);
+  // A list is signed if it shows money out by a minus or in a column of its own. `setOtherSigns` later takes the
+  // missing signs from the running balance.
   const isSigned = setWrittenSigns(payments, table);
   const showsNoDirection = !payments.some(hasSign) && entries.every(({ balance }) => balance === undefined);
   if (isSigned || showsNoDirection) askAboutPlainAmounts(entries, table, books.isPreview);
@@ -129,6 +131,7 @@ function checkBalances(entries: readonly Entry[], { report }: BankTable): void {
   for (const entry of breaks) entry.doubts.push('BALANCE');
   // The oldest balance follows from no other, and one beside an unreadable amount proves nothing.
   const checkedCount = entries.filter(({ balance, amount }) => balance !== undefined && amount >= 0).length - 1;
+  // The report counts one failed check for each break, and the others as passed.
   for (let index = 0; index < checkedCount; index++) report.count('BALANCE', index >= breaks.length);
 }
 

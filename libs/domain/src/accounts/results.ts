@@ -27,6 +27,7 @@ export const accountResults: ResultTable<AccountState, AccountEvent> = {
   ItemRejected: changedItemFacts,
   AdvancesFreed: changedItemFacts,
   ItemDisputed: changedItemFacts,
+  // A new date takes two events: OFF reverses the entry on the wrong day, and ON repeats it on the right one.
   ItemRedated: (_before, { data }, account) => (data.step === 'ON' ? redatedItemFacts(account, data) : []),
 };
 

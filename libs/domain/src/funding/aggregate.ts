@@ -64,6 +64,7 @@ const daysToConfirm = 7;
 function deadlines(state: FundingState): readonly Deadline[] {
   if (state.status === 'ABSENT') return [];
   const { fundingId, outcome, closesAt } = currentFunding(state);
+  // `words` holds the answers that were entered for members, and that wait for confirmation.
   const due = state.words.some(isByPhone) ? daysAfter(closesAt, daysToConfirm) : closesAt;
   return outcome ? [] : [{ name: fundingId, due }];
 }

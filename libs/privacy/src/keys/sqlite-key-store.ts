@@ -159,6 +159,8 @@ export class SqliteKeyStore implements KeyStore {
 
   /** Destroys all keys of an association for good. It may be repeated. @returns the subjects that had a key */
   destroyAll(association: AssociationId): string[] {
+    // This inserts a marker row with the subject `allSubjects`. `replaceKey` first creates `erasingTrigger`, which then
+    // destroys every key of the marked association, and any that is inserted later.
     this.take([{ association, subject: allSubjects, id: association + allSubjects, wrapped: null, by: '' }]);
     const rows = this.db.prepare<[string], Row>('SELECT * FROM keys WHERE association = ?').all(association);
     for (const row of rows) this.onChange(this.recordOf(row));
@@ -175,10 +177,7 @@ export class SqliteKeyStore implements KeyStore {
     }
   }
 
-  /**
-   * Wraps all keys with another wrapping key, in one transaction. Afterwards no file contains anything that the old key
-   * opens.
-   */
+  /** Wraps all keys with another wrapping key, in one transaction. No file keeps anything that the old key opens. */
   rewrap(wrapping: KeyObject): void {
     const before = this.wrapping;
     const wrapAgain = (wrapped: Buffer, purpose: string): Buffer =>

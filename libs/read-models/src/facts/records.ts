@@ -44,6 +44,7 @@ export class RecordQueries {
     return [...obligationsAt(recordedFacts, moments)].map((obligations, index) => {
       const asOf = orThrow(moments[index], 'the moment of a figure');
       const sequence = recordedFacts.findLast(({ recordedAt }) => recordedAt <= asOf)?.since ?? 0;
+      // Nothing becomes overdue while the association is closed, so such a moment is judged as of the closing.
       const judgedAt = findJudgingTime(asOf, time);
       return { ...calculateReliability({ [enterprise]: obligations }, enterprise, judgedAt, rules), asOf, sequence };
     });

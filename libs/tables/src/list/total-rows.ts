@@ -61,7 +61,10 @@ const saysBalance = /balance|sald[oi]|solde|stand\b|opening|forward|b\/f|vortrag
 const listOpenings = ({ above, lines }: ListTable<string>, { read }: Sums<string>) =>
   [...above, ...lines.slice(0, 1)].flatMap(({ cells }) => (saysBalance.test(cells.join(' ')) ? cells.map(read) : []));
 
-/** Adds a table's entries to the columns, and returns its totals. */
+/**
+ * Adds a table's entries to the columns' running sums, and returns its totals. Each total ends a section at a "border".
+ * It fits if it equals the sum between its border and another one.
+ */
 function addTable(
   table: ListTable<string>,
   sums: Sums<string>,
@@ -94,6 +97,7 @@ function contradict(line: Line, index: number, sum: number): void {
   // The decimal mark may have been guessed wrongly, and only this question can change it.
   const [text] = report.ambiguousFigures.keys();
   if (text) report.askPerson('DECIMAL_MARK', ['DOT', 'COMMA'], { text, cell: text });
+  // `verify` counts a failed check, and asks whether the row is to be corrected or the difference ignored.
   tryLines([line], () => line.verify('TOTAL_ROW', false, index, `${round(sum, 3)}`));
 }
 

@@ -39,6 +39,7 @@ export function readListedShares(
   const writtenCost = addUp(cells.readList(line, costColumn));
   const fits = writtenCost.isZero() || isSumOfShares(sum, writtenCost, known.decimals, shares.length);
   // Figures that don't add up to the cost may be percentages or weights.
+  // `line.ask` returns the person's answer for the whole list. Until there is one, it throws and the row waits.
   const areWeights = !fits && line.ask('CELLS:LIST', ['QUANTITIES', 'AMOUNTS'], 'title') === 'QUANTITIES';
   const exchangeRate = writtenCost.isZero() ? 1 : Decimal.div(figures[costColumn] ?? 0, writtenCost);
   const parts = readAllNames(names, readMember).flatMap((owner, index) => {

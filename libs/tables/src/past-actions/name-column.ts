@@ -14,6 +14,7 @@ function hasRowPerAction(table: Table): boolean {
   return length > 1 && length >= lines.length * 0.8;
 }
 
+/** Whether enough cells name several participants, as "Alder, Birch" or, beside a payer, "All but Cedar" do. */
 function hasListsOfNames(table: Table, known: PastActionsKnown): boolean {
   const names = getNameLists(known);
   const payers = new Set(table.cells('payer').map(textIn));

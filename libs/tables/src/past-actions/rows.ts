@@ -47,6 +47,7 @@ function typedPriceReader(table: Table) {
   return (line: Line, row: RowFigures): RowFigures => {
     if (!needsPrice || row.parts.length === 0 || [row.whole, ...row.parts].some(({ amount }) => amount)) return row;
     firstUnit ??= row.units[0];
+    // This throws until a price is typed. The list is then read again, with that price in every row.
     line.ask('ALL:price', [], 'title', undefined, { unit: firstUnit ?? 'none' });
     return firstUnit ? { ...row, priceUnits: { price: firstUnit, ...row.priceUnits } } : row;
   };
@@ -108,6 +109,7 @@ export function rowReader(table: Table, known: PastActionsKnown): (line: Line) =
   const indexes = memberColumns.map(({ index }) => index);
   if (indexes.length === 0) settleNameColumn(table, known);
   const { lines, totals, legend, entries, firstLines } = classifyLines(table);
+  // These are the rows of actions that are incomplete, because the person left out another of their rows.
   const incompleteLines = keepActionsWhole(table, [...entries], firstLines);
   // Freight or tax that stands only in a row of totals would be lost, so that row is refused.
   const unstated = (['costs', 'tax'] as const).filter((meaning) => !lines.some((line) => line.text(meaning)));

@@ -33,6 +33,8 @@ export function sums(table: Table, { currency, decimals }: PastActionsKnown): Su
   const columns = table.columnsFor(...moneyMeanings, 'quantity').concat(shares);
   const read = numberReader(table, columns, decimals);
   const firstLines = findFirstLines(listAllLines(table));
+  // The person's answers decide two things. `REPEATED:<meaning>` is ACTION if a figure that members' rows repeat is for
+  // the whole action. `CELLS` says whether the members' own columns (`shares`) hold quantities or money.
   const findAnswer = memoize((code: string) => table.report.given(forSheet(code, table)));
   const addShares = memoize((line: Line) => sumBy(shares, (index) => Math.abs(read(line.cell(index)))));
   /** Whether a member's row only repeats a figure of its action. */

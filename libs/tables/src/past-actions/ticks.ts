@@ -36,6 +36,7 @@ export function toEqualShares(
   isForAll = false,
 ) {
   const { figures, units, priceUnits } = read;
+  // This changes the prices in `figures` to the quantity's unit: 12.00 an hour become 0.20 a minute.
   convertPrices(line, figures, priceUnits, units[0]);
   const hasCost = figures.amount ?? figures.total;
   // A zero gives no figure, so the cells are checked too. `end` is a meter's reading after a use.
@@ -59,6 +60,7 @@ export function toEqualShares(
       whole[meaning] = multiply(whole[meaning], participantCount);
   }
   if (price && quantity) {
+    // If price times quantity contradicts the stated cost, the person says which of them counts.
     const { amount, total } = settleCost(line, { ...whole, price, quantity }, decimals);
     Object.assign(whole, { amount, total });
   }

@@ -59,6 +59,7 @@ export function articleReader(table: PriceTable, known: PriceListKnown, notes: r
     const rateInPreview = known.isPreview ? unlessUnanswered(readRate) : undefined;
     const hasTax = askWhetherTaxed(line, column, rateInPreview);
     const answeredRate = rateInPreview ?? unlessUnanswered(readRate);
+    // `sale` says how the goods are sold. Its `factor` gives the price of one unit: 1/6 if a case of 6 is priced.
     const sale = sales.read(line, column, price);
     doubtOtherBasis(line, sale, [name, section]);
     if (isSmallMeasure(sale.unit) && price * sale.factor >= lowestPacketPrice) line.doubt('TINY_UNIT', 'unit');
@@ -75,6 +76,8 @@ export function articleReader(table: PriceTable, known: PriceListKnown, notes: r
       ...prices.read(line, price, sale, taxRate, hasTax),
     };
     const limit = readLimit(line, article, sale);
+    // In a preview, `askOrGuess` goes on with a likely answer, so that further questions are found. Such a row waits
+    // here until the person has answered.
     requireAnswers(line);
     checkSecondPrices(line, article, price, sale.factor);
     return { ...article, ...(limit && { limit }) };

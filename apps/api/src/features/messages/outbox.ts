@@ -64,6 +64,7 @@ export class Outbox {
   fault: string | undefined;
   /** The number of people whose tasks were searched. */
   searchCount = 0;
+  /** Awaiting `turns.next()` lets the server answer requests after every few people. */
   private readonly turns = new Turns();
   /** When each association is searched again. An event removes that time, so that it is searched at once. */
   private readonly schedule: PerAssociation<{ at?: Instant }>;

@@ -103,6 +103,7 @@ export const ceiling = defineField(supplyAgreementShape, 'ceiling', {
     const agreement = await loadAgreement(id, models);
     const { ceiling } = agreement.approved?.terms ?? {};
     if (!ceiling || !viewer.seesTotals) return null;
+    // An officer with a firm may not see the totals of some rounds, and could derive them from this sum.
     const withheldIds = await listWithheldActions(viewer, models);
     if (withheldIds.some((roundId) => agreement.orders.has(roundId))) return null;
     return { ceiling, ordered: money(orderedInLastYear(agreement, models.clock.now()), ceiling.currency) };

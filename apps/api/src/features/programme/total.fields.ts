@@ -84,6 +84,8 @@ export const quarterTotals = defineField('Query', 'quarterTotals', {
     const withheldIds = await listWithheldActions(viewer, models);
     const withheldLines = await models.results.lines({ action: withheldIds }, { period, version });
     if (withheldLines.length > 0) return { ...counts, achieved: null, saved: null };
+    // The sum is null for a group that is too small. The viewer's own firms matter, since it can subtract their
+    // savings.
     const own = viewer.seesTotals ? [] : await viewer.ownEnterprises();
     const recorded = sumOfLargeGroup(await readRecordedSavings(period, models), own);
     const savings = {

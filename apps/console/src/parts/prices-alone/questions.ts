@@ -1,5 +1,6 @@
 // A price alone is what a member would pay or get without the joint action. These checks of forms ask "are you sure?"
 // if it is far from the price together. They run wherever either price is entered or approved.
+// Only a very large saving raises the question. With `isLossDoubtful`, a very large loss does too.
 import { readText } from '../../forms/form-text';
 import type { Ask } from '../../forms/define-form';
 import type { MemberVisit } from '../../visit';

@@ -51,6 +51,10 @@ function correctionDateField(state: AccountState, itemId: string, now: Instant, 
 
 type WritingOff = OnItem & { readonly replaces?: string; readonly amount?: Money };
 
+/**
+ * A debt is a first bill with its later increases. Naming the first bill covers the whole debt. Naming an increase
+ * covers only that increase, unless the amount exceeds it or the replaced write-off covered the whole debt.
+ */
 function listBillsToWriteOff(state: AccountState, data: WritingOff): Item[] {
   const item = findItem(state, data.itemId);
   if (!item) return [];

@@ -57,6 +57,7 @@ function postponeIfTooEarly(
   { kind, undoes, debtId, itemId, action, nth }: Item,
   day: Instant,
 ): Instant {
+  // A reduction names its bill in `undoes`, and an increase in `debtId`. `nth` is the order of posting.
   const correctsBill = kind === 'OBLIGATION' && (undoes ?? debtId ?? itemId) !== itemId;
   const writeOffs = correctsBill && action ? listWriteOffs(account, action).filter((loss) => loss.nth < nth) : [];
   return [findItem(account, undoes), ...writeOffs].map((earlier) => earlier?.datedAt ?? day).reduce(latest, day);

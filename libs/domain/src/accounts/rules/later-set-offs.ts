@@ -30,8 +30,10 @@ export function releaseLaterSetOffs(draft: Draft, billId: string, paymentId: str
     const isLaterSetOff = match.debit === billId && setOffAt !== undefined && !credit.guaranteed;
     // What an owner earns by using its own asset stays set off against the bill for that use.
     if (!isLaterSetOff || ownCharges(draft.account.items, match.credit).length > 0) continue;
+    // `reduce` undoes the match only until the open bill is as large as the payment.
     const missingRoom = open - draft.item(billId).open;
     draft.reduce(match, missingRoom);
+    // Money that is reserved for a joint action (`bound`), or that another `payer` gave, goes to no other debt.
     if (missingRoom > 0 && !credit.bound && !credit.payer) freedCredits.unshift({ creditId: match.credit, setOffAt });
   }
   return freedCredits;

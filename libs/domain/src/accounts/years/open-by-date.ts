@@ -96,6 +96,10 @@ export function redateOpenAmounts({ data }: RecordedAccountEvent<'ItemRedated'>,
   reviseSettlements(data, earliest(from, data.datedAt), ledger);
 }
 
+/**
+ * `revisedItems` are or were matched with each other. From the date `from` on, only their balance counts as open. The
+ * added changes sum to zero, so today's open amounts stay.
+ */
 function reviseSettlements({ revisedItems }: Pick<Posting, 'revisedItems'>, from: Instant, ledger: OpenLedger): void {
   if (!revisedItems) return;
   const items = revisedItems.map((item) => ({

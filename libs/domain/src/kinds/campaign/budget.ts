@@ -246,6 +246,7 @@ export const [ApproveCampaignBudget, RejectCampaignBudget] = campaignApproval({
           type: 'CampaignBudgetApproved',
           data: { ...data, lines, assetIds, ...ifSet({ correctedAfterSpending, renamed, fair }) },
         },
+        // If the campaign has ended and its figures change, this repeats its end with the new savings.
         ...recountEvents(campaign, { ...withRenamedLines(campaign, renamed), lines }, known),
       );
     },

@@ -169,6 +169,7 @@ export const EndCampaign = needsSecondPerson(
           lapsedBudgetId: campaign.proposed?.budgetId,
         });
       const usualDay = earliest(command.now, campaign.fair?.heldAt ?? command.now);
+      // `dateTrade` keeps the day of an earlier end, and takes `usualDay` for a first end.
       const date = happenedAt ? { tradedAt: happenedAt } : dateTrade([usualDay], campaign.ended);
       const moves = happenedAt && moveLaterCosts(campaign, happenedAt);
       return accept<CampaignEvent>(...recordFinalCosts(command, campaign, date, known), {

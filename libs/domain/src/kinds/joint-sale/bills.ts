@@ -125,9 +125,11 @@ export function takeBackFromWrongBuyer(sale: Sale, { id, dueAt }: Billing, lotId
   const reversal = {
     amount: money(0, result.amount.currency),
     difference: negateMoney(result.amount),
+    // A lot's first bill counts on the day of its last weighing. Corrections keep that day.
     ...dateLot(sale, lot),
   };
   const charge = { buyerId: contract.buyerId, chargeId: partId('charge', id, `${lotId}_removal`), dueAt };
+  // `invoiceLot` invoices the difference to the given lines, so without lines it credits everything.
   const creditNote = invoiceLot(sale, lot, [], charge);
   return [{ type: 'SaleLotBilledAgain', data: { saleId: sale.saleId, lotId, ...charge, ...reversal, ...creditNote } }];
 }

@@ -60,6 +60,7 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
   },
   SaleContractProposed: estimatedGains,
   SaleContractRejected: estimatedGains,
+  // `reclassifiedGains` states the gains again if the event has made them proven or unproven.
   SaleContracted: (before, event, sale) => [
     ...commitmentFacts(before, event, sale),
     ...reclassifiedGains(before, event, sale),

@@ -26,6 +26,10 @@ export const recordFacts: FactTable<RecordedActionState, RecordedActionEvent> = 
 
 type Version = RecordVersion | undefined;
 
+/**
+ * States what differs between the counted versions before and after an event. Such a version has only the confirmed
+ * parts of a member's split, and no parts if the record only carries debts over. A part with an objection never counts.
+ */
 function stateFacts(state: RecordedActionState, event: RecordedActionEvent, record: RecordedAction): NewFact[] {
   const before = findCountedVersion(state);
   const after = findCountedVersion(record);

@@ -64,6 +64,10 @@ const postTransfers = ({ transfers = [], ...record }: Decision) =>
     postTransfer({ ...item, ...ledgerAccounts[purpose], action: actionOf(record) }),
   );
 
+/**
+ * An outlay is what a member paid to the supplier for the others. `part` keeps it apart from the member's own share. An
+ * erased party's debt goes to the book's own account, under that party's id.
+ */
 const postDebts = ({ postings, dueAt, ...record }: Decision) =>
   postings.flatMap(({ party, isErased, isOutlay: isForOutlay, ...item }) => {
     const action = {

@@ -86,7 +86,10 @@ function listChanges(facts: StandingFacts, lines: readonly ResultLine[], version
   ];
 }
 
-/** Builds the changes of the withheld amount over time. Things share the cost so far by their bills. */
+/**
+ * Builds the changes of the withheld amount over time. Things share the cost so far by their bills, so the withheld
+ * amount is paid - cost × received / billed. `version` is that of the results' formula.
+ */
 export function withholdGain(facts: StandingFacts, lines: readonly ResultLine[], version: number): ResultLine[] {
   const total: Amounts = { cost: 0, billed: 0, received: 0, paid: 0 };
   const changesByTime = groupBy(sortBy(listChanges(facts, lines, version), ['at']), ({ at }) => at);

@@ -28,6 +28,7 @@ export function noteDeciders({ stream, metadata }: Recorded, proposal: Entry, { 
 /** Notes the papers that commands cite, and the interests that officers state in a party or in its agreement. */
 export function noteBackground({ type, data, metadata, recordedAt }: Recorded, tables: Tables): void {
   const { supplierId, agreementId = '', personId = '', partyMemberId } = data as Partial<Record<string, string>>;
+  // A command and its automatic postings share a `correlationId`, by which the postings find the cited paper.
   if (data['evidence'] && !data['party']) tables.citations.put(metadata.correlationId, { memberId: partyMemberId });
   if (agreementId && supplierId) tables.agreements.put(agreementId, { supplierId });
   if (!/Interest(Stated|Ended)$/.test(type)) return;

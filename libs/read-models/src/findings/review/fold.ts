@@ -33,7 +33,10 @@ export function putIntoEffect({ id, comparedAs, amount, partyId, priceListId }: 
   if (comparedAs === 'PAYMENT') tables.latest.put(partyAndAmount, { id });
 }
 
-/** Marks an entry as undone. If that entry is itself a reversal, the entry that it had undone counts again. */
+/**
+ * Switches an entry between counting and undone. Reversals form a chain through `undoes`, and each entry along it
+ * switches too. So undoing a reversal makes the original count again.
+ */
 function undo(id: string | undefined, at: Instant, tables: Tables): void {
   const entry = id && tables.entries.get(id);
   if (!entry) return;

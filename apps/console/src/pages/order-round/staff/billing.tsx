@@ -70,6 +70,7 @@ export function BillingCard({ round }: StaffProps) {
             then={linkTo('rounds', id, 'billing')}
           >
             <AcceptedKeys figures={figures} />
+            {/* The form asks again if these figures have changed since it was opened. */}
             <RestsOn facts={[billing.total, billing.borne, round.billDifferences]} />
           </Form>
         )}

@@ -1,4 +1,5 @@
 // The part of the form that says who took part, with each member's cost and saving.
+// An `askButton` saves nothing, and shows the form again. `outputs` has the calculated texts by their elements' ids.
 import { Checkbox, Field, Hidden, Row, Stack, showsNextRow } from '../../../components';
 import { readText } from '../../../forms/form-text';
 import { askButton, type Outputs } from '../../../parts/records/live-form';

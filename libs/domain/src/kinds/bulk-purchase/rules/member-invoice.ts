@@ -60,6 +60,9 @@ export function memberInvoiceMaker(
   };
 }
 
+/**
+ * A member `kept` what it received less what it `returned`. `free` is the part of the kept goods that costs nothing.
+ */
 type Quantities = Readonly<Record<'kept' | 'free' | 'returned', Decimal>>;
 
 /** An invoice states only what the member's earlier invoices have not stated. So they all add up to what it keeps. */

@@ -115,6 +115,7 @@ const shareSaleProceeds = saleCommand({
     const isFinal = isComplete(sale);
     const shareId = newId('charge', id);
     const dueAt = daysAfter(now, getRules(known.association).paymentDueDays);
+    // Proceeds count on the day of the last lot that is shared, and never before earlier proceeds.
     const date = dateProceeds(withPartPayments(sale, partPayments));
     const shareFields = { saleId, shareId, dueAt, ...date, ...(isFinal && { isFinal: true as const }) };
     const shared = { ...shareFields, buyerId: requireContract(sale).buyerId, ...coverKeptAdvances(sale, known) };

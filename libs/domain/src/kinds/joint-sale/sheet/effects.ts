@@ -38,6 +38,7 @@ export function formLots(sale: Sale, { id, actor: sentBy, data }: Recording) {
 
 function recordCosts({ saleId }: Sale, { id, now, data }: Command<Sheet>, known: AssociationLookups): JointSaleEvent[] {
   const dueAt = daysAfter(now, getRules(known.association).paymentDueDays);
+  // The costs count on the day of the sheet's latest weighing.
   const date = dateTrade([data.weighedAt, ...listBrought(data).map(({ weighedAt }) => weighedAt)]);
   return (data.costs ?? []).map((cost, index) => {
     const costId = newId('cost', id, `${index}`);

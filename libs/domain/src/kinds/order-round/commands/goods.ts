@@ -91,6 +91,7 @@ const listFreeGoods = (round: Round, articles: Articles, lines: readonly Article
  * were handed out or billed, the plan is fixed. Only articles that were short and came late are shared again then.
  */
 function articlesToReplan(roundBefore: Round, roundAfter: Round, articles: Articles): string[] {
+  // The payable quantity is what arrived, without free goods.
   const cameLate = (code: string): boolean => {
     const countBefore = new Decimal(getPayableQuantity(roundBefore, code));
     const wasShort = countBefore.lt(getOrderedQuantity(roundBefore, code));
@@ -171,6 +172,7 @@ export const RecordRoundReceipt = roundCommand({
         data: {
           ...data,
           ...correction,
+          // What was billed so far moves to the corrected day in the books.
           ...(data.arrivedAt && followArrival(round, data.arrivedAt)),
           supplierId: round.supplierId,
           lines,

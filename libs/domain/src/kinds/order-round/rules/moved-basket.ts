@@ -87,6 +87,7 @@ export function withMovedBasket(round: Round, move: BasketMove, eventId?: EventI
   return {
     ...withWaiver(round, wrongMember, noWaiver),
     ...moveBaskets(round, move, eventId),
+    // Moves up to release 0.6 lack `empties`. They left returned empties and unconfirmed goods with the wrong member.
     ...(move.empties && { ...moveEmpties(round, move, move.empties), ...moveAsked(round, move) }),
     invoices: round.invoices.map((paper) => withMovedReturns(paper, move)),
     allotted: allotted.map(moveEntry),

@@ -142,6 +142,7 @@ export const runCostData = ({ assetId }: Asset, { runId, completed, bill: earlie
   assetId,
   runId,
   ...bill,
+  // The cost counts on the day of the run's completion. A correction keeps the day of the earlier bill.
   ...dateTrade([completed?.at], earlierBill),
   ...(earlierBill && { replaces: { costId: earlierBill.costId, cost: earlierBill.cost } }),
 });

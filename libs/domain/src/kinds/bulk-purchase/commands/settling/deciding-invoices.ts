@@ -77,6 +77,7 @@ const isApprovedByOwner: PurchaseRule<OnInvoice, AssociationLookups> = (purchase
 /** Another joint action may have taken the supplier's number while the invoice waited. */
 const hasStillUnusedNumber: PurchaseRule<OnInvoice, AssociationLookups> = (purchase, { association, data }, known) => {
   const { supplierId, number, approval } = getOrThrow(purchase.invoices, data.invoiceId);
+  // While a correction waits, the invoice that it corrects still stands. The correction may keep that number.
   const original = purchase.invoices.get(findStandingOriginal(purchase, data.invoiceId) ?? '');
   if (approval !== 'AWAITED' || original?.number === number) return undefined;
   const account = accountStream(association, supplierId, bookOf(purchase.purchaseId));
