@@ -104,6 +104,7 @@ export class Verification {
         says: 'no checkpoint covers it: the end of this export is missing',
       });
     const foundAtEnd = [...(ofRules?.atEnd ?? []), ...this.checks.flatMap((check) => check.atEnd?.() ?? [])];
+    // `addRemark` records a fault unless the remark is `harmless`. `Infinity` lifts the limit on listed remarks.
     for (const finding of foundAtEnd) this.findings.addRemark(finding, finding, Infinity);
     const { period, remarks: periodRemarks } = this.period.result();
     const { statements, remarks: statementRemarks } = this.statements.result();

@@ -78,6 +78,7 @@ export class Timers implements Process {
     return this.endedStreams.has(stream) || !this.findAggregate(stream);
   }
 
+  /** Tells the runner that the event is done. It is only noted in memory, and `flush` stores the timers. */
   note(event: RecordedEvent): boolean {
     this.handle(event);
     return true;

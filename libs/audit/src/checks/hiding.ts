@@ -123,6 +123,7 @@ class ExportedAssociation {
   private coversShown({ scope }: Permit): boolean {
     // A permit that lists no joint actions allows all of them.
     const isPermitted = (id: string) => scope.actions?.includes(id) ?? true;
+    // Late entries belong to the period but are recorded after it, so such a permit's end can't be checked here.
     const period = scope.coversLateEntries ? ifSet({ start: scope.start }) : scope;
     return [...this.shown].every(([groupKey, { firstAt, lastAt }]) => {
       const isInPermittedPeriod = isWithin(period, firstAt) && isWithin(period, lastAt);

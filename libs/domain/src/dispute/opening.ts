@@ -1,6 +1,7 @@
 // How a dispute begins, and what both sides can add to it. The sides are a member and the association.
 // The disputed thing is called a "line": an item on the member's account, a booking, a run, or a promise in a sale.
 // Each rule returns a refusal, or undefined if the command may go on.
+// A debt can have several bills. In `billsNamedBy`, the first names the whole debt, and an increase only itself.
 import type { Static } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import {

@@ -49,7 +49,7 @@ export function closingEvents(
   ];
 }
 
-/** Asks each member whose pledge is needed to pay its part. */
+/** Asks members to pay the target less the grants, in proportion to their pledges. */
 function callEvents(history: FundingHistory, funding: Funding, dueAt: Instant): FundingEvent[] {
   const amounts = calculateAmountsToCall(funding);
   const ids = fundingIds(history, funding);

@@ -29,6 +29,7 @@ export const fundingSettlementProcess = defineSettlement<FundingEvent | AccountE
       }),
       ...recountCampaign(ids),
     ],
+    // This posts nothing. But for each event listed here, `defineSettlement` redates the items in its `movedDays`.
     FundingCancelled: onlyMovesDays,
     GrantReturned: postGrantDifference,
     FundingTargetCorrected: ({ data }) => recountCampaign(data),

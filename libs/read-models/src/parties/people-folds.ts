@@ -1,4 +1,6 @@
 // Keeps people and suppliers in the directory up to date.
+// Personal fields stay encrypted. `dataWithSealPlaces` adds the event's stream and id, which decrypting them needs. A
+// function in `changeFolds` gets the event and the stored document, and returns the fields that change.
 import {
   fieldOfDetail,
   type ContactEvent,

@@ -146,6 +146,7 @@ function settleColumns<Meaning extends string, Known>(
   known: Known,
   table: ListTable<Meaning>,
 ) {
+  // A constant is one value that the person gives for all rows in place of a column, such as the rate of tax.
   const constants = (kind.constants ?? []).map(
     (meaning) => [meaning, table.report.given(`ALL:${meaning}`)?.trim()] as const,
   );
@@ -156,6 +157,10 @@ function settleColumns<Meaning extends string, Known>(
   return table;
 }
 
+/**
+ * Picks among several columns with one meaning where nobody can choose: in a program's import, or in a table with other
+ * headings than the main one.
+ */
 function pickUnclearColumns<Meaning extends string, Known>(
   kind: Kind<Meaning, Known>,
   known: Known,

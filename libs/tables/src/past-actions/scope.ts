@@ -2,6 +2,7 @@
 // If the rows of Alder and Birch both have a freight of 6, the action's freight may be 6 or 12. Where the figures don't
 // show which, the person is asked. The action's figures go to `whole`, and each member's stay in its part.
 // `first` is the action's first row. `alone` and `priceAlone` are the amount and the unit price without the group.
+// `ask` throws until the person has answered, and the list is then read again. `given` only looks an answer up.
 import { compact, omit, sortBy, uniq } from 'es-toolkit';
 import { unlessUnanswered } from '../list/report';
 import { multiply } from './figures';

@@ -84,6 +84,7 @@ export class SharedByReader {
     const heading = this.table.headingFor(figures.amount ? 'amount' : 'price');
     const isForAll = parts.length === 1 || (payers.length > 0 && !isPerUnit(heading) && !mentions(heading, 'each'));
     return {
+      // This gives the action's totals. Unless `isForAll`, it may ask whether an amount is for each or for all.
       whole: toEqualShares(line, read, parts.length, this.known.decimals, isForAll),
       parts,
       units: [],

@@ -2,6 +2,8 @@
 // that Alder paid 90, and three members share equally:
 //   60, -30, -30 add up to zero, so each cell is what the member paid, less its share.
 //   30, -30, -30 add up to the cost without their signs, so each cell is a share, and the payer's has no minus.
+// `line.ask` throws until the person has answered, and the list is then read again. `report.count` only tallies a
+// passed or failed check for the report.
 import { Decimal } from 'decimal.js';
 import { once, partition, sumBy } from 'es-toolkit';
 import { numberReader } from '../list/sums';

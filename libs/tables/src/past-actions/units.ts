@@ -1,4 +1,6 @@
 // Finds the unit of an action's quantities, and converts prices that are for another unit.
+// A person is asked what is unclear. If a program imports and sent no answer, `mayAsk` is false, and `askPerson`
+// returns undefined. `given` only looks an answer up.
 import { Decimal } from 'decimal.js';
 import { uniq } from 'es-toolkit';
 import { wordsOf } from '../headings';

@@ -21,7 +21,7 @@ export interface TwoPrices {
   readonly isPreview: boolean;
 }
 
-/** How many units the price of the case would buy. */
+/** How many units the price of the case would buy. One unit costs `price` times `factor`. */
 export const calculateRatio = ({ casePrice, price, listedSale }: TwoPrices) => casePrice / price / listedSale.factor;
 
 /**

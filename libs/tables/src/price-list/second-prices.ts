@@ -69,6 +69,7 @@ export function secondPriceChecker(table: PriceTable, mainColumn: number, curren
             (amount >= leastRoundedPrice && Number(value) === Math.round(amount)),
         );
       // A column that is not read may mean something else, such as the drained weight. So it stops no program.
+      // After a mismatch, both methods ask a person. `verifyOrDoubt` gives a program only a remark.
       const check = table.columns.grossPrice?.includes(index) ? 'verify' : 'verifyOrDoubt';
       line[check]('PRICE', amounts.some(fits), index, amounts[0]?.toFixed(2) ?? '');
     }

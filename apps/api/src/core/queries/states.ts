@@ -49,6 +49,7 @@ export async function loadPurchaseTax(id: string, models: ReadModels): Promise<s
   return findOutputTax(purchase, rules) ?? null;
 }
 
+/** Loads the part of the association's state about its archive and its closing. */
 export const loadLeaving = async ({ association, load }: ReadModels): Promise<Leaving> =>
   (await load<Leaving>(associationStream(association))).state;
 

@@ -171,11 +171,13 @@ export const savingTrace = defineField('Query', 'savingTrace', {
   cost: 8_000,
   waitsFor: [...waitsFor, facts],
   async answer(viewer, { actionId, enterpriseId }, models) {
+    // Both `inspect…` functions check the permit, record an auditor's look in the log, and return what may be seen.
     const look = { at: 'FIGURES', view: 'TRACE', about: actionId } as const;
     const { actions, end: permitEnd } = await (actionId
       ? inspectOnce(viewer, look, models)
       : inspectAll(viewer, look, models));
     // A joint action that touches the permit's period is read whole. Only a lasting one is cut off at the period's end.
+    // Shared assets, consortia and quality marks are lasting.
     const end = actionId && isLasting(actionId) ? permitEnd : undefined;
     const { lateEvents } = end ? await loadPermittedScope(viewer, models) : {};
     const scope = ifSet({ actions, end, lateEvents });

@@ -61,6 +61,7 @@ function comesFrom(origin: string, { headers }: FastifyRequest): boolean {
 }
 
 function createPageHandler(parts: ConsoleParts, http: FastifyInstance): AnswerWithPage {
+  // A long import is answered once its rows are checked, and goes on in the background.
   const withLongImports = answeringEarly(http);
   return async (request, reply, takesAnyOrigin = false) => {
     const origin = parts.publicUrl ?? `${request.protocol}://${request.host}`;

@@ -1,4 +1,6 @@
 // Figures about participation, savings and reliability, for viewers who may see them.
+// `within` gives a person's rights in one joint action or cluster. `visibleFigure` removes the figures of single
+// members if the viewer may not see them. `hasIncompleteSums` says which joint actions are withheld.
 import { Type } from '@sinclair/typebox';
 import { ID } from '@nestjs/graphql';
 import {

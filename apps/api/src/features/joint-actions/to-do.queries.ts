@@ -47,6 +47,7 @@ async function keepIfAllowed(task: FoundTask, { viewer, models, onRefused }: Tas
   const draft = draftCommand(definition, input, viewer, models.clock.now());
   const { state } = await models.load(definition.stream(draft));
   const refusal = await foreseenRefusal(definition, draft, state, models.load);
+  // A refusal is no obstacle if the command's form asks for what is missing, such as a meter reading.
   const isDue = isNoObstacle(refusal) && !isWaiting(definition, input, state);
   if (!isDue) onRefused?.(task);
   return isDue ? [{ command: fieldName(definition.type), dueAt: null, ...details }] : [];

@@ -52,10 +52,11 @@ const completedRecord = defineQuery({
   waitsFor: [directory, recordedActions],
   latest: true,
   answer: async (_viewer, record: SentRecord, models) =>
+    // A member's unchanged texts are left out of the correction of its split, since they could not be erased there.
     withoutMembersTexts(await completeRecord(record, models), models),
 });
 
-/** Sends a record for approval, with all the checks of the server. */
+/** Sends a record for approval. The server refuses it if it would count something twice. */
 const sendRecord = async (work: MutationContext, record: SentRecord): Promise<Outcome> =>
   sendUnlessCounted(work, RecordJointAction, await work.ask(completedRecord, record));
 

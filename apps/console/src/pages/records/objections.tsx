@@ -98,6 +98,7 @@ export async function loadObjectionsCard(visit: MemberVisit, record: ShownRecord
           note={`${t(splitBy ? 'split.upholdHelp' : 'recorded.page.upholdHelp')} ${warning}`.trim()}
           mutation="recordJointAction"
           values={{ corrects: record.id }}
+          // The form agrees to what the page showed, so it is not merged with what others have changed since.
           unguarded="confirmsShown"
           submit={t('common.sendForApproval')}
           done={t('frame.saved')}

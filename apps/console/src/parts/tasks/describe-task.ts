@@ -52,6 +52,7 @@ function chooseWords(visit: MemberVisit, task: Waiting): TaskWords {
   const { command, enterprise, subject } = task;
   const subjectName = nameSubject(task);
   const request = enterprise ? t.optional(`request.${command}.action`) : undefined;
+  // An invitation to a purchase, a fair or a sale shows its offer and price (the "deal") in place of that text.
   const deal = findDeal(visit, task);
   if (deal) return { title: subjectName, go: dealInWords(visit, { ...deal, offer: deal.subtitle ?? deal.offer }) };
   if (request) return { title: subjectName, go: joinWithDots(request, describeUnpriced(visit, task)) };

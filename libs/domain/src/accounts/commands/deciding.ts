@@ -1,4 +1,5 @@
 // A second person confirms or rejects an entry on an account. Only then does it count.
+// A payment that an officer entered for their own firm `needsTwoApprovals`. The first of them posts nothing.
 import { isEqual, sumBy } from 'es-toolkit';
 import { accept, described, money, optional, orThrow, type Refusal } from '@jointly/kernel';
 import { getRules, byInterestedOfficer, listOfficers } from '../../authority';
@@ -89,6 +90,7 @@ const isStillPossible: AccountRule<Confirming> = ({ now, data: { itemId, party, 
   // A waiting payment reserves a part of the party's credit. The entry is left out, so that this part can cover it.
   const account = requireExisting(state);
   const withoutEntry = { ...account, entered: account.entered.delete(itemId) };
+  // The money must be owed to the party, or be allowed as an advance or as a cost of the book itself.
   return coverRefusal(withoutEntry, { ...entry, party }, known);
 };
 

@@ -136,6 +136,7 @@ export const EnterTransfer = defineCommand<Transfer, AccountState, CategoryLooku
     keepsMoneyOfConsortium,
     mayRepay,
     canReplace,
+    // If the transfer corrects a wrong one, these rules judge the account without that one.
     onceReplaced(repaysWhatIsOwed),
     onceReplaced(fitsDeposits),
   ],
@@ -143,6 +144,7 @@ export const EnterTransfer = defineCommand<Transfer, AccountState, CategoryLooku
     const entered = omit(data, ['from', 'to', 'fromBankAccount', 'toBankAccount']);
     const { book: partyId = associationBook } = entered;
     const item = toItem(data);
+    // Deposits that are given up lower the savings of the last order round that added any.
     const round = losingRoundField(state, item, data.datedAt ?? now);
     const names = bankNamesField(known, item, findItem(state, data.replaces));
     const whose = { party: { kind: 'BOOK' as const, id: partyId }, partyId };

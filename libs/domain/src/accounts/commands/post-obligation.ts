@@ -37,6 +37,7 @@ export const PostObligation = systemCommand({
   lookups: withAssociation,
   decide: (command, state, { association }: AssociationLookups) => {
     const { now, data, cause } = command;
+    // With `keepsPayout`, a credit that was paid out is not reversed. The obligation becomes a new debt instead.
     const obligation = withoutPaidCredit(data, state);
     const isPostedAlready = findItem(state, data.itemId) !== undefined || isDecisionPosted(state, data, cause);
     if (isPostedAlready) return accept();
@@ -79,6 +80,7 @@ function postChanges(
       postings.post(withDebtId(account, obligation, item), listOwnBills(account, item, itemId));
     }
   }
+  // If the right bill was posted before the wrong one was taken back, it now gets the wrong one's due date.
   redateReplacement(postings, obligation, now);
   adjustReductions(postings, obligation);
 }

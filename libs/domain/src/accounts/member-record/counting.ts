@@ -9,7 +9,10 @@ import { billsOfDebt, hasOwnDispute } from '../state/debts';
 
 export interface Counting {
   readonly formulaVersion: number;
-  /** Whether lateness follows what the account showed. Up to version 5, it followed the due date alone. */
+  /**
+   * Whether a member gets more time for an amount that its account did not show, as after a wrongly entered payment. Up
+   * to version 5, lateness followed the due date alone.
+   */
   readonly followsShown: boolean;
   /** The bills that form one commitment with this one. */
   readonly listBills: (items: Items, bill: Item) => Item[];

@@ -81,6 +81,11 @@ function toPart(account: OpenAccount, billsOfDate: readonly Item[], dueAt: Insta
   };
 }
 
+/**
+ * Lists what each credit settled and what is open, each with its deadline. If a wrong entry hid an amount from the
+ * member, `withTimeToPay` gives it a later deadline. It finds that in `shown`, the history of a bill's open amount.
+ * Formulas without `followsShown` go by the due date alone.
+ */
 function listAmounts(account: OpenAccount, bills: readonly Item[], dueAt: Instant, counting: Counting): Amount[] {
   const firstBill = orThrow(bills[0], 'the first bill with a due date');
   const deadline = findFirstDeadline(account.items, firstBill, dueAt, counting);

@@ -1,6 +1,7 @@
 // What an account knows about the items of "records": joint actions that officers entered afterwards. A member never
 // ordered these, so it may confirm its bill or object to it. An "outlay" is what a member paid to the supplier for the
 // group, and is a credit on its account. A match says that a credit settled a debit.
+// An item has the day of its action. Its `countsFrom` is when it was entered, if that was later.
 import { daysAfter, latest, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { extendUnlessOver } from '../../party-states/association/closures';
@@ -37,6 +38,7 @@ export function findStartOfCounting(
     isOnHold(account.items, bill) || account.objectedRecords?.has(bill.action?.id ?? '');
   if (!followsShown || unconfirmed.some(isContested)) return null;
   const enteredAt = unconfirmed.map((bill) => bill.countsFrom ?? requireItemDate(bill)).reduce(latest);
+  // The time to answer is extended if the association was closed before it ended.
   return extendUnlessOver(daysAfter(enteredAt, daysToAnswer), account.closures);
 }
 

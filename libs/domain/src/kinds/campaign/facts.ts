@@ -28,6 +28,7 @@ export const campaignFacts: FactTable<CampaignState, CampaignEvent> = {
     lines.some(({ alone }) => alone)
       ? [{ fact: 'baselineLocked', baseline: id, ...standalone, action: { kind: 'campaign', id } }]
       : [],
+  // A member's saving replaces its earlier one of the same stage. So only a verified amount needs `supersedes`.
   CampaignSalesReported: (before, { data: { enterpriseId, amount } }) => {
     const { campaignId, sales } = requireExisting(before);
     const { verifiedIn } = sales.get(enterpriseId) ?? {};

@@ -8,6 +8,7 @@
 // - `accrued`: a charge for using a machine, which a monthly invoice posts. The machine's owner gets `rent` of it.
 // - `worn`: a machine's depreciation. With `isGranted`, a grant or a gift paid for it.
 // - `pooled`: what a campaign spent of its members' contributions and its grants.
+// `facts.dateOf` gives the member's last delivery or use, or else when the action happened, or else the fact's time.
 import { clamp, sumBy } from 'es-toolkit';
 import { addTo, sumMinor, type Instant } from '@jointly/kernel';
 import { isRecorded } from '../../scope';

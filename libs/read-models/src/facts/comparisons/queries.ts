@@ -1,5 +1,7 @@
 // The comparisons of the auditor's review, over all kinds of joint actions and all books. They show money that never
 // came in: bills that were not raised, and better prices for officers. They also show baselines that inflate savings.
+// A "supply" is one member's part in a joint action or in dues. `KnownRows` counts the rows that it reads. Above its
+// limit it `isExhausted`: the last read may lack rows and is dropped, and the result is marked as incomplete.
 import { hash } from 'node:crypto';
 import { orderBy } from 'es-toolkit';
 import { compareBills } from '@jointly/indicators';

@@ -1,6 +1,8 @@
 // The auditor's review finds the gains of officers' firms in the postings. But a recorded action can favour a member
 // without any posting, for example if members settle it among themselves. This file follows each record's `claims`,
 // which say who is owed what, and stores such "unposted" gains as if they were postings.
+// A member's "position" is what it is owed less what it owes. `movePositions` sets them for a new version, and counts
+// the rise from a member's worst position as its gain. Without earlier claims, nobody has gained.
 import { union, without } from 'es-toolkit';
 import { associationBook, type RecordedActionEvent, type RecordVersion } from '@jointly/domain';
 import { idsOf, money, type Instant } from '@jointly/kernel';

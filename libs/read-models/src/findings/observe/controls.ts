@@ -1,6 +1,7 @@
 // Stores what the search for unusual patterns (findings) needs to know of the association's controls: changes of its
 // rules, changes of the account that members pay to, and who approved whose proposals. `observation` reads and writes
 // one stored note of this kind. `tally` counts an event towards a finding.
+// `namePeriod` gives an event's local month or year a lasting name, which serves only in the keys of findings.
 import {
   allProposals,
   isInForce,

@@ -112,6 +112,7 @@ const prepareExecution =
   async (schema: GraphQLSchema, document: DocumentNode, context: object, variableValues?: Record<string, unknown>) => {
     const request = context as MutationRequest;
     request.sent = { schema, document, variableValues, operationName: request.operationName, contextValue: request };
+    // A request with `incomplete` may use the last good state of stopped read models, whose names the set collects.
     // Mutations and messages bind people, so they never rest on a stopped read model.
     const isQuery = getOperationAST(document, request.operationName)?.operation === OperationTypeNode.QUERY;
     if (isQuery && !request.reader) request.incomplete = new Set();

@@ -1,4 +1,6 @@
 // Finds the groups of members that mostly act with each other, and the members that link such groups.
+// A member's "place" is its index in the list of all members. A joint action is the list of its members' places. The
+// graph has a node for each of both, and only members' nodes have numbers as keys.
 import { countBy, maxBy, sortBy, without } from 'es-toolkit';
 import louvain from 'graphology-communities-louvain';
 import { getOrAdd, groupBy } from '@jointly/kernel';

@@ -66,6 +66,7 @@ const checkedActions = defineQuery({
     const refusals = listRefusals(plan, field);
     if (refusals.length > 0) throw new MalformedCommand(refusals.slice(0, mostRefusals));
     if (plan.actions.length === 0) throw new MalformedCommand([inputRefusal(field, 'must have at least one action')]);
+    // An action that has a record already is sent only if the person chose to correct that record.
     return plan.actions.filter(({ isSent }) => isSent);
   },
 });

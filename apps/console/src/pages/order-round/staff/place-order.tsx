@@ -1,4 +1,5 @@
 // The card with which a coordinator places a round's order with the supplier, or goes on without an order.
+// `RestsOn` makes the form ask again if the order's total has changed since the page was opened.
 import { withQuery } from '../../../address/with-query';
 import { Card, Facts, Field, Form, Hidden, Input, Notice, RestsOn, Stack } from '../../../components';
 import { useVisit, useMemberVisit, withParameter } from '../../../visit';

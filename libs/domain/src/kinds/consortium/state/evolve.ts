@@ -1,5 +1,6 @@
 // Makes the state of a consortium from its events. Commands are decided on this state. A "charge" is a member's bill
 // for shares, which `isHeld` if the association collects the money. To "redeem" shares is to pay them back.
+// `withFinalShares` ends the correcting of one member's shares, or of all, once something rests on their number.
 import { Map, OrderedMap } from 'immutable';
 import { addMoney, ifSet, money, subtractMoney, type EnterpriseId } from '@jointly/kernel';
 import { withUnconfirmedCommands } from '../../../authority';

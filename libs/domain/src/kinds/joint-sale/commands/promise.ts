@@ -119,6 +119,7 @@ export const PromiseToSell = memberSaleCommand({
   mandate: 'COMMIT',
   // If a promise is recorded from a signed paper, another person has to confirm it.
   binds: true,
+  // The member's earlier promise from a paper is rejected if it still waits.
   replacesUnconfirmed: 'SAME_MATTER',
   // A delegate's mandate may be limited to an amount, which is compared with this one. The quantity is valued at the
   // traders' price, or at the member's least price if that is higher. While the traders' price is unknown, the promise

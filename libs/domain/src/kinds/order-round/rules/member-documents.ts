@@ -98,7 +98,7 @@ function createBillLookup(round: BilledRound, articles: Articles): BillLookup {
 
 /**
  * Builds the events for the next batch of members. The last batch ends with `RoundBillingFinished`. In any other batch,
- * the last event has the flag `goesOn`.
+ * the last event has the flag `goesOn`. A process answers it with `ContinueRound`, which records the next batch.
  */
 export function memberBillEvents(round: BilledRound, articles: Articles): RoundEvent[] {
   const { members, done } = round.billing;

@@ -32,6 +32,7 @@ export function noteRecordPart(record: RecordedAction, enterprise: EnterpriseId)
   // Mixed goods and the shares of a split have no quantity, and so no price for a unit.
   const quantity = record.split && !current.unit ? 0 : Number(part.quantity ?? (kind === 'STAND' ? 1 : 0));
   const lines = [{ quantity, unit: current.unit, minor }];
+  // `isOpen` marks a part that is on no bill. A part that a grant paid in full is not marked.
   const amounts = { worth: minor, billed: minor, isOpen: minor === 0 && part.subsidy.minor === 0 };
   const note = { id: enterprise, enterprise, at: current.happenedAt, ...amounts, lines, isWithdrawn: false };
   // Only a part with a `kind` is compared. A split's part gets it once it counts, and keeps it if a confirmation lapses.

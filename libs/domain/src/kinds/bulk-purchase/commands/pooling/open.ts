@@ -62,6 +62,7 @@ export function openedEvent(id: CommandId, { book, ...data }: Opening, { associa
   const isAssociationsBook = book === undefined;
   const takesFee = Number(fee) > 0 && isAssociationsBook;
   // The purchase keeps these rules, even if the association changes them later.
+  // With `roundsAlike`, the same members get the odd cents if an invoice is entered again.
   const frozenRules = { currency, disclosure, ...(takesFee && { fee }), roundsAlike: true as const };
   const purchase = { purchaseId: newPurchaseId(id, book), termsVersion: 1, ...frozenRules, ...data };
   return { type: 'BulkPurchaseOpened' as const, data: { ...purchase, ...salesTaxField(data.terms, { association }) } };

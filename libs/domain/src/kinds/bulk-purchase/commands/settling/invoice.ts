@@ -217,12 +217,14 @@ export const RecordInvoice = purchaseCommand({
       ownSupplyRefusal(findSupplyingMember(purchase, data.supplierId), command, known) !== undefined ||
       (amounts.recovered !== undefined && exceedsAgreedRate(purchase, amounts.lines)) ||
       differsFromAgreement(purchase, data.supplierId, net, rules.invoiceTolerance);
+    // An undated invoice counts now. An undated correction counts on the day of the invoice that it corrects.
     const date = invoicedAt ? { invoicedAt } : dateTrade([now], correctedInvoice);
     const invoiceData = { ...data, ...amounts, ...date, ...ifSet({ corrects: countingId }), dueAt };
     const approvalFlags = {
       ...(needsApproval && { awaitsApproval: true as const }),
       ...(waitsWithInvoice && { waitsWithInvoice }),
     };
+    // The supplier's account learns which invoices this one may replace, so that it inherits their write-offs.
     const formerField = !needsApproval && formerDocumentsField(currentPurchase, invoiceData);
     const voidedIds = compact(needsApproval ? [waitingId] : [waitingId, countingId]);
     return accept<BulkPurchaseEvent>(

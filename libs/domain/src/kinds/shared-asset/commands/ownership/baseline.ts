@@ -157,6 +157,7 @@ export const VerifyHireBaseline = assetCommand({
       data: { ...data, basis: rate.basis, ...correction },
     };
     if (!wrongRate) return accept(event);
+    // If the uses don't fit into one append, the last event makes a process send `ContinueComparingUses`.
     return accept(event, ...comparedAgainEvents(stateAfter(asset, [event], now), data, now));
   },
 });

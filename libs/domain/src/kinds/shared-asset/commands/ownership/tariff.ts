@@ -105,6 +105,7 @@ export const SetTariff = needsSecondPerson(
     fields: tariff,
     allowed: [requiresRole('COORDINATOR')],
     rules: [unlessCorrecting(isNotInThePast), ...tariffRules, unlessCorrecting(leavesTimeToRelease), canBeCorrected],
+    // It replaces a waiting correction of the same tariff, or a waiting new tariff with the same start.
     replacesWaiting: withSameRecord('startsAt'),
     // The start is calculated again when the second person approves, so a late approval can delay it.
     decide: ({ id, now, data }, asset) => {

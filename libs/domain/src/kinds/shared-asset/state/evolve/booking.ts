@@ -1,4 +1,6 @@
 // How requests, holds, releases and the waiting list change the bookings of an asset.
+// `pricedByField` notes the tariff at a booking's start. `feesAtMost` caps its fees at those that it was confirmed
+// with.
 import { omit } from 'es-toolkit';
 import { type EventOf, type RecordedEvent, ifSet } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
