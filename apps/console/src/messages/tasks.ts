@@ -1,5 +1,7 @@
 // Writes the paragraphs of a message that tell a person what to do. The message's input names the tasks to mention.
 // Their details come from the API's list of tasks that still wait for the person (`Waiting`).
+// A paragraph's `brief` replaces its `sentences` if a text message lacks room. `hasFigures` marks one with an amount or
+// a deadline, for which a text message takes more segments.
 import type { MessageInput } from '@jointly/console-contract';
 import { orThrow } from '@jointly/kernel';
 import { shorten } from '@jointly/messages';
@@ -105,6 +107,7 @@ function writeRequest(visit: MemberVisit, waitingTask: Waiting, { withAmounts }:
     details: [withAmounts && describeUnpriced(visit, waitingTask)],
     href: requireToDo(visit, waitingTask).href,
   };
+  // A deal is the offer of a purchase, a sale or a fair, with its prices. It replaces the general sentences.
   const deal = withAmounts && findDeal(visit, waitingTask);
   if (!deal) return paragraph;
   return {

@@ -108,6 +108,7 @@ export class PeriodCheck {
   private takeEntry(entry: Entry, { association, opening, replay }: OpenedPeriod): Counted | undefined {
     const { sequence, place } = entry;
     const addFault = (says: string) => this.remarks.push({ association, sequence, stream: place.stream, says });
+    // A late entry was recorded after the period. Only annual statements count it, so it is not replayed here.
     if (this.lateSequences.has(sequence) && opening.end !== null && place.recordedAt >= opening.end) {
       if (!isShown(entry)) addFault('it is hidden, but it is a late entry that the permit covers');
       return undefined;

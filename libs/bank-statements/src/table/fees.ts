@@ -3,6 +3,7 @@
 // balance can only raise a doubt about the answer. It never changes an amount.
 //
 // A payment's `fee` is the fee in minor units. Its `charged` is what leaves the account in addition to its amount.
+// Its `amount` has no sign: `sign` is 1 for money in and -1 for money out. `written` has the figures of its row.
 import { sumBy } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import type { Books } from '../list';
@@ -63,6 +64,7 @@ function readFees(payments: readonly Payment[], { report }: BankTable): void {
     const feeByUsualSign = fee * usualSign;
     const feeByNetAmount = [feeByUsualSign, -feeByUsualSign].find(explainsNet);
     payment.fee = feeByNetAmount ?? feeByUsualSign;
+    // `report.count` notes a passed or failed check of the list, and returns its second argument.
     const contradictsNetAmount = net !== undefined && !report.count('TOTAL_COLUMN', feeByNetAmount !== undefined);
     const isUnconfirmedRefund = net === undefined && payment.fee < 0;
     if (contradictsNetAmount || isUnconfirmedRefund) payment.doubts.push('FEE');

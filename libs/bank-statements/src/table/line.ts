@@ -103,6 +103,7 @@ function explainMissingAmount(
   const columns = { ...line.table.headed, ...line.table.columns };
   const lacksOneSide = !columns.in !== !columns.out;
   const isBookingOfZero = line.text('day') !== '' && hasWrittenZero && !lacksOneSide && !net;
+  // An ignorable line is a balance, a total or empty.
   if (isBookingOfZero || isIgnorable(day, text, line.cell('balance'))) return { remark: 'NO_PAYMENT' };
   const continuesLineAbove = !day && line.text('day') === '';
   return continuesLineAbove ? { remark: 'MORE_TEXT' } : { remark: 'NO_AMOUNT', at: column };

@@ -1,3 +1,5 @@
+// A "meaning" is what a column holds, such as the day or the amount. `table.columns` has the columns for each meaning.
+// `table.proposed` has those whose heading only hints at it, and `table.chosen` those that the person has explained.
 import { range } from 'es-toolkit';
 import { withDayForNumber, writtenDay, type Cell } from '@jointly/tables';
 import type { BankLine, BankTable, Meaning } from './meanings';

@@ -130,6 +130,7 @@ const placeholdersFor = (data: Proposed['data']): JsonObject =>
 const toWaiting = ({ data, metadata: { actor, commandId }, recordedAt }: Proposed) => ({
   command: data.command,
   said: data.said,
+  // Only a change that favours its proposer's firm keeps the placeholders, as `withheld`.
   ...ifSet({ withheld: data.ownFirmId && placeholdersFor(data) }),
   ...pick(data, ['accountsDigest', 'happenedAt']),
   by: actor,

@@ -99,6 +99,7 @@ export const invoiceKind: Kind = {
       ItemPosted: ({ data }) => [...invoiceDecision(data), ...invoiceDues(data)],
       DecisionInvoiced: ({ data }) => bookTaxOfDecision(data),
     },
+    // This gets the events of all other types.
     numberBilling,
   ),
 };

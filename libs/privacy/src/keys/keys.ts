@@ -45,6 +45,7 @@ export function rotateMasterKey(
   directory: string,
   keysFromSettings?: { readonly from: Uint8Array; readonly to: Uint8Array },
 ): void {
+  // `alone` locks out all other processes until the store is closed.
   const store = openStore(directory, keysFromSettings?.from ?? readOrCreateMasterKey(directory), { alone: true });
   try {
     if (keysFromSettings) return store.rewrap(wrappingKey(keysFromSettings.to));

@@ -27,6 +27,7 @@ const folds: FoldsInto<AccountTables, AccountEvent> = {
     if (event.data.kind === 'PAYMENT') updateAnsweredNotices(event, tables);
   },
   ItemRedated: (event, tables) => {
+    // A move takes two events: OFF takes the item off the wrong day, and ON puts it on the right one.
     if (event.data.step === 'ON') redateItem(event, tables);
     enterIntoBooks(event, tables);
   },
@@ -62,6 +63,7 @@ export const accounts = defineProjection({
   name: 'accounts',
   foldVersion: 41,
   categories: ['account', 'association', 'financialYears', 'batch'],
+  // This gives the fold `after`, the state of an account after its event.
   aggregates: [account],
   tables,
   fold(event: Recorded<AccountEvent | AssociationEvent | YearEvent | BatchEvent>, tables, { after }: StreamStates) {

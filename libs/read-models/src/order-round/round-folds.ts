@@ -140,6 +140,7 @@ function newInvoice(event: Event<'RoundInvoiceRecorded'>): OrderRoundDocument['i
     ...ifSet({ returned: event.data.returned }),
     creditsId: credits ?? null,
     isCreditNote: total.minor < 0,
+    // `grounds` are the reasons why a second person has to approve it.
     status: grounds.length > 0 ? 'WAITING' : 'OWED',
     recordedById: event.metadata.actor,
     evidence: withSealPlaces(evidence, event),
@@ -187,6 +188,7 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
   RoundMemberBilled: addBilledDeposits,
   RoundComparedAgain: documentsUnchanged,
   RoundBillingFinished: documentsUnchanged,
+  // Each of these functions gets the event and the round's document, and returns the fields that change.
   ...changeFolds(updateRound)({
     ClusterCorrected: ({ data: { clusterId } }) => ({ clusterId }),
     TextEdited: ({ data }, { number }) => ({ reference: roundReference(data.text, number) }),
@@ -238,6 +240,7 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
     RoundInvoiceVoided: ({ data }, round) => withInvoiceStatus(round, data.invoiceId, 'VOIDED'),
     RoundBilled: ({ occurredAt, data }, { billedAt }) => ({
       phase: 'BILLED',
+      // `awaited` is the expected cost of an invoice that has not come yet.
       work: data.awaited ? 'WAITS' : 'NONE',
       billedAt: billedAt ?? occurredAt,
     }),

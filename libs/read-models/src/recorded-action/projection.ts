@@ -216,6 +216,7 @@ export const recordedActions = defineProjection({
         named: (record) => JSON.stringify(listNamed(record)),
         concerned: (record) => JSON.stringify(listConcerned(record)),
       },
+      // The columns of each index. The empty entry is for the unfiltered list.
       [[], ['cluster'], ['awaits'], ['decidedAt'], ['author'], ['day']],
     ),
   },
@@ -223,6 +224,7 @@ export const recordedActions = defineProjection({
     if (isOfAccount(event)) return noteOpenItems(event, records);
     const { id } = parseStreamId(event.stream);
     const record = records.get(id);
+    // A proposal without `rows` is a withdrawal.
     const proposesVersion = event.type === 'ChangeProposed' && 'rows' in event.data.said;
     records.put(id, proposesVersion ? afterProposal(record, event) : afterEvent(orThrow(record, 'the record'), event));
     storeMemberDebts(record, records.getOrThrow(id), memberDebts);

@@ -120,6 +120,7 @@ export class RecordedActionQueries {
   async debtsOfMember(member: string) {
     const ownDebts = await this.reader.find('memberDebts', { debtor: member });
     const claims = await this.reader.find('memberDebts', { creditor: member });
+    // Mutual debts are offset, the oldest first: if B owes A 30 and A owes B 20, only 10 stay open.
     return offsetDebts(sortBy([...ownDebts, ...claims].filter(hasDebtAmounts), ['since'])).reverse();
   }
 

@@ -3,6 +3,9 @@
 // `memberId` is an outsider. `first` is the action's first row, which gets all questions, warnings and refusals.
 // `amount` is for the goods, `costs` is freight, and `total` may include the freight or not. `price` is for one unit.
 // `alone` and `priceAlone` are the amount and the price that a member would have had without the others.
+// `line.ask` returns the person's answer for the whole list. Without one it throws, and the row waits. `doubt` only
+// adds a warning. The `verify` functions do nothing to a row that fits. Otherwise the person chooses whether to correct
+// or to accept it.
 import { Decimal } from 'decimal.js';
 import { unlessUnanswered } from '../list/report';
 import { chooseSize, withComparison } from './comparison';
@@ -153,6 +156,7 @@ export function calculateAmounts(first: ReadLine, asListed: Stated, decimals: nu
   // If the person chose which column has the cost, the tax may be from another column. So it is calculated again.
   if (whole.taxRate && first.table.report.given(forSheet('COST_FROM', first.table)))
     whole.tax = multiply(addUp([amount, whole.costs]).toFixed(), toRate(whole.taxRate));
+  // `withComparison` works out what each participant would have had alone.
   const amounts = withoutOutsiders(withComparison(first, { whole, parts }, amount, decimals), amount);
   if (!amounts.tax || first.value.head.kind !== 'SALE') return amounts;
   first.doubt('TAX_OF_SALE');

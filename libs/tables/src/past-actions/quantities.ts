@@ -1,4 +1,7 @@
 // Reads a row's quantity. It is stated, or is the difference of two readings of a meter or a clock.
+// `toHours` turns "9:30" into "9.5", and gives undefined for a text that is no time. `line.verify` gets whether a cell
+// fits. If not, the person chooses whether to correct or to accept the row. Like `line.ask`, it throws until there is
+// an answer, and the row waits.
 import { memoize, once } from 'es-toolkit';
 import { textIn, type Cell } from '../cell';
 import { writtenDay } from '../day';

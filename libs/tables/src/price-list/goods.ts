@@ -1,5 +1,8 @@
 // Finds out what one unit of an article is, and how many units make a case. Lists spread this over three columns:
 // the unit ("bottle"), its content ("1 l") and the pack ("12"). Any of them can also have all of it ("12 x 1 l").
+// `parsePack` gives the `count` of a pack, with its `unit` ("6 x 1 l") or the `counted` word ("24 tins"). `measureOf`
+// recognises measures such as "kg". `line.ask` returns the person's answer for the whole list. Without one it throws,
+// and the row waits.
 import { wordsOf } from '../headings';
 import { withUnitsInWords } from '../units';
 import { isBlank, estimateFigure, type Figures } from './figures';

@@ -1,4 +1,6 @@
 // The words in the headings and cells of price lists, in all languages.
+// A `Word` names a list of synonyms in libs/languages/headings. A text `means` a word if it is one of the synonyms, and
+// `mentions` it if it contains one. `getPatterns(word).part` matches any of them within a text.
 import { once } from 'es-toolkit';
 import { wordsOf } from '../headings';
 import { loadVocabulary } from '../vocabulary';

@@ -49,6 +49,7 @@ export async function* generateFiles(contents: Contents, { models, keys }: Insta
   const papers = new NamedPapers(keys);
   const streamLog = () =>
     streamExport(contents.log, models, {
+      // `collectFrom` returns the entry unchanged, and notes its papers for `papers.read` below.
       show: (entry) => papers.collectFrom(contents.hidesVotes ? withoutVote(entry) : entry),
       // The operators' names belong to the host.
       nameIn: ({ event, place }) => (place.association === platform ? undefined : findName(event, opener)),

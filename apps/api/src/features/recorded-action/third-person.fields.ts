@@ -84,6 +84,7 @@ async function findNeed(args: PlannedRecordArgs, viewer: Viewer, models: ReadMod
   const change = await readChange(args, models);
   if (!change) return (await haveAllOtherOfficersFirms(viewer, models)) ? 'POSSIBLE' : 'NOT_NEEDED';
   if (countApprovalsNeeded(change, viewer) > 1) return 'ABOVE_LIMIT';
+  // A third person is needed if no other officer's approval would be impartial, because of the firms they act for.
   const firmsOf = findFirmsIn(change, await loadConcernedMembers(change, models));
   const needsThird = (after: RecordChange['after']) =>
     foreseesThirdPerson({ ...change, after }, viewer.person, viewer.bookkeepers, firmsOf);
@@ -107,6 +108,7 @@ export const recordThirdPerson = defineField('Query', 'recordThirdPerson', {
     if (!viewer.isCoordinatorOrTreasurer) throw forbidden('Only coordinators and treasurers can record past actions.');
     const need = await findNeed(args, viewer, models);
     if (need === 'ABOVE_LIMIT') return { need, hasNobody: lacksAwardApprovers(viewer) };
+    // `bookkeepers` are the coordinators and treasurers. With only two, a member's delegate has to stand in.
     const needsStandIn = need !== 'NOT_NEEDED' && viewer.bookkeepers.length <= 2;
     return { need, hasNobody: needsStandIn && (await lacksStandIn(viewer, models)) };
   },

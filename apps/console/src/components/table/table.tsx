@@ -28,6 +28,7 @@ export function Table<Row>(props: TableProps<Row>) {
     <RowsWithControls {...props} list={list} />
   );
   if (isBare) return content;
+  // `outcome` says in a few words how a stage ended. The table is then folded into that line.
   return outcome ? (
     <FinishedStage {...{ id, title, outcome }} isOpen={list.state.isInUse} isFlush>
       {(note || action) && (

@@ -1,4 +1,5 @@
 // The fields for the terms of a bulk purchase, for the forms that open and edit one.
+// `expected={null}` lets the person enter a figure that is far from the saved one without confirming it.
 import { Checkbox, FieldGroup, Input } from '../../components';
 import { useVisit } from '../../visit';
 

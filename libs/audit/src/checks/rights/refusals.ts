@@ -27,6 +27,7 @@ function listWaitingRules(logged: LoggedCommand): Rule[] {
   // A step, such as an approval, does not wait itself. Earlier releases (`hasFormerRights`) let fewer commands wait. If
   // an event stores the command, it did wait.
   if (definition.isStep || hasFormerRights || events.some(storesCommand)) return [];
+  // This tries the logged events. If they favour the sender's firm, `decide` returns a proposal in their place.
   const asLogged = withOwnFirmRule({ ...definition, decide: () => ({ events }) });
   return [
     (command, state, known) => (definition.waitsIf?.(state, command, known) ? secondPersonNeeded : undefined),

@@ -77,6 +77,7 @@ function wasSettledLate(account: OpenAccount, billId: string, reversedId: string
   const credits = settlingCredits(account, bill).map(({ credit }) => credit);
   const lateAfter = endOfDueDay(dueAt, timeZone);
   // An early payment can reach an overdue bill late, when another bill frees it.
+  // `sumShown` is what the account showed as open at that time.
   if (sumShown([bill], lateAfter) > 0) return true;
   return [getOrThrow(account.items, reversedId), ...credits].some((item) => isPostedAfter(item, lateAfter));
 }
@@ -92,6 +93,8 @@ function listBillsToSettle(
 ): string[] {
   // One invoice can also bill a prepayment again, which is another debt.
   const ids = kind === 'PAYMENT' ? namedIds.flatMap((id) => partsOfBill(items, id)) : namedIds;
+  // A debt is a first bill with all that replace or raise it. A write-off that names an increase covers only the
+  // increase, unless it has `coversDebt`.
   const listBills = (bill: Item) =>
     kind === 'WRITE_OFF' ? billsNamedBy(items, bill, coversDebt) : billsOfDebt(items, bill);
   const wholeDebts = ids

@@ -44,6 +44,7 @@ function listBouncedItems(account: OpenAccount, changedItems: readonly Item[], f
   const { items } = account;
   return reversalsOfPayments(items).flatMap(({ undoes = '', datedAt: bouncedAt = from, nth }) => {
     const payment = getOrThrow(items, undoes);
+    // An advance or a deposit (`bound`), and money from another `payer`, can't settle just any bill.
     if (payment.bound || payment.payer || bouncedAt <= latest(from, payment.datedAt ?? from)) return [];
     const isBill = (item: Item) => item.kind === 'OBLIGATION' && item.minor * payment.minor < 0;
     if (!changedItems.some(isBill)) return [];

@@ -2,6 +2,8 @@
 // and one below zero a credit. A `bound` item is an advance or a deposit. An item has a `payer` if somebody else, such
 // as a guarantor, paid for the party. An item's `changed` lists the changes that its posting made to earlier matches.
 // A match records how much of a debit a credit has settled. A `Draft` is a working copy of the account.
+// `draft.match` settles as much as both items have open, up to a limit, and returns that amount. `draft.reduce` takes
+// up to an amount off a match. `draft.restore` puts an amount back, at the expense of later matches.
 import { Seq } from 'immutable';
 import { partition } from 'es-toolkit';
 import { associationBook } from '../../framework/streams';

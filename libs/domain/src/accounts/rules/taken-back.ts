@@ -7,6 +7,8 @@
 // An item's `left` is the part that was not reversed, `open` the unmatched part of that, and `nth` its place in the
 // order of posting. Its `changed` lists the changes that its posting made to earlier matches. A "chain" is a first bill
 // with all bills that charge its amount again ("continue" it).
+// A match says how much of a `debit` a `credit` settles, and `by` names the posting that made it. A correction can take
+// the place of a reduction from a dispute. `findSwappedDecision` then returns the id of that dispute's decision.
 import { clamp, maxBy, partition, sumBy } from 'es-toolkit';
 import { sumMinor, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';

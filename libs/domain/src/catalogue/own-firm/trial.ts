@@ -60,6 +60,7 @@ export class Trial {
   readonly obligations: Obligation[] = [];
   private readonly states = new Map<StreamId, unknown>();
 
+  /** @param followsAccounts whether postings to suppliers and buyers are also decided, rather than only noted */
   constructor(
     private readonly known: Known,
     private readonly followsAccounts: boolean,

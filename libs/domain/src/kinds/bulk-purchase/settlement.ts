@@ -28,6 +28,7 @@ export const settlementProcess = defineSettlement<BulkPurchaseEvent | AccountEve
     // `goesOn` is set if more members get money back than fit in one append.
     PrepaymentChanged: ({ data }) => {
       const { purchaseId, enterpriseId, itemId, amount, dueAt, goesOn } = data;
+      // With `corrects`, a decrease comes off earlier bills, and an increase first bills again what was taken off.
       const change = { itemId, action: purchaseAction(purchaseId), amount, dueAt, corrects: true as const };
       return [...postDebt(memberParty(enterpriseId), change), ...(goesOn ? continuePurchase({ purchaseId }) : [])];
     },
@@ -40,6 +41,7 @@ export const settlementProcess = defineSettlement<BulkPurchaseEvent | AccountEve
     PurchaseFailed: continueAfter,
     BulkPurchaseCancelled: continueAfter,
     BulkPurchaseClosed: continueAfter,
+    // For each event in this table, `defineSettlement` also moves the postings whose day the event corrects.
     DeliveryRecorded: onlyMovesDays,
     DeliveryCompleted: continueAfter,
     HandOutApproved: continueAfter,

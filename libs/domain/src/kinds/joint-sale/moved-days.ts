@@ -2,6 +2,8 @@
 // January to 17 December, all that it dated moves too: the member's advance, the buyer's bill for the lot, the costs
 // and the shared proceeds. This file lists these moves. Each names the accounts (`parties`), the postings (`sourceIds`)
 // and both days. `creditor(action)` is the book's own account.
+// `followLast` recalculates a day that was the last of several weighings. With weighings of 3 and 9 May, and the second
+// corrected to 1 May, it returns a move from 9 to 3 May.
 import { compact } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import { followLast, moveDays, withMovedDay } from '../../accounts/settlement/moved-days';

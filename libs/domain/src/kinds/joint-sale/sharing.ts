@@ -70,6 +70,7 @@ function listLotWeights({ deliveries, terms }: Sale, lot: Lot): Part[] {
 export function findSharedIncome(sale: Sale, lotId: string, lot: Lot): number {
   if (!lot.result || awaitsCorrectedBill(lot)) return 0;
   const billed = lot.result.amount.minor;
+  // Until the buyer's bill is settled, only the part payment that officers chose to share counts.
   return isOpen(sale, lotId) ? Math.min(lot.sharedPart ?? 0, billed) : billed;
 }
 

@@ -3,6 +3,7 @@ import { refusalsWith } from '../../framework/refusals';
 
 /** Refusals about price lists, supply agreements and order rounds. */
 export const roundRefusals = {
+  // A sentence can be followed by the input field that it is about, and by a remedy in capitals, such as WAIT.
   PRICE_LIST_COMPLETE: ['This price list is complete and can’t change. Import a new one.', 'priceListId'],
   PRICE_LIST_INCOMPLETE: ['The import of this price list was not finished. Import it again.', 'priceListId'],
   PRICE_LIST_TOO_LONG: [

@@ -82,6 +82,7 @@ const fitsDebts: Rule = (record, command, known) => {
 /** Nobody lowers a debt of their own firm: neither by a mark, nor by undoing one that has to be paid back. */
 const lowersNoOwnDebt: Rule = (record, { association, actor, data }, known) => {
   const gainingIds = listNewMarks(record, data).flatMap(({ debtorId, total, debt, ownDebt }) => {
+    // A higher mark favours the debtor. A lower one favours the creditor if that has to pay something back.
     if (total.minor > debt.repaid) return [debtorId];
     return ownDebt.open > 0 ? [data.enterpriseId] : [];
   });

@@ -76,6 +76,7 @@ const listOtherReports = ({ awaited = [] }: MessagesState, id: string) =>
 
 export const evolveMessages = evolveByType<MessagesState, MessageEvent>({
   MessagesBegun: (state, { data: { log: begun } }) => ({ ...state, begun }),
+  // A server claims a message before each try, so that no other server sends it.
   MessageClaimed: (state, { data: { messageId, about, isOld = false, link }, occurredAt: triedAt }) => {
     const { last, links = [] } = state;
     const lastDone = findLastDoneMessage(state);

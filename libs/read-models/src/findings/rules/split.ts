@@ -37,6 +37,7 @@ const totalValue = (pieces: readonly { readonly value: Money }[]) => addUp(piece
 /** Finds pieces that each stay within a limit and together exceed it. The limit for sealed bids is tried first. */
 function findSplitPurchase(period: readonly Piece[], firstPiece: Piece): Found | undefined {
   for (const variant of ['SEALED_BIDS', 'APPROVALS'] as const) {
+    // A piece's `limits` has only those limits that it stayed below.
     const pieces = period.filter(({ limits }) => limits[variant]);
     // A finding has to begin with the period's first piece. Each later piece begins a period of its own.
     if (pieces.length < 2 || pieces[0] !== firstPiece) continue;
@@ -64,6 +65,7 @@ function findSplitPurchase(period: readonly Piece[], firstPiece: Piece): Found |
 /** Looks for splits within each group of pieces that have the same key and currency. */
 function findSplits(observed: Observed, toKey: (piece: Piece) => string): Found[] {
   const groups = groupBy(listPieces(observed), (piece) => `${toKey(piece)} ${piece.value.currency}`);
+  // A period begins at each piece. After a finding, the other pieces of its period are skipped.
   return [...groups.values()].flatMap((pieces) => findInPeriods(pieces, withinDays, findSplitPurchase));
 }
 

@@ -71,6 +71,8 @@ function planForExistingRecord(
 ): PlannedAction {
   const refusal = action.refusal ?? recordFiguresRefusal(action.input, record.currency);
   if (refusal) return { ...action, refusal };
+  // The list has the record's latest figures (UNCHANGED), those of an earlier version (CORRECTED), or neither
+  // (DIFFERENT). A REMOVED record was rejected or withdrawn.
   const status = isRemoved(record) ? 'REMOVED' : compareFigures(action.input, record);
   if (status === 'UNCHANGED') return { ...action, recordId: record.id, status, isSent: false };
   const code = `RECORD:${record.id}`;

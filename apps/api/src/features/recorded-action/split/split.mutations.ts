@@ -73,6 +73,7 @@ const completedSplit = defineQuery({
     // A repeated request gets its first answer, also on a later day or after a rejection.
     const repeated = ownSplits.find(({ id, split }) => split?.firstRequest.commandId === commandIdOn(id))?.split;
     const day = sent.happenedAt ?? (repeated?.firstRequest ?? corrected)?.happenedAt ?? models.clock.now();
+    // The start of the local day.
     const happenedAt = daysAround(day, await loadTimeZone(models)).from;
     const split = {
       ...omit(sent, ['allowsDuplicate']),

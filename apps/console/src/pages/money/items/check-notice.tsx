@@ -1,4 +1,5 @@
 // An officer checks a payment that a member has reported, and records or dismisses it.
+// A field named `each..<row>.` makes its form send a separate request for that row.
 import { idsOf } from '@jointly/kernel';
 import { Card, Facts, Form, Hidden, Input, MenuForm, PaperLink, Stack } from '../../../components';
 import { AboutItem, type ItemProps } from './item-forms';

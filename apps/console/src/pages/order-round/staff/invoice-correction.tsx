@@ -1,5 +1,6 @@
 // The page that corrects a supplier's invoice or credit note in one step. Both are called papers here. A credit note's
 // `creditsId` is the id of the invoice that it reduces. A free line is an amount without an article, such as packaging.
+// `expected={null}` turns off a field's own question about a figure that is far from its first value.
 import { graphql, type ResultField } from '../../../api/graphql';
 import { Button, Card, FollowUpButton, Input, MutationForm, Row, Stack } from '../../../components';
 import { RecordedFigure } from '../../../parts/corrections/compared-figures';

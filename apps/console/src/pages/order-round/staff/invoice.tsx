@@ -1,4 +1,6 @@
 // The forms that record a round's papers: an invoice of the supplier, an invoice of somebody else, or a credit note.
+// A typed figure that is far from `expected` has to be confirmed. `RestsOn` makes a form ask again if its `facts` have
+// changed since it was opened. `refusalIfAccepted` says why billing would fail even with all prices accepted.
 import {
   Button,
   Card,

@@ -41,6 +41,8 @@ export const orderPrices = oncePerState((purchase: Purchase): OrderPrice[] => {
     const statedQuantity = (commitments.get(enterpriseId) ?? demands.get(enterpriseId))?.quantity;
     // Whoever has named no quantity is taken to buy an equal part of the threshold.
     const memberQuantity = statedQuantity ? quantityToDecimal(statedQuantity) : threshold.div(terms.minimumMembers);
+    // A pool is a total quantity with its number of members. The quoted one is the expected pool or, if members may not
+    // see each other's quantities (`isBanded`), the coarse step that was last published.
     const pools = [
       smallestPool(purchase, memberQuantity),
       quotedPool(purchase, enterpriseId, memberQuantity, isBanded(purchase)),
@@ -48,6 +50,7 @@ export const orderPrices = oncePerState((purchase: Purchase): OrderPrice[] => {
     // The price has to cover the member's share both in the smallest pool and in the pool that it is quoted.
     const shares = pools.map((pool) => estimateBill(offer, purchase, pool, memberQuantity).landed);
     const neededPrice = pricePerUnit(Decimal.max(...shares), memberQuantity, currency);
+    // The maximum that the coordinator stated for a purchase at a known price.
     const askedPrice = purchase.knownPrice?.maximumUnitPrice;
     return {
       enterpriseId,

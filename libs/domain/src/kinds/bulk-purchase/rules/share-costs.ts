@@ -140,6 +140,7 @@ export function costAllocationEvents(
   const allocation = {
     invoiceIds,
     dueAt,
+    // Bills count on the day when the last accepted goods arrived. A correction keeps the day of what it corrects.
     ...dateAllocation(purchase, firstInvoice),
     ...ifSet({ undoes: reversedId, taxRate }),
     ...(issuesInvoices(purchase) && { invoiced: true as const }),

@@ -155,6 +155,8 @@ export function deliveredEvent(
   const earlierAdvance = wrongDelivery?.advance ?? money(0, sale.currency);
   const amount = subtractMoney(advanceFor(sale, weighing), earlierAdvance);
   const undoneCredit = amount.minor < 0 && ifSet({ undoes: wrongDelivery?.creditId });
+  // The advance counts on the day of the weighing. A correction keeps the wrong delivery's day, unless it changes the
+  // time of weighing. `followWeighing` then moves all that was dated by that time.
   const date = { ...dateTrade([weighing.weighedAt], wrongDelivery), ...followWeighing(sale, weighing) };
   const advanceCredit = { amount, creditId: newId('credit', id, idSuffix), ...undoneCredit, ...date };
   // A corrected weight keeps the plots, unless the correction names others.

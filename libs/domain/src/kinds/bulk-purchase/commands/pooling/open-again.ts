@@ -43,6 +43,7 @@ type Lookups = AssociationLookups & { readonly previous: StreamState<BulkPurchas
 
 /** The last terms of the earlier purchase, with all deadlines moved by the same time. */
 function repeatedTerms({ terms, openedAt, knownPrice }: Purchase, repetition: Repetition, now: Instant): Terms {
+  // A purchase at a known price had no time for demand, so its time for ordering is used.
   const timeForDemand = millisecondsBetween(openedAt, knownPrice ? terms.commitmentsCloseAt : terms.demandClosesAt);
   const demandClosesAt = repetition.demandClosesAt ?? later(now, timeForDemand);
   const shiftDeadline = (deadline: Instant): Instant =>

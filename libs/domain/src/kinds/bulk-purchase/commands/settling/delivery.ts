@@ -150,7 +150,9 @@ export const RecordDelivery = purchaseCommand({
     const delivery = {
       ...data,
       ...(correctedDelivery && keptFields(correctedDelivery, command)),
+      // If the time of arrival is corrected, the bills that were dated by it move too.
       ...(data.corrects && occurredAt !== command.now && followArrival(purchase, data.corrects, occurredAt)),
+      // Marks free goods that first make up for what is missing of members' orders.
       ...fillsOrdersField(purchase, data),
       deliveryId: newDeliveryId(id),
       supplierId: requireConfirmation(purchase).supplierId,

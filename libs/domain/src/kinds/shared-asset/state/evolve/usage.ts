@@ -1,4 +1,7 @@
 // How hand-overs, returns and bills change the state of an asset.
+// `returnJudgedBy` is the latest event that judged whether a return was in time, and `billedBy` the latest one with a
+// use's bill or comparison. A later event needs these ids to supersede them. A baseline is the price of doing without
+// the shared asset, and `tradedAt` is the day on which a bill counts in the books.
 import { omit } from 'es-toolkit';
 import { Map, Set } from 'immutable';
 import { earliest, ifSet, money, type EventOf, type Instant } from '@jointly/kernel';
