@@ -76,6 +76,6 @@ export const comparisonsShape = defineDocument('ReviewComparisons', 'The compari
   markedCount: described(Type.Integer(), 'How many members, gaps, prices and baselines have a mark.'),
   isComplete: described(
     Type.Boolean(),
-    'False if a list was cut at 3,000 rows, or if the period has so much that only its latest actions were read.',
+    'False if a list was cut at 3,000 rows, or if the period has so much that only its latest actions or oldest debts were read.',
   ),
 });

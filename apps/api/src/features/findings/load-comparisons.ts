@@ -35,30 +35,36 @@ async function findAuditCutOff(viewer: Viewer, models: ReadModels) {
   return { knowledge: { end: scope.end, lateSequences }, now: earliest(now, latest(lastAt, scope.end)) };
 }
 
+const mostOpenItems = 20_000;
+
 /** Loads members' overdue bills in all books. Like `debtsByAge`, it goes by accounting dates. */
 async function loadOverdue(periodEndsAt: Instant | null, { accounts, consortia, clock }: ReadModels) {
   const asOf = periodEndsAt ? earliest(momentBefore(periodEndsAt), clock.now()) : clock.now();
   const dueClock = await accounts.dueClock(asOf);
   const consortiumIds = idsOf((await consortia.consortia(wholeList)).entries);
   const bills = [];
+  let isComplete = true;
   for (const book of [associationBook, ...consortiumIds]) {
-    const items = await accounts.yearsOfBook(toStoredBook(book)).openBefore(later(asOf, 1), Number.MAX_SAFE_INTEGER);
+    const items = await accounts.yearsOfBook(toStoredBook(book)).openBefore(later(asOf, 1), mostOpenItems + 1);
+    isComplete &&= items.length <= mostOpenItems;
     const debts = items.filter((item) => item.inFavourOf === 'ASSOCIATION' && item.partyId.startsWith('enterprise_'));
     for (const debt of debts)
       for (const amount of listOverdue(debt, dueClock))
         bills.push({ book, enterprise: debt.partyId, actionId: debt.actionId ?? book, ...amount });
   }
-  return { asOf, bills };
+  return { asOf, bills, isComplete };
 }
 
 /** @throws Fault FORBIDDEN */
 export async function loadComparisons(viewer: Viewer, requestedPeriod: RequestedPeriod, models: ReadModels) {
   const period = await withinPermit(viewer, requestedPeriod);
-  return models.comparisons.ofPeriod({
+  const { isComplete, ...overdue } = await loadOverdue(period.periodEndsAt, models);
+  const comparisons = await models.comparisons.ofPeriod({
     period,
-    overdue: await loadOverdue(period.periodEndsAt, models),
+    overdue,
     ...(await findAuditCutOff(viewer, models)),
     mandates: await models.directory.mandates(),
     loadMemberships: (book) => loadMemberships(book, models),
   });
+  return { ...comparisons, isComplete: isComplete && comparisons.isComplete };
 }
