@@ -46,7 +46,7 @@ function roundPricesHeld({ bills, order }: Round): boolean | null {
   const findOrderLine = (code: string | undefined) =>
     code === undefined ? undefined : orThrow(order, 'the order of a billed round').lines.get(code);
   const heldPerMember = [...bills.values()].flatMap(({ lines }) => {
-    const goods = lines.filter(({ code }) => findOrderLine(code) !== undefined);
+    const goods = lines.filter(({ kind, code }) => kind === 'GOODS' && findOrderLine(code) !== undefined);
     if (goods.length === 0) return [];
     const confirmedCosts = goods.map(({ code, quantity }) => {
       const { unitPrice } = orThrow(findOrderLine(code), 'the order line of billed goods');
