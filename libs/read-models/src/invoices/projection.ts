@@ -84,7 +84,7 @@ function replaceInvoice(event: Replaced, tables: InvoiceTables): void {
 /** The read model of members' invoices and credit notes. */
 export const memberInvoices = defineProjection({
   name: 'member-invoices',
-  foldVersion: 10,
+  foldVersion: 11,
   categories: [...actionCategories, batchCategory, ...partyCategories, invoiceNumbers.category, account.category],
   tables,
   fold(recorded: Recorded, tables) {

@@ -79,6 +79,8 @@ export function toReplacements(
       ...line,
       amount: negateMoney(line.amount),
       ...(line.quantity && { quantity: new Decimal(line.quantity).neg().toFixed() }),
+      ...(line.freeQuantity && { freeQuantity: new Decimal(line.freeQuantity).neg().toFixed() }),
+      ...(line.returnedQuantity && { returnedQuantity: new Decimal(line.returnedQuantity).neg().toFixed() }),
     })),
     taxes: invoice.taxes.map(({ rate, net, tax }) => ({ rate, net: negateMoney(net), tax: negateMoney(tax) })),
     total: negateMoney(invoice.total),

@@ -161,7 +161,8 @@ const folds: { readonly [Type in Event['type']]?: (event: EventOf<Type>, writer:
   PurchaseConfirmed: ({ data }, writer) => writer.putOrder(data.supplierId, data.landedCost.minor),
   MemberShareConfirmed: ({ data }, writer) => writer.addMembers([data.enterpriseId]),
   PurchaseOrderCorrected: ({ data }, writer) => writer.changeOrder({ minor: data.landedCost.minor }),
-  DeliveryRecorded: ({ occurredAt }, writer) => writer.changeOrder({ happenedAt: occurredAt }, ['delivery']),
+  DeliveryRecorded: ({ data, occurredAt }, writer) =>
+    writer.changeOrder({ happenedAt: data.arrivedAt ?? occurredAt }, ['delivery']),
   BulkPurchaseCancelled: (_event, writer) => writer.changeOrder({ status: 'VOID' }),
   InvoiceRecorded(event, writer) {
     const goods = sumBy(event.data.lines, ({ kind, amount }) => (kind === 'GOODS' ? amount.minor : 0));
@@ -206,7 +207,7 @@ const folds: { readonly [Type in Event['type']]?: (event: EventOf<Type>, writer:
 
 export const trades = defineProjection({
   name: 'trades',
-  foldVersion: 3,
+  foldVersion: 4,
   categories: ['recordedAction', 'bulkPurchase', 'orderRound', 'jointSale', 'campaign', batchCategory],
   tables,
   fold(event: Recorded<Event>, writers) {

@@ -1,9 +1,11 @@
-import { CancelBulkPurchase } from '@jointly/domain';
+import { CancelBulkPurchase, RecordDelivery } from '@jointly/domain';
 import {
   article,
   CampaignStory,
   etb,
   exporter,
+  idIn,
+  kg,
   PurchaseStory,
   RoundStory,
   SaleStory,
@@ -25,6 +27,14 @@ describe('The trades that a record may repeat', () => {
     const story = new PurchaseStory().order();
     expect(await listRecent(story, 'PURCHASE')).toContainEqual(tradeWith({ supplierId }));
     story.does(CancelBulkPurchase, { reason: 'No seed is left.' });
+    expect(await listRecent(story, 'PURCHASE')).toEqual([]);
+  });
+
+  it('keep the day of a delivery whose quantity is corrected later', async () => {
+    const story = new PurchaseStory().order();
+    const corrects = idIn(story.does(RecordDelivery, { quantity: kg(10) }), 'deliveryId');
+    story.world.now = daysAfter(story.world.now, 10);
+    story.does(RecordDelivery, { quantity: kg(11), corrects });
     expect(await listRecent(story, 'PURCHASE')).toEqual([]);
   });
 
