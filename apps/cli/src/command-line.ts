@@ -24,7 +24,7 @@ export const commandLine = (): Command => {
       .enablePositionalOptions()
       .addCommand(startCommand())
       // The demonstration is a program of its own, which Commander starts.
-      .command('demo', 'start a server with the stories of three clusters on it, in a temporary directory', {
+      .command('demo', 'start a server with the stories of several associations on it, in a temporary directory', {
         executableFile: '../../demo/src/main.js',
       })
       .addCommand(setupCommand())

@@ -116,7 +116,7 @@ async function forOfficers(visit: MemberVisit, record: ShownRecord) {
         menu={takesObjections && ((part) => <ObjectionFromPaper record={record} part={part} />)}
         empty={false}
       />
-      <Repeat record={record} />
+      {!record.isDebtOnly && <Repeat record={record} />}
       {mayRecord(visit) && <CorrectOrWithdraw record={record} warning={warning} />}
     </>
   );

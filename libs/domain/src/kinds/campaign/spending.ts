@@ -99,10 +99,13 @@ export const RecordCampaignCost = campaignCommand<CreditorLookups & FundingLooku
   rules: [namesBudgetLine, areValidAmounts('amount'), isIncurredByNow, correctedCostStands],
   decide: ({ id, now, actor: by, data: { corrects, ...data } }, campaign, known) => {
     const costId = newCampaignCostId(id);
-    // A correction voids waiting costs at once. The wrong cost that counts stands until its correction counts.
+    // Corrections form a chain. Suppose that A counts, its correction B waits for approval, and this cost corrects B.
+    // B is voided at once. This cost is then recorded as correcting A, which stands until this one counts.
     const { counted: countingId, waiting: waitingIds } = findReplacedCosts(campaign, corrects);
     const wrongCost = countingId === undefined ? undefined : getOrThrow(campaign.costs, countingId);
     const debt = supplierDebt({ now, data: { ...ifSet({ dueAt: wrongCost?.dueAt }), ...data } }, known);
+    // Without a stated day, a correction keeps the day of the cost that it names. A new cost counts today, or on the
+    // last day of a campaign that has ended.
     const correctedCost = campaign.costs.get(corrects ?? '');
     const incurredAt = data.incurredAt ?? correctedCost?.incurredAt;
     const usualDate = dateTrade([campaign.ended?.tradedAt ?? now], correctedCost);
@@ -135,6 +138,7 @@ export const ApproveCampaignCost = campaignCommand<AssociationLookups & FundingL
   allowed: mayKeepBooks,
   rules: [isProposedByAnother, ownerMaySpend],
   decide: ({ data: { costId } }, campaign, known) => {
+    // If the approved cost is a correction, its chain leads back to the cost that has counted so far.
     const { counted: countingId } = findReplacedCosts(campaign, costId);
     return accept<CampaignEvent>(
       ...(countingId ? [voidedEvent(campaign, countingId, voidedFor(costId))] : []),
