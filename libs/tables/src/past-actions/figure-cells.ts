@@ -31,6 +31,13 @@ const saysCents = /\b(?:cents?|ct|centimes|centavos|pence)\b/i;
 const toRate = (value: Decimal.Value, words = ''): string =>
   Decimal.div(value, Number(value) < 1 && !words.includes('%') ? 1 : 100).toFixed();
 
+/** A bare 0.5 may mean half a percent. As a fraction, it would be more than any country's 27 %. */
+function readTaxRate(line: Line, value: string, words: string): string {
+  const rate = toRate(value, words);
+  if (Number(value) < 1 && Number(rate) > 0.27) throw line.refuse('NOT_A_RATE', 'taxRate');
+  return rate;
+}
+
 export class FigureCells {
   private readonly readMoney;
   private readonly readFine;
@@ -158,7 +165,7 @@ export class FigureCells {
     const isList = meaning === 'amount' && line.text('payer').includes(';') && line.text(meaning).includes(';');
     const { value, words = '' } = (isList ? addUpList(meaning) : this.read(line, meaning, isMoney)) ?? {};
     if (!value) return undefined;
-    if (meaning === 'taxRate') return { value: toRate(value, words) };
+    if (meaning === 'taxRate') return { value: readTaxRate(line, value, words) };
     // The total of the members' columns can be a quantity.
     if (meaning === 'total' && !this.table.has('member') && isUnit(words)) return { value, unit: words };
     const unitOfHeading = isMoney ? undefined : this.unitOfHeading(heading);

@@ -89,6 +89,7 @@ describe('A list with a row for each member and action', () => {
 
   it.each([
     ['3 MEMBER_REPEATED', list('Amount;Alone', 'Alder;3;5', 'alder;4;')],
+    ['2 NOT_A_RATE', list('Amount;VAT %', 'Alder;200;0.5')],
     ['2 TAX_RATES_DIFFER', list('Amount;VAT', 'Alder;3;5%', 'Cedar;4;20%')],
     ['3 BELOW_ZERO', list('Amount', 'Alder;3', 'Cedar;-4')],
     ['3 NO_BOOK_AMOUNT', list('Amount', 'Alder;€3', 'Cedar;$4')],
