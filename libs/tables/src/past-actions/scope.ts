@@ -2,6 +2,7 @@
 // If the rows of Alder and Birch both have a freight of 6, the action's freight may be 6 or 12. Where the figures don't
 // show which, the person is asked. The action's figures go to `whole`, and each member's stay in its part.
 // `first` is the action's first row. `alone` and `priceAlone` are the amount and the unit price without the group.
+// `amount` is for the goods, and `total` may include freight and tax.
 // `ask` throws until the person has answered, and the list is then read again. `given` only looks an answer up.
 import { compact, omit, sortBy, uniq } from 'es-toolkit';
 import { unlessUnanswered } from '../list/report';
@@ -35,6 +36,7 @@ function isAboutAction(first: ReadLine, rowCount: number, parts: readonly Part[]
   // Freight, tax, a grant or a total that stands only once is the action's.
   if (!['amount', 'alone', 'saved'].includes(meaning)) return values.length === 1 || ask('REPEATED');
   if (values.length === 1) {
+    // A sole participant's amount is its own. But without a quantity, it may be for the empty rows below it too.
     const isOnlyParticipant = parts.length === 1 && (rowCount === 1 || Boolean(parts[0]?.quantity));
     return isInFirstRowOnly && !isOnlyParticipant && ask('FIRST_ROW');
   }
@@ -80,6 +82,7 @@ export function separateFigures(first: ReadLine, lines: readonly ReadLine[]): St
   const listedParts = lines.flatMap((line) => line.value.parts.map((part) => ({ ...part, line })));
   if (!first.table.has('member')) return { whole, parts: listedParts };
   const parts = withPricesOfRows(first, listedParts);
+  // If the action has only one row, its total stays with that member's other figures.
   const isSingleTotal = (meaning: FigureMeaning) => meaning === 'total' && lines.length === 1;
   const aboutAction = filterAsking(
     figureMeanings,

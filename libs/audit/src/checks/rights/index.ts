@@ -37,7 +37,7 @@ export class Rights {
   /** The latest command or deadline of each association. It is judged once all its events are read. */
   private readonly openGroups = new Map<AssociationId, EventGroup>();
   private readonly unchecked = new Map<AssociationId, { sequence: number; count: number; types: Set<string> }>();
-  /** One note for each association that has commands without ids after its upgrade. */
+  /** One note for each association that has commands without their input's ids after its upgrade. */
   private readonly olderServerNotes = new Map<AssociationId, Finding & Remark>();
   private readonly batchProposals = new BatchProposals();
   private readonly upgrades = new Upgrades();
@@ -99,7 +99,7 @@ export class Rights {
     const definition = commandsByType.get(command);
     if (!definition) return uncheckable(`this build does not know the command ${command}`);
     // Today's servers record the ids in a command's input. A command without them has the wider rights of earlier
-    // releases, but only until the upgrade is over.
+    // releases, but only until a week after the log's first command with them.
     const lacksIdsAfterUpgrade = this.upgrades.lacksSentInput(event);
     if (lacksIdsAfterUpgrade) this.noteOlderServer(group);
     const hasFormerRights = !lacksIdsAfterUpgrade && !readSentInput(event.metadata);
@@ -135,6 +135,7 @@ export class Rights {
     if (!isComplete) this.noteUnchecked(command.sequence, event);
     if (!refusals[0]) return [];
     // Today's rules refuse the command. That is no fault if the rules of its own release allowed it.
+    // A rule that was narrowed after 0.6 reads `asOfVersion06` itself. `wasAllowedFormerly` knows the older changes.
     const formerly = findRefusalsOfSender(command, replay, { ...replay.command, asOfVersion06 });
     const refusal = formerly.refusals.find((candidate) => !wasAllowedFormerly(command, candidate, this.history));
     if (!refusal || this.stoodInFormerly(command))

@@ -16,7 +16,10 @@ import type { Cut, YearCuts } from './cuts';
 import { sumMediated } from './mediated';
 import type { UnfinishedWork } from './shapes';
 
-/** One double entry. `since` is the number of the event that posted it. */
+/**
+ * One double entry. `since` is the number of the event that posted it, `at` the time of recording, and `datedAt` its
+ * date in the books. If its own date lay in a closed year, it was moved to an open day, and `belongsAt` keeps that date.
+ */
 export interface Posting extends Pick<EntryRow, 'itemId' | 'at' | 'datedAt' | 'belongsAt'> {
   readonly since: number;
   readonly correctsDay: boolean;
@@ -31,7 +34,10 @@ const toBalances = (sums: readonly AccountSum[]): Balances =>
 const withFees = (sums: readonly AccountSum[]): Balances =>
   new Map([...toBalances(sums), ...feeLines(sumBy(sums, ({ fee }) => fee))]);
 
-/** Turns a cut into the filter that selects its entries. */
+/**
+ * Turns a cut into the filter that selects its entries. In a filter, `ownUntil` limits the own date, `datedUntil` the
+ * date in the books, `until` the time of recording, and `upTo` the event's number.
+ */
 const toEntryFilter = ({ until, sequence, recordedUntil }: Cut): Counted => ({
   ownUntil: until,
   ...(recordedUntil && { until: recordedUntil }),
@@ -176,6 +182,7 @@ export class YearQueries {
       .select(['sequence as since', 'itemId', 'at', 'datedAt', 'belongsAt', 'currency', 'correctsDay'])
       .select(sql<string>`json_group_array(json_array(account, minor))`.as('lines'))
       .groupBy(byDay ? ['day', 'sequence'] : ['sequence']);
+    // A cursor is only an event's number. To sort by day and then by number, the cursor's day is looked up in `rows`.
     const sorted = { by: ['day'], rows: this.entries().selectAll() };
     const rows = await readPage(postings, page, { by: 'sequence', ...(byDay && { sorted }) });
     return mapPage(rows, ({ since, itemId, at, datedAt, belongsAt, lines, currency, correctsDay }) => ({

@@ -126,8 +126,10 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
     ...consortium,
     bookSurplus: netAssets.minor - shareCapital(consortium).minor,
   }),
+  // `claims` has the creditors' claims on guarantees that can still be withdrawn. A payout makes them final.
   DividendShared: (consortium, { data: { amount } }) =>
     withAccounts({ ...consortium, claims: [] }, ({ netAssets }) => ({ netAssets: subtractMoney(netAssets, amount) })),
+  // `loans` has only the loans that are decided and not yet received.
   LoanReceived: ({ loans, approved, ...consortium }, { data: { consortiumId, loanId, amount } }) => ({
     ...consortium,
     loans: loans.delete(loanId),
@@ -142,6 +144,7 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
     ...consortium,
     guarantees: consortium.guarantees.set(guaranteeId, guarantee),
   }),
+  // The guarantee's former state is kept, since it limits a later correction of this debt.
   GuaranteedDebtRecorded: ({ earlierGuarantees = Map(), ...consortium }, { data }) => {
     const earlier = getOrThrow(consortium.guarantees, data.guaranteeId);
     return withDebt({ ...consortium, earlierGuarantees: earlierGuarantees.set(data.guaranteeId, earlier) }, data);
