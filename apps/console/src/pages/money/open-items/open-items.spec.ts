@@ -65,10 +65,17 @@ describe('The list “To pay”', () => {
     expect(text).toMatch(/Union( [\d.]+){3} Record payment Union Waiting for approval( [\d.]+){3} Total/);
   });
 
+  const none = Object.fromEntries(['paidForNextYear', 'loans', 'taxOwed'].map((name) => [name, etb('0.00')]));
+  const figures = { ...none, toPay: etb('100.00'), paidInAdvance: etb('100.00') };
+  const bookSummary = { ...figures, advances: ['Early'], yearEndsAt: '2027-01-01T00:00:00Z' };
+
+  it('does not call a credit for next year paid in advance', async () => {
+    const nextYear = credit('Next', { kind: 'OBLIGATION', datedAt: '2027-01-01T00:00:00Z' });
+    const { text } = await opened(treasurerWith([credit('Early'), nextYear], { bookSummary }), 'pay');
+    expect(text).toMatch(/Early Kept for the next.*Total 100\.00 Not yet due \(next year\).*Next Not yet due/);
+  });
+
   it('lists refunds that are due apart from advances that are kept for the next bill', async () => {
-    const none = Object.fromEntries(['paidForNextYear', 'loans', 'taxOwed'].map((name) => [name, etb('0.00')]));
-    const figures = { ...none, toPay: etb('100.00'), paidInAdvance: etb('100.00') };
-    const bookSummary = { ...figures, advances: ['Early'], yearEndsAt: '2027-01-01T00:00:00Z' };
     const { text } = await opened(treasurerWith([credit('Early'), credit('Late')], { bookSummary }), 'pay');
     expect(text).toMatch(/1 payment to make.*Late Refund due.*Total 100\.00 Paid in advance.*Early Kept for the next/);
   });

@@ -1,6 +1,6 @@
 // The tabs "To receive" and "To pay" of a book. Each lists the open items of one side. Advances and next year's bills
-// are not in the total. If the list fits on one page, they stand apart in a second table.
-import { difference } from 'es-toolkit';
+// are not in the total. If the list fits on one page, they stand apart in tables of their own.
+import { difference, partition } from 'es-toolkit';
 import { lastLocalDay } from '@jointly/kernel';
 import { withQuery } from '../../../address/with-query';
 import { graphql } from '../../../api/graphql';
@@ -61,8 +61,8 @@ export async function openItems(visit: MemberVisit, book: Book, side: Side): Pro
   const { rows, limit, hasAllRows, summary } = await loadRows(visit, book, side);
   const rowsApart = hasAllRows && !isDownload(visit) ? rows.nodes.filter((row) => row.apart) : [];
   const mainRows = difference(rows.nodes, rowsApart);
-  const addUpOpen = (items: readonly Row[]) => sum(items.map(({ open }) => open));
-  const openTotal = hasAllRows ? addUpOpen(mainRows) : undefined;
+  const [laterRows, advanceRows] = partition(rowsApart, ({ apart }) => apart === 'later');
+  const openTotal = hasAllRows ? sum(mainRows.map(({ open }) => open)) : undefined;
   const overdueRows = mainRows.filter(({ standing }) => standing === 'OVERDUE');
   const overdueTotal = hasAllRows && sum(overdueRows.map((row) => row.overduePart ?? row.open));
   const count = hasAllRows ? mainRows.length : rows.totalCount;
@@ -108,7 +108,8 @@ export async function openItems(visit: MemberVisit, book: Book, side: Side): Pro
           </EmptyState>
         }
       />
-      {rowsApart.length > 0 && <NotInTotal book={book} side={side} rows={rowsApart} />}
+      <NotInTotal book={book} group="paidInAdvance" rows={advanceRows} />
+      <NotInTotal book={book} group="notYetDue" rows={laterRows} />
     </>
   );
   return { title: name, body };
@@ -248,20 +249,21 @@ function fileCells(visit: MemberVisit, book: Book): FileCells<Row> {
   };
 }
 
-/** The table of items that are not in the total: next year's bills below "To receive", and advances below "To pay". */
-function NotInTotal({ book, side, rows }: { book: Book; side: Side; rows: readonly Row[] }) {
+/** A table of items that are not in the total: advances, or the bills and credits of a later year. */
+function NotInTotal({ book, group, rows }: { book: Book; group: 'paidInAdvance' | 'notYetDue'; rows: readonly Row[] }) {
   const visit = useMemberVisit();
   const { t } = visit;
+  if (rows.length === 0) return null;
   const totalAddedUpByTable = true;
   const { name, status, open, action } = buildColumns(visit, book, totalAddedUpByTable);
   return (
     <Table
-      id="advances"
-      title={t(side === 'payables' ? 'money.apart.paidInAdvance' : 'money.apart.notYetDue')}
-      note={t(`money.apart.${side}`)}
+      id={group}
+      title={t(`money.apart.${group}`)}
+      note={t(`money.apart.${group}Note`)}
       rows={rows}
       menu={book.mayRecord && ((row: Row) => <OpenItemMenu book={book} row={row} />)}
-      columns={{ name, status, open, action: side === 'receivables' && action }}
+      columns={{ name, status, open, action: group === 'notYetDue' && action }}
     />
   );
 }
