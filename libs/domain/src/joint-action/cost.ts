@@ -1,4 +1,4 @@
-// What the costs of shared assets and campaigns have in common.
+// What the costs of shared assets, campaigns and joint sales have in common.
 import { described, type Instant, type PersonId, optional } from '@jointly/kernel';
 import { secondPersonRefusal } from '../framework/approval';
 import { refusal, noSuch } from '../framework/refusals';

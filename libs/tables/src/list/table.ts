@@ -103,7 +103,7 @@ export class ListTable<Meaning extends string> implements FoundTable<Meaning> {
     return this.lines.flatMap((line) => (line.isTotal ? [] : columns.map((at) => line.cell(at)))).filter(isFilled);
   }
 
-  /** Whether more than half of the filled cells of a column pass the test. */
+  /** Whether more than half of a column's first 1,000 filled cells pass the test. */
   hasMostly(at: At<Meaning>, test: (text: string) => unknown): boolean {
     const texts = this.cells(at).slice(0, 1_000).map(textIn);
     return texts.filter(test).length * 2 > texts.length;

@@ -7,10 +7,10 @@ import type { ProposalDocument } from '@jointly/read-models';
 const mostRecords = 50;
 
 /**
- * Keeps the proposals on which the viewer can decide. `isLikeKept` says that one of the same group was kept before,
- * so that the slow check of the rules may be skipped.
+ * Keeps proposals by who may decide on them, such as those on which the viewer can decide. `isLikeKept` says that one
+ * of the same group was kept before, so that the slow check of the rules may be skipped.
  */
-type KeepDecidable = (proposals: readonly ProposalDocument[], isLikeKept?: boolean) => Promise<ProposalDocument[]>;
+type KeepProposals = (proposals: readonly ProposalDocument[], isLikeKept?: boolean) => Promise<ProposalDocument[]>;
 
 export const isAboutRecord = ({ subjectId }: ProposalDocument): boolean => subjectId.startsWith('recorded_');
 
@@ -27,15 +27,11 @@ function findGroup({ id, subjectId, proposedById, data }: ProposalDocument, part
 }
 
 /**
- * Returns a filter for the pages of one list, which keeps the first records that the viewer can decide on. It skips a
- * whole group if the viewer can't decide on the group's first record.
+ * Returns a filter for the pages of one list, which keeps the records that pass `keep`. It skips a whole group if the
+ * group's first record does not pass. With `isLimited`, it keeps only the first 50.
  */
-export function createRecordFilter(
-  keepDecidable: KeepDecidable,
-  models: ReadModels,
-  isLimited: boolean,
-): KeepDecidable {
-  const canDecideByGroup = new Map<string, boolean>();
+export function createRecordFilter(keep: KeepProposals, models: ReadModels, isLimited: boolean): KeepProposals {
+  const passesByGroup = new Map<string, boolean>();
   let room = isLimited ? mostRecords : Infinity;
   return async (proposals) => {
     if (room === 0 || proposals.length === 0) return [];
@@ -44,11 +40,11 @@ export function createRecordFilter(
     for (const proposal of proposals) {
       if (room === 0) break;
       const group = findGroup(proposal, partlyApproved);
-      if (canDecideByGroup.get(group) === false) continue;
-      const decidable = await keepDecidable([proposal], canDecideByGroup.has(group));
-      if (!canDecideByGroup.has(group)) canDecideByGroup.set(group, decidable.length > 0);
-      room -= decidable.length;
-      kept.push(...decidable);
+      if (passesByGroup.get(group) === false) continue;
+      const passed = await keep([proposal], passesByGroup.has(group));
+      if (!passesByGroup.has(group)) passesByGroup.set(group, passed.length > 0);
+      room -= passed.length;
+      kept.push(...passed);
     }
     return kept;
   };

@@ -1,5 +1,5 @@
-// The events of batches. A batch is a list of entries that a second person approves as a whole: dues, or an opening
-// list.
+// The events of batches. A batch is a list of entries that a second person approves as a whole: dues, other
+// charges or credits, or an opening list.
 import { Type, type Static } from '@sinclair/typebox';
 import {
   defineEvent,
