@@ -19,25 +19,26 @@ export const campaignCommands: CommandTarget = {
 /**
  * Lists the names of the mutations that are due in a campaign. A step that is not due is `false`. Officers first agree
  * on a budget, then raise the money, and then record the costs. They end the campaign once everything is paid.
+ * A fair has no steps for the funding or the costs: its approval opens the funding, and its end records the costs.
  */
 export async function listCampaignSteps(id: string, models: ReadModels, document: CampaignDocument): Promise<Steps> {
   const { ended, isFunding, budget, proposedBudget, fair } = document;
-  const unpaidItemIds = document.open;
-  const hasUnpaidItems = unpaidItemIds.length > 0;
-  if (ended) return [hasUnpaidItems && 'enterPayments'];
+  // `open` has the ids of the unpaid items.
+  const paymentStep = document.open.length > 0 && 'enterPayments';
+  const budgetStep = proposedBudget ? 'decide' : 'proposeCampaignBudget';
+  if (ended) return [paymentStep];
   if (isFunding) return [!fair && 'closeFunding'];
-  if (!budget) return [proposedBudget ? 'decide' : 'proposeCampaignBudget'];
-  const costs = document.costs.filter(({ status }) => status !== 'VOIDED');
-  // If costs were recorded without a funding, the association pays them itself, and no funding is due.
+  if (!budget) return [budgetStep];
   const isRaised = (await models.fundings.ofAction(id)).some(({ outcome }) => outcome === 'REACHED');
-  if (fair && !isRaised) return [proposedBudget ? 'decide' : 'proposeCampaignBudget'];
-  if (fair) return [fair.heldAt <= models.clock.now() && 'endCampaign', hasUnpaidItems && 'enterPayments'];
+  // If too few members joined a fair, officers correct it by proposing its budget again.
+  if (fair) return isRaised ? [fair.heldAt <= models.clock.now() && 'endCampaign', paymentStep] : [budgetStep];
+  // If costs were recorded without a funding, the association pays them itself, and no funding is due.
+  const costs = document.costs.filter(({ status }) => status !== 'VOIDED');
   if (!isRaised && costs.length === 0) return ['openFunding'];
   const hasAllCosts = budget.lines.every(({ name }) => costs.some(({ line }) => line === name));
   // The costs must also reach half of the budget, since a small cost is more likely a deposit than the whole bill.
   const isSpent = hasAllCosts && sumAmounts(costs) >= sumAmounts(budget.lines) / 2;
-  if (!isSpent) return ['recordCampaignCost', hasUnpaidItems && 'enterPayments'];
-  return [hasUnpaidItems ? 'enterPayments' : 'endCampaign'];
+  return isSpent ? [paymentStep || 'endCampaign'] : ['recordCampaignCost', paymentStep];
 }
 
 /** Finds an officer's next step in each campaign. `findFundingTasks` covers the campaigns that are raising money. */

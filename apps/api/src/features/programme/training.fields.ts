@@ -85,16 +85,14 @@ export const attendance = defineField(clusterShape, 'attendance', {
   cost: 100,
   waitsFor: [directory],
   async answer(viewer, { id, byQuarter, ...period }, models): Promise<Attendance | null> {
+    // The agency (the role PROGRAMME) gets only whole quarters, so each bound moves back to the end of a quarter.
     const isAgency = seesOnlyQuarters(viewer) && byQuarter === true;
     if (!viewer.seesTotals && !isAgency) return null;
     const start = isAgency && period.start ? await lastQuarterEnd(models, period.start) : period.start;
     const end = isAgency ? await lastQuarterEnd(models, period.end ?? undefined) : period.end;
     const heldTrainings = await models.directory.trainings(id);
     const countAttendance = await loadAttendanceCounter(viewer, heldTrainings, models);
-    const isInPeriod = ({ heldAt }: TrainingDocument): boolean => {
-      if (start && heldAt < start) return false;
-      return end ? heldAt < end : true;
-    };
+    const isInPeriod = ({ heldAt }: TrainingDocument) => (!start || heldAt >= start) && (!end || heldAt < end);
     const counts = countAttendance(heldTrainings.filter(isInPeriod));
     return isAgency && isFew(counts.members + counts.guests) ? null : counts;
   },

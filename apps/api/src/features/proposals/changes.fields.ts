@@ -80,26 +80,18 @@ async function listOpenChanges(
     now: models.clock.now(),
     formerValues: await findFormerValues(event, models),
   };
-  const prices = await proposedPrices(event, models);
-  const interests = await auditorInterests(event, models);
-  const changes = await nameArticles(listProposalChanges(event, present), proposal, models);
-  const figures = await closingFigures(event, models);
-  const order = await proposedOrder(event, models);
-  const reach = await reachOfCorrectedPrice(event, models);
-  const empties = await refundOfEmpties(event, models);
-  const retirement = await effectOfRetirement(event, models);
-  const billedRecords = await recordsBilledBefore(event, models);
+  // The further figures are empty for proposals to which they don't apply.
   return [
-    ...billedRecords,
-    ...changes,
-    ...reach,
-    ...empties,
-    ...retirement,
-    ...prices,
-    ...interests,
+    ...(await recordsBilledBefore(event, models)),
+    ...(await nameArticles(listProposalChanges(event, present), proposal, models)),
+    ...(await reachOfCorrectedPrice(event, models)),
+    ...(await refundOfEmpties(event, models)),
+    ...(await effectOfRetirement(event, models)),
+    ...(await proposedPrices(event, models)),
+    ...(await auditorInterests(event, models)),
     ...(await partyInterests(proposal, present.state, models)),
-    ...figures,
-    ...order,
+    ...(await closingFigures(event, models)),
+    ...(await proposedOrder(event, models)),
   ];
 }
 

@@ -64,7 +64,9 @@ export async function seesWholeRecord(proposal: ProposalDocument, viewer: Viewer
   if (viewer.seesMembers) return true;
   // The author of a split has typed all of it, and also any version that it replaces.
   if (proposal.mutation === 'splitExpense') return proposal.proposedById === viewer.person;
-  return viewer.holds('AWARD_COMMITTEE') && ((await loadWaiting(proposal, models))?.approvalsNeeded ?? 1) > 1;
+  if (!viewer.holds('AWARD_COMMITTEE')) return false;
+  const waiting = await loadWaiting(proposal, models);
+  return waiting !== undefined && waiting.approvalsNeeded > 1;
 }
 
 /** Hides the quantities of a split in equal shares. Each is 1, which only says that the member takes part. */
@@ -84,11 +86,14 @@ export async function showRecordChanges(
 ): Promise<FieldChange[]> {
   const waiting = await loadWaitingRecord(proposal, viewer, models);
   const isSplit = waiting?.change.after?.splitBy !== undefined;
-  const proof = isSplit && waiting.proof === 'NOT_COMPARED' ? [] : listChanges({}, { proof: waiting?.proof }, {});
+  const isUncomparedSplit = isSplit && waiting.proof === 'NOT_COMPARED';
+  // `listChanges` turns the fields of an old and a new object into changes. A field that is undefined gives none.
+  const proof = isUncomparedSplit ? [] : listChanges({}, { proof: waiting?.proof }, {});
   const repayments = waiting ? await loadRepayments(waiting.recordId, waiting.change, models) : [];
   if (await seesWholeRecord(proposal, viewer, models))
     return [...(isSplit ? withoutEqualShares(changes) : changes), ...proof, ...repayments];
   if (!waiting) return keepVisibleChanges(changes, []);
+  // Any other viewer, such as a delegate who stands in, gets only the rows of the officers' firms and of their own.
   const officersFirms = [waiting.proposal.by, ...waiting.approvedBy].flatMap(waiting.firmsOf);
   const { before, after } = waiting.change;
   const price = listChanges(describePrice(before, officersFirms), describePrice(after, officersFirms), {});
@@ -119,6 +124,7 @@ function keepVisibleChanges(changes: readonly FieldChange[], firms: readonly str
     if (harmlessFields.has(field)) return change;
     if (field === 'paidBy') return { field, before: before.filter(isName), after: after.filter(isName) };
     if (after.some(isOutlay)) return { field, before: [], after: [] };
+    // `upholds` lists the members whose objection ends. Any other change is a row, shown whole or not at all.
     if (field === 'upholds') return { ...change, after: after.filter(isShownFirm) };
     return { field, before: before.some(isShownFirm) ? before : [], after: after.some(isShownFirm) ? after : [] };
   });

@@ -54,7 +54,7 @@ class PlannedRecordArgs {
   withdraws?: string | null;
 }
 
-/** Undefined while the figures would be refused. */
+/** Returns the versions `before` and `after` the planned step. Undefined while the figures would be refused. */
 async function readChange(args: PlannedRecordArgs, models: ReadModels): Promise<RecordChange | undefined> {
   const { currency } = await requireAssociation(models);
   const before = await loadVersion(args.withdraws ?? args.corrects, models);
@@ -89,9 +89,8 @@ async function findNeed(args: PlannedRecordArgs, viewer: Viewer, models: ReadMod
   const needsThird = (after: RecordChange['after']) =>
     foreseesThirdPerson({ ...change, after }, viewer.person, viewer.bookkeepers, firmsOf);
   if (!needsThird(change.after)) return 'NOT_NEEDED';
-  return needsThird(change.after && { ...change.after, settlement: 'OUTSIDE', isEstimate: true })
-    ? 'NEEDED'
-    : 'UNLESS_ESTIMATE';
+  const isNeededForEstimate = needsThird(change.after && { ...change.after, settlement: 'OUTSIDE', isEstimate: true });
+  return isNeededForEstimate ? 'NEEDED' : 'UNLESS_ESTIMATE';
 }
 
 export const recordThirdPerson = defineField('Query', 'recordThirdPerson', {

@@ -88,12 +88,15 @@ function listShares(lines: readonly ResultLine[], isSale: boolean, lists: Archiv
   const shares = [...groupBy(lines, ({ enterprise }) => enterprise ?? '')].flatMap(([id, own]) => {
     const { membersSaved, softSaved, account, actions } = addUpResults(own, lists.association.currency);
     const saved = membersSaved.minor + softSaved.minor;
+    // `together` is what the member paid or earned. Without a comparison, it is taken from the member's bills.
     const compared = sumBy(own, ({ comparison }) => comparison?.together ?? 0);
     const bills = account ? [account.billed, account.paidOutside, account.earned, account.earnedOutside] : [];
     const together = compared || sumMinor(bills);
-    if (!id || (!saved && (!actions || together <= 0))) return [];
-    // The import needs both amounts above zero, so both are raised if necessary. A member that paid 0.50 and got
-    // nothing is listed with 0.51 and 0.01.
+    const tookPart = actions > 0 && together > 0;
+    // Lines without a member are those of the association itself.
+    if (!id || !(saved || tookPart)) return [];
+    // The import needs both amounts above zero, so both are raised if necessary. A member that paid 0.50, and would
+    // have paid nothing alone, is listed with 0.51 and 0.01.
     const aloneLessTogether = isSale ? -saved : saved;
     const amount = Math.max(together, 1, 1 - aloneLessTogether);
     const alone = saved || compared ? lists.amount(amount + aloneLessTogether) : '';

@@ -39,7 +39,7 @@ export async function loadRecordFinder(models: ReadModels) {
   const all = await models.recordedActions.records(wholeList);
   // The expenses that members split all have the same stored title, so that title identifies nothing.
   const entries = all.entries.filter(({ split, title }) => !split || title !== splitTitle);
-  // Of two records with one identity, the later entry in the map wins.
+  // Removed records come first, so that a standing record with the same identity replaces them in the maps.
   const records = [...entries.filter(isRemoved), ...entries.filter((record) => !isRemoved(record))];
   const byIdentity = new Map(
     records.flatMap((record) => listVersions(record).map((version) => [identify(version), record] as const)),
@@ -103,7 +103,9 @@ export function compareFigures(input: RecordInput, record: RecordedActionDocumen
  */
 export function canBeReplaced(record: RecordedActionDocument, input: RecordInput, isJoined?: boolean): boolean {
   const { evidence, comparisonEvidence, settlement, tax, machineId, rows, correction, paidBy, isRepaid } = record;
+  if (settlement !== 'OUTSIDE' || evidence || comparisonEvidence || machineId || correction) return false;
   const hasDebts = paidBy?.length && !isRepaid;
-  const hasMore = [evidence, comparisonEvidence, tax && !input.tax, machineId, correction, hasDebts].some(Boolean);
-  return !hasMore && settlement === 'OUTSIDE' && !rows.some(({ usedAt, taxRate }) => usedAt ?? (taxRate && !isJoined));
+  const losesTax = tax && !input.tax;
+  const losesDaysOrRates = rows.some(({ usedAt, taxRate }) => usedAt ?? (taxRate && !isJoined));
+  return !hasDebts && !losesTax && !losesDaysOrRates;
 }

@@ -44,7 +44,10 @@ function toRatedRows(sums: readonly MemberSum[]) {
   return sums.map((sum) => (highest.eq(rateOf(sum)) ? sum.row : { ...sum.row, taxRate: rateOf(sum).toFixed() }));
 }
 
-/** A list may repeat the whole invoice's freight or tax beside each good. Adding that up would be wrong. */
+/**
+ * A list may repeat the whole invoice's freight (`costs`) or tax beside each good. Adding that up would be wrong. A tax
+ * of 19 beside goods for 40 and 60 is such a case. Beside two goods for 100, it is not.
+ */
 function mayRepeatFigure(goods: readonly RecordInput[], currency: Currency): boolean {
   const isRepeated = (figureOf: (good: RecordInput) => number | undefined) =>
     goods.every(figureOf) && uniqBy(goods, figureOf).length === 1;
@@ -68,11 +71,12 @@ export function joinGoods(goods: readonly RecordInput[], currency: Currency): Re
     rows: sums.map(({ row }) => row),
   };
   const payers = goods.every(({ paidBy }) => paidBy) ? goods.flatMap(weighPayers) : [];
-  const paid = { ...joined, ...describeRepaid(joined, payers, currency) };
+  const withPayers = { ...joined, ...describeRepaid(joined, payers, currency) };
+  // A record spreads its tax at one rate. Each error is a member's tax by that rate, less its tax on the single goods.
   const taxErrors = calculateRecordShares(joined, currency).map(
     ({ tax }, index) => tax.minor - (sums[index]?.tax ?? 0),
   );
-  if (first.kind === 'PURCHASE' && taxErrors.some(Boolean)) return { ...paid, rows: toRatedRows(sums) };
+  if (first.kind === 'PURCHASE' && taxErrors.some(Boolean)) return { ...withPayers, rows: toRatedRows(sums) };
   // Only a purchase can have rates in its rows. In other kinds, each good may move an odd cent.
-  return taxErrors.every((minor) => Math.abs(minor) <= goods.length) ? paid : undefined;
+  return taxErrors.every((minor) => Math.abs(minor) <= goods.length) ? withPayers : undefined;
 }

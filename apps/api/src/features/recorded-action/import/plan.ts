@@ -106,6 +106,7 @@ async function renumber(twins: PlannedAction[], find: RecordFinder['find']): Pro
     matches.push(match);
     await letOthersGo();
   }
+  // Titles without a match go to the remaining actions, in their order.
   return twins.map((twin, index) => {
     const { listed, input } = matches[index] ?? unmatched.shift() ?? twin;
     return planAsNew(listed, { ...input, title: twin.input.title });
@@ -124,11 +125,16 @@ async function planTogether(
   const [first, second] = actions;
   if (!first || !second) return actions;
   if (actions.some(({ input, refusal }) => refusal ?? recordFiguresRefusal(input, currency))) return actions;
-  if (!keyOfInvoice(first.input))
-    return actions.some(({ input }) => input.title === `${first.input.title} (2)`) ? renumber(actions, find) : actions;
+  const areTwins = !keyOfInvoice(first.input);
+  if (areTwins) {
+    const areNumbered = actions.some(({ input }) => input.title === `${first.input.title} (2)`);
+    return areNumbered ? renumber(actions, find) : actions;
+  }
   const goods = actions.map(({ input }) => input);
-  const earlier = uniq(compact(goods.map((good) => find(good) ?? find(omit(good, ['reference'])))));
-  const joined = earlier.length < 2 && earlier.every(({ reference }) => reference) && joinGoods(goods, currency);
+  const earlierRecords = uniq(compact(goods.map((good) => find(good) ?? find(omit(good, ['reference'])))));
+  // The joined action can correct one record, and finds that only by the invoice's number (`reference`).
+  const mayJoin = earlierRecords.length <= 1 && earlierRecords.every(({ reference }) => reference);
+  const joined = mayJoin && joinGoods(goods, currency);
   return joined ? [{ ...planAsNew(first.listed, joined), isJoined: true }] : actions;
 }
 
@@ -167,6 +173,7 @@ export async function planImport(viewer: Viewer, list: SentList, models: ReadMod
   const records = await loadRecordFinder(models);
   const check = await loadCheck(viewer, models);
 
+  // The goods of one invoice form a group, and so do twins. Any other action is alone in its group.
   const groups = new Map<string, PlannedAction[]>();
   for (const [index, listed] of (reading.summary ?? []).entries()) {
     const input = await completeRecord({ ...toRecord(listed), ...(list.isEstimate && { isEstimate: true }) }, models);

@@ -37,7 +37,9 @@ function compare(split: SplitInput, { splitEntry: entry, phase }: RecordedAction
 
 /**
  * A split's id follows from its member and its number. The same expense gets its earlier number, so that the command
- * returns that split or refuses a second one. Any other gets a free number.
+ * returns that split or refuses a second one. Any other gets a free number. `allowsDuplicate` changes that:
+ * - If it is true, the same expense gets a free number too.
+ * - If it is false, even an exact repeat is refused. Only if it is absent does a repeat return the earlier split.
  */
 function withNumber(
   split: SplitInput,
