@@ -81,14 +81,13 @@ function withPaidColumns(table: Table): Columns<Meaning> {
   const withFigures = listSearchedColumns(table).filter(
     (column) => !table.chosen.has(column) && table.hasMostly(column, isFigure),
   );
-  const payments = withFigures.filter(
-    (column) =>
-      mentionsPayment(table.headingOf(column)) &&
-      !namesCount(table.headingOf(column)) &&
-      !table.columns.document?.includes(column),
-  );
+  const payments = withFigures.filter((column) => {
+    const heading = table.headingOf(column);
+    return mentionsPayment(heading) && !namesCount(heading) && !table.columns.document?.includes(column);
+  });
   const instalments = withFigures.filter((column) => instalmentWords.test(wordsOf(table.headingOf(column))));
-  // An instalment may also be one that is due. It counts only among several columns, about which the person is asked.
+  // A lone column "Instalment" may have what is due, so it is not taken as paid. "Instalment 1" and "Instalment 2"
+  // beside a billed amount are taken, since the person is asked which of several paid columns count.
   const withInstalments = uniq([...payments, ...intersection(instalments, listUnusedColumns(table))]);
   const paid = table.columns.amount && withInstalments.length > 1 ? withInstalments : payments;
   const balance = withFigures.filter(
@@ -131,7 +130,7 @@ export function decide(table: Table): Columns<Meaning> {
   if (balance.length === 0) return columns;
   // With a column of unpaid amounts, the billed and the paid amounts serve only as a check. The check needs both of
   // these columns, so one of them alone is dropped.
-  // "Amount due" can be before or after the payments, so those stay for a question.
+  // Beside a heading such as "Amount due", the paid column stays, and the person is asked whether it is deducted.
   const mayBeBilled = balance.some((column) => mayBeBeforePayments.test(wordsOf(table.headingOf(column))));
   if (columns.paid && (columns.amount || mayBeBilled)) return { ...columns, balance };
   return { ...omit(columns, ['amount', 'paid']), balance };
@@ -145,17 +144,21 @@ function findOpenAmounts(table: Table, dueAmountColumns: readonly number[]): num
     (column) => !chosen.has(column) && table.hasMostly(column, isFigure),
   );
   const candidates = uniq([...balance, ...hintedColumns, ...dueAmountColumns]);
-  const isCalculatedFromPaid = candidates.length === 0 && Boolean(paid);
-  if (isCalculatedFromPaid) return [];
-  const columnsToUse = candidates.length > 0 ? candidates : amount;
-  // Beside billed amounts alone, a column with an unknown heading may have what is left of them.
-  const mayHaveRest =
-    candidates.length === 0 && amount.some((column) => !chosen.has(column)) && findUnexplainedAmounts(table).length > 0;
-  if (!mayHaveRest && columnsToUse.every((column) => isSure(table, column))) return candidates;
+  if (candidates.length === 0 && (paid || areBilledAmountsUnpaid(table, amount))) return [];
+  if (candidates.length > 0 && candidates.every((column) => isSure(table, column))) return candidates;
   // The meaning is only a guess, so every other column of amounts is offered too.
   // Without a column of paid amounts, the column that seems to have the billed amounts may have the unpaid ones.
   const billedColumns = paid ? [] : amount;
   return uniq([...candidates, ...billedColumns, ...findUnexplainedAmounts(table)]);
+}
+
+/**
+ * Whether a list without payments and balances surely has the debts in its `amount` columns. If "Amount" has 100
+ * and an unknown column has 70, the 70 may be what is left to pay, unless the person has chosen "Amount".
+ */
+function areBilledAmountsUnpaid(table: Table, amount: readonly number[]): boolean {
+  const mayHaveRest = amount.some((column) => !table.chosen.has(column)) && findUnexplainedAmounts(table).length > 0;
+  return !mayHaveRest && amount.every((column) => isSure(table, column));
 }
 
 const mostColumnsSearched = 60;

@@ -65,8 +65,8 @@ function createAmountReader(table: ListTable<Meaning>, { currency, language }: K
     if (side) return unsignedAmount.times(meaning === 'paid' ? -side : side);
     // The row gets a warning for words such as "50 paid" or "50 disputed". So does a negative payment, which may be a
     // refund or only the list's way of writing payments.
-    const hasNote =
-      mentionsPayment(figure.words) || (/\p{L}{5}/u.test(figure.words) && !namesMeasure(figure.words, { currency }));
+    const hasLongWord = /\p{L}{5}/u.test(figure.words);
+    const hasNote = mentionsPayment(figure.words) || (hasLongWord && !namesMeasure(figure.words, { currency }));
     const hasUncheckedMinus = meaning === 'paid' && figure.isNegative && !table.columns.balance;
     if (hasNote || hasUncheckedMinus) line.doubt('CHECK_DEBT', column);
     return unsignedAmount.times(figure.isNegative ? -sign : sign);
@@ -131,11 +131,14 @@ export function createDebitReader(table: ListTable<Meaning>, known: Known) {
     const debit = readAmount(line, 'receivable', owedByParty).plus(payable).plus(charges);
     if (columns.balance) {
       const balance = readAmount(line, 'balance', owedByParty);
+      // Lists write a balance with either sign, so only its size is compared, and the debit gives the side.
       const fits = balance.abs().eq(debit.abs());
       verifyBalance(line, fits, debit);
       return fits ? debit : balance;
     }
-    const sign = debit.lt(0) || (debit.isZero() && isSupplier) ? owedToParty : owedByParty;
+    // The billed amount is on the same side as the debit. A debit of zero has none, so the kind of party decides.
+    const isOwedToParty = debit.isZero() ? isSupplier : debit.lt(0);
+    const sign = isOwedToParty ? owedToParty : owedByParty;
     const billed = readAmount(line, 'amount', sign);
     const paid = readPaid(line, -sign);
     if (billed.isZero()) return afterPayment(line, payable.isZero() ? 'receivable' : 'payable', debit, paid);
@@ -151,15 +154,14 @@ export function createDebitReader(table: ListTable<Meaning>, known: Known) {
     if (has('receivable') || has('payable')) return readDebitAndCredit(line, isSupplier, charges);
     const billed = readAmount(line, 'amount', sign);
     const paid = readPaid(line, -sign);
-    if (!columns.amount)
-      return afterPayment(
-        line,
-        columns.balance ? 'balance' : 'paid',
-        readAmount(line, 'balance', sign).plus(charges),
-        paid,
-      );
+    if (!columns.amount) {
+      // Without a billed amount, nothing shows whether the balance is before or after the payments.
+      const statedDebit = readAmount(line, 'balance', sign).plus(charges);
+      return afterPayment(line, columns.balance ? 'balance' : 'paid', statedDebit, paid);
+    }
     const rest = billed.plus(charges).plus(paid);
     if (!columns.balance) return rest;
+    // A stated balance counts. The billed and the paid amounts only check it.
     const balance = readAmount(line, 'balance', sign);
     if (columns.paid && has('amount')) verifyBalance(line, balance.eq(rest), rest.times(sign));
     return balance;

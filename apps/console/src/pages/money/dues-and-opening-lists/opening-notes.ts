@@ -15,11 +15,16 @@ export function createNoteReader(table: ListTable<Meaning>) {
   const unusedColumns = listUnusedColumns(table);
   // A column such as "Paid?" can have ticks or days instead of amounts.
   const markColumns = paid ? [] : unusedColumns.filter((column) => mentionsPayment(table.headingOf(column)));
+  // In a list with only a credit column, a member's debit below zero is usual, and no sign of an overpayment.
+  const hasDebtColumn = Boolean(balance ?? amount ?? receivable);
 
   function mayChangeDebt(text: string, column: number, debit: Decimal): boolean {
     if (debit.isZero() || isBlank(text) || cellMeans(text, 'no')) return false;
-    const tellsOfPayment = mentionsPayment(text) || (!balance && markColumns.includes(column));
-    return (tellsOfPayment && !paid) || endsDebt.test(wordsOf(text));
+    if (endsDebt.test(wordsOf(text))) return true;
+    // A column of paid amounts has the payments that a note could mention.
+    if (paid) return false;
+    // Any text below "Paid?" may be a payment, but a stated balance has deducted that already.
+    return mentionsPayment(text) || (!balance && markColumns.includes(column));
   }
 
   /** Returns whether the row is marked as paid in full. It warns of any other cell that may change the debt. */
@@ -28,7 +33,7 @@ export function createNoteReader(table: ListTable<Meaning>) {
       markColumns.includes(column) ? isPaidMark(line.text(column)) : saysPaid(line.text(column)),
     );
     // If the row has a paid amount or is overpaid, its figures count, and a mark only gives a warning.
-    const isOverpaid = (isSupplier ? debit.gt(0) : debit.lt(0)) && (balance ?? amount ?? receivable);
+    const isOverpaid = hasDebtColumn && (isSupplier ? debit.gt(0) : debit.lt(0));
     const figuresOverruleMark = isOverpaid || !isBlank(line.text('paid'));
     if (markColumn !== undefined && !debit.isZero()) {
       if (!figuresOverruleMark) return line.ask('SETTLED', ['YES', 'NO'], markColumn) === 'YES';
