@@ -91,8 +91,9 @@ export function Frame({ draw, reaches = [], legend, ...chart }: FrameProps) {
   const plotHeight = height - topMargin - bottomMargin;
   const y = (value: number) => Math.round(topMargin + ((high - value) / (high - low)) * plotHeight);
   const x = (index: number) => (index + 0.5) / months.length;
-  const writeTick = (tick: number) =>
-    isSmall && high >= 1e4 && by ? format.number(tick, { notation: 'compact' }) : write(tick);
+  // A small chart by day, quarter or year writes large figures as "12K".
+  const isCompact = isSmall && by && high >= 10_000;
+  const writeTick = (tick: number) => (isCompact ? format.number(tick, { notation: 'compact' }) : write(tick));
   // The class `slim` or `broad` fits the margin to the longest label of the vertical axis.
   const digits = Math.max(...ticks.map((tick) => writeTick(tick).length));
   return (
@@ -217,6 +218,7 @@ interface GoalChartProps extends ChartProps {
 export function GoalChart({ start, goal, ...chart }: GoalChartProps) {
   const { format } = useVisit();
   const moments = chart.months.map(({ endsAt }) => endsAt);
+  // The axis ends at the goal, or at the last figure if that is later. `place` is a moment's share of the width.
   const end = moments.findLast((at) => at > goal.at) ?? goal.at;
   const sinceStart = (at: string) => Math.max(millisecondsBetween(start.at, at), 0);
   const place = (at = start.at) => sinceStart(at) / (sinceStart(end) || 1);

@@ -44,8 +44,9 @@ export function newsAndTasks(visit: MemberVisit, input: MessageInput, tasks: rea
     }
     const { sentences = [], details = [] } = writeParticulars(visit, news, input.withAmounts);
     const { sentences: figures = [] } = writeParticulars(visit, shortNews, input.withAmounts);
-    const count = (news.goods?.length ?? 0) - mostGoodsInBrief;
-    const furtherGoods = input.withAmounts && count > 0 && visit.t('message.moreArticles', { count });
+    const omittedGoods = (news.goods?.length ?? 0) - mostGoodsInBrief;
+    const furtherGoods =
+      input.withAmounts && omittedGoods > 0 && visit.t('message.moreArticles', { count: omittedGoods });
     return {
       ...paragraph,
       sentences: [...paragraph.sentences, ...sentences],
@@ -61,6 +62,7 @@ export function newsAndTasks(visit: MemberVisit, input: MessageInput, tasks: rea
 /** These have a time to keep, or a deadline in their words, although they have no `dueAt`. */
 const newsWithTime: readonly News['became'][] = ['MEETING_MOVED', 'COLLECTION_CHANGED', 'TARGET_CORRECTED'];
 
+/** Whether the news has an amount or a time, which even the brief form states. A fair that GOES_AHEAD has its day. */
 const hasFigures = ({ became, amount, dueAt, repriced, recordedParts, goods, at }: News): boolean =>
   [amount, dueAt, repriced, recordedParts, goods].some(Boolean) ||
   newsWithTime.includes(became) ||

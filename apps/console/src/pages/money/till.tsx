@@ -72,7 +72,10 @@ export function TillField({ book, name, label, value = 'BANK', ...attributes }: 
 /** Matches the field of a till. With "same.", its value is the name of the field that has the till. */
 const tillFieldPattern = /^(same\.)?(.+\.)?(through|from|to)$/;
 
-/** The API takes an added bank account as two fields, such as `through: BANK` and `bankAccount`. */
+/**
+ * The API takes an added bank account as two fields. So `through=bank:savings` becomes `through=BANK` and
+ * `bankAccount=bank:savings`. The fields `from` and `to` get `fromBankAccount` and `toBankAccount`.
+ */
 export const splitAddedTills: Check = (form) => {
   const fields: Record<string, string | undefined> = {};
   for (const name of form.keys()) {

@@ -27,6 +27,7 @@ export function MemberDebts({ debts, firm }: Props) {
   const visit = useMemberVisit();
   const { t } = visit;
   if (debts.length === 0) return null;
+  // For an officer, all debts are `claims`.
   const [ownDebts, claims] = partition(debts, ({ debtor }) => firm !== undefined && debtor?.id === firm.id);
   const sentences = [
     ...ownDebts.flatMap((debt) => describeOwnDebt(visit, debt)),
@@ -81,6 +82,7 @@ function describeOwnDebt(visit: Visit, debt: Debt): string[] {
     isUnconfirmed(debt) && sayWhatConfirmingAdds(visit, debt),
     !isOpen(debt) && !isUnconfirmed(debt) && t('memberDebts.youOweNothing', { name }),
     sayWhereToPay(visit, debt),
+    // A sentence above has the unconfirmed part already, so the explanation leaves it out.
     explainDebt(visit, { ...debt, unconfirmed: { ...debt.unconfirmed, amount: '0' } }),
   ]);
 }
@@ -139,10 +141,11 @@ function MarkForms({ debt, marksUnconfirmed }: { readonly debt: Debt; readonly m
   const visit = useMemberVisit();
   const { t } = visit;
   const { recordedAction, debtor, creditor, repaid, open } = marksUnconfirmed ? withUnconfirmed(debt) : debt;
-  const owed = add(repaid, open);
+  // A mark states all that was repaid so far. With 10 repaid and 20 open, the form proposes 30.
+  const wholeDebt = add(repaid, open);
   const isOwn = creditor?.id === visit.firm?.id;
   const mayMark = isOwn || (isCoordinator(visit) && debtor?.id !== visit.firm?.id);
-  if (!mayMark || !isAboveZero(owed)) return null;
+  if (!mayMark || !isAboveZero(wholeDebt)) return null;
   const values = { recordId: recordedAction?.id, enterpriseId: creditor?.id, 'repayments.0.debtorId': debtor?.id };
   const paper = !isOwn && <Input name="evidence" label={t('memberDebts.paper')} required />;
   const undoing = { total: { currency: repaid.currency }, earlierTotal: typeMoney(visit, repaid) };
@@ -153,7 +156,7 @@ function MarkForms({ debt, marksUnconfirmed }: { readonly debt: Debt; readonly m
           name="repayments.0.total"
           label={t('memberDebts.total')}
           currency={repaid.currency}
-          value={owed}
+          value={wholeDebt}
           expected={null}
           required
         />

@@ -13,7 +13,7 @@ import { findMissingProof } from '../../parts/records/missing-proof';
 import { ApprovalsSoFar, getRequestSort, SimilarActions } from '../../parts/records/request';
 import { listSavingParts } from '../../parts/results/action-savings';
 import { linkToResultsOf } from '../../parts/results/provisional';
-import { isClosed, useMemberVisit, useVisit } from '../../visit';
+import { isClosed, useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { hasObjection, nameSaving } from './figures';
 import { linkToCorrection } from './objections';
 import type { RecordProps, ShownRecord } from './query';
@@ -70,39 +70,45 @@ export function Ending({ record }: RecordProps) {
   );
 }
 
+/** Says why the saving is proven or estimated, with a link to add the papers if they are missing. */
+function explainProof(visit: MemberVisit, record: ShownRecord) {
+  const { t } = visit;
+  const { kind, proof, settlement } = record;
+  if (record.splitBy && !record.isHard) return t('split.estimated');
+  const lacksPapers = proof === 'LACKS_PAPERS';
+  const takesPapers = lacksPapers && mayRecord(visit) && record.proposals.length === 0;
+  return (
+    <>
+      {t(`recorded.proof.${lacksPapers ? findMissingProof(visit, record) : proof}`)}{' '}
+      {kind === 'SALE' && settlement === 'BILLED' && `${t('recorded.page.gainsByPayments')} `}
+      {takesPapers && <a href={`${linkToCorrection(visit, record.id)}#papers`}>{t('recorded.page.addPapers')}</a>}
+    </>
+  );
+}
+
 /**
  * Shows the saving of all members or of one, and why it is proven or estimated.
- * @param entered the saving by the record's own figures. It is shown only until the record has results.
+ * @param entered the saving by the record's own figures. The results replace it once the record is approved. If it is
+ * null, no saving is shown.
  */
 export function Saving({ record, entered }: RecordProps & { readonly entered: ShownRecord['saved'] }) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const { kind, phase, proof, isHard, results, settlement } = record;
+  const { phase, proof, isHard, results } = record;
   if (phase === 'REJECTED' || phase === 'WITHDRAWN' || record.isDebtOnly) return null;
-  const takesPapers = proof === 'LACKS_PAPERS' && mayRecord(visit) && record.proposals.length === 0;
-  const exactProof = proof === 'LACKS_PAPERS' ? findMissingProof(visit, record) : proof;
-  const reason =
-    record.splitBy && !isHard ? (
-      t('split.estimated')
-    ) : (
-      <>
-        {t(`recorded.proof.${exactProof}`)}{' '}
-        {kind === 'SALE' && settlement === 'BILLED' && `${t('recorded.page.gainsByPayments')} `}
-        {takesPapers && <a href={`${linkToCorrection(visit, record.id)}#papers`}>{t('recorded.page.addPapers')}</a>}
-      </>
-    );
+  const isApproved = phase === 'RECORDED';
   const counted = isHard ? results?.saved : results?.softSaved;
-  const saved = entered && (phase === 'RECORDED' ? counted : entered);
+  const saved = entered && (isApproved ? counted : entered);
   if (!saved)
     return proof === 'NOT_COMPARED' && !record.splitBy ? <Notice>{t(`recorded.proof.${proof}`)}</Notice> : null;
-  const isSaved = phase === 'RECORDED' && isAboveZero(saved);
+  const isSaved = isApproved && isAboveZero(saved);
   const isUndisputed = record.proposals.length === 0 && !hasObjection(record);
-  const offersResults = phase === 'RECORDED' && isUndisputed && mayRecord(visit);
+  const offersResults = isApproved && isUndisputed && mayRecord(visit);
   const parts = results ? listSavingParts(visit, results) : [];
   return (
     <>
       <Stats isLarge>
-        <Stat label={nameSaving(visit, record)} value={saved} note={reason} isSaved={isSaved} />
+        <Stat label={nameSaving(visit, record)} value={saved} note={explainProof(visit, record)} isSaved={isSaved} />
       </Stats>
       {offersResults && <a href={linkToResultsOf(visit, [record.happenedAt])}>{t('recorded.page.seeResults')}</a>}
       {parts.length > 0 && (

@@ -54,7 +54,8 @@ export function findNamedPeriods(visit: MemberVisit, { startOfResults, defaultSt
     { label: t('results.periods.twelveMonths'), from: format.field(lastTwelveMonths(visit).start), until: '' },
     { label: t('results.periods.thisYear'), from: `${year}-01-01`, until: '' },
   ];
-  if (firstDay < `${year}`)
+  const hasEarlierYears = firstDay < `${year}-01-01`;
+  if (hasEarlierYears)
     offered.push(
       { label: `${year - 1}`, from: `${year - 1}-01-01`, until: `${year - 1}-12-31` },
       { label: t('results.periods.all'), from: firstDay, until: '' },

@@ -89,6 +89,18 @@ function findNextPage({ address: { pathname } }: Visit, action: CardProps['actio
   return action && pathname.endsWith('/tasks') ? `${pathname}?decidedIn=${action.id}` : undefined;
 }
 
+/** Says what follows from an approval. The text is that of a fair, of the proposal's question, or of its command. */
+function describeEffect({ t }: Visit, proposal: Proposal, changes: readonly Change[]): string | undefined {
+  // Only a request that opens or corrects a fair has a fixed pledge.
+  const fairPrice = changes.find(({ field }) => field === 'fixedPledge');
+  if (fairPrice) return t(fairPrice.before.length > 0 ? 'fair.correctionEffect' : 'done.openFair');
+  // Only a basket binds by silence. Any other order by phone has the effect of a signed paper (WORD).
+  const isLikePaper = proposal.kind === 'PHONE_ORDER' && !proposal.round;
+  const question = isLikePaper ? 'WORD' : getQuestion(proposal);
+  const command = getNewValue(changes, 'command')[0]?.text;
+  return t.optional(`approval.effect.${question}`) ?? t.optional(`approval.effect.${command}`);
+}
+
 interface CardProps {
   readonly proposal: Proposal;
   /** Its joint action, if the proposal's usual fields don't name it. */
@@ -108,25 +120,20 @@ export function ApprovalCard({ proposal, action, aside, doubt, ...shown }: CardP
   const visit = useVisit();
   const { t, format } = visit;
   // An `obstacle` is the reason why the proposal can't be approved at present.
-  const { kind, amount, changes, obstacle, warnings = [] } = proposal;
+  const { kind, amount, obstacle, warnings = [] } = proposal;
+  const changes = proposal.changes ?? [];
   const { title, stated } = buildTitle(visit, proposal);
-  const invoiceNumber = getNewValue(changes ?? [], kind === 'INVOICE' ? 'number' : 'invoice.number')[0]?.text;
+  const invoiceNumber = getNewValue(changes, kind === 'INVOICE' ? 'number' : 'invoice.number')[0]?.text;
   const pricePaper = proposal.comparisonEvidence?.path;
-  // Only a basket binds by silence. Any other order by phone has the effect of a signed paper.
-  const isLikePaper = kind === 'PHONE_ORDER' && !proposal.round;
-  // Only a request that opens or corrects a fair has a fixed pledge.
-  const fairPrice = changes?.find(({ field }) => field === 'fixedPledge');
-  const command = getNewValue(changes ?? [], 'command')[0]?.text;
-  const effect = fairPrice
-    ? t(fairPrice.before.length > 0 ? 'fair.correctionEffect' : 'done.openFair')
-    : (t.optional(`approval.effect.${isLikePaper ? 'WORD' : getQuestion(proposal)}`) ??
-      t.optional(`approval.effect.${command}`));
-  const unchangedTerms = changes?.filter((change) => isUnchangedTerm(change, changes)) ?? [];
-  const shownChanges = changes && difference(changes, unchangedTerms);
+  const effect = describeEffect(visit, proposal, changes);
+  const unchangedTerms = changes.filter((change) => isUnchangedTerm(change, changes));
+  // The changes are null if the viewer may not see them, and `Changes` then says so.
+  const shownChanges = proposal.changes && difference(changes, unchangedTerms);
   // Before such a proposal is approved, its joint action's prices are checked for unlikely savings.
   const setsPrices = ['BASELINE', 'AWARD', 'BUDGET'].includes(kind);
-  // A delegate who stands in for an officer confirms only the weights.
-  const lots = takesPart(visit) && isStaff(visit) ? listSheetLots(changes ?? []) : [];
+  // With a sale's weighing sheet, an officer can also enter the buyer's result for each lot. A delegate who stands in
+  // for an officer confirms only the weights.
+  const lots = takesPart(visit) && isStaff(visit) ? listSheetLots(changes) : [];
   const nextPage = findNextPage(visit, action ?? getAction(proposal));
   return (
     <Approval
@@ -155,7 +162,7 @@ export function ApprovalCard({ proposal, action, aside, doubt, ...shown }: CardP
         paper: t('sale.sheet.paper'),
       })}
       isImpossible={Boolean(obstacle)}
-      isDoubtful={warnings.length > 0 || Boolean(doubt) || isDearer(changes ?? [])}
+      isDoubtful={warnings.length > 0 || Boolean(doubt) || isDearer(changes)}
       {...(invoiceNumber && { paper: t('approval.invoicePaper', { number: invoiceNumber }) })}
       {...(kind === 'INVOICE' && amount && { approve: t('approval.approveAmount', { amount: format.money(amount) }) })}
     >
@@ -166,7 +173,7 @@ export function ApprovalCard({ proposal, action, aside, doubt, ...shown }: CardP
       )}
       {doubt}
       <Warnings of={{ warnings }} />
-      {changes && isMachineSetUp(changes) ? (
+      {isMachineSetUp(changes) ? (
         <MachineSetUp changes={changes} />
       ) : (
         <Changes of={{ changes: shownChanges }} stated={stated} />

@@ -17,12 +17,13 @@ const mostRadioButtons = 6;
 
 /**
  * Returns the fields for the questions about a list as a whole. Those about a column, the encoding, the sheet or the
- * heading row have fields of another kind.
+ * heading row have fields of another kind. The optional tax rates of a price list's categories are folded together.
+ * They stand below the question for the general rate while that is open, and otherwise above the answered questions.
  */
 export function listQuestionFields({ questions, said, rows, kind }: LoadedList<unknown>) {
   const generalQuestions = questions.filter(({ code }) => withoutSubject(code) !== 'COLUMN' && !isAboutSource(code));
   // A question about a category asks for its tax rate. If that rate is optional, it counts as answered while empty.
-  const [categories, requiredQuestions] = partition(
+  const [categoryRates, requiredQuestions] = partition(
     generalQuestions,
     (question) => isAboutCategory(question.code) && isAnswered(question, said),
   );
@@ -35,19 +36,19 @@ export function listQuestionFields({ questions, said, rows, kind }: LoadedList<u
       row={rows.find(({ place }) => place === question.values['row'])}
     />
   );
-  const hasRates = categories.some(({ code }) => said[`answer.${code}`]);
-  const rates = (hasRates || categories.length > 1) && (
-    <CategoryRates isOpen={hasRates}>{categories.map(toField)}</CategoryRates>
+  const hasTypedRate = categoryRates.some(({ code }) => said[`answer.${code}`]);
+  // A single category needs no rate beside the general one.
+  const rateFields = (hasTypedRate || categoryRates.length > 1) && (
+    <CategoryRates isOpen={hasTypedRate}>{categoryRates.map(toField)}</CategoryRates>
   );
-  // The rates of categories stand below the question for the general rate, while that is open.
   const generalRate = open.find(({ code }) => code === 'ALL:tax' || code === 'TAX_RATE');
   return {
-    answered: [...(rates && !generalRate ? [rates] : []), ...answered.map(toField)],
+    answered: [...(rateFields && !generalRate ? [rateFields] : []), ...answered.map(toField)],
     open: open.map((question) =>
       question === generalRate ? (
         <div class="stack">
           {toField(question)}
-          {rates}
+          {rateFields}
         </div>
       ) : (
         toField(question)

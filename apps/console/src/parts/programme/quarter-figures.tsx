@@ -1,14 +1,12 @@
 // A cluster's savings, participation and kept commitments over some quarters. A null figure is withheld.
 // `saved` is the proven saving, and `softSaved` the estimated one. A ratio is `k` out of `n`. `participantsSoFar`
 // counts the members that took part since the first of these quarters.
-import { Decimal } from 'decimal.js';
 import { sumBy } from 'es-toolkit';
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { BarChart, Card, EmptyState, LineChart, nameQuarter, Stat, Stats } from '../../components';
-import { countDecimals } from '../../texts/decimals';
 import { useVisit } from '../../visit';
-import { isZero } from '../money/amounts';
+import { isZero, sum } from '../money/amounts';
 import { chooseLeadingSaving, Estimate } from '../results/estimate';
 import { describeRatio } from '../results/headline';
 import { MissingQuarters } from './missing-quarters';
@@ -50,6 +48,7 @@ interface Props {
   readonly href?: string;
 }
 
+/** Whether anything happened. A withheld saving counts, since there is something to withhold. */
 export const hasFigures = (quarters: readonly Quarter[]): boolean =>
   quarters.some(({ actions, saved, kept }) => actions > 0 || !saved || !isZero(saved) || kept?.n);
 
@@ -80,26 +79,20 @@ type StatProps = Props & { readonly note: string };
 const buildAxis = (quarters: readonly Quarter[]) =>
   ({ months: quarters.map(({ end }) => ({ endsAt: end })), by: 'quarter', isSmall: true }) as const;
 
-function addUp(quarters: readonly Quarter[], name: 'saved' | 'softSaved') {
-  const savings = quarters.flatMap((quarter) => quarter[name] ?? []);
-  const [first] = savings;
-  if (!first) return undefined;
-  const sum = Decimal.sum(...savings.map(({ amount }) => amount));
-  return { ...first, amount: sum.toFixed(countDecimals(first.amount)) };
-}
-
 function Saved({ quarters, ...stat }: StatProps) {
   const visit = useVisit();
   const { t } = visit;
-  const total = addUp(quarters, 'saved');
-  const softSaved = addUp(quarters, 'softSaved');
+  const total = sum(quarters.flatMap((quarter) => quarter.saved ?? []));
+  const softSaved = sum(quarters.flatMap((quarter) => quarter.softSaved ?? []));
+  // The role PROGRAMME gets no estimates, and so has only the `total`.
   const savings = total && softSaved && { saved: total, softSaved };
   const values = quarters.map(({ saved }) => saved && Number(saved.amount));
   const estimates = quarters.map((quarter) => Number(quarter.softSaved?.amount ?? 0));
   const hasBars = [...values, ...estimates].some(Boolean);
-  const isAllWithheld = !total || (!hasBars && values.includes(null));
+  // A total of zero would mislead if a quarter is withheld, so a dash is shown instead.
+  const isUnknown = !total || (!hasBars && values.includes(null));
   const label = t('quarters.saved');
-  const figure = savings ? chooseLeadingSaving(visit, savings, label) : { label, value: isAllWithheld ? '–' : total };
+  const figure = savings ? chooseLeadingSaving(visit, savings, label) : { label, value: isUnknown ? '–' : total };
   return (
     <Stat {...stat} {...figure} isSaved>
       {savings && <Estimate of={savings} />}

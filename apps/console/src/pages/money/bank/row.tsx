@@ -222,23 +222,13 @@ function listPartyOptions({ t, format }: MemberVisit, book: Book, match: Match) 
             billFor({ t, format }, item),
           ),
   });
-  if (certainty === 'SURE') {
-    if (items[0]) return [toOption(items[0], items.slice(1))];
-    return [{ value: encodePartyAndItems(book, match, []), party, note: t('money.bank.paysAccount') }];
-  }
-  const advanceOptions = party
-    ? [
-        {
-          value: encodePartyAndItems(book, match, []),
-          party,
-          note: t(
-            match.direction === (party.__typename === 'Supplier' ? 'OUT' : 'IN')
-              ? 'money.bank.advancePayment'
-              : 'money.bank.refund',
-          ),
-        },
-      ]
-    : [];
+  const withoutItem = (note: string) => ({ value: encodePartyAndItems(book, match, []), party, note });
+  // A sure match has one choice, which pays all its items.
+  if (certainty === 'SURE')
+    return [items[0] ? toOption(items[0], items.slice(1)) : withoutItem(t('money.bank.paysAccount'))];
+  // Money to a supplier or from a member is paid in advance. Money that goes the other way is a refund.
+  const isAdvance = match.direction === (party?.__typename === 'Supplier' ? 'OUT' : 'IN');
+  const advanceOptions = party ? [withoutItem(t(isAdvance ? 'money.bank.advancePayment' : 'money.bank.refund'))] : [];
   const account = findLastCategory(book, match);
   const lastCategoryOptions = account
     ? [{ value: encodeOwnEntry(book, account), party: book.nameCategory(account), note: t('money.bank.lastUsed') }]

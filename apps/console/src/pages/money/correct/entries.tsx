@@ -22,9 +22,8 @@ export function correctOwnEntry(visit: MemberVisit, { book, item }: CorrectedPro
   const isExpense = account.startsWith('expense');
   const isRefund = isExpense ? isMoneyIn : !isMoneyIn;
   const unpaidValues = !isPaid && { isUnpaid: 'true', supplierId: party?.id, dueAt: dueAt ?? undefined };
-  // An expense stays an expense, and income stays income. So only accounts with the same beginning are offered. The two
-  // beginnings, "expense" and "revenue", have the same length.
-  const side = account.slice(0, 'expense'.length);
+  // An expense stays an expense, and income stays income.
+  const side = isExpense ? 'expense' : 'revenue';
   const categories = { [account]: book.nameCategory(account), ...listCategories(visit, book, side) };
   // Lists the figures that the amount raises (1) or lowers (-1), for the preview of what the correction changes.
   const listAffected = (readField: (name: string) => string) => {

@@ -93,6 +93,7 @@ const signedAmount = (entry: Entry): Money | null =>
 /** Describes what a transfer changes in its two accounts, such as "−50.00 in the bank, +50.00 in cash". */
 function describeTransfer(visit: MemberVisit, entry: Entry): string {
   const sides = ['from', 'to'] as const;
+  // Between two bank accounts, or with the tax office, "the bank" would be unclear, so the main account is named.
   const namesBank = sides.every((side) => ['BANK', 'TAX'].includes(getEnteredValue(entry, side) ?? ''));
   const changes = sides.map((side) => {
     const account = getEnteredValue(entry, side);
@@ -122,6 +123,7 @@ export async function confirm(visit: MemberVisit, actionId?: string): Promise<Pa
   const total = sumValues(newPayments.map(signedAmount)) as Money | undefined;
   // A viewer who keeps no books approves in place of an officer, unless the entries are in a consortium's book.
   const standsInForOfficer = !keepsBooks(visit) && !entries.some((entry) => hasField(entry, 'book'));
+  // After a buyer's payment is approved, the page of its sale comes next, since the members are paid there.
   const buyerId = entries.find((entry) => entry.supplier && isPaidIn(entry))?.supplier?.id;
   const nextActionId = actionId ?? (buyerId && keepsBooks(visit) && (await findPaidSale(visit, buyerId)));
   const actionPage = nextActionId ? await findActionPage(visit, nextActionId) : undefined;

@@ -26,15 +26,17 @@ function nameMark({ t }: Visit, { members, ties, group }: Mark): string | undefi
 function Shape({ mark, numbers }: { readonly mark: PlacedMark; readonly numbers: Numbers }) {
   const visit = useVisit();
   const { x, y, radius, members } = mark;
+  // A mark is a joint action, a single member, or a crowd of members.
+  const isAction = members.length === 0;
   const member = members.length === 1 ? members[0] : undefined;
-  const looks = member ? roleNames.filter((role) => roles[role](member)) : [members.length > 0 ? 'crowd' : 'action'];
-  const isSquare = members.length === 0 || member?.isLinking;
+  const looks = member ? roleNames.filter((role) => roles[role](member)) : [isAction ? 'action' : 'crowd'];
+  const isSquare = isAction || member?.isLinking;
   const side = member ? 2 * radius - 2 : 2 * radius;
   return (
     <g class={classes(...looks)} transform={`translate(${x} ${y})`}>
       <title>{nameMark(visit, mark)}</title>
       {isSquare ? <rect x={-side / 2} y={-side / 2} width={side} height={side} rx="2" /> : <circle r={radius} />}
-      {members.length > 0 && <text>{member ? numbers.get(member.id) : `${members.length}×`}</text>}
+      {!isAction && <text>{member ? numbers.get(member.id) : `${members.length}×`}</text>}
     </g>
   );
 }

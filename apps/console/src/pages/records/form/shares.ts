@@ -148,24 +148,28 @@ export async function loadOutputs(visit: MemberVisit, form: FormData): Promise<O
 
 type Calculated = Awaited<ReturnType<typeof loadShares>>;
 
+/** Writes each member's figures into the output `share-<row>` of its first row, and their sums into `shares`. */
 function describeShares({ t, format }: MemberVisit, form: FormData, { rows, doubts, shares }: Calculated): Outputs {
   const kind = readKind(form);
   if (doubts[0]) return { shares: format.refusal(doubts[0]) };
   if (shares.length === 0) return rows.some(hasFigures) ? { shares: t('recorded.form.notCalculated') } : {};
-  const describe = (parts: typeof shares, write: (money: Money) => string, of: 'one' | 'all') => {
+  const describe = (parts: typeof shares, of: 'one' | 'all') => {
     const sayTotal = (field: 'amount' | 'fee' | 'tax' | 'saved') => {
       const total = sum(parts.flatMap((part) => part[field] ?? []));
       if (!total || (field === 'tax' && isZero(total))) return [];
       const name = field === 'saved' && of === 'all' ? 'membersSaved' : field;
-      return t(`recorded.form.share.${name}`, { kind, amount: write(total) });
+      return t(`recorded.form.share.${name}`, {
+        kind,
+        amount: of === 'all' ? format.money(total) : format.exact(total),
+      });
     };
     return (['amount', 'fee', 'tax', 'saved'] as const).flatMap(sayTotal).join(' · ');
   };
   const ofMembers = shares.map((share) => {
     const firstRow = rows.findIndex(({ enterpriseId }) => enterpriseId === share.enterprise?.id);
-    return [`share-${firstRow}`, describe([share], (money) => format.exact(money), 'one')] as const;
+    return [`share-${firstRow}`, describe([share], 'one')] as const;
   });
-  const figures = describe(shares, (money) => format.money(money), 'all');
+  const figures = describe(shares, 'all');
   return { ...Object.fromEntries(ofMembers), shares: t('recorded.form.allShares', { count: shares.length, figures }) };
 }
 
