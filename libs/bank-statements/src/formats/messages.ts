@@ -70,13 +70,19 @@ function readEntries(parts: readonly Part[], { decimals }: Books, report: Report
 /** Sets the sign of messages with one wording. The person is asked if nothing shows it, or if the clues disagree. */
 function settleSign(alike: readonly Entry[], fits: FittingSigns, report: Report): void {
   const [first] = alike;
+  if (!first) return;
   // A balance shows the direction only if exactly one sign fits it.
   const clearFits = alike.map((entry) => fits.get(entry)).filter((fitting) => fitting?.length === 1);
   const shownSigns = uniq(clearFits.flat());
-  if (!first || (first.sign && (shownSigns.length === 0 || shownSigns.includes(first.sign)))) return;
-  const isEachShown = clearFits.length === alike.length;
-  if (!first.sign && (isEachShown || shownSigns.length === 1)) {
-    for (const entry of alike) entry.sign = isEachShown ? fits.get(entry)?.[0] : shownSigns[0];
+  if (first.sign) {
+    // The wording gives the direction. That stands, unless the balances show only the opposite one.
+    if (shownSigns.length === 0 || shownSigns.includes(first.sign)) return;
+  } else if (shownSigns.length === 1) {
+    for (const entry of alike) entry.sign = shownSigns[0];
+    return;
+  } else if (clearFits.length === alike.length) {
+    // The wording is used for both directions, but each message's own balance decides.
+    for (const entry of alike) entry.sign = fits.get(entry)?.[0];
     return;
   }
   const answer = report.askPerson(`WORDING:${first.row}`, ['IN', 'OUT', 'NONE'], { row: `${first.row}` });
@@ -89,11 +95,11 @@ function settleSign(alike: readonly Entry[], fits: FittingSigns, report: Report)
 function toRow(entry: Entry, fits: FittingSigns, { decimals }: Books, report: Report): PlacedRow {
   const { row, text, message, day = '', amount, sign, charged, obstacle } = entry;
   // Whether the message's balance follows from an earlier one. Undefined if that can't be checked.
-  const doesFit = fits.get(entry)?.some((fitting) => fitting === (sign ?? fitting));
+  const doesFit = fits.get(entry)?.some((fitting) => !sign || fitting === sign);
   // A message that reports a failure still counts if its balance shows that the money moved.
   const isPending = message.hasFailed && !(doesFit && sign);
   if (doesFit !== undefined && !isPending) report.count('BALANCE', doesFit);
-  // Only the balances can show that a message without a payment has none that was overlooked.
+  // If no payment was found, it may have been overlooked. A balance that fits rules this out.
   const isRead = (message.payment || doesFit) && !Number.isNaN(amount + charged);
   // `hasRivals` means that another figure could be the payment, or that the fees are unclear.
   const isUnclear = message.mayBeTwoMessages || (!doesFit && (message.hasRivals || charged > amount));

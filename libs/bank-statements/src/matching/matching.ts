@@ -45,6 +45,7 @@ export function matchBankRows(rows: readonly BankRow[], known: Known, isRecorded
     if (memberIds.length === 0 || row.direction !== 'IN') return matchByReference(row);
     const partyIds = union(memberIds, findBillOwners(row));
     if (partyIds.length > 1) return askWhose(row, partyIds, openItems);
+    // Beside a member's reference, a bill's counts only if it is sure. Otherwise `matchMember` takes the row.
     const billMatch = matchByReference(row);
     return billMatch?.certainty === 'SURE' ? billMatch : undefined;
   });
@@ -83,7 +84,7 @@ function matchMember(row: BankRow, [partyId]: readonly string[], openItems: Open
   return { certainty: 'SURE', itemIds: [], partyId };
 }
 
-/** Returns a function that finds the parties whose payment a row may be, by the references and the payer that it names. */
+/** Returns a function that finds the parties whose payment a row may be, by its references and its payer. */
 export function rowPartyFinder(known: Known): (row: BankRow) => string[] {
   const findParties = partyFinderAmong(known);
   const findOwners = ownerFinder([...known.bills, ...(known.members ?? [])]);
@@ -152,17 +153,17 @@ function matchRemembered(row: BankRow, partyIds: readonly string[], openItems: O
 function matchByAmount(row: BankRow, partyIds: readonly string[], openItems: OpenItems): Match {
   const itemsOfSameAmount = openItems.settledBy(row);
   const namedItemsOfSameAmount = itemsOfSameAmount.filter(({ partyId }) => partyIds.includes(partyId));
-  const isSure = partyIds.length === 1 && namedItemsOfSameAmount.length === 1;
-  const mayPaySeveral = partyIds.length === 1 && namedItemsOfSameAmount.length === 0;
-  if (mayPaySeveral) {
-    const itemsPaidTogether = openItems.addingUpTo(row, openItems.of(partyIds, row.direction));
-    if (itemsPaidTogether) return settleSeveral(itemsPaidTogether, openItems);
-  }
-  if (namedItemsOfSameAmount.length > 0)
+  const namesOneParty = partyIds.length === 1;
+  if (namedItemsOfSameAmount.length > 0) {
+    const isSure = namesOneParty && namedItemsOfSameAmount.length === 1;
     return applySuggestion(row, { isSure, items: namedItemsOfSameAmount, partyIds }, openItems);
+  }
+  const partyItems = openItems.of(partyIds, row.direction);
+  const itemsPaidTogether = namesOneParty && openItems.addingUpTo(row, partyItems);
+  if (itemsPaidTogether) return settleSeveral(itemsPaidTogether, openItems);
   // The person chooses among the items of the named parties, or else among all items with this amount.
-  const items = partyIds.length > 0 ? openItems.of(partyIds, row.direction) : itemsOfSameAmount;
-  return applySuggestion(row, { isSure, items, partyIds }, openItems);
+  const items = partyIds.length > 0 ? partyItems : itemsOfSameAmount;
+  return applySuggestion(row, { isSure: false, items, partyIds }, openItems);
 }
 
 interface Suggestion {

@@ -1,11 +1,14 @@
 // Finds out whether each payment came in or went out. A list shows that by its columns, by a minus, by a mark such as
 // "DR" and "CR", or only by its running balance. A "signed" list is one that writes a minus before money out.
 // A payment's `sign` is 1 for money in and -1 for money out. Its `doubts` are shown to the person to check.
-import { findBreaks, findSigns, signs, type Sign } from './balance';
+import { findBreaks, findSigns, signs } from './balance';
 import { isPayment, type Entry, type Payment } from './entry';
-import { markReader } from './marks';
+import { markReader as askAboutUnknownWords } from './marks';
 import type { BankTable } from './meanings';
-import { directionInSide } from './sides';
+import { directionInSide as readUsualWord } from './sides';
+
+/** Shorter texts, such as "DD" or "12", are taken for a bank's codes. */
+const shortestWord = 3;
 
 export const hasMinus = ({ written }: Payment): boolean => written.minor < 0;
 
@@ -14,17 +17,15 @@ export const hasMinus = ({ written }: Payment): boolean => written.minor < 0;
  * @returns whether the list is signed. A list with separate columns for money in and out counts as signed.
  */
 export function setWrittenSigns(payments: readonly Payment[], table: BankTable): boolean {
-  const hasInAndOutColumns = table.columns.in !== undefined || table.columns.out !== undefined;
-  if (hasInAndOutColumns) {
+  if (table.columns.in ?? table.columns.out) {
     setSignsByColumn(payments);
     return true;
   }
-  const hasOtherClues = payments.some(hasMinus) || table.has('balance');
-  const readSide = hasOtherClues && !needsExplaining(payments, table) ? directionInSide : markReader(payments, table);
-  const marks = payments.map(({ line, written }) => readSide(line.text('side')) ?? written.mark);
-  const outWithoutMinus = payments.filter((payment, index) => !hasMinus(payment) && marks[index] === 'OUT');
-  const outWithMinus = payments.filter((payment, index) => hasMinus(payment) && marks[index] !== 'IN');
-  const isSigned = outWithMinus.length > outWithoutMinus.length;
+  const marks = readMarks(payments, table);
+  // The majority decides. "-50" speaks for a signed list, unless it is marked as money in. "50 DR" speaks against it.
+  const votesFor = payments.filter((payment, index) => hasMinus(payment) && marks[index] !== 'IN');
+  const votesAgainst = payments.filter((payment, index) => !hasMinus(payment) && marks[index] === 'OUT');
+  const isSigned = votesFor.length > votesAgainst.length;
   for (const [index, payment] of payments.entries()) {
     const mark = marks[index];
     if (!mark) {
@@ -42,12 +43,17 @@ export function setWrittenSigns(payments: readonly Payment[], table: BankTable):
 }
 
 /**
- * Whether the column of directions has only unknown words. Then a person has chosen it, and is asked what they mean,
- * even if some amount has a minus.
+ * Reads each payment's mark from the column of directions (`side`), or else from beside its amount. Unknown words in
+ * that column are ignored if a minus or a balance can show the directions. But if none of its words is known, a person
+ * is asked anyway, so that one stray minus does not overrule the whole column.
  */
-function needsExplaining(payments: readonly Payment[], { report }: BankTable): boolean {
+function readMarks(payments: readonly Payment[], table: BankTable) {
   const texts = payments.map(({ line }) => line.text('side'));
-  return report.mayAsk('MONEY_IN') && texts.some(({ length }) => length > 2) && !texts.some(directionInSide);
+  const hasOtherClues = payments.some(hasMinus) || table.has('balance');
+  const hasOnlyUnknownWords = texts.some(({ length }) => length >= shortestWord) && !texts.some(readUsualWord);
+  const needsAnswers = !hasOtherClues || (hasOnlyUnknownWords && table.report.mayAsk('MONEY_IN'));
+  const readSide = needsAnswers ? askAboutUnknownWords(payments, table) : readUsualWord;
+  return payments.map(({ line, written }) => readSide(line.text('side')) ?? written.mark);
 }
 
 /** Sets the signs in a table with one column for money in and one for money out. */
@@ -75,7 +81,7 @@ export function setOtherSigns(entries: readonly Entry[], isSigned: boolean): voi
   const doWrittenSignsFitBalances = isSigned && findBreaks(entries).length === 0;
   const signsByBalance = doWrittenSignsFitBalances ? undefined : findSigns(entries);
   const showsMoneyOut = [...(signsByBalance?.values() ?? [])].includes(-1);
-  const defaultSign: Sign | undefined = isSigned && !showsMoneyOut ? 1 : undefined;
+  const defaultSign = isSigned && !showsMoneyOut ? 1 : undefined;
   for (const payment of payments.filter(({ sign }) => !sign)) {
     payment.sign = signsByBalance?.get(payment) ?? defaultSign;
     // The balance contradicts a list that writes a minus before other money out.
@@ -85,15 +91,12 @@ export function setOtherSigns(entries: readonly Entry[], isSigned: boolean): voi
 }
 
 /**
- * Guesses that the only payment without a sign came in, if all other payments did. This is for the first row, which has
- * no balance before it that could show its direction.
+ * The oldest row has no balance before it that could show its direction. If it is the only payment without a sign, and
+ * all others came in, it is taken to have come in too.
  */
 function guessSignBeforeFirstBalance(payments: readonly Payment[]): void {
-  const paymentsNotKnownAsIncoming = payments.filter(({ sign }) => sign !== 1);
-  const [payment] = paymentsNotKnownAsIncoming;
-  if (!payment || paymentsNotKnownAsIncoming.length > 1) return;
-  const hasBalanceColumn = payment.line.table.columns.balance !== undefined;
-  if (payment.sign !== undefined || !hasBalanceColumn) return;
+  const [payment, secondPayment] = payments.filter(({ sign }) => sign !== 1);
+  if (!payment || secondPayment || payment.sign === -1 || !payment.line.table.columns.balance) return;
   payment.sign = 1;
   // The guess is certain only if the account began at zero.
   if (payment.balance !== payment.amount - payment.charged) payment.doubts.push('DIRECTION');

@@ -53,10 +53,8 @@ export function setFees(table: BankTable, entriesByCurrency: readonly (readonly 
  * before each fee. So a fee with the rarer sign was given back, unless the net amount says otherwise.
  */
 function readFees(payments: readonly Payment[], { report }: BankTable): void {
-  const signs = payments.map(({ written }) => Math.sign(written.fee));
-  const positiveCount = signs.filter((sign) => sign > 0).length;
-  const negativeCount = signs.filter((sign) => sign < 0).length;
-  const usualSign = positiveCount > negativeCount ? 1 : -1;
+  const hasMostlyPositiveFees = sumBy(payments, ({ written }) => Math.sign(written.fee)) > 0;
+  const usualSign = hasMostlyPositiveFees ? 1 : -1;
   for (const payment of payments) {
     const { fee, net } = payment.written;
     const gross = payment.amount * (payment.sign ?? 1);

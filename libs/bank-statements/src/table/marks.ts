@@ -17,27 +17,33 @@ const mostMarks = 150;
 
 const toMark = (cellText: string): string => cellText.slice(0, 30).trim();
 
-/** Returns a function that reads a cell of the column, for a table in which nothing else shows the directions. */
+const isUnknown = (mark: string): boolean => !directionInSide(mark);
+
+/** Asks what the unknown marks mean, and returns the function that reads a cell of the column. */
 export function markReader(payments: readonly Payment[], table: BankTable): (text: string) => Direction | undefined {
-  const { report } = table;
   const texts = payments.map(({ line }) => toMark(line.text('side')));
   const marks = sortByFrequency(texts.filter(Boolean)).slice(0, mostMarks);
-  const isUnknown = (mark: string) => !directionInSide(mark);
-  const pair = findPair(texts);
-  const mayAsk = marks.length > 1 && (!report.isUnattended || marks.length <= mostMarksForProgram);
-  const isColumnChosen = [...table.chosen.values(), ...report.questions.map(({ answer }) => answer)].includes('side');
-  // If two marks fill most rows, only these two decide. Otherwise all marks do, provided that somebody can be asked.
-  const countsAllMarks = pair.length === 0 && ((mayAsk && isColumnChosen) || report.given('MONEY_IN'));
-  if ((countsAllMarks ? marks : pair).some(isUnknown)) {
-    const directions = askAboutMarks(marks, report);
+  if (listMainMarks(texts, marks, table).some(isUnknown)) {
+    const directions = askAboutMarks(marks, table.report);
     return (text) => directions.get(toMark(text));
   }
-  // Only rare unknown marks are left. They are asked about if they stand beside known ones, unless every amount states
-  // its own direction (`written.mark`), as in "250 CR".
-  const furtherMarks =
-    marks.every(isUnknown) || payments.every(({ written }) => written.mark) ? [] : marks.filter(isUnknown);
-  const directions = askAboutEach(furtherMarks, 'OUT', report);
+  // A rare "REV" among "CR" and "DR" gets a question of its own. That is needless if each amount has its mark beside
+  // it, as in "250 CR", or if the column has no known mark at all.
+  const needsNoAnswers = marks.every(isUnknown) || payments.every(({ written }) => written.mark);
+  const directions = askAboutEach(needsNoAnswers ? [] : marks.filter(isUnknown), 'OUT', table.report);
   return (text) => directionInSide(text) ?? directions.get(toMark(text));
+}
+
+/**
+ * Lists the marks without which the column can't be read: the two that fill most rows. Without such a pair, the column
+ * may hold something else. All its marks then count if somebody has said that it has the directions, and else none.
+ */
+function listMainMarks(texts: readonly string[], marks: readonly string[], { report, chosen }: BankTable) {
+  const pair = findPair(texts);
+  if (pair.length > 0) return pair;
+  const mayAsk = marks.length > 1 && (!report.isUnattended || marks.length <= mostMarksForProgram);
+  const isColumnChosen = [...chosen.values(), ...report.questions.map(({ answer }) => answer)].includes('side');
+  return (mayAsk && isColumnChosen) || report.given('MONEY_IN') ? marks : [];
 }
 
 /**
@@ -49,13 +55,14 @@ function askAboutMarks(marks: readonly string[], report: Report) {
   const choose = (code: string, among: readonly string[], ...further: string[]) =>
     report.require(code, uniq(compact([...among, ...further, 'NONE', report.given(code)])), { text: among.join(', ') });
   const moneyIn = choose('MONEY_IN', marks, 'BOTH');
-  // Of two marks, choosing one for money in implies that the other means money out. An answer that is remembered from
-  // an earlier statement implies nothing, since that had other marks.
+  // An answer that is remembered from an earlier statement implies nothing about this one's other marks.
   const isNewAnswer = report.earlier('MONEY_IN') !== moneyIn;
   if (moneyIn === 'BOTH') return askAboutEach(marks, 'IN', report, isNewAnswer);
   const others = without(marks, moneyIn);
-  const hasMarkOut = others.some((mark) => report.given(`MONEY_OUT_TOO:${mark}`));
-  const moneyOut = (others.length > 1 && !hasMarkOut) || report.given('MONEY_OUT') ? choose('MONEY_OUT', others) : '';
+  const isAnyOtherAnswered = others.some((mark) => report.given(`MONEY_OUT_TOO:${mark}`));
+  const needsChoice = others.length > 1 && !isAnyOtherAnswered;
+  const moneyOut = needsChoice || report.given('MONEY_OUT') ? choose('MONEY_OUT', others) : '';
+  // Of two marks, choosing one for money in implies that the other means money out.
   const isImplied = isNewAnswer && marks.length === 2 && others.length === 1;
   const directions = askAboutEach(without(others, moneyOut), 'OUT', report, isImplied);
   if (moneyOut) directions.set(moneyOut, 'OUT');
@@ -86,7 +93,6 @@ function askAboutEach(marks: readonly string[], direction: Direction, report: Re
 
 /** Lists each text once, the most frequent first. */
 function sortByFrequency(texts: readonly string[]): string[] {
-  const occurrencesByText = [...groupBy(texts, (text) => text)];
-  const mostFrequentFirst = sortBy(occurrencesByText, [([, occurrences]) => -occurrences.length]);
+  const mostFrequentFirst = sortBy([...groupBy(texts, (text) => text)], [([, occurrences]) => -occurrences.length]);
   return mostFrequentFirst.map(([text]) => text);
 }

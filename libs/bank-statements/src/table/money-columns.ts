@@ -49,14 +49,12 @@ export function findMoneyColumns(sample: Sample, amounts: readonly number[], { c
   return { ...payments, balance, fee, refund };
 }
 
-const hasAny = ({ lines }: Sample, column: number): boolean => lines.some((line) => isFilled(line, column));
-
 /** Lists the columns of amounts that are headed with these meanings. Columns of zeros count only if all are so. */
 function headedAmong(sample: Sample, amounts: readonly number[], ...meanings: readonly Meaning[]): number[] {
   const candidates = sample
     .headed(...meanings)
     .filter((column) => amounts.includes(column) || sample.table.chosen.has(column));
-  const filledColumns = candidates.filter((column) => hasAny(sample, column));
+  const filledColumns = candidates.filter((column) => sample.lines.some((line) => isFilled(line, column)));
   return filledColumns.length > 0 ? filledColumns : candidates;
 }
 

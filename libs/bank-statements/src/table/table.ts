@@ -39,10 +39,8 @@ export function bookingReader(table: BankTable, books: Books): (line: BankLine) 
 }
 
 function findFormat(table: BankTable, lines: readonly BankLine[], books: Books): TableFormat {
-  const { columns, title, language, report } = table;
-  const moneyColumns = (['amount', 'in', 'out', 'net', 'balance', 'fee'] as const).flatMap(
-    (meaning) => columns[meaning] ?? [],
-  );
+  const { title, language, report } = table;
+  const moneyColumns = table.columnsFor('amount', 'in', 'out', 'net', 'balance', 'fee');
   const headedCurrency = findCurrency(moneyColumns.map((column) => table.headingOf(column)).join(' '));
   const accountCurrencies = findAccountCurrencies(table, lines);
   return {
@@ -58,11 +56,11 @@ function findFormat(table: BankTable, lines: readonly BankLine[], books: Books):
  * Whether the amounts are in minor units. Payment services export 45.00 as 4500 below a heading such as "amount_cents".
  * For such a heading, the person is asked.
  */
-function countsMinorUnits({ columns, lines, heading }: BankTable): boolean {
-  const amountColumns = (['amount', 'in', 'out', 'net'] as const).flatMap((meaning) => columns[meaning] ?? []);
-  const column = amountColumns.find((index) => namesMinorUnits(`${heading.cells[index]}`));
+function countsMinorUnits(table: BankTable): boolean {
+  const amountColumns = table.columnsFor('amount', 'in', 'out', 'net');
+  const column = amountColumns.find((index) => namesMinorUnits(`${table.heading.cells[index]}`));
   if (column === undefined) return false;
-  const example = lines.find((line) => line.text(column) !== '');
+  const example = table.lines.find((line) => line.text(column) !== '');
   return example?.ask('AMOUNTS_IN', ['CENTS', 'WHOLE'], column) === 'CENTS';
 }
 
@@ -81,8 +79,8 @@ function toEntry(line: BankLine, format: TableFormat, isNoPayment: boolean): Ent
   const entry = { line, written, balance, currency, text: joinTextCells(line), fee: 0, charged: 0, doubts: [] };
   if ('remark' in written) {
     const movesNothing = ['NO_PAYMENT', 'MORE_TEXT'].includes(written.remark);
-    const unknownAmount = NaN;
-    return { ...entry, day: undefined, sign: 1, amount: movesNothing ? 0 : unknownAmount };
+    // NaN stands for an unknown amount.
+    return { ...entry, day: undefined, sign: 1, amount: movesNothing ? 0 : NaN };
   }
   const { day, minor } = written;
   return { ...entry, day, currency: written.currency ?? currency, sign: undefined, amount: Math.abs(minor) };
@@ -166,8 +164,6 @@ function toBooking(entry: Entry, books: Books, closing: ClosingBalance | undefin
   for (const code of entry.doubts) line.doubt(code, code === 'BALANCE' ? 'balance' : written.column);
   const refundColumn = line.table.columns.refund?.find((column) => /[1-9]/.test(line.text(column)));
   if (refundColumn !== undefined) line.doubt('REFUND', refundColumn);
-  const noColumn = -1;
-  const feeHeading = line.table.headingOf(line.table.columns.fee?.[0] ?? noColumn);
   return {
     day: written.day,
     amount,
@@ -175,7 +171,7 @@ function toBooking(entry: Entry, books: Books, closing: ClosingBalance | undefin
     text,
     currency: currency === books.currency ? undefined : currency,
     reference: line.text('reference') || undefined,
-    fee: { amount: fee, name: feeHeading || 'Fee' },
+    fee: { amount: fee, name: line.table.headingFor('fee') || 'Fee' },
     closing,
   };
 }
