@@ -200,8 +200,7 @@ function readWeight(
     return undefined;
   }
   // A bare figure has its measure in the heading, as in "Weight (g)". Otherwise the person is asked.
-  const heading = line.table.headingOf(line.table.columns.weight?.[0] ?? -1);
-  const measureInHeading = wordsOf(heading).split(' ').find(measureOf);
+  const measureInHeading = wordsOf(line.table.headingFor('weight')).split(' ').find(measureOf);
   const guess = { likely: 'KG', isOpen: known.isPreview };
   const measure = measureInHeading ?? askOrGuess(line, 'WEIGHT_IN', ['KG', 'G', 'LB'], 'weight', guess);
   const kilogramsPerMeasure = measureOf(measure)?.size ?? 1;

@@ -11,6 +11,8 @@ export const usualSizes = [
   2, 2.5, 3, 4, 5, 6, 8, 10, 12, 15, 16, 20, 24, 25, 30, 36, 40, 48, 50, 60, 72, 100, 144, 200, 250, 500, 1000,
 ];
 export const highestDiscount = 0.25;
+/** Rounding can make a case a little dearer than its units. */
+const highestSurcharge = 0.02;
 
 /** A row that has a price for its case beside the listed price. */
 export interface TwoPrices {
@@ -33,7 +35,8 @@ export function findCases(row: TwoPrices) {
   const fits = (goods: Sale) => matchesCasePrice(price, goods, casePrice);
   const ratio = calculateRatio(row);
   const namedCases = listNamedCases(listedSale, line).filter(
-    ({ caseSize }) => caseSize > 1 && ratio / caseSize >= 1 - highestDiscount && ratio / caseSize < 1.02,
+    ({ caseSize }) =>
+      caseSize > 1 && ratio / caseSize >= 1 - highestDiscount && ratio / caseSize < 1 + highestSurcharge,
   );
   const exactCase = namedCases.find(fits);
   if (exactCase) return { exactCase, namedCase: exactCase };

@@ -62,8 +62,8 @@ interface ShopBasis {
 
 /** Asks what the shop price is for, and returns the factor that turns it into the price of one unit. */
 function askForShopFactor(line: PriceLine, { basis, toUnitPrice, isLikely }: ShopBasis, isPreview = false): number {
-  const doesAnswerMatter = toUnitPrice !== 1;
-  if (!doesAnswerMatter) return 1;
+  // Both answers would give the same price.
+  if (toUnitPrice === 1) return 1;
   const code = isLikely ? `SHOP_PRICE_PER:${basis}` : `SHOP_PRICE_PER:UNIT_OR_${basis}`;
   const isStated = isBnn(line.table) || mentions(line.table.headingFor('priceAlone'), isLikely ? 'case' : 'piece');
   const guess = { likely: isLikely ? basis : 'UNIT', isOpen: isPreview && !isStated };
@@ -76,16 +76,12 @@ function askForShopFactor(line: PriceLine, { basis, toUnitPrice, isLikely }: Sho
  * shop is rarely cheaper than the supplier. Only the rows that seem to have a case are compared.
  */
 function doShopPricesReachCasePrices(table: PriceTable, priceColumn: number): boolean {
-  const notComparable = undefined;
   return holdsMostly(table, (line) => {
     const shopPrice = estimateFigure(line.cell('priceAlone'));
     const casePrice = estimateFigure(line.cell('casePrice') || line.cell(priceColumn));
     const ratio = shopPrice / casePrice;
-    const hasPrices = ratio > 0;
-    if (!hasPrices) return notComparable;
-    const seemsToHaveCase = estimateCaseSize(line) > 1 || Boolean(line.cell('unitPrice'));
-    if (!seemsToHaveCase) return notComparable;
-    return ratio >= 1;
+    const isComparable = ratio > 0 && (estimateCaseSize(line) > 1 || line.cell('unitPrice'));
+    return isComparable ? ratio >= 1 : undefined;
   });
 }
 
@@ -100,8 +96,7 @@ export class Prices {
     private readonly known: PriceListKnown,
     priceColumn: number,
   ) {
-    const shopColumn = table.columns.priceAlone?.[0];
-    this.shopHeading = shopColumn === undefined ? '' : table.headingOf(shopColumn);
+    this.shopHeading = table.headingFor('priceAlone');
     this.isShopPriceOfCase = doShopPricesReachCasePrices(table, priceColumn);
   }
 
@@ -162,8 +157,7 @@ export class Prices {
       const isQuantityInRow = !quantityInHeading && quantityColumns.includes(columnBefore);
       const quantityInRow = isQuantityInRow ? this.figures.in(line, columnBefore) : undefined;
       const price = this.figures.moneyIn(line, priceColumn);
-      const isTierEmpty = !price && !quantityInRow;
-      if (isTierEmpty) continue;
+      if (!price && !quantityInRow) continue;
 
       const quantity = quantityInHeading || quantityInRow;
       const emptyColumn = price ? columnBefore : priceColumn;
@@ -199,14 +193,15 @@ export class Prices {
     return { basis: 'SAME', toUnitPrice: sale.factor, isLikely };
   }
 
-  /** Asks whether the shop prices include tax. If their heading does not say, they are likely taxed as the list's own. */
+  /** Asks whether the shop prices include tax. Unless their heading says, they are likely taxed as the list's own. */
   private askAboutShopTax(line: PriceLine, hasTax: boolean): boolean {
+    const saysWithTax = includesTax(this.shopHeading);
     const isTaxedLikeListedPrice = hasTax && !mentions(this.shopHeading, 'net');
-    const likelyAnswer = includesTax(this.shopHeading) || isTaxedLikeListedPrice ? 'YES' : 'NO';
-    // The question's code changes once the person says that the list's own prices include tax. Its answer stays.
-    const answerSoFar =
-      this.known.isPreview && !includesTax(this.shopHeading) ? this.table.report.answerTo('SHOP_TAX:NO') : undefined;
-    const isStated = likelyAnswer === 'YES' ? includesTax(this.shopHeading) : excludesTax(this.shopHeading);
+    const likelyAnswer = saysWithTax || isTaxedLikeListedPrice ? 'YES' : 'NO';
+    // `SHOP_TAX:NO` turns into `SHOP_TAX:YES` once the person says that the list's own prices include tax. What they
+    // have answered to the first is then proposed for the second.
+    const answerSoFar = this.known.isPreview && !saysWithTax ? this.table.report.answerTo('SHOP_TAX:NO') : undefined;
+    const isStated = likelyAnswer === 'YES' ? saysWithTax : excludesTax(this.shopHeading);
     const guess = { likely: answerSoFar ?? likelyAnswer, isOpen: this.known.isPreview && !isStated && !answerSoFar };
     const answer = askOrGuess(line, `SHOP_TAX:${likelyAnswer}`, ['YES', 'NO'], 'priceAlone', guess);
     return answer === 'YES';

@@ -204,13 +204,13 @@ export class Sales {
    * Asks what the prices of a group's rows are for, and returns the answer. It does not ask if only one answer fits.
    */
   private askAboutGroup(line: PriceLine, column: number, goods: Goods, group: Group): string {
-    const ask = (code: string, options: readonly string[], proposedAnswer?: string) =>
-      line.ask(code, options, column, proposedAnswer, describeExample(line, goods));
+    const example = describeExample(line, goods);
     if (group === 'WEIGHED') {
       const proposedAnswer = this.isPreview ? undefined : 'PIECE';
-      return ask('PRICE_OF_PIECE', ['KILOGRAM', 'PIECE'], proposedAnswer);
+      return line.ask('PRICE_OF_PIECE', ['KILOGRAM', 'PIECE'], column, proposedAnswer, example);
     }
-    if (group === 'MULTIPACK') return ask('PRICE_PER', ['UNIT', 'CASE', 'KILOGRAM', 'WRITTEN']);
+    if (group === 'MULTIPACK')
+      return line.ask('PRICE_PER', ['UNIT', 'CASE', 'KILOGRAM', 'WRITTEN'], column, undefined, example);
     const options = answersByGroup[group];
     const hasCase = (goods.caseSize ?? 1) !== 1;
     // `askOrGuess` returns the answer, or else `likely`. With `isOpen`, the row is taken only once the person answers.
@@ -219,7 +219,6 @@ export class Sales {
     const isUnitKilogram = sizeInKilogramsOrLitres(goods.unit) === 1 && group !== 'KILOGRAM';
     const isUnitTheOnlyAnswer = !hasCase && (isUnitKilogram || group === 'CASE');
     if (isUnitTheOnlyAnswer) return 'UNIT';
-    const example = describeExample(line, goods);
     if (isUnitKilogram) return askOrGuess(line, `PRICE_PER:${group}_OF_KG`, ['UNIT', 'CASE'], column, guess, example);
     return askOrGuess(line, `PRICE_PER:${group}`, options, column, guess, example);
   }

@@ -31,47 +31,56 @@ function findSecondPrices(table: PriceTable, mainColumn: number, currency: strin
 }
 
 /**
- * Returns the check of a row. It takes the listed price, and the factor that turns it into the price of one unit. For
- * 500 g at 2.00 with 10 % tax, "Incl. VAT" should be 2.20, and "Price per kg" 4.00 or 4.40. The check lists each amount
- * that the column could mean, and passes if one fits.
+ * Lists the amounts that a second price could mean, the likeliest first. A heading rarely says whether its price is for
+ * the case, before the discount or with the deposit. The list is empty if the price can't be compared.
+ */
+function listPossibleAmounts(line: PriceLine, heading: string, article: ListedArticle, price: number, factor: number) {
+  const { unit, tiers, taxRate, caseSize, step, deposit = '0' } = article;
+  const netPrice = Number(tiers[0]?.price);
+  const withTax = 1 + Number(taxRate);
+  function listAmounts(quantities: readonly number[], taxFactor: number): number[] {
+    // The deposit may be untaxed or taxed.
+    const withDeposit = [taxFactor, 1].map((divisor) => netPrice + Number(deposit) / divisor);
+    const unitPrices = [netPrice, price * factor, ...withDeposit];
+    return unitPrices.flatMap((unitPrice) => quantities.map((quantity) => unitPrice * quantity * taxFactor));
+  }
+
+  const basis = findBasis(heading);
+  if (basis) {
+    const content = parseMeasuredAmount(unit, estimateFigure);
+    if (content?.unit !== basis.unit) return [];
+    const asHeaded = listAmounts([basis.size / content.size], includesTax(heading) ? withTax : 1);
+    // The price for a measure often includes tax without saying so.
+    return [...asHeaded, (netPrice * withTax * basis.size) / content.size];
+  }
+  // Any other second price includes tax. A rate that was derived from the two prices is bound to fit them.
+  const isRateDerived = !line.table.columns.tax && line.asked.has(`TAX_FOUND:${decimal(Number(taxRate) * 100)}`);
+  const lacksCase = mentions(heading, 'case') && caseSize === step;
+  return isRateDerived || lacksCase ? [] : listAmounts([1 / factor, 1, Number(caseSize)], withTax);
+}
+
+/** Whether a figure is the amount, apart from rounding. The rounding of the listed price grows with the amount. */
+function isAboutAmount(figure: number, amount: number, price: number): boolean {
+  const tolerance = roundingTolerance * (1 + amount / price) + amount * relativeTolerance;
+  return Math.abs(figure - amount) <= tolerance || (amount >= leastRoundedPrice && figure === Math.round(amount));
+}
+
+/**
+ * Returns the check of a row. It takes the listed `price`, and the `factor` that turns it into the price of one unit.
+ * For 500 g at 2.00 with 10 % tax, "Incl. VAT" should be 2.20, and "Price per kg" 4.00 or 4.40.
  */
 export function secondPriceChecker(table: PriceTable, mainColumn: number, currency: string) {
   const columns = findSecondPrices(table, mainColumn, currency);
-  return (
-    line: PriceLine,
-    { unit, tiers, taxRate, caseSize, step, deposit = '0' }: ListedArticle,
-    price: number,
-    factor: number,
-  ): void => {
+  return (line: PriceLine, article: ListedArticle, price: number, factor: number): void => {
     for (const index of columns) {
-      const heading = table.headingOf(index);
-      const basis = findBasis(heading);
-      const content = parseMeasuredAmount(unit, estimateFigure);
-      // A rate that was derived from the two prices is bound to fit them.
-      const isRateDerived = !table.columns.tax && line.asked.has(`TAX_FOUND:${decimal(Number(taxRate) * 100)}`);
-      const lacksCase = mentions(heading, 'case') && caseSize === step;
-      const isComparable = basis ? basis.unit === content?.unit : !isRateDerived && !lacksCase;
-      if (!isComparable || !estimateFigure(line.cell(index))) continue;
-      // A heading rarely says whether its price is for the case, before the discount or with the deposit.
-      const quantities = basis && content ? [basis.size / content.size] : [1 / factor, 1, Number(caseSize)];
-      const netPrice = Number(tiers[0]?.price);
-      const taxFactor = !basis || includesTax(heading) ? 1 + Number(taxRate) : 1;
-      const withDeposit = [taxFactor, 1].map((divisor) => netPrice + Number(deposit) / divisor);
-      const amounts = [netPrice, price * factor, ...withDeposit].flatMap((unitPrice) =>
-        quantities.map((quantity) => unitPrice * quantity * taxFactor),
-      );
-      // The price for a measure often includes tax without saying so.
-      if (basis && content) amounts.push((netPrice * (1 + Number(taxRate)) * basis.size) / content.size);
+      const amounts = listPossibleAmounts(line, table.headingOf(index), article, price, factor);
+      if (amounts[0] === undefined || !estimateFigure(line.cell(index))) continue;
       const fits = (amount: number) =>
-        writtenFigure(line.text(index))?.values.some(
-          ({ value }) =>
-            Math.abs(Number(value) - amount) <= roundingTolerance * (1 + amount / price) + amount * relativeTolerance ||
-            (amount >= leastRoundedPrice && Number(value) === Math.round(amount)),
-        );
+        writtenFigure(line.text(index))?.values.some(({ value }) => isAboutAmount(Number(value), amount, price));
       // A column that is not read may mean something else, such as the drained weight. So it stops no program.
       // After a mismatch, both methods ask a person. `verifyOrDoubt` gives a program only a remark.
       const check = table.columns.grossPrice?.includes(index) ? 'verify' : 'verifyOrDoubt';
-      line[check]('PRICE', amounts.some(fits), index, amounts[0]?.toFixed(2) ?? '');
+      line[check]('PRICE', amounts.some(fits), index, amounts[0].toFixed(2));
     }
   };
 }

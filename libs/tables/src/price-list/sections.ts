@@ -107,12 +107,9 @@ interface Heading {
  * Returns the levels that apply below new headings. The new headings replace the last heading with the same style, or
  * else the lowest levels. Below "Dairy · Cheese", the new heading "Milk" gives "Dairy · Milk".
  * @param newHeadings the headings since the last article
+ * @param isFirst whether they are the first in the list
  */
-function nextLevels(
-  levels: readonly Heading[],
-  newHeadings: readonly Heading[],
-  { isFirst }: { isFirst: boolean },
-): Heading[] {
+function nextLevels(levels: readonly Heading[], newHeadings: readonly Heading[], isFirst: boolean): Heading[] {
   // In a list with one level, a text above a heading is an article without a price, so only the last text counts.
   const styles = uniq(newHeadings.map(({ style }) => style));
   const depth = isFirst ? mostLevels : Math.min(mostLevels, Math.max(levels.length, styles.length));
@@ -148,7 +145,7 @@ function findLevels(table: PriceTable, isPreview: boolean): Map<number, Heading[
       continue;
     }
     const isFirst = levels.length === 0 && levelsByRow.size === 0;
-    if (newHeadings.length > 0) levels = nextLevels(levels, withoutNotes(newHeadings), { isFirst });
+    if (newHeadings.length > 0) levels = nextLevels(levels, withoutNotes(newHeadings), isFirst);
     const keepsOnlyLowestLevel = report.given('LEVELS') === 'ONE';
     if (isArticleRow) levelsByRow.set(line.row, keepsOnlyLowestLevel ? levels.slice(-1) : levels);
     newHeadings = [];
@@ -239,8 +236,8 @@ export function sectionReader(table: PriceTable, isPreview = false) {
   const sparseColumns = findUnusedColumns(table).filter((index) => table.cells(index).length * 2 <= table.lines.length);
   return (line: PriceLine): string | undefined => {
     const levels = levelsByRow.get(line.row);
-    const isArticleRow = levels !== undefined;
-    if (!isArticleRow) {
+    // Only the rows of articles have levels.
+    if (!levels) {
       if (findLoneText(line) && !headingRows.has(line.row)) throw line.skip('NO_PRICE');
       return undefined;
     }

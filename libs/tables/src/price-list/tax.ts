@@ -13,8 +13,6 @@ import type { PriceLine, PriceListKnown, PriceTable } from './meanings';
 import { sectionRateFinder } from './section-rates';
 import { excludesTax, includesTax, means, mentions, namesTaxCode } from './words';
 
-const noProposedAnswer = undefined;
-
 /** A rate of 50 % or more is taken for a mistake. */
 const impossibleRate = 0.5;
 /** No country has a higher rate than 27 %. */
@@ -32,12 +30,13 @@ export function inclusionAsker(table: PriceTable, priceColumn: number, notes: re
   const heading = table.headingOf(priceColumn);
   const isChosenAsPlainPrice = chosen.get(priceColumn) === 'price';
   const isGross = columns.grossPrice?.includes(priceColumn) || (includesTax(heading) && !isChosenAsPlainPrice);
-  const note = findNoteOnIncludedTax(table, heading, notes);
+  const note = isGross ? undefined : findNoteOnIncludedTax(table, heading, notes);
   const answerByHeading = isGross ? 'YES' : 'NO';
   // If a note in the last list said that its prices include tax, this list may only lack the note. So "no" is not
   // proposed.
   const mayLackNote = !isGross && report.earlier('WITH_TAX') === 'YES';
   const hasNetNote = notes.some((text) => mentions(text, 'price') && !mentions(text, 'shop') && excludesTax(text));
+  // A note such as "Prices without VAT" outweighs what the person said about an earlier list.
   if (hasNetNote) report.forget('TAX_INCLUDED:NO');
   const isNet =
     !includesTax(heading) &&
@@ -45,17 +44,10 @@ export function inclusionAsker(table: PriceTable, priceColumn: number, notes: re
   const isUnstated = isPreview && !isGross && !isNet;
   const guess = { likely: answerByHeading, isOpen: mayLackNote || isUnstated };
   return (line: PriceLine, column: number, rate?: number): boolean => {
-    if (note && !isGross)
-      return (
-        askOrGuess(
-          line,
-          'WITH_TAX',
-          ['YES', 'NO'],
-          column,
-          { likely: 'YES', isOpen: true },
-          { text: note.slice(0, 120) },
-        ) === 'YES'
-      );
+    if (note) {
+      const values = { text: note.slice(0, 120) };
+      return askOrGuess(line, 'WITH_TAX', ['YES', 'NO'], column, { likely: 'YES', isOpen: true }, values) === 'YES';
+    }
     if (isUnstated && rate === 0) return false;
     return askOrGuess(line, `TAX_INCLUDED:${answerByHeading}`, ['YES', 'NO'], column, guess) === 'YES';
   };
@@ -74,9 +66,7 @@ function isBelowGrossPrice(table: PriceTable, priceColumn: number): boolean {
 
 /** Finds a heading or a note that says that the supplier's prices include tax. */
 function findNoteOnIncludedTax(table: PriceTable, priceHeading: string, notes: readonly string[]): string | undefined {
-  const taxColumn = table.columns.tax?.[0];
-  const taxHeading = taxColumn === undefined ? '' : table.headingOf(taxColumn);
-  return [priceHeading, taxHeading, ...notes].find((text) => {
+  return [priceHeading, table.headingFor('tax'), ...notes].find((text) => {
     if (!includesTax(text) || mentions(text, 'shop')) return false;
     // Against the heading "Net price", only a note that speaks of prices counts.
     return mentions(text, 'price') || !mentions(priceHeading, 'net');
@@ -138,7 +128,7 @@ export function rateReader(table: PriceTable, figures: Figures, priceColumn: num
     if (means(text, 'exempt')) return 0;
     if (keys.includes(text)) {
       // BNN is the format of German organic wholesalers, whose keys have known rates.
-      const proposedPercent = isBnn(table) ? bnnTaxRates[text] : noProposedAnswer;
+      const proposedPercent = isBnn(table) ? bnnTaxRates[text] : undefined;
       return askRate(line, `TAX_KEY:${text}`, 'tax', proposedPercent);
     }
     if (!isBlank(text)) {
@@ -171,9 +161,8 @@ const asFraction = (figure: number, text: string): number =>
 
 /** Asks for a rate, which the person types in percent, and returns it as a fraction. */
 function askRate(line: PriceLine, question: string, column: number | 'tax', proposed?: string): number {
-  const noOptions: string[] = [];
   const wholeRow = undefined;
-  const text = line.ask(question, noOptions, column, proposed);
+  const text = line.ask(question, [], column, proposed);
   const rate = estimateFigure(text.replace('%', '')) / 100;
   if (Number.isNaN(rate) || rate >= impossibleRate) throw line.refuse('NOT_A_RATE', wholeRow, { text });
   return rate;
@@ -190,8 +179,7 @@ function findKeys(table: PriceTable, texts: readonly string[]): string[] {
   const hasTenOrTwenty = texts.includes('10') || texts.includes('20');
   const hasOneAndTwo = digits.includes('1') && digits.includes('2');
   const hasMostlyLowDigits = table.hasMostly('tax', (text) => /^[012]$/.test(text));
-  const areCodes =
-    namesTaxCode(table.headingOf(table.columns.tax?.[0] ?? -1)) && texts.every(({ length }) => length === 1);
+  const areCodes = namesTaxCode(table.headingFor('tax')) && texts.every(({ length }) => length === 1);
   const areDigitsKeys = areCodes || hasOneAndTwo || (hasMostlyLowDigits && !hasTenOrTwenty);
   const keys = areDigitsKeys ? [...words, ...digits] : words;
   return keys.length <= mostRates ? keys : [];

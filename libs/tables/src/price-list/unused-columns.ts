@@ -24,19 +24,24 @@ const harmlessFigure = /^(?:1|(?!2000)(?:19|20)\d\d|0\d+|\d{6,})$/;
 
 const namesUnit = (text: string) => isUnit(text) || measureOf(text) || means(text, 'piece') || means(text, 'vessel');
 
-/** Returns for each meaning whether the cell could have it. */
+/**
+ * Returns for each meaning whether the cell could have it. A `priceUnit` is what the price is for, such as "kg" or
+ * "100 pcs". A bare figure can be the `content` only if some cell names a measure (`hasMeasures`).
+ */
 function matchCell(line: PriceLine, index: number, hasMeasures: boolean): Partial<Record<Meaning, unknown>> {
   const text = line.text(index);
   const priceUnit = (namesUnit(text) && text !== line.text('unit')) || /^10*(?: ?\p{L}+)?$/u.test(text);
   if (namesUnit(text)) return { unit: !measureOf(line.text('unit')), priceUnit };
   if (namesPrice(line.table.headingOf(index))) return { priceUnit };
-  const figure = /\p{L}/u.test(text.replace(/[A-Z]{3}/, '')) ? NaN : estimateFigure(text);
+  // A currency's code is no word.
+  const hasWords = /\p{L}/u.test(text.replace(/[A-Z]{3}/, ''));
+  const figure = !hasWords && estimateFigure(text);
+  const isFraction = /[¼½¾]|^\d\/\d$/.test(text);
+  const beginsWithDigit = /^\d/.test(text);
   const percent = Number(text.replace(',', '.').replace(/[%-]/g, ''));
   return {
-    content:
-      ((figure || /[¼½¾]|^\d\/\d$/.test(text)) && hasMeasures) ||
-      (/^\d/.test(text) && parseMeasuredAmount(text, estimateFigure)),
-    pack: (/^\d/.test(text) || mentions(text, 'case')) && parsePack(text),
+    content: (hasMeasures && (figure || isFraction)) || (beginsWithDigit && parseMeasuredAmount(text, estimateFigure)),
+    pack: (beginsWithDigit || mentions(text, 'case')) && parsePack(text),
     priceUnit,
     casePrice: figure && line.text('pack'),
     discount: percent < 100,
@@ -80,10 +85,9 @@ export function couldMean(table: PriceTable, { index }: UnusedColumn): Meaning[]
   const asked = report.questions.find((question) => question.code === code);
   if (asked) return asked.answer === 'ASK' ? meanings : [];
   const unclearColumns = findUnusedColumns(table).filter((column) => listMeanings(table, column).length > 0);
+  if (unclearColumns.length <= mostQuestions) return meanings;
   const text = unclearColumns.map((column) => table.headingOf(column) || columnName(column)).join(', ');
-  return unclearColumns.length <= mostQuestions || report.ask(code, ['ASK', 'IGNORE'], { text }) === 'ASK'
-    ? meanings
-    : [];
+  return report.ask(code, ['ASK', 'IGNORE'], { text }) === 'ASK' ? meanings : [];
 }
 
 /** Release 0.6 asked this question about a column. Programs may still send its answer. */
