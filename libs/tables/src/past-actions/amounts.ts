@@ -43,6 +43,7 @@ function amountInTotal(first: ReadLine, figures: Figures): string | undefined {
 /** Gives each part the amounts that follow from its own figures. */
 const completeParts = (first: ReadLine, { whole, parts }: Stated): Part[] =>
   parts.map((part) => {
+    // If no member has an amount, the action's price is left for `findAmount`, and the cost is shared later.
     const price = part.price ?? (parts.some(({ amount }) => amount) ? whole.price : undefined);
     const amount =
       part.amount ?? amountInTotal(first, { price: whole.price, ...part }) ?? multiply(price, part.quantity);
@@ -58,7 +59,8 @@ function findAmount(first: ReadLine, { whole, parts }: Stated, decimals: number)
         .plus(whole.grant ?? 0)
         .toFixed()
     : undefined;
-  const amount = byParts ?? whole.amount ?? byPrice ?? amountInTotal(first, whole);
+  const statedBesideTotal = byParts ?? whole.amount ?? byPrice;
+  const amount = statedBesideTotal ?? amountInTotal(first, whole);
   if (!amount || Number(amount) <= 0 || Number(amount) >= largestFigure) throw first.refuse('NO_ACTION_AMOUNT');
 
   const fits = (figure: Decimal.Value) => isSumOfShares(amount, figure, decimals, parts.length);
@@ -67,19 +69,22 @@ function findAmount(first: ReadLine, { whole, parts }: Stated, decimals: number)
   // If a share was calculated as the rest of the cost, the sum of the shares proves nothing.
   if (first.value.hasDerivedShare) return amount;
   if (whole.amount && byParts) verifySum(first, 'SHARES', fits(whole.amount), 'amount', amount);
-  if (whole.total && (byParts ?? whole.amount ?? byPrice)) {
+  if (whole.total && statedBesideTotal) {
     const fitsTotal = fits(whole.total) || fits(new Decimal(whole.total).minus(signedCosts(first, whole)));
     verifySum(first, byParts ? 'SHARES' : 'TOTAL_COLUMN', fitsTotal, 'total', amount);
   }
   return amount;
 }
 
-/** Without a price, "Paid" is the cost only if all members paid about the same for a unit. */
+/**
+ * A column "Paid" (`outlay`) may have part payments in place of costs. Without a price, this shows in a member who paid
+ * over 2 % less for a unit than another, such as 10.00 for 10 kg beside 20.00 for 10 kg.
+ */
 function checkPaidAmounts({ table }: ReadLine, { parts }: Stated): void {
   if (table.has('price') || !mentions(table.headingFor('amount'), 'outlay')) return;
-  const price = Math.max(...parts.map(({ amount, quantity }) => Number(amount) / Number(quantity) || 0));
+  const highestPrice = Math.max(...parts.map(({ amount, quantity }) => Number(amount) / Number(quantity) || 0));
   for (const { line, amount, quantity } of parts) {
-    const cost = price * Number(quantity);
+    const cost = highestPrice * Number(quantity);
     if (line && Number(amount) < cost * 0.98) line.verifyOrDoubt('PRICE', false, 'amount', cost.toFixed(2));
   }
 }
@@ -92,7 +97,8 @@ function withSettledCosts(first: ReadLine, stated: Stated, decimals: number): St
     const { amount, total } = settleCost(part.line ?? first, { price, costs, grant, ...part }, decimals, priceFactor);
     return { ...part, amount, total };
   });
-  if (parts.some(({ amount, total }) => amount ?? total)) return { whole, parts: settledParts };
+  const hasCostsOfMembers = parts.some(({ amount, total }) => amount ?? total);
+  if (hasCostsOfMembers) return { whole, parts: settledParts };
   const quantity = sumOf(parts, 'quantity').toFixed();
   const { amount } = settleCost(
     first,
@@ -103,7 +109,10 @@ function withSettledCosts(first: ReadLine, stated: Stated, decimals: number): St
   return { whole: { ...whole, amount }, parts };
 }
 
-/** If the members' amounts add up to the goods and the freight, the freight must not be added again. */
+/**
+ * If goods of 90 and a freight of 10 stand beside members' amounts of 60 and 40, these include the freight. The
+ * action's own amount, price and freight are then dropped, so that the freight is not added again.
+ */
 function withoutIncludedCosts(first: ReadLine, { whole, parts }: Stated, decimals: number): Figures {
   if (!whole.costs || !parts.every(({ amount }) => amount)) return whole;
   const isSum = (figure: Decimal.Value) => isAbout(sumOf(parts, 'amount'), figure, decimals, parts.length);

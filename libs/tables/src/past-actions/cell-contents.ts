@@ -30,11 +30,12 @@ function proveContent(values: readonly string[], figures: Figures, hasUnit: bool
   if (quantity && sum.eq(quantity)) return 'quantity';
   const cost = amount ?? total;
   if (price && cost && isAbout(sum.times(price), cost, decimals, values.length)) return 'quantity';
-  const hasNoQuantities = !hasUnit && !price && !priceAlone;
+  const mayHaveQuantities = hasUnit || price || priceAlone;
+  if (!amount || mayHaveQuantities) return undefined;
+  // If the row has tax, the members' amounts may include it, and so add up to the total.
+  const totalWithTax = (figures.tax ?? figures.taxRate) && total;
   const isSum = (figure: string) => isAbout(sum, figure, decimals, values.length);
-  return amount && hasNoQuantities && compact([amount, (figures.tax ?? figures.taxRate) && total]).some(isSum)
-    ? 'amount'
-    : undefined;
+  return compact([amount, totalWithTax]).some(isSum) ? 'amount' : undefined;
 }
 
 /** Whether nearly each row has a figure for only one member. That may be the one who paid for all. */

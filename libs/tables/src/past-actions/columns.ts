@@ -4,6 +4,7 @@
 // - `share` is one member's own column. Any column with unclear figures gets it too, and is asked about later.
 // - `alone` and `priceAlone` are the amount and the unit price without the group, as in a shop.
 // - `costs` is freight, and `end` is the reading of a meter or a clock after a use.
+// `table.proposed` has the meanings that were only guessed from a part of a heading.
 import { omit, range } from 'es-toolkit';
 import { textIn } from '../cell';
 import { writtenDay } from '../day';
@@ -51,62 +52,91 @@ const hasOnlyWordsOrDays = (table: Table, index: number): boolean =>
     .cells(index)
     .every((cell) => !/\p{N}/u.test(`${cell}`) || (/[-/\p{L}]/u.test(`${cell}`) && writtenDay(`${cell}`)));
 
+function isFigure(text: string, currency: string): boolean {
+  const words = writtenFigure(text)?.words;
+  return words === '' || (words !== undefined && isMeasure(words, currency));
+}
+
+const hasFigures = (table: Table, index: number, currency: string): boolean =>
+  table.cells(index).some((cell) => isFigure(textIn(cell), currency));
+
+interface Layout {
+  readonly table: Table;
+  readonly currency: string;
+  /** Whether some heading is a member's name. */
+  readonly hasMemberHeadings: boolean;
+  /** Whether a column names all participants in one cell, as apps do. */
+  readonly hasNameLists: boolean;
+}
+
+/** Corrects the meaning of a known heading by the cells below it. Undefined if the column is not to be read. */
+function correctByCells(meaning: Meaning, index: number, layout: Layout): Meaning | undefined {
+  const { table, currency, hasMemberHeadings, hasNameLists } = layout;
+  const hasPercentages = () => [table.headingOf(index), ...table.cells(index)].join('').includes('%');
+  if (meaning === 'tax' && hasPercentages()) return 'taxRate';
+  if (meaning === 'saved' && hasPercentages()) return undefined;
+  // "Savings Group" and "Member 7" may be members that are not registered under these names.
+  const isGuessed = meaning !== 'date' && table.proposed[meaning]?.includes(index);
+  const isSpareMemberColumn = meaning === 'member' && hasMemberHeadings;
+  if ((isGuessed || isSpareMemberColumn) && hasFigures(table, index, currency)) return 'share';
+  if (isSpareMemberColumn) return table.columns.title ? undefined : 'title';
+  // An app's "Receipt" is a link to a photo.
+  if (meaning === 'reference' && hasNameLists && table.hasMostly(index, (text) => text.includes('://')))
+    return undefined;
+  // "Goods" can name the goods, or be their cost.
+  if (meaning === 'title' && table.hasMostly(index, (text) => isFigure(text, currency))) return 'share';
+  // "Paid", "VAT" and "Delivery" can also have a yes, a no or a date.
+  if (['amount', 'tax', 'costs'].includes(meaning) && hasOnlyWordsOrDays(table, index)) return undefined;
+  return refine(meaning, table.headingOf(index));
+}
+
+/** Finds a column's meaning by its heading. Below an unknown one, figures or ticks may be a member's. */
+function findMeaning(index: number, layout: Layout): Meaning | undefined {
+  const { table, currency, hasMemberHeadings, hasNameLists } = layout;
+  const meaning = ([...meanings, 'month', 'other'] as const).find((candidate) =>
+    table.columns[candidate]?.includes(index),
+  );
+  if (meaning) return correctByCells(meaning, index, layout);
+  if (isUnit(table.headingOf(index)) && !table.columns.quantity) return 'quantity';
+  const namesMembersInCells = table.has('member') || table.has('memberNumber') || hasNameLists;
+  const mayHaveTicks = hasMemberHeadings || !namesMembersInCells;
+  const hasTicks = mayHaveTicks && table.cells(index).map(textIn).some(isTick);
+  return hasTicks || hasFigures(table, index, currency) ? 'share' : undefined;
+}
+
 /**
- * Corrects the meanings that the headings gave, by looking at the cells. A heading has a `role` if it says whether its
- * column is what a member paid or its share, as "Paid by Alder" does. `table.proposed` has the meanings that were only
- * guessed from a part of a heading.
+ * Gives each column its meaning. A heading has a `role` if it says whether its column is what a member paid or its
+ * share, as "Paid by Alder" does. `furtherMeanings` are those of payers, lists of names and meter readings.
  */
-export function decide(table: Table, known: PastActionsKnown): Columns<Meaning> {
+function assignColumns(table: Table, known: PastActionsKnown) {
+  const { currency } = known;
   const readHeading = headingSplitter(table, known);
   const { length } = table.heading.cells;
   // A name can span two columns. The last member's second column then lies beyond the last heading.
   const indexes = range(readHeading(length).role ? length + 1 : length);
   const furtherMeanings = findFurtherMeanings(table, known);
   const hasNameLists = indexes.some((index) => furtherMeanings.get(index) === 'sharedBy');
-  const columnsOfMembers = new Set(indexes.filter((index) => readHeading(index).isMember));
-  const isFigure = (text: string) => {
-    const words = writtenFigure(text)?.words;
-    return words === '' || (words !== undefined && isMeasure(words, known.currency));
-  };
-  const hasFigures = (index: number) => table.cells(index).some((cell) => isFigure(textIn(cell)));
-  const hasMemberColumns =
-    columnsOfMembers.size > 0 || !(table.has('member') || table.has('memberNumber') || hasNameLists);
-  const hasTicks = (index: number) => hasMemberColumns && table.cells(index).some((cell) => isTick(textIn(cell)));
-  const hasPercentages = (index: number) => [table.headingOf(index), ...table.cells(index)].join('').includes('%');
-  const findMeaning = (index: number): Meaning | undefined => {
-    const { role } = readHeading(index);
-    if (role && (hasFigures(index) || !table.isFilled(index))) return role;
-    if (columnsOfMembers.has(index)) return 'share';
-    if (furtherMeanings.has(index)) return furtherMeanings.get(index);
-    const meaning = ([...meanings, 'month', 'other'] as const).find((candidate) =>
-      table.columns[candidate]?.includes(index),
-    );
-    if (!meaning && isUnit(table.headingOf(index)) && !table.columns.quantity) return 'quantity';
-    if (!meaning) return hasFigures(index) || hasTicks(index) ? 'share' : undefined;
-    if (meaning === 'tax' && hasPercentages(index)) return 'taxRate';
-    if (meaning === 'saved' && hasPercentages(index)) return undefined;
-    // "Savings Group" and "Member 7" may be members that are not registered under these names.
-    const isDoubtful = table.proposed[meaning]?.includes(index) || (meaning === 'member' && columnsOfMembers.size > 0);
-    if (isDoubtful && meaning !== 'date' && hasFigures(index)) return 'share';
-    // An app's "Receipt" is a link to a photo.
-    if (meaning === 'reference' && hasNameLists && table.hasMostly(index, (text) => text.includes('://')))
-      return undefined;
-    // "Goods" can name the goods, or be their cost.
-    if (meaning === 'title' && table.hasMostly(index, isFigure)) return 'share';
-    // "Paid", "VAT" and "Delivery" can also have a yes, a no or a date.
-    if (['amount', 'tax', 'costs'].includes(meaning) && hasOnlyWordsOrDays(table, index)) return undefined;
-    if (meaning === 'member' && columnsOfMembers.size > 0) return table.columns.title ? undefined : 'title';
-    return refine(meaning, table.headingOf(index));
-  };
+  const hasMemberHeadings = indexes.some((index) => readHeading(index).isMember);
+  function chooseMeaning(index: number): Meaning | undefined {
+    const { role, isMember } = readHeading(index);
+    if (role && (hasFigures(table, index, currency) || !table.isFilled(index))) return role;
+    if (isMember) return 'share';
+    return furtherMeanings.get(index) ?? findMeaning(index, { table, currency, hasMemberHeadings, hasNameLists });
+  }
   const columns: Partial<Record<Meaning, number[]>> = {};
   for (const index of indexes) {
-    const meaning = findMeaning(index);
+    const meaning = chooseMeaning(index);
     if (meaning) columns[meaning] = [...(columns[meaning] ?? []), index];
   }
-  if (!columns.member && columns.memberNumber && columnsOfMembers.size === 0) {
+  if (!columns.member && columns.memberNumber && !hasMemberHeadings) {
     columns.member = columns.memberNumber;
     delete columns.memberNumber;
   }
+  return columns;
+}
+
+export function decide(table: Table, known: PastActionsKnown): Columns<Meaning> {
+  const columns = assignColumns(table, known);
   // Beside "Product", "Description" is no title.
   const titles = columns.title?.filter(
     (index) => table.isFilled(index) && !mentions(table.headingOf(index), 'description'),

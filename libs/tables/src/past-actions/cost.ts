@@ -24,6 +24,12 @@ function fitsPrice(cost: string, { price = '0', quantity = '0' }: Figures, decim
   return isAbout(gap, 0, decimals) || gap.lte(Math.min(rounding, Number(cost) / 100));
 }
 
+/** Whether freight, tax and a grant can explain how far a cost is from the total. With a tax rate, any total fits. */
+function fitsTotal(cost: string, { total, costs, tax, taxRate, grant }: Figures, decimals: number): boolean {
+  const largestGap = addUp([costs, tax, grant]).plus(10 ** -decimals);
+  return Boolean(taxRate) || addUp([total]).minus(cost).abs().lte(largestGap);
+}
+
 /** Whether a figure that is not read, such as a discount, may explain a difference. */
 function hasUnreadFigures({ table, cells }: Line): boolean {
   const read = Object.values(table.has('member') ? omit(table.columns, ['share']) : table.columns).flat();
@@ -32,7 +38,7 @@ function hasUnreadFigures({ table, cells }: Line): boolean {
 
 /**
  * Returns the figures without those that contradict the cost. If "Paid" says 10.00 for 15 kg at 2.00, the person says
- * which of them is the cost. A grant may explain a difference. A total may also differ by the freight and the tax.
+ * which of them is the cost.
  * @param priceFactor turns a price with tax into one without, or the reverse, since only one column may include it
  * @throws Unanswered
  */
@@ -42,19 +48,20 @@ export function settleCost<Stated extends Figures>(
   decimals: number,
   priceFactor = 1,
 ): Stated {
-  const { table } = line;
-  const { amount, total, quantity = 0 } = figures;
-  const byPrice = multiply(figures.price, quantity);
-  const extras = addUp([figures.costs, figures.tax, figures.grant]).plus(10 ** -decimals);
-  const fitsTotal = (cost: string) => Boolean(figures.taxRate) || addUp([total]).minus(cost).abs().lte(extras);
-  const stated = amount ?? total;
-  const fits = (cost: string) =>
-    [1, priceFactor].some((factor) => fitsPrice(`${Number(cost) / factor}`, figures, decimals)) ||
-    Math.abs(Number(cost) - Number(byPrice)) < Number(figures.grant) * 1.01;
-  const doesPriceDiffer =
-    stated && byPrice && !table.report.count('PRICE', fits(stated) || (!amount && fitsTotal(byPrice)));
-  const doesTotalDiffer = amount && total && !table.report.count('TOTAL_COLUMN', fitsTotal(amount));
-  return doesPriceDiffer || doesTotalDiffer ? chooseCost(line, figures, byPrice) : figures;
+  const { report } = line.table;
+  const { amount, total, price, quantity, grant } = figures;
+  const byPrice = multiply(price, quantity);
+  function checkPrice(): boolean {
+    const cost = amount ?? total;
+    if (!cost || !byPrice) return true;
+    const fits = [1, priceFactor].some((factor) => fitsPrice(`${Number(cost) / factor}`, figures, decimals));
+    // The grant gets 1 % more for rounding.
+    const differsByGrant = Math.abs(Number(cost) - Number(byPrice)) < Number(grant) * 1.01;
+    return report.count('PRICE', fits || differsByGrant || (!amount && fitsTotal(byPrice, figures, decimals)));
+  }
+  const doesPriceFit = checkPrice();
+  const doesTotalFit = !amount || !total || report.count('TOTAL_COLUMN', fitsTotal(amount, figures, decimals));
+  return doesPriceFit && doesTotalFit ? figures : chooseCost(line, figures, byPrice);
 }
 
 /**

@@ -53,6 +53,7 @@ function findDateIn(cells: readonly Cell[]): string | undefined {
     .join(' ')
     .slice(0, 200)
     .split(/[\s()]+/);
+  // A date has five words ("5 de abril de 2025"), three or one.
   const runs = words.flatMap((_, start) => [5, 3, 1].map((length) => words.slice(start, start + length).join(' ')));
   return runs.find((text) => /20\d\d|\d[-/.]\d+[-/.]\d/.test(text) && /\D/.test(text) && writtenDay(text));
 }
@@ -103,6 +104,7 @@ export function dateReader(table: Table, lines: readonly Line[], known: PastActi
   const { report } = table;
   const isMonthColumn = /^(?:month|mois|mes|monat|maand|mese)$/.test(wordsOf(table.headingFor('date')));
   const isFullDate = memoize((text: string) => Boolean(writtenDay(`${withDayForNumber(text)}`)));
+  // All dates together show whether the day or the month is first. For that, one without a year can have any year.
   const samples = uniq(table.cells('date').map(String)).map((text) =>
     isFullDate(text) ? text : withYear(text, leapYear),
   );
@@ -120,15 +122,15 @@ export function dateReader(table: Table, lines: readonly Line[], known: PastActi
     if (table.columns.date) return dates.get(line);
     if (line.text('date') !== table.constants['date']) return line.text('date');
     const text = findDateIn([line.text('title')]) ?? dates.get(line);
-    return text && line.ask('DATE_IN_TEXT', ['YES', 'NO'], 'title', undefined, { text }) === 'YES'
-      ? text
-      : findTypedDate(line, known);
+    const isConfirmed = text && line.ask('DATE_IN_TEXT', ['YES', 'NO'], 'title', undefined, { text }) === 'YES';
+    return isConfirmed ? text : findTypedDate(line, known);
   }
-  const takesDateAbove = (line: Line) => line.ask('DATE_ABOVE', ['YES', 'NO'], 'title') === 'YES';
 
   return (line: Line): string => {
     const found = findWritten(line);
-    const stated = found && (line.text('date') || takesDateAbove(line)) ? found : askForMissingDate(line);
+    // A row with an empty cell takes the date from above only if the person agrees.
+    const isUsable = found && (line.text('date') || line.ask('DATE_ABOVE', ['YES', 'NO'], 'title') === 'YES');
+    const stated = isUsable ? found : askForMissingDate(line);
     if (!stated) return '';
     const written = stated.slice(0, 100);
     const text = lacksYear(written) ? withYear(written, readYear(line)) : written;

@@ -19,12 +19,15 @@ export function isNote(line: Line): boolean {
  * row of its action, which may have the title and date for all.
  */
 export function isUnused(line: Line, first: Line, memberColumns: readonly number[]): boolean {
+  const { table } = line;
   const hasTitle = !isDitto((line.text('member') ? first : line).text('title'));
-  if (hasTitle && (first.text('date') || !line.table.has('share') || line.table.has('member'))) return false;
+  // A list with a column for each member may name all goods in advance, so a title without a date proves no use.
+  const mayBePrefilled = table.has('share') && !table.has('member') && !first.text('date');
+  if (hasTitle && !mayBePrefilled) return false;
   const saysNothing = (text: string) => isZero(text) || saysNo(text) || (!hasTitle && isTick(text));
   // Beside a cell of names, a price may be the whole cost, so it shows that the row is used.
-  const price = line.table.has('sharedBy') ? 'price' : undefined;
-  const measure = line.table.has('quantity') ? 'quantity' : 'end';
+  const price = table.has('sharedBy') ? 'price' : undefined;
+  const measure = table.has('quantity') ? 'quantity' : 'end';
   return ([measure, 'moreQuantity', price, ...moneyMeanings, ...memberColumns] as const).every((at) =>
     saysNothing(line.text(at)),
   );
@@ -34,8 +37,10 @@ export function isUnused(line: Line, first: Line, memberColumns: readonly number
 export function findLegend(table: Table, lines: readonly Line[]): Set<Line> {
   const rest = lines.slice(lines.findLastIndex((line) => line.text('sharedBy')) + 1);
   const [first] = rest;
-  const isLegend = first && first.cells.filter(isFilled).length > 1 && /^\D+$/.test(first.text('amount'));
-  if (!table.has('sharedBy') || !isLegend || /\d/.test(first.cells.join(''))) return new Set();
+  if (!first || !table.has('sharedBy')) return new Set();
+  const hasHeadings =
+    first.cells.filter(isFilled).length > 1 && first.text('amount') && !/\d/.test(first.cells.join(''));
+  if (!hasHeadings) return new Set();
   table.report.note('OTHER_TABLE', { sheet: table.sheet, row: first.row });
   return new Set(rest);
 }

@@ -50,33 +50,43 @@ export class QuantityReader {
    */
   private readMain(line: Line): Measured {
     const stated = this.readCell(line, 'quantity');
-    if (this.table.has('quantity') && (toHours(line.text('start')) ?? toHours(line.text('end')))) {
+    const hasTimeOfDay = toHours(line.text('start')) ?? toHours(line.text('end'));
+    if (hasTimeOfDay && this.table.has('quantity')) {
       if (stated) checkTimes(line, stated.value, stated.unit);
       return stated;
     }
     const missing = (['start', 'end'] as const).filter((meaning) => isBlank(line.text(meaning)));
-    if (missing.length === 2 || (stated && missing.length > 0)) return stated;
+    if (!stated) return missing.length === 2 ? undefined : this.deriveFromReadings(line, missing[0]);
+    if (missing.length === 0) this.checkByMeter(line, stated.value, stated.unit);
+    return stated;
+  }
+
+  private checkByMeter(line: Line, value: string, statedUnit: string | undefined): void {
+    const { difference, unit } = this.readReadings(line);
+    const isComparable = !statedUnit || !unit || isSameUnit(statedUnit, unit);
+    if (isComparable) line.verify('METER', difference.minus(value).abs().lt(0.01), 'quantity', difference.toFixed());
+  }
+
+  private deriveFromReadings(line: Line, missingReading: Meaning | undefined): Measured {
     const isClock =
       Boolean(toHours(line.text('end'))) ||
-      (!stated && this.mayBeClock() && line.ask('READINGS', ['CLOCK', 'METER'], 'end') === 'CLOCK');
-    const [start, end] = (['start', 'end'] as const).map((meaning) =>
-      this.readCell(
-        line,
-        meaning,
-        isClock ? writeReading(line.cell(meaning)).replace(clockFigure, '$1:$2') : undefined,
-      ),
-    );
-    const difference = addUp([end?.value]).minus(start?.value ?? 0);
-    const value = difference.toFixed();
-    if (stated) {
-      const isComparable = !stated.unit || !end?.unit || isSameUnit(stated.unit, end.unit);
-      if (isComparable) line.verify('METER', difference.minus(stated.value).abs().lt(0.01), 'quantity', value);
-      return stated;
-    }
-    if (missing.length > 0 || difference.lt(0) || (isClock && mayEndLater(line, end?.value)))
-      throw line.refuse('READINGS_UNFIT', missing[0] ?? 'end');
-    if (!isClock) this.checkOverlap(line, start?.value ?? '0', end?.value ?? '0');
-    return difference.isZero() ? undefined : { value, unit: end?.unit };
+      (this.mayBeClock() && line.ask('READINGS', ['CLOCK', 'METER'], 'end') === 'CLOCK');
+    const { start, end, difference, unit } = this.readReadings(line, isClock);
+    if (missingReading || difference.lt(0) || (isClock && mayEndLater(line, end)))
+      throw line.refuse('READINGS_UNFIT', missingReading ?? 'end');
+    if (!isClock) this.checkOverlap(line, start, end);
+    return difference.isZero() ? undefined : { value: difference.toFixed(), unit };
+  }
+
+  /** On a clock, "8.30" is read as 8:30, which is 8.5 hours. */
+  private readReadings(line: Line, isClock = false) {
+    const read = (meaning: Meaning) => {
+      const time = isClock ? writeReading(line.cell(meaning)).replace(clockFigure, '$1:$2') : undefined;
+      return this.readCell(line, meaning, time);
+    };
+    const start = read('start')?.value ?? '0';
+    const { value: end = '0', unit } = read('end') ?? {};
+    return { start, end, unit, difference: addUp([end]).minus(start) };
   }
 
   /** A use can't begin before the last one ended. A gap is normal, and so is a list with the newest use first. */
@@ -115,5 +125,5 @@ function checkTimes(line: Line, value: string, unit = 'h'): void {
 const writeReading = (cell: Cell): string => (typeof cell === 'number' && cell < 25 ? cell.toFixed(2) : textIn(cell));
 
 /** Whether a row has a second date, although its time does not reach into another day. */
-const mayEndLater = ({ cells }: Line, end = '0'): boolean =>
+const mayEndLater = ({ cells }: Line, end: string): boolean =>
   Number(end) <= 24 && new Set(cells.flatMap((cell) => JSON.stringify(writtenDay(`${cell}`)) ?? [])).size > 1;

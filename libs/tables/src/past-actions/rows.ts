@@ -122,8 +122,8 @@ export function rowReader(table: Table, known: PastActionsKnown): (line: Line) =
     if (legend.has(line)) return undefined;
     if (!entries.has(line)) throw line.skip(totals.has(line) ? 'TOTAL' : 'NO_PART');
     if (isUnused(line, first, indexes)) return undefined;
-    if (line === table.lines[0] && !line.text('title') && !/\p{N}/u.test(line.cells.join('')))
-      throw line.refuse('SECOND_HEADINGS');
+    const continuesHeadings = line === table.lines[0] && !line.text('title') && !/\p{N}/u.test(line.cells.join(''));
+    if (continuesHeadings) throw line.refuse('SECOND_HEADINGS');
     if (incompleteLines.has(line)) throw line.skip('ACTION_LEFT_OUT');
     if (!isOpenDebt(first)) skipRepayment(line);
     const head = readHead(line, first);

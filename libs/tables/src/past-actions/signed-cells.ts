@@ -15,12 +15,16 @@ export interface SignedCell extends Part {
   readonly isNegative: boolean;
 }
 
-/** Usually one member pays for several. Returns whether that one has the minus in most rows. */
+/**
+ * Whether the list seems to give the payer the minus, as in -60, 30, 30. Usually one member pays for several, so the
+ * payer has the rarer sign. Each row with a cost votes 1 if the minus is rarer, and -1 if it is more frequent.
+ */
 function seemsReversed({ lines }: Table, indexes: readonly number[]): boolean {
   const vote = (line: Line) => {
     const figures = indexes.map((index) => line.text(index)).filter((text) => !isZero(text));
+    const [minus, plus] = partition(figures, hasMinus);
     const hasCost = line.text('amount') || line.text('total');
-    return hasCost ? Math.sign(figures.length - 2 * figures.filter(hasMinus).length) : 0;
+    return hasCost ? Math.sign(plus.length - minus.length) : 0;
   };
   return sumBy(lines, vote) > 0;
 }
@@ -79,7 +83,7 @@ function contradictsPayer(line: Line, [payer, secondPayer]: readonly Part[], sid
 /** Returns the function that reads a row's shares and payers. It gives undefined if neither reading fits the cost. */
 export function signedCellsReader(table: Table, indexes: readonly number[], decimals: number) {
   // Below "Alder owes", a debt has no minus.
-  const isDoubtful = once(() => seemsReversed(table, indexes) || mentions(table.headingFor('share'), 'share'));
+  const mayPayerHaveMinus = once(() => seemsReversed(table, indexes) || mentions(table.headingFor('share'), 'share'));
   return (
     line: Line,
     cells: readonly SignedCell[],
@@ -94,11 +98,12 @@ export function signedCellsReader(table: Table, indexes: readonly number[], deci
     const areBalances = plus.length > 0 && fits(balance, 0) && balance.abs().lte(sum.minus(cost).abs());
     if (!areBalances) return fits(sum, cost) ? { parts: cells, payers: plus.length === 1 ? plus : [] } : undefined;
 
-    const payer = namedPayers.length === 1 && cells.find(({ memberId }) => memberId === namedPayers[0]?.memberId);
     if (contradictsPayer(line, namedPayers, [minus, plus])) return undefined;
+    // The cell of a single named payer shows which sign a payer has. Otherwise it is the plus, or the person says.
+    const payer = namedPayers.length === 1 && cells.find(({ memberId }) => memberId === namedPayers[0]?.memberId);
     const hasPayerMinus = payer
       ? payer.isNegative
-      : isDoubtful() && line.ask('PAYER_SIGN', ['PLUS', 'MINUS'], 'title') === 'MINUS';
+      : mayPayerHaveMinus() && line.ask('PAYER_SIGN', ['PLUS', 'MINUS'], 'title') === 'MINUS';
     const [creditors, debtors] = hasPayerMinus ? [minus, plus] : [plus, minus];
     // A payer that is owed the whole cost has no share, even if the others' shares were rounded.
     const isOwedAll = sumOf(creditors, 'amount').eq(cost);

@@ -10,7 +10,7 @@ import { countBalancedRows, signedCellsReader, withMissingPeople, type SignedCel
 import { isPerUnit } from './units';
 import { requireOwner, type MemberColumn } from './unknown-columns';
 
-/** Undefined for a row with quantities, where a minus stands for goods that were returned. A bare "Price" is the cost. */
+/** Undefined for a row with quantities, where a minus stands for returned goods. A bare "Price" is the cost. */
 function readCost(line: Line, figureCells: FigureCells) {
   const { figures: stated, units } = figureCells.readAll(line);
   const { price, ...figures } = stated;
@@ -33,7 +33,10 @@ const listIgnored = (line: Line, indexes: readonly number[]): MemberColumn[] =>
     .filter((index) => writtenFigure(line.text(index))?.words === '')
     .map((index) => ({ index, measure: '', owner: { memberId: undefined } }));
 
-/** An app gives a share without a minus only to the payer. In a list with more such shares in a row, a minus is a refund. */
+/**
+ * Whether some row has several shares and no minus. An app writes only the payer's share without one. So this list is
+ * from no app, and a minus in it is a refund.
+ */
 function hasPlainShares(table: Table, indexes: readonly number[]): boolean {
   const isPlain = (line: Line) =>
     !line.isTotal &&
@@ -56,22 +59,23 @@ export function signedRowReader(
   const readShares = signedCellsReader(table, indexes, decimals);
   // One row can fit the wrong reading by chance, so the whole list decides.
   const balancedCount = countBalancedRows(table, decimals);
-  if (balancedCount <= 0 && hasPlainShares(table, indexes)) return undefined;
+  const hasBalances = balancedCount > 0;
+  if (!hasBalances && hasPlainShares(table, indexes)) return undefined;
   return (line: Line, filled: readonly MemberColumn[], payers: readonly Part[]): RowFigures | undefined => {
-    if (balancedCount <= 0 && !filled.some(({ index }) => hasMinus(line.text(index)))) return undefined;
+    if (!hasBalances && !filled.some(({ index }) => hasMinus(line.text(index)))) return undefined;
     const { whole, cost } = readCost(line, figureCells) ?? {};
     if (!whole || !cost) return undefined;
     const cells = readCells(line, figureCells, filled);
     const allCells = [...cells, ...readCells(line, figureCells, listIgnored(line, indexes))];
     const read = (some: readonly SignedCell[]) => readShares(line, some, cost, payers);
-    const shares =
-      balancedCount > 0 ? read(withMissingPeople(line, allCells, decimals)) : (read(allCells) ?? read(cells));
+    const shares = hasBalances ? read(withMissingPeople(line, allCells, decimals)) : (read(allCells) ?? read(cells));
     // `hasDerivedShare` is set if the cells were read as balances, from which the payer's own share follows.
     const fitsOnlyAsBalances =
       shares?.hasDerivedShare && !isSumOfShares(sumOf(allCells, 'amount'), cost, decimals, allCells.length);
-    // Balances in a list of shares are refused. A row that fits neither reading is refused in a person's preview. In a
-    // program's import, it is read as plain figures.
-    if (shares ? balancedCount < 0 && fitsOnlyAsBalances : isPreview) throw line.refuse('SIGNS_UNFIT');
+    const isListOfShares = balancedCount < 0;
+    if (isListOfShares && fitsOnlyAsBalances) throw line.refuse('SIGNS_UNFIT');
+    // A row that fits neither reading is refused for a person. For a program, it is read as plain figures.
+    if (!shares && isPreview) throw line.refuse('SIGNS_UNFIT');
     // Columns such as "Paid by Alder" (`outlay`) must add up to the cost.
     const paid = sumOf(payers, 'amount').toFixed();
     if (table.has('outlay') && paid !== cost) line.verify('TOTAL_COLUMN', false, 'amount', paid);

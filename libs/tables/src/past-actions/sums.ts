@@ -47,18 +47,19 @@ export function sums(table: Table, { currency, decimals }: PastActionsKnown): Su
   /** A row's money is its stated cost, or else price times quantity, or else the sum of the members' cells. */
   function amountOf(line: Line): number {
     if (hasRefusedFigure(line)) return NaN;
-    const price = read(line.cell('price'));
-    const metered = read(line.cell('end')) - read(line.cell('start'));
+    const readCell = (meaning: Meaning) => read(line.cell(meaning));
+    const price = readCell('price');
+    const metered = readCell('end') - readCell('start');
     // A row that names its participants and no quantity is one unit.
-    const quantity = read(line.cell('quantity')) || metered || addShares(line) || Number(table.has('sharedBy'));
-    // A column "Total" may add up the members' quantities.
-    const stated = (['total', 'amount'] as const).find(
-      (meaning) => ![0, price && quantity].includes(read(line.cell(meaning))),
-    );
-    if (stated) return Math.abs(readOnce(line, stated));
+    const quantity = readCell('quantity') || metered || addShares(line) || Number(table.has('sharedBy'));
+    // An empty cell states no cost. Beside a price, neither does a "Total" that only adds up the quantities.
+    const figuresOfNoCost = [0, price && quantity];
+    const costColumn = (['total', 'amount'] as const).find((meaning) => !figuresOfNoCost.includes(readCell(meaning)));
+    if (costColumn) return Math.abs(readOnce(line, costColumn));
     if (price && quantity && mayNeedConversion(line)) return NaN;
     if (price || quantity === 0) return Math.abs(price * quantity);
-    return (findAnswer('CELLS') !== 'QUANTITIES' && addShares(line)) || NaN;
+    if (findAnswer('CELLS') === 'QUANTITIES') return NaN;
+    return addShares(line) || NaN;
   }
 
   /**

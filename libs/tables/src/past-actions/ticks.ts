@@ -1,11 +1,12 @@
 // Reads a row in which the members' cells only say who took part. Each of them has one equal share.
 import { Decimal } from 'decimal.js';
-import { omit } from 'es-toolkit';
 import { settleCost } from './cost';
 import type { FigureCells } from './figure-cells';
 import { isBlank, multiply } from './figures';
 import type { Figures, Line } from './meanings';
 import { convertPrices } from './units';
+
+type RowCells = ReturnType<FigureCells['readAll']>;
 
 export const isTick = (text: string): boolean =>
   /^(?:[x×✓✔✅☑√y]\ufe0f?|yes|oui|s[ií]|sim|ja|true|vrai|verdadero)$/iu.test(text);
@@ -21,6 +22,21 @@ function checkBlankQuantity(line: Line): void {
   line.doubt(code);
 }
 
+/** In a row without a quantity or a cost, a bare "Price" is the cost, and "Shop price" the cost alone. */
+function withPriceAsCost(line: Line, { figures, priceUnits }: RowCells): Figures {
+  if (figures.quantity || (figures.amount ?? figures.total)) return figures;
+  // A zero gives no figure, so the cells are checked too. `end` is a meter's reading after a use.
+  const isQuantityZero = /\d/.test(line.text('quantity') + line.text('end'));
+  if (isQuantityZero && !figures.costs) {
+    line.amount = 0;
+    throw line.skip('NO_PART');
+  }
+  if (isQuantityZero || priceUnits['price']) return figures;
+  const { price, priceAlone, ...otherFigures } = figures;
+  if (price && (line.table.has('quantity') || line.table.has('end'))) checkBlankQuantity(line);
+  return { alone: priceAlone, ...otherFigures, amount: price };
+}
+
 /**
  * Returns the amounts of the whole action, without a quantity or unit prices, since the members' parts count shares. So
  * 30 kg at 2.00 become an amount of 60. Likewise, the shop's unit price (`priceAlone`) becomes its amount (`alone`).
@@ -30,29 +46,14 @@ function checkBlankQuantity(line: Line): void {
  */
 export function toEqualShares(
   line: Line,
-  read: ReturnType<FigureCells['readAll']>,
+  read: RowCells,
   participantCount: number,
   decimals: number,
   isForAll = false,
 ) {
-  const { figures, units, priceUnits } = read;
   // This changes the prices in `figures` to the quantity's unit: 12.00 an hour become 0.20 a minute.
-  convertPrices(line, figures, priceUnits, units[0]);
-  const hasCost = figures.amount ?? figures.total;
-  // A zero gives no figure, so the cells are checked too. `end` is a meter's reading after a use.
-  const statesQuantity = figures.quantity ?? /\d/.test(line.text('quantity') + line.text('end'));
-  // The quantity is zero, so nothing was bought or used.
-  if (statesQuantity && !figures.quantity && !hasCost && !figures.costs) {
-    line.amount = 0;
-    throw line.skip('NO_PART');
-  }
-  // Without a quantity or a cost, "Price" is the cost.
-  const isPriceCost = !statesQuantity && !hasCost && !priceUnits['price'];
-  if (isPriceCost && figures.price && (line.table.has('quantity') || line.table.has('end'))) checkBlankQuantity(line);
-  const stated: Figures = isPriceCost
-    ? { alone: figures.priceAlone, ...omit(figures, ['price', 'priceAlone']), amount: figures.price }
-    : figures;
-  const { quantity, price, priceAlone, ...amounts } = stated;
+  convertPrices(line, read.figures, read.priceUnits, read.units[0]);
+  const { quantity, price, priceAlone, ...amounts } = withPriceAsCost(line, read);
   const whole: Figures = amounts;
   for (const meaning of ['amount', 'alone', 'saved'] as const) {
     const at = line.table.has(meaning) ? meaning : 'price';

@@ -18,7 +18,10 @@ function isNamedTotal(line: Line): boolean {
 const isUnnamed = (line: Line): boolean =>
   [...headMeanings, 'member' as const].every((meaning) => !line.table.columns[meaning] || !line.text(meaning));
 
-/** Lists the unnamed lines whose cell in this column is the sum of two or more rows right above. */
+/**
+ * Lists the unnamed lines whose cell in this column is the sum of two or more rows right above. Rows of 10, 20 and 30
+ * have the running sums 0, 10, 30 and 60. An unnamed 50 is their subtotal, since 60 less 50 is one of the earlier sums.
+ */
 function listSums(lines: readonly Line[], index: number): Line[] {
   const runningSums = [0];
   return lines.filter((line) => {

@@ -102,8 +102,9 @@ export function findFactor(line: Line, unit: string, priceUnit: string): Decimal
   const code = `UNIT_SIZE:${toSubject(`${unit} ${priceUnit} ${title}`)}`;
   const values = { unit, title, text: priceUnit };
   if (line.table.report.mayAsk(code)) return askForFigure(line, code, values);
-  if (findUnit(unit) ?? !findFurtherUnit(priceUnit)) throw line.refuse('UNITS_DIFFER', 'unit', values);
-  // An unknown word, such as "d" beside a price per day, does not stop a program.
+  // An unknown word, such as "d" beside a price per day, may be the price's unit. So it does not stop a program.
+  const mayBeSameUnit = !findUnit(unit) && findFurtherUnit(priceUnit);
+  if (!mayBeSameUnit) throw line.refuse('UNITS_DIFFER', 'unit', values);
   line.doubt(code, 'unit', values);
   return 1;
 }
@@ -112,13 +113,17 @@ export function findFactor(line: Line, unit: string, priceUnit: string): Decimal
 export function convertPrices(line: Line, figures: Figures, priceUnits: RowFigures['priceUnits'], unit = ''): void {
   const askForPriceUnit = () => line.table.report.askPerson('TIME_PRICE', ['h', 'min'], { row: line.place });
   for (const meaning of ['price', 'priceAlone'] as const) {
-    if (!figures[meaning] || !unit) continue;
-    const priceUnit = priceUnits?.[meaning] ?? (isSameUnit(unit, 'min') ? askForPriceUnit() : undefined);
-    // Without the answer, a program's stated cost counts unchecked.
-    if (!priceUnit && meaning === 'price' && isSameUnit(unit, 'min') && (figures.amount ?? figures.total))
+    const listedPrice = figures[meaning];
+    if (!listedPrice || !unit) continue;
+    // Beside minutes, a price that names no unit may be for an hour.
+    const isUnclear = !priceUnits?.[meaning] && isSameUnit(unit, 'min');
+    const priceUnit = isUnclear ? askForPriceUnit() : priceUnits?.[meaning];
+    if (priceUnit) {
+      const price = Decimal.mul(listedPrice, findFactor(line, unit, priceUnit));
+      figures[meaning] = price.toDecimalPlaces(meaning === 'price' ? 12 : 6).toFixed();
+    } else if (isUnclear && meaning === 'price' && (figures.amount ?? figures.total)) {
+      // Without the answer, the price can't check the stated cost.
       delete figures.price;
-    if (!priceUnit || !figures[meaning]) continue;
-    const price = Decimal.mul(figures[meaning], findFactor(line, unit, priceUnit));
-    figures[meaning] = price.toDecimalPlaces(meaning === 'price' ? 12 : 6).toFixed();
+    }
   }
 }
