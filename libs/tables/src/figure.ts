@@ -113,8 +113,7 @@ export function intendedValue(
   language: Language,
 ): FigureValue | undefined {
   const [grouped, fraction] = values;
-  if (!fraction) return grouped;
-  if (decimals === 0) return grouped;
+  if (!fraction || decimals === 0) return grouped;
   const { decimal, hasBlanks } = lookUpMarks(language);
   const canBeDecimal = decimal.some((mark) => mark === fraction.mark);
   if (decimals < 3) return canBeDecimal ? undefined : grouped;

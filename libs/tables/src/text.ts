@@ -1,7 +1,7 @@
 // Splits a text into rows of cells. The text can be CSV with any common separator, a web page with a table, a bank's
 // bookings that were copied from a PDF, or columns that are aligned with spaces.
 import { parse } from 'papaparse';
-import { orderBy } from 'es-toolkit';
+import { maxBy } from 'es-toolkit';
 import { visibleText, type Cell } from './cell';
 import { textMark } from './csv';
 import { rowsOfHtml } from './html';
@@ -27,7 +27,9 @@ export function rowsOfText(text: string, merged?: Map<string, number>): Cell[][]
   // For Excel, the first line can name the separator, as in "sep=;".
   const [declaration = '', separator] = /^sep=(.)\n/i.exec(lines) ?? [];
   const rest = lines.slice(declaration.length);
-  const rows = separator ? split(rest, separator) : splitUnknownFormat(rest, merged);
+  const rows = separator
+    ? split(rest, separator)
+    : (rowsOfHtml(rest, merged) ?? splitCopiedBookings(rest) ?? splitBySeparator(rest));
   return rows.map((row) => row.map(cellText));
 }
 
@@ -39,11 +41,6 @@ export function withoutPaddingTabs(text: string): string | undefined {
   if (!/\t"?[,;]|[,;]"?\t/.test(text)) return undefined;
   const unpadded = text.replace(/\t(?="?(?:[,;]|$))|(?<=(?:^|[,;])"?)\t/gm, '');
   return unpadded.includes('\t') ? undefined : unpadded;
-}
-
-/** Takes the first format that fits the text. */
-function splitUnknownFormat(text: string, merged: Map<string, number> | undefined): string[][] {
-  return rowsOfHtml(text, merged) ?? splitCopiedBookings(text) ?? splitBySeparator(text);
 }
 
 function splitBySeparator(text: string): string[][] {
@@ -102,8 +99,7 @@ function findSeparator(text: string): string | undefined {
   if (clearSeparator) return clearSeparator;
 
   const frequentCandidates = candidates.filter(({ share }) => share >= 0.2);
-  const [bestCandidate] = orderBy(frequentCandidates, ['share'], ['desc']);
-  return bestCandidate?.separator;
+  return maxBy(frequentCandidates, ({ share }) => share)?.separator;
 }
 
 /** The share of non-empty rows that have the most frequent number of cells; 0 if that number is 1. */

@@ -25,11 +25,8 @@ export function dayReader(cells: readonly Cell[], title: string, report: Report)
     const options = (Object.keys(readings) as (keyof typeof readings)[]).filter((option) => readings[option]);
     const isYearUnclear = yearFirst !== undefined && yearPlace === 'UNCLEAR';
     const isOrderUnclear = day !== undefined && monthFirst !== undefined && order === undefined;
-    if (isYearUnclear || isOrderUnclear) {
-      // The person who imports the list is asked. Without an answer, `require` throws and the row waits.
-      const answer = report.require('DAY_ORDER', options, { text });
-      return readings[answer];
-    }
+    // The person who imports the list is asked. Without an answer, `require` throws and the row waits.
+    if (isYearUnclear || isOrderUnclear) return readings[report.require('DAY_ORDER', options, { text })];
     if (order === 'MONTH_FIRST') return monthFirst ?? day;
     return day ?? monthFirst;
   };
