@@ -19,9 +19,22 @@ const daysToPay = 30;
 const daysToRecord = 7;
 
 /** A year has thousands of payments, so only these fields of each item are read. */
-const fields = ['id', 'kind', 'partyId', 'actionId', 'settlesId', 'disputeId', 'isReserved'] as const;
-const times = ['datedAt', 'dueAt', 'freedAt', 'openedAt', 'paidAt', 'recordedAt', 'settledAt'] as const;
-const selectedFields = [...fields, ...times];
+const selectedFields = [
+  'id',
+  'kind',
+  'partyId',
+  'actionId',
+  'settlesId',
+  'disputeId',
+  'isReserved',
+  'datedAt',
+  'dueAt',
+  'freedAt',
+  'openedAt',
+  'paidAt',
+  'recordedAt',
+  'settledAt',
+] as const;
 type Item = Pick<ItemDocument, (typeof selectedFields)[number]>;
 
 const isReceived = ({ kind }: Item): boolean => kind === 'PAYMENT_IN' || kind === 'DEPOSIT';

@@ -32,10 +32,10 @@ const partIdFields: Readonly<Record<string, string>> = {
 /** The texts in the first event of a stream. */
 function openingTexts({ title, name, item, purpose, salesRule, sector, territory }: JsonObject) {
   const { name: goods, specification } = (item ?? {}) as JsonObject;
-  const ofGoods = { GOODS: goods, SPECIFICATION: specification };
   return {
     TITLE: title ?? name,
-    ...ofGoods,
+    GOODS: goods,
+    SPECIFICATION: specification,
     PURPOSE: purpose,
     SALES_RULE: salesRule,
     SECTOR: sector,

@@ -59,6 +59,8 @@ export function toUnissuedInvoice(
   };
 }
 
+const negate = (quantity: string) => new Decimal(quantity).neg().toFixed();
+
 /**
  * Makes the two documents that replace an invoice. The first is a note that cancels it, and keeps its title and the
  * details of both parties. The second is a copy of the invoice without the title and the details, so that it gets the
@@ -78,9 +80,9 @@ export function toReplacements(
     lines: invoice.lines.map((line) => ({
       ...line,
       amount: negateMoney(line.amount),
-      ...(line.quantity && { quantity: new Decimal(line.quantity).neg().toFixed() }),
-      ...(line.freeQuantity && { freeQuantity: new Decimal(line.freeQuantity).neg().toFixed() }),
-      ...(line.returnedQuantity && { returnedQuantity: new Decimal(line.returnedQuantity).neg().toFixed() }),
+      ...(line.quantity && { quantity: negate(line.quantity) }),
+      ...(line.freeQuantity && { freeQuantity: negate(line.freeQuantity) }),
+      ...(line.returnedQuantity && { returnedQuantity: negate(line.returnedQuantity) }),
     })),
     taxes: invoice.taxes.map(({ rate, net, tax }) => ({ rate, net: negateMoney(net), tax: negateMoney(tax) })),
     total: negateMoney(invoice.total),

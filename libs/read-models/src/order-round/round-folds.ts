@@ -69,14 +69,22 @@ function takeNewerPrices({ data }: Event<'RoundPricesChanged'>, { rounds }: Roun
   rounds.put(roundId, { ...round, ...prices, progress });
 }
 
+/** Notes when a member was last handed goods, or last asked to confirm goods that it took. */
+function putNotice(
+  notices: RoundTables['handOuts'],
+  { data, sequence: since, occurredAt: at }: Event<'BasketMoved' | 'RoundGoodsHandedOut' | 'RoundTakingAsked'>,
+): void {
+  const { roundId, enterpriseId } = data;
+  notices.put([roundId, enterpriseId], { roundId, enterpriseId, since, at });
+}
+
 /** Moves what goes with a basket to the right member: its empties, its pickup place, and the notes on its hand-out. */
 function moveBelongings(event: Event<'BasketMoved'>, tables: RoundTables): void {
-  const { roundId, fromEnterpriseId, enterpriseId } = event.data;
+  const { roundId, fromEnterpriseId } = event.data;
   moveDeposits(event, tables);
   movePlace(event, tables);
-  const notice = { roundId, enterpriseId, since: event.sequence, at: event.occurredAt };
   for (const notices of [tables.handOuts, tables.askedTakings])
-    if (notices.get([roundId, fromEnterpriseId])) notices.put([roundId, enterpriseId], notice);
+    if (notices.get([roundId, fromEnterpriseId])) putNotice(notices, event);
 }
 
 /** Moves a basket that was entered for the wrong member. If the round is billed already, an officer has work again. */
@@ -121,8 +129,7 @@ function openRound(event: Event<'OrderRoundOpened'>, { rounds, agreements }: Rou
     deliveryNote: null,
     invoices: [],
   });
-  const nextRoundNumber = round.number + 1;
-  agreements.update(round.agreementId, { nextRoundNumber });
+  agreements.update(round.agreementId, { nextRoundNumber: round.number + 1 });
 }
 
 function newInvoice(event: Event<'RoundInvoiceRecorded'>): OrderRoundDocument['invoices'][number] {
@@ -175,12 +182,11 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
     storeAnswer(event, tables, { status: 'LEFT_OUT', leftOutReason: dataWithSealPlaces(event).reason }),
   BasketMoved: moveBasket,
   ArticleAllotted: documentsUnchanged,
-  RoundGoodsHandedOut: ({ data: { roundId, enterpriseId }, sequence, occurredAt }, { rounds, handOuts }) => {
-    rounds.update(roundId, { work: 'WAITS' });
-    handOuts.put([roundId, enterpriseId], { roundId, enterpriseId, since: sequence, at: occurredAt });
+  RoundGoodsHandedOut: (event, { rounds, handOuts }) => {
+    rounds.update(event.data.roundId, { work: 'WAITS' });
+    putNotice(handOuts, event);
   },
-  RoundTakingAsked: ({ data: { roundId, enterpriseId }, sequence, occurredAt }, { askedTakings }) =>
-    askedTakings.put([roundId, enterpriseId], { roundId, enterpriseId, since: sequence, at: occurredAt }),
+  RoundTakingAsked: (event, { askedTakings }) => putNotice(askedTakings, event),
   RoundTakingWithdrawn: documentsUnchanged,
   RoundFigureAccepted: documentsUnchanged,
   RoundExtraSet: setExtra,

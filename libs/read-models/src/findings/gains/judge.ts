@@ -52,17 +52,18 @@ function followFunding(gain: FollowedPosting, { related, asOf }: Surroundings) {
   const bills = findFundingBills(gain, related);
   const billed = sumAmounts(bills);
   if (billed <= 0) return undefined;
+  const tolerance = toleratedGap * billed;
   const settlements = bills.flatMap((bill) => bill.settlements).filter(({ datedAt }) => datedAt <= asOf);
   const [losses, payments] = partition(settlements, ({ isLost }) => isLost);
   const missing = billed - sumMinor(payments);
-  const isPaid = missing <= toleratedGap * billed;
-  const loss = sumMinor(losses) > toleratedGap * billed ? losses.at(-1) : undefined;
+  const isPaid = missing <= tolerance;
+  const loss = sumMinor(losses) > tolerance ? losses.at(-1) : undefined;
   const recentBills = bills.filter(
     ({ amount, at, dueAt = at }) => amount.minor > 0 && asOf <= daysAfter(dueAt, patienceDays),
   );
-  const isLate = missing - sumAmounts(recentBills) > toleratedGap * billed;
+  const isLate = missing - sumAmounts(recentBills) > tolerance;
   const received = sumBy(payments, ({ minor, isMoney }) => (isMoney ? minor : 0));
-  const isPaidInMoney = billed - received <= toleratedGap * billed;
+  const isPaidInMoney = billed - received <= tolerance;
   return { isPaidInMoney, hasFailed: !isPaid && (isLate || loss !== undefined), missing, loss };
 }
 

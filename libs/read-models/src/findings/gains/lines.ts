@@ -32,7 +32,9 @@ function withNote(line: ReviewLine, { detail, gain = line.gain, isNeverRoutine }
     const markDetails = isKnown ? line.markDetails : [...line.markDetails, detail];
     return { ...line, gain, marks: union(line.marks, [detail.mark]), markDetails, routine: null };
   }
-  return { ...line, gain, routine: isNeverRoutine && line.routine === 'APPROVED_BILL' ? null : line.routine };
+  // A payout in cash without a paper or a receiver (`isNeverRoutine`) is shown even if it pays an approved bill.
+  const losesRoutine = isNeverRoutine && line.routine === 'APPROVED_BILL';
+  return { ...line, gain, routine: losesRoutine ? null : line.routine };
 }
 
 const bestBackingFirst = ['MONEY', 'PAPER', 'WORD'];

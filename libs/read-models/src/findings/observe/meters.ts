@@ -95,10 +95,7 @@ function noteEnteredUse(event: EventOfType<'UseEntered'>, tables: Tables): void 
 
   const { start, end } = event.data;
   const { known: storedMonth } = openMonth(meter.assetId, lastStretch.at, tables);
-  const gap = storedMonth?.gaps.find(({ at: gapEnd, from }) => {
-    const gapStart = from?.at ?? '';
-    return gapStart <= start && end <= gapEnd;
-  });
+  const gap = storedMonth?.gaps.find(({ from, at }) => (from?.at ?? '') <= start && end <= at);
   if (!gap) return;
   // The use lies within this gap, so its units move from the gap to the used total.
   const units = new Decimal(last.value).minus(first.value);

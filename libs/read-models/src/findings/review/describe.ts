@@ -92,11 +92,11 @@ function classifyRecord(event: Recorded, { entries }: Tables): Partial<Entry> | 
   const paper = withSealPlaces(evidence as { uri: SealedField; sha256: string }, event);
   const earlier = entries.get(id);
   // A record has one entry. With the same paper, that entry keeps its fields. `replaced` lists its former papers.
-  const firstUse = earlier?.paper?.sha256 === paper.sha256 && earlier;
+  const keptFields = earlier?.paper?.sha256 === paper.sha256 && earlier;
   const uses = earlier ? [...(earlier.replaced ?? []), { sequence: earlier.sequence, paper: earlier.paper }] : [];
   const replaced = uses.filter((use) => use.paper?.sha256 !== paper.sha256);
   const isOutside = settlement === 'OUTSIDE';
-  return { id, paper, comparedAs: 'BILL', reference: undefined, ...firstUse, replaced, isOutside };
+  return { id, paper, comparedAs: 'BILL', reference: undefined, ...keptFields, replaced, isOutside };
 }
 
 const costEventTypes = /Cost(Recorded|Stated)$/;
@@ -124,7 +124,6 @@ function classify(event: Recorded, proposal: Proposal | undefined): Partial<Entr
  * @param proposal the proposal that the event opens, if it opens one
  */
 export function describeEntry(event: Recorded, proposal: Proposal | undefined, tables: Tables): Entry | undefined {
-  const { entries } = tables;
   const classification =
     event.type === 'JointActionRecorded' ? classifyRecord(event, tables) : classify(event, proposal);
   if (!classification) return undefined;
@@ -133,7 +132,6 @@ export function describeEntry(event: Recorded, proposal: Proposal | undefined, t
     const firstValue = fields.map((field) => event.data[field]).find(Boolean);
     return withSealPlaces(firstValue, event) as Value | undefined;
   };
-  const findCorrectedEntry = () => entries.get(`${readFirst('replaces', 'costId')}`);
   const ownId = readFirst('invoiceId', 'costId', 'itemId', 'roundId');
   const isVoiding = event.type.endsWith('Voided');
   const namedDate = isVoiding ? undefined : readFirst<Instant>('datedAt', 'paidAt', 'invoicedAt', 'incurredAt');
@@ -151,7 +149,7 @@ export function describeEntry(event: Recorded, proposal: Proposal | undefined, t
     partyId: readFirst('supplierId', 'partyId'),
     purpose: readFirst('reason', 'title', 'what', 'line'),
     // A correction keeps the paper of the wrong entry.
-    paper: readFirst<Entry['paper']>('evidence') ?? findCorrectedEntry()?.paper,
+    paper: readFirst<Entry['paper']>('evidence') ?? tables.entries.get(`${readFirst('replaces', 'costId')}`)?.paper,
     reference: readFirst('reference', 'number'),
     undoes: readFirst('undoes'),
     priceListId: readFirst('priceListId'),

@@ -28,10 +28,7 @@ export const lowerMedian = (values: readonly number[]): number | undefined =>
 
 /** The usual number of months from one payment to the next. */
 function findRhythm(dates: readonly Instant[]): number {
-  const gaps = dates.slice(1).map((date, index) => {
-    const previousDate = dates[index] ?? date;
-    return daysBetween(previousDate, date);
-  });
+  const gaps = dates.slice(1).map((date, index) => daysBetween(dates[index] ?? date, date));
   const usualGapDays = lowerMedian(gaps.filter((gap) => gap >= leastGapDays)) ?? 0;
   return Math.max(1, Math.round(usualGapDays / averageDaysInMonth));
 }

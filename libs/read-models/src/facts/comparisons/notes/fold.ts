@@ -82,7 +82,6 @@ function listChangedMembers({ type }: Recorded, { before, after, resultFacts }: 
   const { confirmation, deliveries, accepted } = after as Partial<Purchase>;
   const isArriving = confirmation && !accepted && deliveries !== (before as Purchase).deliveries;
   if (isArriving) return [...confirmation.shares.keys()];
-  if (resultFacts.length === 0) return [];
   return uniq(resultFacts.flatMap(({ fact, enterprise }) => (enterprise && fact !== 'prepaid' ? [enterprise] : [])));
 }
 
