@@ -54,35 +54,46 @@ const requireIssueDate = (item: Item): Instant => orThrow(findIssueDate(item), '
 const isWrittenOff = ({ by }: Part): boolean => by?.kind === 'WRITE_OFF';
 const isPaidByOthers = ({ by }: Part): boolean => Boolean(by?.payer ?? by?.guaranteed);
 
-/** An unconfirmed amount can be late only after `countsAfter`, and never while that is null. */
-const toParts = ({ amounts, countsAfter }: DebtPart, billedAt: Instant, now: Instant): Part[] =>
+/** An unconfirmed amount can be late only once `countsAfter` is set and has passed. Until then, its deadline is now. */
+const toParts = ({ amounts, isUnconfirmed, countsAfter }: DebtPart, billedAt: Instant, now: Instant): Part[] =>
   amounts.map((amount) => {
-    const isUnconfirmed = countsAfter !== undefined;
-    const isWaiting = isUnconfirmed && (countsAfter === null || (amount.settledAt ?? now) <= countsAfter);
+    const isWaiting = isUnconfirmed && (!countsAfter || (amount.settledAt ?? now) <= countsAfter);
     return { ...amount, billedAt, isUnconfirmed, ...(isWaiting && { lateAfter: now }) };
   });
+
+/**
+ * Paying some bills on time proves nothing, so only their unpaid or late parts are listed. An unbilled prepayment can
+ * be refunded, a sale's bill only takes proceeds back, a recorded action had no promise, and an owner earns what it
+ * pays for using its own asset.
+ */
+function selectParts(account: OpenAccount, item: Item, parts: Part[]): Part[] {
+  const earnsNoTrust =
+    isUnbilled(account, item) || item.action?.kind === 'jointSale' || isOfRecord(item) || isOwnUse(account, item);
+  return earnsNoTrust ? parts.filter((part) => !part.settledAt || isSettledLate(part)) : parts;
+}
+
+/** Earlier formulas left some of these bills out, and listed only the unpaid parts of others. */
+function selectPartsUpToVersion5(account: OpenAccount, item: Item, parts: Part[], counting: Counting): Part[] {
+  const isStrict = isStrictFormula(counting);
+  if ((isStrict && isUnbilled(account, item)) || parts.some(({ isUnconfirmed }) => isUnconfirmed)) return [];
+  const earnsNoTrust = isOfRecord(item) || (isStrict && isOwnUse(account, item));
+  return earnsNoTrust ? parts.filter(({ settledAt }) => !settledAt) : parts;
+}
 
 /**
  * Returns the record's row for an item of the account, or undefined if it has none. A bill and its corrections share
  * one row, which is made for the "leading" bill among them.
  */
 function toBill(account: OpenAccount, item: Item, now: Instant, counting: Counting): Bill | undefined {
-  const isStrict = isStrictFormula(counting);
   const bills = counting.listBillsOfRow(account.items, item);
   const debtParts = item.minor > 0 && isLeadingBill(item, bills) ? listParts(account, bills, counting) : [];
   const [first] = debtParts;
   if (!first) return undefined;
   const dateBill = ({ firstBill }: DebtPart) => requireIssueDate(counting.followsShown ? firstBill : item);
   const allParts = debtParts.flatMap((part) => toParts(part, dateBill(part), now));
-  const isRefundable = isStrict && isUnbilled(account, item);
-  if (!counting.followsShown && (isRefundable || allParts.some(({ isUnconfirmed }) => isUnconfirmed))) return undefined;
-  const takesProceedsBack = counting.followsShown && item.action?.kind === 'jointSale';
-  // Paying some bills on time proves nothing, so only their unpaid or late parts are listed. An unbilled prepayment can
-  // be refunded, a sale's bill only takes proceeds back, a recorded action had no promise, and an owner earns what it
-  // pays for using its own asset.
-  const earnsNoTrust = isRefundable || takesProceedsBack || isOfRecord(item) || (isStrict && isOwnUse(account, item));
-  const isUnpaidOrLate = (part: Part) => !part.settledAt || (counting.followsShown && isSettledLate(part));
-  const parts = earnsNoTrust ? allParts.filter(isUnpaidOrLate) : allParts;
+  const parts = counting.followsShown
+    ? selectParts(account, item, allParts)
+    : selectPartsUpToVersion5(account, item, allParts, counting);
   if (parts.length === 0) return undefined;
   const isDisputed = counting.listDisputed(account.items, item).length > 0;
   const isExcused = isDebtExcused(account, item, counting);
@@ -97,23 +108,13 @@ function listBills(account: AccountState, startsAt: Instant, now: Instant, count
   return sortBy(listedBills, [(bill) => Date.parse(bill.dueAt)]);
 }
 
-function describePayments({ parts }: Bill, format: (minor: number) => string): RecordedBill['payments'] {
-  const payments: RecordedBill['payments'] = [];
-  for (const { minor, by: payment } of parts) {
-    if (!payment?.paidAt) continue;
-    payments.push({
-      amount: format(minor),
-      paidAt: payment.paidAt,
-      recordedAt: orThrow(payment.postedAt, 'the time at which a payment was posted'),
-      hasEvidence: payment.hasEvidence === true,
-    });
-  }
-  return payments;
-}
-
 function describeBill(bill: Bill, now: Instant, format: (minor: number) => string): RecordedBill {
   const { item, billedAt, dueAt, parts } = bill;
-  const payments = describePayments(bill, format);
+  const payments = parts.flatMap(({ minor, by: payment }) => {
+    if (!payment?.paidAt) return [];
+    const recordedAt = orThrow(payment.postedAt, 'the time at which a payment was posted');
+    return { amount: format(minor), paidAt: payment.paidAt, recordedAt, hasEvidence: payment.hasEvidence === true };
+  });
   const wasPaidBeforeBill = ({ by }: Part): boolean => by?.paidAt !== undefined && by.paidAt < billedAt;
   return {
     billedAt,
@@ -135,15 +136,14 @@ function describeBill(bill: Bill, now: Instant, format: (minor: number) => strin
  * Calculates the most that was unpaid at one time. If 100 and 50 are billed, the 100 are paid, and 80 more are billed,
  * it is 150. What was paid ahead never counts as owed.
  */
-function highestBalance(bills: readonly Bill[]): number {
+function highestBalance(parts: readonly Part[]): number {
   const changes: { at: Instant; minor: number }[] = [];
-  for (const { parts } of bills)
-    for (const { minor, billedAt, settledAt } of parts) {
-      const wasPaidAhead = settledAt !== undefined && settledAt <= billedAt;
-      if (wasPaidAhead) continue;
-      changes.push({ at: billedAt, minor });
-      if (settledAt) changes.push({ at: settledAt, minor: -minor });
-    }
+  for (const { minor, billedAt, settledAt } of parts) {
+    const wasPaidAhead = settledAt !== undefined && settledAt <= billedAt;
+    if (wasPaidAhead) continue;
+    changes.push({ at: billedAt, minor });
+    if (settledAt) changes.push({ at: settledAt, minor: -minor });
+  }
   let balance = 0;
   let highest = 0;
   for (const { minor } of sortBy(changes, ['at', 'minor'])) {
@@ -157,16 +157,15 @@ function highestBalance(bills: readonly Bill[]): number {
  * Calculates the average days late, weighted by amount. If 300 were paid on time and 100 were 20 days late, it is 5.0.
  * Unsettled parts count from their due date until now.
  */
-function averageDaysLate(bills: readonly Bill[], now: Instant): string {
+function averageDaysLate(parts: readonly Part[], now: Instant): string {
   let weightedDays = new Decimal(0);
   let totalAmount = 0;
-  for (const { parts } of bills)
-    for (const { minor, lateAfter, settledAt } of parts) {
-      const isOpenAndNotDue = !settledAt && lateAfter >= now;
-      if (isOpenAndNotDue) continue;
-      weightedDays = weightedDays.plus(new Decimal(minor).times(countDaysLate(lateAfter, settledAt ?? now)));
-      totalAmount += minor;
-    }
+  for (const { minor, lateAfter, settledAt } of parts) {
+    const isOpenAndNotDue = !settledAt && lateAfter >= now;
+    if (isOpenAndNotDue) continue;
+    weightedDays = weightedDays.plus(new Decimal(minor).times(countDaysLate(lateAfter, settledAt ?? now)));
+    totalAmount += minor;
+  }
   if (totalAmount === 0) return '0.0';
   return weightedDays.div(totalAmount).toFixed(1);
 }
@@ -184,12 +183,13 @@ export function computeAccountFigures(
 ): AccountFigures {
   const startsAt = later(now, -twoYears);
   const bills = listBills(account, startsAt, now, counting);
-  // The bill of a recorded action must neither raise the volume nor lower the average delay.
-  const ordinaryBills = bills.filter(({ item }) => !isOfRecord(item));
-  const delays = [averageDaysLate(ordinaryBills, now), counting.followsShown ? averageDaysLate(bills, now) : 0];
+  const allParts = bills.flatMap(({ parts }) => parts);
+  // The bill of a recorded action must neither raise the volume nor lower the average delay. So the worse of the
+  // averages without and with such bills counts.
+  const ordinaryParts = bills.flatMap(({ item, parts }) => (isOfRecord(item) ? [] : parts));
+  const delays = [averageDaysLate(ordinaryParts, now), counting.followsShown ? averageDaysLate(allParts, now) : 0];
   const format = (minor: number): string => formatMoney(money(minor, currency));
-  const formatTotal = (isCounted: (part: Part) => boolean) =>
-    format(sumMinor(bills.flatMap(({ parts }) => parts).filter(isCounted)));
+  const formatTotal = (isCounted: (part: Part) => boolean) => format(sumMinor(allParts.filter(isCounted)));
   const openAndLateBy = (leastDays: number, mostDays: number): string =>
     formatTotal(({ by, lateAfter }) => {
       const daysLate = countDaysLate(lateAfter, now);
@@ -200,8 +200,8 @@ export function computeAccountFigures(
     startsAt,
     issuedAt: now,
     bills: bills.map((bill) => describeBill(bill, now, format)),
-    billed: format(sumMinor(ordinaryBills.flatMap(({ parts }) => parts))),
-    highestBalance: format(highestBalance(ordinaryBills)),
+    billed: format(sumMinor(ordinaryParts)),
+    highestBalance: format(highestBalance(ordinaryParts)),
     owed: openAndLateBy(0, Infinity),
     arrearsTo30: openAndLateBy(1, 30),
     arrearsTo60: openAndLateBy(31, 60),

@@ -1,13 +1,14 @@
-// Divides a debt into parts by their due dates, and each part into amounts by what settled them. A bill of 100 is due in
-// March, and a corrected invoice adds 20 that are due in May. That is one debt with two parts. After a payment of 70, the
-// first part has two amounts: 70 paid and 30 open. A bill's `left` is what was not reversed. Amounts are in minor units.
+// Divides a debt into parts by their due dates, and each part into amounts by what settled them. A bill of 100 is due
+// in March, and a corrected invoice adds 20 that are due in May. That is one debt with two parts. After a payment of
+// 70, the first part has two amounts: 70 paid and 30 open. A bill's `left` is what was not reversed. Amounts are in
+// minor units.
 import { partition, sumBy, uniq } from 'es-toolkit';
 import { earliest, groupBy, ifSet, orThrow, sumMinor, type Instant, type UnpaidPart } from '@jointly/kernel';
 import type { Item, OpenAccount } from '../state/account';
 import { settlingCredits } from '../state/balances';
 import { findChainId, firstBill as firstOfChain } from '../state/continued-bills';
 import { billsOfDebt } from '../state/debts';
-import { findStartOfCounting } from '../state/records';
+import { findStartOfCounting, isUnconfirmed, wasBillConfirmed } from '../state/records';
 import { listClosuresSince, withoutClosedDays } from './closed-days';
 import type { Counting } from './counting';
 import { findReplaced, withTimeToPay } from './hidden-amounts';
@@ -31,8 +32,10 @@ export interface DebtPart {
   readonly dueAt: Instant;
   /** The end of the due day that it had before any reversal or correction. Only a payment until then earns trust. */
   readonly earnsUntil: Instant;
-  /** For an unconfirmed bill: when it begins to count against the member. Null while it does not. */
-  readonly countsAfter: Instant | null | undefined;
+  /** Whether it bills a recorded action that the member has not confirmed. It then counts only after `countsAfter`. */
+  readonly isUnconfirmed: boolean;
+  /** The end of the member's time to answer. Absent while it contests the bill, and in formulas before version 6. */
+  readonly countsAfter: Instant | undefined;
   readonly graceDays: number;
   /** Whether its grace period ended while something was open. A later due date gives the member time again. */
   readonly hasLapsed: boolean;
@@ -42,22 +45,26 @@ export interface DebtPart {
   readonly amounts: readonly Amount[];
 }
 
+const needsConfirmation = (account: OpenAccount, bill: Item, { followsShown }: Counting): boolean =>
+  isUnconfirmed(account, bill) && !(followsShown && wasBillConfirmed(account, bill));
+
+const stands = ({ left }: Item): boolean => left > 0;
+
 /** Lists the parts of these bills, the earliest first. */
 export function listParts(account: OpenAccount, allBills: readonly Item[], counting: Counting): DebtPart[] {
   const findDueDate = (bill: Item) => findCountedDueDate(account.items, bill, counting);
-  const standingBills = allBills.filter(({ left }) => left > 0);
-  const dueDates = uniq(standingBills.flatMap((bill) => findDueDate(bill) ?? [])).sort();
-  // A confirmed bill and its unconfirmed increase can have the same due date, but count from different days.
-  const countsAtOnce = (bill: Item) => findStartOfCounting(account, [bill], counting) === undefined;
+  const dueDates = uniq(allBills.filter(stands).flatMap((bill) => findDueDate(bill) ?? [])).sort();
   return dueDates.flatMap((dueAt) => {
     const billsOfDate = allBills.filter((bill) => findDueDate(bill) === dueAt);
-    const groups = partition(billsOfDate, countsAtOnce).filter((bills) => bills.some(({ left }) => left > 0));
-    return (groups.length > 1 ? groups : [billsOfDate]).map((bills) => toPart(account, bills, dueAt, counting));
+    // A confirmed bill and its unconfirmed increase can have the same due date, but count from different days.
+    const [unconfirmed, confirmed] = partition(billsOfDate, (bill) => needsConfirmation(account, bill, counting));
+    const groups = confirmed.some(stands) && unconfirmed.some(stands) ? [confirmed, unconfirmed] : [billsOfDate];
+    return groups.map((bills) => toPart(account, bills, dueAt, counting));
   });
 }
 
 function toPart(account: OpenAccount, billsOfDate: readonly Item[], dueAt: Instant, counting: Counting): DebtPart {
-  const bills = billsOfDate.filter(({ left }) => left > 0);
+  const bills = billsOfDate.filter(stands);
   const firstBill = orThrow(billsOfDate[0], 'the first bill with a due date');
   // If an unpaid bill was lowered and billed again later, only a payment by its first due date earns trust.
   const loweredBills = billsOfDebt(account.items, firstBill).filter(
@@ -65,12 +72,15 @@ function toPart(account: OpenAccount, billsOfDate: readonly Item[], dueAt: Insta
   );
   const ownDates = [...loweredBills, ...billsOfDate].map((bill) => findOwnDueDate(bill) ?? dueAt);
   const closures = listClosuresSince(account, dueAt);
+  // The bills of one part are all confirmed or all unconfirmed.
+  const lacksConfirmation = bills.some((bill) => needsConfirmation(account, bill, counting));
   return {
     firstBill,
     bills,
     dueAt,
     earnsUntil: counting.lateAfter(counting.followsShown ? ownDates.reduce(earliest) : dueAt),
-    countsAfter: findStartOfCounting(account, bills, counting),
+    isUnconfirmed: lacksConfirmation,
+    countsAfter: lacksConfirmation && counting.followsShown ? findStartOfCounting(account, bills) : undefined,
     graceDays: bills[0]?.observed?.graceDays ?? 0,
     hasLapsed: bills.some(({ lapsed }) => lapsed === dueAt),
     minor: sumBy(bills, ({ left }) => left),
@@ -123,8 +133,9 @@ function sumUnsigned({ items }: OpenAccount, bills: readonly Item[]): number {
 }
 
 /** Lists what nobody has paid of a part by its deadlines, as far as it can count against the member. */
-export function listUnpaid({ amounts, unsigned, countsAfter }: DebtPart): UnpaidPart[] {
-  if (countsAfter === null) return [];
+export function listUnpaid(part: DebtPart): UnpaidPart[] {
+  const { amounts, unsigned, countsAfter } = part;
+  if (part.isUnconfirmed && !countsAfter) return [];
   const unpaidAmounts = amounts.filter(({ settledAt }) => !settledAt);
   let signedAmount = sumMinor(unpaidAmounts) - unsigned;
   return unpaidAmounts.flatMap(({ dueAt, lateAfter, by, ...amount }) => {

@@ -1,8 +1,8 @@
 // Gives a member more time for the part of a bill that a wrong entry hid from it.
 //
 // A bill of 100 is due on 31 March. On 5 March, another member's payment of 40 is entered for it, so the account shows
-// only 60. That payment is moved on 10 May, which reopens the 40. The 60 are late after 31 March, and the 40 after 17 May.
-// If the member paid 60 in March, that payment counts for the amount that it saw.
+// only 60. That payment is moved on 10 May, which reopens the 40. The 60 are late after 31 March, and the 40 after 17
+// May. If the member paid 60 in March, that payment counts for the amount that it saw.
 //
 // A bill's `shown` is the history of its open amount. An `Amount` is a piece of a bill that is open, or was settled
 // `by` one credit. It has `replaced` if that credit corrects a wrong entry, and is then called a correction.
@@ -25,7 +25,9 @@ import {
 const postingDelayMs = 3_600_000;
 
 /**
- * Moves the deadline of what the account did not show at `lateAfter`, or a week before.
+ * Gives what the account did not show at `lateAfter`, or a week before, a week from the day on which it reappeared.
+ * Each day on which the bills changed moves the deadline of what was hidden until then. In the example, 10 May gives
+ * the 40 until 17 May. Nothing is hidden after that, so a payment on 12 May moves no deadline.
  * @param amounts all amounts of the bills, settled or open
  * @param lateAfter the end of the bills' due day
  */
@@ -33,59 +35,57 @@ export function withTimeToPay(amounts: Amount[], bills: readonly Item[], lateAft
   const [billedAt, ...changes] = bills.flatMap(({ shown = [] }) => shown.map(({ at }) => at)).sort();
   // An opening balance was known before it reached the account.
   if (!billedAt || billedAt > lateAfter) return amounts;
-  const hiddenAt = (at: Instant) => calculateHidden(amounts, bills, at);
-  const endOfDay = (at: Instant) => findEndOfDay(at, counting);
-  const weekBefore = latest(billedAt, findWeekBefore(lateAfter, counting));
-  // A bill with less than a week to pay must be shown for all of its first day.
-  const firstDayEndsAt = latest(weekBefore, endOfDay(billedAt));
-  const momentsBeforeReopenings = listReopenings(bills).flatMap(({ at }) =>
-    at > weekBefore && at <= firstDayEndsAt ? later(at, -1) : [],
-  );
-  const laterChanges = changes.filter((at) => at > (momentsBeforeReopenings[0] ?? firstDayEndsAt));
-  const hidden = Math.max(...[...momentsBeforeReopenings, firstDayEndsAt, lateAfter].map(hiddenAt));
+  const mostHiddenAt = (times: Instant[]) => Math.max(...times.map((at) => calculateHidden(amounts, bills, at)));
+  const earlyChecks = listEarlyChecks(bills, billedAt, lateAfter, counting);
+  let hidden = mostHiddenAt([...earlyChecks, lateAfter]);
   if (hidden <= 0) return amounts;
-  return postponeHidden(amounts, { hidden, hiddenAt, lateAfter, days: uniq(laterChanges.map(endOfDay)) }, counting);
+
+  const [firstCheck = billedAt] = earlyChecks;
+  const changeDays = uniq(changes.filter((at) => at > firstCheck).map((at) => findEndOfDay(at, counting)));
+  let waiting = sortHiddenLast(amounts, lateAfter);
+  const corrections: Amount[] = [];
+  let deadlines = [lateAfter];
+  for (const day of changeDays) {
+    const deadline = findEndOfWeek(day, counting);
+    // Once a correction has settled its amount, further weeks go to the rest.
+    const isCorrectedByThen = (amount: Amount) =>
+      isLateCorrection(amount, lateAfter) && amount.lateAfter === deadline && !isLateCorrection(amount, day);
+    const [corrected, rest] = partition(postponeLast(waiting, hidden, deadline), isCorrectedByThen);
+    corrections.push(...corrected);
+    waiting = rest;
+    // What is hidden at a coming deadline waits for its next reopening.
+    deadlines = [...deadlines.filter((at) => at > day), deadline];
+    hidden = Math.min(hidden - sumMinor(corrected), mostHiddenAt([day, ...deadlines]));
+  }
+  return [...waiting, ...corrections];
 }
 
-interface Hiding {
-  /** How much was hidden at the first deadline, `lateAfter`, or a week before. */
-  readonly hidden: number;
-  readonly hiddenAt: (at: Instant) => number;
-  readonly lateAfter: Instant;
-  /** The ends of the days on which the bills changed. */
-  readonly days: readonly Instant[];
+/**
+ * Lists the earlier moments at which the account has to show a bill. Usually that is one: a week before the deadline.
+ * A bill with less than a week to pay must be shown for all of its first day, so also just before each reopening on it.
+ */
+function listEarlyChecks(bills: readonly Item[], billedAt: Instant, lateAfter: Instant, counting: Counting): Instant[] {
+  const from = latest(billedAt, findWeekBefore(lateAfter, counting));
+  const until = latest(from, findEndOfDay(billedAt, counting));
+  const reopenings = listReopenings(bills).filter(({ at }) => at > from && at <= until);
+  return [...reopenings.map(({ at }) => later(at, -1)), until];
 }
 
-/** Gives each hidden amount a week from the day on which it reappeared. */
-function postponeHidden(amounts: Amount[], { hidden, hiddenAt, lateAfter, days }: Hiding, counting: Counting) {
-  // A late correction takes the place of the entry that hid the amount.
-  const isCorrection = (amount: Amount) => Boolean(amount.replaced) && isSettledLate({ ...amount, lateAfter });
-  // A member first pays what it sees. So the hidden amounts are those that it settled last, or not at all.
-  let waiting = sortBy(amounts, [
-    (amount) => (isCorrection(amount) ? 1 : 0),
+const isLateCorrection = (amount: Amount, lateAfter: Instant): boolean =>
+  Boolean(amount.replaced) && isSettledLate({ ...amount, lateAfter });
+
+/**
+ * A member first pays what it sees. So the hidden amounts are those that it settled last, or not at all. A late
+ * correction comes after all of them, since it takes the place of the entry that hid the amount.
+ */
+const sortHiddenLast = (amounts: Amount[], lateAfter: Instant): Amount[] =>
+  sortBy(amounts, [
+    (amount) => (isLateCorrection(amount, lateAfter) ? 1 : 0),
     ({ settledAt, by }) => {
       const endedAt = settledAt ?? by?.postedAt;
       return endedAt ? Date.parse(endedAt) : Infinity;
     },
   ]);
-  const corrections: Amount[] = [];
-  let deadlines = [lateAfter];
-  for (const day of days) {
-    const deadline = findEndOfWeek(day, counting);
-    // Once a correction has settled its amount, further weeks go to the rest.
-    const [corrected, rest] = partition(
-      postponeLast(waiting, hidden, deadline),
-      (amount) =>
-        isCorrection(amount) && amount.lateAfter === deadline && !isSettledLate({ ...amount, lateAfter: day }),
-    );
-    corrections.push(...corrected);
-    waiting = rest;
-    // What is hidden at a coming deadline waits for its next reopening.
-    deadlines = [...deadlines.filter((at) => at > day), deadline];
-    hidden = Math.min(hidden - sumMinor(corrected), Math.max(hiddenAt(day), ...deadlines.map(hiddenAt)));
-  }
-  return [...waiting, ...corrections];
-}
 
 /** Calculates how much more was owed at a time than the account showed. In the example, that is 100 - 60 on 6 March. */
 function calculateHidden(amounts: readonly Amount[], bills: readonly Item[], time: Instant): number {

@@ -3,8 +3,8 @@
 // A bill of 100 is lowered to 70, and the 30 are later billed again. If the member had paid 100 in time, the lowering
 // freed 30 of its payment, and it gets new time for the new bill. If it had paid nothing, the new bill earns no trust.
 //
-// A match says for how much a `credit` settles a `debit`, and `by` is the posting that made it. A correction `undoes` an
-// item, and its `changed` lists what that did to earlier matches: -30 in the example. `nth` is the order of posting.
+// A match says for how much a `credit` settles a `debit`, and `by` is the posting that made it. A correction `undoes`
+// an item, and its `changed` lists what that did to earlier matches: -30 in the example. `nth` is the order of posting.
 import { sumBy } from 'es-toolkit';
 import { groupBy, sumMinor } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -17,46 +17,48 @@ import { itemsOfAction, itemsOfDecisions } from '../state/items';
 import type { Counting } from './counting';
 import { dateSettlement, findOwnDueDate } from './time-to-pay';
 
-/** Lists how the corrections of a joint action's credit changed its matches. */
-const listChangesByReversals = (items: Items, { itemId, action }: Item): Match[] =>
-  (action ? itemsOfAction(items, action) : [])
-    .filter(({ undoes }) => undoes && findOriginalItemId(items, undoes) === itemId)
-    .flatMap(({ changed }) => changed.filter(({ credit }) => credit === itemId));
+/** Lists how the corrections of these items changed matches, each change with the `nth` of its correction. */
+const listChangesByCorrections = (items: Items, candidates: readonly Item[], correctedIds: readonly string[]) =>
+  candidates
+    .filter(({ undoes }) => undoes && correctedIds.includes(findOriginalItemId(items, undoes)))
+    .flatMap(({ changed, nth }) => changed.map((match) => ({ ...match, nth })));
 
-/** Lists the credits that had settled these bills, as far as corrections gave them back to the member for good. */
+/** A bill that was lowered and restored was shown at least three times: as billed, as lowered and as restored. */
+const wasNeverLowered = ({ left, minor, shown = [] }: Item): boolean => left === minor && shown.length < 3;
+
+/**
+ * Lists the credits that had settled these bills, as far as corrections gave them back to the member for good. In the
+ * example, that is the payment with 30. If 20 of those have returned to the bills since, it is 10.
+ */
 export function listFreedCredits(account: OpenAccount, bills: readonly Item[]) {
   const { items } = account;
   const action = bills[0]?.action;
-  // This saves a slow search. A bill that was lowered and restored was shown at least three times.
-  if (!action || bills.every(({ left, minor, shown = [] }) => left === minor && shown.length < 3)) return [];
-  // A record whose day is corrected posts its bill again, without `continues`.
-  const laterIds = bills.slice(1).flatMap((bill) => (isOfRecord(bill) ? bill.itemId : []));
+  // This saves a slow search.
+  if (!action || bills.every(wasNeverLowered)) return [];
   const billIds = bills.map(({ itemId }) => itemId);
-  const corrected = itemsOfAction(items, action)
-    .filter(
-      ({ kind, undoes }) => kind === 'OBLIGATION' && undoes && billIds.includes(findOriginalItemId(items, undoes)),
-    )
-    .flatMap(({ changed, nth }) => changed.map((match) => ({ ...match, nth })))
-    .filter(({ debit }) => billIds.includes(debit));
+  const isOnBills = ({ debit }: Match) => billIds.includes(debit);
+  const obligations = itemsOfAction(items, action).filter(({ kind }) => kind === 'OBLIGATION');
+  const changes = listChangesByCorrections(items, obligations, billIds).filter(isOnBills);
+  // A record whose day is corrected posts its bill again, without `continues`.
+  const repostedBills = bills.slice(1).filter(isOfRecord);
+  const wasFreedBefore = ({ by, credit }: Match) =>
+    changes.some((change) => change.credit === credit && change.minor < 0 && change.nth <= (items.get(by)?.nth ?? 0));
   // Whether a match returns a credit to the bills, after a correction had freed it.
-  const isReturn = ({ by, credit }: Match) =>
-    laterIds.includes(by) ||
-    corrected.some((change) => change.credit === credit && change.minor < 0 && change.nth <= (items.get(by)?.nth ?? 0));
-  const undone = corrected.filter((match) => !isReturn(match));
-  const regained = billIds.flatMap((id) => getMatches(account, id)).filter(isReturn);
-  return [...groupBy([...undone, ...regained], ({ credit }) => credit)].flatMap(([id, changes]) => {
+  const isReturn = (match: Match) => repostedBills.some(({ itemId }) => itemId === match.by) || wasFreedBefore(match);
+  const freeings = changes.filter((match) => !isReturn(match));
+  const returns = billIds.flatMap((id) => getMatches(account, id)).filter(isReturn);
+  return [...groupBy([...freeings, ...returns], ({ credit }) => credit)].flatMap(([id, moves]) => {
     const credit = getOrThrow(items, id);
     // What returned to the bills is not free, even if the credit was lowered since.
-    const takenOff = listChangesByReversals(items, credit).filter(
-      (match) => billIds.includes(match.debit) && isReturn(match),
-    );
-    // `changes` adds up to below zero: -30 if none of the freed 30 returned, and -10 if 20 did.
-    const minor = Math.min(credit.left, sumMinor(takenOff) - sumMinor(changes));
+    const ownChanges = credit.action ? listChangesByCorrections(items, itemsOfAction(items, credit.action), [id]) : [];
+    const loweredReturns = ownChanges.filter((match) => match.credit === id && isOnBills(match) && isReturn(match));
+    // Freeings and lowered returns are below zero.
+    const minor = Math.min(credit.left, sumMinor(loweredReturns) - sumMinor(moves));
     return minor > 0 && credit.kind !== 'WRITE_OFF' ? { credit, minor } : [];
   });
 }
 
-/** Whether officers took an amount off a bill that was not paid in time, and did not bill it again with the same due date. */
+/** Whether officers lowered a bill that was not paid in time, and did not bill that again with the same due date. */
 export function wasLoweredUnpaid(account: OpenAccount, bill: Item, counting: Counting): boolean {
   const dueAt = findOwnDueDate(bill);
   if (!dueAt || bill.continues || bill.left === bill.minor || isPrepayment(bill.itemId)) return false;
@@ -64,16 +66,17 @@ export function wasLoweredUnpaid(account: OpenAccount, bill: Item, counting: Cou
   const decisions = itemsOfDecisions(account.items).filter(({ undoes }) =>
     bills.some(({ itemId }) => itemId === undoes),
   );
-  const paid = listFreedCredits(account, bills).filter(
+  const paidInTime = listFreedCredits(account, bills).filter(
     ({ credit }) => dateSettlement(credit, bill, counting) <= counting.lateAfter(dueAt),
   );
-  return sumBy([...bills, ...decisions], ({ left }) => left) + sumMinor(paid) < bill.minor;
+  const billedOrDecided = sumBy([...bills, ...decisions], ({ left }) => left);
+  return billedOrDecided + sumMinor(paidInTime) < bill.minor;
 }
 
 /**
- * Completes `shown`, the history of the open amount, for a bill that `continues` a lowered one. In the example, the member
- * saw the 30 from the first bill until the lowering. If that first bill is not among `bills`, because a reversal gave it
- * another due date, the new bill gets this period added.
+ * Completes `shown`, the history of the open amount, for a bill that `continues` a lowered one. In the example, the
+ * member saw the 30 from the first bill until the lowering. If that first bill is not among `bills`, because a reversal
+ * gave it another due date, the new bill gets this period added.
  */
 export function withTimeBeforeLowering({ items }: OpenAccount, bills: readonly Item[]): Item[] {
   return bills.map((bill) => {
@@ -85,7 +88,7 @@ export function withTimeBeforeLowering({ items }: OpenAccount, bills: readonly I
     );
     // A lowering has no time of its own, so it is found by its amount.
     const lowered =
-      history.find(({ open }, nth) => open - (history[nth - 1]?.open ?? 0) === lowering?.minor) ?? history.at(-1);
+      history.find(({ open }, index) => open - (history[index - 1]?.open ?? 0) === lowering?.minor) ?? history.at(-1);
     if (!history[0] || !lowered) return bill;
     return { ...bill, shown: [{ at: history[0].at, open: bill.minor }, { at: lowered.at, open: 0 }, ...shown] };
   });

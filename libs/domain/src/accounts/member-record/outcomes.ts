@@ -1,10 +1,15 @@
 // Judges how each amount of a debt was paid. An outcome goes from "1" (in time) to "0" (not within the grace period).
 // With 30 days of grace, a payment that is 6 days late gets "0.8". `neutral` counts neither for nor against the member.
 //
-// A debt has a "part" for each due date. A part consists of amounts, each open or settled `by` one credit. `lateAfter`
-// is the end of an amount's time to pay, and `earnsUntil` the end of the due day before any correction moved it.
-// `counting.followsShown` is false only where an audit repeats a formula before version 6.
+// A debt has a "part" for each due date. A part consists of amounts, each open or settled `by` one credit.
 // `observedAt` is when an outcome is known: at the payment, or at the end of the grace period if that comes first.
+//
+// Suppose that a bill was due at noon on 10 March, and that the reversal of a wrong payment moved this to noon
+// on 20 March:
+//   10 March, 24:00   `earnsUntil`   Only a payment until then counts in the member's favour.
+//   20 March, 12:00   `dueAt`        The grace period begins.
+//   20 March, 24:00   `lateAfter`    A payment after that is late.
+//   19 April, 12:00   end of grace   What is still open gets "0".
 import { sortBy } from 'es-toolkit';
 import type { Discharge } from '@jointly/indicators';
 import {
@@ -28,9 +33,10 @@ type ObservedPart = Observation & { readonly minor: number };
 
 /** Lists the amounts whose outcome is known: each settled one, and the open one once the grace period has ended. */
 function observePart(part: DebtPart, counting: Counting): ObservedPart[] {
+  const observe = counting.followsShown ? observeAmount : observeUpToVersion5;
   const observed = part.amounts
-    .filter(({ by }) => by ?? part.hasLapsed)
-    .map((amount) => ({ minor: amount.minor, ...observeAmount(amount, part, counting) }));
+    .filter(({ by }) => by !== undefined || part.hasLapsed)
+    .map((amount) => ({ minor: amount.minor, ...observe(amount, part.graceDays) }));
   return withoutUnsigned(observed, part);
 }
 
@@ -40,11 +46,13 @@ function observePart(part: DebtPart, counting: Counting): ObservedPart[] {
  * was late, what was paid by the first due day still counts in the member's favour.
  */
 export function observeDebt(parts: readonly DebtPart[], counting: Counting): ObservedPart[] {
+  // Formulas before version 6 (without `followsShown`) had no such rule.
+  if (!counting.followsShown) return parts.flatMap((part) => observePart(part, counting));
   const observed = parts.flatMap((part) =>
     observePart(part, counting).map((amount) => ({
       amount,
       dueAt: part.dueAt,
-      usedExtraTime: counting.followsShown && amount.outcome === '1' && amount.observedAt > part.earnsUntil,
+      usedExtraTime: amount.outcome === '1' && amount.observedAt > part.earnsUntil,
     })),
   );
   const countsNeitherWay =
@@ -77,25 +85,38 @@ function withoutUnsigned(parts: ObservedPart[], { unsigned, minor: billed, dueAt
   });
 }
 
-/** A write-off or a payment by somebody else counts as "0". A set-off in time says nothing about the member. */
-function observeAmount(amount: Amount, { graceDays }: DebtPart, { followsShown }: Counting): Observation {
-  const { dueAt, lateAfter, by, settledAt: at } = amount;
-  const endOfGrace = latest(lateAfter, daysAfter(dueAt, graceDays));
-  if (!by || !at) return { outcome: '0', observedAt: by ? dueAt : endOfGrace, unpaid: true };
-  if (by.payer ?? by.guaranteed)
-    return { outcome: '0', observedAt: by.paidAt ? observedAt(dueAt, by.paidAt, graceDays) : dueAt };
-  // A credit of the kind `OBLIGATION` is a set-off. Older formulas let it use the grace period, unless it was a
-  // backdated credit from a recorded action.
-  const setOffHasGrace = !followsShown && !(by.countsFrom && isOfRecord(by));
-  if (by.kind === 'OBLIGATION' && at <= (setOffHasGrace ? endOfGrace : latest(dueAt, lateAfter)))
-    return { outcome: neutral, observedAt: dueAt };
-  if (at <= lateAfter) return { outcome: '1', observedAt: at, paidAt: at };
-  return {
-    outcome: followsShown ? paymentOutcomeByDay(lateAfter, at, graceDays) : paymentOutcome(dueAt, at, graceDays),
-    observedAt: observedAt(dueAt, at, graceDays),
-    paidAt: at,
-    lateAfter,
-  };
+const findEndOfGrace = ({ dueAt, lateAfter }: Amount, graceDays: number): Instant =>
+  latest(lateAfter, daysAfter(dueAt, graceDays));
+
+/** A set-off settles a bill with money that the book owes the member. One in time says nothing about the member. */
+const isSetOff = (credit: Item): boolean => credit.kind === 'OBLIGATION';
+
+function observeAmount(amount: Amount, graceDays: number): Observation {
+  const { dueAt, lateAfter, by: credit, settledAt: paidAt } = amount;
+  const isOpen = credit === undefined;
+  if (isOpen) return { outcome: '0', observedAt: findEndOfGrace(amount, graceDays), unpaid: true };
+  const isWrittenOff = paidAt === undefined;
+  if (isWrittenOff) return { outcome: '0', observedAt: dueAt, unpaid: true };
+  const isPaidByOthers = Boolean(credit.payer ?? credit.guaranteed);
+  if (isPaidByOthers) return { outcome: '0', observedAt: observedAt(dueAt, credit.paidAt ?? dueAt, graceDays) };
+  if (isSetOff(credit) && paidAt <= latest(dueAt, lateAfter)) return { outcome: neutral, observedAt: dueAt };
+  if (paidAt <= lateAfter) return { outcome: '1', observedAt: paidAt, paidAt };
+  const outcome = paymentOutcomeByDay(lateAfter, paidAt, graceDays);
+  return { outcome, observedAt: observedAt(dueAt, paidAt, graceDays), paidAt, lateAfter };
+}
+
+/**
+ * Repeats a formula before version 6, for an audit. It measured lateness from `dueAt`, and not in whole days. A set-off
+ * could use the grace period, unless its credit was backdated by a recorded action.
+ */
+function observeUpToVersion5(amount: Amount, graceDays: number): Observation {
+  const { dueAt, lateAfter, by: credit } = amount;
+  const observation = observeAmount(amount, graceDays);
+  const { paidAt } = observation;
+  if (!credit || !paidAt || paidAt <= lateAfter) return observation;
+  const hasGrace = isSetOff(credit) && !(credit.countsFrom && isOfRecord(credit));
+  if (hasGrace && paidAt <= findEndOfGrace(amount, graceDays)) return { outcome: neutral, observedAt: dueAt };
+  return { ...observation, outcome: paymentOutcome(dueAt, paidAt, graceDays) };
 }
 
 /** The minor units of a bill that the member itself paid in time. */

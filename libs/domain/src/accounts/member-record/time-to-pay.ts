@@ -1,9 +1,9 @@
 // The one rule of lateness: a member is late if it was shown a debt, had its time to pay, and did not pay.
 // This file finds when that time ends. hidden-amounts.ts extends it for amounts that the account did not show.
 //
-// A bill's `shown` is the history of its open amount, and its `dues` the history of its due date. A bill is reopened when
-// its open amount rises, for example because a payment is reversed. Such a reversal can also name a new due date.
-// `counting.lateAfter` gives the end of a due day. `counting.followsShown` is false only where an audit repeats an old formula.
+// A bill's `shown` is the history of its open amount, and its `dues` the history of its due date. A bill is reopened
+// when its open amount rises, for example because a payment is reversed. Such a reversal can also name a new due date.
+// `counting.lateAfter` gives the end of a due day. `counting.followsShown` is false only in formulas before version 6.
 import { sortBy, sumBy } from 'es-toolkit';
 import {
   days,
@@ -39,6 +39,8 @@ export interface Amount {
 }
 
 const daysAfterReopening = 7;
+/** Days are counted to noon, so that a change of the clocks can't lead into another day. */
+const halfDay = 0.5;
 
 export const isSettledLate = ({ settledAt, lateAfter }: Amount): boolean =>
   settledAt !== undefined && settledAt > lateAfter;
@@ -49,33 +51,38 @@ export const findOwnDueDate = ({ dues, itemId }: Item): Instant | undefined =>
 
 /**
  * Finds the due date by which a bill is judged. That is its present one, with one exception for debts outside joint
- * actions, which lack `observed`. Membership dues were due on 1 March and stay unpaid. In May, an officer enters a payment
- * and reverses it with a due date in July. The dues are still late since 1 March, unless they were disputed then.
+ * actions, which lack `observed`. Membership dues were due on 1 March and stay unpaid. In May, an officer enters a
+ * payment and reverses it with a due date in July. The dues stay late since 1 March, unless they were disputed then.
  */
 export function findCountedDueDate(items: Items, bill: Item, counting: Counting): Instant | undefined {
   const { dues, observed } = bill;
   const dueAt = currentDueDate(items, bill);
   if (!counting.followsShown || observed) return dueAt;
-  // A date counts as missed if a reversal (`undoes`) set the next one only after a deadline had passed undisputed.
-  const missed = dues.slice(0, -1).find((due, nth) => {
+  // A date counts as missed if a reversal set the next one only after a deadline had passed undisputed.
+  const missed = dues.slice(0, -1).find((due, index) => {
+    const { undoes, postedAt: reversedAt } = items.get(dues[index + 1]?.by ?? '') ?? {};
+    if (!undoes || !reversedAt) return false;
     const { lateAfter } = findFirstDeadline(items, bill, due.dueAt, counting);
-    const { undoes, postedAt = lateAfter } = items.get(dues[nth + 1]?.by ?? '') ?? {};
-    return (
-      undoes && listMissedDeadlines(bill, lateAfter, counting).some((at) => at < postedAt && !findHold(items, bill, at))
-    );
+    return listMissedDeadlines(bill, lateAfter, counting).some((at) => at < reversedAt && !findHold(items, bill, at));
   });
   return missed?.dueAt ?? dueAt;
 }
 
-/** A reversal's later due date still holds for each amount that was not overdue then. */
+/**
+ * A reversal's later due date still holds for each amount that was not overdue then. If a reversal of 10 May names
+ * 1 July, a reopened amount with time until 17 May gets 1 July. One that was due in March stays late.
+ */
 export function withReversalsDate(amount: Amount, items: Items, bill: Item, counting: Counting): Amount {
   const dueAt = currentDueDate(items, bill) ?? amount.dueAt;
-  const { postedAt } = items.get(bill.dues.findLast((due) => due.dueAt === dueAt)?.by ?? '') ?? {};
-  const isPostponed = postedAt && postedAt <= amount.lateAfter && amount.lateAfter < dueAt;
+  const { postedAt: reversedAt } = items.get(bill.dues.findLast((due) => due.dueAt === dueAt)?.by ?? '') ?? {};
+  const isPostponed = reversedAt && reversedAt <= amount.lateAfter && amount.lateAfter < dueAt;
   return isPostponed ? { ...amount, dueAt, lateAfter: counting.lateAfter(dueAt) } : amount;
 }
 
-/** Lists the ends of the due day and of extra weeks at which the bill was shown as open, as it was a week before. */
+/**
+ * Lists the deadlines that the member missed. They are the end of the due day, and that of the week after each
+ * reopening. A deadline is missed if the account showed the bill as open both then and a week before.
+ */
 function listMissedDeadlines(bill: Item, lateAfter: Instant, counting: Counting): Instant[] {
   const billedAt = bill.shown?.[0]?.at ?? lateAfter;
   const isShown = (at: Instant) => sumShown([bill], at) > 0;
@@ -86,8 +93,8 @@ function listMissedDeadlines(bill: Item, lateAfter: Instant, counting: Counting)
 }
 
 /**
- * Says from when a credit counts as having settled a bill. A backdated credit has `countsFrom`, and counts only from then.
- * A round's refund for crates counts from the day of that round's bill, however late the treasurer enters it.
+ * Says from when a credit counts as having settled a bill. A backdated credit has `countsFrom`, and counts only from
+ * then. A round's refund for crates counts from the day of that round's bill, however late the treasurer enters it.
  */
 export function dateSettlement(credit: Item, bill: Item, { followsShown, formulaVersion }: Counting): Instant {
   const date = credit.paidAt ?? requireItemDate(credit);
@@ -99,6 +106,7 @@ export function dateSettlement(credit: Item, bill: Item, { followsShown, formula
   return isBelieved ? date : (credit.countsFrom ?? date);
 }
 
+/** A deadline at midnight ends the day before. The added millisecond keeps an event at midnight in its own day. */
 export const findEndOfDay = (at: Instant, counting: Counting): Instant => counting.lateAfter(later(at, 1));
 
 /**
@@ -109,38 +117,40 @@ export function withCalendarDays(amount: Amount, counting: Counting): Amount {
   const { settledAt, lateAfter } = amount;
   if (!counting.followsShown || !settledAt || !isSettledLate(amount)) return amount;
   const daysLate = Math.round(millisecondsBetween(lateAfter, findEndOfDay(settledAt, counting)) / days(1));
+  // Each deadline between these two gives `daysLate`.
   const first = daysBefore(settledAt, daysLate);
   const last = later(first, days(1) - 1);
   return { ...amount, lateAfter: earliest(latest(first, lateAfter), last) };
 }
 
-/** Counting from noon, a change of the clocks can't add a day. */
 export const findEndOfWeek = (at: Instant, counting: Counting): Instant =>
-  counting.lateAfter(daysAfter(findEndOfDay(at, counting), daysAfterReopening - 0.5));
+  counting.lateAfter(daysAfter(findEndOfDay(at, counting), daysAfterReopening - halfDay));
 
 export const findWeekBefore = (deadline: Instant, counting: Counting): Instant =>
-  counting.lateAfter(daysAfter(deadline, -daysAfterReopening - 0.5));
+  counting.lateAfter(daysAfter(deadline, -daysAfterReopening - halfDay));
 
 /** Finds when the account first showed this due date for the bill's debt, and the date that it replaced. */
 function findAnnouncement(items: Items, bill: Item, dueAt: Instant) {
   const isThatDate = (due: Item['dues'][number]) => due.dueAt === dueAt;
   const { dues, shown } = billsOfDebt(items, bill).find((item) => item.dues.some(isThatDate)) ?? bill;
-  const nth = dues.findIndex(isThatDate);
-  if (nth > 0) return { shownAt: items.get(dues[nth]?.by ?? '')?.postedAt, formerDueAt: dues[nth - 1]?.dueAt };
+  const index = dues.findIndex(isThatDate);
+  const formerDueAt = dues[index - 1]?.dueAt;
+  if (formerDueAt) return { shownAt: items.get(dues[index]?.by ?? '')?.postedAt, formerDueAt };
   // The member knew an opening balance from the earlier books.
   return bill.against === 'opening' ? {} : { shownAt: shown?.[0]?.at };
 }
 
 /**
- * Finds the end of the time to pay. A bill that is due on 1 March, but reaches the account on 10 March, has until 17 March.
- * A due date that was moved into the past gives that week too, but no more time than the former date gave.
+ * Finds the end of the time to pay. A bill that is due on 1 March, but reaches the account on 10 March, has until 17
+ * March. A due date that was moved into the past gives that week too, but no more time than the former date gave.
  */
 export function findFirstDeadline(items: Items, bill: Item, dueAt: Instant, counting: Counting) {
   const lateAfter = counting.lateAfter(dueAt);
   const { shownAt = lateAfter, formerDueAt } = findAnnouncement(items, bill, dueAt);
   // A payout becomes a debt without notice, when the credit that it paid is taken back.
   const isReopenedPayout = bill.kind === 'PAYMENT' && !findOwnDueDate(bill) && !formerDueAt && bill.shown;
-  if (!counting.followsShown || (shownAt <= lateAfter && !isReopenedPayout)) return { dueAt, lateAfter };
+  const getsWeek = shownAt > lateAfter || isReopenedPayout;
+  if (!counting.followsShown || !getsWeek) return { dueAt, lateAfter };
   const endOfWeek = findEndOfWeek(shownAt, counting);
   const end = formerDueAt ? earliest(endOfWeek, counting.lateAfter(formerDueAt)) : endOfWeek;
   return end > lateAfter ? { dueAt: end, lateAfter: end } : { dueAt, lateAfter };

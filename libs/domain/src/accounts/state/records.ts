@@ -11,33 +11,32 @@ import { billsOfDebt, findDebtId } from './debts';
 import { isOnHold } from './disputed-bills';
 import { requireItemDate } from './items';
 
+const hasRecordOf = (recordIds: OpenAccount['confirmedRecords'], { action }: Item): boolean =>
+  Boolean(action && recordIds?.has(action.id));
+
 /** Whether it bills a record that the member has not confirmed. Nobody confirms a bill that takes an outlay back. */
 export const isUnconfirmed = ({ confirmedRecords }: OpenAccount, bill: Item): boolean =>
-  isOutlay(bill) || (isOfRecord(bill) && !confirmedRecords?.has(bill.action?.id ?? ''));
+  isOutlay(bill) || (isOfRecord(bill) && !hasRecordOf(confirmedRecords, bill));
+
+/**
+ * Whether the member once confirmed this very bill, even if officers have raised its part since. If the record's day is
+ * corrected, the bill is posted again with the same `countsFrom`, and that copy counts as confirmed too.
+ */
+export const wasBillConfirmed = ({ items }: OpenAccount, bill: Item): boolean =>
+  billsOfDebt(items, bill).some(({ isConfirmed, countsFrom }) => isConfirmed && countsFrom === bill.countsFrom);
 
 const daysToAnswer = 90;
 
 /**
- * Finds the time from which unconfirmed bills count for the member's reliability: 90 days after their entry. Otherwise
- * two officers could spoil it at once. Returns undefined if no bill is unconfirmed. Returns null if they don't count at
- * all: while the member contests them, and in the formulas before `followsShown`.
+ * Finds the time from which unconfirmed bills count for the member's reliability. They count only once it has had time
+ * to answer, since two officers could otherwise spoil its reliability at once. If a purchase of 5 January is entered on
+ * 1 March, its bill counts from 30 May. Returns undefined while the member contests a bill.
+ * @param bills at least one bill
  */
-export function findStartOfCounting(
-  account: OpenAccount,
-  bills: readonly Item[],
-  { followsShown }: { readonly followsShown: boolean },
-): Instant | null | undefined {
-  // A corrected day posts a bill again, with the same `countsFrom`.
-  const wasConfirmed = (bill: Item) =>
-    billsOfDebt(account.items, bill).some(
-      ({ isConfirmed, countsFrom }) => isConfirmed && countsFrom === bill.countsFrom,
-    );
-  const unconfirmed = bills.filter((bill) => isUnconfirmed(account, bill) && !(followsShown && wasConfirmed(bill)));
-  if (unconfirmed.length === 0) return undefined;
-  const isContested = (bill: Item) =>
-    isOnHold(account.items, bill) || account.objectedRecords?.has(bill.action?.id ?? '');
-  if (!followsShown || unconfirmed.some(isContested)) return null;
-  const enteredAt = unconfirmed.map((bill) => bill.countsFrom ?? requireItemDate(bill)).reduce(latest);
+export function findStartOfCounting(account: OpenAccount, bills: readonly Item[]): Instant | undefined {
+  const isContested = (bill: Item) => isOnHold(account.items, bill) || hasRecordOf(account.objectedRecords, bill);
+  if (bills.some(isContested)) return undefined;
+  const enteredAt = bills.map((bill) => bill.countsFrom ?? requireItemDate(bill)).reduce(latest);
   // The time to answer is extended if the association was closed before it ended.
   return extendUnlessOver(daysAfter(enteredAt, daysToAnswer), account.closures);
 }
@@ -46,19 +45,27 @@ export function findStartOfCounting(
 export const isShareOfOutlay = (bill: Item, credit: Pick<Item, 'action'>): boolean =>
   isOutlay(credit) && bill.kind === 'OBLIGATION' && bill.minor > 0 && bill.action?.id === credit.action?.id;
 
-/** Whether the match pays a member its outlay or proceeds of a record. An older payment was a debt, and is only set off. */
+/**
+ * Whether the match pays a member what a record owes it: its outlay or its proceeds. Suppose that proceeds of 100 are
+ * entered on 10 May. A payment of 100 to the member on 12 May pays them out. One on 3 May does not, even if the two are
+ * matched: the member owed that money back, and the proceeds only settled this debt.
+ */
 function isPayoutOfRecord({ items, whose }: OpenAccount, match: Match): boolean {
-  const proceeds = getOrThrow(items, match.credit);
-  if (whose.party.kind !== 'MEMBER' || proceeds.kind !== 'OBLIGATION' || !isOfRecord(proceeds)) return false;
-  const { kind, nth, postedAt = '' } = getOrThrow(items, match.debit);
-  const firstProceeds = getOrThrow(items, findDebtId(items, proceeds));
-  return kind === 'PAYMENT' && nth > firstProceeds.nth && postedAt >= (proceeds.countsFrom ?? '');
+  const credit = getOrThrow(items, match.credit);
+  if (whose.party.kind !== 'MEMBER' || credit.kind !== 'OBLIGATION' || !isOfRecord(credit)) return false;
+  const { kind, nth: placeInPostingOrder, postedAt } = getOrThrow(items, match.debit);
+  // Corrections can post further credits for the same thing, each with its own time of entry.
+  const firstCredit = getOrThrow(items, findDebtId(items, credit));
+  const followsEntry = !credit.countsFrom || (postedAt !== undefined && postedAt >= credit.countsFrom);
+  return kind === 'PAYMENT' && placeInPostingOrder > firstCredit.nth && followsEntry;
 }
 
 /**
- * Whether a match stays when a record lowers its credit. The member then gets a new bill with the usual time to pay.
- * This holds for money that was paid out. It also holds for the payer's own share while a part of it is open, since
- * that share would otherwise grow under its old due date.
+ * Whether a match stays when a correction lowers the record's credit. The member then gets a new bill for the
+ * difference, with the usual time to pay. Two kinds of match stay:
+ * - A payout. If proceeds of 100 were paid out and are corrected to 80, the new bill is for 20.
+ * - An outlay that settled only a part of the payer's share. If an outlay of 20 for a share of 30 is corrected to 15,
+ *   the new bill is for 5. Otherwise the open 10 would grow to 15 under their old due date.
  */
 export function outlastsCorrection(account: OpenAccount, match: Match): boolean {
   const bill = getOrThrow(account.items, match.debit);
