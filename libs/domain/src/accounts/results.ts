@@ -102,8 +102,8 @@ const duesAccounts = [incomeAccount('DUES'), incomeAccount('JOINING_FEES')];
 const isHeldCapital = (itemId: string): boolean => itemId.startsWith('held_') || itemId.endsWith('_held');
 
 /**
- * Finds the heading under which a member's item counts. Outlays, loans, guarantees, grants and their advances, and other debts
- * outside joint actions have none.
+ * Finds the heading under which a member's item counts. Outlays, loans, guarantees, grants and their advances, and
+ * other debts outside joint actions have none.
  */
 function findHeading({ itemId, action, against = '' }: Item): AccountHeading | undefined {
   if (duesAccounts.includes(against) || action?.kind === duesKind) return 'dues';
@@ -140,7 +140,10 @@ function calculateAssociationCost(item: Item): number {
   return writtenOff - ownIncome;
 }
 
-/** States what the item costs the association, if the event has changed that amount. */
+/**
+ * States what the item costs the association, if the event has changed that amount. A grant, the sale of a machine and
+ * a machine's upkeep also get a fact of their own. Income is a negative cost, so the first two turn its sign.
+ */
 function associationCostFacts(itemBefore: Item | undefined, item: Item, at: Instant): ResultFact[] {
   const { itemId: id, action, against } = item;
   const minor = calculateAssociationCost(item);
@@ -150,11 +153,12 @@ function associationCostFacts(itemBefore: Item | undefined, item: Item, at: Inst
   const amount = { action, id, minor, at };
   const borneFact: ResultFact = { fact: 'borne', ...amount, ...financingField(action, against) };
   if (against === 'grant') return [borneFact, { fact: 'granted', action, id, minor: -minor }];
-  if (action.kind !== 'sharedAsset' || action.part) return [borneFact];
-  if (against === 'income') return [borneFact, { fact: 'sold', ...amount, minor: -minor }];
-  return against === 'cost'
-    ? [borneFact, { fact: 'upkeep', ...amount, dueAt: item.dues[0]?.dueAt ?? at }]
-    : [borneFact];
+  // A booking or a run is a `part` of its machine.
+  const isOfMachineItself = action.kind === 'sharedAsset' && !action.part;
+  if (isOfMachineItself && against === 'income') return [borneFact, { fact: 'sold', ...amount, minor: -minor }];
+  if (isOfMachineItself && against === 'cost')
+    return [borneFact, { fact: 'upkeep', ...amount, dueAt: item.dues[0]?.dueAt ?? at }];
+  return [borneFact];
 }
 
 /**
@@ -163,6 +167,7 @@ function associationCostFacts(itemBefore: Item | undefined, item: Item, at: Inst
  */
 function financingField(action: Action, against = '') {
   const isCapital = ['capital', 'grant', 'asset'].includes(against);
+  // A campaign spends its capital, so that is no financing.
   const isFinancing = isCapital ? action.kind !== 'campaign' : against === 'surplus' || isOfFunding(action);
   return isFinancing && { isFinancing: true as const };
 }
@@ -182,8 +187,8 @@ function postingFacts(event: RecordedAccountEvent<'ItemPosted'>): ResultFact[] {
   // A reduction costs the association the same, whether it is a loss or lowers the income.
   if (against === 'loss' && (to === 'income' || to === 'use')) return [];
   const at = getAccountingDate(event);
-  if (against === 'asset' && (to === 'cost' || to === 'grant'))
-    return [{ fact: 'worn', action, id, minor: amount.minor, at, isGranted: to === 'grant' }];
+  const isWear = against === 'asset' && (to === 'cost' || to === 'grant');
+  if (isWear) return [{ fact: 'worn', action, id, minor: amount.minor, at, isGranted: to === 'grant' }];
   return transferFacts(action, id, lines, at);
 }
 

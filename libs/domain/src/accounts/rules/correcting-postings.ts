@@ -147,23 +147,30 @@ function swapReduction(postings: Postings, obligation: Obligation, { reductionId
 /**
  * Lowers the disputed amount of a debt to what mediators decided, beginning with what is due last. What was added since
  * the dispute began stays owed.
+ *
+ * Example: a bill of 100 is due in March, and its increase of 20 in May. Mediators decide on 70. If all 120 were
+ * disputed, the increase loses 20 and the bill 30. If the increase came after the dispute began, it stays, and the
+ * bill loses 30.
  */
 export function postDecision(postings: Postings, obligation: Obligation, disputedBill: Item, decided: number): void {
   const { items, currency } = postings.account;
   const bills = listBillsToDecide(items, withDisputeScope(items, disputedBill));
   const billed = sumBy(bills, ({ left }) => left);
-  const opening = obligation.disputed?.minor ?? Math.min(billed, disputedBill.minor);
-  // Mediators who decide again, and lower a corrected bill, decide on that bill.
-  const disputed = disputedBill.isDecided && decided < billed ? Math.min(billed, opening) : opening;
+  const firstDisputed = obligation.disputed?.minor ?? Math.min(billed, disputedBill.minor);
+  // A second decision that lowers the debt is about the debt as corrections have left it.
+  const lowersAgain = disputedBill.isDecided && decided < billed;
+  const disputed = lowersAgain ? Math.min(billed, firstDisputed) : firstDisputed;
   if (decided >= disputed) return;
   const decision = { reduction: disputed - decided, undisputed: billed - disputed };
-  // The bills lie end to end in the order of their due dates. Each loses its part between the two amounts.
-  let end = billed;
+  // The bills are stacked by their due dates: 0 to 100, and 100 to 120. Each loses its part between `decided` and
+  // `disputed`.
+  let top = billed;
   for (const { itemId, left } of bills) {
-    const minor = Math.min(end, disputed) - Math.max(end - left, decided);
-    end -= left;
+    const minor = Math.min(top, disputed) - Math.max(top - left, decided);
+    top -= left;
     if (minor <= 0) continue;
     const reduction = nextReversal(postings, obligation, itemId, minor);
+    // Only the first posting states the decision.
     postings.post(postings.events.length === 0 ? { ...reduction, decision } : reduction);
   }
   if (postings.events.length > 0) return;
@@ -202,6 +209,7 @@ export function adjustReductions(postings: Postings, obligation: Obligation): vo
       const postedId = mustGrow
         ? numberedId(decision.itemId, postings.account.items.size)
         : nextItemId(postings, obligation);
+      // If this obligation has just issued the bill again, the reduction frees credit that the bill took back.
       const newBill = postings.events.find(({ data }) => data.itemId === itemId && data.continues)?.data;
       postings.post(buildReversal(postings.account, postedId, itemId, limit), [], { newBill });
       remainingAmount -= limit;

@@ -45,9 +45,10 @@ function listBouncedItems(account: OpenAccount, changedItems: readonly Item[], f
   return reversalsOfPayments(items).flatMap(({ undoes = '', datedAt: bouncedAt = from, nth }) => {
     const payment = getOrThrow(items, undoes);
     // An advance or a deposit (`bound`), and money from another `payer`, can't settle just any bill.
-    if (payment.bound || payment.payer || bouncedAt <= latest(from, payment.datedAt ?? from)) return [];
+    if (payment.bound || payment.payer) return [];
+    const stoodAfterDate = bouncedAt > latest(from, payment.datedAt ?? from);
     const isBill = (item: Item) => item.kind === 'OBLIGATION' && item.minor * payment.minor < 0;
-    if (!changedItems.some(isBill)) return [];
+    if (!stoodAfterDate || !changedItems.some(isBill)) return [];
     const bills = allItems(items).filter((item) => isBill(item) && wasOpenAfter(account, item, nth));
     return [payment, ...bills.filter(({ datedAt = from }) => datedAt < bouncedAt)];
   });

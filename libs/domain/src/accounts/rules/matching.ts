@@ -63,10 +63,7 @@ interface Pair {
 
 const hasBoundItem = ({ debit, credit }: Pair): boolean => (debit.bound ?? credit.bound) === true;
 
-function isOfSameAction({ debit, credit }: Pair): boolean {
-  if (!debit.action || !credit.action) return false;
-  return isOfAction(debit, credit.action);
-}
+const isOfSameAction = ({ debit, credit: { action } }: Pair) => action !== undefined && isOfAction(debit, action);
 
 /**
  * Matches open credits with open debts. Deposits and advances come first, and only settle items of their joint action.

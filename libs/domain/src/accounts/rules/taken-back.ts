@@ -14,7 +14,14 @@ import { sumMinor, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { isOfRecord } from '../chart';
 import type { Posting } from '../events';
-import { currentDueDate, findOriginalItemId, type Item, type Match, type OpenAccount } from '../state/account';
+import {
+  currentDueDate,
+  findOriginalItemId,
+  type Item,
+  type Items,
+  type Match,
+  type OpenAccount,
+} from '../state/account';
 import { freeCredit, getMatches } from '../state/balances';
 import { billsOfChain, findChainId } from '../state/continued-bills';
 import { regainsPayments } from '../state/debt-of-bill';
@@ -34,6 +41,13 @@ function listCorrections({ items }: OpenAccount, bill: Item): Item[] {
       billIds.includes(undoes) && !isPostedByDecision(itemId) && !isDeferral(itemId) && !isPrepayment(itemId),
   );
 }
+
+const isOfSameChain = (items: Items, first: Item, second: Item): boolean =>
+  findChainId(items, first) === findChainId(items, second);
+
+/** Whether the match was made by a posting of the same obligation as this correction. */
+const isMadeWith = (correction: Item, { by }: Match): boolean =>
+  toObligationId(by) === toObligationId(correction.itemId);
 
 /** Whether the item reverses a bill only so that it can be restored with another due date. */
 const isRedating = ({ itemId, undoes = '' }: Item): boolean => itemId === redatingId(undoes);
@@ -61,10 +75,8 @@ export function findLastTakenBack(account: OpenAccount, bills: readonly Item[]):
 function listUndoneMatches({ items }: OpenAccount, correction: Item): Match[] {
   if (findSwappedDecision(items, correction)) return [];
   const billId = findOriginalItemId(items, correction.itemId);
-  const loweredMatches = correction.changed.filter(({ debit, minor }) => debit === billId && minor < 0);
-  const isMadeByOtherObligation = ({ by }: Match) => toObligationId(by) !== toObligationId(correction.itemId);
-  return loweredMatches
-    .filter(isMadeByOtherObligation)
+  return correction.changed
+    .filter((change) => change.debit === billId && change.minor < 0 && !isMadeWith(correction, change))
     .map((match) => ({ ...match, minor: -match.minor }))
     .reverse();
 }
@@ -78,7 +90,7 @@ function listMatchesSince(account: OpenAccount, creditId: string, correction: It
   return getMatches(account, creditId).filter(({ debit, by }) => {
     const bill = getOrThrow(items, debit);
     const isOfSameRecord = isOfRecord(bill) && bill.action?.id === correction.action?.id;
-    if (isOfSameRecord || findChainId(items, bill) === findChainId(items, correction)) return false;
+    if (isOfSameRecord || isOfSameChain(items, bill, correction)) return false;
     const dueAt = currentDueDate(items, bill) ?? now;
     const fellDue = (findKnownDate(correction) ?? now) < dueAt && dueAt < now;
     if (bill.kind !== 'OBLIGATION' || fellDue) return false;
@@ -97,23 +109,15 @@ export function spareAmount(account: OpenAccount, creditId: string): number {
 }
 
 /**
- * Calculates, for the id of each correction, how much it took off the debt that no later bill has charged again. A
- * later bill first charges what the latest correction took off.
+ * Lists how much each correction took off the debt that no later bill has charged again, the latest correction first.
+ * A later bill first charges what the latest correction before it took off.
  */
-function calculateAmountsNotRebilled(
-  { items }: OpenAccount,
-  bill: Item,
-  corrections: readonly Item[],
-): Map<string, number> {
-  const amounts = new Map(corrections.map(({ itemId, left }) => [itemId, left]));
+function listNotRebilled({ items }: OpenAccount, bill: Item, corrections: readonly Item[]) {
+  const amounts = corrections.toReversed().map((correction) => ({ correction, minor: correction.left }));
   for (const { itemId, nth, continues } of billsOfChain(items, bill)) {
     const billPosition = items.get(redatingId(itemId))?.nth ?? nth;
-    let remainingAmount = continues?.minor ?? 0;
-    for (const correction of corrections.filter((earlier) => earlier.nth < billPosition).reverse()) {
-      const amount = amounts.get(correction.itemId) ?? 0;
-      amounts.set(correction.itemId, Math.max(0, amount - remainingAmount));
-      remainingAmount = Math.max(0, remainingAmount - amount);
-    }
+    const earlierAmounts = amounts.filter(({ correction }) => correction.nth < billPosition);
+    useUp(earlierAmounts, continues?.minor ?? 0);
   }
   return amounts;
 }
@@ -129,11 +133,9 @@ export function calculateContinuableAmount(account: OpenAccount, bill: Item, red
   const rebilledAmount = sumBy(billsOfChain(account.items, bill), ({ continues }) => continues?.minor ?? 0);
   const takenBackAmount = sumBy(corrections, ({ left }) => left) - rebilledAmount;
   if (dueAt >= now) return takenBackAmount;
-  const amountsNotRebilled = calculateAmountsNotRebilled(account, bill, corrections);
   const claimed = new Map<string, number>();
-  const overdueOrSettled = sumBy(corrections.toReversed(), (correction) => {
+  const overdueOrSettled = sumBy(listNotRebilled(account, bill, corrections), ({ correction, minor: limit }) => {
     if (findSwappedDecision(account.items, correction)) return 0;
-    const limit = amountsNotRebilled.get(correction.itemId) ?? 0;
     return claimOverdueOrSettled(account, correction, { dueAt, limit, claimed }, now);
   });
   return Math.min(takenBackAmount, overdueOrSettled + reduction);
@@ -150,6 +152,9 @@ interface Claim {
 /**
  * Calculates how much of what a correction took off a bill was overdue already, or was settled by credits that can
  * settle it again. What was settled late counts as overdue once its payment or write-off is reversed.
+ *
+ * Example: a bill of 900 is voided after its due date, when 600 are paid. The other 300 were overdue. The member then
+ * gets 400 of its payment back, so 200 can settle the new bill. The result is 500.
  */
 function claimOverdueOrSettled(account: OpenAccount, correction: Item, claim: Claim, now: Instant): number {
   const { dueAt, limit, claimed } = claim;
@@ -164,6 +169,7 @@ function claimOverdueOrSettled(account: OpenAccount, correction: Item, claim: Cl
     const spentElsewhere = sumMinor(listMatchesSince(account, credit, correction, now));
     const spentOnOverdue = wasPastDue ? sumMovedWithinChain(account, credit, correction) : 0;
     const claimedBefore = claimed.get(credit) ?? 0;
+    // What the credit has paid of other debts since the correction can be taken back from them.
     const available = Math.max(0, spareAmount(account, credit) + spentElsewhere - claimedBefore);
     const amount = Math.min(minor, limit - total, isOverdueAgain ? minor : available + spentOnOverdue);
     claimed.set(credit, claimedBefore + Math.max(0, amount - spentOnOverdue));
@@ -175,12 +181,8 @@ function claimOverdueOrSettled(account: OpenAccount, correction: Item, claim: Cl
 /** What a credit that a correction freed has paid at once of other bills with the same due date. */
 function sumMovedWithinChain(account: OpenAccount, creditId: string, correction: Item): number {
   const { items } = account;
-  const matches = getMatches(account, creditId).filter(
-    ({ by }) => toObligationId(by) === toObligationId(correction.itemId),
-  );
-  return sumMinor(
-    matches.filter(({ debit }) => findChainId(items, getOrThrow(items, debit)) === findChainId(items, correction)),
-  );
+  const matches = getMatches(account, creditId).filter((match) => isMadeWith(correction, match));
+  return sumMinor(matches.filter(({ debit }) => isOfSameChain(items, getOrThrow(items, debit), correction)));
 }
 
 /**
@@ -206,13 +208,14 @@ export function calculateRestorableAmount(account: OpenAccount, creditId: string
 }
 
 /**
- * Settles a bill with the credits that had settled the earlier bills of its chain. If such a credit has paid other bills
- * since, it is taken back from them.
+ * Settles a bill with the credits that had settled the earlier bills of its chain. If such a credit has paid other
+ * bills since, it is taken back from them.
  */
 export function settleAsBefore(draft: Draft, billId: string, now: Instant): void {
   const [redatings, corrections] = partition(listCorrections(draft.account, draft.item(billId)), isRedating);
   const latestCorrectionsFirst = corrections.toReversed();
-  // What a bill had got back from an earlier correction, and then lost again, is claimed only once.
+  // A bill of 100 was paid and voided. Its replacement regained the payment, and was voided too. Both corrections have
+  // undone a match of 100, but the third bill claims only 100. `regained` has such amounts, so that they count once.
   const regained: Regained[] = [];
   for (const correction of [...latestCorrectionsFirst, ...redatings])
     for (const { credit, minor, by } of listUndoneMatches(draft.account, correction)) {
@@ -221,12 +224,10 @@ export function settleAsBefore(draft: Draft, billId: string, now: Instant): void
       const laterBill = draft.account.items.get(by);
       if (laterBill && regainsPayments(laterBill)) regained.push({ credit, minor, nth: laterBill.nth });
       const neededAmount = Math.min(minor - repeatedAmount, draft.item(billId).open);
+      const findSpare = () => spareAmount(draft.account, credit);
       const matchesWithOtherBills = listMatchesSince(draft.account, credit, correction, now);
-      for (const match of matchesWithOtherBills) {
-        const missingAmount = neededAmount - spareAmount(draft.account, credit);
-        draft.reduce(match, missingAmount);
-      }
-      draft.match(billId, credit, Math.min(neededAmount, spareAmount(draft.account, credit)));
+      for (const match of matchesWithOtherBills) draft.reduce(match, neededAmount - findSpare());
+      draft.match(billId, credit, Math.min(neededAmount, findSpare()));
     }
 }
 
@@ -238,7 +239,7 @@ interface Regained {
 }
 
 /** Takes up to `limit` off these amounts, and returns what it took. */
-function useUp(amounts: readonly Regained[], limit: number): number {
+function useUp(amounts: readonly { minor: number }[], limit: number): number {
   let usedAmount = 0;
   for (const amount of amounts) {
     const minor = Math.min(amount.minor, limit - usedAmount);
@@ -258,6 +259,7 @@ export function returnUnneededCredit(draft: Draft, newBill: Posting): void {
   for (const change of newBill.matches.toReversed()) {
     const causeOfMatch = draft.account.items.get(change.by);
     if (!causeOfMatch || causeOfMatch.nth >= correction.nth) continue;
+    // Only a match that the new bill lowered has an amount above zero here.
     const minor = Math.min(-change.minor, draft.item(change.debit).open, spareAmount(draft.account, change.credit));
     if (minor > 0) draft.restore({ ...change, minor });
   }

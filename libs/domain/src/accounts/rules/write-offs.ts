@@ -21,9 +21,16 @@ import type { Draft } from './draft';
 import { findWriteOff } from './lines';
 import { spareAmount } from './taken-back';
 
-/** The items that are or once were matched with this one. */
-const listCounterparts = (draft: Draft, { itemId }: Item): Item[] =>
-  draft.getMatches(itemId).map(({ debit, credit }) => draft.item(debit === itemId ? credit : debit));
+/** The items that are or once were matched with any of these. */
+const listCounterparts = (draft: Draft, items: readonly Item[]): Item[] =>
+  uniq(
+    items.flatMap(({ itemId }) =>
+      draft.getMatches(itemId).map(({ debit, credit }) => draft.item(debit === itemId ? credit : debit)),
+    ),
+  );
+
+/** What an item's posting changed of matches. For the item that is being posted, these are the changes so far. */
+const listChanges = (draft: Draft, { itemId, changed }: Item) => (itemId === draft.by ? draft.changes : changed);
 
 /**
  * Matches what was written off of an item with another item instead, such as a late payment.
@@ -40,9 +47,9 @@ export function replaceWriteOffs(draft: Draft, id: string, otherId: string, kept
 
 /** How much of a write-off later payments of these bills have replaced. That much of its approval is used up. */
 function sumRecovered(draft: Draft, { itemId }: Item, bills: readonly Item[]): number {
-  const changes = uniq(bills.flatMap((bill) => listCounterparts(draft, bill)))
+  const changes = listCounterparts(draft, bills)
     .filter(({ kind, left }) => kind === 'PAYMENT' && left > 0)
-    .flatMap((payment) => (payment.itemId === draft.by ? draft.changes : payment.changed));
+    .flatMap((payment) => listChanges(draft, payment));
   return -sumMinor(changes.filter(({ debit, credit, minor }) => minor < 0 && [debit, credit].includes(itemId)));
 }
 
@@ -61,7 +68,7 @@ function listCoveredBills(draft: Draft, { meantFor, coversDebt }: Item, matchedB
 export function applyWriteOffs(draft: Draft): void {
   const writeOffs = openItems(draft.account).filter((item) => item.kind === 'WRITE_OFF' && !isSmallDifference(item));
   for (const writeOff of writeOffs) {
-    const [writtenOffBill] = listCounterparts(draft, writeOff);
+    const [writtenOffBill] = listCounterparts(draft, [writeOff]);
     if (!writtenOffBill) continue;
     const bills = listCoveredBills(draft, writeOff, writtenOffBill);
     const recovered = sumRecovered(draft, writeOff, bills);
@@ -83,7 +90,7 @@ function sumReleased(draft: Draft, { itemId }: Item, bills: readonly Item[]): nu
   const paysDebt = ({ debit, credit }: Match) =>
     (credit === itemId && billIds.includes(debit)) || (debit === itemId && billIds.includes(credit));
   const isByCorrection = ({ by }: Match) => corrections.some((correction) => correction.itemId === by);
-  const changes = corrections.flatMap((item) => (item.itemId === draft.by ? draft.changes : item.changed));
+  const changes = corrections.flatMap((item) => listChanges(draft, item));
   const released = -sumMinor(changes.filter((change) => paysDebt(change) && !isByCorrection(change)));
   return released - sumMinor(draft.getMatches(itemId).filter((match) => paysDebt(match) && isByCorrection(match)));
 }
@@ -95,7 +102,7 @@ function sumReleased(draft: Draft, { itemId }: Item, bills: readonly Item[]): nu
 export function returnPaymentsToDebt(draft: Draft, correctionId: string): void {
   const bills = billsOfDebt(draft.account.items, draft.item(correctionId));
   if (bills.every(({ lost }) => lost === 0)) return;
-  for (const payment of uniq(bills.flatMap((bill) => listCounterparts(draft, bill)))) {
+  for (const payment of listCounterparts(draft, bills)) {
     const isReservedForRefund = payment.minor < 0 && spareAmount(draft.account, payment.itemId) < payment.open;
     if (payment.kind === 'WRITE_OFF' || payment.open === 0 || isReservedForRefund) continue;
     for (const { itemId } of bills) draft.matchPair(itemId, payment.itemId);

@@ -78,19 +78,20 @@ function withDispute(
 ): OpenAccount {
   const { itemId, disputeId, excused, isDecided } = data;
   const item = getOrThrow(before.items, itemId);
+  const isOpen = disputeId !== undefined;
   // Up to release 0.5, a dispute had no `countsFrom`, and held only the bill that it named.
-  const isFromOldRelease = disputeId !== undefined && !data.countsFrom;
+  const isFromOldRelease = isOpen && !data.countsFrom;
   const isIncreaseOnly = isFromOldRelease && namesIncrease(before.items, item) ? true : data.isIncreaseOnly;
   const { decidedBy: earlierEndings = [] } = item;
-  const decidedBy = disputeId === undefined ? [...earlierEndings, metadata.causationId] : earlierEndings;
-  const disputedAt = disputeId === undefined ? undefined : (data.countsFrom ?? occurredAt);
+  const decidedBy = isOpen ? earlierEndings : [...earlierEndings, metadata.causationId];
+  const disputedAt = isOpen ? (data.countsFrom ?? occurredAt) : undefined;
   // A hold is the period of one dispute. This ends the running one, while earlier ones keep their `until`.
   const endedHolds = (item.holds ?? []).map((hold) => ({ until: occurredAt, ...hold }));
-  const holds = disputeId === undefined ? endedHolds : [...endedHolds, { from: occurredAt }];
+  const holds = isOpen ? [...endedHolds, { from: occurredAt }] : endedHolds;
   let account = withChangedItem(before, itemId, { disputed: disputeId, disputedAt, holds, excused, decidedBy });
   if (isIncreaseOnly !== item.isIncreaseOnly) account = withChangedItem(account, itemId, { isIncreaseOnly });
   const coversDebt = (!isIncreaseOnly && namesIncrease(before.items, item)) || undefined;
-  if (disputeId && coversDebt !== item.coversDebt) account = withChangedItem(account, itemId, { coversDebt });
+  if (isOpen && coversDebt !== item.coversDebt) account = withChangedItem(account, itemId, { coversDebt });
   const decidedBills = isDecided ? billsOfDispute(before.items, { ...item, isIncreaseOnly }) : [];
   for (const bill of decidedBills) account = withChangedItem(account, bill.itemId, { isDecided: true });
   return withEffects(account, data);
@@ -103,8 +104,8 @@ function withDispute(
 function withAnswer(before: OpenAccount, { data }: RecordedAccountEvent<'RecordAnswerNoted'>): OpenAccount {
   const { action, isConfirmed, isObjected = false } = data;
   const toggle = (isListed: boolean, ids = Set<string>()) => (isListed ? ids.add(action.id) : ids.delete(action.id));
-  const isAnswered = isConfirmed || isObjected || before.confirmedRecords?.has(action.id);
-  const bills = isAnswered ? billsForSameThing(before.items, data) : [];
+  const wasConfirmed = before.confirmedRecords?.has(action.id);
+  const bills = isConfirmed || isObjected || wasConfirmed ? billsForSameThing(before.items, data) : [];
   return {
     ...bills.reduce((account, { itemId }) => withChangedItem(account, itemId, { isConfirmed: !isObjected }), before),
     confirmedRecords: toggle(isConfirmed, before.confirmedRecords),

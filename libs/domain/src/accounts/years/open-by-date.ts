@@ -35,7 +35,9 @@ type Match = MatchingEvent['data']['matches'][number];
 /** A "record" is a joint action that was entered after it had happened. */
 const isOfRecord = (actionId?: string | null): boolean => actionId?.startsWith('recorded_') === true;
 
-/** A record is corrected on its own day, as if it had been right from the start. So nothing becomes open later by it. */
+/**
+ * A record is corrected on its own day, as if it had been right from the start. So nothing becomes open later by it.
+ */
 const restatesRecord = ({ type, data }: MatchingEvent): boolean =>
   type === 'ItemPosted' && data.kind === 'OBLIGATION' && !data.byDispute && isOfRecord(data.action?.id);
 
@@ -77,8 +79,7 @@ export function dateOpenAmounts(event: MatchingEvent, ledger: OpenLedger): void 
   for (const match of matches) {
     const { debit, credit, minor } = match;
     const pair = [ledger.getItem(debit), ledger.getItem(credit)];
-    const restatedDate = restatesRecord(event) ? findRestatedDate(pair, match) : undefined;
-    const date = restatedDate ?? findMatchDate(pair, minor, eventDate);
+    const date = findMatchDate(pair, match, eventDate, restatesRecord(event));
     if (minor > 0) noteMatchDate(pair, match, date, ledger);
     addToOpen(debit, -minor, date);
     addToOpen(credit, -minor, date);
@@ -117,20 +118,18 @@ function noteMatchDate(pair: readonly DatedItem[], match: Match, date: Instant, 
   if (item) ledger.updateItem(item.id, { matchDates: { ...item.matchDates, [toKey(match)]: date } });
 }
 
-/** A record undoes a match on the date of that match. What it frees settles other items as soon as both were open. */
-function findRestatedDate(pair: readonly DatedItem[], match: Match): Instant | undefined {
-  if (pair.some(({ isWriteOff }) => isWriteOff)) return undefined;
-  if (match.minor > 0) return pair.map(({ openedAt }) => openedAt).reduce(latest);
-  return pair.find(({ matchDates }) => matchDates)?.matchDates?.[toKey(match)];
-}
-
-/** Returns the accounting date from which a match of two items counts. */
-function findMatchDate(pair: readonly DatedItem[], minor: number, eventDate: Instant): Instant {
+/**
+ * Returns the accounting date from which a match of two items counts, or its undoing.
+ * @param isRestated whether the event corrects a record. Its own date then doesn't matter.
+ */
+function findMatchDate(pair: readonly DatedItem[], match: Match, eventDate: Instant, isRestated: boolean): Instant {
   // A match with a write-off, or the undoing of one, is a line of this posting. So it has the posting's date.
   if (pair.some(({ isWriteOff }) => isWriteOff)) return eventDate;
-  // Undoing a match counts from the items' own dates.
-  const undoesMatch = minor <= 0;
-  if (undoesMatch) return pair.map((item) => item.ownDate).reduce(latest, eventDate);
-  // Two items settle each other from the date on which both are open.
-  return pair.map((item) => item.openedAt).reduce(latest, eventDate);
+  if (match.minor > 0) {
+    const bothOpenAt = pair.map(({ openedAt }) => openedAt).reduce(latest);
+    return isRestated ? bothOpenAt : latest(eventDate, bothOpenAt);
+  }
+  // A record undoes a match on the date of that match. Any other undoing counts no earlier than the items' own dates.
+  const matchedAt = isRestated ? pair.find(({ matchDates }) => matchDates)?.matchDates?.[toKey(match)] : undefined;
+  return matchedAt ?? pair.map(({ ownDate }) => ownDate).reduce(latest, eventDate);
 }
