@@ -94,9 +94,10 @@ async function readLog(source: PeriodSource, { start, end }: Period, pause?: Pau
 /** The states of all streams are needed only in here, so their memory is free before the read models are asked. */
 async function readOpening(source: PeriodSource, period: Period, pause?: Pause, onEvent?: OnEvent) {
   const { carryOver, sequence, asOf, currency } = await readLog(source, period, pause, onEvent);
+  // If the association was closed at that moment, debts are judged as of the time when it closed.
   const judgedAt = findJudgingTime(asOf, await source.indicators.time());
-  const closing = judgedAt < asOf && { closedAt: judgedAt };
-  const times = { start: period.start ?? null, end: period.end ?? null, sequence, asOf, ...closing, currency };
+  const closure = judgedAt < asOf && { closedAt: judgedAt };
+  const times = { start: period.start ?? null, end: period.end ?? null, sequence, asOf, ...closure, currency };
   const { balances: balancesBeforePeriod } = carryOver;
   /** Groups balances as a statement does. The income and expenses from before the period become one sum. */
   const toStatement = (balances: ReadonlyMap<string, number>) =>

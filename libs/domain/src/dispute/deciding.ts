@@ -76,9 +76,8 @@ const hasNoPart: DisputeRule<Matter, MatterLookups> = ({ parties }, { actor, dat
   const isOfficerOfConsortium = officeIn(owner, actor) !== undefined;
   if (actedForCompetitor || recordedMatter || isOfficerOfConsortium) return refusal('TAKES_PART');
   const isOnEitherSide = parties.has(actor) || everMandated(enterprise.state, actor);
-  if (isOnEitherSide) return refusal('TAKES_PART');
   const actedInJointAction = delegates !== undefined && isDelegate({ delegates }, actor);
-  return actedInJointAction ? refusal('TAKES_PART') : undefined;
+  return isOnEitherSide || actedInJointAction ? refusal('TAKES_PART') : undefined;
 };
 
 /** An outcome may return money, which can't be paid to an erased enterprise. */
@@ -158,9 +157,11 @@ const isStillBilled: DisputeRule<unknown, MatterLookups & AccountLookups> = (dis
  * mediators lower the amount, since the member was then right to wait.
  */
 function isLateDebt(dispute: Dispute, now: Instant, { account, association }: MemberLookups & AccountLookups): boolean {
-  const { amount, proposed, status, openedAt, wasLate = false } = dispute;
+  const { amount, proposed, status, openedAt, wasLate } = dispute;
+  // A debt that was late at an earlier decision stays late.
+  if (wasLate) return true;
   const bill = findItem(account.state, dispute.of.lineId);
-  if (wasLate || !bill || bill.minor < 0) return wasLate;
+  if (!bill || bill.minor < 0) return false;
   const isLowered = amount && proposed?.amount && proposed.amount.minor < amount.minor;
   const judgedAt = status === 'OPEN' && isLowered ? openedAt : now;
   const counting = getCounting(requireExisting(association.state).timeZone);
@@ -209,19 +210,10 @@ export const [ApproveDisputeOutcome, TurnDownDisputeOutcome] = disputeApproval({
       // A new outcome replaces the earlier one, and so cancels that one's reduction.
       const liftsReduction = isReductionInForce(account, earlierOutcomeId) || undefined;
       const wasLate = isLateDebt(dispute, now, known) || undefined;
-      const debt = ifSet({
-        disputed: outcome.amount && dispute.amount,
-        wasLate,
-        restored: wasLate && findRestoredAmount(dispute, known),
-      });
-      const data = {
-        ...disputeIds,
-        ...outcome,
-        ...debt,
-        ...ifSet({ replaces: earlierOutcomeId, liftsReduction }),
-        dueAt,
-      };
-      return accept({ type: 'DisputeDecided', data });
+      const disputed = outcome.amount && dispute.amount;
+      const restored = wasLate && findRestoredAmount(dispute, known);
+      const details = ifSet({ disputed, wasLate, restored, replaces: earlierOutcomeId, liftsReduction });
+      return accept({ type: 'DisputeDecided', data: { ...disputeIds, ...outcome, ...details, dueAt } });
     },
   },
   reject: {

@@ -52,6 +52,7 @@ export function noteTaxedItem(
   const billAmounts = corrects === undefined || isApartFromBill ? [] : taxedItems.get(toItemId(corrects), []);
   const billRates = billAmounts.map(({ taxRate }) => taxRate);
   const amounts = ownAmounts.every(({ taxRate }) => billRates.includes(taxRate)) ? billAmounts : ownAmounts;
+  // With a single rate, the bill's amounts serve for the increase too.
   const isMixedIncrease = corrects !== undefined && total.minor > 0 && amounts.length !== 1;
   return {
     taxedItems: taxedItems.set(toItemId(billingId), amounts),
@@ -78,10 +79,11 @@ export function billedAmounts(
   if (isNoBulkPurchase) return taxedItems?.find(isChangedItem) ?? [];
   const toChargeId = (id: string) => partId('charge', id, enterpriseId);
   const billingId = allocations.findKey((_billing, id) => undoes.startsWith(toChargeId(id)));
-  // A prepayment goes by the member's largest bill, which has the goods.
+  // A prepayment belongs to no billing. It goes by the member's largest bill, which has the goods.
   const billingIds = billingId === undefined ? [...allocations.keys()].reverse() : [billingId];
   const amountsOfBill = maxBy(compact(billingIds.map((id) => taxedItems?.get(toChargeId(id)))), sumMinor);
   if (amountsOfBill) return amountsOfBill;
+  // Without stored amounts, a bill has a single rate, and only if the association is registered for tax.
   const billing = allocations.get(billingId ?? '') ?? allocations.last();
   // A prepayment can be changed before anything was billed. The rate then comes from the association's rules.
   const isUnbilledPrepayment = !billing && isPrepayment(undoes);

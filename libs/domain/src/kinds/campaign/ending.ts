@@ -40,6 +40,11 @@ import { areValidCosts, finalCostsSchema, listOverspentCosts, recordFinalCosts, 
 
 type MoneyLookups = AssociationLookups & FundingLookups & { readonly pool: StreamState<PoolTotalsState> };
 
+/** A recorded end, or the input for one. */
+type Ending = { readonly reason?: string };
+
+const isCancelled = (end: Ending | undefined): boolean => end?.reason !== undefined;
+
 const nothingWaits: CampaignRule = ({ costs }) =>
   costs.some(({ awaitsApproval, voided }) => awaitsApproval === true && !voided) ? refusal('COSTS_PENDING') : undefined;
 
@@ -48,8 +53,8 @@ const listJoined = ({ fair }: Campaign, { funding }: FundingLookups): Enterprise
   fair ? listRaisedFundings(funding.state).flatMap(listPledgers) : [];
 
 /** Without a reason, a cancelled campaign would count as held. Only a billed fair can be restored in this way. */
-const repeatsTheReason: CampaignRule<{ readonly reason?: string }, MoneyLookups> = (campaign, { data }, known) =>
-  campaign.ended?.reason !== undefined && data.reason === undefined && listJoined(campaign, known).length === 0
+const repeatsTheReason: CampaignRule<Ending, MoneyLookups> = (campaign, { data }, known) =>
+  isCancelled(campaign.ended) && !isCancelled(data) && listJoined(campaign, known).length === 0
     ? inputRefusal('reason', 'must be given again, because this was cancelled')
     : undefined;
 
@@ -61,7 +66,7 @@ interface Exhibiting {
 /** Who had a stand if the command names nobody: those named at an earlier end, or else all who joined a fair. */
 function listUsualExhibitors(campaign: Campaign, isCancellation: boolean, known: FundingLookups) {
   const namedBefore = campaign.ended?.enterpriseIds ?? [];
-  const wasHeld = campaign.ended && campaign.ended.reason === undefined;
+  const wasHeld = campaign.ended && !isCancelled(campaign.ended);
   return isCancellation || wasHeld || namedBefore.length > 0 ? namedBefore : uniq(listJoined(campaign, known)).sort();
 }
 
@@ -73,8 +78,8 @@ const haveContributed: CampaignRule<Exhibiting, MoneyLookups> = (_campaign, { da
 };
 
 /** A fair can't end while members can still join. That would close its funding, and nobody could be billed. */
-const fairIsBilled: CampaignRule<{ readonly reason?: string }, MoneyLookups> = (_campaign, { data }, { funding }) => {
-  if (!findOpenFunding(funding.state)?.fixedPledge || data.reason !== undefined) return undefined;
+const fairIsBilled: CampaignRule<Ending, MoneyLookups> = (_campaign, { data }, { funding }) => {
+  if (!findOpenFunding(funding.state)?.fixedPledge || isCancelled(data)) return undefined;
   return inputRefusal('reason', 'is needed to cancel the fair. To end it, wait until its funding is closed');
 };
 
@@ -98,16 +103,11 @@ const fields = {
  * Whether the end needs a second person. It does if money was raised, and the campaign is cancelled or restored.
  * It also does at a first end with less than half of that money spent, which has much the same effect.
  */
-function givesUpRaisedMoney(
-  campaign: Campaign,
-  { data }: Command<{ readonly reason?: string }>,
-  { funding }: FundingLookups,
-) {
+function givesUpRaisedMoney(campaign: Campaign, { data }: Command<Ending>, { funding }: FundingLookups) {
   const raisedFundings = listRaisedFundings(funding.state);
   if (raisedFundings.length === 0) return false;
-  const isCancellation = data.reason !== undefined;
-  const wasCancelledBefore = campaign.ended?.reason !== undefined;
-  if (isCancellation !== wasCancelledBefore) return true;
+  const cancelsOrRestores = isCancelled(data) !== isCancelled(campaign.ended);
+  if (cancelsOrRestores) return true;
   if (campaign.ended) return false;
   const askedOfMembers = sumBy(raisedFundings, totalCalled);
   const hasSpentLessThanHalf = 2 * totalSpent(campaign) < askedOfMembers;
@@ -156,7 +156,7 @@ export const EndCampaign = needsSecondPerson(
       const { funding, pool } = known;
       const spent = money(calculateSpent(campaign, pool.state) + sumAmounts(costs), campaign.currency);
       const fundings = openOrRaisedFundings(funding.state);
-      const isCancellation = data.reason !== undefined;
+      const isCancellation = isCancelled(data);
       const { enterpriseIds = listUsualExhibitors(campaign, isCancellation, known) } = data;
       const parts = isCancellation
         ? []
@@ -198,10 +198,8 @@ function countsSavings(ended: CampaignData<'CampaignEnded'>, addedId: Enterprise
   const hasOtherContributors = openOrRaisedFundings(funding.state).some(({ contributions }) =>
     contributions.some(({ pledged }, enterpriseId) => pledged.minor > 0 && enterpriseId !== addedId),
   );
-  const wasCancelled = ended.reason !== undefined;
-  if (wasCancelled) return false;
   const namesMembersWithStand = ended.enterpriseIds.length > 0;
-  return namesMembersWithStand || !hasOtherContributors;
+  return !isCancelled(ended) && (namesMembersWithStand || !hasOtherContributors);
 }
 
 /** Does nothing before the campaign has ended, since the end will use the corrected figures anyway. */

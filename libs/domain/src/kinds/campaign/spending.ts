@@ -72,14 +72,15 @@ function withCounted(campaign: Campaign, costId: string, cost: CampaignCost): Ca
 export const isOverBudget = (campaign: Campaign, line: string): boolean =>
   campaign.lines.some(({ name, amount }) => name === line && spentOn(campaign, name) > amount.minor);
 
-/** Returns the refusal if this cost raises the campaign's total above what a consortium may spend. */
-function costRefusal(campaign: Campaign, costId: string, cost: CampaignCost, known: AssociationLookups) {
-  const after = totalSpent(withCounted(campaign, costId, cost));
-  return higherCostsRefusal(known, { actionId: campaign.campaignId, before: totalSpent(campaign), after });
-}
+/** Returns the refusal if a cost raises the campaign's total above what a consortium may spend. */
+const costRefusal = (before: Campaign, after: Campaign, known: AssociationLookups) =>
+  higherCostsRefusal(known, { actionId: before.campaignId, before: totalSpent(before), after: totalSpent(after) });
+
+const withApproved = (campaign: Campaign, costId: string): Campaign =>
+  withCounted(campaign, costId, getOrThrow(campaign.costs, costId));
 
 const ownerMaySpend: CampaignRule<{ readonly costId: string }, AssociationLookups> = (campaign, { data }, known) =>
-  costRefusal(campaign, data.costId, getOrThrow(campaign.costs, data.costId), known);
+  costRefusal(campaign, withApproved(campaign, data.costId), known);
 
 const fields = {
   ...campaignCostFields,
@@ -111,9 +112,9 @@ export const RecordCampaignCost = campaignCommand<CreditorLookups & FundingLooku
     const usualDate = dateTrade([campaign.ended?.tradedAt ?? now], correctedCost);
     const date = incurredAt ? { incurredAt, tradedAt: incurredAt } : usualDate;
     const cost = { ...data, ...debt, ...date, ...ifSet({ corrects: countingId }) };
-    const overspendingRefusal = costRefusal(campaign, costId, { ...cost, by }, known);
-    if (overspendingRefusal) return refuse(overspendingRefusal);
     const after = withCounted(campaign, costId, { ...cost, by });
+    const overspendingRefusal = costRefusal(campaign, after, known);
+    if (overspendingRefusal) return refuse(overspendingRefusal);
     const correctsApproved =
       wrongCost !== undefined && (wrongCost.isApproved === true || isOverBudget(campaign, wrongCost.line));
     const needsApproval = isOverBudget(after, cost.line) || correctsApproved;
@@ -143,7 +144,7 @@ export const ApproveCampaignCost = campaignCommand<AssociationLookups & FundingL
     return accept<CampaignEvent>(
       ...(countingId ? [voidedEvent(campaign, countingId, voidedFor(costId))] : []),
       { type: 'CampaignCostApproved', data: costData(campaign, costId) },
-      ...recountEvents(campaign, withCounted(campaign, costId, getOrThrow(campaign.costs, costId)), known),
+      ...recountEvents(campaign, withApproved(campaign, costId), known),
     );
   },
 });

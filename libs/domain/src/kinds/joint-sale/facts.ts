@@ -50,26 +50,19 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
     }),
   ],
   SalePromised: promiseFacts,
-  SalePromiseLapsed: (_before, { data: { enterpriseId: enterprise } }, sale) => {
-    const nothing = promisedGain(sale, enterprise, noPrices);
-    return [
-      saleFact(sale, { fact: 'intended', enterprise, quantity: nothing.quantity }),
-      // The former member's estimate falls to zero. The other members' estimates change, since they bear its costs.
-      ...(sale.proposed ? [gainFact(sale, nothing, 'ESTIMATED'), ...gainFacts(sale, sale.proposed, 'ESTIMATED')] : []),
-    ];
-  },
+  SalePromiseLapsed: (_before, { data: { enterpriseId: enterprise } }, sale) => [
+    saleFact(sale, { fact: 'intended', enterprise, quantity: promisedGain(sale, enterprise, noPrices).quantity }),
+    ...restateEstimates(sale, enterprise),
+  ],
   SaleContractProposed: estimatedGains,
   SaleContractRejected: estimatedGains,
   // `reclassifiedGains` states the gains again if the event has made them proven or unproven.
-  SaleContracted: (before, event, sale) => [
-    ...commitmentFacts(before, event, sale),
-    ...reclassifiedGains(before, event, sale),
-  ],
+  SaleContracted: (before, event, sale) => [...listCommitments(event, sale), ...reclassifiedGains(before, event, sale)],
   SalePricesChecked: reclassifiedGains,
   SaleGainRejected: reclassifiedGains,
   JointSaleCancelled: (before, event, sale) => [
     ...estimatedGains(before, event, sale),
-    ...commitmentFacts(before, event, sale),
+    ...listCommitments(event, sale),
   ],
   SaleDelivered: restateIfEnded,
   SaleHandOverEnded: restateDeliveries,
@@ -123,24 +116,24 @@ function promiseFacts(
   const facts: NewFact[] = [];
   if (!earlierPromises.has(enterprise))
     facts.push(saleFact(sale, { fact: 'responded', enterprise, response: 'JOINED' }));
-  facts.push(
-    saleFact(sale, {
-      fact: 'intended',
-      enterprise,
-      quantity: totalGradedQuantity(item, promised),
-    }),
-  );
+  facts.push(saleFact(sale, { fact: 'intended', enterprise, quantity: totalGradedQuantity(item, promised) }));
   // The promise was entered for this member by mistake, so the member has not responded after all.
   if (movedTo) facts.push(saleFact(sale, { fact: 'responded', enterprise, response: 'NONE' }));
   // Under a contract, a promise changes only by a correction.
-  facts.push(...listCommitments(uniq([enterprise, ...sale.promises.keys()]), event, sale));
+  facts.push(...listCommitments(event, sale, uniq([enterprise, ...sale.promises.keys()])));
   if (sale.contract && promised.length === 0) facts.push(...withdrawnGains(sale, enterprise));
   // While a contract waits, a promise changes only by a move to the right member.
-  if (sale.proposed) {
-    facts.push(gainFact(sale, promisedGain(sale, enterprise, noPrices), 'ESTIMATED'));
-    facts.push(...gainFacts(sale, sale.proposed, 'ESTIMATED'));
-  }
-  return facts;
+  return [...facts, ...restateEstimates(sale, enterprise)];
+}
+
+/**
+ * While a contract waits, withdraws this member's estimate, and states those of all members with a promise again. They
+ * change too, since the members share the costs.
+ */
+function restateEstimates(sale: Sale, enterprise: EnterpriseId): NewFact[] {
+  if (!sale.proposed) return [];
+  const noGain = promisedGain(sale, enterprise, noPrices);
+  return [gainFact(sale, noGain, 'ESTIMATED'), ...gainFacts(sale, sale.proposed, 'ESTIMATED')];
 }
 
 /**
@@ -157,12 +150,8 @@ function tieFacts(sale: Sale): NewFact[] {
   return parties.length > 1 ? [saleFact(sale, { fact: 'tie', parties })] : [];
 }
 
-function commitmentFacts(_before: JointSaleState, event: RecordedEvent, sale: Sale): NewFact[] {
-  return listCommitments([...sale.promises.keys()], event, sale);
-}
-
 /** Under a contract, states what these members are bound to deliver, and what all members gain at its prices. */
-function listCommitments(members: readonly EnterpriseId[], event: RecordedEvent, sale: Sale): NewFact[] {
+function listCommitments(event: RecordedEvent, sale: Sale, members = [...sale.promises.keys()]): NewFact[] {
   if (!sale.contract) return [];
   const commitments = members.flatMap((enterprise) => {
     const { quantity, due: value } = promisedGain(sale, enterprise, pricesInForce(sale));
@@ -172,7 +161,10 @@ function listCommitments(members: readonly EnterpriseId[], event: RecordedEvent,
   return [...commitments, ...gainFacts(sale, pricesInForce(sale), 'CONTRACTED')];
 }
 
-/** States the obligation of the member that the event names, or else those of all members. */
+/**
+ * States the obligation of the member that the event names, or else those of all members.
+ * @param formula the association's time zone, and the version of the formula of reliability
+ */
 function restateDeliveries(
   _before: unknown,
   event: RecordedEvent,
@@ -208,8 +200,10 @@ function deliveryObligation(
   const obligation = `${saleId}_${enterprise}`;
   const obligationTerms = { counterparty, dueAt, graceDays: 0, value };
   const due = saleFact(sale, { fact: 'obligationDue', obligation, of: 'QUANTITY', enterprise, ...obligationTerms });
+  // A deadline at midnight ends the day before, so a weighing at that very moment is late.
+  const lastTimelyMoment = earliest(dueAt, endOfDueDay ?? dueAt);
   const timelyDeliveries = [...deliveries.values()].filter(
-    (delivery) => delivery.enterpriseId === enterprise && delivery.weighedAt <= earliest(dueAt, endOfDueDay ?? dueAt),
+    (delivery) => delivery.enterpriseId === enterprise && delivery.weighedAt <= lastTimelyMoment,
   );
   // A neutral outcome counts neither for nor against the member's reliability.
   const tookNoPart = quantity.value === '0' && timelyDeliveries.length === 0;

@@ -2,7 +2,6 @@
 // mark, or has one. A holder's `licences` is a history: each decision or edit adds an entry, so that a licence can be
 // checked for any day.
 import type { Static } from '@sinclair/typebox';
-import { omit } from 'es-toolkit';
 import { Map } from 'immutable';
 import {
   enumSchema,
@@ -224,7 +223,7 @@ const evolveMarkEvents = evolveByType<QualityMarkState, QualityMarkEvent>({
   }),
   MarkGivenUp: onHolder((holder, { occurredAt: decidedAt }) => {
     const latestEntry = orThrow(holder.licences.at(-1), 'the licence that is given up');
-    const licence = { ...omit(latestEntry, ['editedAt']), standing: 'GIVEN_UP' as const, decidedAt };
+    const licence = withStanding(latestEntry, 'GIVEN_UP', decidedAt);
     return { ...withoutPending(holder, 'LICENCE'), licences: [...holder.licences, licence] };
   }),
   // Whoever checks the licence for an earlier day still reads the earlier names.

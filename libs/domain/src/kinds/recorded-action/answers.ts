@@ -37,7 +37,9 @@ function calculateCommitment({ enterpriseId }: ByEnterprise, { current }: Record
   return new Decimal(isAsked ? describeBurden(current, part).cost : 0);
 }
 
-/** Nobody can object while the association is closed. So a member that has not answered gets time after the reopening. */
+/**
+ * Nobody can object while the association is closed. So a member that has not answered gets time after the reopening.
+ */
 export const findEndOfObjection = ({ answer, objectionEndsAt }: Partial<RecordPart>, closures?: readonly Closure[]) =>
   objectionEndsAt && answer === 'NONE' ? extendUnlessOver(objectionEndsAt, closures) : objectionEndsAt;
 
@@ -127,12 +129,15 @@ export function toPart(share: RecordShare, record: RecordedAction, after: Correc
   if (isTypedByMember) return { ...changed, answer: 'CONFIRMED', confirmed: describeBurden(after, share) };
   const ownRows = (rows: readonly RecordRow[]) => rows.filter((row) => row.enterpriseId === share.enterpriseId);
   const keepsRows = (rows: readonly RecordRow[]) => isEqual(ownRows(rows), ownRows(after.rows));
+  const stillObjected: RecordPart = { ...changed, answer: 'OBJECTED' };
   // The member is new in this version. Officers can't end an objection by removing its rows and entering them again.
-  if (!before || !earlier) return !isSplit && keepsRows(objectedRows) ? { ...changed, answer: 'OBJECTED' } : changed;
+  if (!before || !earlier) return !isSplit && keepsRows(objectedRows) ? stillObjected : changed;
   const keepsCost = describeBurden(before, earlier).cost === describeBurden(after, share).cost;
-  if (!keepsRows(before.rows) || (isSplit && !keepsCost)) return changed;
+  const endsAnyObjection = !keepsRows(before.rows) || (isSplit && !keepsCost);
+  if (endsAnyObjection) return changed;
   const isObjected = earlier.answer === 'OBJECTED';
-  if (isObjected && !after.upholds?.includes(share.enterpriseId)) return { ...changed, answer: 'OBJECTED' };
+  const isUpheld = after.upholds?.includes(share.enterpriseId);
+  if (isObjected && !isUpheld) return stillObjected;
   const hasSameTerms =
     mayKeepAnswer && before.settlement === after.settlement && before.happenedAt === after.happenedAt;
   const earlierShare = omit(earlier, ['answer', 'objectionEndsAt', 'confirmed']);

@@ -107,7 +107,9 @@ export function markErased(postings: readonly RecordPosting[], id: AssociationId
   );
 }
 
-/** A record that is billed already can be corrected, even if an opening list, a lower limit or an erasure came later. */
+/**
+ * A record that is billed already can be corrected, even if an opening list, a lower limit or an erasure came later.
+ */
 export function billingRefusal(id: AssociationId, change: RecordChange, known: CreditorLookups) {
   const { before, after } = change;
   if (after?.settlement !== 'BILLED') return undefined;
@@ -139,6 +141,7 @@ function invoiceRefusal(statement: RecordStatement & { readonly evidence?: unkno
   return evidence ? undefined : refusal('EVIDENCE_NEEDED');
 }
 
+/** A record can't bill a purchase that would have needed sealed bids, unless it billed as much before. */
 function sealedBidsRefusal({ before, after, currency }: RecordChange, { association }: AssociationLookups) {
   const { sealedBidsAbove: limit } = getRules(association);
   if (after?.kind === 'SALE' || !limit?.minor) return undefined;

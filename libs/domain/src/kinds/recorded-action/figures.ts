@@ -73,6 +73,10 @@ function repeatedMemberRefusal({ rows, priceAlone }: RecordStatement, row: Recor
   return isPartlyCompared ? refusal('ROWS_PARTLY_COMPARED', { field: `rows.${index}.alone` }) : undefined;
 }
 
+/**
+ * The rows must fit the total. Rows without an amount share the rest, which must not be negative. If all rows have an
+ * amount, the total may be lower by a discount of up to a half: rows of 100 fit a total from 50 to 100.
+ */
 function sharingRefusal(statement: RecordStatement, currency: Currency): Refusal | undefined {
   const { amount, grant, rows } = statement;
   const hasRowsThatShare = rows.some((row) => !row.amount);

@@ -83,8 +83,10 @@ function gainsByCorrection(member: EnterpriseId, change: RecordChange): boolean 
     ({ party, minor, isOutlay }) => party.kind === 'MEMBER' && !isOutlay && minor < 0,
   );
   if (!gains.some(({ party }) => party.id === member)) return false;
-  if (after && !isEqual(rowsOf(member, before), rowsOf(member, after))) return true;
+  const changesOwnRows = after && !isEqual(rowsOf(member, before), rowsOf(member, after));
+  if (changesOwnRows) return true;
   const gainingIds = new Set(gains.map(({ party }) => party.id));
   const shares = calculateRecordShares(before, currency).filter(({ amount }) => amount.minor > 0);
-  return gains.length < leastSharing || shares.some(({ enterpriseId }) => !gainingIds.has(enterpriseId));
+  const doAllGain = shares.every(({ enterpriseId }) => gainingIds.has(enterpriseId));
+  return !doAllGain || gains.length < leastSharing;
 }

@@ -65,7 +65,8 @@ export type RecordInput = FieldValues<typeof fields>;
 type Lookups = CreditorLookups & ClusterLookups;
 type RecordPolicy = Policy<RecordInput, RecordedActionState, Lookups>;
 
-const noOtherChangeWaits = ({ changes = {} }: RecordedAction, type: string, actor: PersonId) =>
+/** Refuses a change while another one waits, unless that is the sender's own command of the same type. */
+export const noOtherChangeWaits = ({ changes = {} }: RecordedAction, type: string, actor: PersonId) =>
   Object.values(changes).every(({ command, by }) => command === type && by === actor)
     ? undefined
     : refusal('CORRECTION_WAITS');
@@ -128,13 +129,14 @@ const namesMembers: RecordPolicy = ({ association, data }, state, known) => {
 const isValidStatement: RecordPolicy = ({ association, data, now }, state, known) => {
   const { currency, timeZone } = requireExisting(known.association.state);
   if (data.supplierId && data.partyName) return inputRefusal('partyName', 'must be left out for a registered party');
-  const keepsItsDay = findCurrentVersion(state)?.happenedAt === data.happenedAt;
+  const before = findCurrentVersion(state);
+  const keepsItsDay = before?.happenedAt === data.happenedAt;
   return (
     (keepsItsDay ? undefined : ageRefusal(data.happenedAt, now, timeZone)) ??
     recordFiguresRefusal(data, currency) ??
     estimateRefusal(data) ??
     datesRefusal(data, now, timeZone) ??
-    billingRefusal(association, { before: findCurrentVersion(state), after: data, currency }, known)
+    billingRefusal(association, { before, after: data, currency }, known)
   );
 };
 

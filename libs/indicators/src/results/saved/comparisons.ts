@@ -30,7 +30,7 @@ interface Comparison {
 }
 
 /** Says where a bill is: the member, and the part of the joint action, such as a booking or a monthly invoice. */
-interface BillPlace {
+export interface BillPlace {
   readonly enterprise: EnterpriseId;
   readonly action: { readonly part?: string | undefined };
 }
@@ -60,9 +60,7 @@ export function locateBill(facts: StandingFacts, use: BillPlace): BillPlace {
 export function findLastUseByBill(facts: StandingFacts): Map<string | undefined, Instant> {
   const lastUses = new Map<string | undefined, Instant>();
   for (const use of facts.named('compared')) {
-    const [invoicing] = facts.about(use, 'invoiced');
-    // A use that is on no monthly invoice has a bill of its own.
-    const bill = invoicing?.invoice ?? use.action.part;
+    const bill = locateBill(facts, use).action.part;
     const at = facts.dateOf(use);
     if (bill) lastUses.set(bill, latest(at, lastUses.get(bill) ?? at));
   }
@@ -182,7 +180,9 @@ function takeOffWriteOff({ total, items }: Bill, minor: number): number {
   return scale(minor, billMinor - writtenOffMinor, billMinor);
 }
 
-/** Lists what each use was `billed` without tax, how much of that is not lost (`received`), and what is `paid` for it. */
+/**
+ * Lists what each use was `billed` without tax, how much of that is not lost (`received`), and what is `paid` for it.
+ */
 export const listPaidUses = (facts: StandingFacts) =>
   listBilledComparisons(facts).map(({ action, enterprise, at, compared, bill }) => {
     const billed = facts.about({ action, enterprise }, 'compared')[0]?.compared ?? 0;

@@ -6,23 +6,18 @@
 // `locateBill` gives the place of a use's monthly invoice, or else that of the use. `scale(amount, part, whole)` is
 // amount × part / whole, or the full amount if `whole` is 0.
 import { sumBy } from 'es-toolkit';
-import { getOrAdd, groupBy, ifSet, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { getOrAdd, groupBy, ifSet, type Instant } from '@jointly/kernel';
 import type { ResultLine } from '../line';
 import { kindOfAction } from '../rows';
 import { placeKey, type FactNamed, type StandingFacts } from '../standing-facts';
-import { findLastUseByBill, locateBill, scale } from './comparisons';
-
-interface Place {
-  readonly enterprise: EnterpriseId;
-  readonly action: { readonly part?: string | undefined };
-}
+import { findLastUseByBill, locateBill, scale, type BillPlace } from './comparisons';
 
 /** What is left of one member's bill, in minor units. */
-interface Rest extends Place {
+interface Rest extends BillPlace {
   readonly at: Instant;
   minor: number;
   /** The uses of a machine that it has, if it is a monthly invoice. */
-  readonly monthlyUses: Place[];
+  readonly monthlyUses: BillPlace[];
 }
 
 /** Lists the places of the purchases, sales and uses that have a hard baseline, by `placeKey`. */
@@ -44,7 +39,7 @@ const isOnBill = ({ heading, action }: FactNamed<'item'>): boolean =>
  */
 function listRests(facts: StandingFacts, comparisons: readonly ResultLine[]): Rest[] {
   const rests = new Map<string, Rest>();
-  const restAt = ({ enterprise, action: { part } }: Place, at: Instant): Rest => {
+  const restAt = ({ enterprise, action: { part } }: BillPlace, at: Instant): Rest => {
     // The fundings of a campaign all pay for the same things.
     const place = { enterprise, action: facts.action.kind === 'campaign' ? {} : { part } };
     return getOrAdd(rests, placeKey(place), () => ({ ...place, at, minor: 0, monthlyUses: [] }));
@@ -73,7 +68,7 @@ function listRests(facts: StandingFacts, comparisons: readonly ResultLine[]): Re
 
 /** Whether the member got nothing for the rest of its bill, as with a fee for staying away. */
 function isLoss(facts: StandingFacts, rest: Rest, hardPlaces: ReadonlySet<string>): boolean {
-  const isWhollyCompared = (use: Place) =>
+  const isWhollyCompared = (use: BillPlace) =>
     hardPlaces.has(placeKey(use)) && facts.about(use, 'compared').every(({ bill, compared }) => bill === compared);
   // Only odd cents are left of a monthly invoice whose uses are all compared, and include no tax.
   if (rest.monthlyUses.length > 0) return rest.monthlyUses.every(isWhollyCompared);

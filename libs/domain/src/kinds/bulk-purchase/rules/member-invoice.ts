@@ -105,10 +105,8 @@ function prepaymentToState(purchase: Purchase, member: EnterpriseId, total: Mone
 function findCorrectedBilling({ invoices }: Purchase, invoiceIds: readonly string[], billings: readonly string[]) {
   // These are the billings that first shared each invoice, or the invoice that it credits.
   const firstBillingIds = invoiceIds.flatMap((id) => {
-    const invoice = getOrThrow(invoices, id);
-    if (invoice.credits === undefined) return [invoice.firstAllocationId];
-    const creditedInvoice = getOrThrow(invoices, invoice.credits);
-    return [invoice.firstAllocationId, creditedInvoice.firstAllocationId];
+    const { firstAllocationId, credits } = getOrThrow(invoices, id);
+    return [firstAllocationId, credits && getOrThrow(invoices, credits).firstAllocationId];
   });
   return firstBillingIds.find((id) => id !== undefined && billings.includes(id));
 }

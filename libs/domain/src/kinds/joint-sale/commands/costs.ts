@@ -51,8 +51,7 @@ type NewCost = Pick<Cost, 'amount' | 'supplierId'> & { readonly costId?: string;
 /** A consortium that owns the sale's book has a limit on spending. Only costs that are owed to a supplier count. */
 const ownerMaySpend: SaleRule<NewCost, AssociationLookups> = (sale, { data }, known) => {
   const owedFor = (cost?: NewCost): number => (cost?.supplierId ? cost.amount.minor : 0);
-  const replacedId = data.corrects ?? data.costId;
-  const replacedCost = replacedId === undefined ? undefined : sale.costs.get(replacedId);
+  const replacedCost = sale.costs.get(data.corrects ?? data.costId ?? '');
   return saleSpendingRefusal(sale, owedFor(data) - owedFor(replacedCost), known);
 };
 

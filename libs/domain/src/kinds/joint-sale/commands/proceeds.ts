@@ -159,13 +159,18 @@ export const SharePaidSale = saleCommand({
   allowed: [systemOnly],
   allowedWhenClosed: true,
   decide: (command, sale, known: AssociationLookups & AccountLookups) => {
-    const isPaymentReversed = sale.knownBuyer && sale.shared?.isFinal && !isPaidAsBilled(sale);
+    if (!sale.knownBuyer) return accept();
+    const isSharedFinally = sale.shared?.isFinal;
+    const isPaymentReversed = isSharedFinally && !isPaidAsBilled(sale);
     if (isPaymentReversed) return accept(...takeBackShares(sale, command, known));
-    const isShared = sale.shared?.isFinal && !sale.gateCorrection;
-    const isDue = sale.knownBuyer && !isShared && !sale.deliveries.isEmpty() && isComplete(sale);
+    const isUpToDateAlready = isSharedFinally && !sale.gateCorrection;
+    const isDue = !isUpToDateAlready && !sale.deliveries.isEmpty() && isComplete(sale);
     return isDue && !mustBeSharedByPerson(sale, command, known) ? decideSharing(command, sale, known) : accept();
   },
 });
+
+type OnGain = { readonly shareId: string };
+const gainFields = { shareId: described(idSchema, 'The distribution.') };
 
 /**
  * The verifier must not act for a seller. `interestedIds` is set if people who do have noted or checked the gate
@@ -178,18 +183,18 @@ const isImpartial: SaleRule<unknown, AssociationLookups> = (sale, command, known
  * Whether this is the latest sharing, and a final one. `sale.shared` can't tell, because a change of the sale removes
  * it. Each member's credit keeps its latest `share`.
  */
-const isLatestFinalSharing = (credits: Sale['credits'], input: { readonly shareId: string }): boolean =>
+const isLatestFinalSharing = (credits: Sale['credits'], input: OnGain): boolean =>
   // `shareId` is read last. If a page asks before it is filled in, reading it skips the whole rule.
   credits.some(({ share }) => share?.isFinal === true && share.shareId === input.shareId);
 
 /** Refuses to verify a gain if the sale or the traders' prices have changed since the proceeds were shared. */
-const isUpToDate: SaleRule<{ readonly shareId: string }> = (sale, { data }) => {
+const isUpToDate: SaleRule<OnGain> = (sale, { data }) => {
   if (!isLatestFinalSharing(sale.credits, data)) return undefined;
   const hasSaleChanged = sale.shared === undefined || sale.lots.some(awaitsCorrectedBill);
   return hasSaleChanged || isGainOutdated(sale) ? refusal('GAIN_OUTDATED') : undefined;
 };
 
-const isProposedByAnother: SaleRule<{ readonly shareId: string }> = ({ shared }, { actor, data }) => {
+const isProposedByAnother: SaleRule<OnGain> = ({ shared }, { actor, data }) => {
   if (!shared?.isFinal || shared.isRejected || shared.shareId !== data.shareId) return noSuch('gain', 'shareId');
   if (shared.isVerified) return refusal('ALREADY_DECIDED', { status: 'verified', field: 'shareId' });
   return secondPersonRefusal(actor, shared);
@@ -200,17 +205,16 @@ export const VerifySaleGain = saleCommand({
   description:
     'A verifier who sells nothing in this sale confirms what members gained over selling alone, by the documents of the buyer and of the traders’ prices. It takes two people.',
   isStep: true,
-  fields: { shareId: described(idSchema, 'The distribution.') },
+  fields: gainFields,
   allowed: [requiresRole('VERIFIER')],
   rules: [isImpartial, isUpToDate, isProposedByAnother],
   decide: recordAs('SaleGainVerified'),
 });
 
 /** The gain must be that of the latest final sharing, and be undecided. It can be rejected even if it is outdated. */
-const gainWaits: SaleRule<{ readonly shareId: string }> = ({ credits, shared }, { data }) => {
-  if (!isLatestFinalSharing(credits, data)) return noSuch('gain', 'shareId');
+const gainWaits: SaleRule<OnGain> = ({ credits, shared }, { data }) => {
   const isDecided = shared?.isVerified || shared?.isRejected;
-  return isDecided ? noSuch('gain', 'shareId') : undefined;
+  return isLatestFinalSharing(credits, data) && !isDecided ? undefined : noSuch('gain', 'shareId');
 };
 
 export const RejectSaleGain = saleCommand({
@@ -218,7 +222,7 @@ export const RejectSaleGain = saleCommand({
   description:
     'Another person rejects a gain that is not verified yet, or its proposer withdraws it. What was shared stays. Sharing the proceeds again asks a verifier anew.',
   isStep: true,
-  fields: { shareId: described(idSchema, 'The distribution.') },
+  fields: gainFields,
   allowed: [requiresRole('VERIFIER')],
   // The person who shared the proceeds has proposed the gain, and may withdraw it.
   findProposer: ({ shared }) => shared?.by,

@@ -92,11 +92,9 @@ export function calculateAssociationCost(round: Round, articles: Articles, accou
   const outstandingInvoice = awaitedInvoice(round, articles);
   // An association that is registered for tax gets the suppliers' tax back. Any other passes it on to its members.
   const isTaxCost = round.salesTax === undefined;
-  const supplierTotal =
-    sumBy(round.invoices, ({ owed }) => owed.total.minor) + calculateInvoiceGross(round, outstandingInvoice);
-  const awaited = isTaxCost
-    ? calculateInvoiceGross(round, outstandingInvoice)
-    : calculateInvoiceNet(outstandingInvoice);
+  const outstandingGross = calculateInvoiceGross(round, outstandingInvoice);
+  const supplierTotal = sumBy(round.invoices, ({ owed }) => owed.total.minor) + outstandingGross;
+  const awaited = isTaxCost ? outstandingGross : calculateInvoiceNet(outstandingInvoice);
   const invoicedNet = calculateInvoiceNet(combineRecordedInvoices(round)) + sumWithheld(listReturns(round));
   const cost = isTaxCost ? supplierTotal - tax : invoicedNet + awaited;
   const deposits = calculateDeposits(round, articles, { bills, supplierTotal }, account);

@@ -71,7 +71,9 @@ const noDeposits: BilledDeposits = { paid: 0, credits: 0, settled: 0, regained: 
  */
 function findLastDeposits(round: Round, articles: Articles, bills: Bills, supplierTotal: number): BilledDeposits {
   const { billing } = round;
-  if (!billing || billing.deposits) return billing?.deposits ?? noDeposits;
+  if (!billing) return noDeposits;
+  if (billing.deposits) return billing.deposits;
+  // The former amounts are today's, less the refunds and credits that came after that billing.
   const sumRefunds = (ofBills: Bills) => -sumInBooks(round, listBilled(articles, ofBills, 'EMPTIES'));
   const furtherRefunds = Math.max(0, sumRefunds(bills) - sumRefunds([...round.bills.values()]));
   const furtherCredits = Math.max(0, billing.supplierTotal.minor - supplierTotal);
@@ -109,7 +111,8 @@ function settleCredits(last: BilledDeposits, { paid, credits, early }: Flows, ac
   // Credits settle what the book claims or has lost, but no more than this billing adds in deposits and credits. If the
   // round now paid less than before, up to that much of an earlier settlement is undone.
   const mostSettled = Math.max(0, morePaid) + Math.max(0, credits - last.credits);
-  const settleable = clamp(claim + lost, Math.min(0, morePaid), mostSettled);
+  const mostUndone = Math.min(0, morePaid);
+  const settleable = clamp(claim + lost, mostUndone, mostSettled);
   const settled = clamp(last.settled + settleable, 0, credits);
   const moreSettled = settled - last.settled;
   // What comes back beyond the claim is regained, except for `early` credits, which members will still be refunded. It

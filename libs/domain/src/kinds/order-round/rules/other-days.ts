@@ -63,13 +63,12 @@ export function listOtherDays(round: Round, figures: Figures, account: AccountSt
   const total = [...credits, ...listRecovered(round, figures, account, tradedAt)].filter(isOnOtherDay);
   const change = subtractParts(total, round.billing?.otherDays ?? []);
 
-  const amount = figures.deposits.regained - (round.billing?.deposits?.regained ?? 0);
-  if (amount === 0) return { total, change };
+  const newlyRegained = figures.deposits.regained - (round.billing?.deposits?.regained ?? 0);
+  if (newlyRegained === 0) return { total, change };
+  // Lost deposits come back with the latest of the suppliers' credits that this billing posts.
   const newCredits = change.filter(({ kind, minor }) => kind === 'deposits' && minor < 0);
   const creditedAt = newCredits.map(({ datedAt }) => datedAt).reduce(latest, tradedAt);
-  const regained = scheduleReversals(listLostDeposits(account), amount, creditedAt).map((part): DatedPart => ({
-    kind: 'regained',
-    ...part,
-  }));
+  const reversals = scheduleReversals(listLostDeposits(account), newlyRegained, creditedAt);
+  const regained = reversals.map((part): DatedPart => ({ kind: 'regained', ...part }));
   return { total, change: [...change, ...regained.filter(isOnOtherDay)] };
 }

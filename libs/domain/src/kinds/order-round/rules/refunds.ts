@@ -14,17 +14,15 @@ type RightBill = Pick<MemberBill, 'lines' | 'sums'>;
 
 export const isCharge = ({ kind }: BilledLine): boolean => kind !== 'EMPTIES' && kind !== 'SUPPLIER_TAX';
 
-function hasOnlyEmpties({ lines }: Document): boolean {
-  const hasEmpties = lines.some(({ kind }) => kind === 'EMPTIES');
-  return hasEmpties && !lines.some(isCharge);
-}
+const hasEmpties = (lines: readonly BilledLine[]): boolean => lines.some(({ kind }) => kind === 'EMPTIES');
+
+const hasOnlyEmpties = ({ lines }: Document): boolean => hasEmpties(lines) && !lines.some(isCharge);
 
 /** Whether a document with unlisted goods is a credit note only because of the empties that the member returned. */
 function isCreditByEmpties({ extras }: Round, { lines, total }: Document): boolean {
-  const hasEmpties = lines.some(({ kind }) => kind === 'EMPTIES');
   const charges = lines.filter(isCharge);
   const hasUnlistedGoods = charges.some(({ code = '' }) => extras?.has(code));
-  return total.minor < 0 && hasEmpties && sumMinor(charges) >= 0 && hasUnlistedGoods;
+  return total.minor < 0 && hasEmpties(lines) && sumMinor(charges) >= 0 && hasUnlistedGoods;
 }
 
 /** Whether the document only replaces billed counts that were wrong. A count that falls was always wrong. */

@@ -96,12 +96,13 @@ function toRows(split: SplitInput): Pick<RecordStatement, 'rows' | 'rowTaxes'> {
   const rests = divide(split, paid.minor - sumOwnAmounts(split.rows), quantities);
   const shares = split.rows.map(({ amount }, index) => amount?.minor ?? rests[index] ?? 0);
   const taxes = divide(split, tax?.minor ?? 0, shares);
+  // If there is tax and any amount was typed, all rows state their amounts. Otherwise only typed ones do.
   const statesTaxes = tax !== undefined && split.rows.some(({ amount }) => amount);
   const toMoney = (minor = 0) => money(minor, paid.currency);
   const rows = split.rows.map(({ enterpriseId, quantity = '1', amount }, index): RecordRow => ({
     enterpriseId,
     quantity,
-    ...((amount ?? statesTaxes) && { amount: toMoney((shares[index] ?? 0) - (taxes[index] ?? 0)) }),
+    ...((statesTaxes || amount !== undefined) && { amount: toMoney((shares[index] ?? 0) - (taxes[index] ?? 0)) }),
   }));
   return { rows, ...(statesTaxes && { rowTaxes: taxes.map((minor) => toMoney(minor)) }) };
 }

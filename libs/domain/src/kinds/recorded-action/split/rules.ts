@@ -12,6 +12,7 @@ import { everMandated, isMember, mandateFor } from '../../../party-states/enterp
 import { lookUpMembers } from '../approvals';
 import { datesRefusal } from '../dates';
 import { recordFiguresRefusal } from '../figures';
+import { noOtherChangeWaits } from '../recording';
 import { refusal } from '../refusals';
 import { findCurrentVersion, findPart, isWaitingForFirstApproval } from '../state';
 import { sumOwnAmounts } from '../totals';
@@ -34,11 +35,9 @@ export const isPayersDelegate: SplitPolicy = (command, _state, { association, en
 const correctsOwnSplit: SplitPolicy = ({ data, actor }, state) => {
   if (!data.corrects) return undefined;
   if (state.status === 'ABSENT' || state.split?.by !== data.enterpriseId) return noSuch('record', 'corrects');
-  const { current, changes = {} } = state;
+  const { current } = state;
   const isAsTyped = current ? current.splitBy && !current.isCorrectedByOfficers : isWaitingForFirstApproval(state);
-  if (!isAsTyped) return onlyOfficersCorrect();
-  const isOwnChange = Object.values(changes).every(({ command, by }) => command === 'SplitExpense' && by === actor);
-  return isOwnChange ? undefined : refusal('CORRECTION_WAITS');
+  return isAsTyped ? noOtherChangeWaits(state, 'SplitExpense', actor) : onlyOfficersCorrect();
 };
 
 const namesMembers: SplitPolicy = ({ association, data }, state, known) => {

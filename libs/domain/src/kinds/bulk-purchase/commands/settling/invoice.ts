@@ -65,11 +65,8 @@ const canBeCorrected: PurchaseRule<InvoiceInput> = (purchase, command, known) =>
 
 /** Returns the purchase as it will be once the invoices that the new invoice replaces are voided. */
 function withoutCorrected(purchase: Purchase, { corrects }: Correcting): Purchase {
-  const { counted: countingId, waiting: waitingId } = findReplacedInvoices(purchase, corrects);
-  let changedPurchase = purchase;
-  for (const invoiceId of compact([countingId, waitingId]))
-    changedPurchase = withInvoice(changedPurchase, invoiceId, { voided: true });
-  return changedPurchase;
+  const { counted, waiting } = findReplacedInvoices(purchase, corrects);
+  return compact([counted, waiting]).reduce((next, id) => withInvoice(next, id, { voided: true }), purchase);
 }
 
 /** A supplier uses each number only once, but a correction may keep the number of the invoice that it replaces. */
@@ -92,9 +89,8 @@ const fitsCreditedInvoice: PurchaseRule<InvoiceInput> = (purchase, command) => {
   const data = convertToPurchaseCurrency(purchase, command.data);
   if (data.credits === undefined) return undefined;
   const original = invoices.get(data.credits);
-  if (!original || original.voided) return noSuch('invoice', 'credits');
-  const isCreditNoteItself = original.total.minor < 0;
-  if (isCreditNoteItself || original.supplierId !== data.supplierId) return noSuch('invoice', 'credits');
+  const isValidInvoice = original && !original.voided && original.total.minor >= 0;
+  if (!isValidInvoice || original.supplierId !== data.supplierId) return noSuch('invoice', 'credits');
   if (findWaitingCorrection(purchase, data.credits)) return refusal('CORRECTION_WAITS');
   // A credit note for a waiting invoice is approved with that invoice. So it must not replace a document that counts,
   // since the approver would not see that this document is voided.

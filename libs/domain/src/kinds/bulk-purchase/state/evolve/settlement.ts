@@ -1,5 +1,6 @@
 // How a purchase changes from the delivery to the last payment. `withPendingEvents` notes how many events about single
 // members will follow, and `withoutOnePending` that one of them was recorded.
+import { pick } from 'es-toolkit';
 import { Map } from 'immutable';
 import {
   addMoney,
@@ -51,7 +52,7 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof delive
       ...(freeQuantity && { free: (purchase.free ?? Map()).set(enterpriseId, freeQuantity) }),
     }),
   InvoiceRecorded: (purchase, { data, metadata }) => {
-    const { invoiceId, supplierId, number, lines, total, recovered, credits, awaitsApproval, dueAt } = data;
+    const { invoiceId, supplierId, number, lines, total, awaitsApproval, dueAt } = data;
     const invoice: Invoice = {
       supplierId,
       number,
@@ -61,16 +62,8 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof delive
       recordedBy: metadata.actor,
       // An amount for the association's own reserve counts as paid when it is recorded.
       settled: supplierId === associationBook,
-      ...ifSet({
-        recovered,
-        foreignAmount: data.foreignAmount,
-        invoicedAt: data.invoicedAt,
-        tradedAt: data.tradedAt,
-        credits,
-        corrects: data.corrects,
-        returned: data.returned,
-        afterReturns: findEarlierReturns(purchase, data),
-      }),
+      ...ifSet(pick(data, ['recovered', 'foreignAmount', 'invoicedAt', 'tradedAt', 'credits', 'corrects', 'returned'])),
+      ...ifSet({ afterReturns: findEarlierReturns(purchase, data) }),
       ...(awaitsApproval && { approval: 'AWAITED' }),
     };
     return { ...purchase, invoices: purchase.invoices.set(invoiceId, invoice) };
