@@ -40,10 +40,10 @@ import { areValidCosts, finalCostsSchema, listOverspentCosts, recordFinalCosts, 
 
 type MoneyLookups = AssociationLookups & FundingLookups & { readonly pool: StreamState<PoolTotalsState> };
 
-/** A recorded end, or the input for one. */
-type Ending = { readonly reason?: string };
+type EndInput = { readonly reason?: string };
 
-const isCancelled = (end: Ending | undefined): boolean => end?.reason !== undefined;
+/** Takes a recorded end, whose reason may be encrypted, or the input for one. */
+const isCancelled = (end: { readonly reason?: unknown } | undefined): boolean => end?.reason !== undefined;
 
 const nothingWaits: CampaignRule = ({ costs }) =>
   costs.some(({ awaitsApproval, voided }) => awaitsApproval === true && !voided) ? refusal('COSTS_PENDING') : undefined;
@@ -53,7 +53,7 @@ const listJoined = ({ fair }: Campaign, { funding }: FundingLookups): Enterprise
   fair ? listRaisedFundings(funding.state).flatMap(listPledgers) : [];
 
 /** Without a reason, a cancelled campaign would count as held. Only a billed fair can be restored in this way. */
-const repeatsTheReason: CampaignRule<Ending, MoneyLookups> = (campaign, { data }, known) =>
+const repeatsTheReason: CampaignRule<EndInput, MoneyLookups> = (campaign, { data }, known) =>
   isCancelled(campaign.ended) && !isCancelled(data) && listJoined(campaign, known).length === 0
     ? inputRefusal('reason', 'must be given again, because this was cancelled')
     : undefined;
@@ -78,7 +78,7 @@ const haveContributed: CampaignRule<Exhibiting, MoneyLookups> = (_campaign, { da
 };
 
 /** A fair can't end while members can still join. That would close its funding, and nobody could be billed. */
-const fairIsBilled: CampaignRule<Ending, MoneyLookups> = (_campaign, { data }, { funding }) => {
+const fairIsBilled: CampaignRule<EndInput, MoneyLookups> = (_campaign, { data }, { funding }) => {
   if (!findOpenFunding(funding.state)?.fixedPledge || isCancelled(data)) return undefined;
   return inputRefusal('reason', 'is needed to cancel the fair. To end it, wait until its funding is closed');
 };
@@ -103,7 +103,7 @@ const fields = {
  * Whether the end needs a second person. It does if money was raised, and the campaign is cancelled or restored.
  * It also does at a first end with less than half of that money spent, which has much the same effect.
  */
-function givesUpRaisedMoney(campaign: Campaign, { data }: Command<Ending>, { funding }: FundingLookups) {
+function givesUpRaisedMoney(campaign: Campaign, { data }: Command<EndInput>, { funding }: FundingLookups) {
   const raisedFundings = listRaisedFundings(funding.state);
   if (raisedFundings.length === 0) return false;
   const cancelsOrRestores = isCancelled(data) !== isCancelled(campaign.ended);
@@ -142,7 +142,7 @@ export const EndCampaign = needsSecondPerson(
   campaignCommand<MoneyLookups, typeof fields>({
     type: 'EndCampaign',
     description:
-      'A coordinator or treasurer ends a campaign that took place, or cancels it. What is left of the money goes back to grantors and members, in the grants’ order of repayment. Later costs and corrections change everybody’s part at once. Ending it again also counts what the accounts have lost since; for a cancelled campaign, repeat the reason. Without it, two people restore a billed fair. It takes two people once money was raised, if it is cancelled or has spent less than half of what members were asked to pay.',
+      'A coordinator or treasurer ends a campaign that took place, or cancels it. What is left of the money goes back to grantors and members, in the grants’ order of repayment. Later costs and corrections change everybody’s part at once. EndInput it again also counts what the accounts have lost since; for a cancelled campaign, repeat the reason. Without it, two people restore a billed fair. It takes two people once money was raised, if it is cancelled or has spent less than half of what members were asked to pay.',
     fields,
     lookups: ({ association, data }) => ({
       ...withCampaignFunding({ association, data }),
