@@ -142,7 +142,7 @@ export const EndCampaign = needsSecondPerson(
   campaignCommand<MoneyLookups, typeof fields>({
     type: 'EndCampaign',
     description:
-      'A coordinator or treasurer ends a campaign that took place, or cancels it. What is left of the money goes back to grantors and members, in the grants’ order of repayment. Later costs and corrections change everybody’s part at once. EndInput it again also counts what the accounts have lost since; for a cancelled campaign, repeat the reason. Without it, two people restore a billed fair. It takes two people once money was raised, if it is cancelled or has spent less than half of what members were asked to pay.',
+      'A coordinator or treasurer ends a campaign that took place, or cancels it. What is left of the money goes back to grantors and members, in the grants’ order of repayment. Later costs and corrections change everybody’s part at once. Ending it again also counts what the accounts have lost since; for a cancelled campaign, repeat the reason. Without it, two people restore a billed fair. It takes two people once money was raised, if it is cancelled or has spent less than half of what members were asked to pay.',
     fields,
     lookups: ({ association, data }) => ({
       ...withCampaignFunding({ association, data }),
