@@ -11,10 +11,21 @@ export const listMemberDeliveries = ({ deliveries }: Sale, member: EnterpriseId)
   ...deliveries.filter(({ enterpriseId }) => enterpriseId === member),
 ];
 
-/** A moved deadline affects the right member as it affected the wrong one. An excuse stays with its member. */
+/** Whether a moved deadline affects the member, or a weighing sheet has its final weight. */
+export const hasStanding = ({ dateStandings, weighedIds }: Sale, member: EnterpriseId): boolean =>
+  Boolean(dateStandings?.has(member) || weighedIds?.has(member));
+
+/** A moved deadline and a final weight bind the right member as they bound the wrong one. An excuse does not move. */
 export function withMovedStanding(sale: Sale, from: EnterpriseId | undefined, to: EnterpriseId): Sale {
-  if (!from || !sale.dateStandings?.has(from)) return sale;
-  return { ...sale, dateStandings: sale.dateStandings.delete(to).mapKeys((id) => (id === from ? to : id)) };
+  if (!from) return sale;
+  const { dateStandings, weighedIds } = sale;
+  return {
+    ...sale,
+    ...(dateStandings?.has(from) && {
+      dateStandings: dateStandings.delete(to).mapKeys((id) => (id === from ? to : id)),
+    }),
+    ...(weighedIds?.has(from) && { weighedIds: weighedIds.add(to) }),
+  };
 }
 
 /**

@@ -9,7 +9,7 @@ import { findConsent, mayMove, moveFields, recordMove, type MovedBetween } from 
 import type { Consent } from '../../../parts/evidence';
 import type { JointSaleEvent } from '../events';
 import { withDelivery } from '../evolve-deliveries';
-import { listMemberDeliveries, isSharedAgain, withMovedStanding } from '../moved-promise';
+import { hasStanding, listMemberDeliveries, isSharedAgain, withMovedStanding } from '../moved-promise';
 import { refusal } from '../refusals';
 import { hasRoomForMember, type SaleRule } from '../rules';
 import type { Sale } from '../state';
@@ -39,7 +39,7 @@ function movingEvents(command: Confirmed, sale: Sale): JointSaleEvent[] {
     return [deliveredEvent(sale, command, weighing, movedFrom), removedEvent(movedFrom, wrongDelivery, weighing)];
   });
   const promised = [...sale.promises.get(fromEnterpriseId, [])];
-  const standingField = sale.dateStandings?.has(fromEnterpriseId) && { standingFrom: fromEnterpriseId };
+  const standingField = hasStanding(sale, fromEnterpriseId) && { standingFrom: fromEnterpriseId };
   return [
     { type: 'SalePromised', data: { ...ofRightMember, promised, ...standingField } },
     ...deliveries,

@@ -75,7 +75,7 @@ export const SalePromised = defineEvent(
     ...promiseFields,
     /** Set if the promise ends because it was entered for the wrong member. This is the right one. */
     movedTo: optional(enterpriseIdSchema),
-    /** Set if a moved promise brings the wrong member's standing on a moved deadline. This is the wrong member. */
+    /** Set if a moved promise brings a final weight or a standing on a moved deadline. This is the wrong member. */
     standingFrom: optional(enterpriseIdSchema),
     consent: consentSchema,
   },

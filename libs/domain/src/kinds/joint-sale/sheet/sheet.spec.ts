@@ -1,7 +1,17 @@
 import { compact } from 'es-toolkit';
 import { neutral } from '@jointly/kernel';
-import { coordinator, etb, exporter, inspector, kg, memberId, secondTreasurer, treasurer } from '../../../testing';
-import { listSaleSteps, RecordSaleCost } from '..';
+import {
+  coordinator,
+  etb,
+  exporter,
+  inspector,
+  kg,
+  memberId,
+  paper,
+  secondTreasurer,
+  treasurer,
+} from '../../../testing';
+import { listSaleSteps, MoveSalePromise, RecordSaleCost } from '..';
 import { KnownBuyerStory } from '../known-buyer.fixture';
 
 let story: KnownBuyerStory;
@@ -39,6 +49,15 @@ describe('A weighing sheet', () => {
     story.accepts(100);
     expect(listOutcomes()).toEqual(['1', '0', '1']);
     expect(story.buyerPays().credits).toEqual([260, 0, 260, 0, 0]);
+  });
+
+  it('binds the right member once a promise is moved to it', () => {
+    story.sheet({ 1: 60, 2: 100, 3: 100 });
+    story.accepts(260);
+    const move = { fromEnterpriseId: memberId(1), enterpriseId: memberId(4), evidence: paper };
+    story.confirms(story.does(MoveSalePromise, move));
+    const outcome = story.facts('obligationDischarged').findLast(({ enterprise }) => enterprise === memberId(4));
+    expect(outcome).toMatchObject({ outcome: '0.6' });
   });
 
   it('is still asked for after the deadline, and harms nobody by being typed late', () => {
