@@ -2,7 +2,7 @@
 // ordered these, so it may confirm its bill or object to it. An "outlay" is what a member paid to the supplier for the
 // group, and is a credit on its account. A match says that a credit settled a debit.
 // An item has the day of its action. Its `countsFrom` is when it was entered, if that was later.
-import { daysAfter, latest, type Instant } from '@jointly/kernel';
+import { daysAfter, daysBefore, latest, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { extendUnlessOver } from '../../party-states/association/closures';
 import { isOfRecord, isOutlay } from '../chart';
@@ -37,8 +37,9 @@ export function findStartOfCounting(account: OpenAccount, bills: readonly Item[]
   const isContested = (bill: Item) => isOnHold(account.items, bill) || hasRecordOf(account.objectedRecords, bill);
   if (bills.some(isContested)) return undefined;
   const enteredAt = bills.map((bill) => bill.countsFrom ?? requireItemDate(bill)).reduce(latest);
-  // The time to answer is extended if the association was closed before it ended.
-  return extendUnlessOver(daysAfter(enteredAt, daysToAnswer), account.closures);
+  // An account's closure begins at the end of the closing day, but the member could not answer for a part of that day.
+  const closures = account.closures?.map(({ from, until }) => ({ from: daysBefore(from, 1), until }));
+  return extendUnlessOver(daysAfter(enteredAt, daysToAnswer), closures);
 }
 
 /** Whether the credit is an outlay, and the bill is the payer's share in the same record. */

@@ -61,7 +61,7 @@ function isOnlyOfficersWord(debt: ShownDebt, bill: Item): boolean {
   const endOfDay = (at: Instant) => findLastMoment(later(at, 1), debt.timeZone);
   let end = daysAfter(findTellingDate(bill), daysToAnswer);
   for (const { closedAt, reopenedAt } of today.closures)
-    if (end >= endOfDay(closedAt)) end = latest(end, daysAfter(endOfDay(reopenedAt), 7));
+    if (daysAfter(end, 1) >= endOfDay(closedAt)) end = latest(end, daysAfter(endOfDay(reopenedAt), 7));
   return today.to <= end;
 }
 

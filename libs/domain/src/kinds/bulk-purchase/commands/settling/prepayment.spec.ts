@@ -1,5 +1,15 @@
 import { later, days, type Instant, type JsonObject } from '@jointly/kernel';
-import { delegateOf, inspector, memberId, morning, PurchaseStory, supplierId, treasurer } from '../../../../testing';
+import { CloseAssociation, ReopenAssociation } from '../../../../parties/association/leaving';
+import {
+  coordinator,
+  delegateOf,
+  inspector,
+  memberId,
+  morning,
+  PurchaseStory,
+  supplierId,
+  treasurer,
+} from '../../../../testing';
 import * as commands from '..';
 
 const first = memberId(1);
@@ -152,6 +162,16 @@ describe('members that have not paid their prepayment', () => {
     expect([story.purchase.commitments.has(third), story.owes(third)]).toEqual([false, 0]);
     expect(story.tries(commands.LeaveOutUnpaid, {}).refusal?.code).toBe('EVERYBODY_PREPAID');
     expect(story.order().purchase.confirmation!.landedCost.minor).toBe(300 * 95_00);
+  });
+
+  it('have a week after a reopening, if the last day fell into the closure', () => {
+    const story = unpaid();
+    const { world } = until(story, later(payBy, -days(2)));
+    world.approved(world.ask(CloseAssociation, {}, coordinator));
+    story.wait(3);
+    world.approved(world.ask(ReopenAssociation, { debtors: [] }, coordinator));
+    expect(story.wait(6).tries(commands.LeaveOutUnpaid, {}).refusal?.code).toBe('STILL_TIME_TO_PREPAY');
+    expect(story.wait(1).tries(commands.LeaveOutUnpaid, {}).refusal).toBeUndefined();
   });
 
   it('get back what they paid in part', () => {

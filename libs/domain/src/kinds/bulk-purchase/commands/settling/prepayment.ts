@@ -7,16 +7,21 @@ import { refusal } from '../../refusals';
 import { prepaymentReturnEvents, unpaidMembers } from '../../rules/prepayment';
 import type { PurchaseRule } from '../../rules/purchase';
 import { maxMembersPerAppend } from '../../../../parts/appends';
+import { extendUnlessOver } from '../../../../party-states/association/closures';
 import { isUndecided } from '../confirmation';
 import { purchaseCommand } from '../purchase-command';
 import { coordinatorsOnly, type AssociationLookups } from '../../../../authority';
 
-const hadTimeToPay: PurchaseRule<unknown, AssociationLookups> = ({ terms: { prepayment } }, { now }, { association }) =>
-  prepayment && now < prepayment.dueAt
-    ? refusal('STILL_TIME_TO_PREPAY', {
-        day: lastLocalDay(prepayment.dueAt, requireExisting(association.state).timeZone),
-      })
-    : undefined;
+const hadTimeToPay: PurchaseRule<unknown, AssociationLookups> = (
+  { terms: { prepayment } },
+  { now },
+  { association },
+) => {
+  if (!prepayment) return undefined;
+  const { closures, timeZone } = requireExisting(association.state);
+  const dueAt = extendUnlessOver(prepayment.dueAt, closures);
+  return now < dueAt ? refusal('STILL_TIME_TO_PREPAY', { day: lastLocalDay(dueAt, timeZone) }) : undefined;
+};
 
 const somebodyHasNotPaid: PurchaseRule = (purchase) =>
   unpaidMembers(purchase).length > 0 ? undefined : refusal('EVERYBODY_PREPAID');
