@@ -79,18 +79,26 @@ export function isEntryWithin(period: InBook) {
 /** The SQL for a field of an item's stored document. A nested field is named by its path, such as `$.open.minor`. */
 export const itemField = <Value>(name: string) => sql<Value>`document ->> ${sql.lit(name)}`;
 
+/** An item's open amounts with the deadlines that they had at this time. `withDeadlinesAt` does the same. */
+export const openAmountsAt = (at: Instant) => sql`coalesce(
+  (SELECT coalesce(value -> 'openAmounts', 'null') FROM json_each(document, '$.beforeReopenings')
+    WHERE value ->> 'until' > ${at} LIMIT 1),
+  document -> 'openAmounts')`;
+const presentOpenAmounts = sql`document -> 'openAmounts'`;
+
 /**
  * When an item's time to pay ends. That is its due date, or later for a reopened bill. `findDeadline` does the same.
  */
-export const deadline = sql`max(${itemField('dueAt')}, coalesce(${itemField('$.openAmounts[0].dueAt')}, ''))`;
+export const deadline = (openAmounts = presentOpenAmounts) =>
+  sql`max(${itemField('dueAt')}, coalesce(${openAmounts} ->> '$[0].dueAt', ''))`;
 
 /** How much of an overdue item was due before this time. */
-export const amountDueBefore = (at: Instant) => sql`coalesce(
-  (SELECT sum(value ->> 'minor') FROM json_each(document, '$.openAmounts') WHERE value ->> 'dueAt' < ${at}),
+export const amountDueBefore = (at: Instant, openAmounts = presentOpenAmounts) => sql`coalesce(
+  (SELECT sum(value ->> 'minor') FROM json_each(${openAmounts}) WHERE value ->> 'dueAt' < ${at}),
   ${itemField('$.open.minor')})`;
 
 export const isOverdue = ({ overdueBefore }: DueClock) =>
-  sql`("isOpen" = 1 AND ${deadline} < ${overdueBefore} AND ${itemField('disputeId')} IS NULL)`;
+  sql`("isOpen" = 1 AND ${deadline()} < ${overdueBefore} AND ${itemField('disputeId')} IS NULL)`;
 
 function hasStatus(status: ItemStatus) {
   const condition = sql`status = ${status}`;

@@ -49,6 +49,10 @@ it('A reopening leaves the ages of debts on earlier days as they were', async ()
       const items = await accounts.yearsOfBook().openAt(at, 10);
       const debt = agedDebts(items, await accounts.dueClock(at)).find(({ partyId }) => partyId === first);
       expect({ day, ...debt }).toMatchObject({ day, [age]: etb(9_500) });
+      const unfinished = await accounts.yearsOfBook().unfinishedItems(at);
+      const overdueCount = unfinished.find(({ kind }) => kind === 'OVERDUE_DEBTS')?.count;
+      // The other member's bill is overdue on all of these days.
+      expect({ day, overdueCount }).toEqual({ day, overdueCount: age === 'notDue' ? 1 : 2 });
     }
   });
 });

@@ -7,7 +7,16 @@ import type { AccountItemKind, ItemDocument } from '../documents';
 import type { EntryRow } from '../rows';
 import type { accounts } from '../projection';
 import type { Reader, Select } from '../../reader';
-import { amountDueBefore, deadline, isEntryWithin, isWithin, itemField, ownDate, type InBook } from '../conditions';
+import {
+  amountDueBefore,
+  deadline,
+  isEntryWithin,
+  isWithin,
+  itemField,
+  openAmountsAt,
+  ownDate,
+  type InBook,
+} from '../conditions';
 import { readOpenItems, type OpenItemOptions } from '../open-in-past';
 import { sumAccounts, type AccountSum, type Counted } from '../sums';
 import { noYears } from './closings';
@@ -206,14 +215,15 @@ export class YearQueries {
 
   /** What is unfinished on accounts at the end of a year, with the number and the sum of the items. */
   async unfinishedItems(endsAt: Instant) {
+    const openAmounts = openAmountsAt(endsAt);
     const kind = sql<UnfinishedWork['kind'] | null>`CASE
       WHEN status = 'ENTERED' THEN 'UNCONFIRMED_ENTRIES'
       WHEN ${itemField('disputeId')} IS NOT NULL THEN 'DISPUTED_ITEMS'
       WHEN party = ${this.book ?? associationBook} AND ${itemField('categoryAccount')} IS NULL THEN 'UNNAMED_ITEMS'
-      WHEN ${itemField('inFavourOf')} = 'ASSOCIATION' AND ${deadline} < ${endsAt} THEN 'OVERDUE_DEBTS' END`;
+      WHEN ${itemField('inFavourOf')} = 'ASSOCIATION' AND ${deadline(openAmounts)} < ${endsAt} THEN 'OVERDUE_DEBTS' END`;
     const minor = sql<number>`sum(CASE ${kind}
       WHEN 'UNCONFIRMED_ENTRIES' THEN ${itemField('$.amount.minor')}
-      WHEN 'OVERDUE_DEBTS' THEN ${amountDueBefore(endsAt)} ELSE ${itemField('$.open.minor')} END)`;
+      WHEN 'OVERDUE_DEBTS' THEN ${amountDueBefore(endsAt, openAmounts)} ELSE ${itemField('$.open.minor')} END)`;
     const rows = await this.reader
       .from('items', { book: this.book })
       .where(sql<boolean>`(status = 'ENTERED' OR "isOpen" = 1) AND ${itemField('datedAt')} < ${endsAt}`)
