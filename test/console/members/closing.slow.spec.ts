@@ -11,7 +11,7 @@ import { contractCocoa, openCocoa } from '../../support/scenes/cocoa';
 import { flour } from '../../support/scenes/flour';
 import { agreed, billed, opened } from '../../support/scenes/mill';
 import { birr, evidence, found, giveRole, kg, opening } from '../../support/scenes/village';
-import { pressInService, slot } from '../../support/scenes/workshop';
+import { local, pressInService, slot } from '../../support/scenes/workshop';
 import { send, signIn, type Page } from '../driver';
 
 test('An association closes, nobody becomes late meanwhile, and it is reopened', async () => {
@@ -98,6 +98,20 @@ test('An association closes, nobody becomes late meanwhile, and it is reopened',
     await eventually(loadObstacles, (obstacles) => obstacles.length === 0);
   });
 
+  await step('A use that waits for its monthly invoice prevents it', async () => {
+    const second = await found(server, 'second', 1);
+    const assetId = await pressInService(second, { isInvoicedMonthly: true });
+    await moveClock(server, '2026-01-05T12:00:00Z');
+    const times = { startsAt: local(5, '12:00'), endsAt: local(5, '14:00') };
+    await second.by.coordinator.does('recordPastUse', {
+      assetId,
+      enterpriseId: second.members[0]!.enterpriseId,
+      ...times,
+    });
+    await caughtUp(server);
+    expect((await second.by.coordinator.ask('{ leaving { obstacles } }')).leaving.obstacles).toEqual(['USES']);
+  });
+
   await step('A reported payment prevents it, since its bill would count as unpaid', async () => {
     const itemId = bill.id;
     await debtor.by.does('reportPayment', {
@@ -151,6 +165,11 @@ test('An association closes, nobody becomes late meanwhile, and it is reopened',
     expect(await open(member, 'money')).not.toContain('I have paid');
     for (const path of ['money/receive', 'members', 'recorded'])
       expect(await open(coordinator, path)).not.toMatch(/Import a|Record (a )?payment|Tick what/);
+    for (const path of 'purchases rounds equipment sales campaigns consortia marks clusters money/dues'.split(' ')) {
+      await open(coordinator, path);
+      const buttons = coordinator.locator('main a.btn:has(path[d="M12 5v14M5 12h14"])');
+      expect([path, await buttons.allTextContents()]).toEqual([path, []]);
+    }
     expect(await open(coordinator, 'recorded/new')).not.toContain('Send for approval');
     expect(await open(treasurer, 'tasks')).toContain('can’t be approved while the association is closed');
     await moveClock(server, '2026-01-07T08:00:00Z');

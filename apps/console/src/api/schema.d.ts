@@ -1299,7 +1299,7 @@ export type introspection_types = {
     'ClosingCheckpoint': { kind: 'OBJECT'; name: 'ClosingCheckpoint'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'note': { name: 'note'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'onPaper': { name: 'onPaper'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
-    'ClosingObstacle': { name: 'ClosingObstacle'; enumValues: 'BOOKINGS' | 'CREDIT' | 'DELIVERIES' | 'DISPUTES' | 'ENTRIES'; };
+    'ClosingObstacle': { name: 'ClosingObstacle'; enumValues: 'BOOKINGS' | 'CREDIT' | 'DELIVERIES' | 'DISPUTES' | 'ENTRIES' | 'USES'; };
     'Cluster': { kind: 'OBJECT'; name: 'Cluster'; fields: { 'activities': { name: 'activities'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ActivityProgress'; ofType: null; }; }; }; } };
       'attendance': { name: 'attendance'; type: { kind: 'OBJECT'; name: 'Attendance'; ofType: null; } };
       'bodies': { name: 'bodies'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SeatedBody'; ofType: null; }; }; }; } };

@@ -1,4 +1,5 @@
 import type { ComponentChildren, ComponentProps } from 'preact';
+import { isClosed, useMemberVisit } from '../visit';
 import { classes, Icon, type IconName } from './icon';
 import { usePageState } from './page-state';
 
@@ -29,3 +30,7 @@ export const LinkButton = ({ href, look, icon, children }: LinkButtonProps) => (
     {children}
   </a>
 );
+
+/** A link to the form for something new. A closed association takes nothing new, so it has no such buttons. */
+export const AddButton = (props: Omit<LinkButtonProps, 'icon'>) =>
+  isClosed(useMemberVisit()) ? null : <LinkButton {...props} icon="add" />;

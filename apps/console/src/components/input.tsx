@@ -23,6 +23,8 @@ export interface InputProps extends Omit<FieldProps, 'label' | 'value'> {
   readonly text?: string | undefined;
   /** For money and prices. */
   readonly currency?: string;
+  /** For money that can be below zero, such as an overdraft. */
+  readonly isSigned?: boolean | undefined;
   /** The unit of a quantity. */
   readonly unit?: string | undefined;
   /** In place of `unit`: the name of the field in which the person enters the unit. */
@@ -44,6 +46,7 @@ export function Input({
   expected = value,
   text,
   currency,
+  isSigned,
   unit,
   unitFrom,
   day,
@@ -68,7 +71,8 @@ export function Input({
   const renderFigure = (path: string) => (
     <>
       <Field
-        type="decimal"
+        // The keypad for decimals has no minus on some phones.
+        type={isSigned ? undefined : 'decimal'}
         {...field}
         name={path}
         value={text ?? writeFigure(format, value)}
@@ -105,7 +109,7 @@ export function Input({
       return (
         <>
           {renderFigure(`${name}.amount`)}
-          <Hidden values={{ [`${name}.currency`]: currency }} />
+          <Hidden values={{ [`${name}.currency`]: currency, [`${name}.isSigned`]: isSigned ? 'true' : undefined }} />
         </>
       );
     case 'QuantityInput':

@@ -10,7 +10,7 @@ import { accounts, disputes, jointSales, sharedAssets, wholeList, type ItemDocum
 import type { MutationContext } from '../../core/commands/handler';
 import { eventAt } from '../../core/queries/event-at';
 import { defineQuery } from '../../core/queries/query';
-import { loadLeaving, loadSale } from '../../core/queries/states';
+import { loadAsset, loadLeaving, loadSale } from '../../core/queries/states';
 
 /** Lists members' open debts or their credit, in all books. */
 export async function listOpenOfMembers(inFavourOf: ItemDocument['inFavourOf'], models: ReadModels) {
@@ -49,10 +49,20 @@ async function awaitsDeliveries(models: ReadModels): Promise<boolean> {
   return sales.some(({ ended }) => !ended);
 }
 
+/** A use that is not billed yet would be in no archive, and its monthly invoice could be overdue when it is issued. */
+async function hasUnbilledUses(models: ReadModels): Promise<boolean> {
+  const returned = await models.bookings.bookings({ first: 1 }, { statuses: ['RETURNED'] });
+  if (returned.entries.length > 0) return true;
+  const { entries } = await models.sharedAssets.assets(wholeList);
+  const assets = await mapAsync(entries, ({ id }) => loadAsset(id, models));
+  return assets.some((asset) => asset.status !== 'ABSENT' && asset.uninvoiced?.length);
+}
+
 export const obstacleSchema = enumSchema('ClosingObstacle', 'What has to be done before an association can close.', {
   DISPUTES: 'Have the open disputes decided or withdrawn.',
   ENTRIES: 'Check the reported payments, and have waiting entries decided.',
   BOOKINGS: 'Have the equipment returned, and its bookings cancelled.',
+  USES: 'Wait until the uses of equipment are billed.',
   DELIVERIES: 'Finish or cancel the sales to which members still have to deliver.',
   CREDIT: 'Pay out the members’ credit, or download an archive that has it.',
 });
@@ -67,6 +77,7 @@ export const closingObstacles = defineQuery({
       (await hasOpenDisputes(models)) && 'DISPUTES',
       (await hasWaitingEntries(models)) && 'ENTRIES',
       booked.entries.length > 0 && 'BOOKINGS',
+      (await hasUnbilledUses(models)) && 'USES',
       (await awaitsDeliveries(models)) && 'DELIVERIES',
       (await hasCreditOutsideArchive(models)) && 'CREDIT',
     ]);

@@ -1,6 +1,16 @@
 // The page that lists all order rounds. Coordinators also see the next round of each supplier.
 import { graphql } from '../../api/graphql';
-import { EmptyState, LinkButton, MenuLink, Notice, PageHeader, loadPage, Table, Tabs } from '../../components';
+import {
+  AddButton,
+  EmptyState,
+  LinkButton,
+  MenuLink,
+  Notice,
+  PageHeader,
+  loadPage,
+  Table,
+  Tabs,
+} from '../../components';
 import { unlessWithheld } from '../../api/withheld';
 import type { PageContent } from '../../frame';
 import {
@@ -126,9 +136,9 @@ export function RoundsHeader({ stressesImport, books = [] }: HeaderProps) {
       {handsOutGoods(visit) && <LinkButton href={linkTo('rounds', 'pickup')}>{t('pickup.title')}</LinkButton>}
       {linksToInvoices && <LinkButton href={linkTo('invoices')}>{t('invoices.title')}</LinkButton>}
       {actsAsCoordinator(visit) && (
-        <LinkButton href={linkTo('rounds', 'import')} look={stressesImport ? 'primary' : undefined} icon="add">
+        <AddButton href={linkTo('rounds', 'import')} look={stressesImport ? 'primary' : undefined}>
           {t('round.import.title')}
-        </LinkButton>
+        </AddButton>
       )}
       {startButtons(visit, 'rounds', books, mayStartInAssociation)}
     </>

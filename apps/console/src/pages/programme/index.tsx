@@ -1,6 +1,6 @@
 // The pages of the cluster development programme. A cluster is a group of members with a plan of its own.
 import { orThrow } from '@jointly/kernel';
-import { Badge, Columns, isOpened, isRefused, LinkButton, MenuLink, Stack } from '../../components';
+import { AddButton, Badge, Columns, isOpened, isRefused, MenuLink, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import type { Page } from '../../page';
 import { openFormByParameter } from '../../parts/corrections/former-address';
@@ -77,11 +77,7 @@ async function clusterPage(
       {(isCoordinator(visit) || hasNetworks) && (
         <MenuLink href={linkTo('people', 'networks')} label={t('people.networks.title')} />
       )}
-      {isPlanner && (
-        <LinkButton href={linkTo('clusters', id, 'training')} icon="add">
-          {t('programme.training.record')}
-        </LinkButton>
-      )}
+      {isPlanner && <AddButton href={linkTo('clusters', id, 'training')}>{t('programme.training.record')}</AddButton>}
     </>
   );
   // The plan's form lists everybody who acts for a member, which can be thousands of people. So these people are loaded

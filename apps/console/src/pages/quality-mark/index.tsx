@@ -1,5 +1,5 @@
 import { graphql } from '../../api/graphql';
-import { EmptyState, Form, Input, LinkButton, Task, TaskCard } from '../../components';
+import { AddButton, EmptyState, Form, Input, Task, TaskCard } from '../../components';
 import type { PageContent } from '../../frame';
 import { isCoordinator, type MemberVisit } from '../../visit';
 import { mark } from './mark';
@@ -25,9 +25,9 @@ async function markList(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
   const activeMarks = (await visit.query(document)).qualityMarks?.nodes.filter(({ calledOffAt }) => !calledOffAt) ?? [];
   const createButton = isCoordinator(visit) && (
-    <LinkButton href={linkTo('marks', 'new')} look="primary" icon="add">
+    <AddButton href={linkTo('marks', 'new')} look="primary">
       {t('qualityMark.create.title')}
-    </LinkButton>
+    </AddButton>
   );
   return withHeader(
     { title: t('qualityMark.listTitle'), actions: activeMarks.length > 0 && createButton },

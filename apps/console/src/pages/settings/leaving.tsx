@@ -73,6 +73,7 @@ const pathsByObstacle = {
   DISPUTES: ['disputes'],
   ENTRIES: ['tasks'],
   BOOKINGS: ['equipment'],
+  USES: ['equipment'],
   DELIVERIES: ['sales'],
   CREDIT: ['money', 'pay'],
 };

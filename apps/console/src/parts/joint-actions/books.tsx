@@ -3,7 +3,7 @@
 import { loadAll } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
-import { LinkButton, MenuLink } from '../../components';
+import { AddButton, MenuLink } from '../../components';
 import { uses } from '../../components/shell/sections';
 import { isStaff, type MemberVisit, type Visit } from '../../visit';
 import { findConsortiumId } from './book';
@@ -87,9 +87,9 @@ export function startButtons(
   const mostButtons = 3;
   return links.map(({ href, label }, index) =>
     index < mostButtons ? (
-      <LinkButton href={href} look="primary" icon="add">
+      <AddButton href={href} look="primary">
         {label}
-      </LinkButton>
+      </AddButton>
     ) : (
       <MenuLink href={href} label={label} />
     ),

@@ -5,7 +5,7 @@ import { withQuery } from '../../address/with-query';
 import { MenuLink } from '../../components';
 import { uses } from '../../components/shell/sections';
 import { loadBeginning } from '../../components/table/state';
-import { isStaff, keepsBooks, useMemberVisit, type MemberVisit, type Visit } from '../../visit';
+import { isClosed, isStaff, keepsBooks, useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { moneyFields } from '../joint-actions/summary';
 import { add } from '../money/amounts';
 
@@ -126,6 +126,6 @@ export const mayRecord = (visit: MemberVisit): boolean => isStaff(visit) && keep
 /** The entry of a list's menu that records a past action of its kind. */
 export function RecordLink({ kind }: { readonly kind: Kind }) {
   const visit = useMemberVisit();
-  if (!mayRecord(visit)) return null;
+  if (!mayRecord(visit) || isClosed(visit)) return null;
   return <MenuLink href={withQuery(visit.linkTo('recorded', 'new'), { kind })} label={visit.t('recorded.record')} />;
 }

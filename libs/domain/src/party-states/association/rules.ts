@@ -67,7 +67,7 @@ export const statedRulesSchema = named(
     paymentDueDays: described(dayCountSchema, 'Days from a charge to its due date.'),
     graceDays: described(
       dayCountSchema,
-      'The grace period: days from the due date until an unpaid debt counts as overdue.',
+      'The grace period: days from the due date until an unpaid debt counts as missed.',
     ),
     smallDifferenceLimit: optional(
       amountSchema,

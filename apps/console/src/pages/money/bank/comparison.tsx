@@ -47,7 +47,7 @@ export function Comparison({ book, till, of: comparison, values, typed, problem 
           <Hidden values={values} />
           <Alert>{problem}</Alert>
           <FieldGroup label={t('money.compare.again')}>
-            <Field name="closingBalance" type="decimal" label={t('money.cashBook.closing')} value={typed} size={14} />
+            <Field name="closingBalance" label={t('money.cashBook.closing')} value={typed} size={14} />
             <TillField book={book} name="through" label={t('money.compare.account')} value={till} />
           </FieldGroup>
           <Buttons>

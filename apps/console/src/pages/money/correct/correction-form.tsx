@@ -23,6 +23,8 @@ interface Recorded {
   /** The recorded values of the other fields that `affects` reads. */
   readonly choices?: Readonly<Record<string, string>>;
   readonly affects: Affects;
+  /** Whether the amount can be below zero. */
+  readonly isSigned?: boolean;
 }
 
 interface CorrectionProps extends Recorded, Pick<MutationFormProps, 'mutation' | 'values' | 'children'> {
@@ -40,7 +42,7 @@ export const previewed = { 'data-now': previewButtonId };
 export function CorrectionForm({ mutation, values, then, paper, children, ...recorded }: CorrectionProps) {
   const visit = useMemberVisit();
   const { t, form } = visit;
-  const { prefix = '', amount, day } = recorded;
+  const { prefix = '', amount, isSigned, day } = recorded;
   // The button `ask` saves nothing, and only shows the page again as a preview. Fields keep what was typed only if the
   // visit has a `refused` form, so a preview counts as a refusal without reasons.
   const returnedForm = form?.has('ask') ? { form, reasons: [] } : visit.refused;
@@ -68,6 +70,7 @@ export function CorrectionForm({ mutation, values, then, paper, children, ...rec
         <Input
           name={`${prefix}amount`}
           currency={amount.currency}
+          isSigned={isSigned}
           value={amount}
           expected={null}
           size={14}

@@ -120,9 +120,9 @@ export function correctBatchLine({ t, format, linkTo }: MemberVisit, { item }: C
       values={{ batchId: batch.id, itemId: item.id, partyId: party?.id }}
       then={linkTo('money', 'batches', batch.id)}
       amount={amount}
+      isSigned={isSignedKind(kind)}
       affects={() => [[label, 1]]}
     >
-      {isSignedKind(kind) && <input type="hidden" name="amount.isSigned" value="true" />}
       <Input name="reason" />
     </CorrectionForm>
   );

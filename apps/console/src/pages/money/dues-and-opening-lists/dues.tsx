@@ -2,7 +2,7 @@
 // A run is a batch of lines for several members that are approved together.
 import { orThrow } from '@jointly/kernel';
 import { graphql } from '../../../api/graphql';
-import { EmptyState, LinkButton, Row, Table } from '../../../components';
+import { AddButton, EmptyState, Row, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { lastMomentBefore } from '../../../texts/moments';
 import type { MemberVisit } from '../../../visit';
@@ -33,10 +33,8 @@ export async function dues(visit: MemberVisit, book: Book): Promise<PageContent>
   const runs = await loadDuesRuns(visit, book);
   const chargeButtons = book.mayRecord && (
     <Row>
-      <LinkButton href={book.linkTo('charge-dues')} icon="add">
-        {t('dues.charge')}
-      </LinkButton>
-      <LinkButton href={book.linkTo('charge')}>{t('charges.title')}</LinkButton>
+      <AddButton href={book.linkTo('charge-dues')}>{t('dues.charge')}</AddButton>
+      <AddButton href={book.linkTo('charge')}>{t('charges.title')}</AddButton>
     </Row>
   );
   const body = (

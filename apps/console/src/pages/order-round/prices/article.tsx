@@ -2,7 +2,7 @@
 // list. An article's `tiers` are its prices by quantity. The first tier is the list price, and the further tiers are
 // lower prices for larger quantities.
 import { orThrow } from '@jointly/kernel';
-import { FieldGroup, Form, Hidden, Input, LinkButton, MenuForm } from '../../../components';
+import { AddButton, FieldGroup, Form, Hidden, Input, MenuForm } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { formPage, withHeader } from '../../../parts/page-content';
 import { useMemberVisit, withParameter, type MemberVisit } from '../../../visit';
@@ -141,11 +141,7 @@ export async function articlePage(visit: MemberVisit, agreement: Agreement): Pro
     back: [returnLink, format.name(agreement.supplier)],
   } as const;
   const linkFor = (articleCode: string) => withParameter(visit, 'code', articleCode);
-  const addButton = (
-    <LinkButton href={linkFor('')} icon="add">
-      {t('round.oneArticle.add')}
-    </LinkButton>
-  );
+  const addButton = <AddButton href={linkFor('')}>{t('round.oneArticle.add')}</AddButton>;
   const isStillChoosing = code === null;
   if (isStillChoosing)
     return withHeader({ ...header, actions: addButton }, await articlesTable(visit, priceListId, { linkFor }));

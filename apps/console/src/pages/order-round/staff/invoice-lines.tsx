@@ -92,16 +92,14 @@ export function FreeLines({ currency, lines = [] }: FreeLinesProps) {
   const renderRow = (index: number) => (
     <FieldGroup label={`${index + 1}.`}>
       <Input name={`freeLines.${index}.name`} label={t('invoices.description')} size={16} value={lines[index]?.name} />
-      {/* The keypad for decimals has no minus on some phones. */}
       <Input
         name={`freeLines.${index}.amount`}
-        type={undefined}
+        isSigned
         currency={currency}
         size={8}
         value={lines[index]?.amount}
         expected={null}
       />
-      <Hidden values={{ [`freeLines.${index}.amount.isSigned`]: 'true' }} />
       <Input
         name={`freeLines.${index}.taxRate`}
         label={t('common.taxPercent')}
