@@ -112,4 +112,25 @@ test('A program imports a spreadsheet of past actions again and again', async ()
     const replacing = { text: list('Rye;;25;26'), choices: answering(question.code, 'SEND') };
     expect(await coordinator.isRefused('importPastActions', replacing)).toBe('LIST_QUESTION_OPEN');
   });
+
+  await step('links the correction of a typed name to the supplier in which an officer has an interest', async () => {
+    const hay = (amount: number) =>
+      `Date;Kind;Supplier;Title;Presser 0 ETB\n2025-10-01;Purchase;Hill Farm;Hay;${amount}`;
+    await treasurer.does('decide', verdict(await send(hay(30))));
+    const { supplierId } = await coordinator.does('registerSupplier', { name: 'Hill Farm' }, 'supplierId');
+    await treasurer.does('recordPartyInterest', { supplierId, reason: 'My husband owns it.' });
+    const [{ question, recordedAction }] = await preview(hay(90));
+    await treasurer.does('decide', verdict(await send(hay(90), answering(question.code, 'SEND'))));
+    const corrected = await treasurer.ask(`{ recordedAction(id: "${recordedAction.id}") { supplier { id } } }`);
+    expect(corrected.recordedAction.supplier).toEqual({ id: supplierId });
+  });
+
+  await step('takes no two debts of one amount for a repeat', async () => {
+    const debts = [
+      'Date;Kind;Title;Member;Amount;Paid by',
+      '2025-09-01;Open debt;Earlier debts 1;Presser 0;50;Presser 1',
+      '2025-09-01;Open debt;Earlier debts 2;Presser 1;50;Presser 0',
+    ];
+    expect(await preview(debts.join('\n'))).toMatchObject([{ similarRow: null }, { isSent: true, similarRow: null }]);
+  });
 });

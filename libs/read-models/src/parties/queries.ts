@@ -83,6 +83,12 @@ export class DirectoryQueries {
     return interests?.stated ?? [];
   }
 
+  /** Whether an officer has ever stated an interest in a supplier or buyer, also one that has ended. */
+  async wasInterestStatedIn(partyId: string): Promise<boolean> {
+    const [interests] = await this.reader.byIds('interests', [agreementIdOf(partyId)]);
+    return interests !== undefined;
+  }
+
   personsById(ids: readonly string[]): Promise<PersonDocument[]> {
     return readParties(this.reader, 'persons', ids);
   }

@@ -161,8 +161,10 @@ const folds: { readonly [Type in Event['type']]?: (event: EventOf<Type>, writer:
   PurchaseConfirmed: ({ data }, writer) => writer.putOrder(data.supplierId, data.landedCost.minor),
   MemberShareConfirmed: ({ data }, writer) => writer.addMembers([data.enterpriseId]),
   PurchaseOrderCorrected: ({ data }, writer) => writer.changeOrder({ minor: data.landedCost.minor }),
-  DeliveryRecorded: ({ data, occurredAt }, writer) =>
-    writer.changeOrder({ happenedAt: data.arrivedAt ?? occurredAt }, ['delivery']),
+  DeliveryRecorded({ data, occurredAt }, writer) {
+    // Only a correction that keeps the time of its delivery has `arrivedAt`.
+    if (!data.arrivedAt) writer.changeOrder({ happenedAt: occurredAt }, ['delivery']);
+  },
   BulkPurchaseCancelled: (_event, writer) => writer.changeOrder({ status: 'VOID' }),
   InvoiceRecorded(event, writer) {
     const goods = sumBy(event.data.lines, ({ kind, amount }) => (kind === 'GOODS' ? amount.minor : 0));
@@ -175,8 +177,9 @@ const folds: { readonly [Type in Event['type']]?: (event: EventOf<Type>, writer:
   RoundOrderPlaced: ({ data, occurredAt }, writer) =>
     writer.changeOrder({ status: 'COUNTED', minor: data.total.minor, happenedAt: occurredAt }),
   RoundOrderCorrected: ({ data }, writer) => writer.changeOrder({ minor: data.total.minor }),
-  RoundReceiptRecorded: ({ data, occurredAt }, writer) =>
-    writer.changeOrder({ happenedAt: data.arrivedAt ?? occurredAt }, ['delivery']),
+  RoundReceiptRecorded({ data: { arrivedAt, isCorrection }, occurredAt }, writer) {
+    if (arrivedAt || !isCorrection) writer.changeOrder({ happenedAt: arrivedAt ?? occurredAt }, ['delivery']);
+  },
   OrderRoundCancelled: (_event, writer) => writer.changeOrder({ status: 'VOID' }),
   RoundInvoiceRecorded: (event, writer) =>
     addInvoice(event, writer, event.data.total.minor - (event.data.freight?.minor ?? 0)),
@@ -207,7 +210,7 @@ const folds: { readonly [Type in Event['type']]?: (event: EventOf<Type>, writer:
 
 export const trades = defineProjection({
   name: 'trades',
-  foldVersion: 4,
+  foldVersion: 5,
   categories: ['recordedAction', 'bulkPurchase', 'orderRound', 'jointSale', 'campaign', batchCategory],
   tables,
   fold(event: Recorded<Event>, writers) {

@@ -9,7 +9,7 @@ const comparedFields = ['kind', 'happenedAt', 'supplierId', 'partyName', 'refere
 export interface TradeTerms
   extends
     Pick<RecordStatement, (typeof comparedFields)[number]>,
-    Partial<Pick<RecordStatement, 'title' | 'rows' | 'settlement' | 'splitBy'>> {
+    Partial<Pick<RecordStatement, 'title' | 'rows' | 'settlement' | 'splitBy' | 'isDebtOnly'>> {
   /** The total, in minor units. */
   readonly minor: number;
   /** The amount without costs and tax, in minor units. Where it is absent, the total stands for it. */
@@ -23,7 +23,7 @@ export function toTradeTerms(
 ): TradeTerms {
   const currency = readRecordCurrency(record);
   return {
-    ...pick(record, [...comparedFields, 'rows', 'settlement', 'splitBy']),
+    ...pick(record, [...comparedFields, 'rows', 'settlement', 'splitBy', 'isDebtOnly']),
     // All splits have the same neutral title.
     ...((!record.splitBy || record.title !== splitTitle) && { title: record.title }),
     minor: calculateRecordTotal(record, currency).minor,

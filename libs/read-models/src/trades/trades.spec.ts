@@ -1,4 +1,4 @@
-import { CancelBulkPurchase, RecordDelivery } from '@jointly/domain';
+import { CancelBulkPurchase, RecordDelivery, RecordRoundReceipt } from '@jointly/domain';
 import {
   article,
   CampaignStory,
@@ -38,7 +38,7 @@ describe('The trades that a record may repeat', () => {
     expect(await listRecent(story, 'PURCHASE')).toEqual([]);
   });
 
-  it('include a round without an invoice, on the days of its order and of its delivery', async () => {
+  it('include a round without an invoice, on the days of its order and its delivery, but not of a recount', async () => {
     const story = new RoundStory()
       .agreed([article('SOAP', '100')], { freight: etb(0) })
       .opened()
@@ -48,6 +48,9 @@ describe('The trades that a record may repeat', () => {
     expect(await listRecent(story.ordered(), 'PURCHASE')).toContainEqual(order);
     story.world.now = daysAfter(story.world.now, 10);
     expect(await listRecent(story.received(), 'PURCHASE')).toEqual([order]);
+    story.world.now = daysAfter(story.world.now, 10);
+    story.does(RecordRoundReceipt, { lines: [{ article: 'SOAP', quantity: '2' }], isCorrection: true });
+    expect(await listRecent(story, 'PURCHASE')).toEqual([]);
   });
 
   it('include a sold lot at the quantity that was accepted last', async () => {

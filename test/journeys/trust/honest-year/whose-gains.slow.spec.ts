@@ -52,4 +52,18 @@ test('The review says who gains, and how much', async () => {
     for (const id of [supplierId, firmId])
       expect(auditAccess.reviewTotals.gains).toContainEqual({ party: { id }, officers: [coordinator] });
   });
+
+  await step('ending the interest first hides nothing', async () => {
+    const ending = { supplierId, endsFor: await personOf(by.coordinator), reason: 'He sold it.' };
+    await officers.do('recordPartyInterest', ending, by.treasurer);
+    const named = {
+      title: 'Salt',
+      supplierId: undefined,
+      partyName: 'Seed Union',
+      amount: birr(470),
+      costs: undefined,
+    };
+    await officers.do('recordJointAction', flour(officers.village, named), by.coordinator);
+    expect(await gainsOf(supplierId, 470)).toHaveLength(1);
+  });
 });

@@ -27,13 +27,12 @@ async function findClusterId({ corrects }: SentRecord, models: ReadModels): Prom
 
 /**
  * The rules on officers' interests follow a party's id. So a typed name is replaced by the id of the supplier or buyer
- * with that name, if an officer has an interest in it. Other names stay as they were sent.
+ * with that name, if an officer has or had an interest in it. Other names stay as they were sent.
  */
-async function linkInterest(record: SentRecord, models: ReadModels) {
+export async function linkInterest<Sent extends SentRecord>(record: Sent, models: ReadModels) {
   if (record.supplierId) return record;
   for (const supplierId of (await loadPartyNames(models)).listNamedLike(record, 'suppliers'))
-    if ((await models.directory.interestsIn(supplierId)).length > 0)
-      return { ...omit(record, ['partyName']), supplierId };
+    if (await models.directory.wasInterestStatedIn(supplierId)) return { ...omit(record, ['partyName']), supplierId };
   return record;
 }
 

@@ -55,9 +55,9 @@ async function findNextApproval({ id }: RecordedActionDocument, viewer: Viewer, 
   return [{ personIds: isLast ? personIds.filter(completes) : personIds, isLast }];
 }
 
-/** One person's estimates in a cluster have the same approvers. */
-const findGroup = ({ id, isEstimate, enteredById, clusterId }: RecordedActionDocument): string =>
-  isEstimate ? `${enteredById} ${clusterId}` : id;
+/** One person's estimates in a cluster have the same approvers, if they have the same supplier. */
+const findGroup = ({ id, isEstimate, enteredById, clusterId, supplierId }: RecordedActionDocument): string =>
+  isEstimate ? `${enteredById} ${clusterId} ${supplierId}` : id;
 
 /** The read model returns the same list until it changes, and an import makes that list long. */
 const summarize = oncePerState((records: readonly RecordedActionDocument[]) => ({

@@ -18,7 +18,7 @@ import type { ListedAction, Question } from '@jointly/tables';
 import { refusalNow } from '../../../core/queries/refusal';
 import { requireAssociation } from '../../../core/queries/states';
 import type { Viewer } from '../../../core/rights/viewer';
-import { completeRecord } from '../record.mutations';
+import { completeRecord, linkInterest } from '../record.mutations';
 import { modelsOfRepeats, repeatedRecordRefusal } from '../repeats/refusing';
 import { canBeReplaced, compareFigures, isRemoved, loadRecordFinder, type RecordFinder, type Status } from './earlier';
 import { joinGoods } from './mixed-goods';
@@ -186,7 +186,9 @@ export async function planImport(viewer: Viewer, list: SentList, models: ReadMod
   for (const group of groups.values()) {
     for (const asNew of await planTogether(group, records, currency)) {
       const record = records.find(asNew.input, asNew.recordId) ?? records.findByGoods(asNew.input);
-      actions.push(await check(record ? planForExistingRecord(asNew, record, list) : asNew));
+      const action = record ? planForExistingRecord(asNew, record, list) : asNew;
+      // A correction takes over its record's party, which may be only a name.
+      actions.push(await check(record ? { ...action, input: await linkInterest(action.input, models) } : action));
       if (asNew.isJoined || actions.length % actionsAtOnce === 0) await letOthersGo();
     }
   }

@@ -31,6 +31,7 @@ export async function loadSimilarRowFinder(models: ReadModels, currency: string)
   const { keyOf } = await loadPartyNames(models);
   const seen = new Map<string, { row: string; ms: number }[]>();
   return (input: RecordInput, row: string): string | undefined => {
+    if (input.isDebtOnly) return undefined;
     const key = [input.kind === 'SALE', keyOf(input), calculateRecordTotal(input, currency).minor].join(' ');
     const alike = getOrAdd(seen, key, () => []);
     const ms = Date.parse(input.happenedAt);

@@ -58,13 +58,15 @@ async function findByTitle(terms: TradeTerms, timeZone: string, models: ReadMode
 
 /** The strongest signs come first. The terms must have whole days. */
 export async function findSimilarIds(terms: TradeTerms, models: ReadModels, exceptId?: string | null) {
+  // A carried debt is no trade, and all debts of one list have the same day.
+  if (terms.isDebtOnly) return [];
   const timeZone = await loadTimeZone(models);
   const samePaper = await models.trades.withPaper(terms.paper);
   const alike = [
     ...(await findByNumber(terms, models)),
     ...(await findByTitle(terms, timeZone, models)),
     ...(await findByAmount(terms, timeZone, models)),
-  ].filter(({ kind }) => (kind === 'SALE') === (terms.kind === 'SALE'));
+  ].filter(({ kind, isDebtOnly }) => !isDebtOnly && (kind === 'SALE') === (terms.kind === 'SALE'));
   const actionIds = [...samePaper, ...alike].map(({ actionId }) => actionId).filter((id) => id !== exceptId);
   return uniq([...actionIds, ...(await findMachinesWithSimilarUse(terms, models))]).slice(0, mostShown);
 }

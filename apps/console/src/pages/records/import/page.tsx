@@ -48,8 +48,8 @@ function ImportPreview(preview: Preview) {
   const hasOpenQuestion = actions.some(needsAnswer);
   // An action with `isDebtOnly` only carries over what members still owe each other, so it has no saving.
   const hasDebts = list.summary?.some(({ isDebtOnly }) => isDebtOnly);
-  const effect = hasDebts ? 'recorded.import.debts' : 'recorded.import.effect';
-  const showsNoSaving = count > 0 && !hasDebts && actions.every(({ saved }) => !saved);
+  const hasOnlyDebts = hasDebts && list.summary?.every(({ isDebtOnly }) => isDebtOnly);
+  const showsNoSaving = count > 0 && !hasOnlyDebts && actions.every(({ saved }) => !saved);
   const isEmpty =
     list.faults.length === 0 &&
     list.questions.every(({ answer }) => answer) &&
@@ -69,7 +69,8 @@ function ImportPreview(preview: Preview) {
       done={t('recorded.import.done', { count })}
     >
       <Hidden values={{ isEstimate: 'true', 'notice.waiting': t('recorded.import.done', { count }) }} />
-      <p>{t(isEmpty ? 'recorded.import.empty' : effect)}</p>
+      {!hasOnlyDebts && <p>{t(isEmpty ? 'recorded.import.empty' : 'recorded.import.effect')}</p>}
+      {hasDebts && <p>{t('recorded.import.debts')}</p>}
       {count > 0 && !hasDebts && <p>{t('recorded.import.oneApproval')}</p>}
       {keptCount > 0 && <p>{t('recorded.import.kept', { count: keptCount })}</p>}
       {similarCount > 0 && <Notice tone="wait">{t('recorded.import.similarCount', { count: similarCount })}</Notice>}
