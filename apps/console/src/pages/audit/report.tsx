@@ -143,7 +143,7 @@ async function loadSavingsOfActions(visit: AuditVisit) {
   const lines = actions.flatMap(({ title, results, savingBacking }) =>
     results ? listSavingLines(visit, results, savingBacking, title) : [],
   );
-  return <Facts of={lines} />;
+  return [<p>{visit.t('report.totalsOfPermit')}</p>, <Facts of={lines} />];
 }
 
 const linesPerPage = 100;

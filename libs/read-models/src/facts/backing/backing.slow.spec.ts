@@ -1,7 +1,7 @@
 import * as domain from '@jointly/domain';
 import { article, AssetStory, CampaignStory, PurchaseStory, RecordStory, RoundStory } from '@jointly/domain/testing';
 import { delegateOf, etb, exporter, idIn, january, memberId, paper, price } from '@jointly/domain/testing';
-import { coordinator, SaleStory, verifier } from '@jointly/domain/testing';
+import { coordinator, custodian, SaleStory, verifier } from '@jointly/domain/testing';
 import { daysAfter, type Instant } from '@jointly/kernel';
 import { lookAt } from '../../testing/look-at';
 import { KnownRows } from '../comparisons/known-rows';
@@ -130,6 +130,17 @@ it.each([
   expect(saved).not.toBe(0);
   for (const member of story.members.filter((id) => story.owes(id) > 0)) story.pay(member, story.owes(member));
   expect(await readParts(story)).toEqual([saved, 0, 0]);
+});
+
+it('A use that a later monthly invoice raises is in the books only as far as both invoices are paid', async () => {
+  const story = billUse(true);
+  story.pay(first, 100_00);
+  const corrects = [...story.asset.bookings.keys()][0]!;
+  const times = { startsAt: january(7, '07:00'), endsAt: january(7, '09:00') };
+  story.does(domain.RecordPastUse, { enterpriseId: first, ...times, corrects }, custodian);
+  const [inBooks, , officersWord] = await readParts(story.wait(24 * 35));
+  expect(inBooks).not.toBe(0);
+  expect(inBooks).toBe(officersWord);
 });
 
 it('A sale’s gain is in the books once the buyer has paid', async () => {

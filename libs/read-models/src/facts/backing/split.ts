@@ -3,7 +3,7 @@
 // If a member saved 100 and has paid 60 % of its bill, 60 are in the books. The other 40 are confirmed if it has
 // confirmed its part and is no officer's firm. Otherwise they rest on the officers' word.
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { clamp, memoize, sumBy } from 'es-toolkit';
+import { clamp, memoize, sumBy, uniq } from 'es-toolkit';
 import { bookOf } from '@jointly/domain';
 import { addUpResults, kindOfAction, locateBill, StandingFacts, type ResultLine } from '@jointly/indicators';
 import { groupBy, indexBy, money, type Currency } from '@jointly/kernel';
@@ -28,6 +28,14 @@ const findWorth = ({ amounts }: ResultLine) => amounts.costAlone ?? amounts.inco
 
 const toShare = (part: number, whole: number): number => (whole > 0 ? clamp(part / whole, 0, 1) : 0);
 
+/** Lists the account's items for one use of a machine: those of its bill, and of later invoices that correct it. */
+function listItemsOfUse(facts: StandingFacts, use: Parameters<typeof locateBill>[1]) {
+  const corrections = facts
+    .about(use, 'invoicedAgain')
+    .map(({ enterprise, id }) => ({ enterprise, action: { part: id } }));
+  return uniq([locateBill(facts, use), ...corrections].flatMap((place) => facts.about(place, 'item')));
+}
+
 /** Returns a function that says which shares of a line's saving are paid and confirmed, in one joint action. */
 function createShareFinder(facts: StandingFacts, notes: Noted<BackingNote>[], isOfOfficer: OfficerTest): FindShares {
   // A note under a bill's key says what was `paid` in money. One under a member's id says when the member confirmed.
@@ -37,9 +45,7 @@ function createShareFinder(facts: StandingFacts, notes: Noted<BackingNote>[], is
   const sumNotes = memoize((field: 'paid' | 'settled') => sumBy(notes, (note) => note[field] ?? 0));
   return ({ action, enterprise, at }) => {
     if (!enterprise) return { paid: 0, confirmed: 0 };
-    const items = action.part
-      ? facts.about(locateBill(facts, { action, enterprise }), 'item')
-      : itemsByMember.get(enterprise);
+    const items = action.part ? listItemsOfUse(facts, { action, enterprise }) : itemsByMember.get(enterprise);
     const bills = items?.filter(({ heading }) => heading === 'billed') ?? [];
     const payments = sumBy(bills, ({ id }) => notesById.get(toBillKey(enterprise, id))?.paid ?? 0);
     const billed = sumBy(bills, ({ minor, lost }) => minor - lost);
@@ -74,7 +80,10 @@ function splitAction(lines: readonly ResultLine[], findShares: FindShares, curre
 async function readEvidence(rows: KnownRows, actionId: string) {
   const notes = await rows.notes<BackingNote>(toBackingSubject(actionId));
   const facts = notes.some(({ paid }) => paid) ? (await rows.facts(actionId)).all : [];
-  return { notes, facts: new StandingFacts(facts.filter(({ fact }) => fact === 'item' || fact === 'invoiced')) };
+  return {
+    notes,
+    facts: new StandingFacts(facts.filter(({ fact }) => ['item', 'invoiced', 'invoicedAgain'].includes(fact))),
+  };
 }
 
 /** Returns three amounts that add up to the saving of the lines. Null if too many rows would have to be read. */
