@@ -5,6 +5,7 @@ import { Decimal } from 'decimal.js';
 import { memoize, once, uniq } from 'es-toolkit';
 import { textIn, type Cell } from '../cell';
 import { figureReader, type Figure } from '../list/figures';
+import { isPercentage } from '../list/percentages';
 import type { At } from '../list/table';
 import { pricedPer } from '../price-list/words';
 import { isUnit, namesMeasure, namesOtherCurrency } from '../units';
@@ -27,14 +28,13 @@ const mostDecimals = 6;
 
 const saysCents = /\b(?:cents?|ct|centimes|centavos|pence)\b/i;
 
-/** Returns a rate as a fraction. A workbook stores 21 % as 0.21, but a written "0.5 %" is half a percent. */
-const toRate = (value: Decimal.Value, words = ''): string =>
-  Decimal.div(value, Number(value) < 1 && !words.includes('%') ? 1 : 100).toFixed();
+const toFraction = (line: Line, meaning: Meaning, value: Decimal.Value): string =>
+  Decimal.div(value, isPercentage(line, meaning, Number(value)) ? 100 : 1).toFixed();
 
-/** A bare 0.5 may mean half a percent. As a fraction, it would be more than any country's 27 %. */
-function readTaxRate(line: Line, value: string, words: string): string {
-  const rate = toRate(value, words);
-  if (Number(value) < 1 && Number(rate) > 0.27) throw line.refuse('NOT_A_RATE', 'taxRate');
+/** A bare 0.5 may mean half a percent. As a fraction, it is too high for a tax. */
+function readTaxRate(line: Line, meaning: 'tax' | 'taxRate', value: string): string {
+  const rate = toFraction(line, meaning, value);
+  if (Number(value) < 1 && Number(rate) >= 0.5) throw line.refuse('NOT_A_RATE', meaning);
   return rate;
 }
 
@@ -133,7 +133,7 @@ export class FigureCells {
     // A price for all rows counts only where the list has no cost.
     if (!this.table.columns.price && (figures.amount ?? figures.total)) delete figures.price;
     if (figures.tax && this.isTaxRate(line, figures))
-      Object.assign(figures, { tax: undefined, taxRate: toRate(figures.tax) });
+      Object.assign(figures, { tax: undefined, taxRate: readTaxRate(line, 'tax', figures.tax) });
     return { figures, units, priceUnits };
   }
 
@@ -165,7 +165,7 @@ export class FigureCells {
     const isList = meaning === 'amount' && line.text('payer').includes(';') && line.text(meaning).includes(';');
     const { value, words = '' } = (isList ? addUpList(meaning) : this.read(line, meaning, isMoney)) ?? {};
     if (!value) return undefined;
-    if (meaning === 'taxRate') return { value: readTaxRate(line, value, words) };
+    if (meaning === 'taxRate') return { value: readTaxRate(line, meaning, value) };
     // The total of the members' columns can be a quantity.
     if (meaning === 'total' && !this.table.has('member') && isUnit(words)) return { value, unit: words };
     const unitOfHeading = isMoney ? undefined : this.unitOfHeading(heading);
@@ -179,6 +179,6 @@ export class FigureCells {
   private readDiscount(line: Line): Decimal.Value {
     const { value = 0, words } = this.readSigned(line, 'discount') ?? {};
     if (Number(value) >= 100 || (words && words !== '%')) throw line.refuse('NOT_A_FIGURE', 'discount');
-    return toRate(value, words);
+    return toFraction(line, 'discount', value);
   }
 }

@@ -75,10 +75,20 @@ describe('A list with a row for each member and action', () => {
     ['1 %', '2', '198'],
     ['20', '40', '160'],
     ['0.2', '40', '160'],
+    ['0.28', '56', '144'],
   ])('reads %s as a rate of tax and as a discount', async (rate, tax, discounted) => {
     const taxed = await read(list('Amount;VAT %', `Alder;200;${rate}`), { TAX_IN_AMOUNTS: 'NO' });
     const reduced = await read(list('kg;Price;Off', `Alder;1;200;${rate}`), { 'UNUSED_FIGURES:G': 'discount' });
     expect([...taxed.actions, ...reduced.actions]).toMatchObject([{ tax }, { amount: discounted }]);
+  });
+
+  it.each([
+    ['2 NOT_A_RATE', list('Amount;VAT', 'Alder;200;0.5')],
+    ['3 UNCLEAR_PERCENTAGE', list('Amount;VAT %', 'Alder;200;18', 'Cedar;200;0.25')],
+    ['3 UNCLEAR_PERCENTAGE', list('kg;Price;Off', 'Alder;1;200;2', 'Cedar;1;200;0.5')],
+  ])('refuses a bare figure that may be less than one percent: %s (%#)', async (refused, text) => {
+    const answers = { TAX_FIGURES: 'RATES', TAX_IN_AMOUNTS: 'NO', 'UNUSED_FIGURES:G': 'discount' };
+    expect((await read(text, answers)).wrong).toContain(refused);
   });
 
   it('finds a short year at the start of dates that follow a weekday', async () => {

@@ -178,6 +178,7 @@ describe('Reading a price list', () => {
       'J,Ham,2.00/100 ml,6,,yes': 'TAKEN',
       'K,Rye,n/a,6,,yes': 'SKIPPED NO_PRICE',
       'L,Malt,about 2,6,,yes': 'WRONG NOT_A_FIGURE',
+      'M,Tar,2.00,0.25,,yes': 'WRONG UNCLEAR_PERCENTAGE',
     };
     const expected = Object.values(rows).flatMap((remark, at) => (remark === 'TAKEN' ? [] : `${at + 2} ${remark}`));
     expect(await remarks(['Code,Name,Price,VAT,Shop price,Available', ...Object.keys(rows)])).toEqual(expected);

@@ -5,6 +5,7 @@
 // throws, and the row waits.
 // `askOrGuess` returns the answer, or else `likely`. With `isOpen`, the row is taken only once the person answers.
 // `isPreview` means that a person sees the result before the import. The list is read again after each answer.
+import { isPercentage } from '../list/percentages';
 import { isBnn } from './bnn';
 import { findTierQuantity } from './columns';
 import { decimal, holdsMostly, estimateFigure, smallestFigure, type Figures } from './figures';
@@ -138,9 +139,7 @@ export class Prices {
     if (!discount) return 1;
     const answer = line.ask('DISCOUNT', ['TAKE_OFF', 'IGNORE'], 'discount');
     if (answer === 'IGNORE') return 1;
-    // "5 %", "5" and 0.05 are the same discount.
-    const isFraction = discount < 1 && !line.text('discount').includes('%');
-    return 1 - (isFraction ? discount : discount / 100);
+    return 1 - (isPercentage(line, 'discount', discount) ? discount / 100 : discount);
   }
 
   /**

@@ -6,6 +6,7 @@
 // looks up an answer for this list, `earlier` one for a former list, and `given` either.
 import { sortBy, uniq } from 'es-toolkit';
 import { textIn } from '../cell';
+import { isPercentage } from '../list/percentages';
 import { bnnTaxRates, isBnn } from './bnn';
 import { decimal, holdsMostly, isBlank, estimateFigure, roundingTolerance, type Figures } from './figures';
 import { askOrGuess } from './guesses';
@@ -15,7 +16,7 @@ import { excludesTax, includesTax, means, mentions, namesTaxCode } from './words
 
 /** A rate of 50 % or more is taken for a mistake. */
 const impossibleRate = 0.5;
-/** No country has a higher rate than 27 %. */
+/** Hardly any goods have a higher rate than 27 %. */
 const highestUsualRate = 0.27;
 /** A list has at most this many different rates, or keys for them. */
 const mostRates = 6;
@@ -134,7 +135,7 @@ export function rateReader(table: PriceTable, figures: Figures, priceColumn: num
     if (!isBlank(text)) {
       if (hasAmounts) return askAboutImpliedRate(line, 'tax');
       const listedRate = figures.in(line, 'tax') ?? 0;
-      return asFraction(listedRate, text);
+      return isPercentage(line, 'tax', listedRate) ? listedRate / 100 : listedRate;
     }
     // The row names no tax. A price of 2.00 beside 2.14 with tax still shows a rate of 7 %.
     const followsFromPrices = grossColumn !== undefined && areImpliedRatesPlausible;
@@ -154,10 +155,6 @@ function listTaxTexts(table: PriceTable): string[] {
   if (!table.columns.tax) return [];
   return uniq(table.cells('tax').map(textIn)).filter((text) => !isBlank(text) && !means(text, 'exempt'));
 }
-
-/** "6 %", "6" and 0.06 are the same rate. */
-const asFraction = (figure: number, text: string): number =>
-  text.includes('%') || figure >= 1 ? figure / 100 : figure;
 
 /** Asks for a rate, which the person types in percent, and returns it as a fraction. */
 function askRate(line: PriceLine, question: string, column: number | 'tax', proposed?: string): number {
