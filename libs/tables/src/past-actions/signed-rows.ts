@@ -10,14 +10,16 @@ import { countBalancedRows, signedCellsReader, withMissingPeople, type SignedCel
 import { isPerUnit } from './units';
 import { requireOwner, type MemberColumn } from './unknown-columns';
 
-/** Undefined for a row with quantities, where a minus stands for returned goods. A bare "Price" is the cost. */
+/** Reads a row's cost. Undefined for a row with quantities or a unit price, where a minus stands for returned goods. */
 function readCost(line: Line, figureCells: FigureCells) {
   const { figures: stated, units } = figureCells.readAll(line);
   const { price, ...figures } = stated;
-  const hasUnitPrice = price && (figures.amount ?? figures.total ?? isPerUnit(line.table.headingFor('price')));
+  // A column "Price" is the cost, unless the row has another cost or the heading says "per kg".
+  const isPriceCost = !figures.amount && !figures.total && !isPerUnit(line.table.headingFor('price'));
+  if (units.length > 0 || (price && !isPriceCost)) return undefined;
   const whole = { amount: price, ...figures };
   const cost = whole.total ?? (whole.amount && addUp([whole.amount, whole.costs]).toFixed());
-  return cost && units.length === 0 && !hasUnitPrice ? { whole, cost } : undefined;
+  return cost ? { whole, cost } : undefined;
 }
 
 const readCells = (line: Line, figureCells: FigureCells, columns: readonly MemberColumn[]) =>
@@ -27,7 +29,7 @@ const readCells = (line: Line, figureCells: FigureCells, columns: readonly Membe
     return value ? { ...requireOwner(owner), amount: value, isNegative } : [];
   });
 
-/** An ignored column is an outsider's if the row adds up with it. */
+/** Lists the ignored columns that have a figure in this row, as columns of people who are no members. */
 const listIgnored = (line: Line, indexes: readonly number[]): MemberColumn[] =>
   difference(line.table.columnsFor('share'), indexes)
     .filter((index) => writtenFigure(line.text(index))?.words === '')
@@ -68,6 +70,7 @@ export function signedRowReader(
     const cells = readCells(line, figureCells, filled);
     const allCells = [...cells, ...readCells(line, figureCells, listIgnored(line, indexes))];
     const read = (some: readonly SignedCell[]) => readShares(line, some, cost, payers);
+    // Balances must add up to zero with everybody. Shares are tried with the ignored columns, and then without them.
     const shares = hasBalances ? read(withMissingPeople(line, allCells, decimals)) : (read(allCells) ?? read(cells));
     // `hasDerivedShare` is set if the cells were read as balances, from which the payer's own share follows.
     const fitsOnlyAsBalances =

@@ -114,7 +114,7 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
       approve: 'ApproveSaleContract',
       reject: 'RejectSaleContract',
     }),
-    // There is one proposal for each sale, and a later one replaces it.
+    // The check of the gain has the sale's id, so a later sharing replaces it. The check of the prices has its own id.
     SaleProceedsShared: ({ saleId, shareId, isFinal, needsNoVerifier }) =>
       !isFinal || needsNoVerifier
         ? undefined
@@ -147,7 +147,7 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
     },
     SaleContractProposed: {
       leftOut: ['corrects'],
-      // A proposal that followed by itself has no reason in a person's words.
+      // Only a proposal that the system made after a person's step has `proposedBy`. Its fixed reason is not shown.
       adds: ({ proposedBy }) => (proposedBy ? { reason: undefined } : {}),
       effects: (proposed, sale, now) => ({
         ...describeRecalculatedTotals(proposed, sale, 'after'),
@@ -170,6 +170,7 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
       }),
     },
   },
+  // These commands are stored whole until a second person approves them.
   changesOfPapers: {
     RecordSaleDelivery: {
       effects: (delivery, sale) => ({

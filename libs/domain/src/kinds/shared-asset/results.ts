@@ -1,6 +1,6 @@
 // Says what each event of a shared asset means for the members' results: who took part and when, what a use cost
-// compared with hiring elsewhere, and which invoice it is on. Each entry gets the asset as it was before the event, and
-// returns facts. A fact is about one "part" of the asset: a booking, a run, or an issue or transfer of shares.
+// compared with hiring elsewhere, and which invoice it is on. Each entry gets the asset before the event, the event,
+// and the asset after it. A fact is about one "part" of the asset: a booking, a run, or an issue or transfer of shares.
 import { xor } from 'es-toolkit';
 import { ifSet, type EnterpriseId, type Instant, type ResultFact } from '@jointly/kernel';
 import { tookPart, type ResultTable } from '../../framework/fact-table';
@@ -8,7 +8,7 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import type { RecordedSharedAssetEvent, SharedAssetEvent } from './events';
 import { calculateNetBill, classifyBaseline } from './facts/usage';
 import { isBillForNoUse } from './rules/billing';
-import type { Asset } from './state/asset';
+import type { Asset, UninvoicedUse } from './state/asset';
 import { calculateBillDifference, usesOfNextInvoice } from './state/uninvoiced';
 
 type UseEvent = RecordedSharedAssetEvent<'UseCorrected' | 'UseCorrectedFromLogbook' | 'UseEntered' | 'UseConfirmed'>;
@@ -39,17 +39,11 @@ export const sharedAssetResults: ResultTable<Asset, SharedAssetEvent> = {
     ...(event.data.invoiceAt ? [accruedFact(asset, event.data, event.occurredAt)] : []),
   ],
   UseComparedAgain: comparedUse,
-  UsesInvoiced: (asset, { data: { enterpriseId: enterprise, memberInvoice } }) =>
-    usesOfNextInvoice(asset).flatMap((bill): ResultFact[] => {
-      const { bookingId, replaces } = bill;
-      const use = { action: toActionPart(asset, bookingId), enterprise };
-      const invoice = memberInvoice.corrects ?? memberInvoice.billingId;
-      const correctsCharge = replaces !== undefined && replaces.amount.minor !== 0;
-      return [
-        correctsCharge ? { fact: 'invoicedAgain', ...use, id: invoice } : { fact: 'invoiced', ...use, invoice },
-        { ...accruedFact(asset, bill, bill.start), invoice },
-      ];
-    }),
+  // A credit note counts with the invoice that it `corrects`.
+  UsesInvoiced: (asset, { data: { memberInvoice } }) =>
+    usesOfNextInvoice(asset).flatMap((bill) =>
+      invoicedFacts(asset, bill, memberInvoice.corrects ?? memberInvoice.billingId),
+    ),
 
   RunCompleted: (asset, { data: { runId, at, absent } }) =>
     [...getOrThrow(asset.runs, runId).participants.keys()]
@@ -102,6 +96,20 @@ function accruedFact(asset: Asset, bill: RecordedSharedAssetEvent<'UsageBilled'>
   const rent = owner ? owner.amount.minor - (replaces?.ownersAmount.minor ?? 0) : 0;
   const action = toActionPart(asset, bookingId);
   return { fact: 'accrued', action, enterprise, id, minor: calculateBillDifference(bill), rent, at } as const;
+}
+
+/**
+ * Says which invoice has a bill. A use of 100 is `invoiced` in March. If it is corrected to 150 in April, it is
+ * `invoicedAgain` with the 50. A bill that replaces one of zero is the first on an invoice.
+ */
+function invoicedFacts(asset: Asset, bill: UninvoicedUse, invoice: string): ResultFact[] {
+  const use = { action: toActionPart(asset, bill.bookingId), enterprise: bill.enterpriseId };
+  const correctsCharge = bill.replaces !== undefined && bill.replaces.amount.minor !== 0;
+  return [
+    correctsCharge ? { fact: 'invoicedAgain', ...use, id: invoice } : { fact: 'invoiced', ...use, invoice },
+    // This replaces the fact of the billing, since the charge no longer waits for an invoice.
+    { ...accruedFact(asset, bill, bill.start), invoice },
+  ];
 }
 
 function acquiredFacts({ assetId: id, acquisition, commissionedAt }: Asset): ResultFact[] {

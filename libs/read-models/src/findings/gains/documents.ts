@@ -43,7 +43,7 @@ export interface FollowedPosting {
   readonly amount: Money;
   /** By how much it lowers the party's debt or pays it, in minor units. */
   readonly gained: number;
-  /** The ledger accounts of its double entry. Empty if it stands for what a record gives without a posting. */
+  /** The ledger accounts of its double entry. Empty for a gain outside the books, such as a lower share in a split. */
   readonly accounts: readonly string[];
   /** Nobody owes a transfer, such as that of a tax or a fee. */
   readonly isTransfer?: boolean;
@@ -59,10 +59,11 @@ export interface FollowedPosting {
   readonly settlements: readonly Settlement[];
 }
 
-/** What the postings add to the review's line with the same `since`. */
+/** What a posting adds to its line in the review. Both have the number of their event in `since`. */
 export interface PostingNote extends Pick<FollowedPosting, 'since' | 'datedAt' | 'amount'> {
   readonly gain?: { readonly partyId: string; readonly backing: Static<typeof backingSchema>; readonly minor: number };
   readonly detail?: MarkDetail | undefined;
+  /** A payout in cash without a paper or a receiver. The review shows it even if it pays an approved bill. */
   readonly isNeverRoutine?: boolean;
 }
 
@@ -70,8 +71,8 @@ export interface PostingNote extends Pick<FollowedPosting, 'since' | 'datedAt' |
 export interface Claims extends Pick<RecordVersion, 'happenedAt' | 'total'> {
   readonly isBilled: boolean;
   /**
-   * By member, in minor units. `minor` is what the member is owed less what it owes. `gained` is the rise from its
-   * worst position, and `unposted` is the part of that rise that began outside the books.
+   * By member, in minor units. `minor` is what the member is owed less what it owes. If a correction lowers B's share
+   * from 100 to 50, it goes from -100 to -50, and `gained` is 50. `unposted` is 50 too if the record was not billed.
    */
   readonly positions: Record<string, Record<'minor' | 'gained' | 'unposted', number>>;
   /** Whether a correction has ever left a member worse off. */
@@ -115,6 +116,7 @@ export const gainTables = {
   claims: documents<Claims>(),
   /** Whether a member returned no more empties than it paid deposits for, by the ids of the round and the member. */
   empties: documents<{ readonly areWithinDeposits: boolean }>(),
+  /** The supplier of each agreement, since an interest that is stated on an agreement does not name it. */
   agreements: documents<{ readonly supplierId: string }>(),
 };
 
