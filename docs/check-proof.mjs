@@ -1,6 +1,6 @@
 // Is an event in a log? node check-proof.mjs <proof> <public key of the log>
 // In place of a proof it takes a member's payment record for a lender, which holds its own proof.
-// Needs nothing but Node. docs/auditing.md explains each step.
+// Needs nothing but Node. docs/reference/log-format.md explains the format.
 import { createHash, createPublicKey, verify } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 
