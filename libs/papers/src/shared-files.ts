@@ -12,7 +12,7 @@ export interface PaperSettings {
  * Returns one kind of the files that all servers of an installation share:
  * - `evidence`: uploaded papers.
  * - `bids`: sealed bids.
- * - `sign-in`: how often sign-in codes were guessed.
+ * - `sign-in`: how often sign-in codes were guessed, and each person's sessions.
  * - `first-data`: a copy of what was computed from the log, with which a new server starts.
  */
 export type FilesOf = (kind: 'evidence' | 'bids' | 'sign-in' | 'first-data') => SharedFiles;

@@ -37,6 +37,7 @@ export function getTaxFactors({ purchase, quote }: QuotedOrder, maximum: Amount)
   if (!quote?.tax) return { withTax: Decimal.sum(1, salesTax), withoutTax: new Decimal(1) };
   const maximumTotal = Decimal.max(Decimal.mul(maximum.amount, quote.quantity.value), quote.present.total.amount);
   const withoutTax = Decimal.div(quote.net.amount, quote.present.total.amount);
+  // A quoted total above `net` contains the tax. The maximum then contains it too, and nothing is added.
   if (withoutTax.lt(1)) return { withTax: new Decimal(1), withoutTax };
   // Nobody knows yet which rate a further cost would have.
   const highestRate = Decimal.max(salesTax, terms.taxRate ?? 0, terms.freightTaxRate ?? 0);

@@ -4,10 +4,7 @@ import { Decimal } from './decimal';
 import { moneyToDecimal, type Money } from './money';
 import { quantityToDecimal, type Quantity } from './quantity';
 
-/**
- * The outcome of an obligation that counts neither for nor against an enterprise: it was excused, it is disputed, or
- * the supplier was at fault.
- */
+/** The outcome that counts neither for nor against an enterprise, as for a booking that was cancelled in time. */
 export const neutral = 'NEUTRAL';
 
 /** Outcomes and shares are decimal strings from 0 to 1 with at most this many decimals. */

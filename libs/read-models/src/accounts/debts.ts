@@ -31,6 +31,7 @@ export function noteTimeToPay(event: Recorded<AccountEvent>, account: OpenAccoun
   }
 }
 
+/** Reopening a closed association moves deadlines. This keeps the old ones, by which days before `until` are judged. */
 function keepEarlierDeadlines(billId: string, until: Instant, { items }: AccountTables): void {
   const { openAmounts, beforeReopenings = [] } = items.getOrThrow(billId);
   items.update(billId, { beforeReopenings: [...beforeReopenings, { until, openAmounts }] });

@@ -34,5 +34,6 @@ export function findTaxNote(invoice: UnissuedInvoice, tables: InvoiceTables): st
   if (statesTax(invoice)) return removesTax(invoice) ? presentNote : undefined;
   const predecessor = replacesNumber ? undefined : findPredecessor(invoice, tables);
   if (!predecessor) return presentNote;
+  // A correction of a taxed invoice needs no note. If an untaxed one gave no reason, the present note fills the gap.
   return predecessor.taxNote ?? (statesTax(predecessor) ? undefined : presentNote);
 }

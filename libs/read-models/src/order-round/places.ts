@@ -72,7 +72,7 @@ export function choosePlace(event: Event<'RoundPlaceChosen'>, tables: RoundTable
   } while (round && inheritsChoice(round));
 }
 
-/** A basket that is moved to the right member keeps its pickup place, unless that member has chosen one itself. */
+/** A basket that is moved to the right member keeps its pickup place, unless that member has a place already. */
 export function movePlace({ data }: Event<'BasketMoved'>, { placeChoices }: RoundTables): void {
   const choices = placeChoices.get(data.roundId);
   const choice = choices?.members[data.fromEnterpriseId];

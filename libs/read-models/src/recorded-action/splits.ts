@@ -19,6 +19,7 @@ export function withRequest(
 ): RecordedActionDocument {
   if (!entry) return record.split ? { ...record, split: { ...record.split, isLastToAsk: false } } : record;
   const firstRequest = { commandId, happenedAt: entry.happenedAt };
+  // A later request keeps the author, number and `firstRequest` that `record.split` has already.
   const split = {
     by: entry.enterpriseId,
     number: entry.splitNumber ?? 0,
@@ -56,6 +57,7 @@ export function withKeptSplit(version: Version, record: RecordedActionDocument |
   const splitBy = findSplitAuthor(record, version);
   if (!splitBy) return { ...version, sealedTexts };
   const payTo = isEqual(version.payingMemberIds, [splitBy]) && pick(record, ['payTo']);
+  // A receipt that helps to prove a saving is not inherited. Such a correction cites it as the association's own paper.
   const receipt = !version.comparisonEvidence && pick(record, ['evidence']);
   return { ...receipt, ...payTo, ...version, splitBy, sealedTexts };
 }

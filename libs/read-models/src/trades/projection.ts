@@ -115,6 +115,7 @@ class TradeWriter {
     this.tables.members.put(this.actionId, { ids: ids.concat(difference(newIds, ids)) });
   }
 
+  /** A trade that is missing, void or zero starts anew with these terms, as after a bill to the wrong buyer. */
   private increase(name: string, terms: TradeTerms): void {
     const trade = this.find(name);
     this.put(

@@ -95,8 +95,8 @@ export class SharedByReader {
   /** What the members paid in their own columns adds up to the cost. */
   private settleOutlays(line: Line, figures: Figures, payers: readonly Part[]): void {
     const paid = sumOf(payers, 'amount').toFixed();
-    const at = figures.total ? 'total' : 'amount';
-    if (figures[at]) line.verify('TOTAL_COLUMN', figures[at] === paid, at, paid);
+    const costColumn = figures.total ? 'total' : 'amount';
+    if (figures[costColumn]) line.verify('TOTAL_COLUMN', figures[costColumn] === paid, costColumn, paid);
     else figures.amount = paid;
   }
 

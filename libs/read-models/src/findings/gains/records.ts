@@ -36,7 +36,8 @@ export function followRecord(event: Recorded<RecordedActionEvent>, tables: Table
 function noteClaims(record: RecordVersion, { claims }: Tables): void {
   const { recordId, happenedAt, total, splitBy, isCorrectedByOfficers } = record;
   const earlier = claims.get(recordId);
-  // The author of a split may give up its own claims, and the others must confirm higher ones.
+  // A correction by a split's author is not compared with the earlier claims, so it shows no gain. The author may give
+  // up its own claims, and the others must confirm higher ones.
   const moved = movePositions(splitBy && !isCorrectedByOfficers ? undefined : earlier, record);
   claims.put(recordId, { objectorIds: [], repaidIds: [], unpostedIds: [], ...earlier, ...moved, happenedAt, total });
 }
