@@ -48,11 +48,11 @@ export async function membersPage(
   const hasEntries = (list: 'suppliers' | 'buyers' | 'networks') =>
     Boolean(unlessWithheld(() => data[list]?.nodes.length));
   const isOnBuyers = visit.address.pathname.endsWith('/buyers');
-  const maySell = isOnBuyers || hasEntries('buyers') || uses(visit, 'sales') || !hasEntries('suppliers');
+  const onlyBuys = hasEntries('suppliers') && !hasEntries('buyers') && !uses(visit, 'sales');
   const tabs = [
     { href: linkTo('members'), label: t('common.members') },
     seesSuppliers && tab('suppliers'),
-    seesSuppliers && maySell && tab('buyers'),
+    seesSuppliers && (isOnBuyers || !onlyBuys) && tab('buyers'),
     hasEntries('networks') && tab('networks'),
   ];
   return withHeader(header, [<Tabs label={t('navigation.to.members')} tabs={tabs} />, content]);

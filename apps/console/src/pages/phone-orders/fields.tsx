@@ -80,7 +80,7 @@ const Basket = (props: Props) =>
     <ListedArticles {...props} />
   );
 
-/** The price that the member has to agree to. A row without a member yet gets one that is enough for anybody. */
+/** Suggests the member's own price as its maximum, rounded up. If it has none, the highest price is suggested. */
 function suggestMaximum(prices: Sheet['prices'], memberId: string | undefined): string | undefined {
   const price =
     prices.find(({ enterprise }) => enterprise?.id === memberId) ??

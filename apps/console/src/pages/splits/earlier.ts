@@ -57,6 +57,7 @@ export function toTypedForm({ format }: MemberVisit, split: OwnSplit): FormData 
   const texts = (['title', 'partyName', 'payTo'] as const).map((name) => [name, split[name] ?? ''] as const);
   const form = toForm(texts);
   for (const name of ['paid', 'tax', 'shopPrice'] as const) form.set(`${name}.amount`, figure(split[name]?.amount));
+  // A single share is shown as an empty field. `completeRequest` sends it as 1 again.
   const rows = split.rows.flatMap(({ enterprise, quantity, amount }) =>
     enterprise
       ? {

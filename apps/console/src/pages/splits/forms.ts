@@ -15,7 +15,7 @@ import { rewordByField } from '../../forms/reword';
 /** The API's limit for one split. */
 const mostMembers = 30;
 
-/** A member who was named but not ticked would be left out, and the others would pay its share. */
+/** Refuses a member that was searched for or has a figure, but is not ticked. The others would pay its share. */
 const requireTicks: Check = (form) => {
   if (!form.has('listed')) return form;
   if (readText(form, 'search').trim()) return refuse('SPLIT_SEARCH_OPEN', 'search');

@@ -96,7 +96,7 @@ function EdgesDownload({ name, network }: { readonly name: string; readonly netw
   return <Download isBare sheet={buildSheet} furtherLinks={furtherLinks} />;
 }
 
-/** With such a day, the period before could begin outside the calendar. */
+/** Days before 1900 or after 2200 are refused, since the previous period could then begin outside the calendar. */
 const isOutOfReach = (at: string | null): boolean => at !== null && (at < '1899-12-31' || at > '2201-01-02');
 
 /** A period without a first day is the year up to its last day. One without a last day lasts until today. */

@@ -83,8 +83,8 @@ export async function loadNetwork(visit: MemberVisit, id: string, period: Period
 }
 
 /**
- * The figures that count members. `members` is `linked` + `apart` + `alone`. The last two are the size of the largest
- * linked part without the agent's help, and without the most active member.
+ * The figures that count members. `members` is `linked` + `apart` + `alone`. `withoutAgent` and `withoutFirst` are the
+ * size of the largest linked part without the agent's help, and without the most active member.
  */
 export const memberCounts = ['members', 'linked', 'apart', 'alone', 'withoutAgent', 'withoutFirst'] as const;
 

@@ -6,7 +6,7 @@ import { readRows, withRows } from './typed';
 
 const fieldsOfOneOccasion = ['corrects', 'seenVersion', 'tieBreakAt', 'upholds', 'reference', 'comparedAt.start'];
 
-/** It has today's date, and leaves out the papers, the days of use and the members that have left. */
+/** The copy has today's date. It leaves out the papers, the days of use and the rows of members that have left. */
 export function toRepeatedForm(visit: MemberVisit, earlier: Corrected, choices: Choices): FormData {
   const form = toTypedForm(visit, earlier, choices);
   for (const name of fieldsOfOneOccasion) form.delete(name);

@@ -19,5 +19,6 @@ export function presetTerms({ format, who }: MemberVisit, form: FormData, correc
     const rate = rates?.[name] ?? '0';
     if (Number(rate) > 0) form.set(`${name}.percent`, format.typedPercent(rate));
   }
+  // A record counts as turnover, unless it corrects a billed one that did not.
   if (!billed || billed.isTurnover) form.set('isTurnover', 'true');
 }
