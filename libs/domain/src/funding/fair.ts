@@ -46,7 +46,7 @@ export const FundFair = defineCommand<Terms, FundingState, OpeningLookups, Fundi
   policies: [systemOnly],
   decide(command, state, known) {
     const { target, closesAt, minimumMembers } = command.data;
-    // None of these conditions ends again, so a command that is repeated later changes nothing either.
+    // Each of these conditions stays true once it is true, so the command also does nothing if it is repeated later.
     if (!canBeFunded(known) || isEverRaised(state) || closesAt <= command.now) return accept();
     const open = findOpenFunding(state);
     if (open?.target.minor === target.minor && open.minimumMembers === minimumMembers)

@@ -39,7 +39,7 @@ export function defineSettlement<E extends DomainEvent>(...definition: Parameter
   return {
     name,
     react: (event: RecordedEvent) => [
-      // Every process sees every event, but only the one that posted the items keeps them and their moves in order.
+      // Every process sees every event. Only the one that posted the items moves them, so no move precedes its posting.
       ...(event.type in reactions ? listRedatingCommands(event) : []),
       ...react(event).map((command) => withTrueDay(command, event)),
     ],

@@ -65,7 +65,7 @@ export const ofRecords = [
         ...earlier,
         ...(earlier.isRepaid && keepRepaid(data, earlier, keptFields?.includes('paidBy'))),
         commission: data.settlement === 'BILLED' ? earlier.commission : undefined,
-        // Each row inherits the `taxRate` at its own index. A correction without tax inherits none.
+        // Each row keeps the `taxRate` of the earlier row that it is paired with. A correction without tax keeps none.
         rows: data.tax ? pairRows(data.rows, earlier.rows) : [],
       };
     },

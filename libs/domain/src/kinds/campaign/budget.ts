@@ -146,6 +146,7 @@ export function budgetRefusal(
   return higherCostsRefusal(known, { actionId: campaign.campaignId, before, after: sumAmounts(lines) });
 }
 
+/** A proposal without a fair's terms keeps those of the proposal that waits, or else the present ones. */
 const findFair = (campaign: Campaign, { fair }: Budgeted) => fair ?? campaign.proposed?.fair ?? campaign.fair;
 
 const fairCanBeJoined: CampaignRule<Budgeted, FundingLookups> = (campaign, { data, now }, { funding }) => {

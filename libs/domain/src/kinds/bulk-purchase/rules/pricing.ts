@@ -63,6 +63,7 @@ export function poolCost(offer: Priced, purchase: Purchase, quantity: Decimal): 
   const byQuantity = sumDecimalsBy(costs, ({ minor, isByHead }) => (isByHead ? 0 : minor));
   const byHead = sumDecimalsBy(costs, ({ minor, isByHead }) => (isByHead ? minor : 0));
   const fee = roundedPart(byQuantity.plus(byHead), purchase.fee);
+  // If the terms state a rate of tax, each member pays the fee on its own costs, so it is never shared equally.
   return purchase.terms.allocation.FEE === 'EQUAL' && purchase.terms.taxRate === undefined
     ? { byQuantity, byHead: byHead.plus(fee) }
     : { byQuantity: byQuantity.plus(fee), byHead };

@@ -235,9 +235,7 @@ export interface Purchase extends Opened, Accepted, Pick<TaxedAction, 'taxedItem
   readonly openedBy: PersonId;
   /** The oldest version of the terms under which demands and offers still count. */
   readonly answersCountFrom: number;
-  /**
-   * The id of the opening event. Members don't know it, so it serves as a secret offset for the steps of `progress`.
-   */
+  /** The id of the opening event. Members don't know it, so it is a secret offset for the steps of `progress`. */
   readonly openedIn: EventId;
   readonly invitations: Map<EnterpriseId, Invitation>;
   readonly demands: Map<EnterpriseId, Demand>;
@@ -292,6 +290,7 @@ export interface Purchase extends Opened, Accepted, Pick<TaxedAction, 'taxedItem
   readonly fromReserve: number;
   /** All that the association bears of the costs, from its reserve or as a loss, in minor units. */
   readonly borne: number;
+  /** The part of that loss which is for goods that no member took. */
   readonly leftovers?: number;
 }
 
