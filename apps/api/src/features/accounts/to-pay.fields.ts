@@ -55,7 +55,7 @@ async function describeAmountToPay(bills: readonly Item[], models: ReadModels) {
     money(sumBy(items, getMinor), billed.currency);
   const undisputed = bills.filter(({ disputeId }) => !disputeId);
   const unpaid = undisputed.filter((bill) => getRemainder(bill) > 0);
-  // The first unpaid instalment is always asked for, however far off it is.
+  // The unpaid bills with the earliest due date are always asked for, even if they are later instalments.
   const dueNext = unpaid.filter(
     (bill) => bill.dueAt === unpaid[0]?.dueAt || !isLaterInstalment(bill, models.clock.now()),
   );

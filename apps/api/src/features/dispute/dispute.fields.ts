@@ -1,7 +1,6 @@
 // The queries for disputes. A member disputes a charge or an obligation, and a mediator proposes an outcome.
-import { sortBy } from 'es-toolkit';
+import { sortBy, uniq } from 'es-toolkit';
 import { orThrow } from '@jointly/kernel';
-import { uniq } from 'es-toolkit';
 import { ApproveDisputeOutcome, billsCovering, buildDisputeId, ProposeDisputeOutcome } from '@jointly/domain';
 import {
   accounts,

@@ -194,9 +194,8 @@ async function readPermittedLines(viewer: Viewer, subject: Subject, models: Read
   const { start, ...scope } = await requireScope(viewer, subject, models);
   const end = permittedMoment(viewer, {});
   const { currency } = await requireAssociation(models);
-  const isBeforeStart = (time: string) => start && time < start;
-  const isAfterEnd = (time: string) => end && time >= end;
-  const lines = (await models.results.lines(scope)).filter(({ at }) => !isBeforeStart(at) && !isAfterEnd(at));
+  const isPermitted = (time: string) => (!start || time >= start) && (!end || time < end);
+  const lines = (await models.results.lines(scope)).filter(({ at }) => isPermitted(at));
   return { lines, currency, until: end ?? later(models.clock.now(), 1) };
 }
 

@@ -18,7 +18,7 @@ export async function listOpenOfMembers(inFavourOf: ItemDocument['inFavourOf'], 
   return entries.filter(({ partyId }) => partyId.startsWith('enterprise_'));
 }
 
-/** An archive has the members' credit if nothing was posted since it was downloaded. */
+/** Whether members have credit, and no archive was downloaded since the last posting. */
 async function hasCreditOutsideArchive(models: ReadModels): Promise<boolean> {
   const credit = await listOpenOfMembers('PARTY', models);
   if (credit.length === 0) return false;

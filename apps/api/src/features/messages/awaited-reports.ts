@@ -27,8 +27,8 @@ type SentText = Omit<AwaitedReport, 'reportId' | 'since'>;
 const daysToWait = 3;
 
 /**
- * Some providers post their reports, and don't sign them. The log has only a hash of the id, or a reader could forge
- * one.
+ * Some providers post their reports without a signature, so anybody who knows a message's id could forge its report.
+ * The log therefore stores only a hash of the id.
  */
 export const hashPostedId = (id: string, { keys }: Installation): string =>
   keys.secrets.fingerprint(`delivery report ${id}`);

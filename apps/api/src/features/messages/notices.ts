@@ -13,7 +13,7 @@ import type { Recipient } from './people';
 export const loadNotices = async ({ association, load }: ReadModels) =>
   (await load<NoticesState>(noticesStream(association))).state.notices;
 
-/** Only the warning about a lost phone overrides a person's wish to get no messages. */
+/** Leaves out the contacts on which the person stopped messages. `contacts` has them while a phone is reported lost. */
 export const listNoticeContacts = ({ contacts, state }: Recipient) =>
   contacts.filter(({ contact }) => !state.choice.stopped.includes(contact));
 

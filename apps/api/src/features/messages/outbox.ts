@@ -43,7 +43,7 @@ interface Visit extends AssociationDocument {
   readonly next: NextSearch;
 }
 
-/** What writing to its people needs besides: its local hour, and its shared addresses. */
+/** Adds what is needed to write to people: the local hour, shared addresses, and the functions that find news. */
 interface AssociationContext extends Visit {
   readonly hour: number;
   readonly isShared: (address: string) => boolean;
@@ -103,7 +103,11 @@ export class Outbox {
       // An entry has no time after an event. More events are likely to follow, so the next search is simply set within
       // ten minutes. Only a search that comes by the clock works out when the next message is due.
       if (!entry.at) next.comeSoon();
-      await this.sendIn(visit).catch((error: unknown) => skipIfStopped(error) ?? next.comeSoon());
+      await this.sendIn(visit).catch((error: unknown) => {
+        // This rethrows every error except that of a stopped read model, after which the search is repeated soon.
+        skipIfStopped(error);
+        next.comeSoon();
+      });
       entry.at = next.at;
       if (next.isRetrying) this.retrying.add(id);
       else this.retrying.delete(id);
@@ -184,17 +188,17 @@ export class Outbox {
     }
   }
 
-  /** Calls `visit` for each recipient of each recent notice. */
+  /** Calls `work` for each recipient of each recent notice. */
   private async forEachNotice(
     association: Visit,
-    visit: (notice: DueNotice, context: AssociationContext, to: Recipient) => Promise<unknown>,
+    work: (notice: DueNotice, context: AssociationContext, to: Recipient) => Promise<unknown>,
   ) {
     const notices = await loadDueNotices(association.models);
     if (notices.length === 0) return;
     await this.forEveryone(association, async (context, recipient) => async () => {
       await this.turns.next();
       for (const notice of notices)
-        if (notice.recipientIds.has(recipient.personId)) await visit(notice, context, recipient);
+        if (notice.recipientIds.has(recipient.personId)) await work(notice, context, recipient);
     });
   }
 

@@ -46,9 +46,14 @@ export function sumOfLargeGroup(savings: readonly Saving[], own: readonly string
   return isLargeGroup(members, own) ? sumMinor(savings) : null;
 }
 
+/** Whether a reader may learn the sum of these savings: it has nobody's part, or that of a large group. */
+const isSafe = (savings: readonly Saving[], own: readonly string[]): boolean =>
+  listSavers(savings).length === 0 || sumOfLargeGroup(savings, own) !== null;
+
 /**
  * Returns the sums of the clusters that can be shown beside the sum of all. A reader can subtract the shown sums from
  * that. So the smallest clusters are withheld too, until the rest is nothing or belongs to three members.
+ * `keepShownActions` applies the same rule to the joint actions of one cluster.
  * @param savingsByCluster has the savings outside of any cluster under the empty key
  */
 export function chooseShownSums(savingsByCluster: ReadonlyMap<string, readonly Saving[]>, own: readonly string[]) {
@@ -62,7 +67,7 @@ export function chooseShownSums(savingsByCluster: ReadonlyMap<string, readonly S
   }
   for (const smallestClusterId of shownSums.keys()) {
     const rest = [...savingsByCluster].flatMap(([clusterId, savings]) => (shownSums.has(clusterId) ? [] : savings));
-    if (listSavers(rest).length === 0 || sumOfLargeGroup(rest, own) !== null) break;
+    if (isSafe(rest, own)) break;
     shownSums.delete(smallestClusterId);
   }
   return shownSums;
@@ -82,8 +87,7 @@ export const keepShownActions = (
     // The choice is the same for all readers. Otherwise two answers could differ by one small part.
     const shownSums = chooseShownSums(groupByAction(ofCluster), []);
     const [shown, rest] = partition(ofCluster, ({ actionId }) => shownSums.has(actionId));
-    const isSafe = (part: readonly Saving[]) => listSavers(part).length === 0 || sumOfLargeGroup(part, own) !== null;
-    return [shown, rest, ...groupByAction(shown).values()].every(isSafe) ? shown : [];
+    return [shown, rest, ...groupByAction(shown).values()].every((part) => isSafe(part, own)) ? shown : [];
   });
 
 /** Lists the members with deeds in a joint action of at least three. */

@@ -137,11 +137,9 @@ function createWaitingReader(
   // once a coordinator or treasurer can decide on one record, similar records skip the rules. `withOwnInvolvement`
   // drops no proposal: it only prepares each one for the viewer.
   const keepForViewer = (proposals: readonly ProposalDocument[], hasSimilarPassed?: boolean) =>
-    (hasSimilarPassed && viewer.isCoordinatorOrTreasurer ? withOwnInvolvement : keepDecidable)(
-      proposals,
-      viewer,
-      models,
-    );
+    hasSimilarPassed && viewer.isCoordinatorOrTreasurer
+      ? withOwnInvolvement(proposals, viewer, models)
+      : keepDecidable(proposals, viewer, models);
   const keepRecordsForViewer = createRecordFilter(keepForViewer, models, !allRecords);
   return async (request: ProposalPageRequest) => {
     const page =

@@ -15,9 +15,9 @@ type KeepProposals = (proposals: readonly ProposalDocument[], isLikeKept?: boole
 export const isAboutRecord = ({ subjectId }: ProposalDocument): boolean => subjectId.startsWith('recorded_');
 
 /**
- * Returns a key that records with the same approvers share. These are one person's new records in one cluster that post
- * nothing to the books (OUTSIDE) and have no approval yet. Any other proposal is a group of its own. `said` is the
- * input with which the record was entered.
+ * Returns a key that records with the same approvers share. These are one person's new records with one cluster and one
+ * supplier that post nothing to the books (OUTSIDE) and have no approval yet. Any other proposal is a group of its own.
+ * `said` is the input with which the record was entered.
  */
 function findGroup({ id, subjectId, proposedById, data }: ProposalDocument, partlyApproved: readonly string[]): string {
   const { settlement, corrects, clusterId, supplierId } = (data['said'] ?? {}) as Partial<RecordInput>;

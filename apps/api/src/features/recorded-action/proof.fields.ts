@@ -13,13 +13,8 @@ const proofOfPapers = defineQuery({
     const association = await requireAssociation(models);
     // The proof depends on the papers and on each approver's firms. An impartial approver leaves only the papers.
     const oneApproverWithoutFirm = [[]];
-    return {
-      byPapers: judgeRecordProof(
-        { ...record, rows: [...record.rows], paidBy: [...(record.paidBy ?? [])] },
-        oneApproverWithoutFirm,
-        association,
-      ),
-    };
+    const statement = { ...record, rows: [...record.rows], paidBy: [...(record.paidBy ?? [])] };
+    return judgeRecordProof(statement, oneApproverWithoutFirm, association);
   },
 });
 
@@ -28,7 +23,7 @@ export const proof = defineField(recordedActionShape, 'proof', {
   type: recordProofSchema,
   async resolve({ id, isHard: isProven, approvedAt }: RecordedActionDocument, { ask }) {
     if (isProven) return 'PROVEN';
-    const { byPapers } = await ask(proofOfPapers, { id });
+    const byPapers = await ask(proofOfPapers, { id });
     // If an approved record is unproven despite good papers, it is a sale in which all its approvers took part.
     return byPapers === 'PROVEN' && approvedAt ? 'APPROVER_SELLS' : byPapers;
   },
