@@ -157,7 +157,7 @@ async function prepare({ feed, dataDir }: OpenLog): Promise<void> {
   const lock = await lockForRebuild(dataDir);
   const keys = openKeys(keyDirectory(dataDir), masterKeySetting());
   try {
-    // The read models come last, since pages stay closed while they catch up.
+    // The read models are built last, so that they are least behind at the upgrade. Pages wait until they catch up.
     const processCount = await prepareProcesses(dataDir, feed, keys);
     const changed = withoutFile(directory, readModels);
     const faults = changed.length > 0 ? await buildFromLog(feed, directory, changed, { isInUse: true }) : [];

@@ -59,7 +59,8 @@ export const findSharesToConfirm: FindTasks = async ({ own, models }) => {
   if (own.length === 0) return [];
   const now = models.clock.now();
   const { closures } = await loadLeaving(models);
-  // Older records are read only while a closure still extends their time to object.
+  // A closure is a time in which the association was closed, and extends the time to object. While that extension
+  // lasts, records are read back from the closure's start instead of from today.
   const closure = closures?.find(({ from }) => now < extendUnlessOver(from, closures));
   const firstDay = localDay(daysBefore(closure?.from ?? now, daysToObjectToRecord), 'UTC');
   const parts = (await models.recordedActions.partsToConfirmFrom(firstDay)).filter(

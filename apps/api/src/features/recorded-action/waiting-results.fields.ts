@@ -12,7 +12,7 @@ import type { Viewer } from '../../core/rights/viewer';
 import { loadWaitingRecord } from '../proposals/record-changes';
 import { whoMayDecide } from '../proposals/who-may-decide.fields';
 
-/** Finding a record's approvers runs the rules for each officer. */
+/** The most records whose approvers are looked up. Each look-up runs the rules for every officer. */
 const mostChecked = 10;
 const mostListed = 200;
 
@@ -59,7 +59,7 @@ async function findNextApproval({ id }: RecordedActionDocument, viewer: Viewer, 
 const findGroup = ({ id, isEstimate, enteredById, clusterId, supplierId }: RecordedActionDocument): string =>
   isEstimate ? `${enteredById} ${clusterId} ${supplierId}` : id;
 
-/** The read model returns the same list until it changes, and an import makes that list long. */
+/** An import makes the list long, so the result is cached until the read model returns another list. */
 const summarize = oncePerState((records: readonly RecordedActionDocument[]) => ({
   days: records.map(({ happenedAt }) => happenedAt).sort(),
   checked: uniqBy(records, findGroup).slice(0, mostChecked),

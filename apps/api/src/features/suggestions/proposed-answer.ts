@@ -32,7 +32,10 @@ function findQuantity({ suggestion, answer }: Interest, { unit }: Item, models: 
 
 const toAmount = (sum: Money) => ({ amount: formatMoney(sum) });
 
-/** A request in the purchase itself is newer than the answer. The order has a price only once an offer is chosen. */
+/**
+ * If the member has requested a quantity in the purchase since it answered, that quantity is proposed. The order has a
+ * price only once an offer is chosen.
+ */
 async function proposeOrder(interest: Interest, viewer: Viewer, models: ReadModels) {
   const { enterpriseId } = interest.answer;
   const purchase = requireExisting(await loadPurchase(interest.actionId, models));

@@ -164,19 +164,12 @@ export function ComparisonTables({ of: comparisons }: { readonly of: Comparisons
       />
       <Table
         {...frame('officerPrices')}
-
         rows={officerPrices}
         columns={priceColumns(visit)}
         download="reviewPrices"
         fileCells={{ quantity: ({ quantity }) => Number(quantity), unit: ({ unit }) => unit }}
       />
-      <Table
-        {...frame('baselines')}
-
-        rows={baselines}
-        columns={baselineColumns(visit)}
-        download="reviewBaselines"
-      />
+      <Table {...frame('baselines')} rows={baselines} columns={baselineColumns(visit)} download="reviewBaselines" />
     </>
   );
 }

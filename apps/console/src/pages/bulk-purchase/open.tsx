@@ -111,6 +111,7 @@ export async function openAgain(visit: MemberVisit, id: string): Promise<PageCon
       cancel={back}
     >
       <Input name="title" label={t('common.name')} value={previous.title} required />
+      {/* The new purchase needs a rate even if the previous one had none. A `null` would make the field optional. */}
       <TaxRateFields rates={previous.terms.taxRate === null ? {} : previous.terms} />
       <Input
         name="demandClosesAt"

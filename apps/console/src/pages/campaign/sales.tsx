@@ -8,7 +8,7 @@ import type { CampaignProps } from './query';
 import { nameColumn } from '../../parts/members/member-column';
 import { isOver } from './stage';
 
-/** The reported sales. They are only summed up while the campaign still spends its money. */
+/** The reported sales. Until the campaign is over, the table is folded into one line with their number and sum. */
 export function Sales({ campaign }: CampaignProps) {
   const visit = useMemberVisit();
   const { t, format } = visit;

@@ -1,8 +1,7 @@
 import { Card, Hidden, Input, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
-import { isCoordinator, useMemberVisit, useVisit, type MemberVisit } from '../../visit';
+import { isCoordinator, useMemberVisit, useVisit, withParameter, type MemberVisit } from '../../visit';
 import { Cluster, loadClusters } from '../../parts/pickers/clusters';
-import { withParameter } from '../../visit';
 import { LineFields } from './budget';
 import { FairFields } from './fair';
 import { bookValue } from '../../parts/joint-actions/book';

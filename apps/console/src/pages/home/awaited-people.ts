@@ -47,10 +47,10 @@ export async function loadAwaitedPeople(visit: MemberVisit): Promise<Step[]> {
   const members = firstPage?.nodes ?? [];
   // A member without a contact person may belong to an officer who acts for no firm yet. Until that is entered, nothing
   // keeps the officer from approving their own firm's matters.
-  const mayOwnFirm =
+  const couldBeOfficersFirm =
     members.some(({ need }) => need === 'PERSON') &&
     state.officers.some(({ id }) => !firstPage?.delegateIds.includes(id));
-  const steps = [...(mayOwnFirm ? [buildOwnFirmsStep(visit)] : []), ...approvals, ...invitations];
+  const steps = [...(couldBeOfficersFirm ? [buildOwnFirmsStep(visit)] : []), ...approvals, ...invitations];
   if (members.length === 0) return steps;
   const names = members.slice(0, mostNames).map(format.name).join(' · ') + (members.length > mostNames ? ' …' : '');
   return [...steps, { title: t('firstSteps.membersSignIn'), note: t('firstSteps.notSignedIn', { names }), href }];

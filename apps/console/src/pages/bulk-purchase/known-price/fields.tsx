@@ -148,6 +148,7 @@ export function Orders({ earlier, currency }: FieldsProps) {
           expected={null}
         />
       </FieldGroup>
+      {/* A correction keeps the purchase's own `salesTax`. A new purchase follows the association's present rule. */}
       <Input
         name="maximumUnitPrice"
         label={beforeTax(

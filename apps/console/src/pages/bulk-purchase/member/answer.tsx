@@ -176,9 +176,7 @@ function describeDeadline(visit: MemberVisit, pageData: Parts): ComponentChildre
   }) as ComponentChildren;
 }
 
-/**
- * The button that sends the answer. It names the firm and, for an order, the quantity. Nobody can order before the price is shown.
- */
+/** Names the firm and, for an order, the quantity. Nobody can order before the price is shown. */
 function SendButton({ firm, purchase, quantity, quote }: Parts) {
   const { t, format } = useVisit();
   if (findAnswerMutation(purchase) === 'registerDemand')
