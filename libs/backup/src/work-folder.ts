@@ -21,7 +21,10 @@ export async function inWorkFolder<Result>(folder: string, work: () => Promise<R
   }
 }
 
-/** Gives `work` a folder among other programs' files. Those of killed processes are removed first, since they hold keys. */
+/**
+ * Gives `work` a new folder in a shared one, such as /tmp. It first removes the folders that killed runs of this
+ * function left there, since they hold keys.
+ */
 export function inTemporaryFolder<Result>(parent: string, work: (folder: string) => Promise<Result>): Promise<Result> {
   const [, names] = attempt(() => readdirSync(parent));
   for (const name of names ?? []) attempt(() => removeIfAbandoned(join(parent, name)));

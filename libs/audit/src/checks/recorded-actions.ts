@@ -56,7 +56,7 @@ function readApproval({ association: associationId, stream, metadata }: Recorded
 }
 type Approval = NonNullable<ReturnType<typeof readApproval>>;
 
-/** Picks what was entered for a version. Papers are compared by their hashes. */
+/** Picks what was entered for a version. Papers are compared by hash. A split stores its `evidence` as `receipt`. */
 const statementIn = (version: Partial<RecordVersion>) => ({
   ...pick(version, Object.keys(recordStatementFields) as (keyof RecordVersion)[]),
   ...mapValues(pick(version, ['evidence', 'comparisonEvidence']), (paper) => paper?.sha256),

@@ -32,6 +32,7 @@ export interface Opening {
   readonly lateEvents?: readonly LateEvent[];
   /** The server's version of the results. A reader takes it from the version of the line. */
   readonly resultsVersion?: number;
+  /** Set by the reader of a line of release 0.6. Absent for the present formula. */
   readonly reliabilityVersion?: number;
 }
 

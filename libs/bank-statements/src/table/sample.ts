@@ -25,7 +25,7 @@ export class Sample {
     const hasDay = ({ cells }: BankLine) =>
       cells.some((cell, column) => isDay(dayColumns.includes(column) ? withDayForNumber(cell) : cell));
     const firstLines = [...table.lines, ...table.leftOut].slice(0, 1_000);
-    // A person can type one day for all rows.
+    // Rows need no day of their own if the person typed one for all of them, or can still be asked for it.
     const isUndated = table.constants['day'] ?? (!table.report.isUnattended && !firstLines.some(hasDay));
     const bookings = firstLines.filter((line) => (isUndated ? !line.isTotal : hasDay(line)));
     const widths = bookings.map(({ cells }) => cells.length).sort((left, right) => left - right);

@@ -2,7 +2,7 @@
 import { sumBy } from 'es-toolkit';
 import type { Payment } from './entry';
 
-/** Fewer payments often add up to another by chance. */
+/** Fewer payments often add up to another by chance. A row without a text is suspect anyway, so two are enough. */
 const leastPayments = 4;
 
 /**

@@ -151,7 +151,10 @@ export function isAnswered({ code, options, answer: proposed }: Question, said: 
 export const isAsked = (list: { questions: readonly Question[]; said: Said }, ...codes: string[]): boolean =>
   list.questions.some((question) => codes.includes(question.code) && !isAnswered(question, list.said));
 
-/** What the heading "Net price" has answered does not hold for another column. The person's own answers stay. */
+/**
+ * Drops the proposed answers about prices after a column has changed. They came from the old column's heading, as
+ * "without tax" comes from "Net price". The person's own answers stay.
+ */
 function withoutPriceProposals(said: Said): Said {
   const isProposal = (name: string) =>
     /^answer\.(TAX_INCLUDED|PRICE_PER|SHOP_)/.test(name) && !said[name.replace('answer', 'own')];

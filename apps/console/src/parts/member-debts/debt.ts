@@ -60,7 +60,7 @@ export const isOpen = ({ open }: Debt): boolean => isAboveZero(open);
 
 export const isUnconfirmed = ({ unconfirmed }: Debt): boolean => isAboveZero(unconfirmed);
 
-/** Tells the debtor what it will owe. A creditor that did not enter the shares only learns the amount then. */
+/** Tells the debtor what it will owe. A creditor that did not enter the shares sees the amount once it is confirmed. */
 export function sayWhatConfirmingAdds({ t, format }: Visit, { recordedAction, creditor, share, unconfirmed }: Debt) {
   const name = format.name(creditor);
   const isMore = String(isAboveZero(share));

@@ -42,6 +42,8 @@ export function Estimate({ of: savings }: { readonly of: Savings }) {
         {isBelowZero(saved) && <small>{t('results.borneBeside', borne)}</small>}
       </>
     );
+  // A loss comes from the members' prices, or else from the association's costs. The first reason is left out beside an
+  // estimated gain, which may outweigh it.
   const whyLoss = isBelowZero(membersSaved)
     ? !isAboveZero(softSaved) && t('results.whyLoss')
     : t('results.whyBorneLoss', borne);

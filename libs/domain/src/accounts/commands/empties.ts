@@ -27,6 +27,7 @@ export function emptiesRefusal(state: AccountState, { against, to, amount }: Tra
 
 /**
  * Names the round whose savings a loss of deposits lowers. That is the last round that added deposits before the loss.
+ * A loss that is dated before all of them goes to the first round.
  */
 export function losingRoundField(state: AccountState, { against, to }: Transfer, lostAt: Instant) {
   if (against !== 'empties' || to !== 'loss') return {};

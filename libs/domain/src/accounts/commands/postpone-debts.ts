@@ -1,4 +1,4 @@
-// Nobody can pay while an association is closed. So after the reopening, members get a week for what fell due meanwhile.
+// Nobody can pay while an association is closed. After the reopening, members get a week for what fell due meanwhile.
 // A bill that was overdue before keeps its due date. Its account notes the closed days, which then don't count as late.
 import { chunk, isEqual } from 'es-toolkit';
 import { accept, daysAfter, defineCommand, ifSet, later, optional, type Instant } from '@jointly/kernel';
@@ -44,6 +44,7 @@ export const PostponeDebts = defineCommand<Input, AccountState, AssociationLooku
   policies: [systemOnly],
   decide({ data }, account, { association }) {
     const { timeZone } = requireExisting(association.state);
+    // The closure is noted in whole days: after a closing on 3 May and a reopening on 10 May, these are 4 to 10 May.
     // `endOfDueDay` counts midnight towards the day before. The added millisecond keeps it in its own day.
     const endOfDay = (at: Instant) => endOfDueDay(later(at, 1), timeZone);
     const closure = { from: endOfDay(data.closedAt), until: endOfDay(data.reopenedAt) };

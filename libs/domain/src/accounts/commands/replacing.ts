@@ -33,11 +33,12 @@ export function refusalToReverse(state: AccountState, id: string) {
   return isPostedBySystem(item) ? refusal('CORRECTED_ELSEWHERE') : reversalRefusal(state, id);
 }
 
-/** Whether the item is a debt from a joint action, or a line of dues or of an opening list. */
+/** Whether the item is a debt or a deposit from a joint action, or a line of dues or of an opening list. */
 function isPostedBySystem({ action, kind, against, to, minor, undoes }: Item): boolean {
   // The book's own bills and claims have no `action`.
   if (!action) return false;
   const isOpeningBalance = kind === 'TRANSFER' && !isJointAction(action);
+  // A billing adds deposits to `empties`, and restores lost ones with a negative amount. Officers can enter neither.
   const isBilledDeposit = to === 'empties' || (against === 'empties' && minor < 0 && !undoes);
   return kind === 'OBLIGATION' || isOpeningBalance || isBilledDeposit;
 }

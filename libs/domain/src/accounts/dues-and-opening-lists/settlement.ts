@@ -50,6 +50,7 @@ function postLine(batch: BatchPostings, line: BatchLine, { replaces, isDueAnew }
   if (!isOnPartyAccount(line))
     return postTransfer({ ...item, against: 'opening', to: line.bankAccount ?? accounts[kind] });
   const optionalFields = ifSet({ purpose: batch.title, document, replaces, isDueAnew });
+  // `replaces` only names the wrong item. With `corrects`, the right bill first restores what was taken back of it.
   const replacesBill = replaces !== undefined && item.amount.minor > 0;
   return postDebt(requireParty(line), {
     ...item,
