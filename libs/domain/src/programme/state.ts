@@ -41,13 +41,13 @@ export interface Cluster {
   readonly isStageConfirmed?: boolean;
   /** The number of versions of its plan. */
   readonly plans: number;
-  /** The ids of its figures, trainings, minutes, duties, twinnings and published years, unless they were voided or removed. */
+  /** The ids of its figures, trainings, minutes, duties, twinnings and published years, without voided ones. */
   readonly records: Set<string>;
   /** The activities of its latest plan, by name. */
   readonly activities: readonly string[];
   /** The targets of its latest plan that have a reporter. Absent if no plan ever named a reporter. */
   readonly reporters?: readonly { readonly name: string; readonly reporterId: PersonId }[];
-  /** The next three fields have what a new plan, a new study or a corrected training keeps unless it restates it. */
+  // A new plan, a new study or a corrected training may leave values out. It takes them from the next three fields.
   readonly targets?: DataOfType<ClusterEvent, 'ClusterPlanAdopted'>['targets'];
   readonly study?: Pick<DataOfType<ClusterEvent, 'ClusterStudied'>, 'capacities' | 'demand'>;
   readonly trainings?: Map<string, Omit<Training, 'trainingId'>>;

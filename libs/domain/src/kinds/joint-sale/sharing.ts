@@ -184,7 +184,7 @@ export function totalKeptAdvances(sale: Sale): number {
   return dueToMembers + totalCost(sale) - income;
 }
 
-/** Each member's result by now, or once `partPayments` are shared too. `amount` is the part of it that was not credited yet. */
+/** Each member's result by now, or once `partPayments` are shared too. `amount` is what was not credited yet. */
 export const listShares = (sale: Sale, partPayments?: readonly PartPayment[]) =>
   [...calculateMemberParts(sale, partPayments)].map(([enterpriseId, part]) => ({
     enterpriseId,

@@ -5,16 +5,14 @@ import { forInertEvents } from '../../framework/collect';
 import { noFacts, withoutFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { baselineClass } from '../../joint-action/baseline';
+import { actionOf } from './action';
 import { versionIdOf } from './agreement/state';
 import { roundEvents, type RoundData, type RoundEvent } from './events';
 import { listTakenQuantities } from './rules/quantities';
 import { isInOrder, listTakerBaskets, type Basket, type Round, type RoundState } from './state';
 import { factIds } from '../../parts/fact-ids';
 
-const roundFact = ({ roundId }: Round, fact: FactWithoutAction): NewFact => ({
-  action: { kind: 'orderRound', id: roundId },
-  ...fact,
-});
+const roundFact = (round: Round, fact: FactWithoutAction): NewFact => ({ action: actionOf(round), ...fact });
 
 const basketQuantity = (count: 0 | 1) => ({ value: String(count), unit: 'basket' });
 
@@ -77,12 +75,9 @@ export const roundFacts: FactTable<RoundState, RoundEvent> = {
   BasketDropped: committedFacts,
   BasketLeftOut: committedFacts,
   BasketMoved: (before, event, after) => {
-    const endOfWrongBasket = { data: { enterpriseId: event.data.fromEnterpriseId }, eventId: `${event.eventId}/from` };
-    const noAnswer = roundFact(after, {
-      fact: 'responded',
-      enterprise: endOfWrongBasket.data.enterpriseId,
-      response: 'NONE',
-    });
+    const wrongMember = event.data.fromEnterpriseId;
+    const endOfWrongBasket = { data: { enterpriseId: wrongMember }, eventId: `${event.eventId}/from` };
+    const noAnswer = roundFact(after, { fact: 'responded', enterprise: wrongMember, response: 'NONE' });
     return [
       ...committedFacts(before, endOfWrongBasket, after),
       noAnswer,

@@ -175,7 +175,10 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   readonly bills: Map<EnterpriseId, MemberBill>;
   /** The members' documents that state tax, by the ids of their items. */
   readonly taxedItems?: Map<string, GrossAmounts>;
-  /** The own amounts of increases of bills with several rates. Audit exports of 0.6 lack them, and then `taxedItems` applies. */
+  /**
+   * What each correction adds to a bill with several rates of tax. `noteTaxedItem` has an example. Audit exports of 0.6
+   * lack this field, and `taxedItems` applies then.
+   */
   readonly taxedIncreases?: Map<string, GrossAmounts>;
   /** Whether the receipt, a hand-out or an invoice has changed since the last billing. */
   readonly isUnbilled: boolean;

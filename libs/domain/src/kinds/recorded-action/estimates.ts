@@ -1,4 +1,4 @@
-// An estimate is a past joint action that officers record without bills and papers. It moves no money and proves no
+// An estimate is a past joint action that officers record without bills and papers. It posts nothing and proves no
 // saving. So two officers are enough, even if their own firms have a stake in it. The mark `isEstimate` is stored,
 // since older records needed an impartial third person in that case, and the audit still checks them for it.
 import { compact } from 'es-toolkit';

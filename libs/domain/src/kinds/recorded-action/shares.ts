@@ -68,7 +68,10 @@ function settleMember(statement: RecordStatement, shared: SharedAmounts, member:
   return calculateBill([cost], getBillingTerms(statement));
 }
 
-/** What the rows of one member come to alone, in minor units. A member without a stand got nothing to compare. */
+/**
+ * What the rows of one member come to alone, in minor units. It is undefined if a row has no comparison. A row with the
+ * quantity 0, such as that of a member without a stand at a fair, counts as 0 if other rows have an amount `alone`.
+ */
 function calculateAlone(statement: RecordStatement, rows: readonly RecordRow[]): number | undefined {
   const { priceAlone } = statement;
   const amounts = rows.map(({ alone, quantity }) => {

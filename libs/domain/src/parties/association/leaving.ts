@@ -122,7 +122,10 @@ export const WithdrawLeavingConsent = command({
   },
 });
 
-/** The officers who decided on the end could otherwise be the only ones with the records of their own work. */
+/**
+ * Whether somebody who decided on neither the closing nor the erasure has downloaded the archive. The officers who
+ * decided must not be the only ones with the records of their own work.
+ */
 export const isArchiveWithOthers = ({ archiveHolders, by, erasureAllowedBy = [] }: Closing): boolean =>
   archiveHolders.some((holder) => !by.includes(holder) && !erasureAllowedBy.includes(holder));
 

@@ -26,6 +26,7 @@ export type Bills = readonly Pick<MemberBill, 'lines'>[];
 export const limitToPartOf = (whole: number, minor: number): number =>
   clamp(minor, Math.min(0, whole), Math.max(0, whole));
 
+/** Adds up amounts with their tax, unless the association is registered for tax and so gets it back. */
 export const sumInBooks = ({ salesTax }: Round, amounts: readonly { minor: number; taxRate: string }[]): number =>
   salesTax === undefined ? sumWithTax(amounts) : sumMinor(amounts);
 

@@ -24,7 +24,10 @@ function sumShelfSales(round: Round, bills: Bills): number {
   return sumBy(bills, ({ lines }) => sumFromShelf(round, { lines: lines.filter(isFromShelf) }, 'GOODS'));
 }
 
-/** A sale that is billed again takes back no leftovers that were written off after it. */
+/**
+ * Calculates how much of other rounds' write-offs these sales reverse. A later billing keeps what was recovered, and
+ * adds at most the rise in sales. If sales of 20 had recovered 15 and now rise to 22, they recover 15 to 17.
+ */
 function calculateRecovered(round: Round, sales: number, account: AccountState): number {
   if (sales === 0) return 0;
   const last = round.billing?.shelf ?? { sales: sumShelfSales(round, [...round.bills.values()]), recovered: 0 };

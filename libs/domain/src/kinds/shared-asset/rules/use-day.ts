@@ -20,6 +20,7 @@ export const findInvoiceTime = ({ timeZone }: Asset, use: Booking, billedAt: Ins
  * - A use counts when the machine came back. If that time is corrected, its earlier bills move too.
  * - With monthly invoices, it counts at the end of that month, or at `invoiceAt` if that is earlier.
  * - A use on an issued invoice (`billingId`) keeps its day, since that invoice is one item for many uses.
+ * - If the earlier bill is from a release that stored no `tradedAt`, its correction gets none either.
  */
 export function dateUse(asset: Asset, use: Booking, invoiceAt: Instant | undefined) {
   const { bill, billingId, enterpriseId } = use;
