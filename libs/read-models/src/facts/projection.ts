@@ -34,7 +34,7 @@ import { totalSavingsOfAction } from './totals';
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 43,
+  foldVersion: 44,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,
@@ -83,7 +83,9 @@ function noteTime(event: Recorded, times: Documents<AssociationTime>): Associati
   const previous = times.get(wholeAssociation);
   const moment = { sequence: event.sequence, ...advanceTime(previous, event) };
   const timeZone = previous?.timeZone ?? findTimeZone(event);
-  const formulaChanges = withNotedFormula(previous?.formulaChanges, event.metadata.lookups, moment.asOf);
+  // The formula at the founding also holds for the imported quarters before it.
+  const since = previous ? moment.asOf : ('' as Instant);
+  const formulaChanges = withNotedFormula(previous?.formulaChanges, event.metadata.lookups, since);
   const time = { ...moment, rules: findRules(event) ?? previous?.rules ?? null, timeZone, formulaChanges };
   times.put(wholeAssociation, time);
   return time;

@@ -20,3 +20,12 @@ it('A quarter has the highest formula that the log noted before its end, and a r
   );
   expect(versions).toEqual([5, 5, 60, 60, 70, resultsFormulaVersion]);
 });
+
+it('A quarter before the founding has the formula of the founding', async () => {
+  const story = new PurchaseStory();
+  const { log, now } = story.world;
+  for (const { metadata } of log)
+    Object.assign(metadata, { lookups: { ...metadata.lookups, ...buildFormulaNote(60) } });
+  const quarter = { from: daysAfter(now, -2000), until: daysAfter(now, -1910) };
+  expect(await lookAt(story, ({ results }) => results.versionOfQuarter(quarter, now))).toBe(60);
+});
