@@ -9,7 +9,7 @@ import type { RecordedSharedAssetEvent, SharedAssetEvent } from './events';
 import { calculateNetBill, classifyBaseline } from './facts/usage';
 import { isBillForNoUse } from './rules/billing';
 import type { Asset, UninvoicedUse } from './state/asset';
-import { calculateBillDifference, usesOfNextInvoice } from './state/uninvoiced';
+import { calculateBillDifference, calculateOwnersDifference, usesOfNextInvoice } from './state/uninvoiced';
 
 type UseEvent = RecordedSharedAssetEvent<'UseCorrected' | 'UseCorrectedFromLogbook' | 'UseEntered' | 'UseConfirmed'>;
 
@@ -92,8 +92,8 @@ function comparedUse(
 
 /** States a charge for a monthly invoice. A correction counts with its difference. */
 function accruedFact(asset: Asset, bill: RecordedSharedAssetEvent<'UsageBilled'>['data'], at: Instant) {
-  const { bookingId, enterpriseId: enterprise, chargeId: id, owner, replaces } = bill;
-  const rent = owner ? owner.amount.minor - (replaces?.ownersAmount.minor ?? 0) : 0;
+  const { bookingId, enterpriseId: enterprise, chargeId: id } = bill;
+  const rent = calculateOwnersDifference(bill);
   const action = toActionPart(asset, bookingId);
   return { fact: 'accrued', action, enterprise, id, minor: calculateBillDifference(bill), rent, at } as const;
 }

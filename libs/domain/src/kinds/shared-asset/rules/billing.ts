@@ -79,7 +79,7 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant, timing: 
   return [
     {
       type: 'UsageBilled',
-      data: { ...bookingIds(asset, booking), ...charge, ...newBill, ...ownersPart(asset, newBill.amount) },
+      data: { ...bookingIds(asset, booking), ...charge, ...newBill, ...ownersPart(asset, newBill.amount, earlierBill) },
     },
   ];
 }
@@ -88,15 +88,23 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant, timing: 
 const findCreditedInvoiceId = (asset: Asset, use: Booking, amount: Money): string | undefined =>
   amount.minor < sumCharged(asset, use) ? use.billingId : undefined;
 
-/** If an enterprise owns the asset, returns what it earns of the charge: all but the association's fee. */
-export function ownersPart({ owner, rules }: Asset, { minor, currency }: Money): Pick<Billed, 'owner'> {
+/**
+ * If an enterprise owns the asset, returns what it earns of the charge: all but the association's fee. A corrected bill
+ * keeps the rate of the earlier one. If 100 gave the owner 90, 110 gives it 99, also after the fee has changed.
+ */
+function ownersPart(
+  { owner, rules }: Asset,
+  { minor, currency }: Money,
+  earlier: Booking['bill'],
+): Pick<Billed, 'owner'> {
   const { enterpriseId } = owner;
   if (enterpriseId === undefined) return {};
-  const fee = new Decimal(minor)
-    .times(rules.associationFee ?? 0)
-    .trunc()
-    .toNumber();
-  return { owner: { enterpriseId, amount: money(minor - fee, currency) } };
+  const calculateFee = (charge: number) => Decimal.mul(charge, rules.associationFee ?? 0).trunc();
+  const earlierCharge = earlier?.amount.minor ?? 0;
+  const earlierFee = earlierCharge - (earlier?.ownersAmount.minor ?? 0);
+  const hasRateChanged = !calculateFee(earlierCharge).eq(earlierFee);
+  const fee = hasRateChanged ? Decimal.mul(minor, earlierFee).divToInt(earlierCharge) : calculateFee(minor);
+  return { owner: { enterpriseId, amount: money(minor - fee.toNumber(), currency) } };
 }
 
 /** The ids of fees are derived from these words, so the words never change. */

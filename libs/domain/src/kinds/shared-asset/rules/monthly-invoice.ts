@@ -1,11 +1,12 @@
 // Lists an enterprise's uses of a shared asset in one month on one invoice. Until then, their bills wait in
 // `uninvoiced`.
+import { sumBy } from 'es-toolkit';
 import { ifSet, money, orThrow, partId, sumMinor, type Deadline, type Instant } from '@jointly/kernel';
 import type { BilledLine } from '../../../invoices/content';
 import type { SharedAssetEvent } from '../events';
 import type { Asset, UninvoicedUse } from '../state/asset';
-import { calculateBillDifference, usesOfNextInvoice } from '../state/uninvoiced';
-import { ownersPart } from './billing';
+import { calculateBillDifference, calculateOwnersDifference, usesOfNextInvoice } from '../state/uninvoiced';
+import { billedTime } from '../state/usage';
 import { slotText } from './local-time';
 
 /** Returns the time of the bill's invoice. Every bill that waits for an invoice has one. */
@@ -28,14 +29,20 @@ export function invoiceEvent(asset: Asset): SharedAssetEvent {
   // `tradedAt` is when the uses count in the books. `lastOf: 1` says that the billing has only this invoice.
   const content = { deliveredAt: tradedAt ?? requireInvoiceTime(firstUse), dueAt, lines, taxes: [], total, lastOf: 1 };
   const memberInvoice = { billingId, ...ifSet({ corrects }), ...content };
-  const data = { assetId, enterpriseId, member, ...ownersPart(asset, total), ...ifSet({ tradedAt }), memberInvoice };
+  const owner = firstUse.owner && {
+    ...firstUse.owner,
+    amount: money(sumBy(uses, calculateOwnersDifference), asset.currency),
+  };
+  const data = { assetId, enterpriseId, member, ...ifSet({ owner, tradedAt }), memberInvoice };
   return { type: 'UsesInvoiced', data };
 }
 
 /**
  * Returns the line of the invoice for a bill. For a corrected bill, the line has the difference to the earlier bill.
  */
-function toLine(use: UninvoicedUse, { timeZone }: Asset): BilledLine {
+function toLine(use: UninvoicedUse, { timeZone, bookings }: Asset): BilledLine {
+  // A correction of the times that leaves the amount as it is queues no further bill.
+  const booking = bookings.get(use.bookingId);
   const { replaces, quantity, rate, minimumApplied } = use;
   const isRateTimesQuantity = !replaces && !minimumApplied;
   const priceFields = isRateTimesQuantity && {
@@ -45,7 +52,7 @@ function toLine(use: UninvoicedUse, { timeZone }: Asset): BilledLine {
   };
   return {
     kind: 'OTHER',
-    name: slotText(use, timeZone),
+    name: slotText(booking?.usage ? billedTime(booking) : use, timeZone),
     ...priceFields,
     ...(replaces && { isCorrection: true }),
     minor: calculateBillDifference(use),

@@ -24,6 +24,10 @@ export function usesOfNextInvoice({ uninvoiced = [] }: Asset): UninvoicedUse[] {
 export const calculateBillDifference = ({ amount, replaces }: Pick<UninvoicedUse, 'amount' | 'replaces'>): number =>
   amount.minor - (replaces?.amount.minor ?? 0);
 
+/** What a bill adds to the earnings of the asset's owner, in minor units. */
+export const calculateOwnersDifference = ({ owner, replaces }: Pick<UninvoicedUse, 'owner' | 'replaces'>): number =>
+  owner ? owner.amount.minor - (replaces?.ownersAmount.minor ?? 0) : 0;
+
 /** The sum of the use's bills that are on no invoice yet, in minor units. */
 export const sumUninvoiced = ({ uninvoiced = [] }: Asset, bookingId: string): number =>
   sumBy(uninvoiced, (use) => (use.bookingId === bookingId ? calculateBillDifference(use) : 0));

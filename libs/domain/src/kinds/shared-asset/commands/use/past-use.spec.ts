@@ -115,6 +115,14 @@ describe('A wrongly recorded use of an asset', () => {
     expect(listInvoices(story.at(instant('2026-02-02T08:00:00Z')))).toMatchObject([invoice(second, 400)]);
   });
 
+  it('is invoiced with its corrected time, although its amount stays', () => {
+    const story = new AssetStory({ ...monthly, tariff: { basis: 'BOOKING' } });
+    const corrects = story.uses(1, entry.startsAt, entry.endsAt);
+    story.wait(24 * 8).does(RecordPastUse, { ...entry, endsAt: tomorrow(9), corrects }, custodian);
+    const lines = [{ name: expect.stringContaining('11:00–12:00') }];
+    expect(listInvoices(story.at(instant('2026-02-02T08:00:00Z')))).toMatchObject([{ memberInvoice: { lines } }]);
+  });
+
   it('is credited to the wrong member and invoiced to the right one, even months after its invoice', () => {
     const { story, bookingId: corrects } = withEntry(monthly);
     story

@@ -4,12 +4,12 @@
 // the shared asset, and `tradedAt` is the day on which a bill counts in the books.
 import { omit } from 'es-toolkit';
 import { Map, Set } from 'immutable';
-import { earliest, ifSet, money, type EventOf, type Instant } from '@jointly/kernel';
+import { ifSet, money, type EventOf, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
 import { amendedBooking, withBooking } from '../bookings';
-import type { Asset, Booking, SharedAssetState } from '../asset';
-import { requireUsage } from '../usage';
+import type { Asset, SharedAssetState } from '../asset';
+import { billedTime, requireUsage } from '../usage';
 import { withoutFalseAlarm } from '../wear';
 import { withCorrectedReading } from '../readings';
 import type { RecordedSharedAssetEvent } from '../../events';
@@ -91,12 +91,6 @@ export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>
     ...ifSet({ damages: asset.damages?.delete(data.damageId) }),
   }),
 };
-
-/** The time that an invoice names: from the booked start, or an earlier hand-over, until the return. */
-const billedTime = ({ start, end, usage }: Booking) => ({
-  start: earliest(start, usage?.handedOverAt ?? start),
-  end: usage?.returnedAt ?? end,
-});
 
 /** Marks the baselines that a use was compared with. */
 const withComparedRates = (asset: Asset, comparisons: readonly { readonly baselineId: string }[]): Asset => ({
