@@ -1,5 +1,6 @@
 import { daysAfter, type PersonId } from '@jointly/kernel';
 import { markOf } from '../../authority/small-association.fixture';
+import { associationStream } from '../../framework/streams';
 import { StateSupplierInterest } from '../../kinds/order-round';
 import { RecordPartyInterest } from '../../parties/supplier/commands';
 import * as cast from '../../testing';
@@ -20,6 +21,16 @@ describe('An officer with an interest in a supplier', () => {
     story.does(RecordPartyInterest, ending);
     const approval = story.approves();
     expect([approval.refusal, markOf(approval)]).toEqual([undefined, undefined]);
+  });
+
+  it('can state it although the role is limited to a cluster, but ends nobody else’s', () => {
+    const story = new RecordStory();
+    states(story, treasurer);
+    const grant = cast.roleGranted(cast.hawi, 'COORDINATOR', { clusterIds: [cast.oilCluster] });
+    story.world.tell(associationStream(cast.testAssociation), grant);
+    expect(states(story, cast.hawi).refusal).toBeUndefined();
+    const ending = { ...interest, endsFor: treasurer };
+    expect(story.tries(RecordPartyInterest, ending, cast.hawi).refusal?.code).toBe('NOT_PERMITTED');
   });
 
   it('approves with a mark if the only other officer has proposed', () => {

@@ -11,8 +11,11 @@ function findPart(parts: unknown, id: unknown): Fields | undefined {
   return (parts as Map<unknown, Fields>).get(id);
 }
 
-/** @param input the input of a command. That of an approval may have the waiting command's input in `said`. */
-export function listOutsideParties(input: Fields, state: unknown): string[] {
+/**
+ * @param input the input of a command. That of an approval may have the waiting command's input in `said`.
+ * @param asOfVersion06 leaves out the costs that come with a weighing sheet or a campaign's end, as release 0.6 did
+ */
+export function listOutsideParties(input: Fields, state: unknown, asOfVersion06 = false): string[] {
   // A `wordId` names what a member said on paper or by phone. Confirming that is no dealing with the supplier.
   if ('wordId' in input) return [];
   const said = (input['said'] ?? input) as Fields;
@@ -27,7 +30,8 @@ export function listOutsideParties(input: Fields, state: unknown): string[] {
   // `recorded` is the purchase of an asset, which has nothing to do with its bookings. `proposed` is a contract or
   // terms that wait for approval, and `current` is the approved version of a recorded action.
   const deals = namedPart ? [namedPart] : [state, offer, !bookingId && recorded, proposed, contract, current];
-  const ids = (compact([said, party, formerParty, ...deals]) as Fields[]).flatMap(
+  const enclosedCosts: unknown[] = !asOfVersion06 && Array.isArray(said['costs']) ? said['costs'] : [];
+  const ids = (compact([said, party, formerParty, ...deals, ...enclosedCosts]) as Fields[]).flatMap(
     ({ supplierId, supplierIds, buyerId, id }) => supplierId ?? supplierIds ?? buyerId ?? id,
   );
   // Buyers are registered as suppliers, so their ids have the same prefix.

@@ -32,7 +32,7 @@ const lookUpStates = <State>(streams: StreamId[], known: AssociationLookups) =>
 /** Lists who has stated an interest in a party, or on its agreement in the association's book or in this one. */
 function listStatingOfficers({ association, data, asOfVersion06 }: Command, state: unknown, known: AssociationLookups) {
   const input = { ...data };
-  const streams = listOutsideParties(input, state).flatMap((id) => {
+  const streams = listOutsideParties(input, state, asOfVersion06).flatMap((id) => {
     const books = asOfVersion06 ? [] : [undefined, bookOfCommand(input['said'] ?? input)];
     const agreements = books.map((book) => supplyAgreementStream(association, agreementIdOf(id, book)));
     return [supplierStream(association, id), ...agreements];

@@ -1,3 +1,5 @@
+import { decides } from '../../catalogue/own-firm/officers.fixture';
+import { RecordPartyInterest } from '../../parties/supplier/commands';
 import { fundingStream } from '../../framework/streams';
 import {
   CorrectFundingTarget,
@@ -17,6 +19,7 @@ import {
   paper,
   supplierId,
   testAssociation,
+  treasurer,
 } from '../../testing';
 import { EndCampaign, ProposeCampaignBudget, type FairTerms } from '.';
 
@@ -155,6 +158,13 @@ describe('The costs that come with a campaign’s end', () => {
     expect(story.campaign.ended?.parts[0]).toMatchObject({ alone: etb(400), cost: etb(100) });
     expect(story.campaign.costs.first()?.tradedAt).toBe(terms.heldAt);
     expect(story.left).toBe(0);
+  });
+
+  it('are not approved by an officer with an interest in their supplier', () => {
+    const story = afterFair();
+    story.world.ask(RecordPartyInterest, { supplierId, reason: 'My brother owns it.' }, treasurer);
+    const ending = story.world.ask(EndCampaign, { campaignId: story.id, costs: [cost(1400)] }, coordinator);
+    expect(decides(story, ending, treasurer)).toBe('CONFLICT_OF_INTEREST');
   });
 
   it('are not recorded twice', () => {

@@ -6,8 +6,11 @@ import { inputRefusal, type Refusal } from '@jointly/kernel';
 import type { SavingPapers } from '../../joint-action/proof-of-saving';
 import type { RecordChange, RecordStatement } from './statement';
 
-const hasBillsOrPapers = ({ settlement, evidence, comparisonEvidence }: RecordStatement & SavingPapers): boolean =>
-  settlement === 'BILLED' || Boolean(evidence ?? comparisonEvidence);
+/** An approved split keeps its paper in `receipt`. */
+type WithPapers = RecordStatement & SavingPapers & { readonly receipt?: object };
+
+const hasBillsOrPapers = ({ settlement, evidence, comparisonEvidence, receipt }: WithPapers): boolean =>
+  settlement === 'BILLED' || Boolean(evidence ?? comparisonEvidence ?? receipt);
 
 export const estimateRefusal = (statement: RecordStatement): Refusal | undefined =>
   statement.isEstimate && hasBillsOrPapers(statement)

@@ -1,7 +1,7 @@
 // Enters suppliers and support institutions, deactivates them, and records officers' interests in them.
 import { Type, type Static } from '@sinclair/typebox';
 import { accept, defineCommand, defineIdKind, optional, described, type Aggregate } from '@jointly/kernel';
-import { bookOwnerCanAct, requiresRole, type AssociationLookups } from '../../authority';
+import { bookOwnerCanAct, requiresRole, roleRefusal, type AssociationLookups, type PolicyOn } from '../../authority';
 import { secondPersonRefusal } from '../../framework/approval';
 import { commandsIn } from '../../framework/commands-in';
 import { requireExisting } from '../../framework/existing';
@@ -86,6 +86,14 @@ export const ReactivateSupplier = command({
   decide: ({ data }, { status }) => (status === 'INACTIVE' ? accept({ type: 'SupplierReactivated', data }) : accept()),
 });
 
+/** An officer whose role is limited to a cluster approves deals there, and so can state its own interests too. */
+const mayRecordInterest: PolicyOn<AssociationLookups> = (sent, _state, { association }) => {
+  const roles = ['COORDINATOR', 'TREASURER', 'AWARD_COMMITTEE', 'CDA'] as const;
+  const nobodyElseAllowed = undefined;
+  const { endsFor } = { ...(sent.data as { readonly endsFor?: string }) };
+  return roleRefusal(association.state, sent, roles, nobodyElseAllowed, endsFor ? [] : 'ANYWHERE');
+};
+
 export const RecordPartyInterest = command({
   type: 'RecordPartyInterest',
   description:
@@ -95,7 +103,7 @@ export const RecordPartyInterest = command({
     endsFor: optional(personIdSchema, 'The officer whose interest has ended. Absent to state your own.'),
   },
   rules: [
-    requiresRole('COORDINATOR', 'TREASURER', 'AWARD_COMMITTEE', 'CDA'),
+    mayRecordInterest,
     isRegistered,
     isNotErased,
     ({ actor, data: { endsFor } }, state) => {
