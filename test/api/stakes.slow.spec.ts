@@ -51,6 +51,8 @@ test('A member’s stake in a machine begins as the money that it paid, and then
 
   await step('is the paid money before the purchase, and is hidden from competitors', async () => {
     expect(await stakes()).toEqual([[2_000, 2_000], [], []]);
+    const unpaid = `{ enterprise(id: "${bekele.enterpriseId}") { stakes(withUnpaid: true) { owed { amount } } } }`;
+    expect((await bekele.by.ask(unpaid)).enterprise.stakes).toEqual([{ owed: { amount: '1000.00' } }]);
     for (const viewer of [bekele.by, agent])
       expect(await viewer.ask(query, { id: ama.enterpriseId })).toEqual({ enterprise: { stakes: null } });
   });

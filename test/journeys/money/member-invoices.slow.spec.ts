@@ -1,8 +1,10 @@
 import { cheeseDelivered } from '../../support/scenes/cheese';
+import { caughtUp } from '../../support/harness/caught-up';
 import { moveClock, proposals, repeatLater, verdict, type Client } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found, kg } from '../../support/scenes/village';
+import { paysInFull } from '../../support/scenes/workshop';
 
 test('Two members get their own invoices for a bulk purchase of cheese, and then buy again', async () => {
   const server = await SpawnedServer.here();
@@ -155,4 +157,22 @@ test('Two members get their own invoices for a bulk purchase of cheese, and then
       participants: { nodes: [{ enterprise: { id: village.members[1]!.enterpriseId } }] },
     });
   });
+});
+
+test('An invoice with a prepayment stays settled while a later one is open', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2);
+  const { supplierId, by, members } = village;
+  const charges = [{ kind: 'FREIGHT', amount: birr(8) }];
+  const terms = { prepayment: { share: '0.5', dueAt: '2026-02-11T00:00:00Z' } };
+  const purchaseId = await cheeseDelivered(server, village, { charges }, undefined, terms);
+  const recordInvoice = (number: string, lines: object[]) =>
+    by.treasurer.does('recordInvoice', { purchaseId, supplierId, number, invoicedAt: '2026-02-11', lines, evidence });
+  await recordInvoice('D-1', [{ kind: 'GOODS', amount: birr(100) }]);
+  await paysInFull(village, members[0]!);
+  await recordInvoice('D-2', charges);
+  await caughtUp(server);
+  const { memberInvoices } = await members[0]!.by.ask('{ memberInvoices(first: 9) { nodes { isSettled } } }');
+  expect(memberInvoices.nodes).toEqual([{ isSettled: false }, { isSettled: true }]);
 });

@@ -14,6 +14,7 @@ import type { ResultLine } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import { Decimal, described, groupBy, money, moneySchema, optional, type EnterpriseId } from '@jointly/kernel';
 import { consortia, defineDocument, directory, enterpriseShape, facts, fundings } from '@jointly/read-models';
+import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { loadAsset, loadConsortium, requireAssociation } from '../../core/queries/states';
 import { permittedMoment, requireScope } from '../indicators/permitted-scope';
@@ -124,24 +125,31 @@ async function listStakes(enterprise: EnterpriseId, models: ReadModels): Promise
       };
     });
   });
-  return stakesByKind
-    .flat()
-    .filter(({ paidIn, value, changeInValue }) => [paidIn, value, changeInValue].some((amount) => amount?.minor));
+  return stakesByKind.flat();
+}
+
+class StakesArgs {
+  @OptionalArg(Boolean, 'True to list also those for which it owes money and has paid nothing yet.')
+  withUnpaid?: boolean | null;
 }
 
 export const stakes = defineField(enterpriseShape, 'stakes', {
   description:
     'What it has put into each shared asset and consortium, and what that is worth now. Null if the viewer may not see its present figures.',
   type: [stakeShape],
+  args: StakesArgs,
   nullable: true,
   cost: 100,
   waitsFor: [facts, fundings, consortia, directory],
-  async answer(viewer, { id: enterpriseId }, models) {
+  async answer(viewer, { id: enterpriseId, withUnpaid }, models) {
     if (!(await viewer.sees(enterpriseId))) return null;
     const { start } = await requireScope(viewer, { enterpriseId }, models);
     // Stakes are present values, so an auditor whose permit has a start or an end gets none.
     const permitEnd = permittedMoment(viewer, {});
     const isLimitedInTime = Boolean(start ?? permitEnd);
-    return isLimitedInTime ? null : listStakes(enterpriseId as EnterpriseId, models);
+    if (isLimitedInTime) return null;
+    return (await listStakes(enterpriseId as EnterpriseId, models)).filter(({ paidIn, value, changeInValue, owed }) =>
+      [paidIn, value, changeInValue, withUnpaid ? owed : undefined].some((amount) => amount?.minor),
+    );
   },
 });

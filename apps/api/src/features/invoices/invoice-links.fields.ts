@@ -1,7 +1,7 @@
 // What account items show about members' invoices. A bill that was issued again can consist of several
 // items, which are its parts. `wholeBillId` turns the id of a part into the id of the bill.
 import { Type } from '@sinclair/typebox';
-import { billPartId, wholeBillId } from '@jointly/domain';
+import { billPartId, isPrepayment, wholeBillId } from '@jointly/domain';
 import { accounts, itemShape, memberInvoices, memberInvoiceShape, wholeList } from '@jointly/read-models';
 import type { ItemDocument, MemberInvoiceDocument } from '@jointly/read-models';
 import DataLoader from 'dataloader';
@@ -45,9 +45,8 @@ const isInvoiceSettled = defineQuery({
   async answer(_viewer, { itemId = '', prepaid, enterpriseId: party, actionId }: Invoiced, models) {
     // A prepayment is a debt of its own, and may be unpaid too.
     const filter = { party, actionId, inFavourOf: 'ASSOCIATION', status: 'POSTED' } as const;
-    const bills = prepaid
-      ? (await models.accounts.items(wholeList, filter)).entries
-      : await models.accounts.billsOfDebts([itemId]);
+    const ofAction = prepaid ? (await models.accounts.items(wholeList, filter)).entries : [];
+    const bills = [...(await models.accounts.billsOfDebts([itemId])), ...ofAction.filter(({ id }) => isPrepayment(id))];
     return bills.length > 0 && bills.every(({ open, writtenOff }) => open.minor === 0 && writtenOff.minor === 0);
   },
 });

@@ -35,7 +35,7 @@ export const worthFields = graphql(`
         }
       }
     }
-    stakes {
+    stakes(withUnpaid: true) {
       action {
         __typename
         id
