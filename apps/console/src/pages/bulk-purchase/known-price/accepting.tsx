@@ -1,7 +1,7 @@
 // At a known price, the form that inspects a delivery also takes the supplier's invoice.
 import Decimal from 'decimal.js';
 import { maySend } from '../../../api/mutations';
-import { Input } from '../../../components';
+import { Hidden, Input } from '../../../components';
 import type { Ask, Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { listAttached } from '../../../forms/kept-values';
@@ -9,8 +9,8 @@ import { refuse } from '../../../forms/refuse';
 import { toForm } from '../../../forms/requests';
 import { sum } from '../../../parts/money/amounts';
 import { SellerWarning } from '../../../parts/money/seller-warning';
-import { countDecimals } from '../../../texts/decimals';
-import { useVisit } from '../../../visit';
+import { countDecimals, isPlainDecimal } from '../../../texts/decimals';
+import { useVisit, type Visit } from '../../../visit';
 import { CostInputs } from '../cost-inputs';
 import type { OfPurchase, StaffPurchase } from '../staff/data';
 import { calculateMissingQuantity } from '../staff/figure-fields';
@@ -44,6 +44,24 @@ function listExpectedCosts(purchase: StaffPurchase) {
   });
 }
 
+/** Hidden fields with the quantity that the agreed total expects of this delivery, and its price. */
+function PayableGoods({ purchase: { deliveries, confirmation } }: OfPurchase) {
+  const delivery = deliveries?.find(({ inspection }) => !inspection);
+  const quantity = Decimal.sub(delivery?.quantity.value ?? 0, delivery?.freeQuantity?.value ?? 0).toFixed();
+  return <Hidden values={{ 'agreed.quantity': quantity, 'agreed.unitPrice': confirmation?.unitPrice.amount }} />;
+}
+
+/** If 985 of 1,000 kg at 58 are accepted in the same form, the agreed total falls by 870. */
+function deductRejected(form: FormData, { format }: Visit): string {
+  const read = (name: string) => readText(form, name);
+  const total = read('agreed.amount');
+  const accepted = format.read(read('accepted.value'), { unit: read('accepted.unit') });
+  const isReadable = [total, read('agreed.quantity'), read('agreed.unitPrice')].every(isPlainDecimal);
+  if (!isReadable || !accepted || typeof accepted !== 'string') return total;
+  const rejected = Decimal.max(0, Decimal.sub(read('agreed.quantity'), accepted));
+  return Decimal.sub(total, rejected.times(read('agreed.unitPrice'))).toFixed(countDecimals(total));
+}
+
 export function EnclosedInvoice({ purchase }: OfPurchase) {
   const { t } = useVisit();
   if (!takesInvoice(purchase)) return null;
@@ -52,6 +70,7 @@ export function EnclosedInvoice({ purchase }: OfPurchase) {
     <>
       <SellerWarning missing={purchase.missingInvoiceDetails} />
       <AgreedTotal of={sum(costs.map(({ amount }) => amount))} />
+      <PayableGoods purchase={purchase} />
       <Input
         name="invoice.number"
         label={t('common.invoiceNumber')}
@@ -95,9 +114,8 @@ export const completeInvoice: Check = (form, { t }) => {
  */
 export const askAboutEnclosedTotal: Ask = async (form, visit) => {
   if (!hasNumber(form)) return [];
-  const questions = await askAboutTotal(
-    toForm([...form].map(([name, value]) => [name.replace(prefix, ''), value])),
-    visit,
-  );
+  const invoice = toForm([...form].map(([name, value]) => [name.replace(prefix, ''), value]));
+  invoice.set('agreed.amount', deductRejected(form, visit));
+  const questions = await askAboutTotal(invoice, visit);
   return questions.map((question) => ({ ...question, path: `${prefix}${question.path}` }));
 };
