@@ -1,4 +1,5 @@
 import { range } from 'es-toolkit';
+import { caughtUp } from '../../support/harness/caught-up';
 import { proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
@@ -135,5 +136,11 @@ test('A member of a large group splits an expense without scripts, and mends its
     await by.coordinator.does('decide', verdict(waiting));
     expect(await read(payer, address)).toContain('Boxes <b>');
     expect(await payer.locator('a[href*="corrects="]').count()).toBe(0);
+  });
+
+  await step('the form is not shown while the rules let no member start', async () => {
+    await by.coordinator.doesApproved('changeRules', { membersMayStart: false });
+    await caughtUp(server);
+    expect(await read(payer, `${home}/splits/new`)).toContain('Members can’t split receipts here yet.');
   });
 });

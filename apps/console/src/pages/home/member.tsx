@@ -39,6 +39,7 @@ const document = graphql(
           title
           collection
           part(enterpriseId: $firm) {
+            isHandedOut
             commitment {
               status
             }
@@ -138,7 +139,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm, forms: Suggeste
  */
 const listGoodsToCollect = ({ t, linkAs }: MemberVisit, { firm, data }: Props): ToDo[] =>
   (data.bulkPurchases?.nodes ?? [])
-    .filter(({ collection, part }) => collection && part?.commitment?.status === 'BINDING')
+    .filter(({ collection, part }) => collection && part?.commitment?.status === 'BINDING' && !part.isHandedOut)
     .map(({ id, title, collection }) => ({
       title: t('task.collect', { title }),
       as: collection,

@@ -1,10 +1,10 @@
 // `/splits/new`: "I paid, split it". Once it is sent, a split is a record and has that page.
 import { readParameter } from '../../address/parameters';
 import { graphql } from '../../api/graphql';
-import { Button, Hidden, Input, MutationForm, Row } from '../../components';
+import { Button, Hidden, Input, MutationForm, Notice, Row } from '../../components';
 import { route, type Page } from '../../page';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
-import { formPage } from '../../parts/page-content';
+import { formPage, withHeader } from '../../parts/page-content';
 import { loadMemberNames } from '../../parts/pickers/member-names';
 import { answerScript, askButton, AsTyped } from '../../parts/records/live-form';
 import { findOwnFirm } from '../../parts/suggestions/suggestion';
@@ -37,6 +37,8 @@ const splitForm: Page = async (visit) => {
   const earlier = await loadOwnSplit(visit, firm, id);
   if (id && !earlier) return undefined;
   const setting = { ...(await loadMemberNames(visit)), firm, corrected: correctedId ? earlier : undefined };
+  if (!visit.who.association?.rules?.membersMayStart && !findReplacedId(setting))
+    return withHeader({ title: t('split.start') }, <Notice>{t('split.form.turnedOff')}</Notice>);
   const { form, reasons } = prepareForm(visit, visit.form ?? (await beginForm(visit, setting, earlier)), setting);
   const { association } = await visit.query(limitDocument);
   const note = association && t('split.form.limit', { limit: visit.format.money(association.rules.costLimit) });

@@ -5,7 +5,7 @@ import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { AddButton, MenuLink } from '../../components';
 import { uses } from '../../components/shell/sections';
-import { isStaff, type MemberVisit, type Visit } from '../../visit';
+import { isClosed, isStaff, type MemberVisit, type Visit } from '../../visit';
 import { findConsortiumId } from './book';
 
 const document = graphql(`
@@ -82,7 +82,7 @@ export function startButtons(
     label: t('book.startFor', { action: t(text), name: title }),
   }));
   const links = [...associationLinks, ...consortiumLinks];
-  if (links.length === 0) return false;
+  if (links.length === 0 || isClosed(visit)) return false;
   // With many consortia, the later links go into the page's menu.
   const mostButtons = 3;
   return links.map(({ href, label }, index) =>

@@ -53,14 +53,6 @@ const document = graphql(
               ...MoneyFields
             }
           }
-          paidBy @include(if: $isForFirm) {
-            enterprise {
-              id
-            }
-            amount {
-              ...MoneyFields
-            }
-          }
           answers: parts @skip(if: $isForFirm) {
             answer
           }
@@ -86,12 +78,10 @@ const document = graphql(
 export type ListedRecord = ResultRow<typeof document, 'recordedActions'>;
 type Kind = ListedRecord['kind'];
 
-/** Replaces the record's total with the member's own part or, if it has none, with what it paid for the others. */
+/** Replaces the record's total with the member's own part. A member that only paid for the others has none. */
 function withOwnPart(record: ListedRecord, firmId: string): ListedRecord {
   const part = record.parts?.find(({ enterprise }) => enterprise?.id === firmId);
-  if (part) return { ...record, total: add(part.amount, part.tax), answers: [part] };
-  const outlay = record.paidBy?.find(({ enterprise }) => enterprise?.id === firmId);
-  return { ...record, total: outlay?.amount ?? null, answers: [] };
+  return { ...record, total: part ? add(part.amount, part.tax) : null, answers: part ? [part] : [] };
 }
 
 /**

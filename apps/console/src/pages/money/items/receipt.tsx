@@ -1,3 +1,4 @@
+import { compact, uniq } from 'es-toolkit';
 import { withQuery } from '../../../address/with-query';
 import { graphql } from '../../../api/graphql';
 import { Facts, Figure, LinkButton, MenuLink, PrintSheet } from '../../../components';
@@ -49,6 +50,13 @@ const document = graphql(
               title
             }
           }
+          furtherBills {
+            purpose
+            invoiceNumber
+            action {
+              title
+            }
+          }
           enteredBy {
             name
           }
@@ -69,8 +77,9 @@ export async function receipt(visit: MemberVisit, id: string): Promise<PageConte
   if (item?.__typename !== 'AccountItem' || item.status !== 'POSTED' || !item.paidAt) return undefined;
   // The amount of a payment that was reversed is zero.
   if (isZero(item.amount)) return undefined;
-  const { party, amount, paidAt, kind, action, settles, book, enteredBy, decidedBy } = item;
+  const { party, amount, paidAt, kind, action, settles, furtherBills, book, enteredBy, decidedBy } = item;
   const isIn = isCredit({ kind });
+  const purposes = uniq(compact([settles, ...furtherBills].map((bill) => bill && billFor(visit, bill))));
   const message = t('money.cash.receiptMessage', {
     who: format.name(party),
     amount: format.money(amount),
@@ -104,7 +113,7 @@ export async function receipt(visit: MemberVisit, id: string): Promise<PageConte
       <Facts
         of={[
           [t(isIn ? 'print.receivedFrom' : 'print.paidTo'), party && format.name(party)],
-          [t('money.columns.purpose'), (settles && billFor(visit, settles)) || action?.title],
+          [t('money.columns.purpose'), format.list(purposes) || action?.title],
           ...factsOfDifference(visit, item),
           [t('money.reference'), getReference(item)],
           [t('money.item.enteredBy'), format.name(enteredBy)],

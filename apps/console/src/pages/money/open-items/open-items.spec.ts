@@ -1,4 +1,4 @@
-import { visitBy, type Asked } from '../../../shown-pages.fixture';
+import { shown, visitBy, type Asked } from '../../../shown-pages.fixture';
 import { etb, item, member, opened, page, treasurerWith, union } from '../books.fixture';
 
 describe('The list “To receive”', () => {
@@ -121,6 +121,13 @@ describe('The page of a bill or credit', () => {
       expect(html.match(/not due until March 31|beforeDue/g)).toEqual(['beforeDue', 'not due until March 31']);
     },
   );
+
+  it('has a receipt that names each bill of the payment', async () => {
+    const paid = { status: 'POSTED', paidAt: '2026-01-02T00:00:00Z', settles: { purpose: 'Dues' } };
+    const node = credit('Mill', { ...paid, furtherBills: [{ purpose: 'Sugar' }] });
+    const html = await shown(treasurerWith([], { node }), 'print', 'receipt', 'item_1');
+    expect(html).toMatch(/Dues.*Sugar/);
+  });
 
   it('has no forms for an auditor', async () => {
     const { html } = await opened(
