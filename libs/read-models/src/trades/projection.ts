@@ -29,6 +29,8 @@ export interface Trade extends TradeTerms {
   readonly actionId: string;
   readonly status: 'WAITING' | 'COUNTED' | 'VOID';
   readonly since: number;
+  /** Set on a round's delivery once its goods were counted. */
+  readonly isReceived?: true;
 }
 
 const tables = {
@@ -124,7 +126,7 @@ class TradeWriter {
     );
   }
 
-  private find(name: string): Trade | undefined {
+  find(name: string): Trade | undefined {
     const trade = this.tables.trades.get([this.actionId, name]);
     return trade?.status === 'VOID' ? undefined : trade;
   }
@@ -178,8 +180,10 @@ const folds: { readonly [Type in Event['type']]?: (event: EventOf<Type>, writer:
   RoundOrderPlaced: ({ data, occurredAt }, writer) =>
     writer.changeOrder({ status: 'COUNTED', minor: data.total.minor, happenedAt: occurredAt }),
   RoundOrderCorrected: ({ data }, writer) => writer.changeOrder({ minor: data.total.minor }),
-  RoundReceiptRecorded({ data: { arrivedAt, isCorrection }, occurredAt }, writer) {
-    if (arrivedAt || !isCorrection) writer.changeOrder({ happenedAt: arrivedAt ?? occurredAt }, ['delivery']);
+  RoundReceiptRecorded({ data: { arrivedAt }, occurredAt }, writer) {
+    // A recount keeps the day of the first receipt.
+    if (arrivedAt || !writer.find('delivery')?.isReceived)
+      writer.changeOrder({ happenedAt: arrivedAt ?? occurredAt, isReceived: true }, ['delivery']);
   },
   OrderRoundCancelled: (_event, writer) => writer.changeOrder({ status: 'VOID' }),
   RoundInvoiceRecorded: (event, writer) =>

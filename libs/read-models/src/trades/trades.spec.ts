@@ -49,7 +49,7 @@ describe('The trades that a record may repeat', () => {
     story.world.now = daysAfter(story.world.now, 10);
     expect(await listRecent(story.received(), 'PURCHASE')).toEqual([order]);
     story.world.now = daysAfter(story.world.now, 10);
-    story.does(RecordRoundReceipt, { lines: [{ article: 'SOAP', quantity: '2' }], isCorrection: true });
+    story.does(RecordRoundReceipt, { lines: [{ article: 'SOAP', quantity: '2' }] });
     expect(await listRecent(story, 'PURCHASE')).toEqual([]);
   });
 

@@ -7,7 +7,7 @@ import type { ListLine, ListTable } from './table';
 /** Nobody writes a smaller percentage without its sign, so 0.07 beside 19 is still 7 %. */
 const smallestBarePercentage = 0.25;
 
-const bareWholePercentage = /^[1-9]\d?(?:[.,]\d+)?$/;
+const bareWholePercentage = /^[-−–]?[1-9]\d?(?:[.,]\d+)?$/;
 
 const answersByTable = new WeakMap<object, Map<string, boolean>>();
 

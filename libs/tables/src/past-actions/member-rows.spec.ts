@@ -86,6 +86,7 @@ describe('A list with a row for each member and action', () => {
     ['2 NOT_A_RATE', list('Amount;VAT', 'Alder;200;0.5')],
     ['3 UNCLEAR_PERCENTAGE', list('Amount;VAT %', 'Alder;200;18', 'Cedar;200;0.25')],
     ['3 UNCLEAR_PERCENTAGE', list('kg;Price;Off', 'Alder;1;200;2', 'Cedar;1;200;0.5')],
+    ['3 UNCLEAR_PERCENTAGE', list('kg;Price;Off', 'Alder;1;200;-2', 'Cedar;1;200;-0.5')],
   ])('refuses a bare figure that may be less than one percent: %s (%#)', async (refused, text) => {
     const answers = { TAX_FIGURES: 'RATES', TAX_IN_AMOUNTS: 'NO', 'UNUSED_FIGURES:G': 'discount' };
     expect((await read(text, answers)).wrong).toContain(refused);

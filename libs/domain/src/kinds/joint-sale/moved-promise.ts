@@ -24,7 +24,7 @@ export function withMovedStanding(sale: Sale, from: EnterpriseId | undefined, to
     ...(dateStandings?.has(from) && {
       dateStandings: dateStandings.delete(to).mapKeys((id) => (id === from ? to : id)),
     }),
-    ...(weighedIds?.has(from) && { weighedIds: weighedIds.add(to) }),
+    ...(weighedIds?.has(from) && { weighedIds: weighedIds.delete(from).add(to) }),
   };
 }
 

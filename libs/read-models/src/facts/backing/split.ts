@@ -3,7 +3,7 @@
 // If a member saved 100 and has paid 60 % of its bill, 60 are in the books. The other 40 are confirmed if it has
 // confirmed its part and is no officer's firm. Otherwise they rest on the officers' word.
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { clamp, memoize, sumBy, uniq } from 'es-toolkit';
+import { clamp, memoize, sumBy } from 'es-toolkit';
 import { bookOf } from '@jointly/domain';
 import { addUpResults, kindOfAction, locateBill, StandingFacts, type ResultLine } from '@jointly/indicators';
 import { groupBy, indexBy, money, type Currency } from '@jointly/kernel';
@@ -28,12 +28,14 @@ const findWorth = ({ amounts }: ResultLine) => amounts.costAlone ?? amounts.inco
 
 const toShare = (part: number, whole: number): number => (whole > 0 ? clamp(part / whole, 0, 1) : 0);
 
-/** Lists the account's items for one use of a machine: those of its bill, and of later invoices that correct it. */
-function listItemsOfUse(facts: StandingFacts, use: Parameters<typeof locateBill>[1]) {
-  const corrections = facts
-    .about(use, 'invoicedAgain')
-    .map(({ enterprise, id }) => ({ enterprise, action: { part: id } }));
-  return uniq([locateBill(facts, use), ...corrections].flatMap((place) => facts.about(place, 'item')));
+/**
+ * Lists the account's items for one use of a machine: those of its bill, and of later invoices that correct it.
+ * @param firstInvoices the invoices that have uses of their own, and count with those
+ */
+function listItemsOfUse(facts: StandingFacts, use: Parameters<typeof locateBill>[1], firstInvoices: Set<string>) {
+  const corrections = facts.about(use, 'invoicedAgain').filter(({ id }) => !firstInvoices.has(id));
+  const places = corrections.map(({ enterprise, id }) => ({ enterprise, action: { part: id } }));
+  return [locateBill(facts, use), ...places].flatMap((place) => facts.about(place, 'item'));
 }
 
 /** Returns a function that says which shares of a line's saving are paid and confirmed, in one joint action. */
@@ -41,11 +43,14 @@ function createShareFinder(facts: StandingFacts, notes: Noted<BackingNote>[], is
   // A note under a bill's key says what was `paid` in money. One under a member's id says when the member confirmed.
   const notesById = indexBy(notes, 'id');
   const itemsByMember = groupBy(facts.named('item'), ({ enterprise }) => enterprise);
+  const firstInvoices = new Set(facts.named('invoiced').map(({ invoice }) => invoice));
   // A sale's gain leaves out what the buyer still owes. So its paid share is the money among all that is settled.
   const sumNotes = memoize((field: 'paid' | 'settled') => sumBy(notes, (note) => note[field] ?? 0));
   return ({ action, enterprise, at }) => {
     if (!enterprise) return { paid: 0, confirmed: 0 };
-    const items = action.part ? listItemsOfUse(facts, { action, enterprise }) : itemsByMember.get(enterprise);
+    const items = action.part
+      ? listItemsOfUse(facts, { action, enterprise }, firstInvoices)
+      : itemsByMember.get(enterprise);
     const bills = items?.filter(({ heading }) => heading === 'billed') ?? [];
     const payments = sumBy(bills, ({ id }) => notesById.get(toBillKey(enterprise, id))?.paid ?? 0);
     const billed = sumBy(bills, ({ minor, lost }) => minor - lost);

@@ -168,9 +168,9 @@ describe('members that have not paid their prepayment', () => {
     const story = unpaid();
     const { world } = until(story, later(payBy, -days(2)));
     world.approved(world.ask(CloseAssociation, {}, coordinator));
-    story.wait(3);
+    story.wait(1);
     world.approved(world.ask(ReopenAssociation, { debtors: [] }, coordinator));
-    expect(story.wait(6).tries(commands.LeaveOutUnpaid, {}).refusal?.code).toBe('STILL_TIME_TO_PREPAY');
+    expect(story.wait(7).tries(commands.LeaveOutUnpaid, {}).refusal?.code).toBe('STILL_TIME_TO_PREPAY');
     expect(story.wait(1).tries(commands.LeaveOutUnpaid, {}).refusal).toBeUndefined();
   });
 

@@ -1,5 +1,6 @@
 // Members that have not paid before the order can be left out of it.
 import { accept, lastLocalDay } from '@jointly/kernel';
+import { endOfDueDay } from '../../../../accounts/due-day';
 import { requireExisting } from '../../../../framework/existing';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { BulkPurchaseEvent } from '../../events';
@@ -19,7 +20,9 @@ const hadTimeToPay: PurchaseRule<unknown, AssociationLookups> = (
 ) => {
   if (!prepayment) return undefined;
   const { closures, timeZone } = requireExisting(association.state);
-  const dueAt = extendUnlessOver(prepayment.dueAt, closures);
+  const extended = extendUnlessOver(prepayment.dueAt, closures);
+  // A reopening has any time of day, and the member's account gives it all of the last day.
+  const dueAt = extended === prepayment.dueAt ? extended : endOfDueDay(extended, timeZone);
   return now < dueAt ? refusal('STILL_TIME_TO_PREPAY', { day: lastLocalDay(dueAt, timeZone) }) : undefined;
 };
 
