@@ -157,7 +157,7 @@ export class SqliteKeyStore implements KeyStore {
     if (!wasDestroyed) this.announce(association, subject);
   }
 
-  /** Destroys all keys of an association for good. It may be repeated. @returns the subjects that had a key */
+  /** Destroys all keys of an association for good. It may be repeated. @returns the subjects of its rows */
   destroyAll(association: AssociationId): string[] {
     // This inserts a marker row with the subject `allSubjects`. `replaceKey` first creates `erasingTrigger`, which then
     // destroys every key of the marked association, and any that is inserted later.

@@ -20,8 +20,8 @@ export const choicesDocument = graphql(`
 `);
 
 /**
- * Queries the results of a period. `unproven` has the amounts that are in no total, such as the sales that members
- * reported after campaigns. Of a member's `n` commitments, `k` were `kept`.
+ * Queries the results of a period. `unproven` has the sales that members reported after campaigns, which count in no
+ * saving. Of a member's `n` commitments, `k` were `kept`.
  */
 export const resultsDocument = graphql(
   `

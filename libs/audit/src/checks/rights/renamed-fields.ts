@@ -9,7 +9,10 @@ import type { AccountState, ActiveAssociation, Batches, Network, Round, Unconfir
 import { parseStreamId, type JsonObject } from '@jointly/kernel';
 import { findChange, type LoggedCommand } from './logged-command';
 
-/** Finds the value of an input field in one of the command's events. Null means that the input can't have had it. */
+/**
+ * Finds the value of an input field in one of the command's events. With undefined, the next event is tried. Null means
+ * that the input can't have had the field. Where only its presence matters, any value stands for it, such as `{}`.
+ */
 type FindValue = (data: JsonObject, command: LoggedCommand) => unknown;
 type Fields = Readonly<Record<string, FindValue>>;
 
@@ -19,7 +22,7 @@ const get = (data: JsonObject, path: string) =>
 /** For a field that the events have with another meaning, such as the id of what the command created. */
 const unstated: FindValue = () => undefined;
 
-/** For a list that only rules about the content read. */
+/** For a required list whose rows give the sender no right. */
 const emptyList: FindValue = () => [];
 
 const findWordId = (data: JsonObject) => (data['wordId'] ?? get(data, 'consent.wordId')) as string;
@@ -58,8 +61,8 @@ function findEntry({ itemId }: JsonObject, { state }: LoggedCommand) {
 }
 
 /**
- * Lists the members that a batch favours. Earlier releases (`hasFormerRights`) counted fewer. For those, they are the
- * members whose streams the approval read, apart from the one whose delegate stood in for an officer.
+ * Lists the members that a batch favours. An approval of an earlier release (`hasFormerRights`) checked only the members
+ * whose streams it read. It also read the stream of `memberId`, whose delegate stood in for an officer.
  */
 function listSingledOutMembers({ events: [{ metadata }], hasFormerRights, proposedInput = {} }: LoggedCommand) {
   if (!hasFormerRights) return proposedInput['favouredIds'] ?? compact([proposedInput['partyId']]);
@@ -112,6 +115,7 @@ const byCommand: Readonly<Record<string, Fields>> = {
     minimumQuantity: ofPurchase('terms.minimumQuantity'),
     commitmentsCloseAt: ofPurchase('terms.commitmentsCloseAt'),
   },
+  // An approval also posts other items. Only the one that waited was in the input.
   ConfirmItem: {
     itemId: (data, command) => findEntry(data, command) && data['itemId'],
     formerParty: (data, command) => findEntry(data, command)?.movedFrom?.party,
@@ -148,6 +152,7 @@ const byCommand: Readonly<Record<string, Fields>> = {
   WriteOff: { itemId: (data) => data['meantFor'] },
 };
 
+/** Finds an input field in one event: by the command's own entry, by the entry for all commands, or by its name. */
 export function findStatedValue(command: LoggedCommand, field: string, data: JsonObject): unknown {
   const findValue = byCommand[command.definition.type]?.[field] ?? ofAllCommands[field];
   return findValue ? findValue(data, command) : data[field];

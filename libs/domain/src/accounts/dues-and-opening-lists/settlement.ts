@@ -1,6 +1,6 @@
 // Posts the lines of an approved batch to the accounts, and reverses those that were taken back. A batch is a run of
 // dues, charges or credits, or an opening list. The functions here return the commands that a process sends to the
-// accounts. A transfer moves its amount from the ledger account `against` to the account `to`.
+// accounts. A transfer credits the ledger account `against`, and debits the account `to`.
 import { money, partId, ifSet, type DataOfType } from '@jointly/kernel';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import { duesKind, incomeAccount, openingKind } from '../chart';
@@ -50,7 +50,7 @@ function postLine(batch: BatchPostings, line: BatchLine, { replaces, isDueAnew }
   if (!isOnPartyAccount(line))
     return postTransfer({ ...item, against: 'opening', to: line.bankAccount ?? accounts[kind] });
   const optionalFields = ifSet({ purpose: batch.title, document, replaces, isDueAnew });
-  // `replaces` only names the wrong item. With `corrects`, the right bill first restores what was taken back of it.
+  // The right line continues the item that it `replaces`. If it is a bill, `corrects` marks it as a corrected one.
   const replacesBill = replaces !== undefined && item.amount.minor > 0;
   return postDebt(requireParty(line), {
     ...item,
@@ -93,8 +93,11 @@ function moveRestToReserve(batch: BatchPostings, causeId: string, sign: 1 | -1):
   return postTransfer({ ...item, amount: money(sign * minor, currency), ...intoReserve });
 }
 
-/** Reverses each wrong line and posts its right line directly after it, so that the right line gets its payments. */
-function replaceLines(batch: DataOfType<BatchEvent, 'BatchReversed'>): Reaction[] {
+/**
+ * Reverses each wrong line and posts its right line directly after it, so that the right line gets its payments. Only a
+ * run of bills is corrected as a whole, so no reserve changes.
+ */
+function correctWholeRun(batch: DataOfType<BatchEvent, 'BatchReversed'>): Reaction[] {
   const rightLines = replacementsByItem(batch);
   return batch.lines.flatMap((wrongLine) => {
     const line = rightLines.get(wrongLine.itemId);
@@ -103,7 +106,7 @@ function replaceLines(batch: DataOfType<BatchEvent, 'BatchReversed'>): Reaction[
   });
 }
 
-const postReplacement = (batch: BatchPostings, line: BatchLine): Reaction[] => [
+const postCorrectedLine = (batch: BatchPostings, line: BatchLine): Reaction[] => [
   ...postLine(batch, line, ifSet({ replaces: batch.lines[0]?.itemId })),
   ...moveRestToReserve({ ...batch, lines: [line] }, line.itemId, whenPosted),
 ];
@@ -115,9 +118,9 @@ export const batchSettlementProcess = defineProcessManager<BatchEvent | AccountE
   ],
   // A reversal has `replacements` if it corrects a whole run, and one `replacement` if it corrects a single line.
   BatchReversed: ({ data }) => [
-    ...(data.replacements ? replaceLines(data) : data.lines.flatMap((line) => reverseLine(data, line))),
+    ...(data.replacements ? correctWholeRun(data) : data.lines.flatMap((line) => reverseLine(data, line))),
     ...moveRestToReserve(data, data.reversalId, whenReversed),
-    ...(data.replacement ? postReplacement(data, data.replacement) : []),
+    ...(data.replacement ? postCorrectedLine(data, data.replacement) : []),
   ],
   // If the decision on a dispute changes an item of an opening list, the reserve changes by the same amount.
   ItemPosted: ({ data }) => {

@@ -65,13 +65,15 @@ const continueIfUnfinished = ({ roundId, goesOn }: OfRound & { readonly goesOn?:
 /**
  * Posts a member's invoice or credit note to its account. `undoes` names the earlier item that it is taken off.
  * - A refund for empty crates stands apart from the bill. `lowersRefund` names a billing that refunded too much.
- * - Any other document is a part of the bill (`corrects: true`). With `revises`, a dispute's decision still counts.
+ * - All other documents of the round are one debt, so even the first has `corrects: true`. A later one `revises` it,
+ *   which keeps a reduction that mediators have decided.
  *
  * `unsigned` is the amount for goods that the member neither ordered nor signed for.
  */
 function postMemberDebt(data: RoundData<'RoundMemberBilled'>) {
   const { enterpriseId, memberInvoice, lowersRefund, cancelsRefunds = [], unsigned = 0 } = data;
-  const { billingId, corrects, total, dueAt } = memberInvoice;
+  const { billingId, corrects: correctedBillingId, total, dueAt } = memberInvoice;
+  // If a bill of 100 and a refund of 10 are cancelled, the total is -90. This item has -100, and the 10 get their own.
   const amount = money(total.minor - sumMinor(cancelsRefunds), total.currency);
   const member = memberParty(enterpriseId);
   // The debt and the invoice are two things, so each has an id of its own.
@@ -85,8 +87,8 @@ function postMemberDebt(data: RoundData<'RoundMemberBilled'>) {
   };
   if (lowersRefund !== undefined) return postDebt(member, { ...debt, undoes: debtItemId(lowersRefund) });
   if (isApartFromBill(data)) return postDebt(member, debt);
-  const isRevision = corrects !== undefined;
-  const undoes = isRevision && amount.minor < 0 ? debtItemId(corrects) : undefined;
+  const isRevision = correctedBillingId !== undefined;
+  const undoes = isRevision && amount.minor < 0 ? debtItemId(correctedBillingId) : undefined;
   return postDebt(member, { ...debt, undoes, corrects: true, ...(isRevision && { revises: true }) });
 }
 
