@@ -1,6 +1,5 @@
 // Tells a percentage from a fraction, for rates of tax and for discounts. "6 %", "6" and 0.06 mean the same, since a
 // workbook stores 6 % as 0.06.
-import { getOrAdd } from '@jointly/kernel';
 import { textIn } from '../cell';
 import type { ListLine, ListTable } from './table';
 
@@ -9,12 +8,13 @@ const smallestBarePercentage = 0.25;
 
 const bareWholePercentage = /^[-−–]?[1-9]\d?(?:[.,]\d+)?$/;
 
-const answersByTable = new WeakMap<object, Map<string, boolean>>();
+const answersByTable = new WeakMap<object, Record<string, boolean>>();
 
 /** Whether a column has percentages without their sign. Each column is read only once. */
 function hasBarePercentages<Meaning extends string>(table: ListTable<Meaning>, meaning: Meaning): boolean {
-  const answers = getOrAdd(answersByTable, table, () => new Map<string, boolean>());
-  return getOrAdd(answers, meaning, () => table.cells(meaning).some((cell) => bareWholePercentage.test(textIn(cell))));
+  const answers = answersByTable.get(table) ?? {};
+  answersByTable.set(table, answers);
+  return (answers[meaning] ??= table.cells(meaning).some((cell) => bareWholePercentage.test(textIn(cell))));
 }
 
 /**
