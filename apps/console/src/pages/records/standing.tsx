@@ -76,7 +76,7 @@ function explainProof(visit: MemberVisit, record: ShownRecord) {
   const { kind, proof, settlement } = record;
   if (record.splitBy && !record.isHard) return t('split.estimated');
   const lacksPapers = proof === 'LACKS_PAPERS';
-  const takesPapers = lacksPapers && mayRecord(visit) && record.proposals.length === 0;
+  const takesPapers = lacksPapers && mayRecord(visit) && !isClosed(visit) && record.proposals.length === 0;
   return (
     <>
       {t(`recorded.proof.${lacksPapers ? findMissingProof(visit, record) : proof}`)}{' '}

@@ -8,7 +8,7 @@ import { sumValues } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
 import { lastMomentBefore } from '../../../texts/moments';
-import { useVisit, type MemberVisit } from '../../../visit';
+import { isClosed, useVisit, type MemberVisit } from '../../../visit';
 import { NegativeBalance } from '../../../parts/money/balance';
 import { PeriodForm } from '../../../parts/pickers/period';
 import { BookHeader, type Book } from '../book';
@@ -25,13 +25,14 @@ export async function cashBook(visit: MemberVisit, book: Book): Promise<PageCont
   const { t, who } = visit;
   const [data, latestWaitingEntries] = await Promise.all([loadCashBook(visit, book), loadLatestWaiting(visit, book)]);
   const waitingEntries = await withWhoApproves(visit, book.id, latestWaitingEntries);
-  const openingButton = book.mayRecord && data.isEmpty && (
+  const maySetUp = book.mayRecord && !isClosed(visit);
+  const openingButton = maySetUp && data.isEmpty && (
     <LinkButton href={book.linkTo('opening')}>{t('opening.enter')}</LinkButton>
   );
   const body = (
     <>
       <BookHeader book={book} tab="cashBook" />
-      {book.mayRecord && !book.consortium && !who.association?.paymentAccount && (
+      {maySetUp && !book.consortium && !who.association?.paymentAccount && (
         <Notice>
           {t('money.paymentAccount.missing')} {book.link('details', 'money.paymentAccount.add')}
         </Notice>
