@@ -53,6 +53,9 @@ const correctedColumns: Readonly<Record<string, readonly number[]>> = {
   '/money/<consortium>/pay': [1, 4],
 };
 
+/** A deposit decided that the prices of one of this supplier's three orders had not held. */
+const correctedCell = /^\/(people|members)\/suppliers\?download=csv, for harbour-treasurer, row 3: 67% is now 100%$/;
+
 /** Some amounts lacked their last zeros, as in 1000000.1. */
 const isSame = (released: string, now = ''): boolean =>
   released === now || (/^-?\d+\.\d+$/.test(now) && released === String(Number(now)));
@@ -70,5 +73,5 @@ export async function findChangedCells(server: SpawnedServer): Promise<string[]>
       if (column >= 0) changed.push(`${name}, row ${row}: ${cells[column]} is now ${rows[row]?.[column]}`);
     }
   }
-  return changed;
+  return changed.filter((change) => !correctedCell.test(change));
 }
