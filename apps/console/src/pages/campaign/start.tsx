@@ -19,6 +19,12 @@ export async function startCampaign(visit: MemberVisit): Promise<PageContent> {
     { label: t('fair.title'), href: withParameter(visit, 'way', 'fair'), isCurrent: isFair },
     { label: t('campaign.start.other'), href: withParameter(visit, 'way', 'pledges'), isCurrent: !isFair },
   ];
+  const form = {
+    suggestion: await loadSuggestionToOpen(visit, 'FAIR'),
+    values: bookValue(visit),
+    cancel: linkTo('campaigns'),
+  };
+  const cluster = <Cluster label={t('purchase.open.cluster')} of={await loadClusters(visit)} />;
   return withHeader(
     {
       back: [linkTo('campaigns'), t('navigation.to.campaigns')],
@@ -29,18 +35,27 @@ export async function startCampaign(visit: MemberVisit): Promise<PageContent> {
     <>
       {isCoordinator(visit) && <Tabs label={t('campaign.start.title')} tabs={ways} />}
       <Card>
-        <OpeningForm
-          mutation={isFair ? 'openFair' : 'openCampaign'}
-          suggestion={await loadSuggestionToOpen(visit, 'FAIR')}
-          values={bookValue(visit)}
-          submit={t(isFair ? 'common.sendForApproval' : 'campaign.start.submit')}
-          then={linkTo('campaigns', '{id}')}
-          cancel={linkTo('campaigns')}
-        >
-          <Input name="title" label={t('common.name')} />
-          {isFair ? <NewFairFields /> : <PurposeFields />}
-          <Cluster label={t('purchase.open.cluster')} of={await loadClusters(visit)} />
-        </OpeningForm>
+        {isFair ? (
+          <OpeningForm
+            mutation="openFair"
+            submit={t('common.sendForApproval')}
+            then={linkTo('campaigns', '{id}')}
+            {...form}
+          >
+            <NewFairFields />
+            {cluster}
+          </OpeningForm>
+        ) : (
+          <OpeningForm
+            mutation="openCampaign"
+            submit={t('campaign.start.submit')}
+            then={linkTo('campaigns', '{id}')}
+            {...form}
+          >
+            <PurposeFields />
+            {cluster}
+          </OpeningForm>
+        )}
       </Card>
     </>,
   );
@@ -50,6 +65,7 @@ function PurposeFields() {
   const { t } = useVisit();
   return (
     <>
+      <Input name="title" label={t('common.name')} />
       <Input name="purpose" type="textarea" label={t('campaign.start.purpose')} />
       <Input
         name="salesRule"
@@ -66,6 +82,7 @@ function NewFairFields() {
   const { t, who } = useMemberVisit();
   return (
     <>
+      <Input name="title" label={t('common.name')} />
       <FairFields />
       <LineFields currency={who.association?.currency ?? ''} />
       <Input name="evidence" label={t('campaign.quotes')} />
