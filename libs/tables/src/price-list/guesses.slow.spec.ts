@@ -130,7 +130,8 @@ describe('The preview of a price list', () => {
   it('has no question without such a case', () => {
     const sources = readdirSync(__dirname).filter((name) => !name.includes('.spec.'));
     const text = sources.map((name) => readFileSync(join(__dirname, name), 'utf8')).join('');
-    const kinds = text.match(/(?<=(?:\b(?:ask\w*|require)\(\s*(?:line,\s*)?|const code = .*)['`])[A-Z_]{4,}/g) ?? [];
+    const kinds =
+      text.match(/(?<=(?:\b(?:ask\w*|require)\(\s*(?:line,\s*)?|const (?:code|sizeCode) = .*)['`])[A-Z_]{4,}/g) ?? [];
     const inOwnSpecs = ['PROMOTION', 'NEW_HEADING'];
     const tested = [...Object.keys(silentLists), ...tellingLists.map(([kind]) => kind), ...inOwnSpecs];
     expect(new Set(kinds)).toEqual(new Set(tested));
