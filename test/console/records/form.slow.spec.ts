@@ -164,7 +164,7 @@ describe('The form for a past action, without scripts', () => {
       'Which machine': 'Pressing',
       'Last day': '2025-12-31',
       'Cost of the': '120',
-      'If a member': 'presser 2',
+      'If it was paid to a member': 'presser 2',
     });
     await page.getByLabel('Machine that is registered').selectOption({ label: 'Filter press' });
     await page.locator('[name=clusterId]').selectOption({ label: 'Weavers' });
