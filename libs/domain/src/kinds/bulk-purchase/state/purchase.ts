@@ -200,6 +200,7 @@ interface Charge {
   readonly enterpriseId: EnterpriseId;
   readonly amount: Money;
   readonly settled: boolean;
+  readonly dueAt?: Instant;
 }
 
 export interface CostAllocation extends TradeDay {

@@ -14,7 +14,7 @@ import {
   treasurer,
 } from '../../../../testing';
 import { bulkPurchase } from '../../aggregate';
-import { ApproveHandOut, CorrectCommitment, MovePurchaseOrder, RecordHandOut } from '..';
+import { ApproveHandOut, CorrectCommitment, LeaveOutUnpaid, MovePurchaseOrder, RecordHandOut } from '..';
 
 const first = memberId(1);
 const wrong = memberId(2);
@@ -64,6 +64,18 @@ describe('An order that was entered for the wrong member', () => {
     const story = mistaken({ prepayment: { share: '0.5', dueAt: later(morning, days(65)) } }).commit();
     expect(debts(story)).toEqual([4_750, 9_500, 0]);
     expect(debts(moves(story))).toEqual([4_750, 0, 9_500]);
+  });
+
+  it('gives the right member its own time to prepay, before it can be left out', () => {
+    const payBy = later(morning, days(65));
+    const story = mistaken({ prepayment: { share: '0.5', dueAt: payBy } }).commit();
+    const leaveOut = () => story.tries(LeaveOutUnpaid, {}).refusal?.code;
+    story.world.now = later(payBy, 1);
+    moves(story);
+    expect([leaveOut(), [...story.purchase.commitments.keys()]]).toEqual([undefined, [right]]);
+    expect(leaveOut()).toBe('STILL_TIME_TO_PREPAY');
+    story.world.now = later(payBy, days(3));
+    expect([leaveOut(), [...story.purchase.commitments.keys()]]).toEqual([undefined, []]);
   });
 
   it('is billed to the right member by the handed-out quantity once it is moved, and can be moved back', () => {

@@ -14,7 +14,7 @@ import { findConsent, mayMove, moveFields, recordMove } from '../../../../joint-
 import type { Consent } from '../../../../parts/evidence';
 import { commitmentFields, type BulkPurchaseEvent } from '../../events';
 import { findMovedDemand, isBilledAlready, splitOrder, withMovedOrder, type Move } from '../../rules/moved-order';
-import { prepaymentRequestEvents } from '../../rules/prepayment';
+import { daysToAnswer, prepaymentRequestEvents } from '../../rules/prepayment';
 import { everyMemberIsRecorded, isAboutTermsInForce, isNotCalledOff } from '../../rules/purchase';
 import { frozenBaselines } from '../../state/baseline';
 import type { Commitment, Purchase } from '../../state/purchase';
@@ -90,7 +90,9 @@ function commitmentEvents(
   };
   const { prepayment } = purchase.terms;
   const isLate = prepayment && prepayment.dueAt <= now;
-  const dueAt = isLate ? daysAfter(now, getRules(known.association).paymentDueDays) : undefined;
+  // Before the order, all members wait for this prepayment, so it gets only the time of any late order.
+  const daysToPay = purchase.confirmation ? getRules(known.association).paymentDueDays : daysToAnswer;
+  const dueAt = isLate ? daysAfter(now, daysToPay) : undefined;
   return [
     { type: 'CommitmentMade' as const, data: commitment },
     ...(isBilledAlready(purchase) ? [] : prepaymentRequestEvents(purchase, id, enterpriseId, commitment, dueAt)),

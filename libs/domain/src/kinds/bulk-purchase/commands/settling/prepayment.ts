@@ -1,5 +1,5 @@
 // Members that have not paid before the order can be left out of it.
-import { accept, lastLocalDay } from '@jointly/kernel';
+import { accept, lastLocalDay, latest, orThrow, type Instant } from '@jointly/kernel';
 import { endOfDueDay } from '../../../../accounts/due-day';
 import { requireExisting } from '../../../../framework/existing';
 import { getOrThrow } from '../../../../framework/get-or-throw';
@@ -7,23 +7,35 @@ import type { BulkPurchaseEvent } from '../../events';
 import { refusal } from '../../refusals';
 import { prepaymentReturnEvents, unpaidMembers } from '../../rules/prepayment';
 import type { PurchaseRule } from '../../rules/purchase';
+import type { Purchase } from '../../state/purchase';
 import { maxMembersPerAppend } from '../../../../parts/appends';
 import { extendUnlessOver } from '../../../../party-states/association/closures';
 import { isUndecided } from '../confirmation';
 import { purchaseCommand } from '../purchase-command';
 import { coordinatorsOnly, type AssociationLookups } from '../../../../authority';
 
-const hadTimeToPay: PurchaseRule<unknown, AssociationLookups> = (
-  { terms: { prepayment } },
-  { now },
-  { association },
-) => {
-  if (!prepayment) return undefined;
+/** Finds when the time to pay ends. That is the date in the terms, unless a late order has its own. */
+function findEndOfTime({ terms }: Purchase, { association }: AssociationLookups, ownDueAt?: Instant): Instant {
   const { closures, timeZone } = requireExisting(association.state);
-  const extended = extendUnlessOver(prepayment.dueAt, closures);
-  // A reopening has any time of day, and the member's account gives it all of the last day.
-  const dueAt = extended === prepayment.dueAt ? extended : endOfDueDay(extended, timeZone);
-  return now < dueAt ? refusal('STILL_TIME_TO_PREPAY', { day: lastLocalDay(dueAt, timeZone) }) : undefined;
+  const { dueAt } = orThrow(terms.prepayment, 'the terms of a prepayment');
+  const end = extendUnlessOver(latest(ownDueAt ?? dueAt, dueAt), closures);
+  // A late order or a reopening has any time of day, and the member's account gives it all of the last day.
+  return end === dueAt ? end : endOfDueDay(end, timeZone);
+}
+
+/** Lists the unpaid prepayments of committed members, with the end of the time to pay each. */
+function listUnpaid(purchase: Purchase, known: AssociationLookups) {
+  return [...purchase.charges.values()]
+    .filter(({ settled, enterpriseId }) => !settled && purchase.commitments.has(enterpriseId))
+    .map(({ enterpriseId, dueAt }) => ({ enterpriseId, endsAt: findEndOfTime(purchase, known, dueAt) }));
+}
+
+const hadTimeToPay: PurchaseRule<unknown, AssociationLookups> = (purchase, { now }, known) => {
+  if (!purchase.terms.prepayment) return undefined;
+  const ends = listUnpaid(purchase, known).map(({ endsAt }) => endsAt);
+  const firstEnd = ends.sort()[0] ?? findEndOfTime(purchase, known);
+  const { timeZone } = requireExisting(known.association.state);
+  return now < firstEnd ? refusal('STILL_TIME_TO_PREPAY', { day: lastLocalDay(firstEnd, timeZone) }) : undefined;
 };
 
 const somebodyHasNotPaid: PurchaseRule = (purchase) =>
@@ -39,10 +51,14 @@ export const LeaveOutUnpaid = purchaseCommand({
     'A coordinator leaves out the members that have not paid what was asked before the order. If this raises the price above another member’s maximum, that member can agree to the new price or withdraw. One person is enough: it follows from the books and the agreed terms.',
   allowed: coordinatorsOnly,
   rules: [isUndecided, hadTimeToPay, somebodyHasNotPaid],
-  decide: ({ id }, purchase) => {
+  decide: ({ id, now }, purchase, known) => {
     const { purchaseId, commitments } = purchase;
+    const overdue = listUnpaid(purchase, known).filter(({ endsAt }) => endsAt <= now);
+    const lateMembers = new Set(overdue.map(({ enterpriseId }) => enterpriseId));
     // Each member has two events, and an append has a limited size. For further members, the coordinator repeats this.
-    const leftOutMembers = unpaidMembers(purchase).slice(0, Math.floor(maxMembersPerAppend() / 2));
+    const leftOutMembers = unpaidMembers(purchase)
+      .filter((member) => lateMembers.has(member))
+      .slice(0, Math.floor(maxMembersPerAppend() / 2));
     const releaseEvents = leftOutMembers.map((enterpriseId): BulkPurchaseEvent => {
       const { maximumLandedUnitPrice } = getOrThrow(commitments, enterpriseId);
       const data = { purchaseId, enterpriseId, maximumLandedUnitPrice, reason: 'NOT_PREPAID' as const };

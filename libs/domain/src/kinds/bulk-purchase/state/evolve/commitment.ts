@@ -48,12 +48,17 @@ export const commitmentFolds: FoldTable<BulkPurchaseState, EventOf<typeof commit
       committedQuantity: minus(purchase.committedQuantity, getOrThrow(purchase.commitments, enterpriseId).quantity),
     });
   },
-  PrepaymentChanged: (purchase, { data: { enterpriseId, itemId, amount } }) => ({
-    ...purchase,
-    prepayments: purchase.prepayments.update(enterpriseId, 0, (prepayment) => prepayment + amount.minor),
+  PrepaymentChanged: (purchase, { data: { enterpriseId, itemId, amount, dueAt } }) => {
+    // Only a late order has a due date of its own.
+    const isDueLater = dueAt !== undefined && dueAt !== purchase.terms.prepayment?.dueAt;
     // If less is asked than before, the member has nothing to pay for this item.
-    charges: purchase.charges.set(itemId, { enterpriseId, amount, settled: amount.minor <= 0 }),
-  }),
+    const charge = { enterpriseId, amount, settled: amount.minor <= 0, ...(isDueLater && { dueAt }) };
+    return {
+      ...purchase,
+      prepayments: purchase.prepayments.update(enterpriseId, 0, (prepayment) => prepayment + amount.minor),
+      charges: purchase.charges.set(itemId, charge),
+    };
+  },
   PurchaseConfirmed: (purchase, { data: { supplierId, quantity, landedCost, members, released }, occurredAt }) => {
     const shares = Map<EnterpriseId, Share>();
     const confirmation = { supplierId, quantity, landedCost, orderedAt: occurredAt, shares };
