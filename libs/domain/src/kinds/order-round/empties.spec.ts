@@ -49,6 +49,26 @@ describe('Returning empties', () => {
   );
 });
 
+describe('The tie of a round', () => {
+  const first = memberId(1);
+  const second = memberId(2);
+  const findLastTie = (story: RoundStory) => story.facts('tie').at(-1);
+
+  it('leaves out a member that only returned empties', () => {
+    const story = firstRound().opened().closedWith({}, { MILK: 3 }).ordered().received();
+    expect(returns(story, 5)).toBeUndefined();
+    expect(story.billed().round.bills.has(first)).toBe(true);
+    expect(findLastTie(story)).toMatchObject({ parties: [second] });
+  });
+
+  it('follows a later billing, if the goods went to another member', () => {
+    const story = new RoundStory().agreed([milk]).opened().closedWith({ MILK: 2 }, { MILK: 3 }).ordered();
+    expect(findLastTie(story.received().billed())).toMatchObject({ parties: [first, second] });
+    story.handedOut(second, { MILK: 0 }).handedOut(first, { MILK: 5 }).billed();
+    expect(findLastTie(story)).toMatchObject({ parties: [first], isCorrection: true });
+  });
+});
+
 describe('Correcting a count of empties after the billing', () => {
   const listNewItems = (story: RoundStory, count: number, more?: object) => {
     const { length } = story.world.log;

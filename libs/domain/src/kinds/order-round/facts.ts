@@ -55,17 +55,16 @@ function savingFacts(
 }
 
 /**
- * Corrects the `tie`, the fact that says which members took goods together. Before the first invoices there is no tie
- * to correct.
+ * States the `tie`, the fact that says which members took goods together. A member that only returned empties is not
+ * among them. The first invoices make the tie, and later changes correct it.
  */
-function correctedTie(round: Round): NewFact[] {
+function tieFact(round: Round): NewFact {
   const tookGoods = (basket: Basket) =>
     [...listTakenQuantities(round, basket).values()].some((quantity) => quantity !== '0');
-  if (round.bills.isEmpty()) return [];
   const parties = listTakerBaskets(round)
     .filter(tookGoods)
     .map(({ enterpriseId }) => enterpriseId);
-  return [roundFact(round, { fact: 'tie', parties, isCorrection: true })];
+  return roundFact(round, { fact: 'tie', parties, ...(!round.bills.isEmpty() && { isCorrection: true }) });
 }
 
 export const roundFacts: FactTable<RoundState, RoundEvent> = {
@@ -82,15 +81,10 @@ export const roundFacts: FactTable<RoundState, RoundEvent> = {
       ...committedFacts(before, endOfWrongBasket, after),
       noAnswer,
       ...committedFacts(before, event, after),
-      ...correctedTie(after),
+      ...(after.bills.isEmpty() ? [] : [tieFact(after)]),
     ];
   },
-  // A tie connects the members that took goods. It is stated once, with the first invoices.
-  RoundBilled: (_before, { data: { members } }, round) => {
-    const isFirstBilling = round.bills.isEmpty();
-    if (!isFirstBilling || members.length === 0) return [];
-    return [roundFact(round, { fact: 'tie', parties: members.map(({ enterpriseId }) => enterpriseId) })];
-  },
+  RoundBilled: (_before, { data: { members } }, round) => (members.length === 0 ? [] : [tieFact(round)]),
   RoundMemberBilled: (before, { data }) => savingFacts(requireExisting(before), data),
   RoundComparedAgain: (_before, { data }, round) =>
     data.members.flatMap(({ enterpriseId }) =>
