@@ -1,5 +1,5 @@
 // A bill is due on a day of the association's calendar, whatever time of day its `dueAt` has.
-import { instant, type DomainEvent, type Instant } from '@jointly/kernel';
+import { daysBefore, instant, type DomainEvent, type Instant } from '@jointly/kernel';
 import { localTime } from '../parts/time-zone';
 
 const quarterHourMs = 15 * 60_000;
@@ -27,6 +27,10 @@ function findLastMomentOfDay(time: number, timeZone: string): Instant {
 export function endOfDueDay(dueAt: Instant, timeZone: string): Instant {
   return findLastMomentOfDay(Date.parse(dueAt) - 1, timeZone);
 }
+
+/** About the middle of the day. Days that are counted up to it stay right after a change of the clocks. */
+export const findMidday = (at: Instant, timeZone: string): Instant =>
+  daysBefore(findLastMomentOfDay(Date.parse(at), timeZone), 0.5);
 
 /** The earliest due date that is not overdue at this time. Midnight itself belongs to the day before. */
 export const startOfDueDay = (at: Instant, timeZone: string): Instant =>

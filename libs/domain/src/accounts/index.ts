@@ -31,7 +31,7 @@ export type { AccountState, OpenAccount } from './state/account';
 export * from './notices/commands';
 export { isLapsedNotice } from './notices/taking-up';
 export * from './years';
-export { endOfDueDay, findTimeZone } from './due-day';
+export { endOfDueDay, findMidday, findTimeZone } from './due-day';
 export { canRepeatReliability, getCounting } from './member-record/counting';
 export { listOpenAmounts, type OpenAmount } from './member-record/open-amounts';
 export { billsOfDebt } from './state/debts';

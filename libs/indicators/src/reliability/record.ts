@@ -91,6 +91,12 @@ export const recordShape = named(
 );
 export type MemberRecord = Static<typeof recordShape>;
 
+/** The time of a record. An overdue amount's days are counted up to `midday`, which lies on the same day. */
+interface RecordTime {
+  readonly asOf: Instant;
+  readonly midday: Instant;
+}
+
 const listOverdueParts = (obligation: Obligation, asOf: Instant) =>
   listLateParts(obligation, asOf).filter(({ minor, writtenOff }) => minor > writtenOff);
 
@@ -98,17 +104,18 @@ const listOverdueParts = (obligation: Obligation, asOf: Instant) =>
  * Counts the days from the due day to the payment, or to `asOf` while something is overdue. Of a debt's parts, the
  * longest delay counts. The result is null if no payment was late.
  */
-function calculateDaysLate(obligation: Obligation, asOf: Instant): number | null {
+function calculateDaysLate(obligation: Obligation, { asOf, midday }: RecordTime): number | null {
   // A discharge says how a share of the obligation ended. Its `outcome` is '1' if that share was paid on time.
   const ofPayments = obligation.discharges.map(({ outcome, paidAt, lateAfter = obligation.dueAt }) =>
     paidAt && outcome !== '1' ? countDaysLate(lateAfter, paidAt) : 0,
   );
-  const overdueParts = listOverdueParts(obligation, asOf);
-  const daysLate = Math.max(0, ...ofPayments, ...overdueParts.map(({ lateAfter }) => countDaysLate(lateAfter, asOf)));
+  const ofOverdueParts = listOverdueParts(obligation, asOf).map(({ lateAfter }) => countDaysLate(lateAfter, midday));
+  const daysLate = Math.max(0, ...ofPayments, ...ofOverdueParts);
   return daysLate === 0 ? null : daysLate;
 }
 
-function buildEntry(lineId: string, obligation: Obligation, result: Result, asOf: Instant): RecordEntry {
+function buildEntry(lineId: string, obligation: Obligation, result: Result, time: RecordTime): RecordEntry {
+  const { asOf } = time;
   const { of: kind, action, dueAt, value, disputed = false } = obligation;
   return {
     lineId,
@@ -124,7 +131,7 @@ function buildEntry(lineId: string, obligation: Obligation, result: Result, asOf
       listOverdueParts(obligation, asOf)
         .map((part) => part.dueAt)
         .sort()[0] ?? null,
-    daysLate: calculateDaysLate(obligation, asOf),
+    daysLate: calculateDaysLate(obligation, time),
     isDisputed: disputed,
     isInFigure: hasWeight(obligation),
   };
@@ -140,7 +147,8 @@ export function keptByKind(countedCommitments: readonly Counted[]): MemberRecord
 }
 
 /** The commitments with a result, the latest first. */
-function listEntries(obligations: Obligations, asOf: Instant): RecordEntry[] {
+function listEntries(obligations: Obligations, time: RecordTime): RecordEntry[] {
+  const { asOf } = time;
   const latestFirst = orderBy(Object.entries(obligations), [([, { dueAt }]) => dueAt], ['desc']);
   // `withoutUnearned` removes the credit for some kept obligations, such as for a booking whose bill is overdue.
   const earnedObligations = withoutUnearned(
@@ -152,15 +160,20 @@ function listEntries(obligations: Obligations, asOf: Instant): RecordEntry[] {
     // `withoutUnearned` returns one obligation for each that it gets, in the same order.
     const obligation = orThrow(earnedObligations[index], 'an obligation of the record');
     const result = classifyCommitment(obligation, asOf);
-    if (result) entries.push(buildEntry(lineId, obligation, result, asOf));
+    if (result) entries.push(buildEntry(lineId, obligation, result, time));
   }
   return entries;
 }
 
 /** Builds a member's record. A list of members asks only for `kept`, so the other fields are computed when read. */
-export function buildMemberRecord(obligations: Obligations, asOf: Instant, rules: ReliabilityRules): MemberRecord {
+export function buildMemberRecord(
+  obligations: Obligations,
+  asOf: Instant,
+  rules: ReliabilityRules,
+  midday = asOf,
+): MemberRecord {
   const results = countedResults(withoutUnearned(Object.values(obligations), asOf), asOf);
-  const entries = once(() => listEntries(obligations, asOf));
+  const entries = once(() => listEntries(obligations, { asOf, midday }));
   return {
     kept: calculateKeptRatio(results),
     get keptInARow() {

@@ -56,7 +56,7 @@ export class NothingRecorded extends NamedError {
   }
 }
 
-type TimeAndRules = LogTime & FigureTime & { readonly rules: AssociationRules };
+type TimeAndRules = LogTime & FigureTime & { readonly rules: AssociationRules; readonly timeZone: string };
 
 type StateWithTime<Name extends FoldName> = {
   readonly state: IndicatorStates[Name];

@@ -13,7 +13,7 @@ import {
   type MemberRecord,
   type Reliability,
 } from '@jointly/indicators';
-import { findJudgingTime } from '@jointly/domain';
+import { findJudgingTime, findMidday } from '@jointly/domain';
 import { orThrow, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { Reader } from '../reader';
 import type { LogTime } from './past';
@@ -29,9 +29,9 @@ export class RecordQueries {
   }
 
   async record(enterprise: EnterpriseId): Promise<MemberRecord> {
-    const { asOf, rules } = await this.currentTimeAndRules();
+    const { asOf, rules, timeZone } = await this.currentTimeAndRules();
     const state = await this.indicators.state('reliability', { enterprise });
-    return buildMemberRecord(state[enterprise] ?? {}, asOf, rules);
+    return buildMemberRecord(state[enterprise] ?? {}, asOf, rules, findMidday(asOf, timeZone));
   }
 
   /**

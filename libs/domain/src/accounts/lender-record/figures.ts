@@ -20,7 +20,7 @@ import { isLeadingBill, isOwnUse, isUnbilled } from '../member-record/commitment
 import type { Counting } from '../member-record/counting';
 import { listParts, type DebtPart } from '../member-record/debt-parts';
 import { isDebtExcused } from '../member-record/excuses';
-import { isSettledLate, type Amount } from '../member-record/time-to-pay';
+import { isSettledLate, withCalendarDays, type Amount } from '../member-record/time-to-pay';
 import { netDebt } from '../state/balances';
 import { isPrepayment } from '../state/item-ids';
 import type { AccountState, Item, OpenAccount } from '../state/account';
@@ -55,11 +55,15 @@ const isWrittenOff = ({ by }: Part): boolean => by?.kind === 'WRITE_OFF';
 const isPaidByOthers = ({ by }: Part): boolean => Boolean(by?.payer ?? by?.guaranteed);
 
 /** An unconfirmed amount can be late only once `countsAfter` is set and has passed. Until then, its deadline is now. */
-const toParts = ({ amounts, isUnconfirmed, countsAfter }: DebtPart, billedAt: Instant, now: Instant): Part[] =>
-  amounts.map((amount) => {
-    const isWaiting = isUnconfirmed && (!countsAfter || (amount.settledAt ?? now) <= countsAfter);
-    return { ...amount, billedAt, isUnconfirmed, ...(isWaiting && { lateAfter: now }) };
+function toParts(debtPart: DebtPart, billedAt: Instant, now: Instant, counting: Counting): Part[] {
+  const { amounts, isUnconfirmed, countsAfter } = debtPart;
+  return amounts.map((amount) => {
+    const until = amount.settledAt ?? now;
+    const isWaiting = isUnconfirmed && (!countsAfter || until <= countsAfter);
+    const lateAfter = isWaiting ? now : withCalendarDays(amount, counting, until).lateAfter;
+    return { ...amount, billedAt, isUnconfirmed, lateAfter };
   });
+}
 
 /**
  * Paying some bills on time proves nothing, so only their unpaid or late parts are listed. An unbilled prepayment can
@@ -90,7 +94,7 @@ function toBill(account: OpenAccount, item: Item, now: Instant, counting: Counti
   const [first] = debtParts;
   if (!first) return undefined;
   const dateBill = ({ firstBill }: DebtPart) => requireIssueDate(counting.followsShown ? firstBill : item);
-  const allParts = debtParts.flatMap((part) => toParts(part, dateBill(part), now));
+  const allParts = debtParts.flatMap((part) => toParts(part, dateBill(part), now, counting));
   const parts = counting.followsShown
     ? selectParts(account, item, allParts)
     : selectPartsUpToVersion5(account, item, allParts, counting);

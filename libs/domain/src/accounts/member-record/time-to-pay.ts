@@ -112,13 +112,14 @@ export const findEndOfDay = (at: Instant, counting: Counting): Instant => counti
 /**
  * Days late are counted in steps of 24 hours from `lateAfter`. If the clocks changed before the payment, this moves
  * `lateAfter` by up to that hour. A bill due on 20 March and paid at 00:00 on 5 April is then 16 days late, and not 15.
+ * @param until for an open amount, the time up to which its days are counted
  */
-export function withCalendarDays(amount: Amount, counting: Counting): Amount {
-  const { settledAt, lateAfter } = amount;
-  if (!counting.followsShown || !settledAt || !isSettledLate(amount)) return amount;
-  const daysLate = Math.round(millisecondsBetween(lateAfter, findEndOfDay(settledAt, counting)) / days(1));
+export function withCalendarDays(amount: Amount, counting: Counting, until = amount.settledAt): Amount {
+  const { lateAfter } = amount;
+  if (!counting.followsShown || !until || until <= lateAfter) return amount;
+  const daysLate = Math.round(millisecondsBetween(lateAfter, findEndOfDay(until, counting)) / days(1));
   // Each deadline between these two gives `daysLate`.
-  const first = daysBefore(settledAt, daysLate);
+  const first = daysBefore(until, daysLate);
   const last = later(first, days(1) - 1);
   return { ...amount, lateAfter: earliest(latest(first, lateAfter), last) };
 }

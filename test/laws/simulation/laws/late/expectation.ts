@@ -115,10 +115,10 @@ function countDaysUntilPaid(debt: ShownDebt, deadline: Deadline, [least, most]: 
     let rest = owed;
     const last = sortBy(settlements, ['at']).find(({ minor }) => (rest -= minor) <= 0);
     if (owed <= 0) return 0;
-    const until = last ? findLastMoment(later(last.at, 1), debt.timeZone) : today.to;
+    const until = findLastMoment(later(last?.at ?? today.to, 1), debt.timeZone);
     const end = withoutClosedDays(deadline.at, until, today.closures, debt.timeZone);
-    // A payment counts as made at noon, so that a change of the clocks moves it into no other day.
-    return countDaysLate(deadline.at, last ? daysAfter(end, -0.5) : end);
+    // Days are counted to noon, so that a change of the clocks leads into no other day.
+    return countDaysLate(deadline.at, daysAfter(end, -0.5));
   }
   // A payment may be for another due date of the debt, or take the place of the entry that it corrects.
   const isPlain = (bill: Item) => findDueDate(today.account, bill) === findDueDate(today.account, bills[0]!);

@@ -1,7 +1,14 @@
 // Law 16. A member is late exactly if it was shown a debt, had its time to pay, and did not pay. The law keeps a diary
 // of each member's account, and compares the product with it before and after every change.
 import { sumBy } from 'es-toolkit';
-import { computeAccountFigures, getCounting, isPrepayment, listOpenAmounts, wholeBillId } from '@jointly/domain';
+import {
+  computeAccountFigures,
+  findMidday,
+  getCounting,
+  isPrepayment,
+  listOpenAmounts,
+  wholeBillId,
+} from '@jointly/domain';
 import { buildMemberRecord, calculateReliability, isHighEnough, reliabilityRules } from '@jointly/indicators';
 import type { MemberRecord, ReliabilityRules } from '@jointly/indicators';
 import { sumMinor, type EnterpriseId } from '@jointly/kernel';
@@ -23,7 +30,7 @@ export const lateMeansLate: Law = {
     for (const diary of diaries.flatMap(listBeginnings)) {
       const today = diary.at(-1)!;
       const expectations = listShownDebts(diary, world.timeZone).map(expectOf);
-      const record = buildMemberRecord(today.obligations, today.to, rules);
+      const record = buildMemberRecord(today.obligations, today.to, rules, findMidday(today.to, world.timeZone));
       for (const expectation of expectations) {
         checkDebt(expectation, record);
         checkDaysLate(expectation, record);
