@@ -85,7 +85,10 @@ describe('the facts of a bulk purchase', () => {
     for (const number of ['A-1', 'A-2']) {
       story.invoice([{ kind: 'GOODS', minor: 54_000_00 }], number);
     }
-    expect(story.facts('tie').map(({ parties }) => [...parties].sort())).toEqual([[...story.members]]);
+    expect(story.facts('tie').map(({ parties, isCorrection }) => [[...parties].sort(), isCorrection])).toEqual([
+      [story.members, undefined],
+      [story.members, true],
+    ]);
   });
 
   it('record a baseline when it is verified', () => {

@@ -13,7 +13,7 @@ import { withoutSupplierTax } from './rules/estimate';
 import { withoutTax } from './rules/tax';
 import { memberCostOf } from './state/evolve/settlement';
 import type { Commitment, Purchase } from './state/purchase';
-import { factsOfLeftTie, leftoverFacts, movedPartFacts } from './moved-facts';
+import { factsOfLeftTie, leftoverFacts, movedPartFacts, tieFacts } from './buyer-facts';
 import { factIds } from '../../parts/fact-ids';
 import { withVerifiedBaseline } from './state/evolve/baseline';
 import { findKeptQuantity } from './state/returns';
@@ -206,14 +206,6 @@ function voidedFacts(purchase: Purchase, enterprise: EnterpriseId): NewFact[] {
 
 const zeroSavingFacts = (purchase: Purchase, enterprise: EnterpriseId, stage: SavingStage): NewFact[] =>
   savingFacts(purchase, stage, enterprise, { value: '0', unit: purchase.item.unit }, money(0, purchase.currency));
-
-/** A tie connects members that bought together. It is stated once, when the first costs are shared. */
-function tieFacts(before: Purchase, { data }: RecordedBulkPurchaseEvent<'CostsAllocated'>): NewFact[] {
-  const { accepted, memberCosts } = before;
-  if (!accepted || !memberCosts.isEmpty()) return [];
-  const quantityByBuyer = accepted.filter(({ value }) => value !== '0');
-  return [purchaseFact(data, { fact: 'tie', parties: [...quantityByBuyer.keys()] })];
-}
 
 /**
  * States the member's realised saving from all its bills so far. Costs that the association bears for the member count

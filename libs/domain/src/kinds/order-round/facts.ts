@@ -64,7 +64,9 @@ function tieFact(round: Round): NewFact {
   const parties = listTakerBaskets(round)
     .filter(tookGoods)
     .map(({ enterpriseId }) => enterpriseId);
-  return roundFact(round, { fact: 'tie', parties, ...(!round.bills.isEmpty() && { isCorrection: true }) });
+  // Members' bills follow the event of a billing, so the first billing finds none.
+  const isCorrection = !round.bills.isEmpty();
+  return roundFact(round, { fact: 'tie', parties, ...(isCorrection && { isCorrection }) });
 }
 
 export const roundFacts: FactTable<RoundState, RoundEvent> = {

@@ -1,5 +1,5 @@
-// Corrects the facts for the indicators when the buyers of a purchase change afterwards: an order is moved to another
-// member or corrected to zero, or a member takes leftover goods. A "tie" is the fact that members bought together.
+// States who bought together, in a fact that is called a "tie". The facts are corrected when the buyers change
+// afterwards: an order is moved to another member or corrected to zero, or a member takes leftover goods.
 import type { EnterpriseId, NewFact } from '@jointly/kernel';
 import type { RecordedBulkPurchaseEvent } from './events';
 import { findOrder } from './state/evolve/commitment';
@@ -17,6 +17,15 @@ function listBuyers(purchase: Purchase): EnterpriseId[] {
 /** States the tie again with these members. There is no tie to correct until the first costs are shared. */
 const correctedTie = (purchase: Purchase, parties: readonly EnterpriseId[]): NewFact[] =>
   purchase.memberCosts.isEmpty() ? [] : [{ fact: 'tie', parties, isCorrection: true, action: actionOf(purchase) }];
+
+/** The first shared costs make the tie. Later ones correct it, since a new hand-out may have changed the buyers. */
+export function tieFacts(before: Purchase): NewFact[] {
+  const { accepted, memberCosts } = before;
+  if (!accepted) return [];
+  if (!memberCosts.isEmpty()) return correctedTie(before, listBuyers(before));
+  const quantityByBuyer = accepted.filter(({ value }) => value !== '0');
+  return [{ fact: 'tie', parties: [...quantityByBuyer.keys()], action: actionOf(before) }];
+}
 
 /** A member whose order is corrected to zero leaves the tie. */
 export function factsOfLeftTie(before: Purchase, { data }: RecordedBulkPurchaseEvent<'CommitmentCorrected'>) {
