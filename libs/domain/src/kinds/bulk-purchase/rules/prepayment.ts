@@ -1,7 +1,7 @@
 // The terms can ask members to pay a share of their estimated cost before the goods are ordered. Bills later use up
 // this prepayment, and any rest is returned. A member with a good record of payments may get a "waiver" for a part of
 // its cost. Example: a cost of 1,000, a waiver of 400 and a share of 0.5 give a prepayment of 300.
-import { daysAfter, Decimal, money, partId, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { daysAfter, Decimal, latest, money, partId, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { Waiver } from '../../../accounts/rules/waiver';
 import { prepaymentPrefix } from '../../../accounts/state/item-ids';
 import type { BulkPurchaseEvent } from '../events';
@@ -11,8 +11,19 @@ import { isInvoicedInFull } from './contract';
 import { calculatePurchaseOutlook } from './outlook';
 import { maxMembersPerAppend } from '../../../parts/appends';
 
-/** The days that a member has to answer, if leaving out unpaid members raised the price above its maximum. */
+/**
+ * The days that a member has to react while the others wait. It gets them to prepay a late order, and to answer if
+ * leaving out unpaid members raised the price above its maximum.
+ */
 export const daysToAnswer = 2;
+
+/** The latest day to prepay that leaves the others their time to answer before the last day to order. */
+export const findLatestDueDate = ({ commitmentsCloseAt, confirmationDays }: Purchase['terms']): Instant =>
+  daysAfter(commitmentsCloseAt, confirmationDays - daysToAnswer);
+
+/** A member whose order is confirmed or moved after commitments have closed still gets time to pay. */
+export const findLateDueDate = ({ terms: { prepayment }, thresholdMet }: Purchase, now: Instant) =>
+  prepayment && thresholdMet !== undefined ? latest(prepayment.dueAt, daysAfter(now, daysToAnswer)) : undefined;
 
 /**
  * How long the rest of a prepayment is kept after the purchase was closed, if the supplier has invoiced less than was

@@ -1,6 +1,6 @@
 // After the award, each member commits to a quantity and names the highest landed price that it will pay. A landed
 // price includes freight and all other charges.
-import { accept, daysAfter, latest, quantityToDecimal, type Instant } from '@jointly/kernel';
+import { accept, quantityToDecimal } from '@jointly/kernel';
 import { waiverFields, withAccount } from '../../../../accounts/member-record/allowance';
 import { isByPhone, requiresMembership, type OnBehalf } from '../../../../authority';
 import { amountRoundedDown, exactAmount } from '../../../../framework/price';
@@ -9,7 +9,7 @@ import { amountRefusal, highestCostAlone, highestTotal } from '../../rules/bound
 import { estimatedCost } from '../../rules/estimate';
 import { commitmentFields, type BulkPurchaseEvent } from '../../events';
 import { memberQuantityRefusal } from '../../rules/packs';
-import { daysToAnswer, prepaymentRequestEvents } from '../../rules/prepayment';
+import { findLateDueDate, prepaymentRequestEvents } from '../../rules/prepayment';
 import { requireAwardedOffer } from '../../rules/pool';
 import { landedTotal } from '../../rules/pricing';
 import { refusal } from '../../refusals';
@@ -88,10 +88,6 @@ const isWithinLargestQuantity: PurchaseRule<CommitmentInput> = (purchase, { data
  */
 const mayWaivePrepayment = ({ terms, thresholdMet, words }: Purchase): boolean =>
   terms.prepayment?.waivedForGoodRecord === true && (thresholdMet === undefined || words.some(isByPhone));
-
-/** A member whose order is confirmed after the deadline still gets time to pay. */
-const findLateDueDate = ({ terms: { prepayment }, thresholdMet }: Purchase, now: Instant) =>
-  prepayment && thresholdMet !== undefined ? latest(prepayment.dueAt, daysAfter(now, daysToAnswer)) : undefined;
 
 /**
  * A commitment binds the member until the purchase is confirmed or fails. A member whose price would exceed its maximum

@@ -66,16 +66,31 @@ describe('An order that was entered for the wrong member', () => {
     expect(debts(moves(story))).toEqual([4_750, 0, 9_500]);
   });
 
-  it('gives the right member its own time to prepay, before it can be left out', () => {
-    const payBy = later(morning, days(65));
-    const story = mistaken({ prepayment: { share: '0.5', dueAt: payBy } }).commit();
-    const leaveOut = () => story.tries(LeaveOutUnpaid, {}).refusal?.code;
-    story.world.now = later(payBy, 1);
-    moves(story);
-    expect([leaveOut(), [...story.purchase.commitments.keys()]]).toEqual([undefined, [right]]);
-    expect(leaveOut()).toBe('STILL_TIME_TO_PREPAY');
-    story.world.now = later(payBy, days(3));
-    expect([leaveOut(), [...story.purchase.commitments.keys()]]).toEqual([undefined, []]);
+  describe('while members prepay until day 65, and day 74 is the last to order', () => {
+    const onDay = (day: number) => later(morning, days(day));
+
+    function movedOn(day: number): PurchaseStory {
+      const story = mistaken({ prepayment: { share: '0.5', dueAt: onDay(65) } }).commit();
+      story.world.now = onDay(day);
+      return moves(story);
+    }
+
+    /** Returns the refusal, and the members that stay. */
+    function leaveOutOn(story: PurchaseStory, day: number) {
+      story.world.now = onDay(day);
+      return [story.tries(LeaveOutUnpaid, {}).refusal?.code, [...story.purchase.commitments.keys()]];
+    }
+
+    it.each([64.9, 65.1])('gives the right member two days to prepay if it is moved on day %d', (day) => {
+      const story = movedOn(day);
+      expect(leaveOutOn(story, 66)).toEqual([undefined, [right]]);
+      expect(leaveOutOn(story, day + 1.9)).toEqual(['STILL_TIME_TO_PREPAY', [right]]);
+      expect(leaveOutOn(story, day + 3)).toEqual([undefined, []]);
+    });
+
+    it('does not make the others wait beyond the last day to order', () => {
+      expect(leaveOutOn(movedOn(72.5), 73)).toEqual([undefined, []]);
+    });
   });
 
   it('is billed to the right member by the handed-out quantity once it is moved, and can be moved back', () => {
@@ -84,6 +99,17 @@ describe('An order that was entered for the wrong member', () => {
     moves(story, { ...ofOrder, fromEnterpriseId: right, enterpriseId: wrong });
     expect(debts(story)).toEqual([9_500, 18_050, 0]);
     expect(story.purchase.committedQuantity).toEqual(kg(300));
+  });
+
+  it('leaves the tie of buyers if a later hand-out gives all its goods to another member', () => {
+    const story = mistaken().charge();
+    const members = [
+      { enterpriseId: first, quantity: kg(300) },
+      { enterpriseId: wrong, quantity: kg(0) },
+    ];
+    story.does(RecordHandOut, { members });
+    story.does(ApproveHandOut, { handOutId: story.purchase.recordedHandOut?.handOutId ?? '' }, treasurer);
+    expect(story.facts('tie').at(-1)).toMatchObject({ parties: [first], isCorrection: true });
   });
 
   it('can be moved in part to a member that took some of the goods, and each pays for its quantity', () => {

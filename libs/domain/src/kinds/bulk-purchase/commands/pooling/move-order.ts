@@ -14,7 +14,7 @@ import { findConsent, mayMove, moveFields, recordMove } from '../../../../joint-
 import type { Consent } from '../../../../parts/evidence';
 import { commitmentFields, type BulkPurchaseEvent } from '../../events';
 import { findMovedDemand, isBilledAlready, splitOrder, withMovedOrder, type Move } from '../../rules/moved-order';
-import { daysToAnswer, prepaymentRequestEvents } from '../../rules/prepayment';
+import { findLateDueDate, prepaymentRequestEvents } from '../../rules/prepayment';
 import { everyMemberIsRecorded, isAboutTermsInForce, isNotCalledOff } from '../../rules/purchase';
 import { frozenBaselines } from '../../state/baseline';
 import type { Commitment, Purchase } from '../../state/purchase';
@@ -67,7 +67,10 @@ function demandEvents(move: ConfirmedMove, purchase: Purchase): BulkPurchaseEven
   return [{ type: 'DemandRegistered', data }];
 }
 
-/** The events of the right member's commitment. If the day to prepay has passed, it has the usual time to pay. */
+/**
+ * The events of the right member's commitment. If the day to prepay has passed and the goods are ordered, it has the
+ * usual time to pay. Before the order, all members wait for its prepayment.
+ */
 function commitmentEvents(
   command: Command<ConfirmedMove>,
   purchase: Purchase,
@@ -89,10 +92,9 @@ function commitmentEvents(
     ...waiverFields(estimatedCost, purchaseId, now, { ...known, ...lookUpAccount(command, purchase, known) }),
   };
   const { prepayment } = purchase.terms;
-  const isLate = prepayment && prepayment.dueAt <= now;
-  // Before the order, all members wait for this prepayment, so it gets only the time of any late order.
-  const daysToPay = purchase.confirmation ? getRules(known.association).paymentDueDays : daysToAnswer;
-  const dueAt = isLate ? daysAfter(now, daysToPay) : undefined;
+  const hasUsualTime = purchase.confirmation && prepayment && prepayment.dueAt <= now;
+  const usualDueAt = daysAfter(now, getRules(known.association).paymentDueDays);
+  const dueAt = hasUsualTime ? usualDueAt : findLateDueDate(purchase, now);
   return [
     { type: 'CommitmentMade' as const, data: commitment },
     ...(isBilledAlready(purchase) ? [] : prepaymentRequestEvents(purchase, id, enterpriseId, commitment, dueAt)),

@@ -1,15 +1,7 @@
 // Opens a bulk purchase, and checks its terms. A purchase is kept in a "book": the accounts of the association or, if
 // the input names a `book`, those of a consortium.
 import type { Static } from '@sinclair/typebox';
-import {
-  accept,
-  daysAfter,
-  defineCommand,
-  described,
-  type CommandId,
-  type Instant,
-  type Refusal,
-} from '@jointly/kernel';
+import { accept, defineCommand, described, type CommandId, type Instant, type Refusal } from '@jointly/kernel';
 import { salesTaxField } from '../../rules/tax';
 import { bookOwnerCanAct, requiresRole, type AssociationLookups } from '../../../../authority';
 import { clusterExists, type ClusterLookups } from '../../../../programme/lookups';
@@ -19,7 +11,7 @@ import { actionFields, objectSchema, suggestionField } from '../../../../framewo
 import { bulkPurchaseStream, newOwnedIdOf } from '../../../../framework/streams';
 import type { BulkPurchaseEvent } from '../../events';
 import { refusal } from '../../refusals';
-import { daysToAnswer } from '../../rules/prepayment';
+import { daysToAnswer, findLatestDueDate } from '../../rules/prepayment';
 import { itemSchema, quantityRefusal, type Item } from '../../../../parts/item';
 import { termsSchema, type Terms } from '../../events/schemas';
 import type { BulkPurchaseState } from '../../state/purchase';
@@ -73,9 +65,10 @@ export function openedEvent(id: CommandId, { book, ...data }: Opening, { associa
  * don't pay and the price rises, the others need `daysToAnswer` days to answer before the time for the confirmation
  * ends.
  */
-export function prepaymentRefusal({ prepayment, commitmentsCloseAt, confirmationDays }: Terms): Refusal | undefined {
+export function prepaymentRefusal(terms: Terms): Refusal | undefined {
+  const { prepayment, commitmentsCloseAt } = terms;
   if (!prepayment) return undefined;
-  const latestDueAt = daysAfter(commitmentsCloseAt, confirmationDays - daysToAnswer);
+  const latestDueAt = findLatestDueDate(terms);
   const isInTime = prepayment.dueAt >= commitmentsCloseAt && prepayment.dueAt < latestDueAt;
   return isInTime ? undefined : refusal('PREPAYMENT_OUT_OF_TIME', { days: daysToAnswer });
 }

@@ -1,11 +1,11 @@
 // Members that have not paid before the order can be left out of it.
-import { accept, lastLocalDay, latest, orThrow, type Instant } from '@jointly/kernel';
+import { accept, earliest, lastLocalDay, latest, orThrow, type Instant } from '@jointly/kernel';
 import { endOfDueDay } from '../../../../accounts/due-day';
 import { requireExisting } from '../../../../framework/existing';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { BulkPurchaseEvent } from '../../events';
 import { refusal } from '../../refusals';
-import { prepaymentReturnEvents, unpaidMembers } from '../../rules/prepayment';
+import { findLatestDueDate, prepaymentReturnEvents, unpaidMembers } from '../../rules/prepayment';
 import type { PurchaseRule } from '../../rules/purchase';
 import type { Purchase } from '../../state/purchase';
 import { maxMembersPerAppend } from '../../../../parts/appends';
@@ -14,11 +14,15 @@ import { isUndecided } from '../confirmation';
 import { purchaseCommand } from '../purchase-command';
 import { coordinatorsOnly, type AssociationLookups } from '../../../../authority';
 
-/** Finds when the time to pay ends. That is the date in the terms, unless a late order has its own. */
-function findEndOfTime({ terms }: Purchase, { association }: AssociationLookups, ownDueAt?: Instant): Instant {
+/**
+ * Finds from when an unpaid member can be left out. That is the date in the terms, unless a late order has its own. The
+ * others wait for a late order only as long as the purchase can still be ordered in time.
+ */
+function findDeadline({ terms }: Purchase, { association }: AssociationLookups, ownDueAt?: Instant): Instant {
   const { closures, timeZone } = requireExisting(association.state);
   const { dueAt } = orThrow(terms.prepayment, 'the terms of a prepayment');
-  const end = extendUnlessOver(latest(ownDueAt ?? dueAt, dueAt), closures);
+  const waitsUntil = earliest(ownDueAt ?? dueAt, findLatestDueDate(terms));
+  const end = extendUnlessOver(latest(dueAt, waitsUntil), closures);
   // A late order or a reopening has any time of day, and the member's account gives it all of the last day.
   return end === dueAt ? end : endOfDueDay(end, timeZone);
 }
@@ -27,13 +31,13 @@ function findEndOfTime({ terms }: Purchase, { association }: AssociationLookups,
 function listUnpaid(purchase: Purchase, known: AssociationLookups) {
   return [...purchase.charges.values()]
     .filter(({ settled, enterpriseId }) => !settled && purchase.commitments.has(enterpriseId))
-    .map(({ enterpriseId, dueAt }) => ({ enterpriseId, endsAt: findEndOfTime(purchase, known, dueAt) }));
+    .map(({ enterpriseId, dueAt }) => ({ enterpriseId, endsAt: findDeadline(purchase, known, dueAt) }));
 }
 
 const hadTimeToPay: PurchaseRule<unknown, AssociationLookups> = (purchase, { now }, known) => {
   if (!purchase.terms.prepayment) return undefined;
   const ends = listUnpaid(purchase, known).map(({ endsAt }) => endsAt);
-  const firstEnd = ends.sort()[0] ?? findEndOfTime(purchase, known);
+  const firstEnd = ends.sort()[0] ?? findDeadline(purchase, known);
   const { timeZone } = requireExisting(known.association.state);
   return now < firstEnd ? refusal('STILL_TIME_TO_PREPAY', { day: lastLocalDay(firstEnd, timeZone) }) : undefined;
 };

@@ -50,9 +50,9 @@ export const commitmentFolds: FoldTable<BulkPurchaseState, EventOf<typeof commit
   },
   PrepaymentChanged: (purchase, { data: { enterpriseId, itemId, amount, dueAt } }) => {
     // Only a late order has a due date of its own.
-    const isDueLater = dueAt !== undefined && dueAt !== purchase.terms.prepayment?.dueAt;
+    const hasOwnDueDate = dueAt !== undefined && dueAt !== purchase.terms.prepayment?.dueAt;
     // If less is asked than before, the member has nothing to pay for this item.
-    const charge = { enterpriseId, amount, settled: amount.minor <= 0, ...(isDueLater && { dueAt }) };
+    const charge = { enterpriseId, amount, settled: amount.minor <= 0, ...(hasOwnDueDate && { dueAt }) };
     return {
       ...purchase,
       prepayments: purchase.prepayments.update(enterpriseId, 0, (prepayment) => prepayment + amount.minor),
