@@ -28,7 +28,7 @@ export function endOfDueDay(dueAt: Instant, timeZone: string): Instant {
   return findLastMomentOfDay(Date.parse(dueAt) - 1, timeZone);
 }
 
-/** About the middle of the day. Days that are counted up to it stay right after a change of the clocks. */
+/** Finds noon of this time's day. Counting days up to noon is safe, because a change of the clocks is only an hour. */
 export const findMidday = (at: Instant, timeZone: string): Instant =>
   daysBefore(findLastMomentOfDay(Date.parse(at), timeZone), 0.5);
 

@@ -51,11 +51,11 @@ const requireValue = ({ value }: Obligation) => orThrow(value, 'the value of an 
  * Returns the obligation as it would be if the enterprise paid the rest now. A discharge reports how a share of an
  * obligation ended. The discharges that report the rest as unpaid are replaced by late payments.
  */
-function asIfPaid(asOf: Instant, obligation: Obligation): Obligation {
+function asIfPaid(obligation: Obligation, asOf: Instant, midday: Instant): Obligation {
   const { graceDays, discharges } = obligation;
   const latePayments = listLateParts(obligation, asOf).map(({ lateAfter, minor }) => ({
     factId: '',
-    outcome: paymentOutcomeByDay(lateAfter, asOf, graceDays),
+    outcome: paymentOutcomeByDay(lateAfter, midday, graceDays),
     share: new Decimal(minor).div(requireValue(obligation).minor).toFixed(6),
     observedAt: asOf,
     paidAt: asOf,
@@ -95,13 +95,18 @@ function sumOverdue(overdueObligations: readonly Obligation[], asOf: Instant): O
 }
 
 /** Calculates how an enterprise's reliability would develop if it paid what is overdue and then kept everything. */
-export function calculateOutlook(obligations: readonly Obligation[], asOf: Instant, rules: ReliabilityRules): Outlook {
+export function calculateOutlook(
+  obligations: readonly Obligation[],
+  asOf: Instant,
+  rules: ReliabilityRules,
+  midday: Instant,
+): Outlook {
   const isOverdue = (obligation: Obligation) => calculateOverdueMinor(obligation, asOf) > 0;
   const overdueAmount = sumOverdue(obligations.filter(isOverdue), asOf);
   const hasOverdueDebt = overdueAmount !== null;
 
   const obligationsAfterPaying = obligations.map((obligation) =>
-    isOverdue(obligation) ? asIfPaid(asOf, obligation) : obligation,
+    isOverdue(obligation) ? asIfPaid(obligation, asOf, midday) : obligation,
   );
   const figuresByMonthsAhead = projectFigures(observe(obligationsAfterPaying, asOf), asOf, rules);
   const [ifPaidNow = null, afterNextMonth = null] = figuresByMonthsAhead;

@@ -194,7 +194,7 @@ export function buildMemberRecord(
         .slice(0, maxEntries);
     },
     get outlook() {
-      return calculateOutlook(Object.values(obligations), asOf, rules);
+      return calculateOutlook(Object.values(obligations), asOf, rules, midday);
     },
   };
 }

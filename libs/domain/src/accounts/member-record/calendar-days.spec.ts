@@ -1,6 +1,7 @@
 import { countDaysLate, later } from '@jointly/kernel';
 import { startOfDate } from '../../parts/time-zone';
 import { findMidday } from '../due-day';
+import { withoutClosedDays } from './closed-days';
 import { getCounting } from './counting';
 import { withCalendarDays } from './time-to-pay';
 
@@ -19,6 +20,13 @@ describe.each(['Europe/Berlin', 'America/Santiago', 'Africa/Addis_Ababa'])('In %
         }
     },
   );
+
+  it.each(['2026-03-20', '2026-08-30', '2026-10-20'])('a closure moves a deadline of %s by whole days', (dueDay) => {
+    const endOfDay = (daysLater: number) => later(startOfDate(dueDay, timeZone, daysLater + 1), -1);
+    const open = { minor: 1, dueAt: endOfDay(0), lateAfter: endOfDay(0) };
+    const closure = { from: endOfDay(0), until: endOfDay(3) };
+    expect(withoutClosedDays(open, [closure], counting).lateAfter).toBe(endOfDay(10));
+  });
 
   it.each(['2026-03-20', '2026-08-30', '2026-10-24'])(
     'an open bill that was due on %s is late by the days of the calendar, at any hour',

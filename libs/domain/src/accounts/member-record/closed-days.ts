@@ -18,9 +18,9 @@ export function withoutClosedDays(amount: Amount, closures: readonly Closure[], 
   if (closures.length === 0) return amount;
   // An amount that was written off has no `settledAt`. `by` is then the write-off.
   const endedAt = amount.settledAt ?? amount.by?.postedAt;
-  const lateAfter = allowForClosures(amount.lateAfter, closures, endedAt && findEndOfDay(endedAt, counting));
-  const dueAt = later(amount.dueAt, millisecondsBetween(amount.lateAfter, lateAfter));
-  // A change of the clocks can push a deadline at midnight into the next day. Counting from noon finds the right day.
-  const midnight = later(findEndOfDay(daysBefore(lateAfter, 0.5), counting), 1);
-  return { ...amount, lateAfter, dueAt: earliest(dueAt, midnight) };
+  const moved = allowForClosures(amount.lateAfter, closures, endedAt && findEndOfDay(endedAt, counting));
+  // A change of the clocks can move the end of a day by an hour. Counting from noon finds the right day.
+  const lateAfter = findEndOfDay(daysBefore(moved, 0.5), counting);
+  const dueAt = later(amount.dueAt, millisecondsBetween(amount.lateAfter, moved));
+  return { ...amount, lateAfter, dueAt: earliest(dueAt, later(lateAfter, 1)) };
 }
