@@ -45,6 +45,8 @@ interface Timing {
   readonly billedAt?: Instant | undefined;
   /** Set if this use replaces a withdrawn use that was charged already. The bill is then invoiced at once. */
   readonly replacesCharge?: boolean;
+  /** The bill of the withdrawn use that this one replaces. Its rate of the association's fee stays. */
+  readonly withdrawnBill?: Booking['bill'];
 }
 
 /**
@@ -76,12 +78,8 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant, timing: 
     member: isMember,
     ...(replaces && { replaces, revises: true as const }),
   };
-  return [
-    {
-      type: 'UsageBilled',
-      data: { ...bookingIds(asset, booking), ...charge, ...newBill, ...ownersPart(asset, newBill.amount, earlierBill) },
-    },
-  ];
+  const earnings = ownersPart(asset, newBill.amount, earlierBill ?? timing.withdrawnBill);
+  return [{ type: 'UsageBilled', data: { ...bookingIds(asset, booking), ...charge, ...newBill, ...earnings } }];
 }
 
 /** Returns the id of the monthly invoice that needs a credit note, because the new amount is less than it charged. */

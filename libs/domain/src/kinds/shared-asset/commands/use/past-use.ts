@@ -185,7 +185,8 @@ function entryEvents(asset: Asset, command: Entry, known: MemberLookups): Shared
   const assetAfter = stateAfter(asset, events, now);
   const wrongUse = findUse(asset, data.corrects);
   const replacesCharge = wrongUse !== undefined && sumCharged(asset, wrongUse) > 0;
-  const bill = billEvents(assetAfter, getOrThrow(assetAfter.bookings, newBookingId(id)), now, { replacesCharge });
+  const newUse = getOrThrow(assetAfter.bookings, newBookingId(id));
+  const bill = billEvents(assetAfter, newUse, now, { replacesCharge, withdrawnBill: wrongUse?.bill });
   return [...events, ...bill, ...(wrongUse ? restoredNoShowEvents(assetAfter, wrongUse, now) : [])];
 }
 
