@@ -44,7 +44,9 @@ describe('The data directory', () => {
       mkdirSync(join(directory, part), 0o500);
       for (const path of [base, directory]) chmodSync(path, 0o777);
       const become = process.getuid?.() === 0 ? 'process.setuid(65534);' : '';
-      const script = `${become} require(${JSON.stringify(resolve('dist/libs/installation/src/data-directory.js'))}).makeDataDirectory(process.argv[1])`;
+      // The code is loaded first, since the other user may be unable to read the checkout.
+      const built = JSON.stringify(resolve('dist/libs/installation/src/data-directory.js'));
+      const script = `const { makeDataDirectory } = require(${built}); ${become} makeDataDirectory(process.argv[1])`;
       const { stderr } = spawnSync(process.execPath, ['-e', script, directory], { encoding: 'utf8' });
       expect(stderr).toContain(
         `EACCES: permission denied, access '${join(directory, part)}'. Let the user that the server runs as write all of it`,
