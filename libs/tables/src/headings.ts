@@ -35,9 +35,16 @@ const isHarmless = (word: string): boolean =>
   /^\d+$/.test(word) ||
   isUnit(word.replace(/^\d+/, ''));
 
+/** Matches "Freight %" and "% Freight". "Freight 5 %" only names the rate of its amounts. */
+export const announcesPercentages = (heading: string): boolean => /^\(?%|(?<!\d ?)%\)?$/.test(heading.trim());
+
+/** Columns with these meanings can have percentages, or are not read if they have. */
+const mayHavePercentages = new Set(['tax', 'taxRate', 'discount', 'saved', 'quantity', 'other']);
+
 /**
  * Gives the function that finds the known heading that a cell equals, or else the longest one that it contains as whole
  * words: "Name of owner" is the owner's name. Letter case, accents, blanks and punctuation are ignored.
+ * "Freight %" is unknown, since freight is read as an amount.
  */
 export function headingMatcher(kind: string): (cell: Cell) => Match | undefined {
   const knownHeadings = readListHeadings(kind).map(({ language, meaning, text }) => {
@@ -52,6 +59,7 @@ export function headingMatcher(kind: string): (cell: Cell) => Match | undefined 
     const containedHeadings = knownHeadings.filter((heading) => words.includes(heading.words));
     const best = equalHeadings[0] ?? maxBy(containedHeadings, (heading) => heading.words.length);
     if (!best) return undefined;
+    if (announcesPercentages(`${cell}`) && !mayHavePercentages.has(best.meaning)) return undefined;
     const knownWords = new Set(containedHeadings.flatMap((heading) => heading.words.split(' ')));
     const isWhole =
       equalHeadings.length > 0 || words.split(' ').every((word) => knownWords.has(word) || isHarmless(word));

@@ -2,7 +2,7 @@
 // meanings already. The steps in this file check them against the cells, and add, change or drop meanings.
 // `table.proposed` has the columns whose headings have a known word among unknown ones. `table.chosen` has the columns
 // to which a person gave a meaning. A "tier" is a lower price that applies from a quantity on.
-import { wordsOf, type Columns } from '../headings';
+import { announcesPercentages, wordsOf, type Columns } from '../headings';
 import { isContainer } from '../units';
 import { Meanings } from './column-meanings';
 import { holdsMostly, estimateFigure } from './figures';
@@ -155,7 +155,7 @@ function decidePrices(table: PriceTable, meanings: Meanings): void {
     const byHeading = classifyPriceHeading(heading);
     const hasOnlyWords = table.isFilled(index) && !table.cells(index).some((cell) => /\d/.test(`${cell}`));
     const hasMoreSpecificMeaning = byHeading === 'price' && specificPrices.includes(meaning);
-    if (hasOnlyWords) meanings.set(index, 'other');
+    if (hasOnlyWords || announcesPercentages(heading)) meanings.set(index, 'other');
     else if (!hasMoreSpecificMeaning) meanings.set(index, byHeading);
   }
 }

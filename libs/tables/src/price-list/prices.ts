@@ -14,7 +14,7 @@ import { askOrGuess } from './guesses';
 import type { ListedArticle, PriceLine, PriceListKnown, PriceTable } from './meanings';
 import { measureOf } from './packs';
 import type { Sale } from './sale-cost';
-import { excludesTax, includesTax, means, mentions } from './words';
+import { excludesTax, includesTax, means, mentions, namesAmount } from './words';
 
 type ArticlePrices = Pick<ListedArticle, 'tiers' | 'priceAlone' | 'deposit' | 'depositTaxRate'>;
 
@@ -89,6 +89,7 @@ function doShopPricesReachCasePrices(table: PriceTable, priceColumn: number): bo
 /** Reads the prices in the rows of one table. */
 export class Prices {
   private readonly shopHeading;
+  private readonly areDiscountsAmounts;
   private readonly isShopPriceOfCase;
 
   constructor(
@@ -98,6 +99,7 @@ export class Prices {
     priceColumn: number,
   ) {
     this.shopHeading = table.headingFor('priceAlone');
+    this.areDiscountsAmounts = namesAmount(table.headingFor('discount'), known.currency);
     this.isShopPriceOfCase = doShopPricesReachCasePrices(table, priceColumn);
   }
 
@@ -139,6 +141,8 @@ export class Prices {
     if (!discount) return 1;
     const answer = line.ask('DISCOUNT', ['TAKE_OFF', 'IGNORE'], 'discount');
     if (answer === 'IGNORE') return 1;
+    if (this.areDiscountsAmounts && !line.text('discount').includes('%'))
+      throw line.refuse('DISCOUNT_IS_AMOUNT', 'discount');
     return 1 - (isPercentage(line, 'discount', discount) ? discount / 100 : discount);
   }
 

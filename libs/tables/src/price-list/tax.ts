@@ -12,7 +12,7 @@ import { decimal, holdsMostly, isBlank, estimateFigure, roundingTolerance, type 
 import { askOrGuess } from './guesses';
 import type { PriceLine, PriceListKnown, PriceTable } from './meanings';
 import { sectionRateFinder } from './section-rates';
-import { excludesTax, includesTax, means, mentions, namesTaxCode } from './words';
+import { excludesTax, includesTax, means, mentions, namesAmount, namesTaxCode } from './words';
 
 /** A rate of 50 % or more is taken for a mistake. */
 const impossibleRate = 0.5;
@@ -107,7 +107,8 @@ export function rateReader(table: PriceTable, figures: Figures, priceColumn: num
   const amounts = new TaxAmounts(priceColumn, grossColumn);
   const hasPercentages = taxTexts.some((text) => text.includes('%'));
   const impliedRates = hasPercentages ? [] : findImpliedRates(table, amounts);
-  const hasAmounts = grossColumn === undefined && taxTexts.length > 0 && areAmounts(table, amounts, impliedRates);
+  const hasAmounts =
+    grossColumn === undefined && taxTexts.length > 0 && areAmounts(table, amounts, impliedRates, known.currency);
   const keys = hasAmounts ? [] : findKeys(table, taxTexts);
   const areImpliedRatesPlausible =
     impliedRates.every((rate) => rate <= highestUsualRate) &&
@@ -203,13 +204,14 @@ function findImpliedRates({ lines }: PriceTable, amounts: TaxAmounts): number[] 
 
 /**
  * Whether the column for tax has amounts of money, since "0.14" could also be a rate of 14 %. The figures count as
- * amounts if a few rates explain them all, and one of three signs is present: they vary with the prices, each row has
- * the total with tax, or a figure is too high for a rate.
+ * amounts if a few rates explain them all, and one of four signs is present: the heading says so, they vary with the
+ * prices, each row has the total with tax, or a figure is too high for a rate.
  */
-function areAmounts({ lines }: PriceTable, amounts: TaxAmounts, impliedRates: readonly number[]): boolean {
+function areAmounts(table: PriceTable, amounts: TaxAmounts, impliedRates: readonly number[], currency: string) {
   const ratesAboveZero = impliedRates.length - 1;
   if (ratesAboveZero < 1) return false;
-  const taxedLines = lines.filter((line) => amounts.amount(line) > 0);
+  if (namesAmount(table.headingFor('tax'), currency)) return true;
+  const taxedLines = table.lines.filter((line) => amounts.amount(line) > 0);
   const taxFigures = uniq(taxedLines.map((line) => amounts.amount(line)));
   const varyWithPrices = taxFigures.length > ratesAboveZero * 2;
   const hasTotalBeside = (line: PriceLine) =>

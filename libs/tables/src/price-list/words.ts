@@ -3,10 +3,12 @@
 // `mentions` it if it contains one. `getPatterns(word).part` matches any of them within a text.
 import { once } from 'es-toolkit';
 import { wordsOf } from '../headings';
+import { namesMeasure } from '../units';
 import { loadVocabulary } from '../vocabulary';
 
 type Word =
   | 'price'
+  | 'amount'
   | 'shop'
   | 'recommended'
   | 'case'
@@ -48,6 +50,15 @@ export const namesPrice = (heading: string): boolean =>
   means(heading, 'gross') ||
   (includesTax(heading) && mentions(heading, 'tax')) ||
   /\p{Sc} ?\//u.test(heading);
+
+/** Whether a heading says that its figures are money, as "VAT (€)", "EUR discount" and "Discount amount" do. */
+export function namesAmount(heading: string, currency: string): boolean {
+  if (heading.includes('%')) return false;
+  const words = wordsOf(heading).split(' ');
+  // Only the outer words count, since a currency's full name can contain words such as "of".
+  const namesCurrency = [words[0], words.at(-1)].some((word) => word && namesMeasure(word, { currency }));
+  return namesCurrency || /\p{Sc}/u.test(heading) || mentions(heading, 'amount');
+}
 
 /** Matches "VAT code" and "Código IVA". */
 export const namesTaxCode = (heading: string): boolean => mentions(heading, 'tax') && /\bcod/.test(wordsOf(heading));
