@@ -35,10 +35,12 @@ const isHarmless = (word: string): boolean =>
   /^\d+$/.test(word) ||
   isUnit(word.replace(/^\d+/, ''));
 
-/** Matches "Freight %" and "% Freight". "Freight 5 %" only names the rate of its amounts. */
-export const announcesPercentages = (heading: string): boolean => /^\(?%|(?<!\d ?)%\)?$/.test(heading.trim());
+const percentWithoutFigure = /(?<!\d\s?)(?:%|\b(?:percent|pourcent|porcent|prozent|procent))/i;
 
-/** Columns with these meanings can have percentages, or are not read if they have. */
+/** Matches "Freight %" and "Deposit in percent". "Freight 5 %" only names the rate of its amounts. */
+export const announcesPercentages = (heading: string): boolean => percentWithoutFigure.test(heading);
+
+/** These meanings stay with such a heading. Their readers take percentages, or leave the column out. */
 const mayHavePercentages = new Set(['tax', 'taxRate', 'discount', 'saved', 'quantity', 'other']);
 
 /**

@@ -19,24 +19,43 @@ describe('A column of percentages', () => {
     },
   );
 
-  it.each(['Freight %', 'Grant (%)', '% Freight', 'Transport en %'])('is asked about below "%s"', async (heading) => {
+  it.each([
+    'Freight %',
+    'Grant (%)',
+    '% Freight',
+    'Transport en %',
+    'Freight [%]',
+    'Grant (% of cost)',
+    'Frais (%) HT',
+  ])('is asked about below "%s"', async (heading) => {
     expect(await readAction(heading, '5')).toMatchObject({ figures: ['+: Alder /200/'], open: ['UNUSED_FIGURES:F'] });
   });
 
-  it.each(['Freight 5%', 'Freight (5 %)'])('is not announced by "%s", which names a rate', async (heading) => {
-    expect(await readAction(heading, '10')).toMatchObject({ figures: ['+10: Alder /200/'], open: [] });
+  it.each(['Freight 5%', 'Freight (5 %)', 'Transport 5\u00a0%', 'Transport 5\u202f%'])(
+    'is not announced by "%s", which names a rate',
+    async (heading) => {
+      expect(await readAction(heading, '10')).toMatchObject({ figures: ['+10: Alder /200/'], open: [] });
+    },
+  );
+
+  it('is not announced by "VAT 5%" above amounts of tax', async () => {
+    const list = 'Date;Kind;Title;Member;Amount;VAT 5%\n2025-11-14;Purchase;Flour;Alder;724;36.20';
+    expect((await readPastActions(list, { TAX_IN_AMOUNTS: 'NO' })).actions).toMatchObject([{ tax: '36.2' }]);
   });
 
-  it.each(['Deposit %', 'RRP %', 'Shop price (%)'])('changes no article below "%s"', async (heading) => {
-    const plain = await taken(['Name;Price', 'Oil;20'], untaxed);
-    expect(await taken([`Name;Price;${heading}`, 'Oil;20;30'], untaxed)).toEqual(plain);
-  });
+  it.each(['Deposit %', 'RRP [%]', 'Shop price (%)', 'Pfand in Prozent'])(
+    'changes no article below "%s"',
+    async (heading) => {
+      const plain = await taken(['Name;Price', 'Oil;20'], untaxed);
+      expect(await taken([`Name;Price;${heading}`, 'Oil;20;30'], untaxed)).toEqual(plain);
+    },
+  );
 });
 
 describe('A column of amounts in a price list', () => {
   const takeOff = { ...untaxed, answers: { DISCOUNT: 'TAKE_OFF' } };
 
-  it.each(['VAT (€)', 'VAT EUR', 'MwSt in Euro', 'Montant TVA', 'Importe IVA'])(
+  it.each(['VAT (€)', 'VAT EUR', 'MwSt in Euro', 'Montant TVA', 'Importe IVA', 'Valor IVA', 'Cuota IVA'])(
     'gives the rate of tax below "%s"',
     async (heading) => {
       const articles = await taken([`Name;Price;${heading}`, 'Oil;2.00;0.14', 'Tea;1.00;0.07']);
@@ -44,15 +63,44 @@ describe('A column of amounts in a price list', () => {
     },
   );
 
-  it.each(['Discount (€)', 'Discount EUR', 'EUR discount', 'Discount amount', 'Rabatt in Euro', 'Montant remise'])(
-    'is not taken off as a percentage below "%s"',
+  it.each([
+    ['Prix TTC;Montant TVA', '1,20;0,20', '0.2', '1'],
+    ['Prix TTC;Montant TVA', '12,00;2,00', '0.2', '10'],
+    ['Price incl. VAT;VAT (€)', '2.14;0.14', '0.07', '2'],
+  ])('gives the rate within a price with tax below "%s": %s', async (headings, row, taxRate, price) => {
+    expect(await taken([`Name;${headings}`, `Oil;${row}`])).toMatchObject([{ taxRate, tiers: [{ price }] }]);
+  });
+
+  it('is never read as rates, even if no rate explains it', async () => {
+    const list = ['Name;Price;VAT (€)', 'Oil;2.00;0.14', 'Tea;1.00;0.90', 'Jam;1.00;7%'];
+    expect(await remarks(list)).toEqual(['2 WRONG NOT_A_RATE', '3 WRONG NOT_A_RATE']);
+  });
+
+  it.each(['Remise dès 300 €', 'Rabatt ab 500 Euro', 'Discount over €100'])(
+    'is not announced by "%s"',
     async (heading) => {
-      const list = [`Name;Price;${heading}`, 'Oil;200;20', 'Tea;200;0.20', 'Jam;200;5 %', 'Rye;200;'];
-      expect(await remarks(list, takeOff)).toEqual(['2 WRONG DISCOUNT_IS_AMOUNT', '3 WRONG DISCOUNT_IS_AMOUNT']);
-      expect((await taken(list, takeOff)).map(({ tiers }) => tiers[0]?.price)).toEqual(['190', '200']);
-      expect(await taken(list, { ...untaxed, answers: { DISCOUNT: 'IGNORE' } })).toHaveLength(4);
+      expect(await taken([`Name;Price;${heading}`, 'Oil;200;20'], takeOff)).toMatchObject([
+        { tiers: [{ price: '160' }] },
+      ]);
     },
   );
+
+  it.each([
+    'Discount (€)',
+    'Discount EUR',
+    'EUR discount',
+    'Discount amount',
+    'Rabatt in Euro',
+    'Montant remise',
+    'Valor do desconto',
+    'Valore sconto',
+    'Discount (EUR) per unit',
+  ])('is not taken off as a percentage below "%s"', async (heading) => {
+    const list = [`Name;Price;${heading}`, 'Oil;200;20', 'Tea;200;0.20', 'Jam;200;5 %', 'Rye;200;'];
+    expect(await remarks(list, takeOff)).toEqual(['2 WRONG DISCOUNT_IS_AMOUNT', '3 WRONG DISCOUNT_IS_AMOUNT']);
+    expect((await taken(list, takeOff)).map(({ tiers }) => tiers[0]?.price)).toEqual(['190', '200']);
+    expect(await taken(list, { ...untaxed, answers: { DISCOUNT: 'IGNORE' } })).toHaveLength(4);
+  });
 });
 
 it('A price list with two different discounts asks which one counts', async () => {

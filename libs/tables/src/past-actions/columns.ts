@@ -9,7 +9,7 @@ import { omit, range } from 'es-toolkit';
 import { textIn } from '../cell';
 import { writtenDay } from '../day';
 import { writtenFigure } from '../figure';
-import type { Columns } from '../headings';
+import { announcesPercentages, type Columns } from '../headings';
 import { mentions, pricedPer } from '../price-list/words';
 import { isMeasure } from './figures';
 import { findFurtherMeanings } from './further-columns';
@@ -72,7 +72,8 @@ interface Layout {
 /** Corrects the meaning of a known heading by the cells below it. Undefined if the column is not to be read. */
 function correctByCells(meaning: Meaning, index: number, layout: Layout): Meaning | undefined {
   const { table, currency, hasMemberHeadings, hasNameLists } = layout;
-  const hasPercentages = () => [table.headingOf(index), ...table.cells(index)].join('').includes('%');
+  const hasPercentages = () =>
+    announcesPercentages(table.headingOf(index)) || table.cells(index).join('').includes('%');
   if (meaning === 'tax' && hasPercentages()) return 'taxRate';
   if (meaning === 'saved' && hasPercentages()) return undefined;
   // "Savings Group" and "Member 7" may be members that are not registered under these names.

@@ -79,10 +79,13 @@ class TaxAmounts {
   constructor(
     private readonly priceColumn: number,
     private readonly grossColumn: number | undefined,
+    private readonly isTaxInPrice: boolean,
   ) {}
 
+  /** The price without tax. */
   price(line: PriceLine): number {
-    return estimateFigure(line.cell(this.priceColumn));
+    const includedTax = this.isTaxInPrice ? estimateFigure(line.cell('tax')) : 0;
+    return estimateFigure(line.cell(this.priceColumn)) - includedTax;
   }
 
   amount(line: PriceLine): number {
@@ -104,11 +107,13 @@ export function rateReader(table: PriceTable, figures: Figures, priceColumn: num
   const rateQuestion = asksForAllRows ? 'ALL:tax' : 'TAX_RATE';
   const taxTexts = listTaxTexts(table);
   const grossColumn = table.columns.grossPrice?.find((index) => index !== priceColumn);
-  const amounts = new TaxAmounts(priceColumn, grossColumn);
+  const isHeadedAsAmounts = namesAmount(table.headingFor('tax'), known.currency);
+  const isTaxInPrice = isHeadedAsAmounts && includesTax(table.headingOf(priceColumn));
+  const amounts = new TaxAmounts(priceColumn, grossColumn, isTaxInPrice);
   const hasPercentages = taxTexts.some((text) => text.includes('%'));
   const impliedRates = hasPercentages ? [] : findImpliedRates(table, amounts);
   const hasAmounts =
-    grossColumn === undefined && taxTexts.length > 0 && areAmounts(table, amounts, impliedRates, known.currency);
+    grossColumn === undefined && taxTexts.length > 0 && (isHeadedAsAmounts || areAmounts(table, amounts, impliedRates));
   const keys = hasAmounts ? [] : findKeys(table, taxTexts);
   const areImpliedRatesPlausible =
     impliedRates.every((rate) => rate <= highestUsualRate) &&
@@ -134,7 +139,7 @@ export function rateReader(table: PriceTable, figures: Figures, priceColumn: num
       return askRate(line, `TAX_KEY:${text}`, 'tax', proposedPercent);
     }
     if (!isBlank(text)) {
-      if (hasAmounts) return askAboutImpliedRate(line, 'tax');
+      if (hasAmounts && !text.includes('%')) return askAboutImpliedRate(line, 'tax');
       const listedRate = figures.in(line, 'tax') ?? 0;
       return isPercentage(line, 'tax', listedRate) ? listedRate / 100 : listedRate;
     }
@@ -204,14 +209,13 @@ function findImpliedRates({ lines }: PriceTable, amounts: TaxAmounts): number[] 
 
 /**
  * Whether the column for tax has amounts of money, since "0.14" could also be a rate of 14 %. The figures count as
- * amounts if a few rates explain them all, and one of four signs is present: the heading says so, they vary with the
- * prices, each row has the total with tax, or a figure is too high for a rate.
+ * amounts if a few rates explain them all, and one of three signs is present: they vary with the prices, each row has
+ * the total with tax, or a figure is too high for a rate.
  */
-function areAmounts(table: PriceTable, amounts: TaxAmounts, impliedRates: readonly number[], currency: string) {
+function areAmounts({ lines }: PriceTable, amounts: TaxAmounts, impliedRates: readonly number[]): boolean {
   const ratesAboveZero = impliedRates.length - 1;
   if (ratesAboveZero < 1) return false;
-  if (namesAmount(table.headingFor('tax'), currency)) return true;
-  const taxedLines = table.lines.filter((line) => amounts.amount(line) > 0);
+  const taxedLines = lines.filter((line) => amounts.amount(line) > 0);
   const taxFigures = uniq(taxedLines.map((line) => amounts.amount(line)));
   const varyWithPrices = taxFigures.length > ratesAboveZero * 2;
   const hasTotalBeside = (line: PriceLine) =>

@@ -54,10 +54,12 @@ export const namesPrice = (heading: string): boolean =>
 /** Whether a heading says that its figures are money, as "VAT (€)", "EUR discount" and "Discount amount" do. */
 export function namesAmount(heading: string, currency: string): boolean {
   if (heading.includes('%')) return false;
-  const words = wordsOf(heading).split(' ');
-  // Only the outer words count, since a currency's full name can contain words such as "of".
-  const namesCurrency = [words[0], words.at(-1)].some((word) => word && namesMeasure(word, { currency }));
-  return namesCurrency || /\p{Sc}/u.test(heading) || mentions(heading, 'amount');
+  // In "Discount from 300 €", the currency belongs to the figure.
+  const text = heading.replace(/\p{Sc}\s?\d+|\d\d\s?[\p{Sc}\p{L}]+/gu, '');
+  const words = wordsOf(text).split(' ');
+  // A currency's name counts only as an outer word, since it can contain words such as "of".
+  const hasName = [words[0], words.at(-1)].some((word) => word && namesMeasure(word, { currency }));
+  return hasName || text.includes(currency) || /\p{Sc}/u.test(text) || mentions(text, 'amount');
 }
 
 /** Matches "VAT code" and "Código IVA". */
