@@ -18,7 +18,7 @@ import { maxMembersPerAppend } from '../../../parts/appends';
 export const daysToAnswer = 2;
 
 /** The latest day to prepay that leaves the others their time to answer before the last day to order. */
-export const findLatestDueDate = ({ commitmentsCloseAt, confirmationDays }: Purchase['terms']): Instant =>
+export const findPrepaymentCutOff = ({ commitmentsCloseAt, confirmationDays }: Purchase['terms']): Instant =>
   daysAfter(commitmentsCloseAt, confirmationDays - daysToAnswer);
 
 /** A member whose order is confirmed or moved after commitments have closed still gets time to pay. */

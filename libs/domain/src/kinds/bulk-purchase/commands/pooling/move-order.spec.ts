@@ -88,6 +88,10 @@ describe('An order that was entered for the wrong member', () => {
       expect(leaveOutOn(story, day + 3)).toEqual([undefined, []]);
     });
 
+    it.each([68, 68.5, 69, 70, 70.9])('leaves time to answer a new price if it is moved on day %d', (day) => {
+      expect(leaveOutOn(movedOn(day), 71.5)).toEqual([undefined, []]);
+    });
+
     it('does not make the others wait beyond the last day to order', () => {
       expect(leaveOutOn(movedOn(72.5), 73)).toEqual([undefined, []]);
     });

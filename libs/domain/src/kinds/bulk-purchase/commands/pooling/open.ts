@@ -11,7 +11,7 @@ import { actionFields, objectSchema, suggestionField } from '../../../../framewo
 import { bulkPurchaseStream, newOwnedIdOf } from '../../../../framework/streams';
 import type { BulkPurchaseEvent } from '../../events';
 import { refusal } from '../../refusals';
-import { daysToAnswer, findLatestDueDate } from '../../rules/prepayment';
+import { daysToAnswer, findPrepaymentCutOff } from '../../rules/prepayment';
 import { itemSchema, quantityRefusal, type Item } from '../../../../parts/item';
 import { termsSchema, type Terms } from '../../events/schemas';
 import type { BulkPurchaseState } from '../../state/purchase';
@@ -68,7 +68,7 @@ export function openedEvent(id: CommandId, { book, ...data }: Opening, { associa
 export function prepaymentRefusal(terms: Terms): Refusal | undefined {
   const { prepayment, commitmentsCloseAt } = terms;
   if (!prepayment) return undefined;
-  const latestDueAt = findLatestDueDate(terms);
+  const latestDueAt = findPrepaymentCutOff(terms);
   const isInTime = prepayment.dueAt >= commitmentsCloseAt && prepayment.dueAt < latestDueAt;
   return isInTime ? undefined : refusal('PREPAYMENT_OUT_OF_TIME', { days: daysToAnswer });
 }

@@ -1,11 +1,11 @@
 // Members that have not paid before the order can be left out of it.
-import { accept, earliest, lastLocalDay, latest, orThrow, type Instant } from '@jointly/kernel';
+import { accept, daysBefore, earliest, lastLocalDay, latest, orThrow, type Instant } from '@jointly/kernel';
 import { endOfDueDay } from '../../../../accounts/due-day';
 import { requireExisting } from '../../../../framework/existing';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { BulkPurchaseEvent } from '../../events';
 import { refusal } from '../../refusals';
-import { findLatestDueDate, prepaymentReturnEvents, unpaidMembers } from '../../rules/prepayment';
+import { findPrepaymentCutOff, prepaymentReturnEvents, unpaidMembers } from '../../rules/prepayment';
 import type { PurchaseRule } from '../../rules/purchase';
 import type { Purchase } from '../../state/purchase';
 import { maxMembersPerAppend } from '../../../../parts/appends';
@@ -14,6 +14,9 @@ import { isUndecided } from '../confirmation';
 import { purchaseCommand } from '../purchase-command';
 import { coordinatorsOnly, type AssociationLookups } from '../../../../authority';
 
+/** The days that a coordinator gets for leaving out a late order, before the others' time to answer must begin. */
+const daysToLeaveOut = 2;
+
 /**
  * Finds from when an unpaid member can be left out. That is the date in the terms, unless a late order has its own. The
  * others wait for a late order only as long as the purchase can still be ordered in time.
@@ -21,7 +24,7 @@ import { coordinatorsOnly, type AssociationLookups } from '../../../../authority
 function findDeadline({ terms }: Purchase, { association }: AssociationLookups, ownDueAt?: Instant): Instant {
   const { closures, timeZone } = requireExisting(association.state);
   const { dueAt } = orThrow(terms.prepayment, 'the terms of a prepayment');
-  const waitsUntil = earliest(ownDueAt ?? dueAt, findLatestDueDate(terms));
+  const waitsUntil = earliest(ownDueAt ?? dueAt, daysBefore(findPrepaymentCutOff(terms), daysToLeaveOut));
   const end = extendUnlessOver(latest(dueAt, waitsUntil), closures);
   // A late order or a reopening has any time of day, and the member's account gives it all of the last day.
   return end === dueAt ? end : endOfDueDay(end, timeZone);
