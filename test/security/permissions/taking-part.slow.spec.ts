@@ -11,7 +11,7 @@ describe('An association’s data', () => {
   let server: SpawnedServer;
   let cast: Awaited<ReturnType<typeof castFor>>;
   beforeAll(async () => {
-    server = await SpawnedServer.here();
+    server = await SpawnedServer.here(undefined, { JOINTLY_WORK_PER_PERSON: '1000000' });
     cast = await castFor(server, ['MEDIATOR']);
   });
   afterAll(() => server.discard());
