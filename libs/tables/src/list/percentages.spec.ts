@@ -55,13 +55,25 @@ describe('A column of percentages', () => {
 describe('A column of amounts in a price list', () => {
   const takeOff = { ...untaxed, answers: { DISCOUNT: 'TAKE_OFF' } };
 
-  it.each(['VAT (€)', 'VAT EUR', 'MwSt in Euro', 'Montant TVA', 'Importe IVA', 'Valor IVA', 'Cuota IVA'])(
-    'gives the rate of tax below "%s"',
-    async (heading) => {
-      const articles = await taken([`Name;Price;${heading}`, 'Oil;2.00;0.14', 'Tea;1.00;0.07']);
-      expect(articles.map(({ taxRate }) => taxRate)).toEqual(['0.07', '0.07']);
-    },
-  );
+  it.each([
+    'VAT (€)',
+    'VAT EUR',
+    'MwSt in Euro',
+    'Montant TVA',
+    'Importe IVA',
+    'Valor IVA',
+    'Cuota IVA',
+    'VAT value',
+    'Tax amt.',
+    'VAT sum',
+    'Valeur TVA',
+    'MwSt-Wert',
+    'BTW waarde',
+    'Value added tax amount',
+  ])('gives the rate of tax below "%s"', async (heading) => {
+    const articles = await taken([`Name;Price;${heading}`, 'Oil;2.00;0.14', 'Tea;1.00;0.07']);
+    expect(articles.map(({ taxRate }) => taxRate)).toEqual(['0.07', '0.07']);
+  });
 
   it.each([
     ['Prix TTC;Montant TVA', '1,20;0,20', '0.2', '1'],
@@ -69,6 +81,19 @@ describe('A column of amounts in a price list', () => {
     ['Price incl. VAT;VAT (€)', '2.14;0.14', '0.07', '2'],
   ])('gives the rate within a price with tax below "%s": %s', async (headings, row, taxRate, price) => {
     expect(await taken([`Name;${headings}`, `Oil;${row}`])).toMatchObject([{ taxRate, tiers: [{ price }] }]);
+  });
+
+  it.each([
+    'Value added tax',
+    'Value-added tax (VAT)',
+    'Taxe sur la valeur ajoutée',
+    'Impuesto al valor agregado',
+    'Impuesto sobre el valor añadido (IVA)',
+    'Imposta sul valore aggiunto (IVA)',
+    'Imposto sobre o valor acrescentado (IVA)',
+    'Belasting over de toegevoegde waarde (btw)',
+  ])('is not announced by "%s", the full name of the tax', async (heading) => {
+    expect(await taken([`Name;Price;${heading}`, 'Oil;2.00;7'], untaxed)).toMatchObject([{ taxRate: '0.07' }]);
   });
 
   it('is never read as rates, even if no rate explains it', async () => {
@@ -94,6 +119,8 @@ describe('A column of amounts in a price list', () => {
     'Montant remise',
     'Valor do desconto',
     'Valore sconto',
+    'Discount value',
+    'Valeur remise',
     'Discount (EUR) per unit',
   ])('is not taken off as a percentage below "%s"', async (heading) => {
     const list = [`Name;Price;${heading}`, 'Oil;200;20', 'Tea;200;0.20', 'Jam;200;5 %', 'Rye;200;'];

@@ -9,6 +9,7 @@ import { loadVocabulary } from '../vocabulary';
 type Word =
   | 'price'
   | 'amount'
+  | 'valueAdded'
   | 'shop'
   | 'recommended'
   | 'case'
@@ -59,7 +60,9 @@ export function namesAmount(heading: string, currency: string): boolean {
   const words = wordsOf(text).split(' ');
   // A currency's name counts only as an outer word, since it can contain words such as "of".
   const hasName = [words[0], words.at(-1)].some((word) => word && namesMeasure(word, { currency }));
-  return hasName || text.includes(currency) || /\p{Sc}/u.test(text) || mentions(text, 'amount');
+  // "Value added tax" is only the name of the tax.
+  const saysAmount = mentions(wordsOf(text).replace(getPatterns('valueAdded').part, ''), 'amount');
+  return hasName || text.includes(currency) || /\p{Sc}/u.test(text) || saysAmount;
 }
 
 /** Matches "VAT code" and "Código IVA". */
