@@ -40,8 +40,8 @@ const percentWithoutFigure = /(?<!\d\s?)(?:%|\b(?:percent|pourcent|porcent|proze
 /** Matches "Freight %" and "Deposit in percent". "Freight 5 %" only names the rate of its amounts. */
 export const announcesPercentages = (heading: string): boolean => percentWithoutFigure.test(heading);
 
-/** These meanings stay with such a heading. Their readers take percentages, or leave the column out. */
-const mayHavePercentages = new Set(['tax', 'taxRate', 'discount', 'saved', 'quantity', 'other']);
+/** These meanings stay with such a heading. Their readers take percentages or text, or leave the column out. */
+const mayHavePercentages = new Set('tax taxRate discount saved quantity other name article variety title'.split(' '));
 
 /**
  * Gives the function that finds the known heading that a cell equals, or else the longest one that it contains as whole

@@ -1,7 +1,7 @@
 import { readListHeadings } from '@jointly/languages';
 import { headingMatcher } from '../headings';
 import { read as readPastActions } from '../past-actions/reading.fixture';
-import { remarks, taken, untaxed } from '../price-list/reading.fixture';
+import { netPerPiece, remarks, taken, untaxed } from '../price-list/reading.fixture';
 
 const readAction = (heading: string, figure: string) =>
   readPastActions(`Date;Kind;Title;Member;Amount;${heading}\n2025-11-14;Purchase;Flour;Alder;200;${figure}`);
@@ -14,8 +14,9 @@ describe('A column of percentages', () => {
       const headings = readListHeadings(kind).flatMap(({ text }) => [`${text} %`, `${text} (%)`, `% ${text}`]);
       const meanings = headings.flatMap((heading) => (/\d/.test(heading) ? [] : (match(heading)?.meaning ?? [])));
       const harmless = ['tax', 'taxRate', 'discount', 'saved', 'quantity', 'other'];
+      const texts = ['name', 'article', 'variety', 'title'];
       expect(headings.length).toBeGreaterThan(100);
-      expect(meanings.filter((meaning) => !harmless.includes(meaning))).toEqual([]);
+      expect(meanings.filter((meaning) => ![...harmless, ...texts].includes(meaning))).toEqual([]);
     },
   );
 
@@ -37,6 +38,29 @@ describe('A column of percentages', () => {
       expect(await readAction(heading, '10')).toMatchObject({ figures: ['+10: Alder /200/'], open: [] });
     },
   );
+
+  it.each(['Description (alc. % vol)', 'Bezeichnung / Fett % i.Tr.'])(
+    'is not announced by "%s" above names',
+    async (heading) => {
+      expect(await taken([`${heading};Price`, 'Wine 12 %;20'], untaxed)).toHaveLength(1);
+    },
+  );
+
+  it.each(['Saved %', 'Savings 2025 %', 'Économie 2025 %'])(
+    'is not read as money saved below "%s"',
+    async (heading) => {
+      expect((await readAction(heading, '20')).figures).toEqual(['+: Alder /200/']);
+    },
+  );
+
+  it.each([
+    ['VAT 20%', '20', '144.8'],
+    ['VAT (20 %)', '0.2', '144.8'],
+    ['MwSt 7/19 %', '19', '137.56'],
+  ])('can repeat the rate in its heading "%s": %s', async (heading, rate, tax) => {
+    const list = `Date;Kind;Title;Member;Amount;${heading}\n2025-11-14;Purchase;Flour;Alder;724;${rate}`;
+    expect((await readPastActions(list, { TAX_IN_AMOUNTS: 'NO' })).actions).toMatchObject([{ tax }]);
+  });
 
   it('is not announced by "VAT 5%" above amounts of tax', async () => {
     const list = 'Date;Kind;Title;Member;Amount;VAT 5%\n2025-11-14;Purchase;Flour;Alder;724;36.20';
@@ -96,19 +120,66 @@ describe('A column of amounts in a price list', () => {
     expect(await taken([`Name;Price;${heading}`, 'Oil;2.00;7'], untaxed)).toMatchObject([{ taxRate: '0.07' }]);
   });
 
+  it.each([
+    'TVA FOURNISSEUR',
+    'TVA EN VIGUEUR',
+    'VAT value',
+    'Valor IVA',
+    'VAT rate value',
+    'VAT percentage value',
+    'Valeur du taux de TVA',
+    'MwSt-Satz Wert',
+  ])('is not announced by "%s", although rates would explain the figures', async (heading) => {
+    const articles = await taken([`Name;Price;${heading}`, 'Oil;50;10', 'Tea;40;10'], untaxed);
+    expect(articles.map(({ taxRate }) => taxRate)).toEqual(['0.1', '0.1']);
+  });
+
+  it.each(['VAT value', 'Valor IVA', 'Valore IVA'])(
+    'is not announced by "%s" above figures that can only be rates',
+    async (heading) => {
+      const articles = await taken([`Name;Price;${heading}`, 'Oil;2.00;7', 'Tea;3.50;19'], untaxed);
+      expect(articles.map(({ taxRate }) => taxRate)).toEqual(['0.07', '0.19']);
+    },
+  );
+
+  it.each(['VAT value', 'Montant TVA'])('can have a bare 0 beside percentages below "%s"', async (heading) => {
+    const articles = await taken([`Name;Price;${heading}`, 'Oil;2.00;0', 'Tea;3.50;20%']);
+    expect(articles.map(({ taxRate }) => taxRate)).toEqual(['0', '0.2']);
+  });
+
+  it('comes on top of a "Gross price" that is said to be without tax', async () => {
+    const list = ['Name;Gross price;VAT (€)', 'Oil;10.00;2.00', 'Tea;20.00;4.00'];
+    const [oil] = await taken(list, { answers: { 'TAX_INCLUDED:YES': 'NO' } });
+    expect(oil).toMatchObject({ taxRate: '0.2', tiers: [{ price: '10' }] });
+  });
+
+  it('proposes no rate to a person if the tax may be on the price before or after a discount', async () => {
+    const list = ['Name;Price;Discount;VAT (€)', 'Oil;10.00;10%;1.80', 'Tea;20.00;;1.00', 'Jam;40.00;10%;2.00'];
+    const answers = { ...netPerPiece, DISCOUNT: 'TAKE_OFF' };
+    expect(await remarks(list, { isPreview: true, answers })).toEqual(['TAX_FOUND:18', '2 WAITING TAX_FOUND:18']);
+    const articles = await taken(list, { isPreview: true, answers: { ...answers, 'TAX_FOUND:18': '20' } });
+    expect(articles.map(({ taxRate }) => taxRate)).toEqual(['0.2', '0.05', '0.05']);
+  });
+
   it('is never read as rates, even if no rate explains it', async () => {
     const list = ['Name;Price;VAT (€)', 'Oil;2.00;0.14', 'Tea;1.00;0.90', 'Jam;1.00;7%'];
     expect(await remarks(list)).toEqual(['2 WRONG NOT_A_RATE', '3 WRONG NOT_A_RATE']);
   });
 
-  it.each(['Remise dès 300 €', 'Rabatt ab 500 Euro', 'Discount over €100'])(
-    'is not announced by "%s"',
-    async (heading) => {
-      expect(await taken([`Name;Price;${heading}`, 'Oil;200;20'], takeOff)).toMatchObject([
-        { tiers: [{ price: '160' }] },
-      ]);
-    },
-  );
+  it.each([
+    'Remise dès 300 €',
+    'Rabatt ab 500 Euro',
+    'Discount over €100',
+    'Rabatt ab EUR 500',
+    'Rabatt ab 500,- €',
+    'Discount (order value over 500)',
+    'REMISE FOURNISSEUR',
+    'Discount amount in percent',
+  ])('is not announced by "%s"', async (heading) => {
+    expect(await taken([`Name;Price;${heading}`, 'Oil;200;20'], takeOff)).toMatchObject([
+      { tiers: [{ price: '160' }] },
+    ]);
+  });
 
   it.each([
     'Discount (€)',

@@ -5,11 +5,12 @@
 // - `alone` and `priceAlone` are the amount and the unit price without the group, as in a shop.
 // - `costs` is freight, and `end` is the reading of a meter or a clock after a use.
 // `table.proposed` has the meanings that were only guessed from a part of a heading.
-import { omit, range } from 'es-toolkit';
+import { omit, range, round } from 'es-toolkit';
 import { textIn } from '../cell';
 import { writtenDay } from '../day';
 import { writtenFigure } from '../figure';
 import { announcesPercentages, type Columns } from '../headings';
+import { estimateFigure } from '../price-list/figures';
 import { mentions, pricedPer } from '../price-list/words';
 import { isMeasure } from './figures';
 import { findFurtherMeanings } from './further-columns';
@@ -69,13 +70,21 @@ interface Layout {
   readonly hasNameLists: boolean;
 }
 
+/** Matches 7 and 0.19 below "VAT 7/19 %". Other figures below such a heading can be amounts. */
+function repeatsRatesOfHeading(table: Table, index: number): boolean {
+  const heading = table.headingOf(index);
+  const percents = (heading.match(/\d+(?:[.,]\d+)?/g) ?? []).map(estimateFigure);
+  const rates = new Set([0, ...percents, ...percents.map((percent) => round(percent / 100, 6))]);
+  return heading.includes('%') && table.cells(index).every((cell) => rates.has(estimateFigure(cell)));
+}
+
 /** Corrects the meaning of a known heading by the cells below it. Undefined if the column is not to be read. */
 function correctByCells(meaning: Meaning, index: number, layout: Layout): Meaning | undefined {
   const { table, currency, hasMemberHeadings, hasNameLists } = layout;
   const hasPercentages = () =>
     announcesPercentages(table.headingOf(index)) || table.cells(index).join('').includes('%');
-  if (meaning === 'tax' && hasPercentages()) return 'taxRate';
-  if (meaning === 'saved' && hasPercentages()) return undefined;
+  if (meaning === 'tax' && (hasPercentages() || repeatsRatesOfHeading(table, index))) return 'taxRate';
+  if (meaning === 'saved' && (hasPercentages() || table.headingOf(index).includes('%'))) return undefined;
   // "Savings Group" and "Member 7" may be members that are not registered under these names.
   const isGuessed = meaning !== 'date' && table.proposed[meaning]?.includes(index);
   const isSpareMemberColumn = meaning === 'member' && hasMemberHeadings;

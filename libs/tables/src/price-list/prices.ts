@@ -14,7 +14,7 @@ import { askOrGuess } from './guesses';
 import type { ListedArticle, PriceLine, PriceListKnown, PriceTable } from './meanings';
 import { measureOf } from './packs';
 import type { Sale } from './sale-cost';
-import { excludesTax, includesTax, means, mentions, namesAmount } from './words';
+import { excludesTax, findSignOfMoney, includesTax, means, mentions } from './words';
 
 type ArticlePrices = Pick<ListedArticle, 'tiers' | 'priceAlone' | 'deposit' | 'depositTaxRate'>;
 
@@ -99,7 +99,7 @@ export class Prices {
     priceColumn: number,
   ) {
     this.shopHeading = table.headingFor('priceAlone');
-    this.areDiscountsAmounts = namesAmount(table.headingFor('discount'), known.currency);
+    this.areDiscountsAmounts = findSignOfMoney(table.headingFor('discount'), known.currency) !== undefined;
     this.isShopPriceOfCase = doShopPricesReachCasePrices(table, priceColumn);
   }
 

@@ -12,7 +12,7 @@ import { decimal, holdsMostly, isBlank, estimateFigure, roundingTolerance, type 
 import { askOrGuess } from './guesses';
 import type { PriceLine, PriceListKnown, PriceTable } from './meanings';
 import { sectionRateFinder } from './section-rates';
-import { excludesTax, includesTax, means, mentions, namesAmount, namesTaxCode } from './words';
+import { excludesTax, findSignOfMoney, includesTax, means, mentions, namesTaxCode, type SignOfMoney } from './words';
 
 /** A rate of 50 % or more is taken for a mistake. */
 const impossibleRate = 0.5;
@@ -107,24 +107,27 @@ export function rateReader(table: PriceTable, figures: Figures, priceColumn: num
   const rateQuestion = asksForAllRows ? 'ALL:tax' : 'TAX_RATE';
   const taxTexts = listTaxTexts(table);
   const grossColumn = table.columns.grossPrice?.find((index) => index !== priceColumn);
-  const isHeadedAsAmounts = namesAmount(table.headingFor('tax'), known.currency);
-  const isTaxInPrice = isHeadedAsAmounts && includesTax(table.headingOf(priceColumn));
-  const amounts = new TaxAmounts(priceColumn, grossColumn, isTaxInPrice);
+  const signOfMoney = findSignOfMoney(table.headingFor('tax'), known.currency);
+  // "Gross price" can also mean the price before a discount, so the person's answer outweighs the heading.
+  const isGross = includesTax(table.headingOf(priceColumn)) && table.report.given('TAX_INCLUDED:YES') !== 'NO';
+  const amounts = new TaxAmounts(priceColumn, grossColumn, isGross && signOfMoney !== undefined);
   const hasPercentages = taxTexts.some((text) => text.includes('%'));
-  const impliedRates = hasPercentages ? [] : findImpliedRates(table, amounts);
+  const impliedRates = hasPercentages ? [0] : findImpliedRates(table, amounts);
   const hasAmounts =
-    grossColumn === undefined && taxTexts.length > 0 && (isHeadedAsAmounts || areAmounts(table, amounts, impliedRates));
+    grossColumn === undefined && taxTexts.length > 0 && areAmounts(table, amounts, impliedRates, signOfMoney);
   const keys = hasAmounts ? [] : findKeys(table, taxTexts);
   const areImpliedRatesPlausible =
     impliedRates.every((rate) => rate <= highestUsualRate) &&
     (defaultRate === undefined || impliedRates.includes(defaultRate));
+  const undiscountedRates = keepUndiscountedRates(table, amounts, impliedRates);
   const findSectionRate = sectionRateFinder(table, known, taxTexts.length > 0 || grossColumn !== undefined);
 
   function askAboutImpliedRate(line: PriceLine, column: number | 'tax'): number | undefined {
     const rate = impliedRates.find((candidate) => amounts.fits(line, candidate));
     if (rate === undefined) return undefined;
     const percent = decimal(rate * 100);
-    return askRate(line, `TAX_FOUND:${percent}`, column, percent);
+    const isAsked = known.isPreview && !undiscountedRates.includes(rate);
+    return askRate(line, `TAX_FOUND:${percent}`, column, isAsked ? undefined : percent);
   }
 
   function readRate(line: PriceLine, section: string): number | undefined {
@@ -208,15 +211,27 @@ function findImpliedRates({ lines }: PriceTable, amounts: TaxAmounts): number[] 
 }
 
 /**
- * Whether the column for tax has amounts of money, since "0.14" could also be a rate of 14 %. The figures count as
- * amounts if a few rates explain them all, and one of three signs is present: they vary with the prices, each row has
- * the total with tax, or a figure is too high for a rate.
+ * Keeps the rates that a row without a discount shows. A tax of 1.80 on 10.00 with a discount of 10 % can be 18 % of
+ * the listed price, or 20 % of the rest.
  */
-function areAmounts({ lines }: PriceTable, amounts: TaxAmounts, impliedRates: readonly number[]): boolean {
+function keepUndiscountedRates({ lines }: PriceTable, amounts: TaxAmounts, rates: readonly number[]): number[] {
+  const undiscountedLines = lines.filter((line) => !estimateFigure(line.cell('discount')));
+  return rates.filter((rate) => rate === 0 || undiscountedLines.some((line) => amounts.fits(line, rate)));
+}
+
+/**
+ * Whether the column for tax has amounts of money, since "0.14" could also be a rate of 14 %. Unless the heading is
+ * certain, a few rates must explain all figures, and one of four signs must be present: the heading makes it likely,
+ * they vary with the prices, each row has the total with tax, or a figure is too high for a rate.
+ */
+function areAmounts({ lines }: PriceTable, amounts: TaxAmounts, impliedRates: readonly number[], sign: SignOfMoney) {
+  if (sign === 'certain') return true;
   const ratesAboveZero = impliedRates.length - 1;
   if (ratesAboveZero < 1) return false;
   const taxedLines = lines.filter((line) => amounts.amount(line) > 0);
   const taxFigures = uniq(taxedLines.map((line) => amounts.amount(line)));
+  // One figure beside different prices needs several rates to explain it, and is rather a rate itself.
+  if (sign === 'likely' && taxFigures.length >= ratesAboveZero) return true;
   const varyWithPrices = taxFigures.length > ratesAboveZero * 2;
   const hasTotalBeside = (line: PriceLine) =>
     line.cells.some(

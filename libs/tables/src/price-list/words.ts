@@ -2,14 +2,16 @@
 // A `Word` names a list of synonyms in libs/languages/headings. A text `means` a word if it is one of the synonyms, and
 // `mentions` it if it contains one. `getPatterns(word).part` matches any of them within a text.
 import { once } from 'es-toolkit';
-import { wordsOf } from '../headings';
+import { announcesPercentages, wordsOf } from '../headings';
 import { namesMeasure } from '../units';
 import { loadVocabulary } from '../vocabulary';
 
 type Word =
   | 'price'
   | 'amount'
-  | 'valueAdded'
+  | 'value'
+  | 'otherValue'
+  | 'rate'
   | 'shop'
   | 'recommended'
   | 'case'
@@ -52,17 +54,28 @@ export const namesPrice = (heading: string): boolean =>
   (includesTax(heading) && mentions(heading, 'tax')) ||
   /\p{Sc} ?\//u.test(heading);
 
-/** Whether a heading says that its figures are money, as "VAT (€)", "EUR discount" and "Discount amount" do. */
-export function namesAmount(heading: string, currency: string): boolean {
-  if (heading.includes('%')) return false;
-  // In "Discount from 300 €", the currency belongs to the figure.
-  const text = heading.replace(/\p{Sc}\s?\d+|\d\d\s?[\p{Sc}\p{L}]+/gu, '');
+export type SignOfMoney = 'certain' | 'likely' | undefined;
+
+/**
+ * Finds what a heading says about its figures. "VAT (€)", "EUR discount" and "Discount amount" say that they are money.
+ * "VAT value" makes that likely. "VAT", "VAT rate value" and "Value added tax" do not.
+ */
+export function findSignOfMoney(heading: string, currency: string): SignOfMoney {
+  if (heading.includes('%') || announcesPercentages(heading) || mentions(heading, 'rate')) return undefined;
+  if (namesCurrency(heading, currency)) return 'certain';
+  const ownWords = wordsOf(heading).replace(getPatterns('otherValue').part, '');
+  if (mentions(ownWords, 'amount')) return 'certain';
+  return mentions(ownWords, 'value') ? 'likely' : undefined;
+}
+
+/** Matches "Discount (€)". In "Discount from 300 €" and "from EUR 300", the currency belongs to the figure. */
+function namesCurrency(heading: string, currency: string): boolean {
+  const withSigns = heading.replace(/\b[A-Z]{3}\b/g, (code) => (code === currency ? '¤' : code));
+  const text = withSigns.replace(/\p{Sc}\s?\d+|\d\d(?:[.,]-)?\s?[\p{Sc}\p{L}]+/gu, '');
   const words = wordsOf(text).split(' ');
   // A currency's name counts only as an outer word, since it can contain words such as "of".
   const hasName = [words[0], words.at(-1)].some((word) => word && namesMeasure(word, { currency }));
-  // "Value added tax" is only the name of the tax.
-  const saysAmount = mentions(wordsOf(text).replace(getPatterns('valueAdded').part, ''), 'amount');
-  return hasName || text.includes(currency) || /\p{Sc}/u.test(text) || saysAmount;
+  return hasName || /\p{Sc}/u.test(text);
 }
 
 /** Matches "VAT code" and "Código IVA". */
