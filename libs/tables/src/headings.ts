@@ -40,7 +40,7 @@ const percentWithoutFigure = /(?<!\d\s?)(?:%|\b(?:percent|pourcent|porcent|proze
 /** Matches "Freight %" and "Deposit in percent". "Freight 5 %" only names the rate of its amounts. */
 export const announcesPercentages = (heading: string): boolean => percentWithoutFigure.test(heading);
 
-/** These meanings stay with such a heading. Their readers take percentages or text, or leave the column out. */
+/** A heading that announces percentages can only have these meanings. Their figures are then not read as money. */
 const mayHavePercentages = new Set('tax taxRate discount saved quantity other name article variety title'.split(' '));
 
 /**

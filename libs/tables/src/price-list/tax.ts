@@ -112,6 +112,7 @@ export function rateReader(table: PriceTable, figures: Figures, priceColumn: num
   const isGross = includesTax(table.headingOf(priceColumn)) && table.report.given('TAX_INCLUDED:YES') !== 'NO';
   const amounts = new TaxAmounts(priceColumn, grossColumn, isGross && signOfMoney !== undefined);
   const hasPercentages = taxTexts.some((text) => text.includes('%'));
+  // Among percentages, only a bare 0 can be read as an amount.
   const impliedRates = hasPercentages ? [0] : findImpliedRates(table, amounts);
   const hasAmounts =
     grossColumn === undefined && taxTexts.length > 0 && areAmounts(table, amounts, impliedRates, signOfMoney);
@@ -126,8 +127,8 @@ export function rateReader(table: PriceTable, figures: Figures, priceColumn: num
     const rate = impliedRates.find((candidate) => amounts.fits(line, candidate));
     if (rate === undefined) return undefined;
     const percent = decimal(rate * 100);
-    const isAsked = known.isPreview && !undiscountedRates.includes(rate);
-    return askRate(line, `TAX_FOUND:${percent}`, column, isAsked ? undefined : percent);
+    const needsAnswer = known.isPreview && !undiscountedRates.includes(rate);
+    return askRate(line, `TAX_FOUND:${percent}`, column, needsAnswer ? undefined : percent);
   }
 
   function readRate(line: PriceLine, section: string): number | undefined {
