@@ -1,6 +1,9 @@
 /** `npm test` leaves out the specs with this name, and `npm run test:slow` runs them. */
 const slow = '**/*.slow.spec.ts';
 
+/** Only `npm run test:long` runs the specs with this name (see jest.long.config.cjs). */
+const long = '**/*.long.spec.ts';
+
 const swc = '<rootDir>/test/support/jest/spec-transformer.cjs';
 
 /** Jest adapts the slashes of other patterns to Windows, but not those in `transform`. */
@@ -11,7 +14,7 @@ const project = (displayName, config) => ({
   displayName,
   globalSetup: '<rootDir>/test/support/jest/bundle.cjs',
   testEnvironment: '<rootDir>/test/support/jest/environment.cjs',
-  testMatch: ['**/*.spec.ts', `!${slow}`],
+  testMatch: ['**/*.spec.ts', `!${slow}`, `!${long}`],
   moduleNameMapper: { '^fast-check$': '<rootDir>/test/support/jest/fast-check.cjs' },
   transform: {
     '\\.spec\\.ts$': swc,

@@ -24,7 +24,7 @@ import { expectSameFigures, furtherPages } from './same-figures';
 import { tryWrongAddresses } from './wrong-addresses';
 import { tryWrongDates } from './wrong-dates';
 import { expectHelp } from './wrong-address-help';
-import { isSoak } from '../support/harness/soak';
+import { isLongRun } from '../support/harness/long-run';
 
 /** Starts a server in this process from a backup. Notes what it has before any test changes it. */
 async function restore(demo: Ready) {
@@ -135,7 +135,7 @@ export function checkRestoredCopy(demo: () => Ready, visitors: ReadonlyMap<strin
   it('no mistyped address gives a server error or a file of other figures', async () => {
     const { count, faults } = await tryWrongAddresses(found.opened);
     expect(faults).toEqual([]);
-    expect(count).toBeGreaterThan(isSoak ? 2_000 : 800);
+    expect(count).toBeGreaterThan(isLongRun ? 2_000 : 800);
   });
 
   it('a wrong address says what is wrong, and leads on', () => expectHelp(coordinator(), found.pages));

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { routes, type Address } from '@jointly/console-contract';
 import { findBrokenText } from '../support/harness/broken-text';
 import { withoutIds, type Opened } from './every-page';
-import { isSoak } from '../support/harness/soak';
+import { isLongRun } from '../support/harness/long-run';
 
 interface Attempt {
   readonly path: string;
@@ -33,7 +33,7 @@ const unreadableDays = fc.constantFrom('2026-02-30', '2026-13-01', '2026-03-0', 
 const farDays = [
   '0001-01-01',
   '9999-12-31',
-  ...(isSoak ? ['0226-03-01', '2022-01-01', '2926-03-01', '9999-12-30'] : []),
+  ...(isLongRun ? ['0226-03-01', '2022-01-01', '2926-03-01', '9999-12-30'] : []),
 ];
 const dayNames = ['from', 'until', 'to', 'day', 'at'];
 
@@ -122,7 +122,7 @@ export async function tryWrongAddresses(opened: readonly Opened[], firstSeed = 0
   const outcomes: (string | undefined)[] = [];
   for (const [turn, { open, attempts }] of groups.entries()) {
     // CI tries all that must be refused, and every second of the others.
-    const chosen = attempts.filter(({ isPlainlyWrong }, nth) => isSoak || isPlainlyWrong || (turn + nth) % 2 === 0);
+    const chosen = attempts.filter(({ isPlainlyWrong }, nth) => isLongRun || isPlainlyWrong || (turn + nth) % 2 === 0);
     for (const attempt of chosen) outcomes.push(await findFault(open, attempt));
   }
   return { count: outcomes.length, faults: outcomes.filter((fault) => fault !== undefined) };

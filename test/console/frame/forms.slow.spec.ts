@@ -8,7 +8,7 @@ import { oneFormOfEachKind, onePageOfEachKind } from './found-forms';
 import { checkGuards } from './guard-faults';
 import { eachField, eachIdAndTheRest, findFaultsOfMissingFields } from './missing-fields';
 import { crawlOldData } from './old-pages';
-import { isSoak } from '../../support/harness/soak';
+import { isLongRun } from '../../support/harness/long-run';
 
 test('On the data of release 0.2, the pages open, and their forms are guarded and give no server error', async () => {
   const { server } = await releasedServer('f4bd5063');
@@ -81,6 +81,6 @@ test('On the data of release 0.2, the pages open, and their forms are guarded an
   await step('each form is answered without a fault if fields are missing', async () => {
     const forms = await oneFormOfEachKind(pages);
     expect(forms.length).toBeGreaterThan(50);
-    expect(await findFaultsOfMissingFields(forms, isSoak ? eachField : eachIdAndTheRest)).toEqual([]);
+    expect(await findFaultsOfMissingFields(forms, isLongRun ? eachField : eachIdAndTheRest)).toEqual([]);
   });
 });

@@ -2,7 +2,7 @@ import { range, union } from 'es-toolkit';
 import { laws, quickLaws } from './laws';
 import { periodReplay } from './laws/period-replay';
 import { trySeed } from './search';
-import { isSoak } from '../../support/harness/soak';
+import { isLongRun } from '../../support/harness/long-run';
 
 function chooseLaws(seed: number) {
   if (seed === 1) return laws;
@@ -10,7 +10,7 @@ function chooseLaws(seed: number) {
 }
 
 // Two tours check all laws in CI.
-const seeds = isSoak ? range(1, 13) : [2, 7, 8];
+const seeds = isLongRun ? range(1, 13) : [2, 7, 8];
 
 it.each(seeds)('The simulation finds no broken invariant in the random history of seed %i', async (seed) => {
   expect(await trySeed(seed, chooseLaws(seed))).toBeUndefined();

@@ -13,7 +13,7 @@ import { listActions } from './moves/course';
 import { settleAction } from './moves/payments';
 import { enterRecord } from './moves/record';
 import { Play } from './play';
-import { isSoak } from '../../support/harness/soak';
+import { isLongRun } from '../../support/harness/long-run';
 
 /** Begins so many days before the year's end, so that bills, payments and corrections come after it. */
 function playLate(history: History, days: number): Play {
@@ -32,7 +32,7 @@ describe('Closed statements and explained savings', () => {
     await expect(checkLaws(tour, playLate(tour, 20))).resolves.toBeUndefined();
   });
 
-  it.each(isSoak ? range(1, 9) : [4])('follow from the events in the random history of seed %i', async (seed) => {
+  it.each(isLongRun ? range(1, 9) : [4])('follow from the events in the random history of seed %i', async (seed) => {
     const history = fc.sample(anyHistory, { seed, numRuns: 1 })[0]!;
     await expect(checkLaws(history, playLate(history, 4 * seed))).resolves.toBeUndefined();
   });

@@ -13,7 +13,7 @@ import { laws, usualLaws } from './laws';
 import { periodReplay } from './laws/period-replay';
 import { listRemarksOfAudit } from './laws/verdict';
 import { findBreach } from './search';
-import { isSoak } from '../../support/harness/soak';
+import { isLongRun } from '../../support/harness/long-run';
 
 const playOnce = memoize((tour: History) => playHistory(tour));
 const forkTour = (tour: History) => playOnce(tour).fork();
@@ -36,7 +36,7 @@ describe('The simulation', () => {
 
 describe.each(Object.entries(tours))('The scripted tour of %s', (name, tour) => {
   it('breaks no law', async () => {
-    const lawsToCheck = ['all kinds', 'record'].includes(name) ? laws : union(usualLaws, isSoak ? [periodReplay] : []);
+    const lawsToCheck = ['all kinds', 'record'].includes(name) ? laws : union(usualLaws, isLongRun ? [periodReplay] : []);
     expect((await findBreach(tour, lawsToCheck, forkTour))?.report).toBeUndefined();
   });
 

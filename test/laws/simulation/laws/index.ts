@@ -1,5 +1,5 @@
 import { difference } from 'es-toolkit';
-import { isSoak } from '../../../support/harness/soak';
+import { isLongRun } from '../../../support/harness/long-run';
 import { allIsListed } from './all-is-listed';
 import { anyDay } from './any-day';
 import { anyWay, anyWayInHledger } from './any-way';
@@ -68,4 +68,4 @@ export const quickLaws = laws.filter(({ isSlow }) => !isSlow);
 const replayingLaws = [...besideThePoint, deedsAndDebts, anyWay, anyDay];
 
 /** The laws for saved histories, and for the tours of one kind. */
-export const usualLaws = isSoak ? quickLaws : difference(quickLaws, replayingLaws);
+export const usualLaws = isLongRun ? quickLaws : difference(quickLaws, replayingLaws);
