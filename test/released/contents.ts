@@ -1,5 +1,5 @@
 // The recorded answers of a release cover few of its fields, and none of the cells of its downloads. So
-// fa96beda/contents.json.br has what that release answered to a tour of its schema, and the files that it sent.
+// 0.4.0/contents.json.br has what that release answered to a tour of its schema, and the files that it sent.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
@@ -14,7 +14,7 @@ interface Contents {
   readonly downloads: readonly { name: string; path: string; session: string; text: string }[];
 }
 
-const contents = JSON.parse(brotliDecompressSync(fileOf('fa96beda', 'contents.json.br')).toString()) as Contents;
+const contents = JSON.parse(brotliDecompressSync(fileOf('0.4.0', 'contents.json.br')).toString()) as Contents;
 
 /** Release 0.5 gave these types to some numbers and texts, and programs may rely on that too. */
 const formerTypes: Readonly<Record<string, string>> = { MONEY: 'NUMBER', CODE: 'TEXT' };

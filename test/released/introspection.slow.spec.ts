@@ -21,7 +21,7 @@ beforeAll(async () => {
 });
 afterAll(() => server.discard());
 
-describe.each(releases)('For a program of commit %s, a server’s default introspection', (release) => {
+describe.each(releases)('For a program of release %s, a server’s default introspection', (release) => {
   it('has every field, argument and input field', () => {
     const changes = findBreakingChanges(releasedSchema(release), schema);
     expect(changes.filter(({ type, description }) => !isCorrected(release, `schema ${type}`, description))).toEqual([]);

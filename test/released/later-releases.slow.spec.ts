@@ -13,6 +13,7 @@ import { expectPreparedFilesTaken, listCheckpoints, listSupersededFiles, prepare
 import { Program } from './program/program';
 import {
   corrected,
+  factsOf,
   laterReleases,
   readRecording,
   releasedData,
@@ -24,9 +25,6 @@ import { expectNoFault, expectRunningProcesses, expectSoundExport, expectTablesO
 import { figuresOfAll } from './totals';
 
 const schema = buildSchema(readFileSync('schema.graphql', 'utf8'));
-
-/** The association that has what was new in a release. */
-const associations: Record<string, string> = { dc0f24f9: 'harbour', b30349d0: 'growers' };
 
 /** Opens the recorded backups, whose data is invented. It has 32 bytes of zero and their checksum. */
 const backupSecret = `AGE-SECRET-KEY-1${'Q'.repeat(52)}8H00W3`;
@@ -61,9 +59,9 @@ async function expectSoundBackup(release: Release): Promise<void> {
   expect(await program.send(recording.afterRestore, 'from the whole backup, answer')).toEqual([]);
 }
 
-describe.each(laterReleases)('After an upgrade from commit %s,', (release) => {
+describe.each(laterReleases)('After an upgrade from release %s,', (release) => {
   const recording = readRecording(release);
-  const association = associations[release]!;
+  const { association } = factsOf(release);
 
   test('a program gets the same answers, and goes on with its work', async () => {
     const { server, health, preparedProcesses } = await startWithGateway(release);
@@ -119,8 +117,8 @@ describe.each(laterReleases)('After an upgrade from commit %s,', (release) => {
   });
 });
 
-test('The data of commit b30349d0 gives the same answers when its read models are built anew', async () => {
-  const release = 'b30349d0';
+test('The data of release 0.6.0 gives the same answers when its read models are built anew', async () => {
+  const release = '0.6.0';
   const directory = unpack(release);
   rmSync(join(directory, 'read'), { recursive: true });
   const { server } = await releasedServer(release, directory);

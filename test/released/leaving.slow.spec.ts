@@ -11,7 +11,7 @@ const part = `bulkPurchase(id: "${committing}") { part(enterpriseId: "${enterpri
 const compared = `bulkPurchase(id: "${tendering}") { offerComparison { quantity { value } } }`;
 
 it('A purchase saved by an earlier release leaves out a member’s order if its price limit is too low or the member leaves', async () => {
-  const { server } = await releasedServer('f4bd5063');
+  const { server } = await releasedServer('0.2.0');
   const [member, coordinator] = await Promise.all(
     ['member-14', 'coordinator'].map((subject) => Client.of(server, subject, 'reop')),
   );

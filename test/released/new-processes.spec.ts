@@ -9,7 +9,7 @@ import { holdBackEvents } from './prepared-upgrade';
 import { releasedData } from './release';
 
 test('A new process that is prepared beside 0.6 parks only the event whose consequences are missing', async () => {
-  const directory = releasedData('b30349d0');
+  const directory = releasedData('0.6.0');
   afterTest(() => rmSync(directory, { recursive: true }));
   const lastBilledRecord = `SELECT max(position) FROM events
     WHERE body LIKE '%"JointActionRecorded"%' AND body LIKE '%"postings":[{%'`;

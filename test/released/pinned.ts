@@ -1,4 +1,4 @@
-// Corrected results of 8a6b21a3 that `now` in accepted.json can't express: the lines of a text, and figures whose
+// Corrected results of 0.1.0 that `now` in accepted.json can't express: the lines of a text, and figures whose
 // `sequence` depends on whether the auditor's look has reached the read model.
 import { Client } from '../support/harness/client';
 import type { SpawnedServer } from '../support/harness/spawned-server';
@@ -10,7 +10,7 @@ interface Pinned {
   readonly auditorsFigures: readonly { readonly at: string; readonly query: string; readonly data: object }[];
 }
 
-export const pinned = JSON.parse(fileOf('8a6b21a3', 'pinned.json').toString()) as Pinned;
+export const pinned = JSON.parse(fileOf('0.1.0', 'pinned.json').toString()) as Pinned;
 
 export async function expectPinnedValues(server: SpawnedServer): Promise<void> {
   for (const { path, lines } of pinned.calendars) {

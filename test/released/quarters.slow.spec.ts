@@ -6,7 +6,7 @@ import { afterTest } from '../support/harness/story';
 import { readQuarterFigures } from './quarter-figures';
 import { fileOf, releasedSchema, releasedServer, type Release } from './release';
 
-const pinnedReleases: Release[] = ['dc0f24f9', 'b30349d0'];
+const pinnedReleases: Release[] = ['0.5.0', '0.6.0'];
 const readPinned = (release: Release): string => fileOf(release, 'quarters.json').toString();
 
 test.each(pinnedReleases)('The finished quarters in the data of %s keep the figures of 0.6', async (release) => {
@@ -21,6 +21,6 @@ test.each(pinnedReleases)('The finished quarters in the data of %s keep the figu
 
 test('The pinned quarters have every kind of joint action', () => {
   const pinnedText = pinnedReleases.map(readPinned).join();
-  const kinds = assertEnumType(releasedSchema('b30349d0').getType('JointActionKind')).getValues();
+  const kinds = assertEnumType(releasedSchema('0.6.0').getType('JointActionKind')).getValues();
   expect(kinds.map(({ name }) => name).filter((name) => !pinnedText.includes(name))).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
 import { escapeRegExp, memoize } from 'es-toolkit';
@@ -11,19 +11,13 @@ import { freshDirectory, SpawnedServer } from '../support/harness/spawned-server
 import { prepareUpgrade } from './prepared-upgrade';
 import type { Recording } from './program/recording';
 
-/** The commits of the releases 0.1 to 0.6, each with a time just after the last event of its data. Each has a folder here. */
-const clocks = {
-  '8a6b21a3': '2026-01-28T06:00:00.000Z',
-  f4bd5063: '2026-01-29T14:00:00.000Z',
-  '7afe978b': '2026-10-07T09:30:00.000Z',
-  fa96beda: '2026-10-07T09:30:00.000Z',
-  dc0f24f9: '2026-10-07T09:30:00.000Z',
-  b30349d0: '2026-10-07T12:30:00.000Z',
-};
+/** A version, such as 0.6.0. The first four releases all called themselves 0.1.0, and have the manual's numbers here. */
+export type Release = `${number}.${number}.${number}`;
 
-export type Release = keyof typeof clocks;
-
-export const releases = Object.keys(clocks) as Release[];
+/** Each release has a folder here that is named by its version. The oldest comes first. */
+export const releases = readdirSync(__dirname)
+  .filter((name): name is Release => /^\d+\.\d+\.\d+$/.test(name))
+  .sort((one, other) => one.localeCompare(other, 'en', { numeric: true }));
 
 /** Of 0.1 to 0.4, only queries were recorded. */
 export const earlyReleases = releases.slice(0, 4);
@@ -32,6 +26,20 @@ export const earlyReleases = releases.slice(0, 4);
 export const laterReleases = releases.slice(4);
 
 export const fileOf = (release: Release, name: string): Buffer => readFileSync(join(__dirname, release, name));
+
+/** What `release.json` says about a release. */
+interface ReleaseFacts {
+  /** The first eight digits of its commit, by which accepted.json names it. */
+  readonly commit: string;
+  /** A time just after the last event of its data. */
+  readonly clock: string;
+  /** The association that has what was new in it. */
+  readonly association: string;
+}
+
+export const factsOf = memoize(
+  (release: Release) => JSON.parse(fileOf(release, 'release.json').toString()) as ReleaseFacts,
+);
 
 /** The API of a release, without its descriptions. */
 export const releasedSchema = (release: Release): GraphQLSchema =>
@@ -56,7 +64,11 @@ export async function releasedServer(
   directory?: string,
   furtherSettings: Record<string, string> = {},
 ): Promise<{ server: SpawnedServer; health: Health }> {
-  const settings = { JOINTLY_CLOCK_START: clocks[release], JOINTLY_WORK_PER_PERSON: '1000000', ...furtherSettings };
+  const settings = {
+    JOINTLY_CLOCK_START: factsOf(release).clock,
+    JOINTLY_WORK_PER_PERSON: '1000000',
+    ...furtherSettings,
+  };
   const server = await SpawnedServer.here(directory ?? (await foldedData(release)), settings);
   return { server, health: await caughtUp(server) };
 }
@@ -95,7 +107,7 @@ export async function differencesAt(server: SpawnedServer, question: Question): 
 }
 
 export interface Corrected {
-  /** Whose result it corrects; `*` stands for all releases. By default, the first. */
+  /** The commit whose result it corrects; `*` stands for all releases. By default, the first. */
   readonly release?: string;
   /** What an answer or a schema differs in; `*` stands for any text. */
   readonly at: string;
@@ -108,7 +120,7 @@ export interface Corrected {
 
 export const corrected = JSON.parse(readFileSync(join(__dirname, 'accepted.json'), 'utf8')) as Corrected[];
 
-/** The data of f4bd5063 in this folder is not the copy that accepted.json is about, and one figure differs. */
+/** The data of 0.2.0 in this folder is not the copy that accepted.json is about, and one figure differs. */
 const correctedHere: Corrected[] = [
   {
     release: 'f4bd5063',
@@ -124,7 +136,7 @@ const toRegExp = memoize((pattern: string) => new RegExp(`^${pattern.split('*').
 export const fits = (pattern: string, at: string): boolean => toRegExp(pattern).test(at);
 
 export const isAbout = (release: Release, entry: Corrected): boolean =>
-  [release, '*'].includes(entry.release ?? releases[0] ?? '');
+  [factsOf(release).commit, '*'].includes(entry.release ?? factsOf('0.1.0').commit);
 
 /** The entries that have accepted a difference in this spec. */
 export const usedCorrections = new Set<Corrected>();

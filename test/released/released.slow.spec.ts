@@ -21,9 +21,9 @@ import {
 const root = join(__dirname, '../..');
 const schema = buildSchema(readFileSync(join(root, 'schema.graphql'), 'utf8'));
 
-/** Who sends every query in which association. From f4bd5063 on, one association has what was new in a release. */
+/** Who sends every query in which association. From 0.2.0 on, one association has what was new in a release. */
 const askers: Record<string, Record<string, readonly string[]>> = {
-  '8a6b21a3': {
+  '0.1.0': {
     reop: ['coordinator'],
     atuntaqui: ['member-1'],
     adiyaman: ['treasurer'],
@@ -32,16 +32,16 @@ const askers: Record<string, Record<string, readonly string[]>> = {
     samara: ['coordinator'],
     medina: ['treasurer'],
   },
-  f4bd5063: { reop: people },
-  '7afe978b': { harbour: ['member-1'] },
-  fa96beda: { harbour: ['treasurer'] },
+  '0.2.0': { reop: people },
+  '0.3.0': { harbour: ['member-1'] },
+  '0.4.0': { harbour: ['treasurer'] },
 };
 
 test.each(earlyReleases)(
-  'The data that commit %s wrote still opens, verifies and gives the same answers',
+  'The data that release %s wrote still opens, verifies and gives the same answers',
   async (release) => {
-    // Several specs share the read models of f4bd5063. test/storage/backup asks its questions after a cold start.
-    const ownData = release === 'f4bd5063' ? undefined : await prepareUpgrade(releasedData(release));
+    // Several specs share the read models of 0.2.0. test/storage/backup asks its questions after a cold start.
+    const ownData = release === '0.2.0' ? undefined : await prepareUpgrade(releasedData(release));
     const { server, health } = await releasedServer(release, ownData);
     afterTest(() => rmSync(server.directory, { recursive: true }));
     afterTest(() => server.stop());
@@ -59,14 +59,14 @@ test.each(earlyReleases)(
 
     await step('gives the same answers to queries as that release did', () => expectSameAnswers(server));
 
-    if (release === 'fa96beda')
+    if (release === '0.4.0')
       await step('has a value wherever that release had one, and the same cells in its downloads', async () => {
         expect([...(await findLostValues(server)), ...(await findChangedCells(server))]).toEqual([]);
       });
 
     await step('passes "jointly audit verify"', () => expectNoFault(server.directory));
 
-    if (release === '7afe978b' || release === 'fa96beda')
+    if (release === '0.3.0' || release === '0.4.0')
       await step('has closed statements that follow from its events', () =>
         expectSoundStatements(server.directory, 'harbour'),
       );
@@ -93,9 +93,9 @@ test.each(earlyReleases)(
     });
 
     // These come last, since the looks of an auditor are recorded.
-    if (release === '8a6b21a3')
+    if (release === '0.1.0')
       await step('has the pinned calendars and figures of an auditor', () => expectPinnedValues(restarted));
-    if (release === '7afe978b' || release === 'fa96beda')
+    if (release === '0.3.0' || release === '0.4.0')
       await step('has its pages and downloads at their addresses, in the sessions of before', async () => {
         expect(await differencesOfPages(release, restarted)).toEqual([]);
       });
@@ -103,10 +103,10 @@ test.each(earlyReleases)(
 );
 
 describe.each([
-  ['f4bd5063', 'reop'],
-  ['7afe978b', 'harbour'],
-  ['fa96beda', 'harbour'],
-] as const)('An audit export that commit %s wrote', (release, association) => {
+  ['0.2.0', 'reop'],
+  ['0.3.0', 'harbour'],
+  ['0.4.0', 'harbour'],
+] as const)('An audit export that release %s wrote', (release, association) => {
   it('still verifies, with the key and the checkpoint that the auditor kept', async () => {
     await expectSoundExport(releasedData(release), association);
   });

@@ -10,7 +10,7 @@ const broken = (release: Release, promised: GraphQLSchema): string[] =>
     .filter(({ type, description }) => !isCorrected(release, `schema ${type}`, description))
     .map(({ description }) => description);
 
-describe.each(releases)('The API of commit %s', (release) => {
+describe.each(releases)('The API of release %s', (release) => {
   it('is still served without a breaking change, except for what it marked @deprecated', () => {
     expect(broken(release, releasedSchema(release))).toEqual([]);
   });

@@ -1,7 +1,7 @@
 import { earlyReleases, releasedData } from './release';
 import { figuresOfAll } from './totals';
 
-describe.each(earlyReleases)('The running totals of the data of commit %s', (release) => {
+describe.each(earlyReleases)('The running totals of the data of release %s', (release) => {
   it('equal the figures that are computed from all facts', async () => {
     const { byTotals, byFacts } = await figuresOfAll(releasedData(release));
     expect(byTotals.length).toBeGreaterThan(100);

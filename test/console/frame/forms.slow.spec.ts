@@ -11,7 +11,7 @@ import { crawlOldData } from './old-pages';
 import { isLongRun } from '../../support/harness/long-run';
 
 test('On the data of release 0.2, the pages open, and their forms are guarded and give no server error', async () => {
-  const { server } = await releasedServer('f4bd5063');
+  const { server } = await releasedServer('0.2.0');
   afterTest(() => server.discard());
 
   await step('A page for somebody who may not see the accounts', async () => {

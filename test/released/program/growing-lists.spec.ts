@@ -5,7 +5,7 @@ const bank = { account: 'BANK', balance: '10', id: 'a' };
 const cash = { account: 'CASH', balance: '5' };
 const released = { rows: [{ ...bank, id: { '~': 'string' } }, cash] };
 
-const compare = (...rows: object[]) => differences('b30349d0', 'book', released, alignLists(released, { rows }));
+const compare = (...rows: object[]) => differences('0.6.0', 'book', released, alignLists(released, { rows }));
 
 describe('A released list that may grow', () => {
   it('can have new entries, new fields and another order', () => {

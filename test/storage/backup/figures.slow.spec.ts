@@ -7,7 +7,7 @@ import { differencesAt, questionsOf, releasedData, releasedServer } from '../../
 import { backupKeys, filesIn } from './scene';
 
 test('An earlier release’s demo data has the same documents and query answers after a backup and a restore', async () => {
-  const release = 'f4bd5063';
+  const release = '0.2.0';
   const original = releasedData(release);
   const root = freshDirectory();
   afterTest(async () => [original, root].forEach((folder) => rmSync(folder, { recursive: true })));

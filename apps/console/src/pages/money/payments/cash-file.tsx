@@ -6,7 +6,7 @@ import type { Book } from '../book';
 import { beginItems, loadItems, type Item } from '../items/items.query';
 import { paymentCells } from './payments';
 
-/** Whether the item is a cash payment. Release f4bd5063 marked such payments only by the reference "Cash". */
+/** Whether the item is a cash payment. Release 0.2.0 marked such payments only by the reference "Cash". */
 function isCash({ paidAt, reference, kind, through }: Item): boolean {
   if (!paidAt) return false;
   const wasReceivedInCash = kind === 'PAYMENT_IN' && through === 'CASH';
