@@ -6,7 +6,8 @@ import { EventRegistry, leafBody, type StoredEvent } from '@jointly/kernel';
 import { eventSchemas } from './event-schemas';
 
 const root = join(__dirname, '../../../..');
-const schema = JSON.parse(readFileSync(join(root, 'docs/event-schemas.json'), 'utf8')) as {
+const text = readFileSync(join(root, 'docs/event-schemas.json'), 'utf8');
+const schema = JSON.parse(text) as {
   readonly $defs: Readonly<Record<string, unknown>>;
 };
 const { $defs: published } = schema;
@@ -17,6 +18,10 @@ describe('docs/event-schemas.json', () => {
       readonly $defs: object;
     };
     expect(published).toMatchObject(today);
+  });
+
+  it('has short lines, so that changes to different events merge', () => {
+    expect(text.split('\n').filter((line) => line.length > 400)).toEqual([]);
   });
 
   it('has a schema for every event version in test/storage/golden-events', () => {

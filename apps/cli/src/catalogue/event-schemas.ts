@@ -1,5 +1,5 @@
 // Writes docs/event-schemas.json.
-import { mapValues } from 'es-toolkit';
+import { mapValues, sortBy } from 'es-toolkit';
 import { eventPlaceSchema, eventContentSchema, sealedFieldSchema, type EventDefinition } from '@jointly/kernel';
 import { parsePatternChoices } from './schema-in-words';
 
@@ -25,7 +25,9 @@ export const eventSchemas = (
   const currentSchemas = definitions.map(
     ({ type, version, schema }) => [`${type}.v${version}`, toStoredSchema(schema)] as const,
   );
-  const data = { ...earlier, ...Object.fromEntries(currentSchemas) };
+  const unsorted = Object.entries({ ...earlier, ...Object.fromEntries(currentSchemas) });
+  // They are sorted by name, so that two branches which each add an event change different lines of the file.
+  const data = Object.fromEntries(sortBy(unsorted, [([name]) => name]));
   return {
     $schema: 'https://json-schema.org/draft/2020-12/schema',
     $comment: about,

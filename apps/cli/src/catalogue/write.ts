@@ -7,6 +7,7 @@ import { readEventOrigins } from './origins';
 import { eventSchemas } from './event-schemas';
 import { sortedTexts, refusalTexts } from './language-files';
 import { refusalCatalogue } from './refusal-catalogue';
+import { toShortLines } from './short-lines';
 
 // Writes the pages in docs that are generated from the code. Part of `npm run generated`.
 
@@ -34,9 +35,5 @@ rewrite('docs/event-schemas.json', (presentText) => {
   const keptSchemas = Object.entries(presentSchemas).filter(([name]) =>
     eventDefinitions.some(({ type }) => name.startsWith(`${type}.v`)),
   );
-  const { $defs, ...about } = eventSchemas(eventDefinitions, Object.fromEntries(keptSchemas));
-  // Each schema is on one line, so that a diff shows which events changed.
-  const lines = Object.entries($defs).map(([name, schema]) => `${JSON.stringify(name)}: ${JSON.stringify(schema)}`);
-  // `slice` removes the closing brace, so that `$defs` can be appended as the last property.
-  return `${JSON.stringify(about).slice(0, -1)},"$defs":{\n${lines.join(',\n')}\n}}\n`;
+  return `${toShortLines(eventSchemas(eventDefinitions, Object.fromEntries(keptSchemas)))}\n`;
 });
