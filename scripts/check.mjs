@@ -2,6 +2,7 @@
 // format and lint of the changed files, and their features' specs. `npm run test:all` checks the whole.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import '../apps/console/write-schema-types.mjs';
 import { estimateSeconds } from '../test/support/jest/spec-times.cjs';
 import { chooseSpecs } from './related-specs.mjs';
 

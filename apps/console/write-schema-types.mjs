@@ -1,11 +1,16 @@
-// Part of `npm run generated`: writes the API's schema as types, against which the console's documents are checked.
-// Each field gets a line of its own, so that merge conflicts are as rare as in the schema itself.
+// Writes schema.graphql as types, against which the console's documents are checked. They are not in git, so the install
+// and every check that reads types run this first. It does nothing if they are up to date.
 import { execFileSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
 
 const file = 'apps/console/src/api/schema.d.ts';
-execFileSync(process.execPath, ['node_modules/gql.tada/bin/cli.js', 'generate-output'], { stdio: 'inherit' });
-const types = readFileSync(file, 'utf8')
-  .replace(/ \} \}; '/g, " } };\n      '")
-  .replace("import * as gqlTada from 'gql.tada';", "import type {} from 'gql.tada';");
-writeFileSync(file, types);
+const sources = ['schema.graphql', 'package-lock.json'];
+
+const changedAt = (path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+
+if (sources.some((source) => changedAt(source) > changedAt(file))) {
+  execFileSync(process.execPath, ['node_modules/gql.tada/bin/cli.js', 'generate-output', '--output', file]);
+  // The product may import only types from a development package.
+  const types = readFileSync(file, 'utf8').replace('import * as gqlTada from', 'import type {} from');
+  writeFileSync(file, types);
+}
