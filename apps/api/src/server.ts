@@ -11,6 +11,7 @@ import type { Logger } from 'pino';
 import type { TokenVerifier } from '@jointly/installation';
 import { paperTypes } from '@jointly/papers';
 import { requireBearer, type VerifyKey } from './core/auth/bearer';
+import { requireValidAbsentFields } from './core/graphql/absent-fields';
 import { graphqlPath } from './core/graphql/execution/options';
 import { takeInTurn } from './core/http/admission';
 import { manageConnections } from './core/http/connections';
@@ -93,6 +94,7 @@ function addHooks(http: FastifyInstance, { verifier, verifyKey, bodyLimit }: Ser
   refuseUnreadableBodies(http);
   takeInTurn(http);
   requireAcceptable(http, graphqlPath);
+  requireValidAbsentFields(http, graphqlPath);
   removeNullExtensions(http, graphqlPath);
   requireBearer(http, verifier, graphqlPath, verifyKey);
   logResponses(http);

@@ -13,6 +13,8 @@ type Body = FormData | URLSearchParams;
 export class HttpPage implements Page, Tab {
   /** The server's public address, if it has one. Forms have to come from there. */
   publicOrigin: string | undefined;
+  /** Headers that each request gets in addition, as from a proxy. */
+  furtherHeaders: Readonly<Record<string, string>> = {};
   readonly cookies = newCookieJar();
   private html = '';
   private parsed: Element | undefined;
@@ -58,6 +60,7 @@ export class HttpPage implements Page, Tab {
       'accept-encoding': 'identity',
       'accept-language': 'en-US',
       cookie: this.cookies.getCookieStringSync(url.href),
+      ...this.furtherHeaders,
     };
     const sent = body
       ? { method: 'POST', body, headers: { ...headers, origin: this.publicOrigin ?? url.origin } }

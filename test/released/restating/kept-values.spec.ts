@@ -1,24 +1,7 @@
-import { pick } from 'es-toolkit';
-import { allCommands, restatingCommands, withValueAt } from '@jointly/domain';
+import { restatingCommands } from '@jointly/domain';
 import { daysAfter } from '@jointly/kernel';
-import { listKeptFields } from '../../../apps/api/src/core/commands/kept-fields';
-import { coordinator, kg, PurchaseStory } from '@jointly/domain/testing';
-import { entries } from './entries';
-
-/** Makes an entry, and restates it with other values at some paths. Returns what is recorded or proposed. */
-function restate(type: string, changes: Readonly<Record<string, unknown>>, field?: string) {
-  const definition = allCommands.find((command) => command.type === type)!;
-  const { story, input, actor = coordinator, prepareSecond } = entries[type]!(field);
-  const first = story.does(definition, input as never, actor);
-  const ids = pick(story.named, Object.keys(definition.input.properties));
-  let second = { ...ids, ...input, ...prepareSecond?.(first) };
-  for (const [path, value] of Object.entries(changes)) second = withValueAt(second, path, value);
-
-  const withoutNulls = JSON.parse(JSON.stringify(second, (_name, value) => value ?? undefined));
-  const command = story.world.command(definition, withoutNulls, actor);
-  const { refusal, events } = story.world.decide(definition, { ...command, keptFields: listKeptFields(type, second) });
-  return { refusal, recorded: events.map(({ data }) => data) };
-}
+import { kg, PurchaseStory } from '@jointly/domain/testing';
+import { restate } from './restate';
 
 const keptFields = restatingCommands.flatMap(({ type, fields }) => fields.map((field) => [type, field] as const));
 

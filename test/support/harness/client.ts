@@ -78,6 +78,7 @@ export class Client {
     private readonly log = url,
     /** Signs in another person of the association. */
     private readonly signInColleague?: (subject: string) => Promise<Client>,
+    private readonly furtherHeaders: Readonly<Record<string, string>> = {},
   ) {}
 
   /** Signs in the person whose login is `subject`. */
@@ -92,7 +93,12 @@ export class Client {
 
   /** Returns a client for the same person, with the same bearer token, at another server. */
   on({ url }: Pick<SpawnedServer, 'url'>): Client {
-    return new Client(url, this.bearer, this.association, this.log, this.signInColleague);
+    return new Client(url, this.bearer, this.association, this.log, this.signInColleague, this.furtherHeaders);
+  }
+
+  /** Returns a client for the same person that adds these headers to each request. */
+  withHeaders(headers: Readonly<Record<string, string>>): Client {
+    return new Client(this.url, this.bearer, this.association, this.log, this.signInColleague, headers);
   }
 
   /** Sends one GraphQL request, and returns the raw answer. */
@@ -108,6 +114,7 @@ export class Client {
       authorization: `Bearer ${this.bearer}`,
       'jointly-association': association,
       ...(atLeast && { 'jointly-at-least': atLeast }),
+      ...this.furtherHeaders,
     };
     return requestJson(`${this.url}/graphql`, headers, { query, variables });
   }

@@ -31,7 +31,7 @@ export function bareServer({
 }: BareParts): Promise<NestFastifyApplication> {
   const calendar = { now: () => wallClock.now(), timeZone: async () => 'UTC' };
   const graphql = GraphQLModule.forRoot(
-    graphqlOptions({ open: () => null, linked: async () => null }, budget, calendar),
+    graphqlOptions({ open: () => null, linked: async () => null }, budget, calendar, 'keep'),
   );
   const all = [{ provide: Health, useValue: health }, ...providers];
   const app = { module: BareModule, global: true, imports: [graphql], providers: all, controllers, exports: [Health] };

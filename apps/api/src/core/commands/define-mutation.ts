@@ -58,7 +58,7 @@ export function defineMutation<Input extends Envelope, const Services extends re
     resolve(sentInput: object, request, mutations, ...services) {
       const input = domainData(inputSchema, sentInput) as unknown as Input;
       const run: MutationRequest['run'] = (...args) => mutations.run(request.context, ...args);
-      const keptFields = listKeptFields(name, sentInput);
+      const keptFields = listKeptFields(name, sentInput, request.context.absentFields);
       return resolve(input, { ...request, run, keptFields }, ...(services as Instances<Services>));
     },
   });

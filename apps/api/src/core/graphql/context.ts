@@ -6,6 +6,7 @@ import type { Position } from '@jointly/event-store';
 import type { TokenHolder } from '@jointly/installation';
 import type { AssociationPerson } from '../auth/viewers.service';
 import { graphqlResponse, negotiate } from '../http/respond';
+import type { AbsentFields } from './absent-fields';
 
 /** What resolvers know about a request. */
 export interface RequestContext {
@@ -19,6 +20,8 @@ export interface RequestContext {
   readonly atLeast?: string | undefined;
   /** The header Accept-Language, for the messages of refusals. */
   readonly acceptLanguage?: string | undefined;
+  /** Set only for a request to /graphql. So the pages follow neither the header nor the setting that it comes from. */
+  readonly absentFields?: AbsentFields;
   /** Set if the request comes from a page of the console. A page should show what others have just recorded. */
   readonly isPage?: true;
   /** Set if the page shows a joint action as it was at an earlier moment. */

@@ -5,7 +5,7 @@ import type { AllReadModels } from '@jointly/installation';
 import { getOrAdd } from '@jointly/kernel';
 import { Viewers } from '../auth/viewers.service';
 import { GraphiqlController } from '../http/graphiql.controller';
-import { READ_MODELS } from '../installation/tokens';
+import { READ_MODELS, SETTINGS } from '../installation/tokens';
 import { EntityLoader } from '../entities/entity-loader.service';
 import type { Settings } from '../settings/settings';
 import type { RequestContext, ServerCalendar } from './context';
@@ -35,13 +35,20 @@ function createCalendar(models: AllReadModels, viewers: Viewers): ServerCalendar
   imports: [
     GraphQLModule.forRootAsync({
       driver: SchemaDriver,
-      inject: [READ_MODELS, EntityLoader, WorkBudget, Viewers],
-      useFactory: (models: AllReadModels, loader: EntityLoader, budget: WorkBudget, viewers: Viewers) =>
+      inject: [READ_MODELS, EntityLoader, WorkBudget, Viewers, SETTINGS],
+      useFactory: (
+        models: AllReadModels,
+        loader: EntityLoader,
+        budget: WorkBudget,
+        viewers: Viewers,
+        settings: Settings,
+      ) =>
         // `name` returns the plain text of any sealed value, not only of names.
         graphqlOptions(
           { open: models.name, linked: (context, type, id) => loader.load(context, type, id) },
           budget,
           createCalendar(models, viewers),
+          settings.absentFields,
         ),
     }),
   ],

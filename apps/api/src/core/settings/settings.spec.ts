@@ -35,6 +35,7 @@ describe('The server’s settings', () => {
     ['JOINTLY_AUTH_JWKS_URL', 'ftp://id.example.org'],
     ['JOINTLY_AUTH_JWKS_URL', 'http://id.example.org/jwks.json'],
     ['JOINTLY_GRAPHIQL', 'maybe'],
+    ['JOINTLY_ABSENT_FIELDS', 'Clear'],
   ])('refuse %s=%s, naming the setting, the value and a valid one', (name, value) => {
     const example = settingsTable.find((row) => row.name === name)!.example;
     expect(problemsOf({ [name]: value })).toEqual([expect.stringContaining(`${name} is "${value}"`)]);
@@ -44,6 +45,7 @@ describe('The server’s settings', () => {
   it.each([
     ['JOINTLY_PORT', 'abc', 'a whole number from 0 to 65535'],
     ['JOINTLY_BODY_LIMIT', '10', 'a whole number from 1024 to 8388608'],
+    ['JOINTLY_ABSENT_FIELDS', 'erase', 'keep or clear'],
     ['JOINTLY_LOG_LEVEL', 'loud', 'one of fatal, error, warn, info, debug, trace, silent'],
   ])('refuse %s=%s with a message that states the allowed values', (name, value, wanted) => {
     expect(problemsOf({ [name]: value })[0]).toContain(`it must be ${wanted}`);

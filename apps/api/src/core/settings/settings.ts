@@ -1,6 +1,7 @@
 import { IsBase64, IsIn, IsNotEmpty, IsOptional, Matches, ValidateIf, validateSync } from 'class-validator';
 import { defaultBackupKeep } from '@jointly/backup';
 import { embeddedLog, type InstallationSettings } from '@jointly/installation';
+import { absentFieldsModes, type AbsentFields } from '../graphql/absent-fields';
 import {
   faultOfDirectory,
   faultOfDirectoryOrBucket,
@@ -164,6 +165,14 @@ export class Settings extends MessageSettings implements InstallationSettings {
   )
   @IsWhole(1, 1_000_000)
   workPerPerson = 100;
+
+  @Setting(
+    'JOINTLY_ABSENT_FIELDS',
+    'What a mutation does with 28 fields of release 0.6 if they are absent: `keep` their earlier values, or `clear` them as 0.6 did. The header `Jointly-Absent-Fields` overrides it. The pages ignore both.',
+    'keep',
+  )
+  @IsIn(absentFieldsModes, { message: 'it must be keep or clear' })
+  absentFields: AbsentFields = 'keep';
 
   @Setting(
     'JOINTLY_MASTER_KEY',

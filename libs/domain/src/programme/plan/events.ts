@@ -63,7 +63,7 @@ export const targetSchema = named(
     forWhom: optional(nameSchema, 'Whom it is for, such as women who press oil.'),
     reporterId: optional(
       personIdSchema,
-      'Who reports the figure. They need no role for that. Absent for the people who plan.',
+      'Who reports the figure. They need no role for that. If a target has no reporter, the people who plan report it.',
     ),
     every: optional(
       enumSchema('ReportingInterval', 'How often a figure is reported.', {

@@ -36,10 +36,10 @@ export const studyFields = {
   weaknesses: described(findings, 'What it lacks.'),
   opportunities: described(findings, 'What it could use.'),
   threats: described(findings, 'What could harm it.'),
-  demand: optional(listSchema(demandSchema, 50), 'What buyers ask for. Absent if it was not assessed.'),
+  demand: optional(listSchema(demandSchema, 50), 'What buyers ask for. A study that did not assess this has no list.'),
   capacities: optional(
     listSchema(capacitySchema, 50),
-    'What support institutions can do. Absent if it was not assessed.',
+    'What support institutions can do. A study that did not assess this has no list.',
   ),
 };
 

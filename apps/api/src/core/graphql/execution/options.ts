@@ -4,6 +4,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import { merge, sumBy } from 'es-toolkit';
 import { Fault } from '../../http/fault';
 import { errorBody, graphqlResponse, negotiate, sendFault } from '../../http/respond';
+import { findAbsentFields, type AbsentFields } from '../absent-fields';
 import { requestContext, type RequestContext, type ServerCalendar } from '../context';
 import { costOfDocument, costOfList, costOfParsing, costRule } from '../limits/cost';
 import { limitKeptDocuments } from '../limits/kept-documents';
@@ -35,11 +36,13 @@ export const limits = {
 /**
  * The options of the GraphQL driver. Each document is parsed, checked and compiled once, and the result is kept.
  * @param documentReader opens sealed values and looks up linked things
+ * @param absentFields applies to requests without the header Jointly-Absent-Fields
  */
 export const graphqlOptions = (
   documentReader: DocumentReader,
   budget: WorkBudget,
   calendar: ServerCalendar,
+  absentFields: AbsentFields,
 ): MercuriusDriverConfig => ({
   driver: SchemaDriver,
   transformSchema: (schema) => transformSchema(schema, documentReader, calendar),
@@ -64,7 +67,10 @@ export const graphqlOptions = (
       if (isLimitedToPeriod) merge(execution, { extensions: { permittedPeriod: { start, end } } });
     },
   },
-  context: requestContext,
+  context: (request: FastifyRequest, reply: FastifyReply): RequestContext => ({
+    ...requestContext(request, reply),
+    absentFields: findAbsentFields(request) ?? absentFields,
+  }),
   errorFormatter: formatErrors,
   async errorHandler(error, request, reply) {
     sendInvalid(error, request, reply);

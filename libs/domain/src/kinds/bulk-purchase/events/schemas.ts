@@ -107,7 +107,7 @@ const prepaymentTermsSchema = named(
     ),
     waivedForGoodRecord: optional(
       Type.Boolean(),
-      'Whether members with a good record pay ahead only for the cost above their allowance. Absent for no.',
+      'Whether members with a good record pay ahead only for the cost above their allowance.',
     ),
   }),
 );
@@ -138,7 +138,7 @@ export const termsSchema = named(
     ),
     prepayment: optional(
       prepaymentTermsSchema,
-      'What members pay before the goods are ordered. Absent if they pay only for what they received.',
+      'What members pay before the goods are ordered. Under terms that have none, they pay only for what they received.',
     ),
     shortageRule: shortageRuleSchema,
     surplusRule: { ...surplusRuleSchema, default: 'TO_ASSOCIATION' },

@@ -62,7 +62,7 @@ export const supplyTermsSchema = named(
     ),
     slipFrom: optional(
       amountSchema,
-      'A member signs a slip once what it takes beyond its basket in a round is worth this much at list prices. Absent for 0: it signs for any excess. 10 % more of weighed goods are no excess.',
+      'A member signs a slip once what it takes beyond its basket in a round is worth this much at list prices. Under terms that have no such amount, it signs for any excess. 10 % more of weighed goods are no excess.',
     ),
   }),
 );
