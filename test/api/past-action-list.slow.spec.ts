@@ -33,17 +33,22 @@ test('A program imports a spreadsheet of past actions again and again', async ()
     ]);
   });
 
-  await step('stops at a total that contradicts the rows, and adds up what is left out', async () => {
-    const text = `${list('Flour;1;30;10', 'Salt;2;3;1')}\nTotal;;;;;33;15`;
-    expect(await coordinator.isRefused('importPastActions', { text })).toBe('LIST_QUESTION_OPEN');
-    const shown = 'questions { code text sum } checks { code failed } omittedRows { count sum { amount } }';
-    const query = `query ($text: String) { pastActionList(text: $text, choices: { leftOut: ["3"] }) { ${shown} } }`;
-    expect((await coordinator.ask(query, { text })).pastActionList).toEqual({
-      questions: [{ code: 'MISMATCH:TOTAL_ROW', text: '15', sum: '11' }],
-      checks: [{ code: 'TOTAL_ROW', failed: 1 }],
-      omittedRows: { count: 1, sum: { amount: '4.00' } },
-    });
-  });
+  await step(
+    'names a total that contradicts the rows, stops there on request, and adds up what is left out',
+    async () => {
+      const text = `${list('Flour;1;30;10', 'Salt;2;3;1')}\nTotal;;;;;33;15`;
+      const answers = [{ question: 'MISMATCH:TOTAL_ROW', answer: 'CORRECT' }];
+      const refused = await coordinator.say('importPastActions', { text, choices: { answers } });
+      expect(refused.userErrors).toMatchObject([{ path: 'rows.4' }]);
+      const shown = 'remarks { reason text } checks { code failed } omittedRows { count sum { amount } }';
+      const query = `query ($text: String) { pastActionList(text: $text, choices: { leftOut: ["3"] }) { ${shown} } }`;
+      expect((await coordinator.ask(query, { text })).pastActionList).toEqual({
+        remarks: expect.arrayContaining([{ reason: 'MISMATCH:TOTAL_ROW', text: '15' }]),
+        checks: [{ code: 'TOTAL_ROW', failed: 1 }],
+        omittedRows: { count: 1, sum: { amount: '4.00' } },
+      });
+    },
+  );
 
   await step('adds only what is missing, also after the supplier was registered', async () => {
     await treasurer.does('decide', verdict(await send(flour)));

@@ -2,6 +2,7 @@
 import { countBy, maxBy, orderBy, partition, uniq } from 'es-toolkit';
 import { readListHeadings } from '@jointly/languages';
 import type { Cell } from './cell';
+import { rulesOutAmounts } from './percent-headings';
 import { isUnit, isCurrencyCode } from './units';
 
 /** The indexes of the columns that have each meaning. */
@@ -35,11 +36,6 @@ const isHarmless = (word: string): boolean =>
   /^\d+$/.test(word) ||
   isUnit(word.replace(/^\d+/, ''));
 
-const percentWithoutFigure = /(?<!\d\s?)(?:%|\b(?:percent|pourcent|porcent|prozent|procent))/i;
-
-/** Matches "Freight %" and "Deposit in percent". "Freight 5 %" only names the rate of its amounts. */
-export const announcesPercentages = (heading: string): boolean => percentWithoutFigure.test(heading);
-
 /** A heading that announces percentages can only have these meanings. Their figures are then not read as money. */
 const mayHavePercentages = new Set('tax taxRate discount saved quantity other name article variety title'.split(' '));
 
@@ -61,7 +57,7 @@ export function headingMatcher(kind: string): (cell: Cell) => Match | undefined 
     const containedHeadings = knownHeadings.filter((heading) => words.includes(heading.words));
     const best = equalHeadings[0] ?? maxBy(containedHeadings, (heading) => heading.words.length);
     if (!best) return undefined;
-    if (announcesPercentages(`${cell}`) && !mayHavePercentages.has(best.meaning)) return undefined;
+    if (rulesOutAmounts(`${cell}`) && !mayHavePercentages.has(best.meaning)) return undefined;
     const knownWords = new Set(containedHeadings.flatMap((heading) => heading.words.split(' ')));
     const isWhole =
       equalHeadings.length > 0 || words.split(' ').every((word) => knownWords.has(word) || isHarmless(word));

@@ -76,8 +76,59 @@ describe('A column of percentages', () => {
   );
 });
 
+describe('A percent sign in a heading for money', () => {
+  it.each(['Price (VAT % included)', 'Price incl. % VAT', 'Price (% VAT included)', 'Preis (inkl. MwSt %)'])(
+    'belongs to the tax in "%s"',
+    async (heading) => {
+      expect(await taken([`Name;${heading};VAT`, 'Oil;107;7'])).toMatchObject([{ tiers: [{ price: '100' }] }]);
+    },
+  );
+
+  it.each(['Freight % incl. VAT', 'Freight excl. VAT %', 'Freight (% of net price)', 'Freight % (VAT % included)'])(
+    'belongs to the figures in "%s"',
+    async (heading) => {
+      expect((await readAction(heading, '5')).open).toEqual(['UNUSED_FIGURES:F']);
+    },
+  );
+
+  it('does not hide the only prices from a program, if they are written with cents', async () => {
+    const list = (price: string) => ['Name;Unit;Price (€, % off applied)', `Oil;l;${price}`];
+    expect(await taken(list('2.50'), untaxed)).toMatchObject([{ tiers: [{ price: '2.5' }] }]);
+    for (const price of ['5', '2.50 %', '+2.50']) expect(await remarks(list(price), untaxed)).toContain('NO_COLUMN');
+    expect(await remarks(list('2.50'), { ...untaxed, isPreview: true })).toContain('NO_COLUMN');
+  });
+});
+
 describe('A column of amounts in a price list', () => {
   const takeOff = { ...untaxed, answers: { DISCOUNT: 'TAKE_OFF' } };
+
+  it.each([
+    ['Oil;2.00;7', 'Tea;3.00;19', ['0.07', '0.19']],
+    ['Oil;2.00;5.5', 'Tea;100.00;20', ['0.055', '0.2']],
+    ['Oil;2.00;7 %', 'Tea;3.00;19', ['0.07', '0.19']],
+  ])('has rates after all if its figures can’t be amounts: %s, %s', async (oil, tea, rates) => {
+    expect((await taken(['Name;Price;VAT (€)', oil, tea])).map(({ taxRate }) => taxRate)).toEqual(rates);
+  });
+
+  it.each([
+    ['one typing error', ['Oil;100;20', 'Tea;50;10', 'Jam;2;4']],
+    ['the tax of a whole case', ['Oil;2.00;1.68', 'Tea;3.00;2.52']],
+    ['figures below 1', ['Oil;24.00;0.14', 'Tea;0.20;0.19']],
+  ])('is not taken for rates because of %s', async (_, rows) => {
+    expect(await remarks(['Name;Price;VAT (€)', ...rows])).toContainEqual(expect.stringMatching(/WRONG NOT_A_RATE$/));
+  });
+
+  it('has percentages of discount after all if amounts would leave nothing of the prices', async () => {
+    const articles = await taken(['Name;Price;Discount (€)', 'Oil;2.00;5', 'Tea;3.00;10'], takeOff);
+    expect(articles.map(({ tiers }) => tiers[0]?.price)).toEqual(['1.9', '2.7']);
+  });
+
+  it.each([
+    ['Discount (€)', ['Oil;200;20', 'Tea;50;5', 'Jam;2;5']],
+    ['Discount value', ['Oil;2.00;5', 'Tea;3.00;0.15']],
+  ])('keeps its amounts of discount below "%s" despite one that is too high', async (heading, rows) => {
+    expect(await taken([`Name;Price;${heading}`, ...rows], takeOff)).toEqual([]);
+  });
 
   it.each([
     'VAT (€)',

@@ -8,6 +8,10 @@ const smallestBarePercentage = 0.25;
 
 const bareWholePercentage = /^[-−–]?[1-9]\d?(?:[.,]\d+)?$/;
 
+/** Matches figures as rates are written, such as 7, 5.5 and 20.00. An amount usually has other cents, as 1.68 has. */
+export const looksLikePercentage = (text: string): boolean =>
+  /^(?:0|[1-9]\d?)(?:[.,]0+)?$|^[1-9]\d?[.,](?:\d|50)$/.test(text);
+
 const answersByTable = new WeakMap<object, Record<string, boolean>>();
 
 /** Whether a column has percentages without their sign. Each column is read only once. */

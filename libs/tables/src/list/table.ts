@@ -245,10 +245,10 @@ export class ListLine<Meaning extends string, Value = unknown> {
   }
 
   /** Verifies a figure that may differ for a good reason. A person is asked, but a program only gets a remark. */
-  verifyOrDoubt(code: Check['code'], fits: boolean, at: At<Meaning>, sum: string): void {
+  verifyOrDoubt(code: Check['code'], fits: boolean, at: At<Meaning>, sum: string, remark = 'MISMATCH'): void {
     const { report } = this.table;
     if (report.mayAsk(`MISMATCH:${code}`)) this.verify(code, fits, at, sum);
-    else if (!report.count(code, fits)) this.doubt('MISMATCH', at, { sum });
+    else if (!report.count(code, fits)) this.doubt(remark, at, { sum });
   }
 
   private drop(status: 'WAITING' | 'SKIPPED'): void {

@@ -1,4 +1,3 @@
-import type { ListChoices } from '../choices';
 import { read } from '../past-actions/reading.fixture';
 import { sumUpOmitted } from './omitted';
 
@@ -7,7 +6,7 @@ const amounts = 'Member;Amount|@Alder;10.00|@Cedar;25.00';
 const quantities = 'Price per kg;Alder kg;Cedar kg|@2.00;3;4|@5.00;10;20';
 
 /** A bar ends a row. "@" begins an action, and "+" is a further row of one shared action. */
-function readRows(list: string, answers: Record<string, string> = {}, choices: ListChoices = {}) {
+function readRows(list: string, answers: Record<string, string> = {}, choices: Parameters<typeof read>[2] = {}) {
   let count = 0;
   const rows = list.replaceAll(/[@+]/g, (sign) =>
     sign === '@' ? `2025-10-1${++count};Lot ${count};` : '2025-10-10;Oats;',
@@ -19,8 +18,9 @@ function readRows(list: string, answers: Record<string, string> = {}, choices: L
   );
 }
 
-async function check(...list: Parameters<typeof readRows>) {
-  const { checks, open, wrong } = await readRows(...list);
+/** Reads a list as the preview does, and lists how many totals fit, the open questions and the wrong rows. */
+async function check(list: string, answers: Record<string, string> = {}, choices: Parameters<typeof read>[2] = {}) {
+  const { checks, open, wrong } = await readRows(list, answers, { isPreview: true, ...choices });
   return [checks.find(({ code }) => code === 'TOTAL_ROW')?.passed ?? 0, ...open, ...wrong];
 }
 
@@ -61,7 +61,7 @@ describe('A row of totals', () => {
     ['Freight;;;100', 135, [question]],
   ])('may include only a balance above the headings: %s, total %d', async (above, total, open) => {
     const text = `${above}\nDate;Title;Member;Amount\n2025-10-14;Oats;Alder;35\nTotal;;;${total}`;
-    expect(await read(text, { KIND: 'PURCHASE' })).toMatchObject({ open });
+    expect(await read(text, { KIND: 'PURCHASE' }, { isPreview: true })).toMatchObject({ open });
   });
 
   it('may stand for the last rows only, if it is one of several', async () => {
@@ -86,16 +86,26 @@ describe('A row of totals', () => {
     expect(await check(list, { 'REPEATED:amount': 'MEMBER' })).toEqual([0, question]);
   });
 
+  it.each([`${amounts}|Total;;;10`, 'Member;Amount|@Alder;1.500|@Cedar;2.500|@Cedar;30|Total;;;4.000'])(
+    'gives a program a note in place of the question if it is out of date: %s',
+    async (list) => {
+      const { open, wrong, notes, checks } = await readRows(list);
+      expect([...open, ...wrong]).toEqual([]);
+      expect(notes.map(({ code }) => code)).toContain(question);
+      expect(checks).toEqual([{ code: 'TOTAL_ROW', passed: 0, failed: 1 }]);
+    },
+  );
+
   it('finds a misread decimal mark, and takes the right one', async () => {
     const list = 'Member;Amount|@Alder;1.500|@Alder;2.500|@Cedar;3|Total;;;7';
-    expect(await check(list)).toEqual([0, question]);
-    expect((await readRows(list)).notes).toMatchObject([{ code: 'DECIMAL_MARK' }]);
+    expect(await readRows(list)).toMatchObject({ open: [question], notes: [{ code: 'DECIMAL_MARK' }] });
     expect(await check(list, { DECIMAL_MARK: 'DOT' })).toEqual([1]);
   });
 
   it('finds a subtotal that was read as an entry, and leaves several ways on', async () => {
     const list = `${amounts}|@Alder;35|Total;;;35`;
-    expect((await readRows(list)).questions.at(-1)?.values).toMatchObject({ row: '5', text: '35', sum: '70' });
+    const { questions } = await readRows(list, {}, { isPreview: true });
+    expect(questions.at(-1)?.values).toMatchObject({ row: '5', text: '35', sum: '70' });
     expect(await check(list, { [question]: 'IGNORE' })).toEqual([0]);
     expect(await check(list, { [question]: 'CORRECT' })).toEqual([0, '5 MISMATCH']);
     expect(await check(list, {}, { leftOut: ['4'] })).toEqual([1]);

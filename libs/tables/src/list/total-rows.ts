@@ -1,5 +1,5 @@
 // Checks an imported list against its own rows of totals. Any total that fits counts as a passed check. One that
-// differs is reported only if it must be its column's sum, because a false alarm would stop a program's import.
+// differs is reported only if it must be its column's sum, so that nobody is asked without a reason.
 // A total's "label" is what it says beside the word: "paid" for "Total paid", "" for "Total", and undefined without
 // such a word. `column.doubt` notes a figure that a total may or may not include, and that can so explain a difference.
 import { memoize, round } from 'es-toolkit';
@@ -91,12 +91,25 @@ function addTable(
   return totals;
 }
 
-/** Asks the person about a total that differs from the sum of the rows. */
-function contradict(line: Line, index: number, sum: number): void {
+/** Reading 1.000 as a thousand, or the reverse, changes a sum by at least this much. */
+const leastErrorOfMark = 999;
+
+/**
+ * Asks the person about a total that differs from the sum of the rows. The total may just be out of date, so a program
+ * that sent no answer gets a note. It is stopped only if a guessed decimal mark may be the cause.
+ */
+function contradict({ line, sums }: Pick<Total, 'line' | 'sums'>, index: number, sum: number): void {
   const { report } = line.table;
   // The decimal mark may have been guessed wrongly, and only this question can change it.
   const [text] = report.ambiguousFigures.keys();
   if (text) report.askPerson('DECIMAL_MARK', ['DOT', 'COMMA'], { text, cell: text });
+  const difference = Math.abs(Math.abs(sums.read(line.cell(index))) - Math.abs(sum));
+  const mayBeMisread = text && !report.given('DECIMAL_MARK') && difference >= leastErrorOfMark;
+  if (!mayBeMisread && !report.mayAsk('MISMATCH:TOTAL_ROW')) {
+    report.count('TOTAL_ROW', false);
+    report.askPerson('MISMATCH:TOTAL_ROW', ['CORRECT', 'IGNORE'], { text: line.text(index) });
+    return;
+  }
   // `verify` counts a failed check, and asks whether the row is to be corrected or the difference ignored.
   tryLines([line], () => line.verify('TOTAL_ROW', false, index, `${round(sum, 3)}`));
 }
@@ -124,7 +137,7 @@ export function checkTotals(
     const wrong = results.find(
       ({ fits, isUnclear, fitsSomeRows }) => !fits && !isUnclear && (isOverall || !fitsSomeRows),
     );
-    if (wrong && isBinding && isComparable) contradict(line, wrong.index, wrong.nearestSum);
+    if (wrong && isBinding && isComparable) contradict({ line, sums }, wrong.index, wrong.nearestSum);
     else if (!wrong && results.some(({ fits }) => fits)) line.table.report.count('TOTAL_ROW', true);
   }
 }

@@ -8,6 +8,7 @@ import type { Check } from '../list/reading';
 import { addUp, isAbout, multiply } from './figures';
 import type { Figures, Line, Meaning } from './meanings';
 import { forSheet } from './subjects';
+import { mentions } from './words';
 
 const sources = ['amount', 'total', 'price'] as const;
 
@@ -34,6 +35,12 @@ function fitsTotal(cost: string, { total, costs, tax, taxRate, grant }: Figures,
 function hasUnreadFigures({ table, cells }: Line): boolean {
   const read = Object.values(table.has('member') ? omit(table.columns, ['share']) : table.columns).flat();
   return cells.some((cell, index) => !read.includes(index) && writtenFigure(`${cell}`));
+}
+
+/** Whether "Paid" is less than "Total" for no reason that the row shows. It is then a part payment, and not the cost. */
+function isPartPayment(line: Line, { amount, total, tax, taxRate }: Figures): boolean {
+  const mayBeExplained = Boolean(tax ?? taxRate) || hasUnreadFigures(line);
+  return mentions(line.table.headingFor('amount'), 'outlay') && Number(amount) < Number(total) && !mayBeExplained;
 }
 
 /**
@@ -65,14 +72,14 @@ export function settleCost<Stated extends Figures>(
 }
 
 /**
- * Asks which column has the cost, and drops the others. A program that sent no answer only gets a remark, if tax or an
- * unread figure may explain the difference.
+ * Asks which column has the cost, and drops the others. A program that sent no answer gets the stated amount with a
+ * remark: 28.00 for 3 at 10.00 may be after a discount. Only a part payment stops it.
  */
 function chooseCost<Stated extends Figures>(line: Line, figures: Stated, byPrice: string | undefined): Stated {
   const { table } = line;
   const { amount, total } = figures;
   const code = forSheet('COST_FROM', table);
-  if (!table.report.mayAsk(code) && (figures.tax ?? figures.taxRate ?? hasUnreadFigures(line))) {
+  if (!table.report.mayAsk(code) && !isPartPayment(line, figures)) {
     line.doubt('PRICE_DIFFERS', 'price');
     return figures;
   }

@@ -2,7 +2,9 @@
 // meanings already. The steps in this file check them against the cells, and add, change or drop meanings.
 // `table.proposed` has the columns whose headings have a known word among unknown ones. `table.chosen` has the columns
 // to which a person gave a meaning. A "tier" is a lower price that applies from a quantity on.
-import { announcesPercentages, wordsOf, type Columns } from '../headings';
+import type { Cell } from '../cell';
+import { wordsOf, type Columns } from '../headings';
+import { rulesOutAmounts } from '../percent-headings';
 import { isContainer } from '../units';
 import { Meanings } from './column-meanings';
 import { holdsMostly, estimateFigure } from './figures';
@@ -144,6 +146,7 @@ const specificPrices: readonly (Meaning | undefined)[] = [
 
 /** Decides which kind of price a column has, for each heading that names a price, such as "Case price incl. VAT". */
 function decidePrices(table: PriceTable, meanings: Meanings): void {
+  const withPercentSign: number[] = [];
   for (const index of table.heading.cells.keys()) {
     const heading = table.headingOf(index);
     const meaning = meanings.get(index);
@@ -155,9 +158,21 @@ function decidePrices(table: PriceTable, meanings: Meanings): void {
     const byHeading = classifyPriceHeading(heading);
     const hasOnlyWords = table.isFilled(index) && !table.cells(index).some((cell) => /\d/.test(`${cell}`));
     const hasMoreSpecificMeaning = byHeading === 'price' && specificPrices.includes(meaning);
-    if (hasOnlyWords || announcesPercentages(heading)) meanings.set(index, 'other');
+    if (rulesOutAmounts(heading)) withPercentSign.push(index);
+    if (hasOnlyWords || rulesOutAmounts(heading)) meanings.set(index, 'other');
     else if (!hasMoreSpecificMeaning) meanings.set(index, byHeading);
   }
+  if (table.report.isUnattended) takeOnlyPrice(table, meanings, withPercentSign);
+}
+
+/**
+ * A price list has prices. So if "Price (€, % off applied)" is its only such column, and each figure there is written
+ * with cents, a program gets them as prices. A person is asked to choose the column instead.
+ */
+function takeOnlyPrice(table: PriceTable, meanings: Meanings, [index, ...others]: readonly number[]): void {
+  if (index === undefined || others.length > 0 || meanings.of(...listPrices).length > 0) return;
+  const looksLikePrice = (cell: Cell) => /^[^%+-]*\d[.,]\d\d(?!\d)[^%]*$/.test(`${cell}`);
+  if (table.cells(index).every(looksLikePrice)) meanings.set(index, classifyPriceHeading(table.headingOf(index)));
 }
 
 function classifyPriceHeading(heading: string): Meaning {

@@ -5,7 +5,7 @@
 // throws, and the row waits.
 // `askOrGuess` returns the answer, or else `likely`. With `isOpen`, the row is taken only once the person answers.
 // `isPreview` means that a person sees the result before the import. The list is read again after each answer.
-import { isPercentage } from '../list/percentages';
+import { isPercentage, looksLikePercentage } from '../list/percentages';
 import { isBnn } from './bnn';
 import { findTierQuantity } from './columns';
 import { decimal, holdsMostly, estimateFigure, smallestFigure, type Figures } from './figures';
@@ -86,6 +86,23 @@ function doShopPricesReachCasePrices(table: PriceTable, priceColumn: number): bo
   });
 }
 
+/**
+ * Whether the discounts are amounts of money, as their heading says. The figures outweigh the heading if all are written
+ * as percentages, and as amounts would leave nothing of the price, as 5 beside 2.00 would. Below "Discount value", one
+ * such row is enough. Below "Discount (€)" it may be a typing error, so half of the rows must show it.
+ */
+function areDiscountsAmounts(table: PriceTable, priceColumn: number, currency: string): boolean {
+  const sign = findSignOfMoney(table.headingFor('discount'), currency);
+  if (!sign) return false;
+  const discountOf = (line: PriceLine) => estimateFigure(line.cell('discount'));
+  const lines = table.lines.filter((line) => discountOf(line) > 0 && !line.text('discount').includes('%'));
+  if (!lines.every((line) => looksLikePercentage(line.text('discount')))) return true;
+  const unfitLines = lines.filter(
+    (line) => discountOf(line) >= estimateFigure(line.cell('casePrice') || line.cell(priceColumn)),
+  );
+  return unfitLines.length < (sign === 'certain' ? lines.length / 2 : 1);
+}
+
 /** Reads the prices in the rows of one table. */
 export class Prices {
   private readonly shopHeading;
@@ -99,7 +116,7 @@ export class Prices {
     priceColumn: number,
   ) {
     this.shopHeading = table.headingFor('priceAlone');
-    this.areDiscountsAmounts = findSignOfMoney(table.headingFor('discount'), known.currency) !== undefined;
+    this.areDiscountsAmounts = areDiscountsAmounts(table, priceColumn, known.currency);
     this.isShopPriceOfCase = doShopPricesReachCasePrices(table, priceColumn);
   }
 

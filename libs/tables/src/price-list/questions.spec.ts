@@ -88,10 +88,11 @@ describe('Comparing the figures within a row of a price list', () => {
     const list = ['Name;Price ex VAT;Price inc VAT', 'Hoe;30.00;36.00', 'Bulbs;8.00;8.40'];
     expect(await asked(list, {})).toEqual(expect.arrayContaining(['TAX_FOUND:20=20', 'TAX_FOUND:5=5']));
     expect((await taken(list, { taxRate: '0.2' })).map(({ taxRate }) => taxRate)).toEqual(['0.2', '0.05']);
-    expect(await remarks(list, { answers: { 'TAX_FOUND:5': '20' } })).toEqual([
+    const answers = { 'TAX_FOUND:5': '20' };
+    expect(await remarks(list, { answers })).toEqual(['3 TAKEN TAX_DIFFERS']);
+    expect(await remarks(list, { answers: { ...answers, 'PRICE_PER:NO_UNIT': 'UNIT' }, isPreview: true })).toContain(
       'MISMATCH:PRICE',
-      '3 WAITING MISMATCH:PRICE',
-    ]);
+    );
   });
 
   it('proposes the weight in an article’s name as its case size, if the unit price and the case price fit that weight', async () => {

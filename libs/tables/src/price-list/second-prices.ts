@@ -77,10 +77,10 @@ export function secondPriceChecker(table: PriceTable, mainColumn: number, curren
       if (amounts[0] === undefined || !estimateFigure(line.cell(index))) continue;
       const fits = (amount: number) =>
         writtenFigure(line.text(index))?.values.some(({ value }) => isAboutAmount(Number(value), amount, price));
-      // A column that is not read may mean something else, such as the drained weight. So it stops no program.
-      // After a mismatch, both methods ask a person. `verifyOrDoubt` gives a program only a remark.
-      const check = table.columns.grossPrice?.includes(index) ? 'verify' : 'verifyOrDoubt';
-      line[check]('PRICE', amounts.some(fits), index, amounts[0].toFixed(2));
+      // After a mismatch, a person is asked, and a program gets a remark. Programs know that about the column which
+      // is read as the price with tax by the code TAX_DIFFERS.
+      const remark = table.columns.grossPrice?.includes(index) ? 'TAX_DIFFERS' : 'MISMATCH';
+      line.verifyOrDoubt('PRICE', amounts.some(fits), index, amounts[0].toFixed(2), remark);
     }
   };
 }

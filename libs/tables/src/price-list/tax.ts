@@ -6,7 +6,7 @@
 // looks up an answer for this list, `earlier` one for a former list, and `given` either.
 import { sortBy, uniq } from 'es-toolkit';
 import { textIn } from '../cell';
-import { isPercentage } from '../list/percentages';
+import { isPercentage, looksLikePercentage } from '../list/percentages';
 import { bnnTaxRates, isBnn } from './bnn';
 import { decimal, holdsMostly, isBlank, estimateFigure, roundingTolerance, type Figures } from './figures';
 import { askOrGuess } from './guesses';
@@ -221,15 +221,32 @@ function keepUndiscountedRates({ lines }: PriceTable, amounts: TaxAmounts, rates
 }
 
 /**
+ * Whether the figures below a heading for amounts, such as "VAT (€)", can only be rates: each is written as a usual
+ * rate, and at least half of them make no sense as amounts. A tax of 7 on a price of 2.00 is such a figure. One typing
+ * error among real amounts is not enough.
+ */
+function canOnlyBeRates({ lines }: PriceTable, amounts: TaxAmounts, impliedRates: readonly number[]): boolean {
+  const taxedLines = lines.filter((line) => amounts.amount(line) > 0 && !line.text('tax').includes('%'));
+  const isUsualRate = (line: PriceLine) =>
+    looksLikePercentage(line.text('tax')) && amounts.amount(line) / 100 <= highestUsualRate;
+  const isUnfitAmount = (line: PriceLine) => {
+    const rateInHalves = Math.round((amounts.amount(line) / amounts.price(line)) * 200) / 200;
+    const rates = rateInHalves > 0 && rateInHalves <= highestUsualRate ? [rateInHalves, ...impliedRates] : impliedRates;
+    return !rates.some((rate) => amounts.fits(line, rate));
+  };
+  return taxedLines.every(isUsualRate) && taxedLines.filter(isUnfitAmount).length * 2 >= taxedLines.length;
+}
+
+/**
  * Whether the column for tax has amounts of money, since "0.14" could also be a rate of 14 %. Unless the heading is
  * certain, a few rates must explain all figures, and one of four signs must be present: the heading makes it likely,
  * they vary with the prices, each row has the total with tax, or a figure is too high for a rate.
  */
-function areAmounts({ lines }: PriceTable, amounts: TaxAmounts, impliedRates: readonly number[], sign: SignOfMoney) {
-  if (sign === 'certain') return true;
+function areAmounts(table: PriceTable, amounts: TaxAmounts, impliedRates: readonly number[], sign: SignOfMoney) {
+  if (sign === 'certain') return !canOnlyBeRates(table, amounts, impliedRates);
   const ratesAboveZero = impliedRates.length - 1;
   if (ratesAboveZero < 1) return false;
-  const taxedLines = lines.filter((line) => amounts.amount(line) > 0);
+  const taxedLines = table.lines.filter((line) => amounts.amount(line) > 0);
   const taxFigures = uniq(taxedLines.map((line) => amounts.amount(line)));
   // One figure beside different prices needs several rates to explain it, and is rather a rate itself.
   if (sign === 'likely' && taxFigures.length >= ratesAboveZero) return true;

@@ -2,7 +2,8 @@
 // A `Word` names a list of synonyms in libs/languages/headings. A text `means` a word if it is one of the synonyms, and
 // `mentions` it if it contains one. `getPatterns(word).part` matches any of them within a text.
 import { once } from 'es-toolkit';
-import { announcesPercentages, wordsOf } from '../headings';
+import { wordsOf } from '../headings';
+import { announcesPercentages } from '../percent-headings';
 import { namesMeasure } from '../units';
 import { loadVocabulary } from '../vocabulary';
 

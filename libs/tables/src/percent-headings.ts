@@ -1,0 +1,37 @@
+// Tells whether the percent sign in a heading is about the figures below it.
+import { escapeRegExp, once } from 'es-toolkit';
+import { readListHeadings } from '@jointly/languages';
+
+const percentWithoutFigure = /(?<!\d\s?)(?:%|\b(?:percent|pourcent|porcent|prozent|procent))/i;
+
+/** Matches "Freight %" and "Deposit in percent". "Freight 5 %" only names the rate of its amounts. */
+export const announcesPercentages = (heading: string): boolean => percentWithoutFigure.test(heading);
+
+/** Gives a pattern for all spellings of these meanings in a file of libs/languages/headings. */
+function matchAny(file: string, ...meanings: readonly string[]): string {
+  const words = readListHeadings(file).filter(({ meaning }) => meanings.includes(meaning));
+  return String.raw`\b(?:${words.map(({ text }) => escapeRegExp(text.trim())).join('|')})\b\.?`;
+}
+
+/** Matches a remark that a rate of tax or of discount is part of an amount, or is not. */
+const getRemarkPattern = once(() => {
+  const rate = `(?:${matchAny('price-words', 'tax')}|${matchAny('prices', 'discount')})`;
+  const included = matchAny('price-words', 'including', 'net');
+  const forms = [
+    // "VAT % included"
+    `${rate} ?% ${included}`,
+    // "incl. % VAT"
+    `${included} % ?${rate}`,
+    // The last two need their brackets, since "Freight % VAT included" and "Freight excl. VAT %" can be percentages.
+    String.raw`\(% ?${rate} ${included}`,
+    String.raw`\(${included} ${rate} ?%`,
+  ];
+  return new RegExp(forms.join('|'), 'gi');
+});
+
+/**
+ * Whether the figures below a heading for money, such as "Freight %", are no amounts. In "Price (VAT % included)" the
+ * sign belongs to the tax, so the figures are prices.
+ */
+export const rulesOutAmounts = (heading: string): boolean =>
+  announcesPercentages(heading) && announcesPercentages(heading.replace(getRemarkPattern(), ''));
