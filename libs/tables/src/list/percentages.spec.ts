@@ -105,6 +105,7 @@ describe('A column of amounts in a price list', () => {
   it.each([
     ['Oil;2.00;7', 'Tea;3.00;19', ['0.07', '0.19']],
     ['Oil;2.00;5.5', 'Tea;100.00;20', ['0.055', '0.2']],
+    ['Oil;2.00;19', 'Tea;3.00;19\nTotal;5.00;38', ['0.19', '0.19']],
     ['Oil;2.00;7 %', 'Tea;3.00;19', ['0.07', '0.19']],
   ])('has rates after all if its figures can’t be amounts: %s, %s', async (oil, tea, rates) => {
     expect((await taken(['Name;Price;VAT (€)', oil, tea])).map(({ taxRate }) => taxRate)).toEqual(rates);

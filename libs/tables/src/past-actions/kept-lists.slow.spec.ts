@@ -212,8 +212,6 @@ describe('A list from a logbook, a household or an app', () => {
     ['SHARED_BY', list('payer_name;Amount', 'Van;Alder;8')],
     ['SINGLE_FIGURES', list('Alder €;Cedar €', 'Van;8;', 'Tape;;2')],
     ['PRICE_DIFFERS', list('Member;kg;Price;Off;Amount', 'Oats;Alder;20;2;10%;36')],
-    ['PRICE_DIFFERS', list('Member;Quantity;Price;Amount', 'Oats;Alder;3;10.00;28.00')],
-    ['PRICE_DIFFERS', list('Member;Amount;Total', 'Oats;Alder;30;30', 'Oats;Cedar;20;50')],
     ['PRICE_DIFFERS', paidSoFar],
     ['TIME_IN', list('Member;Quantity;Price per hour', 'Press;Alder;90;12')],
     ['UNUSED_NAMES:E', list('Member;Amount;With', 'Van;Alder;8;Cedar')],

@@ -95,7 +95,9 @@ function areDiscountsAmounts(table: PriceTable, priceColumn: number, currency: s
   const sign = findSignOfMoney(table.headingFor('discount'), currency);
   if (!sign) return false;
   const discountOf = (line: PriceLine) => estimateFigure(line.cell('discount'));
-  const lines = table.lines.filter((line) => discountOf(line) > 0 && !line.text('discount').includes('%'));
+  const lines = table.lines.filter(
+    (line) => !line.isTotal && discountOf(line) > 0 && !line.text('discount').includes('%'),
+  );
   if (!lines.every((line) => looksLikePercentage(line.text('discount')))) return true;
   const unfitLines = lines.filter(
     (line) => discountOf(line) >= estimateFigure(line.cell('casePrice') || line.cell(priceColumn)),

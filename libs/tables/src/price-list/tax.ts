@@ -226,7 +226,9 @@ function keepUndiscountedRates({ lines }: PriceTable, amounts: TaxAmounts, rates
  * error among real amounts is not enough.
  */
 function canOnlyBeRates({ lines }: PriceTable, amounts: TaxAmounts, impliedRates: readonly number[]): boolean {
-  const taxedLines = lines.filter((line) => amounts.amount(line) > 0 && !line.text('tax').includes('%'));
+  const taxedLines = lines.filter(
+    (line) => !line.isTotal && amounts.amount(line) > 0 && !line.text('tax').includes('%'),
+  );
   const isUsualRate = (line: PriceLine) =>
     looksLikePercentage(line.text('tax')) && amounts.amount(line) / 100 <= highestUsualRate;
   const isUnfitAmount = (line: PriceLine) => {
