@@ -100,7 +100,7 @@ services:
       - eventstoredb:/data
 
   proxy:
-    image: nginx:1.28-alpine
+    image: nginx:1.30-alpine
     profiles: [cluster]
     restart: unless-stopped
     ports: *published

@@ -76,7 +76,7 @@ describe('The audit commands of docs/auditing.md', () => {
   const member = log.find(({ type }) => type === 'MemberCostAllocated')!;
 
   const run = (script: string): string =>
-    execFileSync('bash', ['-euc', script.replaceAll('npx jointly', `node ${root}/dist/apps/cli/src/main.js`)], {
+    execFileSync('bash', ['-euc', `jointly() { node '${root}/dist/apps/cli/src/main.js' "$@"; }\n${script}`], {
       cwd: directory,
       stdio: 'pipe',
       encoding: 'utf8',
@@ -194,7 +194,7 @@ describe('The audit commands of docs/auditing.md', () => {
 
   it('report a log that was changed', () => {
     const tampered = 'sed "s/\\"value\\":\\"300\\"/\\"value\\":\\"900\\"/" reop.ndjson > other.ndjson';
-    const verify = 'npx jointly audit verify other.ndjson --key log.key --checkpoint kept.txt';
+    const verify = 'jointly audit verify other.ndjson --key log.key --checkpoint kept.txt';
     expect(run(`${tampered}; ${verify} || echo "ended with $?"`)).toMatch(/Wrong: event \d+ of reop.*ended with 2\n$/s);
   });
 

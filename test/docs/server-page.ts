@@ -23,7 +23,7 @@ export function replaced(file: string, replacements: Readonly<Record<string, str
 }
 
 /** The words of the manual's command that prepares an upgrade with this program. */
-export function findPreparation(program: 'npx' | 'docker compose'): string[] {
+export function findPreparation(program: 'node_modules' | 'docker compose'): string[] {
   const page = readFileSync(join(__dirname, '../../docs/operations/monitoring.md'), 'utf8');
   const command = page.split('`').find((text) => text.startsWith(program) && text.includes('projections prepare'));
   if (!command) throw new Error(`The manual prepares no upgrade with ${program}.`);

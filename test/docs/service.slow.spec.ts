@@ -145,11 +145,11 @@ itWith(['a second user'], 'The service runs as one process of a user without rig
 
   await step('the commands for npm and for containers prepare an upgrade from another folder', () => {
     const ways = [
-      { words: findPreparation('npx'), settings: {} },
+      { words: findPreparation('node_modules'), settings: {} },
       { words: findPreparation('docker compose'), settings: { JOINTLY_DATA_DIR: variables['JOINTLY_DATA_DIR'] } },
     ];
     for (const { words, settings } of ways) {
-      const args = words.slice(words.lastIndexOf('jointly') + 1);
+      const args = words.slice(words.findLastIndex((word) => word.endsWith('jointly')) + 1);
       const filledArgs = args.map((word) => word.replace('<directory>', variables['JOINTLY_DATA_DIR']!));
       const command = [...asNobody, process.execPath, join(process.cwd(), bin.jointly), ...filledArgs];
       expect(spawnSync('setpriv', command, { cwd: '/', env: { ...env, ...settings }, encoding: 'utf8' })).toMatchObject(

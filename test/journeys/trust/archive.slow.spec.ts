@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { archivePath } from '@jointly/console-contract';
 import { LogRows } from '@jointly/event-store';
 import { startStandIn } from '../../storage/eventstoredb/stand-in/stand-in';
@@ -54,7 +54,7 @@ function unpack(bytes: Buffer, passphrase: string, to: string) {
 async function open(bytes: Buffer, passphrase: string, to: string) {
   const { stdout, stderr } = unpack(bytes, passphrase, to);
   expect(stderr).toBe('');
-  const printed = stdout.split('npx jointly ')[1]!.trim().replaceAll('"', '').split(' ');
+  const printed = stdout.split(`\nnode "${resolve('dist/apps/cli/src/main.js')}" `)[1]!.trim().replaceAll('"', '').split(' ');
   const { code, out, err } = await jointly(work, printed);
   expect(code === 0 ? 'sound' : out + err).toBe('sound');
   const files = readdirSync(join(work, to), { recursive: true, withFileTypes: true }).filter((file) => file.isFile());

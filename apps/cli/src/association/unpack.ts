@@ -21,6 +21,7 @@ async function unpack(file: string, { to }: { readonly to: string }): Promise<vo
   const missing = join(to, 'missing-papers.txt');
   if (existsSync(missing)) console.log(`Some papers are not in the archive. ${missing} names them.`);
   const quote = (name: string) => `"${join(to, name)}"`;
+  // The path of this very program works in every folder, and can't lead to another program with the same name.
   console.log(`The archive was unpacked. README.txt explains its files. Verify it now:
-npx jointly audit verify ${quote('log.ndjson')} --key ${quote('log.key')} --evidence ${quote('papers')}`);
+node "${process.argv[1]}" audit verify ${quote('log.ndjson')} --key ${quote('log.key')} --evidence ${quote('papers')}`);
 }

@@ -100,8 +100,8 @@ const ForDevelopers = ({ played, visitors }: SectionProps) => (
     <pre id="env">{listClientSettings(played).join('\n')}</pre>
     <p>The queries in docs/examples take these variables:</p>
     <pre>{JSON.stringify(buildExampleVariables(played), null, 2)}</pre>
-    <p>Verify the log without the server:</p>
-    <pre>npx jointly audit verify {played.directory}</pre>
+    <p>To verify the log without the server, run this in the folder where you started the demo:</p>
+    <pre>node dist/apps/cli/src/main.js audit verify {played.directory}</pre>
     <p>The server’s clock stands at {played.now}. The operator can move it at /demo/clock.</p>
     <h2>Tokens</h2>
     {visitors.map(({ role, who, by }) => (

@@ -150,7 +150,7 @@ it('Two servers refuse commands after an EventStoreDB restore, and the operator 
   symlinkSync(directory, join(cwd, 'data'));
   let printed = '';
   for (const step of stepsAfterARestore()) {
-    const [, command] = /^npx jointly (.*)/.exec(step.replaceAll('<association>', association!)) ?? [];
+    const [, command] = /^jointly (.*)/.exec(step.replaceAll('<association>', association!)) ?? [];
     if (!command) execSync(step, { cwd });
     else {
       const args = command.split(' ').map((word) => (word.endsWith('.jsonl') ? join(cwd, word) : word));

@@ -24,9 +24,10 @@ papers/             The photos, PDFs and lists that events name, each under its 
 missing-papers.txt  The papers that events name and that are not here. It exists only if there are any.
 lists/              Members, opening balances, debts and past actions, in the formats that Jointly imports.
 
-To verify it, you need Jointly but no server. Run this in Jointly's folder, with the paths of these files:
+To verify it, you need Jointly but no server. In a clone of Jointly's repository, run "npm ci",
+and then this command with the paths of these files:
 
-  npx jointly audit verify log.ndjson --key log.key --evidence papers
+  node dist/apps/cli/src/main.js audit verify log.ndjson --key log.key --evidence papers
 
 Add --checkpoint with a checkpoint that you kept earlier, such as the one on a signed statement.
 Only that shows that the host did not write the log again. See docs/auditing.md.

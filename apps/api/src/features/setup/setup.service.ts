@@ -51,7 +51,7 @@ export class Setup implements SetupServer {
     const { setupLink, publicUrl = localUrl } = this.settings;
     if (setupLink === 'off' || !process.stderr.isTTY)
       return this.log.info(
-        'No association exists yet. Run `jointly setup` to create the first one. In a checkout, run `npx jointly setup`.',
+        'No association exists yet. Run `jointly setup` to create the first one. In a clone, run `node dist/apps/cli/src/main.js setup`.',
       );
     try {
       const { href } = new URL(await this.newLink(), publicUrl);
