@@ -10,9 +10,9 @@ const listSpecs = (folder) =>
     .filter((path) => path.endsWith('.spec.ts'))
     .map((path) => join(folder, path).replaceAll(sep, '/'));
 
-const triesMore = (spec) => /^import .*\/long-run';$/m.test(readFileSync(join(__dirname, spec), 'utf8'));
+const triesMore = (spec) => readFileSync(join(__dirname, spec), 'utf8').includes('isLongRun');
 
-const widenedSpecs = listSpecs('test').filter(triesMore);
+const widenedSpecs = ['apps', 'libs', 'test'].flatMap(listSpecs).filter(triesMore);
 const testMatch = ['**/*.long.spec.ts', ...widenedSpecs.map((spec) => `**/${spec}`)];
 
 /** @type {import('jest').Config} */

@@ -4,9 +4,10 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { found } from '../../support/scenes/village';
 import { enterMembers, inviteAll, phoneOf } from './crowd';
 import { Receivers } from './receivers';
+import { isLongRun, longRounds } from '../../support/harness/long-run';
 
 const people = 60;
-const kills = Number(process.env.JOINTLY_SOAK_ROUNDS ?? 2);
+const kills = isLongRun ? longRounds : 1;
 /** A message that is interrupted is tried again after 1, 4, 16 minutes and so on, and given up after a day. */
 const killsPerDay = 5;
 

@@ -60,9 +60,10 @@ describe('en.json', () => {
   });
 
   it('has no placeholder for which the code gives no value', () => {
+    const keysWithValues = keys.filter((key) => /[{<]/.test(english[key]!));
     const missing = calls.flatMap(({ place, patterns, values }) =>
       patterns
-        .flatMap((pattern) => keys.filter((key) => pattern.test(key)))
+        .flatMap((pattern) => keysWithValues.filter((key) => pattern.test(key)))
         .flatMap((key) =>
           placeholdersOf(english[key]!).flatMap((name) =>
             values.includes(name) ? [] : `${place}: ${key} needs ${name}`,

@@ -11,6 +11,7 @@ import { send, signIn } from '../driver';
 import { rowsIn } from './hledger';
 import { expectAgreementAt, expectOneFigure, statementOf, type ReadBook } from './one-figure';
 import { approved, daysAfter, endOf, ownCategory, reduces, steps, type Books } from './random-year';
+import { isLongRun } from '../../support/harness/long-run';
 
 /** An association with a loan, old debts in both directions, and a purchase that waits for its invoice. */
 async function openBooks(): Promise<Books> {
@@ -55,7 +56,7 @@ const closes = (books: Books) =>
 
 const days = ['2026-09-20', '2026-12-10', '2026-12-31', '2027-01-20'];
 
-test.each([66, 67])(
+test.each(isLongRun ? [67] : [66])(
   'In year %d of random bookkeeping, all pages, lists and statements show the same figures',
   async (seed) => {
     const books = await openBooks();

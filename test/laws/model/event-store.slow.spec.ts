@@ -8,8 +8,9 @@ import fc from 'fast-check';
 import { deliveredAfter, exampleEvent, purchase, sidama } from '../../storage/contract/example-events';
 import { RemoteStore, type RemoteOutcome } from '../../storage/crash/remote-store';
 import { ModelLog, type Expected } from './model-log';
+import { isLongRun, longRounds } from '../../support/harness/long-run';
 
-const runs = Number(process.env.JOINTLY_SOAK_ROUNDS ?? 4);
+const runs = isLongRun ? longRounds : 4;
 const streams = [purchase('a'), purchase('b'), purchase('a', sidama), purchase('b', sidama)];
 
 /** One append, described by what it does to the log as it will stand then. */

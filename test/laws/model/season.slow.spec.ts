@@ -31,9 +31,9 @@ import {
   treasurer,
   type PlainAccount,
 } from '@jointly/domain/testing';
+import { isLongRun } from '../../support/harness/long-run';
 
-/** Short by default, long in `npm run soak`. */
-const runs = 5 * Number(process.env.JOINTLY_SOAK_ROUNDS ?? 8);
+const runs = isLongRun ? 250 : 40;
 
 /** What a story's `does` says of a refusal: it is part of the play. Whatever else is thrown is a fault. */
 const refusal = /^\w+: [A-Z_]+ /;

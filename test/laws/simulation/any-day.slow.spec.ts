@@ -7,8 +7,11 @@ import { readOutcome } from './laws/any-way/outcome';
 import { listWays, playCase } from './laws/any-way/playing';
 import { recordKinds } from './moves/record-statements';
 import { longWay } from './laws/any-way/long-way';
+import { isLongRun } from '../../support/harness/long-run';
 
-describe.each(recordKinds.flatMap((kind) => [1, 2].map((seed) => [kind, seed] as const)))(
+const seeds = isLongRun ? [2, 3] : [1];
+
+describe.each(recordKinds.flatMap((kind) => seeds.map((seed) => [kind, seed] as const)))(
   'A generated joint action of the kind %s, with seed %i,',
   (kind, seed) => {
     const papers = { ...anyCase(new Dice(seed), kind, chooseTimeZone(seed)), day: '2026-12-28' };

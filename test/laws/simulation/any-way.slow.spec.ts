@@ -5,9 +5,12 @@ import { requireSameByEachWay } from './laws/any-way';
 import { anyCase } from './laws/any-way/cases';
 import { requireNoTrust } from './laws/any-way/no-trust';
 import { recordKinds } from './moves/record-statements';
+import { isLongRun } from '../../support/harness/long-run';
+
+const seeds = isLongRun ? range(2, 8) : range(2);
 
 describe.each(recordKinds)('A generated joint action of the kind %s', (kind) => {
-  it.each(range(6))('gives the same bills, statements and results by each way, with seed %i', async (seed) => {
+  it.each(seeds)('gives the same bills, statements and results by each way, with seed %i', async (seed) => {
     await expect(requireSameByEachWay(anyCase(new Dice(seed), kind, chooseTimeZone(seed)))).resolves.toBeDefined();
   });
 

@@ -12,6 +12,6 @@ const stories: Record<string, History['steps']> = {
 it.each(Object.entries(stories))(
   'A simulated history leaves no joint action that people can’t finish if %s',
   async (_title, steps) => {
-    expect(await replaySaved({ law: noDeadEnd, seed: 0, steps }, [])).toBeUndefined();
+    expect(await replaySaved({ law: noDeadEnd, seed: 0, steps })).toBeUndefined();
   },
 );

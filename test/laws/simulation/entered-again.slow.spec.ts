@@ -1,6 +1,8 @@
 import type { History } from './history';
 import { enteredAgain } from './laws/entered-again';
 import { replaySaved } from './saved';
+import { quickLaws } from './laws';
+import { isLongRun } from '../../support/harness/long-run';
 
 const stories: Record<string, History['steps']> = {
   'mediators lowered a prepayment': [
@@ -52,7 +54,7 @@ const stories: Record<string, History['steps']> = {
 it.each(Object.entries(stories))(
   'Entering an invoice again changes no reported figure if %s',
   async (_title, steps) => {
-    expect(await replaySaved({ law: enteredAgain, seed: 0, steps })).toBeUndefined();
+    expect(await replaySaved({ law: enteredAgain, seed: 0, steps }, isLongRun ? quickLaws : [])).toBeUndefined();
   },
 );
 
@@ -66,5 +68,5 @@ it('Entering a credit note again keeps the tax on what mediators took off a bill
     ['round', 'an invoice is voided and entered again', 350093, 'plainly'],
     ['round', 'the supplier sends a credit note', 669071, 'plainly'],
   ];
-  expect(await replaySaved({ law: enteredAgain, seed: 580033, steps }, [])).toBeUndefined();
+  expect(await replaySaved({ law: enteredAgain, seed: 580033, steps })).toBeUndefined();
 });

@@ -18,7 +18,7 @@ it('An officer may approve a lower price for all buyers, although mediators have
     ['disputes', 'mediators decide twice', 111126, 'plainly'],
     ['round', 'the supplier sends a credit note', 0, 'plainly'],
   ];
-  expect(await replaySaved({ law: ownFirm, seed: 0, steps }, [])).toBeUndefined();
+  expect(await replaySaved({ law: ownFirm, seed: 0, steps })).toBeUndefined();
 });
 
 it('An officer does not act alone if she approves the end of a campaign that another officer proposed', async () => {
@@ -28,5 +28,5 @@ it('An officer does not act alone if she approves the end of a campaign that ano
     ['campaign', 'a cost is voided', 7, 'plainly'],
     ['campaign', 'runs its course', 7, 'without approval'],
   ];
-  expect(await replaySaved({ law: ownFirm, seed: 7, steps }, [])).toBeUndefined();
+  expect(await replaySaved({ law: ownFirm, seed: 7, steps })).toBeUndefined();
 });

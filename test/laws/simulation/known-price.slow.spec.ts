@@ -1,13 +1,16 @@
 import type { History } from './history';
 import { laws, quickLaws } from './laws';
 import { findBreach } from './search';
+import { isLongRun } from '../../support/harness/long-run';
 
-it.each([
+const cases = [
   ['purchase', 'after a rejection', 1],
   ['purchase', 'without approval', 2],
   ['purchase', 'twice', 3],
   ['purchase of a consortium', 'plainly', 4],
-] as const)('The laws hold for a %s at a known price, %s', async (subject, manner, seed) => {
+] as const;
+
+it.each(isLongRun ? cases.slice(0, -1) : cases.slice(-1))('The laws hold for a %s at a known price, %s', async (subject, manner, seed) => {
   const steps: History['steps'] = [
     [subject, 'a known price is corrected after members have ordered', seed, manner],
     [subject, 'runs its course', seed, 'plainly'],

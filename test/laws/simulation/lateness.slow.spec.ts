@@ -36,7 +36,7 @@ const pastBreaches: Record<string, readonly [move: string, seed: number]> = {
 
 it.each(Object.entries(pastBreaches))('Late means late: %s', async (_title, [move, seed]) => {
   const steps = [['lateness', move, seed, 'plainly']] as const;
-  expect(await replaySaved({ law: lateMeansLate, seed: 0, steps }, [])).toBeUndefined();
+  expect(await replaySaved({ law: lateMeansLate, seed: 0, steps })).toBeUndefined();
 });
 
 it.each<[string, Step[]]>([
@@ -77,7 +77,7 @@ it.each<[string, Step[]]>([
     ],
   ],
 ])('Late means late: %s', async (_title, steps) => {
-  expect(await replaySaved({ law: lateMeansLate, seed: 0, steps }, [])).toBeUndefined();
+  expect(await replaySaved({ law: lateMeansLate, seed: 0, steps })).toBeUndefined();
 });
 
 const party = { kind: 'MEMBER', id: memberId(1) } as const;

@@ -8,6 +8,8 @@ import { ownFirm } from './laws/own-firm';
 import { pocket } from './laws/pocket';
 import { wasOffered } from './laws/was-offered';
 import { replaySaved, type SavedHistory } from './saved';
+import { quickLaws } from './laws';
+import { isLongRun } from '../../support/harness/long-run';
 
 const histories: Record<string, SavedHistory> = {
   'freight was shared by the mistyped price of unlisted goods': {
@@ -210,5 +212,5 @@ const histories: Record<string, SavedHistory> = {
 };
 
 it.each(Object.entries(histories))('The laws hold if %s', async (_title, history) => {
-  expect(await replaySaved(history)).toBeUndefined();
+  expect(await replaySaved(history, isLongRun ? quickLaws : [])).toBeUndefined();
 });

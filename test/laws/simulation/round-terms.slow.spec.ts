@@ -1,5 +1,6 @@
 import { quickLaws } from './laws';
 import { findBreach } from './search';
+import { isLongRun } from '../../support/harness/long-run';
 
 const moves = [
   'the supplier limits an article',
@@ -10,7 +11,7 @@ const moves = [
   'everybody pays',
 ];
 
-it.each([11, 5])('Limits, suppliers’ fees and empties keep the laws, with seed %i', async (seed) => {
+it.each(isLongRun ? [5] : [11])('Limits, suppliers’ fees and empties keep the laws, with seed %i', async (seed) => {
   const steps = moves.map((name, index) => ['round', name, seed * (index + 1), 'plainly'] as const);
   expect((await findBreach({ seed, steps }, quickLaws))?.report).toBeUndefined();
 });

@@ -3,7 +3,7 @@ import { enteredAgain } from './laws/entered-again';
 import { mendedMistakeOf } from './laws/mended-mistake';
 import { replaySaved } from './saved';
 
-const replay = (steps: Step[], law = enteredAgain) => replaySaved({ law, seed: 0, steps }, []);
+const replay = (steps: Step[], law = enteredAgain) => replaySaved({ law, seed: 0, steps });
 
 describe('The replay of a saved history fails', () => {
   it.each<[string, Step]>([

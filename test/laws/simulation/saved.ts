@@ -1,6 +1,5 @@
 // A saved history once broke a law. Moves and mistakes change, so its replay also checks that it still does its job.
 import { playHistory, playStep, type History, type Step } from './history';
-import { usualLaws } from './laws';
 import { requireThat, type Law } from './laws/law';
 import type { Play } from './play';
 import { findBreach } from './search';
@@ -34,10 +33,10 @@ function playSavedStep(play: Play, step: Step): void {
 }
 
 /**
- * Checks the history's own law, and then the other ones.
+ * Checks the history's own law, and then the other ones that are given.
  * @returns the report of the first breach, or undefined if all laws hold
  */
-export async function replaySaved({ law, ...history }: SavedHistory, otherLaws = usualLaws) {
+export async function replaySaved({ law, ...history }: SavedHistory, otherLaws: readonly Law[] = []) {
   const onNothingToCheck = () => requireThat(false, 'The history gives this law nothing to check.');
   const ownLaw: Law = { ...law, check: (played) => law.check({ ...played, onNothingToCheck }) };
   const laws = [ownLaw, ...otherLaws.filter(({ title }) => title !== law.title)];

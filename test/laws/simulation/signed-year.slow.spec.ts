@@ -27,8 +27,12 @@ const checkLaws = (history: History, play: Play) =>
     for (const law of [explainedSavings, signedYear]) await law.check({ history, play, figures });
   });
 
+/** The tours of one kind repeat the joint actions of these two with more steps. */
+const toursInCi = ['all kinds', 'business'];
+const chosenTours = Object.entries(tours).filter(([name]) => isLongRun || toursInCi.includes(name));
+
 describe('Closed statements and explained savings', () => {
-  it.each(Object.entries(tours))('follow from the events in the tour of %s', async (_name, tour) => {
+  it.each(chosenTours)('follow from the events in the tour of %s', async (_name, tour) => {
     await expect(checkLaws(tour, playLate(tour, 20))).resolves.toBeUndefined();
   });
 

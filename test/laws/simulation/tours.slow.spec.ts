@@ -9,7 +9,7 @@ import { actionStories } from './forgeries/action-stories';
 import { allowedForgeries, forgeAll } from './forgeries/forge-all';
 import { registerStories } from './forgeries/register-stories';
 import { playHistory, tours, type History } from './history';
-import { laws, usualLaws } from './laws';
+import { cheapLaws, laws, quickLaws } from './laws';
 import { periodReplay } from './laws/period-replay';
 import { listRemarksOfAudit } from './laws/verdict';
 import { findBreach } from './search';
@@ -17,6 +17,13 @@ import { isLongRun } from '../../support/harness/long-run';
 
 const playOnce = memoize((tour: History) => playHistory(tour));
 const forkTour = (tour: History) => playOnce(tour).fork();
+
+/** One tour checks every law in CI. */
+function chooseLaws(tourName: string) {
+  if (tourName === 'all kinds') return laws;
+  if (!isLongRun) return cheapLaws;
+  return tourName === 'record' ? laws : union(quickLaws, [periodReplay]);
+}
 
 describe('The simulation', () => {
   it('runs every command that changes money or a reported figure successfully at least once', () => {
@@ -36,8 +43,7 @@ describe('The simulation', () => {
 
 describe.each(Object.entries(tours))('The scripted tour of %s', (name, tour) => {
   it('breaks no law', async () => {
-    const lawsToCheck = ['all kinds', 'record'].includes(name) ? laws : union(usualLaws, isLongRun ? [periodReplay] : []);
-    expect((await findBreach(tour, lawsToCheck, forkTour))?.report).toBeUndefined();
+    expect((await findBreach(tour, chooseLaws(name), forkTour))?.report).toBeUndefined();
   });
 
   it('leaves whole amounts in the review’s comparisons', async () => {

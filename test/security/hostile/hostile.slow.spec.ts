@@ -6,9 +6,9 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { castFor } from '../permissions/cast';
 import { hostileDocuments } from './documents';
 import { hostileRequests, type Hostile } from './requests';
+import { isLongRun } from '../../support/harness/long-run';
 
-/** `npm run soak` sends 10,000. */
-const count = 200 * Number(process.env.JOINTLY_SOAK_ROUNDS ?? 10);
+const count = isLongRun ? 10_000 : 1_000;
 
 /** Twice what it has in use when it starts: with 10 kB more for each of 10,000 requests it would end. */
 const smallHeap = ['sh', '-c', 'exec "$0" --max-old-space-size=200 dist/apps/api/src/main.js'];

@@ -9,8 +9,9 @@ import { foundCompany } from '../../support/scenes/company';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { statutes } from '../../support/scenes/statutes';
 import { birr, evidence, found } from '../../support/scenes/village';
+import { isLongRun, longRounds } from '../../support/harness/long-run';
 
-const rounds = Number(process.env.JOINTLY_SOAK_ROUNDS ?? 1);
+const rounds = isLongRun ? longRounds : 1;
 
 async function wholeLog(directory: string, association: string): Promise<SequencedEvent[]> {
   const feed = openSqliteFeed(join(directory, 'log'));

@@ -6,8 +6,9 @@ import type { AssociationId, StreamId } from '@jointly/kernel';
 import { noStream, openSqliteFeed, verifyLog } from '@jointly/event-store';
 import { allOf, exampleAppend, kaffa, purchase, sidama } from '../contract/example-events';
 import { RemoteStore } from './remote-store';
+import { isLongRun, longRounds } from '../../support/harness/long-run';
 
-const rounds = Number(process.env.JOINTLY_SOAK_ROUNDS ?? 2);
+const rounds = isLongRun ? longRounds : 2;
 const writers = 16;
 
 let directory: string;

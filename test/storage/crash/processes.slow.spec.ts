@@ -7,8 +7,9 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { AssociationId } from '@jointly/kernel';
 import { openSqliteFeed, type SequencedEvent } from '@jointly/event-store';
 import { allOf } from '../contract/example-events';
+import { isLongRun, longRounds } from '../../support/harness/long-run';
 
-const rounds = Number(process.env.JOINTLY_SOAK_ROUNDS ?? 2);
+const rounds = isLongRun ? longRounds : 2;
 
 let directory: string;
 beforeAll(async () => void (directory = await mkdtemp(join(tmpdir(), 'jointly-processes-crash-'))));

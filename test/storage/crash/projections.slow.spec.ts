@@ -11,8 +11,9 @@ import { projectionPath, rebuildProjections } from '@jointly/projections';
 import { readModels } from '@jointly/read-models';
 import { settledPurchases } from '../../bench/history';
 import { write } from '../../bench/write';
+import { isLongRun, longRounds } from '../../support/harness/long-run';
 
-const rounds = Number(process.env.JOINTLY_SOAK_ROUNDS ?? 2);
+const rounds = isLongRun ? longRounds : 2;
 
 let directory: string;
 beforeAll(async () => void (directory = await mkdtemp(join(tmpdir(), 'jointly-crash-'))));

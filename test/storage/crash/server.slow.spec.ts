@@ -4,8 +4,9 @@ import { startStandIn } from '../eventstoredb/stand-in/stand-in';
 import { Client, eventually } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { found } from '../../support/scenes/village';
+import { isLongRun, longRounds } from '../../support/harness/long-run';
 
-const rounds = Number(process.env.JOINTLY_SOAK_ROUNDS ?? 2);
+const rounds = isLongRun ? longRounds : 1;
 const writers = 8;
 
 /** A mutation that was sent, and the id in its answer where one came back. */

@@ -1,5 +1,4 @@
-/**
- * Whether this is `npm run test:long`, which tries the further seeds, rounds and combinations for which CI has no time.
- * That run includes every spec that imports this file.
- */
-export const isLongRun = process.env['LONG_RUN'] !== undefined;
+export { isLongRun } from '@jointly/domain/testing';
+
+/** How often `npm run test:long` repeats a fault, such as a killed server. The nightly workflow asks for more. */
+export const longRounds = Number(process.env['JOINTLY_SOAK_ROUNDS'] ?? 10);

@@ -1,7 +1,9 @@
 // Reads the source of all pages, since no test shows every form in every state.
 import { readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { groupBy } from '@jointly/kernel';
 import { translatorFor } from '@jointly/languages';
+import { memoize } from 'es-toolkit';
 import ts from 'typescript';
 import { findField, hasForm, type Mutation } from '../api/mutations';
 import { pathInRequest } from '../forms/requests';
@@ -28,11 +30,12 @@ function findDeclaration(name: ts.Node): ts.Declaration | undefined {
 }
 
 const identifiers = nodes.filter(ts.isIdentifier).filter(({ parent }) => !ts.isPropertyAccessExpression(parent));
+const identifiersByName = groupBy(identifiers, ({ text }) => text);
 
-function findUses(declaration: ts.VariableDeclaration | ts.FunctionDeclaration): ts.Node[] {
-  const name = declaration.name?.getText();
-  return identifiers.filter((identifier) => identifier.text === name && findDeclaration(identifier) === declaration);
-}
+const findUses = memoize((declaration: ts.VariableDeclaration | ts.FunctionDeclaration): ts.Node[] => {
+  const namesakes = identifiersByName.get(declaration.name?.getText() ?? '') ?? [];
+  return namesakes.filter((identifier) => findDeclaration(identifier) === declaration);
+});
 
 const findAttribute = (element: ts.JsxOpeningLikeElement, name: string) =>
   element.attributes.properties.filter(ts.isJsxAttribute).find((property) => property.name.getText() === name);

@@ -1,5 +1,5 @@
 import { daysAfter } from '@jointly/kernel';
-import { Disputes, etb, morning, PurchaseStory, type Story } from '../testing';
+import { Disputes, etb, isLongRun, morning, PurchaseStory, type Story } from '../testing';
 import { bills } from '../testing/good-record';
 import { goods, mistakes, voids } from './billing-again.fixture';
 import { currentDueDate } from './state/account';
@@ -25,8 +25,11 @@ const conduct: Record<string, (story: Story, daysToPay: number) => unknown> = {
   'paid beside an unpaid one': (story) => [paysAll(story), bills(story, member, 500_00, 5)],
 };
 
-describe.each(mistakes)('if %s,', (_mistake, begin) => {
-  it.each(Object.entries(conduct))(
+/** CI plays each mistake with every third conduct, and the next mistake with others. The long run plays all pairs. */
+const chooseConduct = (turn: number) => Object.entries(conduct).filter((_, nth) => isLongRun || (turn + nth) % 3 === 0);
+
+describe.each(mistakes.map((mistake, turn) => [...mistake, turn] as const))('if %s,', (_mistake, begin, turn) => {
+  it.each(chooseConduct(turn))(
     'a bill that was %s counts for reliability as it would without the mistake',
     (_conduct, behave) => {
       const play = (isLate: boolean, hasMistake: boolean) => {

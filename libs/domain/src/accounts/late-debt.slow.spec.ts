@@ -1,7 +1,7 @@
 // A bill of 9,000 is 80 days overdue, and the member has paid 500 of it. Amounts are the member's sixth, in birr.
 import fc from 'fast-check';
 import { daysAfter } from '@jointly/kernel';
-import { bills, delegateOf, etb, idIn } from '../testing';
+import { bills, delegateOf, etb, idIn, isLongRun } from '../testing';
 import { voids } from './billing-again.fixture';
 import { LateDebt, pick } from './late-debt.fixture';
 import { allItems } from './state/items';
@@ -61,7 +61,7 @@ it('A late debt stays one missed commitment, and only a lower amount improves it
     }
     expect(debt.story.world.startOver()).toEqual([]);
   });
-  fc.assert(property, { numRuns: 60, seed: 7 });
+  fc.assert(property, { numRuns: isLongRun ? 60 : 15, seed: 7 });
 });
 
 it('Corrections up and down under one number leave no trace once the first amount is back', () => {
@@ -74,5 +74,5 @@ it('Corrections up and down under one number leave no trace once the first amoun
     for (const birr of [...amounts, 9_000]) debt.correctUnderSameNumber(birr);
     expect(figures()).toEqual(before);
   });
-  fc.assert(property, { numRuns: 40, seed: 7 });
+  fc.assert(property, { numRuns: isLongRun ? 40 : 10, seed: 7 });
 });

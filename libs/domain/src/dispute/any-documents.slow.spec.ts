@@ -3,7 +3,7 @@ import { sumBy } from 'es-toolkit';
 import fc from 'fast-check';
 import { daysAfter } from '@jointly/kernel';
 import { VoidInvoice } from '../kinds/bulk-purchase';
-import { Disputes, etb, memberId, morning, PurchaseStory, treasurer } from '../testing';
+import { Disputes, etb, memberId, morning, PurchaseStory, treasurer, isLongRun } from '../testing';
 
 const first = memberId(1);
 const disputed = 9_000;
@@ -95,5 +95,5 @@ it('A member pays the decided amount plus any rise of its bill, and its freight,
     }
     expect(story.world.startOver()).toEqual([]);
   });
-  fc.assert(property, { numRuns: 80, seed: 79 });
+  fc.assert(property, { numRuns: isLongRun ? 80 : 20, seed: 79 });
 });

@@ -5,6 +5,7 @@ export * from './campaign-story';
 export * from './cast';
 export * from './consortium-story';
 export * from './disputes';
+export * from './long-run';
 export * from './mark-story';
 export * from './parties';
 export * from './purchase-story';

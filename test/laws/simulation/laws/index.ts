@@ -1,5 +1,4 @@
 import { difference } from 'es-toolkit';
-import { isLongRun } from '../../../support/harness/long-run';
 import { allIsListed } from './all-is-listed';
 import { anyDay } from './any-day';
 import { anyWay, anyWayInHledger } from './any-way';
@@ -67,5 +66,5 @@ export const quickLaws = laws.filter(({ isSlow }) => !isSlow);
 /** These laws play a history again in other ways, which takes most of the time. */
 const replayingLaws = [...besideThePoint, deedsAndDebts, anyWay, anyDay];
 
-/** The laws for saved histories, and for the tours of one kind. */
-export const usualLaws = isLongRun ? quickLaws : difference(quickLaws, replayingLaws);
+/** The laws that CI can afford for every tour. */
+export const cheapLaws = difference(quickLaws, replayingLaws);

@@ -1,6 +1,7 @@
 // After each step of a random history, the processes read the whole log again.
 import fc from 'fast-check';
 import { days, later } from '@jointly/kernel';
+import { isLongRun } from '../../testing';
 import { beginnings, history, stepsOf } from './any-history.fixture';
 
 describe.each(Object.entries(beginnings))('Processes that replay the log of a purchase that was %s', (_, begin) => {
@@ -14,6 +15,6 @@ describe.each(Object.entries(beginnings))('Processes that replay the log of a pu
         expect(story.world.startOver().map(({ type }) => type)).toEqual([]);
       }
     });
-    fc.assert(property, { numRuns: 40 });
+    fc.assert(property, { numRuns: isLongRun ? 40 : 10 });
   });
 });

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { days, later, money, parseStreamId, systemActor, type RecordedEvent } from '@jointly/kernel';
 import { allValues, PackedMap, unpackedOf } from '../../framework/packed-map';
 import { defaultRules } from '../../party-states/association/rules';
-import { etb, idIn, memberId, morning, Story, World, type Answer } from '../../testing';
+import { etb, idIn, memberId, morning, Story, World, isLongRun, type Answer } from '../../testing';
 import { account, PostObligation } from '..';
 import { computeWaiver } from '../member-record/allowance';
 import { Histories, step } from '../any-history.fixture';
@@ -92,7 +92,7 @@ describe('Accounts whose old settled items are packed to save memory give the sa
         for (const take of steps) take(histories);
       }),
     );
-    fc.assert(property, { numRuns: 60 });
+    fc.assert(property, { numRuns: isLongRun ? 60 : 15 });
   });
 
   /** Random steps rarely get as far as a decision on a dispute, and never fill the reserve. */
@@ -117,7 +117,7 @@ describe('Accounts whose old settled items are packed to save memory give the sa
           }
         }),
       );
-      fc.assert(property, { numRuns: 20 });
+      fc.assert(property, { numRuns: isLongRun ? 20 : 5 });
     },
   );
 });

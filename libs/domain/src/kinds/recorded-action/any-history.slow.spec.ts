@@ -9,7 +9,7 @@ import { findDebtId } from '../../accounts/state/debts';
 import { isChangeByDispute } from '../../accounts/state/item-ids';
 import { passDays } from '../../accounts/trust.fixture';
 import { associationBook, supplierStream } from '../../framework/streams';
-import { delegateOf, Disputes, etb, memberId, RecordStory, supplierId, testAssociation } from '../../testing';
+import { delegateOf, Disputes, etb, memberId, RecordStory, supplierId, testAssociation, isLongRun } from '../../testing';
 import { supplierRegistered } from '../../testing/parties';
 import { listDebtChanges } from './billing';
 
@@ -147,5 +147,5 @@ test.each(['PURCHASE', 'SALE', 'CAMPAIGN', 'MACHINE'] as const)('The accounts fo
     for (const party of parties) expectSoundPostings(history, party);
     expect(history.world.startOver()).toEqual([]);
   });
-  fc.assert(property, { seed: 7, numRuns: 30, endOnFailure: true });
+  fc.assert(property, { seed: 7, numRuns: isLongRun ? 30 : 8, endOnFailure: true });
 });

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { is, List as ListOf, Map as MapOf } from 'immutable';
 import { later, type DomainEvent, type EnterpriseId, type RecordedEvent, type Instant } from '@jointly/kernel';
-import { AssetStory, custodian, delegateOf, memberId, monday, filterPressId, type Answer } from '../../../testing';
+import { AssetStory, custodian, delegateOf, memberId, monday, filterPressId, isLongRun, type Answer } from '../../../testing';
 import { sharedAsset } from '../aggregate';
 import { findBookingBlock, countsToQuota, firstDay, isUpcoming, quotaKey } from './bookings';
 import { blocksWithin, overlap, type Block } from './calendar';
@@ -246,7 +246,7 @@ describe('for any commands on an asset,', () => {
         }
         expect(passedOver(streamOf(bustle))).toEqual([]);
       }),
-      { numRuns: 60 },
+      { numRuns: isLongRun ? 60 : 15 },
     );
   });
 
@@ -262,7 +262,7 @@ describe('for any commands on an asset,', () => {
         expect(same(folded(log), bustle.asset)).toBe(true);
         expect(same(resumed, bustle.asset)).toBe(true);
       }),
-      { numRuns: 50 },
+      { numRuns: isLongRun ? 50 : 10 },
     );
   });
 });

@@ -1,9 +1,10 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import type { Client } from '../../support/harness/client';
-import { SpawnedServer } from '../../support/harness/spawned-server';
-import { found } from '../../support/scenes/village';
+import type { Client } from '../support/harness/client';
+import { SpawnedServer } from '../support/harness/spawned-server';
+import { found } from '../support/scenes/village';
 
-const minutes = Number(process.env.JOINTLY_SOAK_MINUTES ?? 60);
+/** The nightly workflow asks for an hour. */
+const minutes = Number(process.env.JOINTLY_SOAK_MINUTES ?? 10);
 const samples = 40;
 const people = 8;
 
