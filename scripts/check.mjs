@@ -20,7 +20,8 @@ const added = listGitFiles('ls-files', '--others', '--exclude-standard');
 const changedOrRemoved = [...listGitFiles('diff', '--name-only', '--relative', since), ...added];
 const changed = changedOrRemoved.filter(existsSync);
 const code = changed.filter((file) => /\.(ts|tsx|mjs|cjs)$/.test(file));
-const specs = [...listGitFiles('ls-files'), ...added].filter((file) => file.endsWith('.spec.ts') && existsSync(file));
+const isSpecOfCi = (file) => /(?<!\.long)\.spec\.ts$/.test(file) && existsSync(file);
+const specs = [...listGitFiles('ls-files'), ...added].filter(isSpecOfCi);
 const { chosen, leftOut } = chooseSpecs(changedOrRemoved, specs, estimateSeconds, maxSpecSeconds);
 
 const tsc = ['typescript-native/bin/tsc', '--noEmit', '--checkers', '1'];

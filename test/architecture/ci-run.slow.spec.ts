@@ -13,16 +13,16 @@ if [[ $* == "$FAILS"* ]]; then
 fi
 if [[ $* == *test* ]]; then echo 'Tests:  5 passed, 5 total'; fi`;
 
-const programs = ['install_programs', 'restore_driver', 'keep_driver', 'use_huge_pages']
+const programs = ['install_programs', 'restore_driver', 'keep_driver']
   .map((name) => `${name}() { :; }`)
   .join('\n');
 
-async function runCi(args: string[], failing = 'nothing', minutesUsed = 0) {
+async function runCi(args: string[], failing = 'nothing') {
   const script = readFileSync(join(root, '.ci/run'), 'utf8');
   const tree = await plant({ '.ci/run': script, '.ci/programs': programs, npm });
   afterTest(tree.remove);
   chmodSync(join(tree.path, 'npm'), 0o755);
-  const env = { PATH: `${tree.path}:${process.env['PATH']}`, FAILS: failing, SECONDS: String(minutesUsed * 60) };
+  const env = { PATH: `${tree.path}:${process.env['PATH']}`, FAILS: failing };
   const { status, stdout } = spawnSync('bash', ['.ci/run', ...args], { cwd: tree.path, env, encoding: 'utf8' });
   return { status, steps: stdout.match(/(?<=^ran: ).*/gm) ?? [], lastLines: stdout.trim().split('\n').slice(-2) };
 }
@@ -30,13 +30,12 @@ async function runCi(args: string[], failing = 'nothing', minutesUsed = 0) {
 describe('.ci/run', () => {
   it('runs all checks, and counts the tests', async () => {
     const { status, steps, lastLines } = await runCi([]);
-    expect(steps).toEqual(['ci', 'test', 'run test:slow -- --shard 1/1', 'run static', 'run bench -- --tiny']);
+    expect(steps).toEqual(['ci', 'test', 'run test:slow -- --shard 1/1', 'run static']);
     expect([status, lastLines[1]]).toEqual([0, '10 passed, 0 failed']);
   });
 
-  it('leaves out only the benches if time is short', async () => {
-    const { steps } = await runCi([], 'nothing', 80);
-    expect(steps).toEqual(['ci', 'test', 'run test:slow -- --shard 1/1', 'run static']);
+  it('says that it leaves out the long tests', async () => {
+    expect((await runCi([])).lastLines[0]).toMatch(/long tests .* not part of this run.*npm run test:long/);
   });
 
   it.each([2, 3, 4])('runs each check in exactly one of %i parts', async (count) => {
@@ -44,14 +43,13 @@ describe('.ci/run', () => {
     const parts = await Promise.all(shards.map((shard) => runCi([shard])));
     const slowTests = shards.map((shard) => `run test:slow -- --shard ${shard}`);
     const checks = parts.flatMap(({ steps }) => steps.slice(1));
-    expect(checks.sort()).toEqual(['run bench -- --tiny', 'run static', ...slowTests, 'test']);
+    expect(checks.sort()).toEqual(['run static', ...slowTests, 'test']);
   });
 
   it.each([
     ['ci', 'npm ci', '0 passed, 1 failed'],
     ['run static', 'npm run static', '10 passed, 1 failed'],
     ['run test:slow', 'npx jest test/a.slow.spec.ts', '8 passed, 2 failed'],
-    ['run bench', 'npm run bench -- --tiny', '10 passed, 1 failed'],
   ])('fails if "npm %s" does, and ends with the command that repeats the failure', async (failing, ...lastLines) => {
     expect(await runCi([], failing)).toMatchObject({ status: 1, lastLines });
   });

@@ -20,14 +20,17 @@ const specsOf = async (...args: string[]): Promise<string[]> =>
 const freshFolder = (): string => mkdtempSync(join(tmpdir(), 'jointly-jest-'));
 
 describe('Jest', () => {
-  it('assigns each spec file to exactly one of its projects', async () => {
+  it('assigns each spec file to exactly one of the quick, slow and long tests', async () => {
     const quick = await specsOf('--ignoreProjects=slow');
     const rest = await specsOf('--selectProjects=slow');
     const all = await specsOf(
       '--config',
       JSON.stringify({ roots: ['apps', 'libs', 'test'], testRegex: '\\.spec\\.tsx?$' }),
     );
-    expect([...quick, ...rest].sort()).toEqual(all.sort());
+    const long = await specsOf('--config=jest.long.config.cjs');
+    const onlyLong = long.filter((path) => path.endsWith('.long.spec.ts'));
+    expect([...quick, ...rest, ...onlyLong].sort()).toEqual(all.sort());
+    expect(long.map((path) => relative(root, path))).toContain(join('test/storage/crash/log.slow.spec.ts'));
     expect(quick.map((path) => relative(root, path))).toContain(join('test/journeys/kinds/bulk-purchase.spec.ts'));
   });
 

@@ -57,7 +57,7 @@ const paths = ['apps', 'libs', 'test', 'docs', 'scripts']
   .filter((path) => !path.includes('node_modules'));
 
 const sources = paths
-  .filter((path) => /((?<!\.slow|portability)\.spec|\.fixture|\/(testing|harness)\/[\w-]+)\.tsx?$/.test(path))
+  .filter((path) => /((?<!\.slow|\.long|portability)\.spec|\.fixture|\/(testing|harness)\/[\w-]+)\.tsx?$/.test(path))
   .map((path) => ({ path, text: readFileSync(path, 'utf8') }));
 
 it.each(habits)('No quick spec or fixture $habit', ({ pattern, example, unless }) => {

@@ -6,7 +6,7 @@ const { load } = jest.requireActual('js-yaml');
 const file = '.github/workflows/ci.yml';
 
 describe('The CI workflow', () => {
-  const { permissions, jobs } = load(readFileSync(file, 'utf8'));
+  const { on, permissions, jobs } = load(readFileSync(file, 'utf8'));
 
   it('may only read the repository', () => {
     expect(permissions).toEqual({ contents: 'read' });
@@ -15,6 +15,13 @@ describe('The CI workflow', () => {
   it('runs all parts of .ci/run', () => {
     expect(jobs.test.strategy.matrix).toEqual({ part: ['1/3', '2/3', '3/3'] });
     expect(jobs.test.steps).toContainEqual({ run: '.ci/run ${{ matrix.part }}' });
+  });
+
+  it('runs the long tests each night', () => {
+    expect(on.schedule).toEqual([{ cron: expect.stringMatching(/^\d+ \d+ \* \* \*$/) }]);
+    expect(jobs.long.if).toContain("github.event_name == 'schedule'");
+    expect(jobs.long.steps).toContainEqual({ run: '.ci/long' });
+    expect(readFileSync('.ci/long', 'utf8')).toContain('npm run test:long');
   });
 
   it('runs the README’s commands on macOS and Windows', () => {
