@@ -10,7 +10,7 @@ const rounds = 9;
 const slow3G = { offline: false, latency: 2_000, downloadThroughput: 400_000 / 8, uploadThroughput: 400_000 / 8 };
 
 interface Watching {
-  /** When the price, or the first article, was in a frame, by the page's own clock. */
+  /** When the price, or the button that orders the basket, was in a frame, by the page's own clock. */
   seen?: number;
 }
 
@@ -21,16 +21,16 @@ interface Timing {
 }
 
 /**
- * Runs in the page, and notes when the price is first in view. Polling from outside would keep the slow processor
+ * Runs in the page, and notes when the first element with this selector is in view. Polling from outside would keep the slow processor
  * busier than the page does.
  */
-function watch(): void {
+function watch(selector: string): void {
   const noteTime = (): void => {
     (globalThis as Watching).seen = performance.now();
   };
   const look = (): void => {
-    const price = document.querySelector('.figure b, .big b, .stepper')?.getBoundingClientRect();
-    const isInView = price !== undefined && price.bottom < innerHeight;
+    const box = document.querySelector(selector)?.getBoundingClientRect();
+    const isInView = box !== undefined && box.height > 0 && box.bottom < innerHeight;
     requestAnimationFrame(isInView ? noteTime : look);
   };
   look();
@@ -42,7 +42,7 @@ function formatMedian(milliseconds: readonly number[]): string {
   return `${(median / 1_000).toFixed(2)} s`;
 }
 
-async function measure(browser: Browser, member: Page, name: string): Promise<void> {
+async function measure(browser: Browser, member: Page, name: string, selector: string): Promise<void> {
   const address = member.url();
   const cookies = await member.context().cookies(address);
   const waited = { first: [] as Timing[], again: [] as Timing[] };
@@ -50,7 +50,9 @@ async function measure(browser: Browser, member: Page, name: string): Promise<vo
     const context = await browser.newContext({ viewport: { width: 360, height: 640 } });
     // A browser that has never fetched the style sheet lacks its cookie.
     await context.addCookies(cookies.filter(({ name }) => name !== 'style'));
-    await context.addInitScript(watch);
+    // Long enough for a busy machine.
+    context.setDefaultTimeout(120_000);
+    await context.addInitScript(watch, selector);
     const page = await context.newPage();
     // The phone's browser runs already: its own start is none of the page's time.
     await page.goto(new URL('/health/live', address).href);
@@ -83,9 +85,10 @@ async function measure(browser: Browser, member: Page, name: string): Promise<vo
 void atDemonstration(async (browser, purchase, links) => {
   const buyer = await enter(browser, links['member who has not committed yet']!);
   await buyer.goto(purchase);
-  await measure(browser, buyer, 'price');
+  await measure(browser, buyer, 'price', '.figure b, .big b');
   const shopper = await enter(browser, links['member who orders from a price list']!);
   await shopper.getByRole('listitem').filter({ hasText: 'Fill your basket' }).getByRole('link').click();
   await shopper.waitForURL(/\/rounds\//);
-  await measure(browser, shopper, 'basket');
+  // The page begins with the member's last basket, and a button that orders it again.
+  await measure(browser, shopper, 'basket', 'main button');
 });
