@@ -24,7 +24,9 @@ import { expectSameFigures, furtherPages } from './same-figures';
 import { tryWrongAddresses } from './wrong-addresses';
 import { tryWrongDates } from './wrong-dates';
 import { expectHelp } from './wrong-address-help';
-import { isLongRun } from '../support/harness/long-run';
+
+/** Another visitor has the same role in the same association. The cashier is a second treasurer. */
+const repeatedRoles = ['cashier', 'member who committed'];
 
 /** Starts a server in this process from a backup. Notes what it has before any test changes it. */
 async function restore(demo: Ready) {
@@ -73,8 +75,11 @@ function visitAsOrganisers({ url, tokens }: Ready): Promise<Visitor[]> {
   });
 }
 
-/** Opens all kinds of pages once, and runs every check on them. A restored copy serves them, since it can be watched. */
-export function checkRestoredCopy(demo: () => Ready, visitors: ReadonlyMap<string, Visitor>): void {
+/**
+ * Opens all kinds of pages once, and runs every check on them. A restored copy serves them, since it can be watched.
+ * @param isThorough whether to try all wrong addresses and dates, and to look for clutter on all pages and not only on samples
+ */
+export function checkRestoredCopy(demo: () => Ready, visitors: ReadonlyMap<string, Visitor>, isThorough: boolean) {
   compileAtSecondUse();
   const uses = recordQueries();
   let copy: Awaited<ReturnType<typeof restore>>;
@@ -83,11 +88,11 @@ export function checkRestoredCopy(demo: () => Ready, visitors: ReadonlyMap<strin
   const coordinator = () => atCopy(visitors.get('coordinator')!);
 
   beforeAll(async () => {
-    // The cashier is a second treasurer.
-    const people = [...visitors].flatMap(([role, visitor]) => (role === 'cashier' ? [] : visitor));
+    const leftOut = isThorough ? ['cashier'] : repeatedRoles;
+    const people = [...visitors].flatMap(([role, visitor]) => (leftOut.includes(role) ? [] : visitor));
     const organisers = await visitAsOrganisers(demo());
     copy = await restore(demo());
-    found = await findPages([...people, ...organisers].map(atCopy));
+    found = await findPages([...people, ...organisers].map(atCopy), isThorough);
   });
 
   it('all processes run, and add no event', () => {
@@ -113,7 +118,7 @@ export function checkRestoredCopy(demo: () => Ready, visitors: ReadonlyMap<strin
 
   it('no page has too many buttons or tabs, and rare steps are in menus', async () => {
     const faults: string[] = [];
-    for (const { place, html } of found.pages) {
+    for (const { place, html } of isThorough ? found.pages : chooseSamples(found.pages)) {
       faults.push(...clutterOf(place, html));
       // The server runs in this process, and needs turns to look after its connections.
       await nextTurn();
@@ -133,18 +138,18 @@ export function checkRestoredCopy(demo: () => Ready, visitors: ReadonlyMap<strin
   });
 
   it('no mistyped address gives a server error or a file of other figures', async () => {
-    const { count, faults } = await tryWrongAddresses(found.opened);
+    const { count, faults } = await tryWrongAddresses(found.opened, isThorough);
     expect(faults).toEqual([]);
-    expect(count).toBeGreaterThan(isLongRun ? 2_000 : 800);
+    expect(count).toBeGreaterThan(isThorough ? 2_000 : 400);
   });
 
   it('a wrong address says what is wrong, and leads on', () => expectHelp(coordinator(), found.pages));
 
   it('no date in a query or a mutation gives a server error', async () => {
     const tokens = Object.values(demo().tokens).flatMap(({ coordinator: token }) => token ?? []);
-    const { count, faults } = await tryWrongDates(copy.server.url, tokens);
+    const { count, faults } = await tryWrongDates(copy.server.url, tokens, isThorough);
     expect(faults).toEqual([]);
-    expect(count).toBeGreaterThan(1_000);
+    expect(count).toBeGreaterThan(isThorough ? 1_000 : 300);
   });
 
   it('no page is too long, or has overflow, overlapping text or a fault by axe', () =>

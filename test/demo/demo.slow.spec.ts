@@ -11,6 +11,7 @@ import { startOwnDemo } from './own-demo';
 import { visitWith, type Visitor } from './every-page';
 import { expectBillsToAddUp, expectResultsOnTwoSheets } from './results-pages';
 import { SpawnedServer } from '../support/harness/spawned-server';
+import { isLongRun } from '../support/harness/long-run';
 import { step } from '../support/harness/story';
 
 const root = resolve(__dirname, '../..');
@@ -253,7 +254,7 @@ describe('The demo installation', () => {
     expect(visitors.get('treasurer of members who share a machine')!.home.pathname).toBe('/atuntaqui');
   });
 
-  describe('has sound pages when restored from a backup:', () => checkRestoredCopy(() => ready, visitors));
+  describe('has sound pages when restored from a backup:', () => checkRestoredCopy(() => ready, visitors, isLongRun));
 
   it('prints the example query, and a working token for each person', async () => {
     expect(ready.query).toBe(example('jobs/03-results'));

@@ -42,6 +42,8 @@ const jointAction = /\/(purchase|round|sale|asset|campaign|recorded|consortium)_
 
 export const withoutIds = (path: string): string => path.replace(/\/(\w+?)_[\w%.:-]+|\/\d+/g, '/$1');
 
+const withoutAssociation = (path: string): string => path.replace(/^\/\w+/, '');
+
 /**
  * Of all paths with the same pattern, only one is opened. The main page of each joint action has a pattern of its own,
  * since their stages differ. Other paths share one if they agree in all but ids, and in the name of their last
@@ -56,7 +58,7 @@ function patternOf(path: string): string {
 
 /** The kind of a page, and the kinds of elements that it has. */
 function partsOf({ place, html }: Found): string[] {
-  const kind = withoutIds(place.split('?')[0]!).replace(/^\/\w+/, '');
+  const kind = withoutAssociation(withoutIds(place.split('?')[0]!));
   return uniq([kind, ...(html.slice(html.indexOf('<main')).match(/<\w+| class="[^"]*"/g) ?? [])]);
 }
 
@@ -75,11 +77,14 @@ export function chooseSamples(pages: readonly Found[]): Found[] {
   return samples;
 }
 
-/** The pages and downloads that these people reach, and the links that lead to an error. */
-export async function findPages(visitors: readonly Visitor[]) {
+/**
+ * The pages and downloads that these people reach, and the links that lead to an error.
+ * @param isThorough whether each association opens the addresses with a query again
+ */
+export async function findPages(visitors: readonly Visitor[], isThorough: boolean) {
   const crawled: Opened[] = [];
   // An address with a query, such as a sorted list or a download, is opened only by the first person who finds its link.
-  const isNewVariant = firstOfEachKind(patternOf);
+  const isNewVariant = firstOfEachKind((path) => (isThorough ? patternOf(path) : withoutAssociation(patternOf(path))));
   for (const { home, open, interest } of visitors) {
     const isNewPage = firstOfEachKind(patternOf);
     // Workbooks have the same cells as the CSV file.

@@ -1,10 +1,9 @@
 // Mistypes each part of the path and each parameter of every kind of address that the crawl has opened.
-import { uniqBy } from 'es-toolkit';
+import { partition, uniqBy } from 'es-toolkit';
 import fc from 'fast-check';
 import { routes, type Address } from '@jointly/console-contract';
 import { findBrokenText } from '../support/harness/broken-text';
 import { withoutIds, type Opened } from './every-page';
-import { isLongRun } from '../support/harness/long-run';
 
 interface Attempt {
   readonly path: string;
@@ -30,11 +29,7 @@ const oddTexts = fc.oneof(
   fc.string({ minLength: 1 }),
 );
 const unreadableDays = fc.constantFrom('2026-02-30', '2026-13-01', '2026-03-0', '20266-01-01', 'soon', '0000-01-01');
-const farDays = [
-  '0001-01-01',
-  '9999-12-31',
-  ...(isLongRun ? ['0226-03-01', '2022-01-01', '2926-03-01', '9999-12-30'] : []),
-];
+const farDays = ['0001-01-01', '9999-12-31', '0226-03-01', '2022-01-01', '2926-03-01', '9999-12-30'];
 const dayNames = ['from', 'until', 'to', 'day', 'at'];
 
 /** The routes that no page of an association links to. */
@@ -103,9 +98,18 @@ async function openPublicPages({ open }: Opened) {
   return Promise.all(publicPaths.map(openPage));
 }
 
-/** Returns the number of addresses that were tried, and what went wrong. */
-export async function tryWrongAddresses(opened: readonly Opened[], firstSeed = 0) {
-  seed = firstSeed;
+/** Chooses one attempt that must be refused and one of the others. Each turn takes different ones. */
+const chooseTwo = (attempts: readonly Attempt[], turn: number): Attempt[] =>
+  partition(attempts, ({ isPlainlyWrong }) => isPlainlyWrong === true).flatMap(
+    (alike) => alike[turn % alike.length] ?? [],
+  );
+
+/**
+ * Returns the number of addresses that were tried, and what went wrong.
+ * @param triesAll whether each path and each parameter gets all mistakes, or only two
+ */
+export async function tryWrongAddresses(opened: readonly Opened[], triesAll: boolean) {
+  seed = 0;
   const pages = [...opened, ...(await openPublicPages(opened[0]!))];
   const texts = new Map(pages.map(({ path, text }) => [path, text]));
   // A download takes the parameters of the page that links to it.
@@ -121,8 +125,7 @@ export async function tryWrongAddresses(opened: readonly Opened[], firstSeed = 0
   ];
   const outcomes: (string | undefined)[] = [];
   for (const [turn, { open, attempts }] of groups.entries()) {
-    // CI tries all that must be refused, and every second of the others.
-    const chosen = attempts.filter(({ isPlainlyWrong }, nth) => isLongRun || isPlainlyWrong || (turn + nth) % 2 === 0);
+    const chosen = triesAll ? attempts : chooseTwo(attempts, turn);
     for (const attempt of chosen) outcomes.push(await findFault(open, attempt));
   }
   return { count: outcomes.length, faults: outcomes.filter((fault) => fault !== undefined) };

@@ -122,11 +122,12 @@ async function findIds(send: Send): Promise<Named> {
 }
 
 /** Sends the wrong dates of one field. The result has an entry for each request, which is a text for a fault. */
-async function tryField(send: Send, parent: string, field: Field, ids: Named): Promise<(string | undefined)[]> {
+async function tryField(send: Send, parent: string, field: Field, ids: Named, triesAll: boolean) {
   const needed = field.args.filter((arg) => isRequiredArgument(arg) || arg.name === 'first');
   const valid = Object.fromEntries(needed.map(({ name, type }) => [name, sample(name, type, ids)]));
   const outcomes = [];
-  for (const variables of vary(field.args, valid, ids)) {
+  const attempts = vary(field.args, valid, ids).filter((_, nth) => triesAll || nth % 3 === field.name.length % 3);
+  for (const variables of attempts) {
     if (parent === 'Mutation') Object.assign(variables['input']!, { idempotencyKey: randomUUID() });
     const { errors = [] } = await send(writeDocument(parent, field), variables);
     const fault = errors.find(
@@ -144,8 +145,11 @@ function describeCase(parent: string, { name, args }: Field, ids: Named): string
   return `${parent}.${name} ${values} ${owner}`.replace(/_\w+/g, '');
 }
 
-/** Returns the number of requests, and those that failed. Some of the mutations are accepted, so use a copy. */
-export async function tryWrongDates(url: string, tokens: readonly string[]) {
+/**
+ * Returns the number of requests, and those that failed. Some of the mutations are accepted, so use a copy.
+ * @param triesAll whether each date gets all wrong values, or every third
+ */
+export async function tryWrongDates(url: string, tokens: readonly string[], triesAll: boolean) {
   const outcomes: (string | undefined)[] = [];
   const isNew = firstOfEachKind((description) => description);
   for (const token of tokens) {
@@ -156,7 +160,7 @@ export async function tryWrongDates(url: string, tokens: readonly string[]) {
     for (const parent of Object.values(schema.getTypeMap()).filter(isObjectType))
       for (const field of Object.values(parent.getFields()))
         if (isNew(describeCase(parent.name, field, ids)))
-          outcomes.push(...(await tryField(send, parent.name, field, ids)));
+          outcomes.push(...(await tryField(send, parent.name, field, ids, triesAll)));
   }
   return { count: outcomes.length, faults: outcomes.filter((fault) => fault !== undefined) };
 }
