@@ -63,7 +63,11 @@ describeInBrowser('On the demo’s pages', () => {
 test('The server of `npm run dev` starts again after an edit', async () => {
   const settings = { ...env, JOINTLY_PORT: '0', JOINTLY_DATA_DIR: join(cwd, 'data') };
   // npm would not pass on the signal that stops it.
-  const dev = spawn(process.execPath, ['scripts/dev.mjs'], { cwd, env: settings, stdio: ['ignore', 'pipe', 'inherit'] });
+  const dev = spawn(process.execPath, ['scripts/dev.mjs'], {
+    cwd,
+    env: settings,
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   const ended = once(dev, 'close');
   afterTest(() => dev.kill() && ended);
   const addresses = readAddresses(dev.stdout);

@@ -54,7 +54,11 @@ function unpack(bytes: Buffer, passphrase: string, to: string) {
 async function open(bytes: Buffer, passphrase: string, to: string) {
   const { stdout, stderr } = unpack(bytes, passphrase, to);
   expect(stderr).toBe('');
-  const printed = stdout.split(`\nnode "${resolve('dist/apps/cli/src/main.js')}" `)[1]!.trim().replaceAll('"', '').split(' ');
+  const printed = stdout
+    .split(`\nnode "${resolve('dist/apps/cli/src/main.js')}" `)[1]!
+    .trim()
+    .replaceAll('"', '')
+    .split(' ');
   const { code, out, err } = await jointly(work, printed);
   expect(code === 0 ? 'sound' : out + err).toBe('sound');
   const files = readdirSync(join(work, to), { recursive: true, withFileTypes: true }).filter((file) => file.isFile());

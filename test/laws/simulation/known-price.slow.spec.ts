@@ -10,12 +10,15 @@ const cases = [
   ['purchase of a consortium', 'plainly', 4],
 ] as const;
 
-it.each(isLongRun ? cases.slice(0, -1) : cases.slice(-1))('The laws hold for a %s at a known price, %s', async (subject, manner, seed) => {
-  const steps: History['steps'] = [
-    [subject, 'a known price is corrected after members have ordered', seed, manner],
-    [subject, 'runs its course', seed, 'plainly'],
-    [subject, 'goods at a known price come with their invoice', seed, manner],
-    [subject, 'the baseline is corrected after the bills', seed, 'plainly'],
-  ];
-  expect((await findBreach({ seed, steps }, seed === 1 ? laws : quickLaws))?.report).toBeUndefined();
-});
+it.each(isLongRun ? cases.slice(0, -1) : cases.slice(-1))(
+  'The laws hold for a %s at a known price, %s',
+  async (subject, manner, seed) => {
+    const steps: History['steps'] = [
+      [subject, 'a known price is corrected after members have ordered', seed, manner],
+      [subject, 'runs its course', seed, 'plainly'],
+      [subject, 'goods at a known price come with their invoice', seed, manner],
+      [subject, 'the baseline is corrected after the bills', seed, 'plainly'],
+    ];
+    expect((await findBreach({ seed, steps }, seed === 1 ? laws : quickLaws))?.report).toBeUndefined();
+  },
+);

@@ -9,7 +9,16 @@ import { findDebtId } from '../../accounts/state/debts';
 import { isChangeByDispute } from '../../accounts/state/item-ids';
 import { passDays } from '../../accounts/trust.fixture';
 import { associationBook, supplierStream } from '../../framework/streams';
-import { delegateOf, Disputes, etb, memberId, RecordStory, supplierId, testAssociation, isLongRun } from '../../testing';
+import {
+  delegateOf,
+  Disputes,
+  etb,
+  memberId,
+  RecordStory,
+  supplierId,
+  testAssociation,
+  isLongRun,
+} from '../../testing';
 import { supplierRegistered } from '../../testing/parties';
 import { listDebtChanges } from './billing';
 

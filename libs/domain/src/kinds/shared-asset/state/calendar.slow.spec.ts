@@ -1,7 +1,16 @@
 import * as fc from 'fast-check';
 import { is, List as ListOf, Map as MapOf } from 'immutable';
 import { later, type DomainEvent, type EnterpriseId, type RecordedEvent, type Instant } from '@jointly/kernel';
-import { AssetStory, custodian, delegateOf, memberId, monday, filterPressId, isLongRun, type Answer } from '../../../testing';
+import {
+  AssetStory,
+  custodian,
+  delegateOf,
+  memberId,
+  monday,
+  filterPressId,
+  isLongRun,
+  type Answer,
+} from '../../../testing';
 import { sharedAsset } from '../aggregate';
 import { findBookingBlock, countsToQuota, firstDay, isUpcoming, quotaKey } from './bookings';
 import { blocksWithin, overlap, type Block } from './calendar';
