@@ -1,12 +1,11 @@
 // The recorded answers of a release cover few of its fields, and none of the cells of its downloads. So
 // 0.4.0/contents.json.br has what that release answered to a tour of its schema, and the files that it sent.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
 import { difference, uniq } from 'es-toolkit';
 import { parse } from 'papaparse';
 import { Client } from '../support/harness/client';
 import type { SpawnedServer } from '../support/harness/spawned-server';
+import { readCookies } from './pages';
 import { fileOf } from './release';
 
 interface Contents {
@@ -62,7 +61,7 @@ const isSame = (released: string, now = ''): boolean =>
 
 /** Finds the cells of downloads that differ from those of the release. Further columns at the end are allowed. */
 export async function findChangedCells(server: SpawnedServer): Promise<string[]> {
-  const cookies = JSON.parse(readFileSync(join(server.directory, 'cookies.json'), 'utf8')) as Record<string, string>;
+  const cookies = readCookies(server);
   const changed: string[] = [];
   for (const { name, path, session, text } of contents.downloads) {
     const headers = { accept: 'text/html', 'accept-language': 'en', cookie: cookies[session] ?? '' };

@@ -33,9 +33,15 @@ const typesByIdPrefix: Readonly<Record<string, string>> = {
   agreement: 'SupplyAgreement',
   priceList: 'PriceList',
   memberInvoice: 'MemberInvoice',
+  suggestion: 'Suggestion',
 };
 
 export const people = ['coordinator', 'treasurer', 'member-1'];
+
+function loginOf(name: string, association: string): string {
+  if (association === 'village') return `${name.replace('member-1', 'delegate0')}@village`;
+  return association === 'reop' ? name : `${association}-${name}`;
+}
 
 /** The ids that an association's log names. */
 export function idsIn(directory: string, association: string): Set<string> {
@@ -95,8 +101,7 @@ export async function failuresIn(
 ): Promise<string[]> {
   const idsByType = readIdsByType(server.directory, association);
   const firstId = (type: string): string => JSON.stringify(idsByType.get(type)?.[0] ?? 'none');
-  const prefix = association === 'reop' ? '' : `${association}-`;
-  const clients = await Promise.all(people.map((name) => Client.of(server, `${prefix}${name}`, association)));
+  const clients = await Promise.all(people.map((name) => Client.of(server, loginOf(name, association), association)));
   const { timeZone, currency } = (await clients[0]!.ask('{ association { timeZone currency } }')).association;
   const given: Given = {
     ...givenFor(timeZone, currency),

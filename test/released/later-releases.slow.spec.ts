@@ -1,130 +1,146 @@
+// The releases from 0.5 on. CI plays the program of each, and makes the further checks on the newest. The long run makes
+// them on the others.
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { omit } from 'es-toolkit';
-import { buildSchema } from 'graphql';
+import { assertEnumType, buildSchema } from 'graphql';
 import { Receivers } from '../api/messages/receivers';
 import { eventually } from '../support/harness/client';
-import { jointly } from '../support/harness/command-line';
-import { freshDirectory } from '../support/harness/spawned-server';
+import { isLongRun } from '../support/harness/long-run';
 import { afterTest, step } from '../support/harness/story';
 import { failuresIn } from './failures';
 import { differencesOfPages } from './pages';
 import { expectPreparedFilesTaken, listCheckpoints, listSupersededFiles, prepareUpgrade } from './prepared-upgrade';
+import {
+  expectAnswersAfterRestore,
+  expectPinnedQuarters,
+  expectSoundArchive,
+  listUnneededEntries,
+  mayServeRestore,
+  restoreBackup,
+} from './program-checks';
 import { Program } from './program/program';
 import {
-  corrected,
   factsOf,
+  fileOf,
   laterReleases,
   readRecording,
   releasedData,
+  releasedSchema,
   releasedServer,
   usedCorrections,
   type Release,
 } from './release';
 import { expectNoFault, expectRunningProcesses, expectSoundExport, expectTablesOfNewLog } from './stored-data';
-import { figuresOfAll } from './totals';
+import { expectSoundTotals } from './totals';
 
 const schema = buildSchema(readFileSync('schema.graphql', 'utf8'));
-
-/** Opens the recorded backups, whose data is invented. It has 32 bytes of zero and their checksum. */
-const backupSecret = `AGE-SECRET-KEY-1${'Q'.repeat(52)}8H00W3`;
-
-/** The recorded installations sent text messages, but no e-mail. */
-async function startWithGateway(release: Release) {
-  const receivers = await Receivers.start();
-  afterTest(() => receivers.stop());
-  const settings = omit(receivers.settings, ['JOINTLY_SMTP_URL', 'JOINTLY_MAIL_FROM']);
-  const directory = await prepareUpgrade(releasedData(release));
-  const preparedProcesses = listCheckpoints(directory);
-  const started = await releasedServer(release, directory, settings);
-  afterTest(() => started.server.discard());
-  return { ...started, preparedProcesses };
-}
+const newest = laterReleases.at(-1)!;
 
 function unpack(release: Release): string {
   const directory = releasedData(release);
-  afterTest(() => rmSync(directory, { recursive: true }));
+  afterTest(() => rmSync(directory, { recursive: true, force: true }));
   return directory;
 }
 
-async function expectSoundBackup(release: Release): Promise<void> {
-  const recording = readRecording(release);
-  const directory = join(freshDirectory(), 'data');
-  const backup = join(__dirname, release, 'backup.tar.gz.age');
-  const restored = await jointly(directory, ['backup', 'restore', backup], { JOINTLY_BACKUP_SECRET: backupSecret });
-  expect(restored).toMatchObject({ code: 0 });
-  const { server } = await releasedServer(release, directory);
-  afterTest(() => server.discard());
-  const program = new Program(release, server, { ...recording, seen: {} });
-  expect(await program.send(recording.afterRestore, 'from the whole backup, answer')).toEqual([]);
+/** Starts a server after a prepared upgrade. The recorded installations sent text messages, but no e-mail. */
+async function upgrade(release: Release) {
+  const receivers = await Receivers.start();
+  afterTest(() => receivers.stop());
+  const settings = omit(receivers.settings, ['JOINTLY_SMTP_URL', 'JOINTLY_MAIL_FROM']);
+  const directory = await prepareUpgrade(unpack(release));
+  const preparedProcesses = listCheckpoints(directory);
+  const { server, health } = await releasedServer(release, directory, settings);
+  afterTest(() => server.stop());
+
+  await step('every process runs', () => expectRunningProcesses(health));
+  await step('the server takes over what was prepared', () => expectPreparedFilesTaken(directory));
+  await step('no process has begun at the first event', () =>
+    expect(listCheckpoints(directory)).toEqual(preparedProcesses),
+  );
+  await step('the log has the same tables as a new one', () => expectTablesOfNewLog(directory));
+  return server;
 }
 
-describe.each(laterReleases)('After an upgrade from release %s,', (release) => {
-  const recording = readRecording(release);
-  const { association } = factsOf(release);
+describe.each(isLongRun ? laterReleases.slice(0, -1) : laterReleases)(
+  'After an upgrade from release %s,',
+  (release) => {
+    const { association, archivePassphrase } = factsOf(release);
+    const checksFurther = isLongRun || release === newest;
 
-  test('a program gets the same answers, and goes on with its work', async () => {
-    const { server, health, preparedProcesses } = await startWithGateway(release);
-    const program = new Program(release, server, recording);
-    usedCorrections.clear();
+    test('a program gets the same answers, and goes on with its work', async () => {
+      const server = await upgrade(release);
+      const recording = readRecording(release);
+      const program = new Program(release, server, recording);
+      usedCorrections.clear();
 
-    await step('every process runs', () => expectRunningProcesses(health));
+      await step('routes and queries answer as they did', async () => {
+        expect([...(await program.request(recording.routes)), ...(await program.send(recording.questions))]).toEqual(
+          [],
+        );
+      });
 
-    await step('the server takes over what was prepared', () => expectPreparedFilesTaken(server.directory));
+      if (!isLongRun) await step('finished quarters keep their figures', () => expectPinnedQuarters(release, server));
 
-    await step('no process has begun at the first event', () =>
-      expect(listCheckpoints(server.directory)).toEqual(preparedProcesses),
-    );
+      if (checksFurther)
+        await step('pages and downloads answer as they did, and need all their entries in accepted.json', async () => {
+          expect(await differencesOfPages(release, server)).toEqual([]);
+          expect(listUnneededEntries(release, 'page')).toEqual([]);
+        });
 
-    await step('the log has the same tables as a new one', () => expectTablesOfNewLog(server.directory));
+      await step('mutations answer as they did', async () => expect(await program.send(recording.work)).toEqual([]));
 
-    await step('routes, queries, pages, downloads and mutations answer as they did', async () => {
-      expect([
-        ...(await program.request(recording.routes)),
-        ...(await program.send(recording.questions)),
-        ...(await differencesOfPages(release, server)),
-        ...(await program.send(recording.work)),
-      ]).toEqual([]);
+      if (checksFurther) await step('its restored backup answers as it did', () => expectAnswersAfterRestore(release));
+      else await step('its backup is restored', () => restoreBackup(release));
+
+      await step('accepted.json has no entry that these answers do not need', () => {
+        const unneeded = listUnneededEntries(release, 'answer');
+        expect(unneeded.filter((at) => checksFurther || !mayServeRestore(at, recording))).toEqual([]);
+      });
+
+      if (!isLongRun)
+        await step('old and new events pass "jointly audit verify"', () => expectNoFault(server.directory));
+
+      await step('the earlier read models are deleted', async () => {
+        await eventually(
+          async () => listSupersededFiles(server.directory),
+          (files) => files.length === 0,
+        );
+      });
+
+      if (!checksFurther) return;
+      await step('no field answers INTERNAL', async () => {
+        expect(await failuresIn(server, association, ['treasurer'], schema)).toEqual([]);
+      });
+      await step('processes that start over add no event', () => server.discard());
     });
 
-    await step('its backup is restored, and gives the same answers', () => expectSoundBackup(release));
+    if (checksFurther)
+      test('the running totals equal the figures that are computed from all facts', () =>
+        expectSoundTotals(unpack(release)));
 
-    await step('accepted.json has no entry that these answers do not need', () => {
-      const entries = corrected.filter((entry) => entry.release === release && /^\*?(answer|page) /.test(entry.at));
-      expect(entries.filter((entry) => !usedCorrections.has(entry))).toEqual([]);
-    });
+    if (!isLongRun) test('its audit export still verifies', () => expectSoundExport(unpack(release), association));
 
-    await step('no field answers INTERNAL', async () => {
-      expect(await failuresIn(server, association, ['treasurer'], schema)).toEqual([]);
-    });
+    if (!isLongRun && archivePassphrase) test('its archive opens and verifies', () => expectSoundArchive(release));
+  },
+);
 
-    await step('the old and new events pass "jointly audit verify"', () => expectNoFault(server.directory));
-
-    await step('the earlier read models are deleted', async () => {
-      await eventually(
-        async () => listSupersededFiles(server.directory),
-        (files) => files.length === 0,
-      );
-    });
+// In CI, the restored backup of the newest release gets new read models.
+if (isLongRun)
+  test('The data of release 0.6.0 gives the same answers when its read models are built anew', async () => {
+    const release = '0.6.0';
+    const directory = unpack(release);
+    rmSync(join(directory, 'read'), { recursive: true });
+    const { server } = await releasedServer(release, directory);
+    afterTest(() => server.stop());
+    const recording = readRecording(release);
+    const questions = recording.questions.filter(({ restored }) => restored);
+    expect(questions.length).toBeGreaterThan(40);
+    expect(await new Program(release, server, recording).send(questions)).toEqual([]);
   });
 
-  test('its audit export still verifies', () => expectSoundExport(unpack(release), association));
-
-  test('the running totals equal the figures that are computed from all facts', async () => {
-    const { byTotals, byFacts } = await figuresOfAll(unpack(release));
-    expect(byTotals.length).toBeGreaterThan(50);
-    expect(byTotals).toEqual(byFacts);
-  });
-});
-
-test('The data of release 0.6.0 gives the same answers when its read models are built anew', async () => {
-  const release = '0.6.0';
-  const directory = unpack(release);
-  rmSync(join(directory, 'read'), { recursive: true });
-  const { server } = await releasedServer(release, directory);
-  afterTest(() => server.stop());
-  const recording = readRecording(release);
-  const questions = recording.questions.filter(({ restored }) => restored);
-  expect(questions.length).toBeGreaterThan(40);
-  expect(await new Program(release, server, recording).send(questions)).toEqual([]);
+test('The pinned quarters have every kind of joint action', () => {
+  const pinnedText = laterReleases.map((release) => fileOf(release, 'quarters.json').toString()).join();
+  const kinds = assertEnumType(releasedSchema(newest).getType('JointActionKind')).getValues();
+  expect(kinds.map(({ name }) => name).filter((name) => !pinnedText.includes(name))).toEqual([]);
 });

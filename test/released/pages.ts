@@ -12,7 +12,7 @@ interface Answer {
   readonly rows?: number;
 }
 
-interface Address {
+export interface Address {
   readonly name: string;
   readonly path: string;
   /** Whose cookie is sent. The release gave these cookies, and its data has them in `cookies.json`. */
@@ -20,13 +20,16 @@ interface Address {
   readonly answer: Answer;
 }
 
+export const readCookies = ({ directory }: SpawnedServer) =>
+  JSON.parse(readFileSync(join(directory, 'cookies.json'), 'utf8')) as Record<string, string>;
+
 /** Where pages and downloads differ from those of a release. A download may have further columns at its end. */
 export async function differencesOfPages(release: Release, server: SpawnedServer): Promise<string[]> {
   const addresses = JSON.parse(fileOf(release, 'pages.json').toString()) as Address[];
-  const cookies = JSON.parse(readFileSync(join(server.directory, 'cookies.json'), 'utf8')) as Record<string, string>;
+  const cookies = readCookies(server);
   const messages: string[] = [];
   for (const { name, path, session, answer } of addresses) {
-    const current = await open(new URL(path, server.url), cookies[session] ?? '');
+    const current = await openAddress(new URL(path, server.url), cookies[session] ?? '');
     const hasGrown = [',', ';'].some((mark) => current.head?.startsWith(`${answer.head}${mark}`));
     messages.push(
       ...differences(release, `page ${name}`, answer, hasGrown ? { ...current, head: answer.head } : current),
@@ -35,7 +38,7 @@ export async function differencesOfPages(release: Release, server: SpawnedServer
   return messages;
 }
 
-async function open(address: URL, cookie: string): Promise<Answer> {
+export async function openAddress(address: URL, cookie: string): Promise<Answer> {
   const response = await fetch(address, { headers: { accept: 'text/html', 'accept-language': 'en', cookie } });
   const { status } = response;
   const text = await response.text();

@@ -11,15 +11,21 @@ type Clusters = { clusters: { nodes: { name: string; quarters: { end: string; is
 const toLine = (answer: unknown): string => JSON.stringify(answer).replaceAll('"', '');
 
 /** Returns one line for each answer. Only a treasurer may see the results by kind. */
-export async function readQuarterFigures(reader: string, ask: Ask): Promise<Record<string, string>> {
+export async function readQuarterFigures(
+  reader: string,
+  resultsVersion: number,
+  ask: Ask,
+): Promise<Record<string, string>> {
   const figures: Record<string, string> = {};
   for (const [index, month] of firstMonths.entries()) {
     figures[`totals ${month}`] = toLine(await ask(`{ quarterTotals(at: "${month}-15T00:00:00Z") { ${totalFields} } }`));
-    if (!reader.endsWith('treasurer')) continue;
+    if (!reader.includes('treasurer')) continue;
     const endMonth = firstMonths[index + 1] ?? '2027-01';
     const period = `periodStartsAt: "${month}-01T00:00:00Z", periodEndsAt: "${endMonth}-01T00:00:00Z"`;
     const rows = `byKind { kind ${rowFields} } recorded { ${rowFields} }`;
-    figures[`kinds ${month}`] = toLine(await ask(`{ results(${period}, formulaVersion: 5) { ${rows} } }`));
+    figures[`kinds ${month}`] = toLine(
+      await ask(`{ results(${period}, formulaVersion: ${resultsVersion}) { ${rows} } }`),
+    );
   }
   for (const { name, quarters } of (await ask<Clusters>(clusterQuery)).clusters.nodes)
     for (const { end, isOver, ...row } of quarters ?? []) if (isOver) figures[`${name} ${end}`] = toLine(row);

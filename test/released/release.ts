@@ -17,7 +17,7 @@ export type Release = `${number}.${number}.${number}`;
 /** Each release has a folder here that is named by its version. The oldest comes first. */
 export const releases = readdirSync(__dirname)
   .filter((name): name is Release => /^\d+\.\d+\.\d+$/.test(name))
-  .sort((one, other) => one.localeCompare(other, 'en', { numeric: true }));
+  .sort((left, right) => left.localeCompare(right, 'en', { numeric: true }));
 
 /** Of 0.1 to 0.4, only queries were recorded. */
 export const earlyReleases = releases.slice(0, 4);
@@ -28,13 +28,17 @@ export const laterReleases = releases.slice(4);
 export const fileOf = (release: Release, name: string): Buffer => readFileSync(join(__dirname, release, name));
 
 /** What `release.json` says about a release. */
-interface ReleaseFacts {
+export interface ReleaseFacts {
   /** The first eight digits of its commit, by which accepted.json names it. */
   readonly commit: string;
   /** A time just after the last event of its data. */
   readonly clock: string;
   /** The association that has what was new in it. */
   readonly association: string;
+  /** The version of the results in `quarters.json`, which exists from 0.5 on. */
+  readonly resultsVersion?: number;
+  /** Opens `archive.tar.gz.age`, which exists from 0.7 on. */
+  readonly archivePassphrase?: string;
 }
 
 export const factsOf = memoize(
@@ -55,6 +59,11 @@ export function releasedData(release: Release, directory = freshDirectory()): st
   return directory;
 }
 
+/** Opens the recorded backups, whose data is invented. It has 32 bytes of zero and their checksum. */
+export const backupSecret = `AGE-SECRET-KEY-1${'Q'.repeat(52)}8H00W3`;
+
+export const serverSettings = (clock: string) => ({ JOINTLY_CLOCK_START: clock, JOINTLY_WORK_PER_PERSON: '1000000' });
+
 /**
  * Starts a server on that data, and waits until it has read its whole log.
  * @param directory by default, a copy of the data whose read models are already built
@@ -65,8 +74,7 @@ export async function releasedServer(
   furtherSettings: Record<string, string> = {},
 ): Promise<{ server: SpawnedServer; health: Health }> {
   const settings = {
-    JOINTLY_CLOCK_START: factsOf(release).clock,
-    JOINTLY_WORK_PER_PERSON: '1000000',
+    ...serverSettings(factsOf(release).clock),
     ...furtherSettings,
   };
   const server = await SpawnedServer.here(directory ?? (await foldedData(release)), settings);

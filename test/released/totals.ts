@@ -34,6 +34,12 @@ export async function figuresOfAll(dataDirectory: string): Promise<{ byTotals: u
   return { byTotals: comparisons.map(({ byTotals }) => byTotals), byFacts: comparisons.map(({ byFacts }) => byFacts) };
 }
 
+export async function expectSoundTotals(dataDirectory: string): Promise<void> {
+  const { byTotals, byFacts } = await figuresOfAll(dataDirectory);
+  expect(byTotals.length).toBeGreaterThan(moments);
+  expect(byTotals).toEqual(byFacts);
+}
+
 async function calculateFromStoredParts(indicators: IndicatorQueries) {
   const { asOf } = await indicators.time();
   return [

@@ -54,3 +54,7 @@ export interface Recording {
   /** Calls to the installation in `backup.tar.gz.age`. */
   readonly afterRestore: readonly Call[];
 }
+
+export type Access = Pick<Recording, 'tokens' | 'seen'>;
+
+export type Unanswered<Request extends Recorded> = Omit<Request, 'answer'>;
