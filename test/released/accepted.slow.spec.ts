@@ -1,8 +1,13 @@
 // An entry of accepted.json accepts one corrected result. A wide one would also hide a break that comes later.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { countBy } from 'es-toolkit';
 import { pinned } from './pinned';
-import { corrected, fits, isAbout, releases, type Corrected } from './release';
+import { corrected, factsOf, fits, isAbout, releases, type Corrected } from './release';
+
+const readme = readFileSync(join(__dirname, 'README.md'), 'utf8');
+const findSection = (heading: string): string => readme.split('\n## ').find((text) => text.startsWith(heading))!;
+const listReasons = (text: string): string[] => text.match(/(?<=^- \*\*).+(?=\*\*)/gm) ?? [];
 
 const placesOf = (entries: readonly Corrected[]): string[] => entries.map(({ at }) => at);
 
@@ -31,6 +36,16 @@ const overlapping = (entries: readonly Corrected[]): Corrected[] =>
       ),
   );
 
+/** The release that a reason such as "Since 0.4, …" names, if it has been recorded. One that is being prepared has not. */
+const findChangingRelease = ({ reason }: Corrected) =>
+  releases.find((release) => reason.startsWith(`Since ${release.replace(/\.0$/, '')},`));
+
+function namesLaterRelease(entry: Corrected): boolean {
+  const changing = findChangingRelease(entry);
+  if (!changing) return false;
+  return !releases.slice(releases.indexOf(changing)).some((release) => isAbout(release, entry));
+}
+
 describe('Each entry of accepted.json, which lists the answers that may differ from an earlier release,', () => {
   it('states the new value of the answer, unless any value is right', () => {
     expect(placesOf(corrected.filter(lacksValue))).toEqual([]);
@@ -41,13 +56,32 @@ describe('Each entry of accepted.json, which lists the answers that may differ f
   });
 
   it('stands with the others of its reason, which README.md explains in the same order', () => {
-    const explained = readFileSync(join(__dirname, 'README.md'), 'utf8').match(/(?<=^- \*\*).+(?=\*\*)/gm);
     const firstOfBlocks = corrected.filter(({ reason }, index) => reason !== corrected[index - 1]?.reason);
-    expect(firstOfBlocks.map(({ reason }) => reason)).toEqual(explained);
+    expect(firstOfBlocks.map(({ reason }) => reason)).toEqual(listReasons(readme));
+  });
+
+  it('stands under the reason about new formulas if it is the version of a formula', () => {
+    const versions = corrected.filter(({ at }) => at.endsWith('formulaVersion'));
+    expect(placesOf(versions.filter(({ reason }) => reason !== 'A corrected formula has a new version.'))).toEqual([]);
   });
 
   it.each(releases)('is not contradicted by another entry for the release %s', (release) => {
     expect(placesOf(overlapping(corrected.filter((entry) => isAbout(release, entry))))).toEqual([]);
+  });
+});
+
+describe('A right answer may only stay changed because a later release has promised the new one, so', () => {
+  const excuses = listReasons(findSection('Changes that should have been additions'));
+  const excused = corrected.filter(({ reason }) => excuses.includes(reason));
+
+  it('each such entry names a recorded release that came after its own', () => {
+    expect(placesOf(excused.filter((entry) => !namesLaterRelease(entry)))).toEqual([]);
+  });
+
+  // If a number rises, your change has altered an answer. Restore it, or give it a reason that says what was wrong.
+  it('no new change hides among those of a release', () => {
+    const entriesByRelease = { '0.2.0': 12, '0.3.0': 2, '0.4.0': 55, '0.5.0': 8, '0.7.0': 180 };
+    expect(countBy(excused, (entry) => findChangingRelease(entry) ?? 'no release')).toEqual(entriesByRelease);
   });
 });
 
@@ -63,6 +97,17 @@ describe('The checks of accepted.json, which lists the answers that may differ f
 
   it('refuse an entry for a figure that states no new value, whatever reason is given', () => {
     expect(lacksValue({ at: 'answer results.data.saved', unpinned: 'It is long.', reason })).toBe(true);
+  });
+
+  it.each([
+    ['no release', 'A reopened bill left no time to pay.'],
+    ['an earlier release', 'Since 0.3, a bill has another number.'],
+    ['the entry’s own release', 'Since 0.4, a bill has another number.'],
+    ['a release that is being prepared', 'Since 99.0, a bill has another number.'],
+  ])('refuse the excuse of a later promise if it names %s', (_named, excuse) => {
+    expect(namesLaterRelease({ release: factsOf('0.4.0').commit, at: 'answer bill.data.number', reason: excuse })).toBe(
+      false,
+    );
   });
 
   it('refuse a wildcard that applies one member’s value to all members', () => {
