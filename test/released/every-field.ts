@@ -22,30 +22,24 @@ const costly = /: (earlierExtras|formerDepositArticles|goodsByPlace|newerPrices|
 const countTokens = (selection: string): number =>
   costly.test(selection) ? maxTokens : selection.match(/[{}():]|[^\s{}():]+/g)!.length;
 
-/** The depth that is left inside a field. Undefined if the field is not asked. */
-export type Descend = (field: GraphQLField<unknown, unknown>, depth: number) => number | undefined;
-
-/** Each nested object takes one step of the depth. A connection only wraps a list, and takes none. */
-const stepByStep: Descend = ({ type }, depth) => {
+/**
+ * The depth that is left inside a field, or undefined if the field is not asked. Each nested object takes one step of
+ * the depth. A connection only wraps a list, and takes none.
+ */
+function descend({ type }: GraphQLField<unknown, unknown>, depth: number): number | undefined {
   if (depth === 0) return undefined;
   return getNamedType(type).name.endsWith('Connection') ? depth : depth - 1;
-};
+}
 
 /**
  * Builds selections that together ask for every field of a type, and for those of nested objects down to `depth`.
  * Each selection is small enough for one request.
  * @param given the values for required arguments
  */
-export function everyField(
-  schema: GraphQLSchema,
-  type: GraphQLNamedType,
-  given: Given,
-  depth: number,
-  descend = stepByStep,
-): string[] {
+export function everyField(schema: GraphQLSchema, type: GraphQLNamedType, given: Given, depth: number): string[] {
   const fields = typesOf(schema, type).flatMap((objectType) => {
     const ownFields = Object.values(objectType.getFields()).flatMap((field) =>
-      selectField(schema, field, given, depth, descend),
+      selectField(schema, field, given, depth),
     );
     return objectType === type ? ownFields : ownFields.map((field) => `... on ${objectType.name} { ${field} }`);
   });
@@ -76,7 +70,6 @@ function selectField(
   field: GraphQLField<unknown, unknown>,
   given: Given,
   depth: number,
-  descend: Descend,
 ): string[] {
   const type = getNamedType(field.type);
   // Types of one interface may disagree on whether a field of the same name can be null.
@@ -85,7 +78,7 @@ function selectField(
   if (isLeafType(type)) return [asked];
   const inside = descend(field, depth);
   if (inside === undefined) return [];
-  return everyField(schema, type, given, inside, descend).map((selection) => `${asked} { ${selection} }`);
+  return everyField(schema, type, given, inside).map((selection) => `${asked} { ${selection} }`);
 }
 
 const someDay = '"2025-12-01T00:00:00Z"';

@@ -1,4 +1,3 @@
-import { mapValues } from 'es-toolkit';
 import { caughtUp } from '../../support/harness/caught-up';
 import type { Client } from '../../support/harness/client';
 import { crawl, firstOfEachKind } from '../../support/harness/crawl';
@@ -6,7 +5,8 @@ import { signedIn } from '../../support/harness/sign-in';
 import { step } from '../../support/harness/story';
 import { giveRole } from '../../support/scenes/village';
 import { parse } from '../../console/driver/dom';
-import { answersTo, everyQuestion, serverForLongQuestions } from './reading';
+import { listFaultsInData } from './queries-with-data';
+import { readEverything, serverForLongQuestions } from './reading';
 import { loneSavings, playTwoClusters } from './two-clusters';
 
 /** Lists the single members' savings that are an amount in the text, or the sum or difference of two. */
@@ -60,14 +60,15 @@ test('The agency and a development agent follow their clusters', async () => {
 
   await step('where no answer or pair of answers gives the agency one member’s saving', async () => {
     expect(findLoneSavings(await askEachMonth(by.treasurer))).toEqual(Object.values(loneSavings));
-    const enterpriseId = pressers.members[0]?.enterpriseId;
+    const enterpriseId = pressers.members[0]!.enterpriseId;
     const actionIds = { id: roundId, actionId: roundId, purchaseId: roundId, assetId: roundId };
     const times = { start: '2026-03-31T21:00:00Z', end: '2026-06-30T21:00:00Z', date: '2026-05-09' };
-    const values = { clusterId, enterpriseId, partyId: enterpriseId, ...actionIds, ...times };
-    const about = mapValues(values, (value) => JSON.stringify(value));
-    const questions = await everyQuestion(server, by.treasurer, [], about);
-    const answers = (await answersTo(questions, [agency])).get(agency) ?? [];
-    expect(findLoneSavings([...answers.flat(), await askEachMonth(agency)].join(' '))).toEqual([]);
+    const about = { clusterId, enterpriseId, partyId: enterpriseId, ...actionIds, ...times };
+    const calls = ['quarterTotals(at: "2026-02-01T00:00:00Z")', 'programmeStrategy(byQuarter: true)'];
+    const reading = await readEverything(server, { knowing: by.treasurer, about, calls, readers: { agency } });
+    const texts = reading.receivedByReader.get('agency')!.map(({ text }) => text);
+    expect(findLoneSavings([...texts, await askEachMonth(agency)].join(' '))).toEqual([]);
+    expect(listFaultsInData('agency', reading)).toEqual([]);
   });
 
   await step('nor do its pages, which name the quarters that a sum lacks', async () => {

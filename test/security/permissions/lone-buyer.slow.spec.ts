@@ -1,12 +1,13 @@
-import { mapValues } from 'es-toolkit';
 import { caughtUp } from '../../support/harness/caught-up';
 import type { Client } from '../../support/harness/client';
+import { isLongRun } from '../../support/harness/long-run';
 import { signedIn } from '../../support/harness/sign-in';
 import { step } from '../../support/harness/story';
 import { settleAll } from '../../support/scenes/export-company';
 import { companyWithLoneBuyer, markers } from './lone-buyer';
-import { answersTo, everyQuestion, pagesFor, serverForLongQuestions } from './reading';
-import { patternOf } from './secrets';
+import { listFaultsInData } from './queries-with-data';
+import { readEverything, serverForLongQuestions } from './reading';
+import { listSurprises } from './surprises';
 
 const owners = ['rival with a share', 'rival in the commission', 'rival who verifies', 'rival who audits'];
 const auditors = ['auditor', 'auditor of late entries', 'rival who audits'];
@@ -36,21 +37,10 @@ const readersOf: Readonly<Record<keyof typeof markers, readonly string[]>> = {
 const isInAuditedBooks = (who: string, secret: string, where: string): boolean =>
   auditors.includes(who) &&
   secret === 'the bill of a use that was entered late' &&
-  /^(\/village\/(money|print\/statements)\/|\{ (memberStatement|AccountItem))/.test(where);
+  /^(\/village\/(money|print\/statements)\/|(memberStatement|accountItems|node AccountItem)$)/.test(where);
 
-/** Says which secrets a reader finds and must not, or may read and does not find. */
-function listSurprises(who: string, read: readonly [string, string][]): string[] {
-  return Object.entries(readersOf).flatMap(([secret, readers]) => {
-    const pattern = patternOf(markers[secret as keyof typeof markers]);
-    const finds = read.flatMap(([where, text]) => {
-      const at = text.search(pattern);
-      if (at < 0 || isInAuditedBooks(who, secret, where)) return [];
-      return `${who} finds ${secret} in ${where}: ${text.slice(Math.max(0, at - 150), at)}`;
-    });
-    if (!readers.includes(who)) return finds;
-    return finds.length > 0 ? [] : `${who} does not find ${secret}`;
-  });
-}
+/** Every reader asks the whole API. In CI, only a bookkeeper, a rival and an auditor also open the pages. */
+const readersOfPagesInCi = ['treasurer', 'rival in the commission', 'auditor'];
 
 test('No total shows a lone member’s amount to a rival, and no auditor reads past the end of the period', async () => {
   const server = await serverForLongQuestions();
@@ -78,18 +68,11 @@ test('No total shows a lone member’s amount to a rival, and no auditor reads p
       asOf: '2026-04-10T10:00:00Z',
       date: '2026-03-03',
     };
-    const about = mapValues({ ...ids, ...times }, (value) => JSON.stringify(value));
-    const questions = await everyQuestion(server, readers.treasurer, [buyerId], about);
-    const answers = await answersTo(questions, Object.values(readers));
-    // Everybody also tries the addresses that only the treasurer has links to.
-    const paths = ['/village'];
-    const surprises: string[] = [];
-    for (const [who, reader] of Object.entries(readers)) {
-      const pages = await pagesFor(await signedIn(server, reader), paths);
-      if (reader === readers.treasurer) paths.push(...pages.map(([path]) => path));
-      surprises.push(...listSurprises(who, [...pages, ...(answers.get(reader) ?? [])]));
-    }
-    expect(surprises).toEqual([]);
+    const about = { ...ids, ...times };
+    const onPages = isLongRun ? Object.keys(readers) : readersOfPagesInCi;
+    const reading = await readEverything(server, { knowing: readers.treasurer, about, readers, onPages });
+    expect(listSurprises(reading, markers, readersOf, isInAuditedBooks)).toEqual([]);
+    expect(listFaultsInData('lone buyer', reading)).toEqual([]);
   });
 
   await step('or by searching for the amount', async () => {

@@ -1,6 +1,7 @@
 // An association in which one member alone uses a machine and buys through a consortium, mostly after an audited period.
 import { caughtUp } from '../../support/harness/caught-up';
 import { moveClock, proposals, verdict } from '../../support/harness/client';
+import { codesFor } from '../../support/harness/sign-in';
 import type { SpawnedServer } from '../../support/harness/spawned-server';
 import { decide } from '../../support/scenes/company';
 import {
@@ -47,6 +48,8 @@ const buyerOf = (company: ExportCompany) => memberAt(company, 2);
 
 export async function companyWithLoneBuyer(server: SpawnedServer) {
   const company = await foundExportCompany(server);
+  // This code runs out unused, so that `expiredSignInCodes` has an answer.
+  await codesFor(company, [memberAt(company, 7).personId]);
   const assetId = await usePressAlone(company);
   const agenda = [{ subject: 'BUDGET', amount: birr(markers['a later budget']), endsAt: '2026-12-01T00:00:00Z' }];
   await decide(server, company, { consortiumId: company.book, agenda, ...meetingOn('2026-04-10') });

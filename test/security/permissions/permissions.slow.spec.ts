@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { limits } from '../../../apps/api/src/core/graphql/execution/options';
 import { Client } from '../../support/harness/client';
 import { freshDirectory, SpawnedServer } from '../../support/harness/spawned-server';
 import { found } from '../../support/scenes/village';
@@ -12,10 +13,15 @@ describe('Every query and mutation of the API', () => {
   let server: SpawnedServer;
   let cast: Awaited<ReturnType<typeof castFor>>;
   beforeAll(async () => {
+    // The server would compile each request just before the last role has sent it, which takes longer than answering.
+    jest.replaceProperty(limits, 'usesBeforeCompiling', Infinity);
     server = await SpawnedServer.here(freshDirectory(), { JOINTLY_WORK_PER_PERSON: '1000000' });
     cast = await castFor(server, roles);
   });
-  afterAll(() => server.discard());
+  afterAll(() => {
+    jest.restoreAllMocks();
+    return server.discard();
+  });
 
   it('is closed to whoever has no token, or one that has expired', async () => {
     const statuses = new Set<number>();

@@ -1,16 +1,21 @@
+import { mapValues } from 'es-toolkit';
 import { caughtUp } from '../../support/harness/caught-up';
 import { eventually, moveClock, proposals, verdict, type Client } from '../../support/harness/client';
 import { jointly } from '../../support/harness/command-line';
-import { signedIn } from '../../support/harness/sign-in';
 import { step } from '../../support/harness/story';
 import { flour, recordRows } from '../../support/scenes/flour';
 import { birr, evidence, found, giveRole } from '../../support/scenes/village';
 import { personOf } from '../../support/scenes/workshop';
-import { answersTo, everyQuestion, filesIn, pagesFor, serverForLongQuestions } from './reading';
-import { patternOf, upload } from './secrets';
+import { readEverything, serverForLongQuestions } from './reading';
+import { upload } from './secrets';
+import { listSurprises } from './surprises';
 
-/** The third member's quantity and cost, the total, and the bill. */
-const secrets = ['7319', '5855.20', '6195.20', 'MARKED-BILL'];
+const markers = {
+  'the third member’s quantity': '7319',
+  'the third member’s cost': '5855.20',
+  'the total': '6195.20',
+  'the bill': 'MARKED-BILL',
+};
 
 type Value = { readonly text: string | null } & Record<'money' | 'unitPrice', { readonly amount: string } | null>;
 type Change = { readonly field: string } & Record<'before' | 'after', readonly Value[]>;
@@ -103,18 +108,16 @@ test('A recorded action shows each person only what they need', async () => {
       false,
     ]);
     expect(changes).toContain('paidBy:  > Presser 0');
-    const ids = [recordId, rival.enterpriseId, entered['proposals'][0].id, corrected['proposals'][0].id];
-    const id = JSON.stringify(recordId);
-    const partyId = JSON.stringify(rival.enterpriseId);
-    const about = { id, actionId: id, purchaseId: id, partyId, enterpriseId: partyId };
-    const answers = await answersTo(await everyQuestion(server, coordinator, ids, about), [coordinator, standIn]);
-    answers.get(standIn)!.push(...(await pagesFor(await signedIn(server, standIn), ['/village'])));
-    const findPlaces = async (reader: Client) => {
-      const read = [...answers.get(reader)!, ...(await filesIn(answers.get(reader)!, server))];
-      return secrets.map((secret) => read.find(([, text]) => patternOf(secret).test(text))?.[0]);
-    };
-    expect(await findPlaces(coordinator)).not.toContain(undefined);
-    expect((await findPlaces(standIn)).filter(Boolean)).toEqual([]);
+    const { enterpriseId } = rival;
+    const reading = await readEverything(server, {
+      knowing: coordinator,
+      about: { id: recordId, actionId: recordId, purchaseId: recordId, partyId: enterpriseId, enterpriseId },
+      ids: [recordId, entered['proposals'][0].id, corrected['proposals'][0].id],
+      readers: { coordinator, standIn },
+      onPages: ['standIn'],
+    });
+    const readersOf = mapValues(markers, () => ['coordinator']);
+    expect(listSurprises(reading, markers, readersOf)).toEqual([]);
     await standIn.does('decide', verdict(corrected));
     expect(await look(standIn, 'parts { quantity }')).toEqual({ parts: [{ quantity: '100' }] });
   });

@@ -1,8 +1,13 @@
-import { signedIn } from '../../support/harness/sign-in';
+import { union } from 'es-toolkit';
+import { isLongRun } from '../../support/harness/long-run';
 import { step } from '../../support/harness/story';
 import { birr } from '../../support/scenes/village';
-import { answersTo, everyQuestion, filesIn, pagesFor, serverForLongQuestions } from './reading';
-import { markers, patternOf, upload, villageWithSecrets, type Secret } from './secrets';
+import { markers, type Secret } from './markers';
+import { listFaultsInData } from './queries-with-data';
+import { readEverything, serverForLongQuestions } from './reading';
+import { upload, villageWithSecrets } from './secrets';
+import { subjectOf } from './secrets-subject';
+import { listSurprises } from './surprises';
 
 const books = ['COORDINATOR', 'TREASURER', 'AUDITOR'];
 const totals = ['AWARD_COMMITTEE', 'CDA', 'COMMISSION', 'INSPECTOR', 'VERIFIER'];
@@ -25,6 +30,7 @@ const readersOf: Readonly<Record<Secret, readonly string[]>> = {
   // Officers may compare it with its paper, but an agent is impartial and a rival is not asked to.
   'a pledge that waits': [...books, ...totals.filter((role) => role !== 'CDA'), 'MEDIATOR', 'owner'],
   'a basket': [...books, 'owner', 'INSPECTOR'],
+  'a basket that was ordered': [...books, 'owner', 'INSPECTOR'],
   'a row of a record': [...books, 'owner'],
   'the bill of a record': books,
   'a record that waits': [...books, ...totals],
@@ -40,12 +46,37 @@ const readersOf: Readonly<Record<Secret, readonly string[]>> = {
   'a later price': inside,
   'a later member': [...inside, 'auditor of 2025'],
   'later minutes': [...inside, 'auditor of 2025'],
+  'a commitment': [...books, 'owner'],
+  'the text of a suggestion': ['COORDINATOR', 'TREASURER', ...totals, ...members, 'MEDIATOR'],
+  // The auditor finds these two only in the export of the log.
+  'the quantity that a suggestion asks for': [...books, 'owner'],
+  'an answer to a suggestion': books,
+  'the total of a suggestion': ['COORDINATOR', 'TREASURER'],
+  'the title of a split': [...books, ...totals, 'owner', 'rival'],
+  'the shop of a split': [...books, ...totals, 'owner', 'rival'],
+  'the account that a split is paid to': [...books, 'owner', 'rival'],
+  'the total of a split': [...books, ...totals, 'owner'],
+  'a third member’s share of a split': [...books, 'owner'],
+  'the receipt of a split': [...books, 'owner'],
+  'an objection to a split': books,
+  'a dispute about dues': ['COORDINATOR', 'TREASURER', 'owner', 'COMMISSION', 'MEDIATOR'],
+  'a member’s tax number on an invoice': [...books, 'owner'],
+  'a payment record': ['COORDINATOR', 'TREASURER', 'owner'],
+  'the passphrase of the archive': books,
+  'a notice to members': ['COORDINATOR', 'TREASURER', ...totals, ...members, 'MEDIATOR'],
+  'the name of a program’s key': [...books, 'auditor of 2025'],
 };
+
+/**
+ * Every reader asks the whole API, from which the pages get their data. In CI, only these readers also open the pages.
+ * lone-buyer.slow.spec.ts opens them as an auditor and as an officer who sees totals, and the long run as everybody.
+ */
+const readersOfPagesInCi = ['COORDINATOR', 'owner', 'rival who mediates', 'former member'];
 
 test('Each confidential value of an association reaches exactly the people who may see it', async () => {
   const server = await serverForLongQuestions();
-  const { village, readers, statement, receipt, purchaseId, assetId, priceListId } = await villageWithSecrets(server);
-  const { enterpriseId, personId } = village.members[0]!;
+  const scene = await villageWithSecrets(server);
+  const { village, readers, statement, receipt } = scene;
 
   await step('can’t be cited by a member who only knows their hash', async () => {
     const { by: rival } = village.members[2]!;
@@ -65,36 +96,8 @@ test('Each confidential value of an association reaches exactly the people who m
   });
 
   await step('are in the answers, pages and downloads of exactly the people whom the table names', async () => {
-    const ids = {
-      enterpriseId,
-      partyId: enterpriseId,
-      clusterId: village.clusterId,
-      purchaseId,
-      id: purchaseId,
-      actionId: assetId,
-      assetId,
-    };
-    const about = Object.fromEntries(Object.entries(ids).map(([name, id]) => [name, JSON.stringify(id)]));
-    const questions = await everyQuestion(server, village.by.coordinator, [enterpriseId, personId, priceListId], about);
-    const answers = await answersTo(questions, Object.values(readers));
-    // Everybody also tries the addresses that only others have links to.
-    const paths = new Set(['/village']);
-    const unexpected: string[] = [];
-    const missing: string[] = [];
-    const { COORDINATOR, owner, ...others } = readers;
-    for (const [who, reader] of Object.entries({ COORDINATOR, owner, ...others })) {
-      const pages = await pagesFor(await signedIn(server, reader!), [...paths]);
-      if (reader === COORDINATOR || reader === owner) for (const [path] of pages) paths.add(path);
-      const read = [...pages, ...(answers.get(reader!) ?? [])];
-      read.push(...(await filesIn(read, server)));
-      for (const [secret, marker] of Object.entries(markers)) {
-        const pattern = patternOf(marker);
-        const found = read.filter(([, text]) => pattern.test(text)).map(([where]) => where);
-        const mayRead = readersOf[secret as Secret].includes(who);
-        if (found.length > 0 && !mayRead) unexpected.push(`${who} finds ${secret} in ${found.slice(0, 3).join(', ')}`);
-        if (found.length === 0 && mayRead) missing.push(`${who} does not find ${secret}`);
-      }
-    }
-    expect({ unexpected, missing }).toEqual({ unexpected: [], missing: [] });
+    const onPages = isLongRun ? union(readersOfPagesInCi, Object.keys(readers)) : readersOfPagesInCi;
+    const reading = await readEverything(server, { ...(await subjectOf(scene)), readers, onPages });
+    expect([...listSurprises(reading, markers, readersOf), ...listFaultsInData('secrets', reading)]).toEqual([]);
   });
 });

@@ -5,46 +5,10 @@ import { flour, recordRows } from '../../support/scenes/flour';
 import { agreed, millPrices, opened } from '../../support/scenes/mill';
 import { birr, evidence, found, giveRole, kg, opening, type Village } from '../../support/scenes/village';
 import { personOf, pressInService, slot } from '../../support/scenes/workshop';
+import { markers, type Secret } from './markers';
+import { hideInMembersOwnActions } from './members-own-actions';
+import { doOfficeWork } from './office-work';
 import { roles } from './requests';
-
-export const markers = {
-  'the amount of a payment': '731.19',
-  'the reference of a payment': 'MARKED-REFERENCE',
-  'a payment that waits': '642.37',
-  'the bank statement': 'MARKED-STATEMENT',
-  'an expense': '553.41',
-  'the receipt of an expense': 'MARKED-EXPENSE',
-  'an opening balance': '864.23',
-  'the paper of the opening list': 'MARKED-OPENING',
-  'a member’s receipt': 'MARKED-RECEIPT',
-  'a demand': '48271',
-  'a pledge on paper': '375.83',
-  'a pledge that waits': '264.91',
-  'a basket': '9173',
-  'a row of a record': '62483',
-  'the bill of a record': 'MARKED-BILL',
-  'a record that waits': 'MARKED-UNAPPROVED',
-  'a firm’s sales': '986.57',
-  'a dispute': 'MARKED-DISPUTE',
-  'a telephone number': '911472836',
-  'a plot': '8.547321',
-  'the signed list of a training': 'MARKED-TRAINING',
-  'a price list that no round uses': 'MARKED-ARTICLE',
-  'a sign-out in the export': '"type":"SignedOutEverywhere"',
-  'a fair that the former member paid for': 'MARKED-FAIR',
-  'a purchase that it left': 'MARKED-LEFT',
-  'a later price': '129.53',
-  'a later member': 'MARKED-NEWCOMER',
-  'later minutes': 'MARKED-MINUTES',
-} as const;
-
-export type Secret = keyof typeof markers;
-
-/** Finds a marker however it is written: 731.19 as "731,19" or in minor units, and 48271 as "48,271". */
-export const patternOf = (marker: string): RegExp =>
-  /^[\d.]+$/.test(marker)
-    ? new RegExp(`(?<![\\w.-])(251)?${[...marker.replace('.', '')].join('[., ]?')}(?![\\w-])`)
-    : new RegExp(marker);
 
 const paidAt = '2026-01-05T06:00:00Z';
 
@@ -58,9 +22,12 @@ export async function upload(server: SpawnedServer, subject: string, text: strin
   return (await answer.json()) as object;
 }
 
-/** The first member owns the secrets. The second is a rival, the third a rival who mediates, and the last one leaves. */
+/**
+ * The first member owns the secrets. The second is a rival, the third a rival who mediates, and the fourth leaves.
+ * The fifth reads nothing.
+ */
 export async function villageWithSecrets(server: SpawnedServer) {
-  const village = await found(server, 'village', 4);
+  const village = await found(server, 'village', 5);
   const [owner, rival, mediating, former] = village.members;
   const { coordinator, treasurer } = village.by;
   const mediator = { personId: mediating!.personId, role: 'MEDIATOR' };
@@ -82,8 +49,13 @@ export async function villageWithSecrets(server: SpawnedServer) {
   const actions = await hideInActions(village);
   await hideInRecords(server, village);
   await hideInRegister(server, village);
-  const priceListId = await goOnWithoutLastMember(server, village);
-  return { village, readers, ...money, ...actions, priceListId };
+  const round = await goOnWithoutFourthMember(server, village);
+  const receipt = await upload(server, 'delegate0', markers['the receipt of a split']);
+  const ownActions = await hideInMembersOwnActions(village, receipt);
+  await doOfficeWork(server, village, readers['COORDINATOR']!, actions.assetId);
+  // What was begun under the stricter rule has to stay secret.
+  await coordinator.doesApproved('changeRules', { disclosure: 'OPEN' });
+  return { village, readers, ...money, ...actions, ...round, ...ownActions };
 }
 
 async function hideInMoney(server: SpawnedServer, { by: { treasurer, cashier }, members }: Village) {
@@ -162,7 +134,7 @@ async function hideInActions(village: Village) {
   const booking = { assetId, enterpriseId, ...slot(7, '09:00', '11:00') };
   const { bookingId: lineId } = await owner.does('requestBooking', booking, 'bookingId');
   await owner.does('openDispute', { enterpriseId, lineId, reason: 'OTHER', statement: markers['a dispute'] });
-  return { purchaseId, assetId };
+  return { purchaseId, assetId, bookingId: lineId };
 }
 
 async function hideInRecords(server: SpawnedServer, village: Village) {
@@ -200,7 +172,7 @@ async function hideInRegister(server: SpawnedServer, { by: { coordinator, treasu
   });
 }
 
-async function goOnWithoutLastMember(server: SpawnedServer, village: Village) {
+async function goOnWithoutFourthMember(server: SpawnedServer, village: Village) {
   const { by, clusterId, members } = village;
   const { coordinator } = by;
   await moveClock(server, '2026-01-05T12:00:00.000Z');
@@ -211,12 +183,10 @@ async function goOnWithoutLastMember(server: SpawnedServer, village: Village) {
   const minutes = { clusterId, body: 'COMMISSION', heldAt: paidAt, decided: markers['later minutes'], evidence };
   await coordinator.does('recordClusterMinutes', minutes);
   const { agreementId } = await agreed(village, millPrices.replace('100.00', markers['a later price']));
-  const roundId = await opened(village, agreementId, 1);
-  const { by: owner, enterpriseId } = members[0]!;
-  await owner.does('setBasket', { roundId, enterpriseId, lines: [{ article: 'S1', quantity: markers['a basket'] }] });
-  // Otherwise the round's total would be the marker.
-  const { by: rival, enterpriseId: rivalId } = members[1]!;
-  await rival.does('setBasket', { roundId, enterpriseId: rivalId, lines: [{ article: 'S1', quantity: '5' }] });
+  const orderedRoundId = await fillRound(village, agreementId, 1, markers['a basket that was ordered']);
+  await coordinator.does('changeRoundDeadline', { roundId: orderedRoundId });
+  await coordinator.does('placeRoundOrder', { roundId: orderedRoundId });
+  await fillRound(village, agreementId, 2, markers['a basket']);
   const text = millPrices.replace('Salt', markers['a price list that no round uses']);
   const imported = await coordinator.does(
     'importPriceListFile',
@@ -224,5 +194,15 @@ async function goOnWithoutLastMember(server: SpawnedServer, village: Village) {
     'priceListId',
   );
   await coordinator.does('signOutEverywhere', { personId: await personOf(by.verifier) });
-  return imported['priceListId'] as string;
+  return { orderedRoundId, priceListId: imported['priceListId'] as string };
+}
+
+/** The owner asks for this much salt. A rival asks for some too, since otherwise the total would be the marker. */
+async function fillRound(village: Village, agreementId: string, number: number, ownersSalt: string): Promise<string> {
+  const roundId = await opened(village, agreementId, number);
+  for (const [index, quantity] of [ownersSalt, '5'].entries()) {
+    const { by: member, enterpriseId } = village.members[index]!;
+    await member.does('setBasket', { roundId, enterpriseId, lines: [{ article: 'S1', quantity }] });
+  }
+  return roundId;
 }

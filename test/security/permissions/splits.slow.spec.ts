@@ -4,22 +4,21 @@ import { proposals, verdict, type Client } from '../../support/harness/client';
 import { jointly } from '../../support/harness/command-line';
 import { afterTest, step } from '../../support/harness/story';
 import { birr, found, giveRole } from '../../support/scenes/village';
-import { answersTo, everyQuestion, filesIn, serverForLongQuestions } from './reading';
-import { patternOf, upload } from './secrets';
+import { readEverything, serverForLongQuestions } from './reading';
+import { upload } from './secrets';
+import { findMarker } from './surprises';
 
 const texts = ['MARKED-TITLE', 'MARKED-SHOP', 'MARKED-ACCOUNT'];
-/** The total, the third member's share and the receipt. */
-const typed = ['873.19', '731.19', 'MARKED-RECEIPT'];
-const secrets = [...texts, ...typed, 'MARKED-OBJECTION'];
+/** The total, the third member's share, the receipt and an objection. secrets.slow.spec.ts checks who reads them. */
+const secrets = [...texts, '873.19', '731.19', 'MARKED-RECEIPT', 'MARKED-OBJECTION'];
 
 test('A split shows each person only what they need, and counts only once it is confirmed', async () => {
   const server = await serverForLongQuestions();
-  const village = await found(server, 'village', 4, ['coordinator', 'treasurer', 'agent']);
-  const { coordinator, treasurer, agent } = village.by;
+  const village = await found(server, 'village', 3, ['coordinator', 'treasurer']);
+  const { coordinator, treasurer } = village.by;
   const author = village.members[0]!;
   const partner = village.members[1]!;
   const rival = village.members[2]!;
-  const outsider = village.members[3]!;
   await coordinator.doesApproved('changeRules', { membersMayStart: true });
   const { enterpriseId } = author;
   const rows = [{ enterpriseId }, { enterpriseId: partner.enterpriseId }];
@@ -47,19 +46,6 @@ test('A split shows each person only what they need, and counts only once it is 
     return [results.total.actions, results.total.participants.k, results.total.softSaved.amount];
   }
   const id = JSON.stringify(recordId);
-  const partyId = JSON.stringify(enterpriseId);
-  const about = { id, actionId: id, purchaseId: id, partyId, enterpriseId: partyId };
-  const questions = await everyQuestion(
-    server,
-    coordinator,
-    [recordId, enterpriseId, entered['proposals'][0].id],
-    about,
-  );
-  async function findSecrets(reader: Client) {
-    const answers = (await answersTo(questions, [reader])).get(reader)!;
-    const read = [...answers, ...(await filesIn(answers, server))];
-    return secrets.filter((secret) => read.some(([, text]) => patternOf(secret).test(text)));
-  }
 
   await step('is entered once, and waits unseen', async () => {
     expect(await send()).toMatchObject({ recordId, proposals: [] });
@@ -117,20 +103,9 @@ test('A split shows each person only what they need, and counts only once it is 
     expect(viewerActions).toContainEqual({ command: 'splitExpense', refusal: null });
   });
 
-  await step('keeps its secrets by every way', async () => {
-    await rival.by.does('objectToRecordedAction', {
-      recordId,
-      enterpriseId: rival.enterpriseId,
-      reason: 'MARKED-OBJECTION',
-    });
-    await caughtUp(server);
-    expect(await findSecrets(author.by)).toEqual([...texts, ...typed]);
-    expect(await findSecrets(partner.by)).toEqual(texts);
-    expect(await findSecrets(outsider.by)).toEqual([]);
-    expect(await findSecrets(agent)).toEqual(['MARKED-TITLE', 'MARKED-SHOP', '873.19']);
-  });
-
   await step('hides the officers’ figures from its author', async () => {
+    const objection = { recordId, enterpriseId: rival.enterpriseId, reason: 'MARKED-OBJECTION' };
+    await rival.by.does('objectToRecordedAction', objection);
     const correction = {
       ...(await look(coordinator, 'kind title partyName happenedAt settlement')),
       corrects: recordId,
@@ -149,8 +124,11 @@ test('A split shows each person only what they need, and counts only once it is 
     await coordinator.doesApproved('endMembership', { enterpriseId, reason: 'Closed.' });
     await coordinator.does('eraseEntry', { id: enterpriseId, reason: 'NO_LONGER_NEEDED' });
     await treasurer.does('decide', { decisions: [{ proposalId, verdict: 'AGAINST', reason: 'It has left.' }] });
-    await caughtUp(server);
-    expect(await findSecrets(coordinator)).toEqual(['873.19', '731.19', 'MARKED-OBJECTION']);
+    const about = { id: recordId, actionId: recordId, purchaseId: recordId, partyId: enterpriseId, enterpriseId };
+    const ids = [recordId, entered['proposals'][0].id];
+    const reading = await readEverything(server, { knowing: coordinator, about, ids, readers: { coordinator } });
+    const isFound = (secret: string) => findMarker(secret, reading.receivedByReader.get('coordinator')!).length > 0;
+    expect(secrets.filter(isFound)).toEqual(['873.19', '731.19', 'MARKED-OBJECTION']);
     const { out } = await jointly(server.directory, ['audit', 'verify', server.directory, '--json']);
     expect(JSON.parse(out).faults).toEqual([]);
   });

@@ -3,16 +3,15 @@ import { Listener } from '../../api/live/listener';
 import { caughtUp } from '../../support/harness/caught-up';
 import { eventually, moveClock, proposals, verdict, type Client } from '../../support/harness/client';
 import { jointly } from '../../support/harness/command-line';
-import { signedIn } from '../../support/harness/sign-in';
+import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found, giveRole, guest, kg } from '../../support/scenes/village';
-import { answersTo, everyQuestion, pagesFor, serverForLongQuestions } from './reading';
-import { patternOf } from './secrets';
 
 const fields = 'status text unit answerCount totalQuantity answers(first: 9) { nodes { quantity } }';
 
 test('A suggestion shows each person only what they need', async () => {
-  const server = await serverForLongQuestions();
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
   const village = await found(server, 'village', 4, ['coordinator', 'treasurer', 'inspector', 'agent']);
   const { coordinator, treasurer, inspector, agent } = village.by;
   const author = village.members[0]!;
@@ -42,22 +41,10 @@ test('A suggestion shows each person only what they need', async () => {
     expect((await heard.message(({ nodes }) => nodes[0]?.answerCount === 2)).nodes).toMatchObject([onlyTheNumber]);
   });
 
-  await step('keeps the quantities from a rival by every way, also after the rules became OPEN', async () => {
+  // secrets.slow.spec.ts searches all other answers and the pages for these quantities.
+  await step('keeps the quantities from other members, also after the rules became OPEN', async () => {
     await coordinator.doesApproved('changeRules', { disclosure: 'OPEN' });
-    const id = JSON.stringify(suggestionId);
-    const partyId = JSON.stringify(answerer.enterpriseId);
-    const about = { id, aboutId: id, actionId: id, purchaseId: id, partyId, enterpriseId: partyId };
-    const answers = await answersTo(await everyQuestion(server, coordinator, [suggestionId], about), [
-      treasurer,
-      rival.by,
-    ]);
-    const pages = await pagesFor(await signedIn(server, rival.by), ['/village']);
-    expect(pages).toContainEqual([expect.stringContaining(suggestionId), expect.stringContaining('needs sugar')]);
-    answers.get(rival.by)!.push(...pages);
-    const secrets = ['7319', '4421', '11740'];
-    const findSecrets = (reader: Client) =>
-      secrets.filter((secret) => answers.get(reader)!.some(([, text]) => patternOf(secret).test(text)));
-    expect([findSecrets(treasurer), findSecrets(rival.by)]).toEqual([secrets, []]);
+    expect(await look(rival.by)).toMatchObject(onlyTheNumber);
     expect(await look(author.by)).toMatchObject({ ...onlyTheNumber, answers: { nodes: [{ quantity: '7319' }] } });
   });
 
