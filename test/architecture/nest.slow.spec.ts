@@ -6,24 +6,24 @@ import { caughtUp } from '../support/harness/caught-up';
 import { afterTest } from '../support/harness/story';
 import { copyProject, readAddresses } from './project-copy';
 
-test('nest build compiles the whole product and no tests, and nest start runs it', async () => {
+test('nest start builds the whole product and no tests, as nest build does, and runs it', async () => {
   const cwd = copyProject(['apps', 'libs', 'test/support'], ['docs']);
   afterTest(() => rmSync(cwd, { recursive: true }));
   const env = { PATH: process.env['PATH'], JOINTLY_PORT: '0', JOINTLY_DATA_DIR: join(cwd, 'data') };
   const cli = 'node_modules/@nestjs/cli/bin/nest.js';
-  const nest = (...args: string[]) =>
-    spawn(process.execPath, [cli, ...args], { cwd, env, stdio: ['ignore', 'pipe', 'inherit'] });
-
-  expect(await once(nest('build'), 'exit')).toEqual([0, null]);
-  const built = readdirSync(join(cwd, 'dist'), { recursive: true, encoding: 'utf8' });
-  expect(built.filter((file) => /^test\b|\.spec\./.test(file))).toEqual([]);
-  expect(built).toContain('apps/verifier/jointly-verifier.html');
-
   // A shell would not pass on the signal that stops the server.
-  const server = nest('start', '--no-shell');
+  const server = spawn(process.execPath, [cli, 'start', '--no-shell'], {
+    cwd,
+    env,
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   const ended = once(server, 'exit');
   afterTest(() => server.kill() && ended);
   const url = await readAddresses(server.stdout).next();
+
+  const built = readdirSync(join(cwd, 'dist'), { recursive: true, encoding: 'utf8' });
+  expect(built.filter((file) => /^test\b|\.spec\./.test(file))).toEqual([]);
+  expect(built).toContain('apps/verifier/jointly-verifier.html');
   await caughtUp({ url });
   expect(await (await fetch(url, { headers: { accept: 'text/html' } })).text()).toContain('<main');
   expect((await fetch(`${url}/look/worker.js`)).status).toBe(200);

@@ -27,6 +27,11 @@ const listFiles = (folder: string): string[] =>
     .map((file) => join(folder, file))
     .filter((file) => statSync(join(cwd, file)).isFile());
 
+test('Nest’s own command builds the product', async () => {
+  await run('node node_modules/@nestjs/cli/bin/nest.js build');
+  expect(await run('node dist/apps/cli/src/main.js --version')).toMatch(/^\d+\.\d+\.\d+/);
+});
+
 test('The generated files are written again just as they are', async () => {
   await run('npm run generated');
   const files = ['schema.graphql', ...['apps', 'libs', 'docs', 'test/storage'].flatMap(listFiles)];

@@ -11,6 +11,7 @@ import { compileAtSecondUse, expectSameAnswersCompiled, recordQueries } from './
 import type { Ready } from './demo-process';
 import {
   chooseSamples,
+  elementsOf,
   faultsOf,
   findLongPages,
   findPages,
@@ -46,14 +47,16 @@ async function readFigures(url: string, { members, tokens }: Ready): Promise<Rec
   return figures;
 }
 
-async function expectGoodLooks({ url }: SpawnedServer, pages: readonly Found[]): Promise<void> {
+/** The layout of each kind of page is checked. Unless the check is thorough, axe sees only each kind of element once. */
+async function expectGoodLooks({ url }: SpawnedServer, pages: readonly Found[], isThorough: boolean): Promise<void> {
   const samples = chooseSamples(pages);
+  const forAxe = isThorough ? samples : chooseSamples(samples, elementsOf);
   expect(samples.length).toBeGreaterThan(150);
   if (!hasBrowser('the look of the demonstration’s pages')) return;
   const phone = await newPhone(await browser(), { serviceWorkers: 'block' });
   await phone.goto(`${url}/enter`);
   const faults = await findLongPages(phone, pages);
-  for (const found of samples) faults.push(...(await faultsOf(phone, found)));
+  for (const found of samples) faults.push(...(await faultsOf(phone, found, forAxe.includes(found))));
   expect(faults).toEqual([]);
 }
 
@@ -77,7 +80,7 @@ function visitAsOrganisers({ url, tokens }: Ready): Promise<Visitor[]> {
 
 /**
  * Opens all kinds of pages once, and runs every check on them. A restored copy serves them, since it can be watched.
- * @param isThorough whether to try all wrong addresses and dates, and to look for clutter on all pages and not only on samples
+ * @param isThorough whether the checks that take long get all pages and all wrong values, or only samples
  */
 export function checkRestoredCopy(demo: () => Ready, visitors: ReadonlyMap<string, Visitor>, isThorough: boolean) {
   compileAtSecondUse();
@@ -153,5 +156,5 @@ export function checkRestoredCopy(demo: () => Ready, visitors: ReadonlyMap<strin
   });
 
   it('no page is too long, or has overflow, overlapping text or a fault by axe', () =>
-    expectGoodLooks(copy.server, found.pages));
+    expectGoodLooks(copy.server, found.pages, isThorough));
 }

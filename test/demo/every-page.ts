@@ -56,18 +56,23 @@ function patternOf(path: string): string {
   return `${withoutIds(pathname)}?${[...searchParams.keys()].at(-1)} ${searchParams.get('download')}`;
 }
 
+/** The kinds of elements that a page has. */
+export const elementsOf = ({ html }: Found): string[] =>
+  uniq(html.slice(html.indexOf('<main')).match(/<\w+| class="[^"]*"/g) ?? []);
+
 /** The kind of a page, and the kinds of elements that it has. */
-function partsOf({ place, html }: Found): string[] {
-  const kind = withoutAssociation(withoutIds(place.split('?')[0]!));
-  return uniq([kind, ...(html.slice(html.indexOf('<main')).match(/<\w+| class="[^"]*"/g) ?? [])]);
-}
+const partsOf = (page: Found): string[] => [
+  withoutAssociation(withoutIds(page.place.split('?')[0]!)),
+  ...elementsOf(page),
+];
 
 /**
  * Chooses the page with the most kinds of elements for each kind of page, and any page with an element that those lack.
+ * @param listParts what the samples must have between them
  */
-export function chooseSamples(pages: readonly Found[]): Found[] {
+export function chooseSamples(pages: readonly Found[], listParts = partsOf): Found[] {
   const seen = new Set<string>();
-  const withParts = pages.map((page) => ({ page, parts: partsOf(page) }));
+  const withParts = pages.map((page) => ({ page, parts: listParts(page) }));
   const samples: Found[] = [];
   for (const { page, parts } of orderBy(withParts, [({ parts }) => parts.length], ['desc'])) {
     if (parts.every((part) => seen.has(part))) continue;
@@ -147,7 +152,7 @@ function removeRepeatedRows(): void {
  * Checks the layout on a laptop and on a phone. axe takes most of the time, so it looks only at the one that shows more text.
  * On a home page it looks at both, since their frames differ.
  */
-export async function faultsOf(page: Page, { place, html }: Found): Promise<string[]> {
+export async function faultsOf(page: Page, { place, html }: Found, usesAxe = true): Promise<string[]> {
   const locate = (width: number, faults: string[]) => faults.map((fault) => `${place} at ${width} px: ${fault}`);
   const faults: string[] = [];
   const windows = [];
@@ -157,6 +162,7 @@ export async function faultsOf(page: Page, { place, html }: Found): Promise<stri
     const letters = await page.evaluate(() => document.querySelector('main')?.innerText.replace(/\s/g, '').length ?? 0);
     windows.push({ size: page.viewportSize()!, letters });
   }
+  if (!usesAxe) return faults;
   await page.evaluate(removeRepeatedRows);
   const isHome = /^\/\w+$/.test(place);
   for (const { size } of isHome ? windows : [maxBy(windows, ({ letters }) => letters)!]) {

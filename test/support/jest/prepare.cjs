@@ -23,13 +23,16 @@ const workerOptions = [
   ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=1000000'] : []),
 ];
 
+/** Workers and their threads load all the code at once, so their heaps begin large. Servers keep the heap of real ones. */
+const largeHeap = ['--min-semi-space-size=16', '--initial-old-space-size=512', '--no-memory-reducer'];
+
 /**
  * Tests run the built code, so what has changed is compiled first. All tests write their files into one folder,
  * which remove-files.cjs removes at the end.
  */
 module.exports = () => {
   execFileSync(process.execPath, ['scripts/build.mjs', '--no-bundle'], { stdio: 'inherit' });
-  process.execArgv.push(...workerOptions);
+  process.execArgv.push(...workerOptions, ...largeHeap);
   process.env.TEST_NODE_OPTIONS = workerOptions.join(' ');
   // As in the shipped bundles. Otherwise, graphql makes a slow check of its own installation for each value.
   process.env.NODE_ENV = 'production';
