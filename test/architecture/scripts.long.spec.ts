@@ -51,6 +51,16 @@ test('The simulation plays a seed that is named', async () => {
   expect(await run('npm run simulate -- --seed 7 --law 1')).toContain('Seeds that broke a law: none.');
 });
 
+test('A release is recorded only from a commit, only once, and so that the tests of releases pass', async () => {
+  await expect(run('npm run record-release')).rejects.toThrow('a release is recorded only once');
+  await run('npm pkg set version=99.0.0 && git init --quiet');
+  await expect(run('npm run record-release')).rejects.toThrow('these files are not committed');
+  await run('git add --all && git -c user.name=Test -c user.email=test@example.org commit --quiet --message Release');
+  expect(await run('npm run record-release')).toContain('is recorded in test/released/99.0.0');
+  const tested = await run('npx jest --runInBand test/released/later-releases --testNamePattern 99.0.0 2>&1');
+  expect(tested).toMatch(/^Tests: .* [1-9]\d* passed/m);
+});
+
 describeInBrowser('On the demo’s pages', () => {
   it('the time is measured until a slow phone shows the price and the basket', async () => {
     const measured = (await run('npm run slow-phone')).match(/^\w+, \w+(?=: \d+\.\d\d s until it is in view)/gm);

@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import { invitationTo } from '../../apps/demo/src/announcement';
 import { linksIn, type Visit } from './demo-start-page';
 import { watchDemo } from './own-demo';
@@ -57,6 +58,11 @@ describe('After all stories, the start page', () => {
     expect(sights[kinds.indexOf('consortia')]?.text).toMatch(
       /New purchase[^]*Stools for Hamburg[^]*?Complete[^]*?Varnish[^]*?Complete/,
     );
+  });
+
+  it('names the command line by its path, so that the log can be verified from any folder', () => {
+    const [, program] = /id="verify">node &quot;(.*?)&quot; audit verify /.exec(demo.late.html) ?? [];
+    expect(program).toBe(resolve('dist/apps/cli/src/main.js'));
   });
 
   it('gives a code for an app', () => {

@@ -1,10 +1,13 @@
 // The page that the demo's one link opens.
+import { join } from 'node:path';
 import { orThrow } from '@jointly/kernel';
 import { uniqBy, upperFirst } from 'es-toolkit';
 import { buildExampleVariables } from '../announcement';
 import { listCasts, listGuests, member, officer, type Guest, type Played } from '../guests';
 import { renderPage, Sights } from './frame';
 import { listSights } from './sights';
+
+const commandLine = join(__dirname, '../../../cli/src/main.js');
 
 /** The roles to try first, each with what to look at. */
 const tours: Readonly<Record<string, string>> = {
@@ -41,6 +44,8 @@ const Person = ({ role, who, by }: Guest) => (
     {tours[role]}
   </li>
 );
+
+const commandLine = join(__dirname, '../../../cli/src/main.js');
 
 /** The roles to try first, and GraphiQL. */
 function Tours({ visitors, graphiqlLink }: { readonly visitors: readonly Guest[]; readonly graphiqlLink: string }) {
@@ -100,8 +105,8 @@ const ForDevelopers = ({ played, visitors }: SectionProps) => (
     <pre id="env">{listClientSettings(played).join('\n')}</pre>
     <p>The queries in docs/examples take these variables:</p>
     <pre>{JSON.stringify(buildExampleVariables(played), null, 2)}</pre>
-    <p>To verify the log without the server, run this in the folder where you started the demo:</p>
-    <pre>node dist/apps/cli/src/main.js audit verify {played.directory}</pre>
+    <p>Verify the log without the server:</p>
+    <pre id="verify">{`node "${commandLine}" audit verify "${played.directory}"`}</pre>
     <p>The server’s clock stands at {played.now}. The operator can move it at /demo/clock.</p>
     <h2>Tokens</h2>
     {visitors.map(({ role, who, by }) => (
