@@ -9,7 +9,10 @@ import { root } from './tree';
 /** Copies the files at the top and the given folders. The copy links to the folders that it only reads. */
 export function copyProject(copiedFolders: readonly string[], linkedFolders: readonly string[] = []): string {
   const folder = freshDirectory();
-  const files = readdirSync(root, { withFileTypes: true }).flatMap((entry) => (entry.isFile() ? entry.name : []));
+  // In a worktree, .git is a file. With it, git would work on the real repository from within the copy.
+  const files = readdirSync(root, { withFileTypes: true }).flatMap((entry) =>
+    entry.isFile() && entry.name !== '.git' ? entry.name : [],
+  );
   for (const name of [...files, ...copiedFolders]) cpSync(join(root, name), join(folder, name), { recursive: true });
   for (const name of ['node_modules', 'scripts', ...linkedFolders]) symlinkSync(join(root, name), join(folder, name));
   return folder;

@@ -45,8 +45,6 @@ const Person = ({ role, who, by }: Guest) => (
   </li>
 );
 
-const commandLine = join(__dirname, '../../../cli/src/main.js');
-
 /** The roles to try first, and GraphiQL. */
 function Tours({ visitors, graphiqlLink }: { readonly visitors: readonly Guest[]; readonly graphiqlLink: string }) {
   const guides = Object.keys(tours).map((tourRole) => {
