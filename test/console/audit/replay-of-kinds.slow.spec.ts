@@ -1,7 +1,9 @@
 import { rmSync } from 'node:fs';
+import { uniqBy } from 'es-toolkit';
 import { testAssociation } from '@jointly/domain/testing';
 import { caughtUp } from '../../support/harness/caught-up';
 import { Client } from '../../support/harness/client';
+import { isLongRun } from '../../support/harness/long-run';
 import { freshDirectory, SpawnedServer } from '../../support/harness/spawned-server';
 import { reader, writeDataDirectory } from '../../laws/simulation/data-directory';
 import { playHistory, tours } from '../../laws/simulation/history';
@@ -67,6 +69,9 @@ function findAction(category: string) {
   return { id: stream.slice(stream.indexOf('.') + 1), sequences };
 }
 
+/** An event after which the joint action has most of its figures, but is not over yet. */
+const findLateEvent = (sequences: readonly number[]) => sequences[Math.floor(sequences.length * 0.75)];
+
 let today: Reader;
 beforeAll(async () => {
   today = await serverWith();
@@ -82,38 +87,48 @@ test('The history entry of a round’s bill shows its sums as formatted amounts'
   expect(entry).not.toMatch(/Minor|Sums/);
 });
 
+async function expectFiguresOfOwnPage(server: Reader, id: string, address: string): Promise<string> {
+  const figures = await readFigures(await server.open(address.replace('{id}', id)));
+  const replay = await readReplay(await server.open(`audit/replay?of=${id}`));
+  expect(figures.length).toBeGreaterThan(1);
+  expect(figures.filter((figure) => !replay.includes(figure))).toEqual([]);
+  return replay;
+}
+
 describe.each(kinds)('The replay of a %s', (category, address) => {
   const { id, sequences } = findAction(category);
 
-  async function expectFiguresOfOwnPage(server: Reader): Promise<string> {
-    const figures = await readFigures(await server.open(address.replace('{id}', id)));
-    const replay = await readReplay(await server.open(`audit/replay?of=${id}`));
-    expect(figures.length).toBeGreaterThan(1);
-    expect(figures.filter((figure) => !replay.includes(figure))).toEqual([]);
-    return replay;
-  }
-
   it('shows the same figures under the same labels as the joint action’s own page', async () => {
-    await expectFiguresOfOwnPage(today);
+    await expectFiguresOfOwnPage(today, id, address);
   });
 
-  it('shows at a past event the figures that the server showed at that time', async () => {
-    const sequence = sequences[Math.floor(sequences.length * 0.75)];
-    const then = await serverWith(sequence);
-    try {
-      const shownThen = await expectFiguresOfOwnPage(then);
-      expect(await readReplay(await today.open(`audit/replay?of=${id}&entry=${sequence}`))).toBe(shownThen);
-      expect(await readReplay(await today.open(`audit/replay?of=${id}`))).not.toBe(shownThen);
-    } finally {
-      await then.stop();
-    }
-  });
-
-  it('opens at each of its events, and shows no internal names or ids', async () => {
-    for (const sequence of sequences) {
+  it('opens at each type of its events, and shows no internal names or ids', async () => {
+    const firstOfEachType = uniqBy(sequences, (sequence) => play.world.log[sequence - 1]?.type);
+    for (const sequence of isLongRun ? sequences : firstOfEachType) {
       const replay = await readReplay(await today.open(`audit/replay?of=${id}&entry=${sequence}`));
       expect(replay).toMatch(/^Status /);
       expect(replay).not.toMatch(/\b(Minor|[A-Z]{2,}_[A-Z]+|[a-z]+_[0-9a-f]{8}|undefined|null)\b/);
     }
   });
+
+  it('shows other figures at a past event than today', async () => {
+    const then = await readReplay(await today.open(`audit/replay?of=${id}&entry=${findLateEvent(sequences)}`));
+    expect(await readReplay(await today.open(`audit/replay?of=${id}`))).not.toBe(then);
+  });
 });
+
+// Each of these tests builds a server with the log of that time, so only the long run does it for every kind.
+test.each(isLongRun ? kinds : kinds.slice(0, 1))(
+  'The replay of a %s shows at a past event the figures that the server showed at that time',
+  async (category, address) => {
+    const { id, sequences } = findAction(category);
+    const sequence = findLateEvent(sequences);
+    const then = await serverWith(sequence);
+    try {
+      const shownThen = await expectFiguresOfOwnPage(then, id, address);
+      expect(await readReplay(await today.open(`audit/replay?of=${id}&entry=${sequence}`))).toBe(shownThen);
+    } finally {
+      await then.stop();
+    }
+  },
+);

@@ -1,5 +1,6 @@
 import { range } from 'es-toolkit';
 import type { Page } from 'playwright-core';
+import { isLongRun } from '../../support/harness/long-run';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
@@ -51,6 +52,9 @@ const imports = [
   },
 ] as const;
 type Import = (typeof imports)[number];
+
+/** A preview of this many rows is several screens long. */
+const previewedRows = isLongRun ? 2_000 : 40;
 
 const writeList = ({ headings, row }: Import, length: number) => [headings, ...range(length).map(row)].join('\n');
 const toFile = (text: string) => ({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(text) });
@@ -108,7 +112,7 @@ describeInBrowser('Every import', () => {
       });
 
       await step(`${list.path} asks first, and keeps its button in view without script`, async () => {
-        await press(page, await choose(page, list, writeList(list, 2_000)));
+        await press(page, await choose(page, list, writeList(list, previewedRows)));
         const firstCard = page.locator('main .card').first();
         expect(await firstCard.innerText()).toMatch(/^Open questions 1\s+Needs your answer/);
         expect(await firstCard.locator('input:checked').count()).toBe(0);

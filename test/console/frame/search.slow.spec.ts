@@ -1,5 +1,6 @@
 import { translatorFor } from '@jointly/languages';
 import { destinations } from '../../../apps/console/src/pages/search/destinations';
+import { isLongRun } from '../../support/harness/long-run';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { roles } from '../../security/permissions/requests';
@@ -31,11 +32,17 @@ async function findDeadEnds(page: Page, text: string): Promise<string[]> {
   return deadEnds;
 }
 
-/** Searches for every page and step by its title, and returns the hits that open no page or not their form. */
-async function findDeadSteps(page: Page): Promise<string[]> {
+/** The pages and steps that are meant for a role. The long run also searches for those of all other roles. */
+function listDestinationsFor(role: string) {
+  const kindsOfUser = [role, `FULL_${role}`, 'ANYBODY'];
+  return destinations.filter(({ users }) => isLongRun || users.some((user) => kindsOfUser.includes(user)));
+}
+
+/** Searches for pages and steps by their titles, and returns the hits that open no page or not their form. */
+async function findDeadSteps(page: Page, role: string): Promise<string[]> {
   const open = (path: string) => (page as HttpPage).fetch(new URL(path, page.url()));
   const paths = new Set<string>();
-  for (const { name } of destinations) {
+  for (const { name } of listDestinationsFor(role)) {
     const text = translatorFor('en')(`search.to.${name}`);
     const html = await (await open(`/village/search?${new URLSearchParams({ text })}`)).text();
     for (const path of html.match(/(?<=class="title" href=")[^"]*/g) ?? []) paths.add(path.replaceAll('&amp;', '&'));
@@ -116,13 +123,13 @@ test('The search box leads each person to entries that they may open, and to no 
       { role: 'AUDITOR', ...permit({ start: '2026-01-01T00:00:00Z', end: '2027-01-01T00:00:00Z' }) },
       { role: 'AUDITOR', ...permit({ actions: [roundId] }) },
     ];
-    const faults = [...(await findDeadEnds(member, 'e')), ...(await findDeadSteps(member))];
+    const faults = [...(await findDeadEnds(member, 'e')), ...(await findDeadSteps(member, 'MEMBER'))];
     for (const [place, grant] of grants.entries()) {
       const [page] = await signIn(server, village, [await giveRole(server, village, `reader${place}`, grant)]);
       const deadEnds = [
         ...(await findDeadEnds(page, 'e')),
-        ...(await findDeadEnds(page, 'mill')),
-        ...(await findDeadSteps(page)),
+        ...(isLongRun ? await findDeadEnds(page, 'mill') : []),
+        ...(await findDeadSteps(page, grant.role)),
       ];
       faults.push(...deadEnds.map((path) => `${JSON.stringify(grant)} ${path}`));
     }

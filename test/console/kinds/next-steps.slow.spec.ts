@@ -1,4 +1,5 @@
 import { caughtUp } from '../../support/harness/caught-up';
+import { isLongRun } from '../../support/harness/long-run';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
@@ -58,16 +59,6 @@ test('People can finish a sale, a fair and a machine using only the forms that t
     await coordinator.goto(`${server.url}/village/members/buyers`);
     expect(await coordinator.getByRole('table').innerText()).toMatch(/^(?![^]*Seed Union)[^]*Any/);
   });
-  await step(
-    'a sale ends, although every form of its menus is sent too',
-    async () =>
-      void (await play(
-        await startSale('Benches'),
-        'CLOSED',
-        { ...sale, 'registerSupplier name': 'Buyer {number}', 'deliveries.0.quantity': '10' },
-        true,
-      )),
-  );
 
   const startFair = (name: string) => start('campaigns', 'Continue to budget', { Name: name, Goal: 'To find buyers.' });
   const fair = {
@@ -85,13 +76,21 @@ test('People can finish a sale, a fair and a machine using only the forms that t
     await first!.goto(address);
     await first!.getByText('Alone this costs 80.00, together 50.00.').waitFor();
   });
-  await step(
-    'a fair ends, although every form of its menus is sent too',
-    async () => void (await play(await startFair('Autumn fair'), 'CLOSED', fair, true)),
-  );
 
   await step('a machine becomes bookable', async () => {
     const answers = { 'openFunding target': '100', 'pledge amount': '50', 'recordAcquisition (price|total)': '100' };
     await play(await start('equipment', 'Add equipment', { Name: 'Planer' }), 'RUNNING', answers);
+  });
+
+  // The long run walks the same ways again, with a detour through every form of the menus.
+  if (!isLongRun) return;
+
+  await step('a sale ends, although every form of its menus is sent too', async () => {
+    const answers = { ...sale, 'registerSupplier name': 'Buyer {number}', 'deliveries.0.quantity': '10' };
+    await play(await startSale('Benches'), 'CLOSED', answers, true);
+  });
+
+  await step('a fair ends, although every form of its menus is sent too', async () => {
+    await play(await startFair('Autumn fair'), 'CLOSED', fair, true);
   });
 });
