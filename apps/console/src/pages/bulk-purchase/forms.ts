@@ -60,7 +60,7 @@ export const bulkPurchaseForms = [
     checks: [requireShownQuantity],
     questions: [askAboutQuantities],
   }),
-  defineForm('movePurchaseOrder', { unguarded: 'takesStep' }),
+  defineForm('movePurchaseOrder', { unguarded: 'confirmsShown' }),
   defineForm('openBids', { unguarded: 'takesStep' }),
   defineForm('openBulkPurchase', { unguarded: 'addsEntry', questions: [askAboutSecondAction('BulkPurchase')] }),
   defineForm('openBulkPurchaseAgain', { unguarded: 'addsEntry' }),

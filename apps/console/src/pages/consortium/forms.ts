@@ -10,7 +10,7 @@ import { requirePurposes } from './spending-fields';
 export const consortiumForms = [
   defineForm('addAgendaItems', { unguarded: 'addsEntry', checks: [chooseWrittenItems, requirePurposes] }),
   defineForm('agreeToShareTransfer', { unguarded: 'statesChoice' }),
-  defineForm('callGuarantee', { unguarded: 'takesStep' }),
+  defineForm('callGuarantee', { unguarded: 'confirmsShown' }),
   defineForm('callMeeting', { unguarded: 'addsEntry', checks: [chooseWrittenItems, requirePurposes] }),
   defineForm('callOffConsortium', { unguarded: 'takesStep' }),
   defineForm('cancelMeeting', { unguarded: 'takesStep' }),

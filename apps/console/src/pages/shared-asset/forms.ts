@@ -33,7 +33,7 @@ export const sharedAssetForms = [
     questions: [askAboutSetUpPrices],
   }),
   defineForm('completeMaintenance', { unguarded: 'addsEntry' }),
-  defineForm('completeRun', { unguarded: 'takesStep' }),
+  defineForm('completeRun', { unguarded: 'confirmsShown' }),
   defineForm('confirmBooking', { unguarded: 'takesStep' }),
   defineForm('correctMeterReading', { questions: [showCorrection] }),
   defineForm('correctRunCost', { questions: [askAboutWaitingCorrection, showCorrection] }),
@@ -90,6 +90,6 @@ export const sharedAssetForms = [
   defineForm('voidAssetCost', { unguarded: 'takesStep' }),
   defineForm('withdrawDamageReport', { unguarded: 'takesStep' }),
   defineForm('withdrawMaintenanceRecord', { unguarded: 'takesStep' }),
-  defineForm('withdrawShare', { unguarded: 'takesStep' }),
+  defineForm('withdrawShare', { unguarded: 'confirmsShown' }),
   defineForm('withdrawUse', { unguarded: 'takesStep' }),
 ];
