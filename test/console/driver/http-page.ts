@@ -4,6 +4,7 @@ import { caughtUp } from '../../support/harness/caught-up';
 import { clutterIn } from './clutter';
 import { newCookieJar, parse, type Element } from './dom';
 import { submission } from './form';
+import { checkNewForms } from './form-checks';
 import { HttpLocator, type Tab } from './locator';
 import type { Finder, Page } from './page';
 
@@ -53,30 +54,36 @@ export class HttpPage implements Page, Tab {
     await this.show(url, body);
   }
 
-  /** Fetches an address with this person's cookies, and leaves the page as it is. */
+  /** Fetches an address with this person's cookies, follows redirects, and leaves the page as it is. */
   async fetch(url: URL, body?: Body): Promise<Response> {
+    const answer = await this.request(url, body);
+    for (const cookie of answer.headers.getSetCookie()) this.cookies.setCookieSync(cookie, url.href);
+    const location = answer.headers.get('location');
+    if (!location) return answer;
+    await answer.arrayBuffer();
+    return this.fetch(new URL(location, url));
+  }
+
+  /** Sends one request with this person's cookies, and keeps none of the cookies in the answer. */
+  private async request(url: URL, body?: Body, ownHeaders = {}): Promise<Response> {
     const headers = {
       accept: 'text/html',
       'accept-encoding': 'identity',
       'accept-language': 'en-US',
       cookie: this.cookies.getCookieStringSync(url.href),
       ...this.furtherHeaders,
+      ...ownHeaders,
     };
     const sent = body
       ? { method: 'POST', body, headers: { ...headers, origin: this.publicOrigin ?? url.origin } }
       : { headers };
     const answer = await fetch(url, { ...sent, redirect: 'manual' });
     // A busy server says that it did nothing, and when to ask again.
-    if (answer.status === 503 && (await answer.clone().text()).includes('Please wait a moment')) {
-      await answer.arrayBuffer();
-      await pause(Number(answer.headers.get('retry-after')) * 1_000);
-      return this.fetch(url, body);
-    }
-    for (const cookie of answer.headers.getSetCookie()) this.cookies.setCookieSync(cookie, url.href);
-    const location = answer.headers.get('location');
-    if (!location) return answer;
+    const isBusy = answer.status === 503 && (await answer.clone().text()).includes('Please wait a moment');
+    if (!isBusy) return answer;
     await answer.arrayBuffer();
-    return this.fetch(new URL(location, url));
+    await pause(Number(answer.headers.get('retry-after')) * 1_000);
+    return this.request(url, body, ownHeaders);
   }
 
   private async show(url: URL, body?: Body) {
@@ -87,6 +94,7 @@ export class HttpPage implements Page, Tab {
     this.parsed = undefined;
     requireSoundText(answer.url, this.html);
     this.history.push(answer.url);
+    await checkNewForms(new URL(answer.url), this.html, (...request) => this.request(...request));
     return { status: () => answer.status };
   }
 }

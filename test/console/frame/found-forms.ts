@@ -1,7 +1,7 @@
 // Collects one page and one form of each kind.
 import { randomUUID } from 'node:crypto';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { uniq, uniqBy } from 'es-toolkit';
+import { uniq } from 'es-toolkit';
 import { firstOfEachKind, type Choice, type Crawled } from '../../support/harness/crawl';
 import type { Browsing } from '../../support/harness/sign-in';
 import { fieldsIn, parse, type Element } from '../driver/dom';
@@ -10,6 +10,8 @@ import { fieldsIn, parse, type Element } from '../driver/dom';
 export interface OpenedPage extends Crawled {
   readonly open: Browsing;
 }
+
+type PageWithForms = Pick<OpenedPage, 'path' | 'text' | 'open'>;
 
 export interface Form {
   /** Empty for a form that only shows something, such as the preview of a list. */
@@ -31,7 +33,7 @@ const sampleValuesByType: Readonly<Record<string, string | File>> = {
   file: new File(['%PDF-1.7'], 'paper.pdf'),
 };
 
-function describeForm({ path, open }: OpenedPage, element: Element): Form {
+function describeForm({ path, open }: PageWithForms, element: Element): Form {
   const fields = fieldsIn(element)
     .filter(({ name }) => name)
     .map(
@@ -72,31 +74,48 @@ export function oneDownloadOfEachKind(): Choice {
   return (path) => path.includes('download=') && !path.includes('=xlsx') && isFirst(path);
 }
 
+/** Lists the pages that answered 403 or a server error, each with the page that links to it. */
+export const listFailedPages = (pages: readonly Crawled[]): string[] =>
+  pages
+    .filter(({ status }) => status === 403 || status >= 500)
+    .map(({ status, path, linkedFrom }) => `${status} at ${path}, from ${linkedFrom}`);
+
 /** Lists the field names and mutations in a part of a page. */
 const outlineOf = (html: string): string =>
   uniq(html.match(/ name="(do" value=")?[^"]*/g)?.map(withoutNumbers) ?? []).join();
 
 /** Parsing is costly, so it leaves out what is around the forms, unless a field stands outside of its form. */
-function cutOutForms({ text }: Crawled): string[] {
+function cutOutForms({ text }: PageWithForms): string[] {
   if (text.includes(' form="')) return [text];
   const forms = text.match(/<form [^>]*method="post".*?<\/form>/gs) ?? [];
   return forms.filter((html) => html.includes(' name="'));
 }
 
-const parseForms = (page: OpenedPage, html: string): Form[] =>
+const parseForms = (page: PageWithForms, html: string): Form[] =>
   [...parse(html).querySelectorAll('form[method=post]')].map((form) => describeForm(page, form));
 
 export const formsOn = (page: OpenedPage): Form[] => cutOutForms(page).flatMap((html) => parseForms(page, html));
 
+/** Returns a function that lists the forms of a page, except those of a kind that it has listed before. */
+export function newFormFinder(): (page: PageWithForms) => Form[] {
+  const isNewOutline = firstOfEachKind(outlineOf);
+  const isNewKind = firstOfEachKind((kind) => kind);
+  return (page) =>
+    cutOutForms(page)
+      .filter((html) => isNewOutline(html))
+      .flatMap((html) => parseForms(page, html))
+      .filter(({ kind }) => isNewKind(kind));
+}
+
 export async function oneFormOfEachKind(pages: readonly OpenedPage[]): Promise<Form[]> {
   const forms: Form[] = [];
-  const isNew = firstOfEachKind(outlineOf);
+  const findNewForms = newFormFinder();
   for (const page of pages) {
-    for (const html of cutOutForms(page)) if (isNew(html)) forms.push(...parseForms(page, html));
+    forms.push(...findNewForms(page));
     // The server runs in this process, and needs turns to look after its connections.
     await nextTurn();
   }
-  return uniqBy(forms, ({ kind }) => kind);
+  return forms;
 }
 
 /** Sends a form with its sample values, but without the `missing` fields. */

@@ -43,6 +43,11 @@ function findFalseReasons({ mutation, element: form }: Form): string[] {
     .map((name) => `is unguarded, but begins with a value in ${name}`);
 }
 
+export async function findGuardFaults(form: Form): Promise<string[]> {
+  const faults = [...findFalseReasons(form), ...(await findMergeFaults(form))];
+  return faults.map((fault) => `${form.mutation} at ${form.path} ${fault}`);
+}
+
 /** Checks the forms on these pages. @returns the faults, and the mutations that have a guarded form */
 export async function checkGuards(pages: readonly OpenedPage[]): Promise<{ faults: string[]; guarded: Set<string> }> {
   const faults: string[] = [];
@@ -50,8 +55,7 @@ export async function checkGuards(pages: readonly OpenedPage[]): Promise<{ fault
   for (const page of pages)
     for (const form of formsOn(page)) {
       if (readField(form.element, 'firstValues')) guarded.add(form.mutation);
-      const found = [...findFalseReasons(form), ...(await findMergeFaults(form))];
-      faults.push(...found.map((fault) => `${form.mutation} at ${form.path} ${fault}`));
+      faults.push(...(await findGuardFaults(form)));
     }
   return { faults, guarded };
 }

@@ -10,6 +10,7 @@ import { serve, type Seed } from '../../../apps/api/src/serve';
 import { readSettings } from '../../../apps/api/src/core/settings/settings';
 import { keepLog } from '../jest/keep-log';
 import { startOver } from './starting-over';
+import { allowTrials, serversWithTrials } from './trials';
 
 const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: { start: string } };
 /** What `npm start` gives to node. */
@@ -105,9 +106,16 @@ const waitForAll: Seed = async ({ health }) => {
 
 async function startInThisProcess(settings: Record<string, string>): Promise<Running> {
   const serverSettings = readSettings({ ...defaultSettings, JOINTLY_LOG_LEVEL: 'error', ...settings });
-  const server = await serve(serverSettings, waitForAll);
+  const server = await serve(serverSettings, async (installation) => [
+    ...(await waitForAll(installation)),
+    allowTrials(installation),
+  ]);
+  serversWithTrials.add(server.url);
   let closed: Promise<void> | undefined;
-  const close = (): Promise<void> => (closed ??= server.close());
+  const close = (): Promise<void> => {
+    if (!closed) serversWithTrials.delete(server.url);
+    return (closed ??= server.close());
+  };
   stops.push(close);
   const stop = async (signal: string): Promise<number> => {
     if (signal === 'SIGKILL') throw new Error('Only a server in a process of its own can be killed.');

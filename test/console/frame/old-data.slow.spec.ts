@@ -4,13 +4,9 @@ import { signedIn, type Browsing } from '../../support/harness/sign-in';
 import { afterTest, step } from '../../support/harness/story';
 import { giveRole, type Village } from '../../support/scenes/village';
 import { releasedServer } from '../../released/release';
-import { oneFormOfEachKind, onePageOfEachKind } from './found-forms';
-import { checkGuards } from './guard-faults';
-import { eachField, eachIdAndTheRest, findFaultsOfMissingFields } from './missing-fields';
-import { crawlOldData } from './old-pages';
-import { isLongRun } from '../../support/harness/long-run';
+import { listFailedPages, onePageOfEachKind, withoutFirm } from './found-forms';
 
-test('On the data of release 0.2, the pages open, and their forms are guarded and give no server error', async () => {
+test('On the data of release 0.2, the pages open, and show the accounts only to those who may see them', async () => {
   const { server } = await releasedServer('0.2.0');
   afterTest(() => server.discard());
 
@@ -65,22 +61,18 @@ test('On the data of release 0.2, the pages open, and their forms are guarded an
     });
   });
 
-  const { pages, pagesWithMenuForms } = await crawlOldData(server);
-
-  await step('no page answers 403 or a server error', () => {
-    const failed = pages.filter(({ status }) => status === 403 || status >= 500);
-    expect(failed.map(({ status, path, linkedFrom }) => `${status} at ${path}, from ${linkedFrom}`)).toEqual([]);
-  });
-
-  await step('each form asks about a concurrent edit, or has a reason not to', async () => {
-    const { faults, guarded } = await checkGuards(pagesWithMenuForms);
-    expect(faults).toEqual([]);
-    expect(guarded.size).toBeGreaterThan(20);
-  });
-
-  await step('each form is answered without a fault if fields are missing', async () => {
-    const forms = await oneFormOfEachKind(pages);
-    expect(forms.length).toBeGreaterThan(50);
-    expect(await findFaultsOfMissingFields(forms, isLongRun ? eachField : eachIdAndTheRest)).toEqual([]);
+  await step('no page of an officer or a member answers 403 or a server error', async () => {
+    const isNewForOfficer = onePageOfEachKind();
+    for (const [association, login, isNew] of [
+      ['reop', 'coordinator', isNewForOfficer],
+      ['atuntaqui', 'atuntaqui-coordinator', isNewForOfficer],
+      ['bosawas', 'bosawas-coordinator', isNewForOfficer],
+      ['reop', 'member-1', onePageOfEachKind()],
+    ] as const) {
+      const open = await signedIn(server, await Client.of(server, login, association));
+      const pages = await crawl(open, [`/${association}`], (path) => isNew(withoutFirm(path)));
+      expect(pages.length).toBeGreaterThan(10);
+      expect(listFailedPages(pages)).toEqual([]);
+    }
   });
 });
