@@ -9,7 +9,7 @@ import { eventually } from '../support/harness/client';
 import { isLongRun } from '../support/harness/long-run';
 import { afterTest, step } from '../support/harness/story';
 import { failuresIn } from './failures';
-import { differencesOfPages } from './pages';
+import { differencesOfPages, listOwnAddresses } from './pages';
 import { expectPreparedFilesTaken, listCheckpoints, listSupersededFiles, prepareUpgrade } from './prepared-upgrade';
 import {
   expectAnswersAfterRestore,
@@ -86,6 +86,10 @@ describe.each(isLongRun ? laterReleases.slice(0, -1) : laterReleases)(
         await step('pages and downloads answer as they did, and need all their entries in accepted.json', async () => {
           expect(await differencesOfPages(release, server)).toEqual([]);
           expect(listUnneededEntries(release, 'page')).toEqual([]);
+        });
+      else
+        await step('the kinds of page that no later release has recorded answer as they did', async () => {
+          expect(await differencesOfPages(release, server, listOwnAddresses(release))).toEqual([]);
         });
 
       await step('mutations answer as they did', async () => expect(await program.send(recording.work)).toEqual([]));

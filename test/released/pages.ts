@@ -1,8 +1,9 @@
 // The addresses of the console that a release served. What a page says is not compared, nor how it refuses.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { uniqBy } from 'es-toolkit';
 import type { SpawnedServer } from '../support/harness/spawned-server';
-import { differences, fileOf, type Release } from './release';
+import { differences, fileOf, releases, type Release } from './release';
 
 /** Of a CSV file, `head` has the headings and `rows` the number of rows. */
 interface Answer {
@@ -23,9 +24,25 @@ export interface Address {
 export const readCookies = ({ directory }: SpawnedServer) =>
   JSON.parse(readFileSync(join(directory, 'cookies.json'), 'utf8')) as Record<string, string>;
 
+const listAddresses = (release: Release) => JSON.parse(fileOf(release, 'pages.json').toString()) as Address[];
+
+/** An address without its association, its ids and the values of its parameters, apart from the name of a download. */
+const kindOf = ({ path }: Address): string => path.replace(/^\/\w+|_[\w%.:-]+|(?<=\/)\d+|(?<!download)=[^&]*/g, '');
+
+/** Lists one served address of each kind that no later release has recorded. Between them, they cover every kind. */
+export function listOwnAddresses(release: Release): Address[] {
+  const listServed = (one: Release) => listAddresses(one).filter(({ answer }) => answer.status === 200);
+  const laterKinds = new Set(
+    releases
+      .slice(releases.indexOf(release) + 1)
+      .flatMap(listServed)
+      .map(kindOf),
+  );
+  return uniqBy(listServed(release), kindOf).filter((address) => !laterKinds.has(kindOf(address)));
+}
+
 /** Where pages and downloads differ from those of a release. A download may have further columns at its end. */
-export async function differencesOfPages(release: Release, server: SpawnedServer): Promise<string[]> {
-  const addresses = JSON.parse(fileOf(release, 'pages.json').toString()) as Address[];
+export async function differencesOfPages(release: Release, server: SpawnedServer, addresses = listAddresses(release)) {
   const cookies = readCookies(server);
   const messages: string[] = [];
   for (const { name, path, session, answer } of addresses) {

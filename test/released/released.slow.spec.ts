@@ -9,7 +9,7 @@ import { eventsAfter } from '../support/harness/starting-over';
 import { afterTest, step } from '../support/harness/story';
 import { findChangedCells, findLostValues } from './contents';
 import { failuresIn, people } from './failures';
-import { differencesOfPages } from './pages';
+import { differencesOfPages, listOwnAddresses } from './pages';
 import { expectPinnedValues } from './pinned';
 import { expectPreparedFilesTaken, prepareUpgrade } from './prepared-upgrade';
 import {
@@ -49,6 +49,8 @@ const askersOfLongRun: Readonly<Record<Release, Askers>> = {
   '0.3.0': { harbour: ['member-1'] },
   '0.4.0': { harbour: ['treasurer'] },
 };
+
+const hasPages = (release: Release): boolean => release === '0.3.0' || release === '0.4.0';
 
 function unpack(release: Release): string {
   const directory = releasedData(release);
@@ -104,6 +106,18 @@ if (!isLongRun) {
       const server = await upgrade(release);
       await step('gives the same answers to queries as that release did', () => expectSameAnswers(release, server));
       await step('passes "jointly audit verify"', () => expectNoFault(server.directory));
+      if (release === '0.4.0') {
+        await step('has the same cells in its downloads', async () =>
+          expect(await findChangedCells(server)).toEqual([]),
+        );
+        await step('has closed statements that follow from its events', () =>
+          expectSoundStatements(server.directory, 'harbour'),
+        );
+      }
+      if (hasPages(release))
+        await step('serves the kinds of page that no later release has recorded', async () => {
+          expect(await differencesOfPages(release, server, listOwnAddresses(release))).toEqual([]);
+        });
       if (release !== '0.1.0') return;
       await expectNoFailure(server, { reop: ['coordinator'] });
       const restarted = await restartWithoutProcesses(release, server);
@@ -119,12 +133,11 @@ if (!isLongRun) {
 } else {
   test.each(earlyReleases)('The data of release %s passes the further checks', async (release) => {
     const server = await upgrade(release);
-    const hasPagesAndStatements = release === '0.3.0' || release === '0.4.0';
     if (release === '0.4.0')
-      await step('has a value wherever that release had one, and the same cells in its downloads', async () => {
-        expect([...(await findLostValues(server)), ...(await findChangedCells(server))]).toEqual([]);
+      await step('has a value wherever that release had one', async () => {
+        expect(await findLostValues(server)).toEqual([]);
       });
-    if (hasPagesAndStatements)
+    if (release === '0.3.0')
       await step('has closed statements that follow from its events', () =>
         expectSoundStatements(server.directory, 'harbour'),
       );
@@ -132,7 +145,7 @@ if (!isLongRun) {
     if (release === '0.1.0') return;
     const restarted = await restartWithoutProcesses(release, server);
     // This comes last, since the looks of an auditor are recorded.
-    if (hasPagesAndStatements)
+    if (hasPages(release))
       await step('has its pages and downloads at their addresses, in the sessions of before', async () => {
         expect(await differencesOfPages(release, restarted)).toEqual([]);
       });
