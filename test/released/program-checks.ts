@@ -49,8 +49,9 @@ export async function expectSoundArchive(release: Release): Promise<void> {
   const command = ['association', 'unpack', join(__dirname, release, 'archive.tar.gz.age'), '--to', folder];
   // The command reads the passphrase from its input, so it needs a process of its own.
   const options = { input: `${factsOf(release).archivePassphrase}\n`, encoding: 'utf8' } as const;
-  const { status, stderr } = spawnSync(process.execPath, ['dist/apps/cli/src/main.js', ...command], options);
+  const { status, stdout, stderr } = spawnSync(process.execPath, ['dist/apps/cli/src/main.js', ...command], options);
   expect([status, stderr]).toEqual([0, '']);
+  expect(stdout.includes('Do not run the command in README.txt')).toBe(release === '0.7.0');
   const pathOf = (name: string): string => join(folder, name);
   await expectNoFault(folder, [pathOf('log.ndjson'), '--key', pathOf('log.key'), '--evidence', pathOf('papers')]);
 }

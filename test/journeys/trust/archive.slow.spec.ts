@@ -54,6 +54,7 @@ function unpack(bytes: Buffer, passphrase: string, to: string) {
 async function open(bytes: Buffer, passphrase: string, to: string) {
   const { stdout, stderr } = unpack(bytes, passphrase, to);
   expect(stderr).toBe('');
+  expect(stdout).not.toContain('Do not run');
   const printed = stdout
     .split(`\nnode "${resolve('dist/apps/cli/src/main.js')}" `)[1]!
     .trim()

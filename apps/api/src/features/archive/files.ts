@@ -25,9 +25,9 @@ missing-papers.txt  The papers that events name and that are not here. It exists
 lists/              Members, opening balances, debts and past actions, in the formats that Jointly imports.
 
 To verify it, you need Jointly but no server. In a clone of Jointly's repository, run "npm ci",
-and then this command with the paths of these files:
+and then this command. Replace FOLDER with the path of the folder that has this file.
 
-  node dist/apps/cli/src/main.js audit verify log.ndjson --key log.key --evidence papers
+  node dist/apps/cli/src/main.js audit verify FOLDER/log.ndjson --key FOLDER/log.key --evidence FOLDER/papers
 
 Add --checkpoint with a checkpoint that you kept earlier, such as the one on a signed statement.
 Only that shows that the host did not write the log again. See docs/auditing.md.
