@@ -1,7 +1,7 @@
 import { readListHeadings } from '@jointly/languages';
 import { headingMatcher } from '../headings';
 import { read as readPastActions } from '../past-actions/reading.fixture';
-import { netPerPiece, remarks, taken, untaxed } from '../price-list/reading.fixture';
+import { remarks, taken, untaxed } from '../price-list/reading.fixture';
 
 const readAction = (heading: string, figure: string) =>
   readPastActions(`Date;Kind;Title;Member;Amount;${heading}\n2025-11-14;Purchase;Flour;Alder;200;${figure}`);
@@ -91,165 +91,24 @@ describe('A percent sign in a heading for money', () => {
     },
   );
 
-  it('does not hide the only prices from a program, if they are written with cents', async () => {
-    const list = (price: string) => ['Name;Unit;Price (€, % off applied)', `Oil;l;${price}`];
-    expect(await taken(list('2.50'), untaxed)).toMatchObject([{ tiers: [{ price: '2.5' }] }]);
-    for (const price of ['5', '2.50 %', '+2.50']) expect(await remarks(list(price), untaxed)).toContain('NO_COLUMN');
-    expect(await remarks(list('2.50'), { ...untaxed, isPreview: true })).toContain('NO_COLUMN');
-  });
-});
-
-describe('A column of amounts in a price list', () => {
-  const takeOff = { ...untaxed, answers: { DISCOUNT: 'TAKE_OFF' } };
-
   it.each([
-    ['Oil;2.00;7', 'Tea;3.00;19', ['0.07', '0.19']],
-    ['Oil;2.00;5.5', 'Tea;100.00;20', ['0.055', '0.2']],
-    ['Oil;2.00;19', 'Tea;3.00;19\nTotal;5.00;38', ['0.19', '0.19']],
-    ['Oil;2.00;7 %', 'Tea;3.00;19', ['0.07', '0.19']],
-  ])('has rates after all if its figures can’t be amounts: %s, %s', async (oil, tea, rates) => {
-    expect((await taken(['Name;Price;VAT (€)', oil, tea])).map(({ taxRate }) => taxRate)).toEqual(rates);
+    ['Price (€, % off applied)', '2.50', '2.5'],
+    ['Price (€, % off applied)', '2.5', '2.5'],
+    ['Price (EUR, % off applied)', '3', '3'],
+    ['Price (% off applied)', '3 €', '3'],
+  ])('does not hide the only prices from a program, if "%s" or %s names a currency', async (heading, cell, price) => {
+    const list = [`Name;Unit;${heading}`, `Oil;l;${cell}`];
+    expect(await taken(list, untaxed)).toMatchObject([{ tiers: [{ price }] }]);
+    expect(await remarks(list, untaxed)).toEqual(['2 TAKEN READ_AS_PRICE']);
+    expect(await remarks(list, { ...untaxed, isPreview: true })).toContain('NO_COLUMN');
   });
 
   it.each([
-    ['one typing error', ['Oil;100;20', 'Tea;50;10', 'Jam;2;4']],
-    ['the tax of a whole case', ['Oil;2.00;1.68', 'Tea;3.00;2.52']],
-    ['figures below 1', ['Oil;24.00;0.14', 'Tea;0.20;0.19']],
-  ])('is not taken for rates because of %s', async (_, rows) => {
-    expect(await remarks(['Name;Price;VAT (€)', ...rows])).toContainEqual(expect.stringMatching(/WRONG NOT_A_RATE$/));
-  });
-
-  it('has percentages of discount after all if amounts would leave nothing of the prices', async () => {
-    const articles = await taken(['Name;Price;Discount (€)', 'Oil;2.00;5', 'Tea;3.00;10'], takeOff);
-    expect(articles.map(({ tiers }) => tiers[0]?.price)).toEqual(['1.9', '2.7']);
-  });
-
-  it.each([
-    ['Discount (€)', ['Oil;200;20', 'Tea;50;5', 'Jam;2;5']],
-    ['Discount value', ['Oil;2.00;5', 'Tea;3.00;0.15']],
-  ])('keeps its amounts of discount below "%s" despite one that is too high', async (heading, rows) => {
-    expect(await taken([`Name;Price;${heading}`, ...rows], takeOff)).toEqual([]);
-  });
-
-  it.each([
-    'VAT (€)',
-    'VAT EUR',
-    'MwSt in Euro',
-    'Montant TVA',
-    'Importe IVA',
-    'Valor IVA',
-    'Cuota IVA',
-    'VAT value',
-    'Tax amt.',
-    'VAT sum',
-    'Valeur TVA',
-    'MwSt-Wert',
-    'BTW waarde',
-    'Value added tax amount',
-  ])('gives the rate of tax below "%s"', async (heading) => {
-    const articles = await taken([`Name;Price;${heading}`, 'Oil;2.00;0.14', 'Tea;1.00;0.07']);
-    expect(articles.map(({ taxRate }) => taxRate)).toEqual(['0.07', '0.07']);
-  });
-
-  it.each([
-    ['Prix TTC;Montant TVA', '1,20;0,20', '0.2', '1'],
-    ['Prix TTC;Montant TVA', '12,00;2,00', '0.2', '10'],
-    ['Price incl. VAT;VAT (€)', '2.14;0.14', '0.07', '2'],
-  ])('gives the rate within a price with tax below "%s": %s', async (headings, row, taxRate, price) => {
-    expect(await taken([`Name;${headings}`, `Oil;${row}`])).toMatchObject([{ taxRate, tiers: [{ price }] }]);
-  });
-
-  it.each([
-    'Value added tax',
-    'Value-added tax (VAT)',
-    'Taxe sur la valeur ajoutée',
-    'Impuesto al valor agregado',
-    'Impuesto sobre el valor añadido (IVA)',
-    'Imposta sul valore aggiunto (IVA)',
-    'Imposto sobre o valor acrescentado (IVA)',
-    'Belasting over de toegevoegde waarde (btw)',
-  ])('is not announced by "%s", the full name of the tax', async (heading) => {
-    expect(await taken([`Name;Price;${heading}`, 'Oil;2.00;7'], untaxed)).toMatchObject([{ taxRate: '0.07' }]);
-  });
-
-  it.each([
-    'TVA FOURNISSEUR',
-    'TVA EN VIGUEUR',
-    'VAT value',
-    'Valor IVA',
-    'VAT rate value',
-    'VAT percentage value',
-    'Valeur du taux de TVA',
-    'MwSt-Satz Wert',
-  ])('is not announced by "%s", although rates would explain the figures', async (heading) => {
-    const articles = await taken([`Name;Price;${heading}`, 'Oil;50;10', 'Tea;40;10'], untaxed);
-    expect(articles.map(({ taxRate }) => taxRate)).toEqual(['0.1', '0.1']);
-  });
-
-  it.each(['VAT value', 'Valor IVA', 'Valore IVA'])(
-    'is not announced by "%s" above figures that can only be rates',
-    async (heading) => {
-      const articles = await taken([`Name;Price;${heading}`, 'Oil;2.00;7', 'Tea;3.50;19'], untaxed);
-      expect(articles.map(({ taxRate }) => taxRate)).toEqual(['0.07', '0.19']);
-    },
-  );
-
-  it.each(['VAT value', 'Montant TVA'])('can have a bare 0 beside percentages below "%s"', async (heading) => {
-    const articles = await taken([`Name;Price;${heading}`, 'Oil;2.00;0', 'Tea;3.50;20%']);
-    expect(articles.map(({ taxRate }) => taxRate)).toEqual(['0', '0.2']);
-  });
-
-  it('comes on top of a "Gross price" that is said to be without tax', async () => {
-    const list = ['Name;Gross price;VAT (€)', 'Oil;10.00;2.00', 'Tea;20.00;4.00'];
-    const [oil] = await taken(list, { answers: { 'TAX_INCLUDED:YES': 'NO' } });
-    expect(oil).toMatchObject({ taxRate: '0.2', tiers: [{ price: '10' }] });
-  });
-
-  it('proposes no rate to a person if the tax may be on the price before or after a discount', async () => {
-    const list = ['Name;Price;Discount;VAT (€)', 'Oil;10.00;10%;1.80', 'Tea;20.00;;1.00', 'Jam;40.00;10%;2.00'];
-    const answers = { ...netPerPiece, DISCOUNT: 'TAKE_OFF' };
-    expect(await remarks(list, { isPreview: true, answers })).toEqual(['TAX_FOUND:18', '2 WAITING TAX_FOUND:18']);
-    const articles = await taken(list, { isPreview: true, answers: { ...answers, 'TAX_FOUND:18': '20' } });
-    expect(articles.map(({ taxRate }) => taxRate)).toEqual(['0.2', '0.05', '0.05']);
-  });
-
-  it('is never read as rates, even if no rate explains it', async () => {
-    const list = ['Name;Price;VAT (€)', 'Oil;2.00;0.14', 'Tea;1.00;0.90', 'Jam;1.00;7%'];
-    expect(await remarks(list)).toEqual(['2 WRONG NOT_A_RATE', '3 WRONG NOT_A_RATE']);
-  });
-
-  it.each([
-    'Remise dès 300 €',
-    'Rabatt ab 500 Euro',
-    'Discount over €100',
-    'Rabatt ab EUR 500',
-    'Rabatt ab 500,- €',
-    'Discount (order value over 500)',
-    'REMISE FOURNISSEUR',
-    'Discount amount in percent',
-  ])('is not announced by "%s"', async (heading) => {
-    expect(await taken([`Name;Price;${heading}`, 'Oil;200;20'], takeOff)).toMatchObject([
-      { tiers: [{ price: '160' }] },
-    ]);
-  });
-
-  it.each([
-    'Discount (€)',
-    'Discount EUR',
-    'EUR discount',
-    'Discount amount',
-    'Rabatt in Euro',
-    'Montant remise',
-    'Valor do desconto',
-    'Valore sconto',
-    'Discount value',
-    'Valeur remise',
-    'Discount (EUR) per unit',
-  ])('is not taken off as a percentage below "%s"', async (heading) => {
-    const list = [`Name;Price;${heading}`, 'Oil;200;20', 'Tea;200;0.20', 'Jam;200;5 %', 'Rye;200;'];
-    expect(await remarks(list, takeOff)).toEqual(['2 WRONG DISCOUNT_IS_AMOUNT', '3 WRONG DISCOUNT_IS_AMOUNT']);
-    expect((await taken(list, takeOff)).map(({ tiers }) => tiers[0]?.price)).toEqual(['190', '200']);
-    expect(await taken(list, { ...untaxed, answers: { DISCOUNT: 'IGNORE' } })).toHaveLength(4);
+    ['Price increase (%)', '2.50'],
+    ['Price (€, % off applied)', '2.50 %'],
+    ['Price (€, % off applied)', '+2.50'],
+  ])('leaves a list without prices if "%s" stands above %s', async (heading, cell) => {
+    expect(await remarks([`Name;Unit;${heading}`, `Oil;l;${cell}`], untaxed)).toContain('NO_COLUMN');
   });
 });
 

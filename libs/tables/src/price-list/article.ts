@@ -3,6 +3,7 @@
 // whole list, or else the proposed answer in its fourth argument. If there is neither, it throws, and the row waits.
 import { wordsOf } from '../headings';
 import { unlessUnanswered } from '../list/report';
+import { rulesOutAmounts } from '../percent-headings';
 import { isMeasured } from '../units';
 import { offerChecker } from './availability';
 import { findCodeColumns, codeFromName, cut, longestCode, longestName } from './codes';
@@ -47,9 +48,11 @@ export function articleReader(table: PriceTable, known: PriceListKnown, notes: r
   const requireOffered = offerChecker(table, known, codeColumn);
   const readLimit = limitReader(table, figures, known.isPreview);
   const checkSecondPrices = secondPriceChecker(table, mainColumn, known.currency);
+  const isHeadingOverruled = rulesOutAmounts(table.headingOf(mainColumn)) && !table.chosen.has(mainColumn);
   return (line: PriceLine, sectionHeading: string): ListedArticle => {
     requireOffered(line);
     const { column, price } = readListedPrice(line, mainColumn, figures);
+    if (isHeadingOverruled) line.doubt('READ_AS_PRICE', mainColumn);
     const name = readName(line);
     const code = line.text(codeColumn);
     if (code.length > longestCode) throw line.refuse('CODE_TOO_LONG', codeColumn);

@@ -2,7 +2,6 @@
 // meanings already. The steps in this file check them against the cells, and add, change or drop meanings.
 // `table.proposed` has the columns whose headings have a known word among unknown ones. `table.chosen` has the columns
 // to which a person gave a meaning. A "tier" is a lower price that applies from a quantity on.
-import type { Cell } from '../cell';
 import { wordsOf, type Columns } from '../headings';
 import { rulesOutAmounts } from '../percent-headings';
 import { isContainer } from '../units';
@@ -13,7 +12,7 @@ import { namesLimit } from './limits';
 import { listPrices, type Meaning, type PriceListKnown, type PriceTable } from './meanings';
 import { decideCode, decideNames } from './name-columns';
 import { parseMeasuredAmount, parsePack } from './packs';
-import { includesTax, means, mentions, namesTaxCode, pricedPer } from './words';
+import { includesTax, means, mentions, namesCurrency, namesTaxCode, pricedPer } from './words';
 
 export function decideColumns(table: PriceTable, known: PriceListKnown): Columns<Meaning> {
   const meanings = new Meanings(table);
@@ -145,7 +144,7 @@ const specificPrices: readonly (Meaning | undefined)[] = [
 ];
 
 /** Decides which kind of price a column has, for each heading that names a price, such as "Case price incl. VAT". */
-function decidePrices(table: PriceTable, meanings: Meanings): void {
+function decidePrices(table: PriceTable, meanings: Meanings, { currency }: PriceListKnown): void {
   const withPercentSign: number[] = [];
   for (const index of table.heading.cells.keys()) {
     const heading = table.headingOf(index);
@@ -162,17 +161,21 @@ function decidePrices(table: PriceTable, meanings: Meanings): void {
     if (hasOnlyWords || rulesOutAmounts(heading)) meanings.set(index, 'other');
     else if (!hasMoreSpecificMeaning) meanings.set(index, byHeading);
   }
-  if (table.report.isUnattended) takeOnlyPrice(table, meanings, withPercentSign);
+  if (table.report.isUnattended) takeOnlyPrice(table, meanings, withPercentSign, currency);
 }
 
 /**
- * A price list has prices. So if "Price (€, % off applied)" is its only such column, and each figure there is written
- * with cents, a program gets them as prices. A person is asked to choose the column instead.
+ * A price list has prices. So if "Price (€, % off applied)" is its only such column, and the heading or the cells name a
+ * currency, a program gets the figures as prices, with a remark. A person is asked to choose the column instead.
  */
-function takeOnlyPrice(table: PriceTable, meanings: Meanings, [index, ...others]: readonly number[]): void {
-  if (index === undefined || others.length > 0 || meanings.of(...listPrices).length > 0) return;
-  const looksLikePrice = (cell: Cell) => /^[^%+-]*\d[.,]\d\d(?!\d)[^%]*$/.test(`${cell}`);
-  if (table.cells(index).every(looksLikePrice)) meanings.set(index, classifyPriceHeading(table.headingOf(index)));
+function takeOnlyPrice(table: PriceTable, meanings: Meanings, columns: readonly number[], currency: string): void {
+  const [index] = columns;
+  if (index === undefined || columns.length > 1 || meanings.of(...listPrices).length > 0) return;
+  const heading = table.headingOf(index);
+  const hasCurrency = (text: string) => /\p{Sc}/u.test(text) || text.includes(currency);
+  const isMoney = namesCurrency(heading, currency) || table.hasMostly(index, hasCurrency);
+  const hasPercentageOrChange = table.cells(index).some((cell) => /%|^\D*[+-]\D*\d/.test(`${cell}`));
+  if (isMoney && !hasPercentageOrChange) meanings.set(index, classifyPriceHeading(heading));
 }
 
 function classifyPriceHeading(heading: string): Meaning {

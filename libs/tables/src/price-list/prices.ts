@@ -14,7 +14,8 @@ import { askOrGuess } from './guesses';
 import type { ListedArticle, PriceLine, PriceListKnown, PriceTable } from './meanings';
 import { measureOf } from './packs';
 import type { Sale } from './sale-cost';
-import { excludesTax, findSignOfMoney, includesTax, means, mentions } from './words';
+import { estimateHighestPrice, exceedsTypingError, listTellingLines } from './unfit-amounts';
+import { excludesTax, findSignOfMoney, includesTax, means, mentions, type SignOfMoney } from './words';
 
 type ArticlePrices = Pick<ListedArticle, 'tiers' | 'priceAlone' | 'deposit' | 'depositTaxRate'>;
 
@@ -87,27 +88,23 @@ function doShopPricesReachCasePrices(table: PriceTable, priceColumn: number): bo
 }
 
 /**
- * Whether the discounts are amounts of money, as their heading says. The figures outweigh the heading if all are written
- * as percentages, and as amounts would leave nothing of the price, as 5 beside 2.00 would. Below "Discount value", one
- * such row is enough. Below "Discount (€)" it may be a typing error, so half of the rows must show it.
+ * Whether the discounts below a heading for amounts can only be percentages: all are written as such, and as amounts
+ * some would exceed the price, as 5 beside 2.00 would. Below "Discount value", one such row is enough. Below
+ * "Discount (€)" it may be a typing error.
  */
-function areDiscountsAmounts(table: PriceTable, priceColumn: number, currency: string): boolean {
-  const sign = findSignOfMoney(table.headingFor('discount'), currency);
-  if (!sign) return false;
-  const discountOf = (line: PriceLine) => estimateFigure(line.cell('discount'));
-  const lines = table.lines.filter(
-    (line) => !line.isTotal && discountOf(line) > 0 && !line.text('discount').includes('%'),
-  );
-  if (!lines.every((line) => looksLikePercentage(line.text('discount')))) return true;
+function canOnlyBePercentages(table: PriceTable, priceColumn: number, sign: SignOfMoney): boolean {
+  const lines = listTellingLines(table, 'discount', priceColumn);
+  if (!lines.every((line) => looksLikePercentage(line.text('discount')))) return false;
   const unfitLines = lines.filter(
-    (line) => discountOf(line) >= estimateFigure(line.cell('casePrice') || line.cell(priceColumn)),
+    (line) => estimateFigure(line.cell('discount')) > estimateHighestPrice(line, priceColumn),
   );
-  return unfitLines.length < (sign === 'certain' ? lines.length / 2 : 1);
+  return sign === 'certain' ? exceedsTypingError(unfitLines, lines) : unfitLines.length > 0;
 }
 
 /** Reads the prices in the rows of one table. */
 export class Prices {
   private readonly shopHeading;
+  private readonly discountSign;
   private readonly areDiscountsAmounts;
   private readonly isShopPriceOfCase;
 
@@ -118,7 +115,8 @@ export class Prices {
     priceColumn: number,
   ) {
     this.shopHeading = table.headingFor('priceAlone');
-    this.areDiscountsAmounts = areDiscountsAmounts(table, priceColumn, known.currency);
+    this.discountSign = findSignOfMoney(table.headingFor('discount'), known.currency);
+    this.areDiscountsAmounts = this.discountSign && !canOnlyBePercentages(table, priceColumn, this.discountSign);
     this.isShopPriceOfCase = doShopPricesReachCasePrices(table, priceColumn);
   }
 
@@ -160,8 +158,10 @@ export class Prices {
     if (!discount) return 1;
     const answer = line.ask('DISCOUNT', ['TAKE_OFF', 'IGNORE'], 'discount');
     if (answer === 'IGNORE') return 1;
-    if (this.areDiscountsAmounts && !line.text('discount').includes('%'))
-      throw line.refuse('DISCOUNT_IS_AMOUNT', 'discount');
+    if (this.discountSign && !line.text('discount').includes('%')) {
+      if (this.areDiscountsAmounts) throw line.refuse('DISCOUNT_IS_AMOUNT', 'discount');
+      line.doubt('READ_AS_PERCENTAGE', 'discount');
+    }
     return 1 - (isPercentage(line, 'discount', discount) ? discount / 100 : discount);
   }
 

@@ -12,6 +12,7 @@ import { decimal, holdsMostly, isBlank, estimateFigure, roundingTolerance, type 
 import { askOrGuess } from './guesses';
 import type { PriceLine, PriceListKnown, PriceTable } from './meanings';
 import { sectionRateFinder } from './section-rates';
+import { estimateHighestPrice, exceedsTypingError, listTellingLines } from './unfit-amounts';
 import { excludesTax, findSignOfMoney, includesTax, means, mentions, namesTaxCode, type SignOfMoney } from './words';
 
 /** A rate of 50 % or more is taken for a mistake. */
@@ -77,7 +78,7 @@ function findNoteOnIncludedTax(table: PriceTable, priceHeading: string, notes: r
 /** Compares amounts of tax with the prices. An amount is the price with tax less the price, or else the tax cell. */
 class TaxAmounts {
   constructor(
-    private readonly priceColumn: number,
+    readonly priceColumn: number,
     private readonly grossColumn: number | undefined,
     private readonly isTaxInPrice: boolean,
   ) {}
@@ -95,6 +96,13 @@ class TaxAmounts {
 
   fits(line: PriceLine, rate: number): boolean {
     return Math.abs(this.price(line) * rate - this.amount(line)) < roundingTolerance;
+  }
+
+  /** Whether the amount is too high even for the tax of a whole case, rounded to whole units of money. */
+  isTooHigh(line: PriceLine): boolean {
+    const includedTax = this.isTaxInPrice ? this.amount(line) : 0;
+    const highestTax = (estimateHighestPrice(line, this.priceColumn) - includedTax) * highestUsualRate;
+    return this.amount(line) > Math.max(highestTax, Math.round(highestTax));
   }
 }
 
@@ -145,6 +153,7 @@ export function rateReader(table: PriceTable, figures: Figures, priceColumn: num
     if (!isBlank(text)) {
       if (hasAmounts && !text.includes('%')) return askAboutImpliedRate(line, 'tax');
       const listedRate = figures.in(line, 'tax') ?? 0;
+      if (signOfMoney && listedRate > 0 && !text.includes('%')) line.doubt('READ_AS_PERCENTAGE', 'tax');
       return isPercentage(line, 'tax', listedRate) ? listedRate / 100 : listedRate;
     }
     // The row names no tax. A price of 2.00 beside 2.14 with tax still shows a rate of 7 %.
@@ -222,21 +231,20 @@ function keepUndiscountedRates({ lines }: PriceTable, amounts: TaxAmounts, rates
 
 /**
  * Whether the figures below a heading for amounts, such as "VAT (€)", can only be rates: each is written as a usual
- * rate, and at least half of them make no sense as amounts. A tax of 7 on a price of 2.00 is such a figure. One typing
- * error among real amounts is not enough.
+ * rate, and some are too high for amounts, as a tax of 7 on a price of 2.00 is. A single such figure may be a typing
+ * error, unless it also stands beside another price, as a rate does.
  */
-function canOnlyBeRates({ lines }: PriceTable, amounts: TaxAmounts, impliedRates: readonly number[]): boolean {
-  const taxedLines = lines.filter(
-    (line) => !line.isTotal && amounts.amount(line) > 0 && !line.text('tax').includes('%'),
-  );
+function canOnlyBeRates(table: PriceTable, amounts: TaxAmounts): boolean {
+  const lines = listTellingLines(table, 'tax', amounts.priceColumn);
   const isUsualRate = (line: PriceLine) =>
     looksLikePercentage(line.text('tax')) && amounts.amount(line) / 100 <= highestUsualRate;
-  const isUnfitAmount = (line: PriceLine) => {
-    const rateInHalves = Math.round((amounts.amount(line) / amounts.price(line)) * 200) / 200;
-    const rates = rateInHalves > 0 && rateInHalves <= highestUsualRate ? [rateInHalves, ...impliedRates] : impliedRates;
-    return !rates.some((rate) => amounts.fits(line, rate));
-  };
-  return taxedLines.every(isUsualRate) && taxedLines.filter(isUnfitAmount).length * 2 >= taxedLines.length;
+  if (!lines.every(isUsualRate)) return false;
+  const unfitLines = lines.filter((line) => amounts.isTooHigh(line));
+  const standsBesideOtherPrice = (unfit: PriceLine) =>
+    lines.some(
+      (line) => amounts.amount(line) === amounts.amount(unfit) && amounts.price(line) !== amounts.price(unfit),
+    );
+  return exceedsTypingError(unfitLines, lines) || unfitLines.some(standsBesideOtherPrice);
 }
 
 /**
@@ -245,7 +253,7 @@ function canOnlyBeRates({ lines }: PriceTable, amounts: TaxAmounts, impliedRates
  * they vary with the prices, each row has the total with tax, or a figure is too high for a rate.
  */
 function areAmounts(table: PriceTable, amounts: TaxAmounts, impliedRates: readonly number[], sign: SignOfMoney) {
-  if (sign === 'certain') return !canOnlyBeRates(table, amounts, impliedRates);
+  if (sign === 'certain') return !canOnlyBeRates(table, amounts);
   const ratesAboveZero = impliedRates.length - 1;
   if (ratesAboveZero < 1) return false;
   const taxedLines = table.lines.filter((line) => amounts.amount(line) > 0);

@@ -70,7 +70,7 @@ export function findSignOfMoney(heading: string, currency: string): SignOfMoney 
 }
 
 /** Matches "Discount (€)". In "Discount from 300 €" and "from EUR 300", the currency belongs to the figure. */
-function namesCurrency(heading: string, currency: string): boolean {
+export function namesCurrency(heading: string, currency: string): boolean {
   const withSigns = heading.replace(/\b[A-Z]{3}\b/g, (code) => (code === currency ? '¤' : code));
   const text = withSigns.replace(/\p{Sc}\s?\d+|\d\d(?:[.,]-)?\s?[\p{Sc}\p{L}]+/gu, '');
   const words = wordsOf(text).split(' ');
