@@ -35,3 +35,9 @@ const getRemarkPattern = once(() => {
  */
 export const rulesOutAmounts = (heading: string): boolean =>
   announcesPercentages(heading) && announcesPercentages(heading.replace(getRemarkPattern(), ''));
+
+/** Matches "Price incl. VAT %", where the sign may belong to the tax although no brackets say so. */
+export function mayBelongToTax(heading: string): boolean {
+  const remark = `${matchAny('price-words', 'including', 'net')} ${matchAny('price-words', 'tax')} ?%`;
+  return new RegExp(remark, 'i').test(heading);
+}

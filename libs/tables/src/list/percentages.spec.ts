@@ -96,11 +96,18 @@ describe('A percent sign in a heading for money', () => {
     ['Price (€, % off applied)', '2.5', '2.5'],
     ['Price (EUR, % off applied)', '3', '3'],
     ['Price (% off applied)', '3 €', '3'],
-  ])('does not hide the only prices from a program, if "%s" or %s names a currency', async (heading, cell, price) => {
+    ['Preis inkl. MwSt %', '2.14', '2.14'],
+  ])('does not hide the only prices from a program, if "%s" or %s shows money', async (heading, cell, price) => {
     const list = [`Name;Unit;${heading}`, `Oil;l;${cell}`];
     expect(await taken(list, untaxed)).toMatchObject([{ tiers: [{ price }] }]);
     expect(await remarks(list, untaxed)).toEqual(['2 TAKEN READ_AS_PRICE']);
     expect(await remarks(list, { ...untaxed, isPreview: true })).toContain('NO_COLUMN');
+  });
+
+  it('does not keep a program from choosing the column', async () => {
+    const options = { ...untaxed, answers: { 'COLUMN:price': 'C' } };
+    const list = ['Name;Unit;Price (% off applied)', 'Oil;l;2.50'];
+    expect(await taken(list, options)).toMatchObject([{ tiers: [{ price: '2.5' }] }]);
   });
 
   it.each([

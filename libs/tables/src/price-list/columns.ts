@@ -3,7 +3,7 @@
 // `table.proposed` has the columns whose headings have a known word among unknown ones. `table.chosen` has the columns
 // to which a person gave a meaning. A "tier" is a lower price that applies from a quantity on.
 import { wordsOf, type Columns } from '../headings';
-import { rulesOutAmounts } from '../percent-headings';
+import { mayBelongToTax, rulesOutAmounts } from '../percent-headings';
 import { isContainer } from '../units';
 import { Meanings } from './column-meanings';
 import { holdsMostly, estimateFigure } from './figures';
@@ -166,14 +166,15 @@ function decidePrices(table: PriceTable, meanings: Meanings, { currency }: Price
 
 /**
  * A price list has prices. So if "Price (€, % off applied)" is its only such column, and the heading or the cells name a
- * currency, a program gets the figures as prices, with a remark. A person is asked to choose the column instead.
+ * currency, a program gets the figures as prices, with a remark. The same goes for "Price incl. VAT %". A person
+ * is asked to choose the column instead.
  */
 function takeOnlyPrice(table: PriceTable, meanings: Meanings, columns: readonly number[], currency: string): void {
   const [index] = columns;
   if (index === undefined || columns.length > 1 || meanings.of(...listPrices).length > 0) return;
   const heading = table.headingOf(index);
   const hasCurrency = (text: string) => /\p{Sc}/u.test(text) || text.includes(currency);
-  const isMoney = namesCurrency(heading, currency) || table.hasMostly(index, hasCurrency);
+  const isMoney = namesCurrency(heading, currency) || table.hasMostly(index, hasCurrency) || mayBelongToTax(heading);
   const hasPercentageOrChange = table.cells(index).some((cell) => /%|^\D*[+-]\D*\d/.test(`${cell}`));
   if (isMoney && !hasPercentageOrChange) meanings.set(index, classifyPriceHeading(heading));
 }
