@@ -47,7 +47,7 @@ describe('.ci/run', () => {
   it.each([
     ['ci', 'npm ci', '0 passed, 1 failed'],
     ['run static', 'npm run static', '10 passed, 1 failed'],
-    ['run test:slow', 'npx jest test/a.slow.spec.ts', '8 passed, 2 failed'],
+    ['run test:slow', 'CI=true npx jest test/a.slow.spec.ts', '8 passed, 2 failed'],
   ])('fails if "npm %s" does, and ends with the command that repeats the failure', async (failing, ...lastLines) => {
     expect(await runCi([], failing)).toMatchObject({ status: 1, lastLines });
   });

@@ -4,6 +4,7 @@
 import { difference, intersection } from 'es-toolkit';
 import { declaredForms } from '../../../apps/console/src/pages';
 import { firstOfEachKind } from '../../support/harness/crawl';
+import { isLongRun } from '../../support/harness/long-run';
 import type { Browsing } from '../../support/harness/sign-in';
 import { serversWithTrials, trialHeader } from '../../support/harness/trials';
 import { isCheckedBy, listFormsOf, nameOfRunningSpec, readUnreachedForms } from '../frame/form-stories';
@@ -30,9 +31,9 @@ const listUnmetForms = (): string[] => (spec ? difference(listFormsOf(spec), [..
 
 if (spec) {
   afterEach(() => expect({ faultsOfForms: faults.splice(0) }).toEqual({ faultsOfForms: [] }));
-  // Only CI is sure to play all stories of the spec. Elsewhere, `jest -t` may have left some out.
+  // Only CI is sure to play all stories of the spec. The long run may play others, and `jest -t` may leave some out.
   afterAll(() => {
-    const unmet = process.env['CI'] ? listUnmetForms() : [];
+    const unmet = process.env['CI'] && !isLongRun ? listUnmetForms() : [];
     if (unmet.length > 0)
       throw new Error(
         `This spec no longer meets ${unmet.join(', ')}. Name another spec for that in form-stories.json.`,
