@@ -31,7 +31,7 @@ const kindOf = ({ path }: Address): string => path.replace(/^\/\w+|_[\w%.:-]+|(?
 
 /** Lists one served address of each kind that no later release has recorded. Between them, they cover every kind. */
 export function listOwnAddresses(release: Release): Address[] {
-  const listServed = (one: Release) => listAddresses(one).filter(({ answer }) => answer.status === 200);
+  const listServed = (recorded: Release) => listAddresses(recorded).filter(({ answer }) => answer.status === 200);
   const laterKinds = new Set(
     releases
       .slice(releases.indexOf(release) + 1)
