@@ -12,7 +12,7 @@ import { decimal, holdsMostly, isBlank, estimateFigure, roundingTolerance, type 
 import { askOrGuess } from './guesses';
 import type { PriceLine, PriceListKnown, PriceTable } from './meanings';
 import { sectionRateFinder } from './section-rates';
-import { estimateHighestPrice, exceedsTypingError, listTellingLines } from './unfit-amounts';
+import { estimateHighestPrice, exceedsTypingError, listTellingLines, recurAtAnyPrice } from './unfit-amounts';
 import { excludesTax, findSignOfMoney, includesTax, means, mentions, namesTaxCode, type SignOfMoney } from './words';
 
 /** A rate of 50 % or more is taken for a mistake. */
@@ -121,7 +121,7 @@ export function rateReader(table: PriceTable, figures: Figures, priceColumn: num
   const amounts = new TaxAmounts(priceColumn, grossColumn, isGross && signOfMoney !== undefined);
   const hasPercentages = taxTexts.some((text) => text.includes('%'));
   // Among percentages, only a bare 0 can be read as an amount.
-  const impliedRates = hasPercentages ? [0] : findImpliedRates(table, amounts);
+  const impliedRates = hasPercentages ? [0] : findImpliedRates(table, amounts, signOfMoney);
   const hasAmounts =
     grossColumn === undefined && taxTexts.length > 0 && areAmounts(table, amounts, impliedRates, signOfMoney);
   const keys = hasAmounts ? [] : findKeys(table, taxTexts);
@@ -201,9 +201,14 @@ function findKeys(table: PriceTable, texts: readonly string[]): string[] {
   return keys.length <= mostRates ? keys : [];
 }
 
-/** Finds the few rates that explain all amounts of tax, beginning with 0. Empty if there are no such rates. */
-function findImpliedRates({ lines }: PriceTable, amounts: TaxAmounts): number[] {
-  const taxedLines = lines.filter((line) => amounts.amount(line) > 0 && amounts.price(line) > 0);
+/**
+ * Finds the few rates that explain all amounts of tax, beginning with 0. Empty if there are no such rates. Below a heading
+ * that is certain, a figure that is far too high is left out, so that only its own row is refused.
+ */
+function findImpliedRates({ lines }: PriceTable, amounts: TaxAmounts, sign: SignOfMoney): number[] {
+  const isMistyped = (line: PriceLine) =>
+    sign === 'certain' && amounts.isTooHigh(line) && amounts.amount(line) >= amounts.price(line) * impossibleRate;
+  const taxedLines = lines.filter((line) => amounts.amount(line) > 0 && amounts.price(line) > 0 && !isMistyped(line));
   // Amounts are rounded, so the highest prices show the rates best.
   const dearestFirst = sortBy(taxedLines, [(line) => -amounts.price(line)]);
   const rates = [0];
@@ -232,7 +237,7 @@ function keepUndiscountedRates({ lines }: PriceTable, amounts: TaxAmounts, rates
 /**
  * Whether the figures below a heading for amounts, such as "VAT (€)", can only be rates: each is written as a usual
  * rate, and some are too high for amounts, as a tax of 7 on a price of 2.00 is. A single such figure may be a typing
- * error, unless it also stands beside another price, as a rate does.
+ * error, unless it also stands beside another price, as a rate does. Or a few figures recur whatever the price is.
  */
 function canOnlyBeRates(table: PriceTable, amounts: TaxAmounts): boolean {
   const lines = listTellingLines(table, 'tax', amounts.priceColumn);
@@ -244,7 +249,8 @@ function canOnlyBeRates(table: PriceTable, amounts: TaxAmounts): boolean {
     lines.some(
       (line) => amounts.amount(line) === amounts.amount(unfit) && amounts.price(line) !== amounts.price(unfit),
     );
-  return exceedsTypingError(unfitLines, lines) || unfitLines.some(standsBesideOtherPrice);
+  if (exceedsTypingError(unfitLines, lines) || unfitLines.some(standsBesideOtherPrice)) return true;
+  return recurAtAnyPrice(lines, amounts.priceColumn, mostRates);
 }
 
 /**

@@ -7,6 +7,9 @@ describe('A column of amounts in a price list', () => {
     ['Oil;2.00;7', 'Tea;3.00;19', ['0.07', '0.19']],
     ['Oil;2.00;5.5', 'Tea;3.00;20\nPump;100;20\nHose;200;10', ['0.055', '0.2', '0.2', '0.1']],
     ['Oil;2.00;7', 'Tea;50;7\nRice;100;19', ['0.07', '0.07', '0.19']],
+    ['Cheese;50.00;7', 'Ham;40.00;7\nOil;35.00;7', ['0.07', '0.07', '0.07']],
+    ['Cheese;70.00;7', 'Oil;35.00;7', ['0.07', '0.07']],
+    ['Cheese;51.30;7', 'Ham;84.90;7\nPan;120;19\nPot;99;19', ['0.07', '0.07', '0.19', '0.19']],
     ['Oil;2.00;19', 'Tea;3.00;19\nTotal;5.00;38', ['0.19', '0.19']],
     ['Oil;2.00;7 %', 'Tea;3.00;19', ['0.07', '0.19']],
   ])('has rates after all if its figures can’t be amounts: %s, %s', async (oil, tea, rates) => {
@@ -17,12 +20,23 @@ describe('A column of amounts in a price list', () => {
     ['one typing error', ['Oil;100;20', 'Tea;50;10', 'Jam;2;4']],
     ['one typing error in two rows', ['Oil;100;20', 'Jam;2;4']],
     ['amounts that are rounded to whole units', ['Pump;104;20', 'Hose;63;12', 'Can;37;7']],
+    ['one rounded amount beside two prices', ['Pump;104;20', 'Hose;106;20']],
     ['small amounts that are rounded up', ['Pump;104;20', 'Cup;3;1', 'Lid;3.20;1']],
     ['articles without a price', ['Pump;104;20', 'Sample;0;5', 'Gift;0;5']],
     ['the tax of a whole case', ['Oil;2.00;1.68', 'Tea;3.00;2.52']],
     ['figures below 1', ['Oil;24.00;0.14', 'Tea;0.20;0.19']],
   ])('is not taken for rates because of %s', async (_, rows) => {
     expect(await remarks(['Name;Price;VAT (€)', ...rows])).toContainEqual(expect.stringMatching(/WRONG NOT_A_RATE$/));
+  });
+
+  it('keeps its amounts of tax if two of many are equal by chance', async () => {
+    const articles = await taken(['Name;Price;VAT (€)', 'Oil;70;7', 'Pan;35;7', 'Pot;100;20', 'Tea;50;5']);
+    expect(articles.map(({ taxRate }) => taxRate)).toEqual(['0.1', '0.2', '0.2', '0.1']);
+  });
+
+  it('has only the row with a typing error refused', async () => {
+    const list = ['Name;Price;VAT (€)', 'Oil;2.00;0.14', 'Tea;3.00;57', 'Jam;4.00;0.28'];
+    expect(await remarks(list)).toEqual(['3 WRONG NOT_A_RATE']);
   });
 
   it.each([
