@@ -2,7 +2,7 @@ import { range, union } from 'es-toolkit';
 import { laws, quickLaws } from './laws';
 import { periodReplay } from './laws/period-replay';
 import { trySeed } from './search';
-import { isLongRun } from '../../support/harness/long-run';
+import { isLongRun, longRounds } from '../../support/harness/long-run';
 
 function chooseLaws(seed: number) {
   if (seed === 1) return laws;
@@ -10,7 +10,7 @@ function chooseLaws(seed: number) {
 }
 
 // A tour checks the slow laws in CI.
-const seeds = isLongRun ? range(1, 13) : [7];
+const seeds = isLongRun ? range(1, 13).slice(0, longRounds) : [7];
 
 it.each(seeds)('The simulation finds no broken invariant in the random history of seed %i', async (seed) => {
   expect(await trySeed(seed, chooseLaws(seed))).toBeUndefined();

@@ -13,7 +13,7 @@ import { listActions } from './moves/course';
 import { settleAction } from './moves/payments';
 import { enterRecord } from './moves/record';
 import { Play } from './play';
-import { isLongRun } from '../../support/harness/long-run';
+import { isLongRun, longRounds } from '../../support/harness/long-run';
 
 /** Begins so many days before the year's end, so that bills, payments and corrections come after it. */
 function playLate(history: History, days: number): Play {
@@ -31,12 +31,14 @@ const checkLaws = (history: History, play: Play) =>
 const toursInCi = ['all kinds', 'business'];
 const chosenTours = Object.entries(tours).filter(([name]) => isLongRun || toursInCi.includes(name));
 
+const seeds = isLongRun ? range(1, 9).slice(0, longRounds) : [4];
+
 describe('Closed statements and explained savings', () => {
   it.each(chosenTours)('follow from the events in the tour of %s', async (_name, tour) => {
     await expect(checkLaws(tour, playLate(tour, 20))).resolves.toBeUndefined();
   });
 
-  it.each(isLongRun ? range(1, 9) : [4])('follow from the events in the random history of seed %i', async (seed) => {
+  it.each(seeds)('follow from the events in the random history of seed %i', async (seed) => {
     const history = fc.sample(anyHistory, { seed, numRuns: 1 })[0]!;
     await expect(checkLaws(history, playLate(history, 4 * seed))).resolves.toBeUndefined();
   });

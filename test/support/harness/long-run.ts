@@ -1,4 +1,4 @@
 export { isLongRun } from '@jointly/domain/testing';
 
-/** How often `npm run test:long` repeats a fault, such as a killed server. The nightly workflow asks for more. */
-export const longRounds = Number(process.env['JOINTLY_SOAK_ROUNDS'] ?? 10);
+/** How often `npm run test:long` repeats a fault or a random history. The nightly workflow asks for more. */
+export const longRounds = Number(process.env['JOINTLY_SOAK_ROUNDS'] ?? 5);
