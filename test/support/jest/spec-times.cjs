@@ -1,4 +1,5 @@
 // Each line of spec-times.tsv has a spec's processor time in seconds, and its path. `.ci/run` measures them.
+// The long specs there have rough guesses instead, so that the longest ones start first.
 const { appendFileSync, existsSync, readFileSync } = require('node:fs');
 const { join, relative, sep } = require('node:path');
 
