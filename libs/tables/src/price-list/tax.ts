@@ -237,7 +237,8 @@ function keepUndiscountedRates({ lines }: PriceTable, amounts: TaxAmounts, rates
 /**
  * Whether the figures below a heading for amounts, such as "VAT (€)", can only be rates: each is written as a usual
  * rate, and some are too high for amounts, as a tax of 7 on a price of 2.00 is. A single such figure may be a typing
- * error, unless it also stands beside another price, as a rate does. Or a few figures recur whatever the price is.
+ * error, unless it also stands beside another price, as a rate does. The figures also count as rates if the column
+ * repeats a few of them whatever the price is.
  */
 function canOnlyBeRates(table: PriceTable, amounts: TaxAmounts): boolean {
   const lines = listTellingLines(table, 'tax', amounts.priceColumn);
