@@ -1,21 +1,29 @@
 import { treasurer } from '@jointly/domain/testing';
 import { playHistory, type Step } from './history';
 import { checkInterests } from './laws/own-firm';
+import { listRemarksOfAudit } from './laws/verdict';
 
-const step = (subject: string, move: string): Step => [subject, move, 0, 'plainly'];
-const interests = ['supplier', 'buyer'].map((party) => step('interests', `an officer has an interest in the ${party}`));
+const step = (subject: string, move: string, seed = 0): Step => [subject, move, seed, 'plainly'];
+const stateInterests = (seed: number) =>
+  ['supplier', 'buyer'].map((party) => step('interests', `an officer has an interest in the ${party}`, seed));
 
-it.each(['purchase', 'round', 'machine', 'sale', 'campaign', 'record'])(
-  'An officer with an interest approves nothing about that party in a %s',
-  (kind) => {
-    const play = playHistory({ seed: 0, steps: [...interests, step(kind, 'runs its course')] });
-    expect(() => checkInterests(play)).not.toThrow();
-  },
-);
+describe.each([
+  ['treasurer', 0],
+  ['coordinator', 713171],
+])('A %s with an interest', (_officer, seed) => {
+  it.each(['purchase', 'round', 'machine', 'sale', 'campaign', 'record'])(
+    'approves nothing about that party in a %s, and does nothing that the audit objects to',
+    (kind) => {
+      const play = playHistory({ seed: 0, steps: [...stateInterests(seed), step(kind, 'runs its course')] });
+      expect(() => checkInterests(play)).not.toThrow();
+      expect(listRemarksOfAudit(play.world.log)).toEqual([]);
+    },
+  );
+});
 
 it('An officer approves again once the interest has ended, and the law would notice it before', () => {
   const ending = step('interests', 'an interest ends');
-  const play = playHistory({ seed: 0, steps: [interests[0]!, ending, step('record', 'runs its course')] });
+  const play = playHistory({ seed: 0, steps: [stateInterests(0)[0]!, ending, step('record', 'runs its course')] });
   checkInterests(play);
   const { log } = play.world;
   log.splice(

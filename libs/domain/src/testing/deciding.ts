@@ -1,17 +1,18 @@
 // Decides a command as the executor does, on streams that are in memory.
 import { uniqBy } from 'es-toolkit';
-import { decide, LookupsMissing, unlessLookupsAreMissing, withFurther, withSentInput } from '@jointly/kernel';
+import { decide, indexBy, LookupsMissing, unlessLookupsAreMissing, withFurther, withSentInput } from '@jointly/kernel';
 import type { AnyCommandDefinition, Authority, Command, Decision, StreamId, StreamState } from '@jointly/kernel';
 import { allCommands } from '../catalogue/catalogue';
-import { withOwnFirmRule } from '../catalogue/own-firm/rule';
+
+const commandsByType = indexBy(allCommands, 'type');
 
 export function decideOn(
   sentDefinition: AnyCommandDefinition,
   command: Command,
   loadStream: (stream: StreamId) => StreamState,
 ): Decision & { readonly authority: Authority[] } {
-  // Tests mostly send a command as its kind defines it. The catalogue's copy has the rule already.
-  const definition = allCommands.includes(sentDefinition) ? sentDefinition : withOwnFirmRule(sentDefinition);
+  // Tests mostly send a command as its kind defines it. A server decides the catalogue's copy, which has more rules.
+  const definition = commandsByType.get(sentDefinition.type) ?? sentDefinition;
   return withLookups(definition, command, loadStream, (state, known) => ({
     ...withSentInput(definition, command, decide(definition, command, state, known)),
     authority: uniqBy(Object.values(known), ({ stream }) => stream)

@@ -192,8 +192,9 @@ describe('A meeting of a consortium', () => {
     const reportId = idIn(reports(3), 'reportId');
     story.wait(2);
     expect(story.tries(ConfirmVotes, { reportId }, coordinator).refusal?.code).toBe('SAME_PERSON');
-    expect(story.tries(ConfirmVotes, { reportId }, treasurer).refusal?.code).toBe('NOT_PERMITTED');
+    // While there is no second coordinator, a treasurer could stand in.
     story.grant(secondTreasurer, 'COORDINATOR');
+    expect(story.tries(ConfirmVotes, { reportId }, treasurer).refusal?.code).toBe('NOT_PERMITTED');
     story.does(RejectVotes, { reportId }, secondTreasurer);
     story.does(ConfirmVotes, { reportId: idIn(reports(2), 'reportId') }, secondTreasurer);
     expect(resultOf(story)).toMatchObject({ outcome: 'PASSED', votesFor: 2 });

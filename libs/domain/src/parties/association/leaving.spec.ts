@@ -61,7 +61,7 @@ describe('An erasure', () => {
 
   it('is recorded once, and nothing follows it', () => {
     const story = closed(steps.consent, steps.download, steps.wait);
-    expect(story.tries(EraseAssociation, {}).refusal?.code).toBe('NOT_PERMITTED');
+    expect(story.tries(EraseAssociation, {}).refusal?.code).toBe('ASSOCIATION_CLOSED');
     expect(erase(story).events).toMatchObject([{ type: 'AssociationErased' }]);
     expect(erase(story)).toEqual({ refusal: undefined, events: [] });
     expect(story.tries(ReopenAssociation, { debtors: [] }).refusal?.code).toBe('NOT_FOUND');
