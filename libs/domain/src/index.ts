@@ -134,7 +134,7 @@ export {
 } from './framework/proposed-changes';
 export { waitingElection } from './parties/network/branches';
 export { listOutsideParties } from './catalogue/interests/parties';
-export { rulesNote } from './catalogue/interests/rule';
+export { rulesNote } from './catalogue/rules-version';
 export { withOwnFirmRule } from './catalogue/own-firm/rule';
 export { joinInput } from './framework/personal-input';
 export { listOwnAnswers, type AnsweredAction } from './catalogue/phone-orders/answers';

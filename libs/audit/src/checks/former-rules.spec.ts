@@ -126,14 +126,14 @@ describe('The audit of a consortium’s accounts from an earlier release', () =>
   });
 });
 
+const aFaultOfInterest = [[expect.stringContaining('personal interest')], []];
+
+function addNote(events: readonly RecordedEvent[], note?: object): void {
+  for (const { metadata } of events) Object.assign(metadata, { lookups: { ...metadata.lookups, ...note } });
+}
+
 describe('An approval by an officer with an interest in the supplier', () => {
   const reason = 'My brother owns it.';
-
-  const aFaultOfInterest = [[expect.stringContaining('personal interest')], []];
-
-  function addNote(events: readonly RecordedEvent[], note?: object): void {
-    for (const { metadata } of events) Object.assign(metadata, { lookups: { ...metadata.lookups, ...note } });
-  }
 
   async function approvedAfter(stateInterest: (story: RoundStory) => unknown, note?: object) {
     const rounds = new RoundStory().agreed([article('SALT', '5')]);
@@ -176,5 +176,31 @@ describe('An approval by an officer with an interest in the supplier', () => {
   it('is a fault if the interest was stated on the supplier', async () => {
     const [faults] = await approvedAfter((story) => story.does(RecordPartyInterest, { supplierId, reason }));
     expect(faults).toEqual([expect.stringContaining('personal interest')]);
+  });
+});
+
+describe('The confirmation of a member’s payment that was made by a supplier in which the officer has an interest', () => {
+  /** The interest is stated under the first version of the rules, and the payment is confirmed under the second. */
+  async function confirmed(versions: readonly [number, number], daysBetween = 0) {
+    const story = new Story();
+    story.does(RecordPartyInterest, { supplierId, reason: 'My brother owns it.' });
+    const interestCount = story.world.log.length;
+    story.world.now = daysAfter(story.world.now, daysBetween);
+    const payment = story.enter(memberId(1), 100_00, { counterpart: { party: { kind: 'SUPPLIER', id: supplierId } } });
+    const earlierEvents = [...story.world.log];
+    const forged = JSON.stringify(story.confirm(payment).events).replaceAll(secondTreasurer, coordinator);
+    const log = [...earlierEvents, ...(JSON.parse(forged) as RecordedEvent[])];
+    addNote(log.slice(interestCount - 1, interestCount), { rulesVersion: versions[0] });
+    addNote(log.slice(interestCount), { rulesVersion: versions[1] });
+    const { faults, remarks } = await verified(exported(entriesOf(log)));
+    return [faults, remarks].map((findings) => findings.map(({ says }) => says));
+  }
+
+  it('is only noted if release 0.7 allowed it, until a week after the upgrade', async () => {
+    expect([await confirmed([7, 7], 30), await confirmed([8, 7], 7)]).toEqual([onlyANote, onlyANote]);
+  });
+
+  it('is a fault after that', async () => {
+    expect([await confirmed([7, 8]), await confirmed([8, 7], 8)]).toEqual([aFaultOfInterest, aFaultOfInterest]);
   });
 });

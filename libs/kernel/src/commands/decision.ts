@@ -27,8 +27,8 @@ export interface Command<Data = JsonObject> {
    * asked whether the actor could be that second person. Taking one's own proposal back does not count as that.
    */
   readonly isSecond?: true;
-  /** Only an audit sets this, to ask whether version 0.6 allowed the command. Its rules read fewer streams. */
-  readonly asOfVersion06?: boolean;
+  /** Only an audit sets this, to ask whether an earlier version of the rules allowed the command. */
+  readonly formerRules?: number;
   readonly correlationId: string;
   readonly causationId: string;
   /** The event that the command follows from, if a process sends it. */

@@ -125,7 +125,7 @@ export class Rights {
   private judgeCommand(command: LoggedCommand): Remark[] {
     const [event] = command.events;
     const { actor } = event.metadata;
-    const asOfVersion06 = this.upgrades.mayBeOfVersion06(event);
+    const formerRules = this.upgrades.findOldestRules(event);
     const input = rebuildInput(command);
     const replay = new Replay(command, input, this.recentStates.loadWith([]));
     const contradiction = findContradiction(command, input, replay);
@@ -135,8 +135,8 @@ export class Rights {
     if (!isComplete) this.noteUnchecked(command.sequence, event);
     if (!refusals[0]) return [];
     // Today's rules refuse the command. That is no fault if the rules of its own release allowed it.
-    // A rule that was narrowed after 0.6 reads `asOfVersion06` itself. `wasAllowedFormerly` knows the older changes.
-    const formerly = findRefusalsOfSender(command, replay, { ...replay.command, asOfVersion06 });
+    // A rule that was narrowed after 0.6 reads `formerRules` itself. `wasAllowedFormerly` knows the older changes.
+    const formerly = findRefusalsOfSender(command, replay, { ...replay.command, formerRules });
     const refusal = formerly.refusals.find((candidate) => !wasAllowedFormerly(command, candidate, this.history));
     if (!refusal || this.stoodInFormerly(command))
       return [harmless(`${actor} did what only earlier releases allowed: ${refusals[0].message}`)];

@@ -6,24 +6,28 @@ import type { AssociationId, Instant, RecordedEvent } from '@jointly/kernel';
 /** Servers are upgraded one after the other. For this long, the commands of an older one keep their former rights. */
 const longestUpgrade = days(7);
 
+/** Releases up to 0.6 noted no version of their rules. */
+const unnotedRules = 6;
+
 export class Upgrades {
   /** When each association's log got its first command with recorded ids. */
   private readonly times = new Map<AssociationId, Instant>();
   /** Whether any log began with commands without ids. If none did, there was no older server that could run on. */
   private hasOlderCommands = false;
-  /** When each association's log got its first command from a later version than 0.6. */
-  private readonly timesAfter06 = new Map<AssociationId, Instant>();
+  /** When each association's log got its first command with each version of the rules. */
+  private readonly timesOfRules = new Map<AssociationId, Map<number, Instant>>();
 
   /**
-   * Whether a server of release 0.6 or earlier may have decided the command that begins with this event. Later releases
-   * note a `rulesVersion` in every event. After the first such note, an old server may run on for `longestUpgrade`.
+   * Finds the oldest version of the rules by which a server may have decided the command that begins with this event.
+   * That is the version which the event notes, unless a later one has been in use for more than `longestUpgrade`.
    */
-  mayBeOfVersion06({ association, recordedAt, metadata }: RecordedEvent): boolean {
-    if (metadata.lookups?.['rulesVersion']) {
-      getOrAdd(this.timesAfter06, association, () => recordedAt);
-      return false;
-    }
-    return recordedAt <= later(this.timesAfter06.get(association) ?? recordedAt, longestUpgrade);
+  findOldestRules({ association, recordedAt, metadata }: RecordedEvent): number {
+    const note = metadata.lookups?.['rulesVersion'];
+    const notedVersion = typeof note === 'number' ? note : unnotedRules;
+    const times = getOrAdd(this.timesOfRules, association, () => new Map<number, Instant>());
+    getOrAdd(times, notedVersion, () => recordedAt);
+    const established = [...times].filter(([, since]) => recordedAt > later(since, longestUpgrade));
+    return Math.max(notedVersion, ...established.map(([version]) => version));
   }
 
   /** Notes the first event of a command, and returns whether it lacks recorded ids although the upgrade is over. */

@@ -8,6 +8,8 @@ import { coordinator, RecordStory, secondTreasurer, supplierId, treasurer } from
 import { decides, type AnyStory } from '../own-firm/officers.fixture';
 
 const interest = { supplierId, reason: 'My brother owns it.' };
+const supplier = { kind: 'SUPPLIER', id: supplierId } as const;
+const member = cast.memberId(1);
 const states = ({ world }: AnyStory, officer: PersonId) => world.ask(RecordPartyInterest, interest, officer);
 
 describe('An officer with an interest in a supplier', () => {
@@ -48,6 +50,30 @@ describe('An officer with an interest in a supplier', () => {
     const rejects = (officer: PersonId) => decides(story, payment, officer, undefined, false);
     expect(decides(story, payment, secondTreasurer)).toBe('CONFLICT_OF_INTEREST');
     expect([rejects(secondTreasurer), rejects(treasurer)]).toEqual(['CONFLICT_OF_INTEREST', undefined]);
+  });
+
+  it.each([
+    ['that it made for a member', { payer: supplier }],
+    ['whose other side is on its account', { counterpart: { party: supplier } }],
+  ])('neither confirms, reverses nor corrects a payment %s', (_how, details) => {
+    const story = new RecordStory();
+    cast.bills(story, member, 200_00, 30, 'bill');
+    const paid = story.pay(member, 100_00, { obligationId: 'bill', ...details });
+    const itemId = paid.events[0]!.data['itemId'] as string;
+    states(story, secondTreasurer);
+    const entries = [
+      story.enter(member, 50_00, { obligationId: 'bill', ...details }),
+      story.entersReversal(member, itemId),
+      story.enter(member, 60_00, { replaces: itemId }),
+      story.enter(member, 10_00),
+    ];
+    const refused = 'CONFLICT_OF_INTEREST';
+    expect(entries.map((entry) => decides(story, entry, secondTreasurer))).toEqual([
+      refused,
+      refused,
+      refused,
+      undefined,
+    ]);
   });
 
   it('is kept out everywhere if the interest was stated on an agreement', () => {

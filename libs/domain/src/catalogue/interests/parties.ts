@@ -1,6 +1,9 @@
 // Finds the suppliers and buyers that a command is about, so that an officer with an interest in one can be kept from
 // deciding. It serves all kinds of joint action, and so looks for the usual field names in the input and the state.
 import { compact, uniq } from 'es-toolkit';
+import type { Command } from '@jointly/kernel';
+import type { OpenAccount } from '../../accounts/state/account';
+import { hasRulesOf } from '../rules-version';
 
 type Fields = { readonly [name: string]: unknown };
 
@@ -12,14 +15,28 @@ function findPart(parts: unknown, id: unknown): Fields | undefined {
 }
 
 /**
- * @param input the input of a command. That of an approval may have the waiting command's input in `said`.
- * @param asOfVersion06 leaves out the costs that come with a weighing sheet or a campaign's end, as release 0.6 did
+ * An entry on an account can concern others than the account's party: whoever paid for that party, and the party of a
+ * payment's other account. A reversal or a correction also concerns those of the payment that it takes back.
  */
-export function listOutsideParties(input: Fields, state: unknown, asOfVersion06 = false): string[] {
+function listFurtherParties({ entered, items }: Partial<OpenAccount>, itemId: string) {
+  const entry = entered?.get(itemId);
+  const named = items?.get(entry ? (entry.replaces ?? entry.undoes ?? '') : itemId);
+  return compact([entry, named]).flatMap(({ payer, counterpart }) => [payer, counterpart?.party]);
+}
+
+/**
+ * @param input the input of a command. That of an approval may have the waiting command's input in `said`.
+ * @param command says whether an audit asks for the rules of an earlier release
+ */
+export function listOutsideParties(
+  input: Fields,
+  state: unknown,
+  command: Pick<Command, 'formerRules'> = {},
+): string[] {
   // A `wordId` names what a member said on paper or by phone. Confirming that is no dealing with the supplier.
   if ('wordId' in input) return [];
   const said = (input['said'] ?? input) as Fields;
-  const { offerId, invoiceId, costId, runId, bookingId, party, formerParty } = said;
+  const { offerId, invoiceId, costId, runId, bookingId, itemId, party, formerParty } = said;
   const { offers, award, tender, invoices, costs, runs, recorded, proposed, contract, current } = state as Record<
     string,
     Fields | undefined
@@ -30,8 +47,10 @@ export function listOutsideParties(input: Fields, state: unknown, asOfVersion06 
   // `recorded` is the purchase of an asset, which has nothing to do with its bookings. `proposed` is a contract or
   // terms that wait for approval, and `current` is the approved version of a recorded action.
   const deals = namedPart ? [namedPart] : [state, offer, !bookingId && recorded, proposed, contract, current];
-  const enclosedCosts: unknown[] = !asOfVersion06 && Array.isArray(said['costs']) ? said['costs'] : [];
-  const ids = (compact([said, party, formerParty, ...deals, ...enclosedCosts]) as Fields[]).flatMap(
+  const enclosedCosts: unknown[] = hasRulesOf(7, command) && Array.isArray(said['costs']) ? said['costs'] : [];
+  const isOnAccount = hasRulesOf(8, command) && party && typeof itemId === 'string';
+  const furtherParties = isOnAccount ? listFurtherParties(state as Partial<OpenAccount>, itemId) : [];
+  const ids = (compact([said, party, formerParty, ...furtherParties, ...deals, ...enclosedCosts]) as Fields[]).flatMap(
     ({ supplierId, supplierIds, buyerId, id }) => supplierId ?? supplierIds ?? buyerId ?? id,
   );
   // Buyers are registered as suppliers, so their ids have the same prefix.

@@ -1,6 +1,5 @@
 // An officer with an interest in a supplier or buyer leaves choosing it, and all approvals about it, to the others.
 // If no other officer can approve, this officer does, and the decision is marked for the auditor.
-// `asOfVersion06` is set when an audit repeats a decision of release 0.6, which checked less.
 import {
   lookUpFurther,
   firstRefusal,
@@ -21,19 +20,18 @@ import type { Sale } from '../../kinds/joint-sale/state';
 import { agreementIdOf } from '../../kinds/order-round/agreement/state';
 import type { RecordedAction } from '../../kinds/recorded-action/state';
 import { everMandated } from '../../party-states/enterprise/state';
+import { hasRulesOf } from '../rules-version';
 import { listOutsideParties } from './parties';
-
-/** A server with this rule adds this to `metadata.lookups` of its events, so that an audit can hold it to the rule. */
-export const rulesNote = { rulesVersion: 7 };
 
 const lookUpStates = <State>(streams: StreamId[], known: AssociationLookups) =>
   Object.values(lookUpFurther<State>(known, Object.fromEntries(streams.entries()))).map(({ state }) => state);
 
 /** Lists who has stated an interest in a party, or on its agreement in the association's book or in this one. */
-function listStatingOfficers({ association, data, asOfVersion06 }: Command, state: unknown, known: AssociationLookups) {
-  const input = { ...data };
-  const streams = listOutsideParties(input, state, asOfVersion06).flatMap((id) => {
-    const books = asOfVersion06 ? [] : [undefined, bookOfCommand(input['said'] ?? input)];
+function listStatingOfficers(command: Command, state: unknown, known: AssociationLookups) {
+  const { association } = command;
+  const input = { ...command.data };
+  const streams = listOutsideParties(input, state, command).flatMap((id) => {
+    const books = hasRulesOf(7, command) ? [undefined, bookOfCommand(input['said'] ?? input)] : [];
     const agreements = books.map((book) => supplyAgreementStream(association, agreementIdOf(id, book)));
     return [supplierStream(association, id), ...agreements];
   });
@@ -44,13 +42,10 @@ function listStatingOfficers({ association, data, asOfVersion06 }: Command, stat
  * If the command is about writing off a buyer's bill, lists the members that sold to it. They gain by the write-off,
  * since they keep their proceeds while the association bears the loss.
  */
-function listSellers(
-  { association, data, asOfVersion06 }: Command,
-  { entered, whose }: Partial<OpenAccount>,
-  known: AssociationLookups,
-) {
+function listSellers(command: Command, { entered, whose }: Partial<OpenAccount>, known: AssociationLookups) {
+  const { association, data } = command;
   const entry = whose?.party.kind === 'SUPPLIER' ? entered?.get(data['itemId'] as string) : undefined;
-  if (asOfVersion06 || entry?.kind !== 'WRITE_OFF' || !entry.action || entry.amount.minor > 0) return [];
+  if (!hasRulesOf(7, command) || entry?.kind !== 'WRITE_OFF' || !entry.action || entry.amount.minor > 0) return [];
   const { kind, id } = entry.action;
   if (kind !== 'jointSale' && kind !== 'recordedAction') return [];
   const sellerIds = lookUpStates<Sale | RecordedAction>([streamId(kind, association, id)], known)

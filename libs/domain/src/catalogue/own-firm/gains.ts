@@ -26,6 +26,7 @@ import type { SaleData } from '../../kinds/joint-sale/events';
 import type { Round } from '../../kinds/order-round/state';
 import type { Asset } from '../../kinds/shared-asset/state/asset';
 import { translateToFacts } from '../facts';
+import { hasRulesOf } from '../rules-version';
 import { findGainersByFirstBill } from './first-bills';
 import { Trial, type Known, type TriedEvent } from './trial';
 
@@ -71,7 +72,7 @@ export function tryOut(
  * decision of release 0.6. That release did so only if the result of a lot raised the buyer's bill.
  */
 function followsAccounts(command: Command, { events }: Decision): boolean {
-  if (!command.asOfVersion06) return true;
+  if (hasRulesOf(7, command)) return true;
   if (command.type !== 'RecordSaleLotResult') return false;
   return events.some(
     ({ type, data }) => type === 'SaleLotJudged' && (data as SaleData<'SaleLotJudged'>).difference.minor > 0,

@@ -86,7 +86,7 @@ describe('If an officer who sells confirms the buyer’s payment, the proceeds',
     const [lotId] = sale.lots.keys();
     const definition = withOwnFirmRule(RecordSaleLotResult);
     const command = world.command(definition, { ...named, lotId, accepted: kg(200), evidence: paper }, secondTreasurer);
-    const { events } = world.decide(definition, { ...command, asOfVersion06: true });
+    const { events } = world.decide(definition, { ...command, formerRules: 6 });
     expect(events).toMatchObject([{ type: 'ChangeProposed', data: { ownFirmId: memberId(1) } }]);
   });
 
