@@ -142,6 +142,7 @@ const byCommand: Readonly<Record<string, Fields>> = {
   RecordPastUse: {
     startsAt: (_data, command) => findEnteredUse(command)?.['start'],
     endsAt: (_data, command) => findEnteredUse(command)?.['end'],
+    firstReading: (_data, command) => get(findEnteredUse(command) ?? {}, 'readings.first.value'),
     corrects: (data) => data['corrects'],
   },
   RecordRoundExtra: { source: (data) => data['source'] ?? 'not recorded' },
