@@ -1,5 +1,5 @@
 import { systemActor } from '@jointly/kernel';
-import { bills, etb, PurchaseStory } from '../testing';
+import { bills, etb, PurchaseStory, supplierId } from '../testing';
 import { goods, voids } from './billing-again.fixture';
 import { PostObligation } from './commands';
 import { member, passDays } from './trust.fixture';
@@ -46,5 +46,45 @@ describe('An invoice that is voided and entered again', () => {
     const lossBefore = story.balance('loss');
     enterAgain();
     expect(story.balance('loss')).toBe(lossBefore);
+  });
+});
+
+describe.each([
+  ['invoice', -1, 'OUT'],
+  ['credit note', 1, 'IN'],
+] as const)('A supplier’s %s that is voided and entered again, twice,', (_paper, sign, direction) => {
+  function begin() {
+    const story = new PurchaseStory().saves(1000_00);
+    const post = (itemId: string, fields: object, roundId = 'round_first') => {
+      const paper = { itemId, action: { kind: 'orderRound', id: roundId }, dueAt: story.world.now, ...fields };
+      story.does(PostObligation, { party: { kind: 'SUPPLIER', id: supplierId }, ...paper }, systemActor);
+    };
+    const paper = { document: 'A', amount: etb(sign * 100) };
+    post('other', { document: 'B', amount: etb(sign * 70) }, 'round_second');
+    post('paper0', paper);
+    function enterAgainTwice() {
+      for (const number of [0, 1]) {
+        post(`voiding${number}`, { undoes: `paper${number}` });
+        post(`paper${number + 1}`, paper);
+      }
+    }
+    return { story, enterAgainTwice };
+  }
+
+  it.each([
+    [100_00, { other: sign * 70_00 }],
+    [40_00, { other: sign * 70_00, paper2: sign * 60_00 }],
+  ])('gets its payment of %d back from another paper', (paid, open) => {
+    const { story, enterAgainTwice } = begin();
+    story.pay(supplierId, paid, { direction, obligationId: 'paper0' });
+    enterAgainTwice();
+    expect(story.openOn(supplierId)).toEqual(open);
+  });
+
+  it('stays written off', () => {
+    const { story, enterAgainTwice } = begin();
+    story.wait(100).writeOff(supplierId, 'paper0');
+    enterAgainTwice();
+    expect([story.owes(supplierId), story.balance('loss')]).toEqual([sign * 70_00, sign * 100_00]);
   });
 });

@@ -26,7 +26,8 @@ import { releaseLaterSetOffs, setOffAgain, type FreedCredit } from './later-set-
 import { doubleEntryLines } from './lines';
 import { undoMatches, matchWith, cancelInstalments, matchOpenItems } from './matching';
 import { matchUnnamedPayment, releaseLaterPayments } from './members-payments';
-import { settleOwnShare } from './own-bills';
+import { cancelWrongOutlays, settleOwnShare } from './own-bills';
+import { settleLikeVoidedPaper } from './supplier-paper-again';
 import { returnUnneededCredit, settleAsBefore } from './taken-back';
 import { applyWriteOffs, returnPaymentsToDebt } from './write-offs';
 
@@ -60,12 +61,14 @@ export function computePosting(
   // bills.
   const regains = regainsPayments({ minor: item.amount.minor, ...item });
   if (regains) settleAsBefore(draft, originalId ?? itemId, now);
-  else if (undoes !== undefined && !isSwap) undoMatches(draft, undoes);
+  else if (undoes === undefined) settleLikeVoidedPaper(draft, draft.item(itemId));
+  else if (!isSwap) undoMatches(draft, undoes);
   if (newBill) returnUnneededCredit(draft, newBill);
   if (item.action && kind === 'OBLIGATION' && isOutlay(item) && !isSwap) settleOwnShare(draft, item.action);
   matchAsMeant(before, draft, item, settlesFirst);
   if (originalId !== undefined) cancelInstalments(draft, originalId);
   if (!isFollowed) {
+    cancelWrongOutlays(draft);
     applyWriteOffs(draft);
     if (kind === 'OBLIGATION') returnPaymentsToDebt(draft, itemId);
     matchOpenItems(draft);

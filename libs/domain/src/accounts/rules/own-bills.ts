@@ -5,6 +5,7 @@
 // - An outlay, which a member paid to a supplier for the group, settles the member's own share of that purchase.
 // The first two choose their bills once, when they are posted. An outlay chooses again whenever it is corrected.
 import { sumBy } from 'es-toolkit';
+import { isOutlay } from '../chart';
 import type { Action, NewItem } from '../events';
 import { isOfAction, type OpenAccount } from '../state/account';
 import { ownCharges } from '../state/continued-bills';
@@ -14,6 +15,7 @@ import { isShareOfOutlay } from '../state/records';
 import { originalsForSameThing } from '../state/same-thing';
 import type { Draft } from './draft';
 import { listPayableDebts } from './members-payments';
+import { spareAmount } from './taken-back';
 
 /**
  * Lists the ids of the bills that an owner's earnings or a refund settle first. Other items have none.
@@ -45,6 +47,18 @@ export function settleOwnShare(draft: Draft, action: Action): void {
   for (const share of listPayableDebts(draft).filter((debt) => isShareOfOutlay(debt, { action }))) {
     for (const { itemId } of credits) draft.match(share.itemId, itemId);
     for (const { itemId } of credits) moveSetOffs(draft, itemId, share.itemId);
+  }
+}
+
+/**
+ * A bill can take back an outlay that had settled a part of the share. If that outlay becomes free, as when the record
+ * is withdrawn, the two cancel each other. The member never had that money, so it pays nothing else.
+ */
+export function cancelWrongOutlays(draft: Draft): void {
+  for (const { itemId, kind, action } of listPayableDebts(draft).filter(isOutlay)) {
+    if (kind !== 'OBLIGATION' || !action) continue;
+    const credits = originalsForSameThing(draft.account.items, { action }).filter(({ minor }) => minor < 0);
+    for (const credit of credits) draft.match(itemId, credit.itemId, spareAmount(draft.account, credit.itemId));
   }
 }
 

@@ -12,7 +12,7 @@
 import { clamp, maxBy, partition, sumBy } from 'es-toolkit';
 import { sumMinor, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
-import { isOfRecord } from '../chart';
+import { isOfRecord, isOutlay } from '../chart';
 import type { Posting } from '../events';
 import {
   currentDueDate,
@@ -89,8 +89,8 @@ function listMatchesSince(account: OpenAccount, creditId: string, correction: It
   const { items } = account;
   return getMatches(account, creditId).filter(({ debit, by }) => {
     const bill = getOrThrow(items, debit);
-    const isOfSameRecord = isOfRecord(bill) && bill.action?.id === correction.action?.id;
-    if (isOfSameRecord || isOfSameChain(items, bill, correction)) return false;
+    const isSameShare = isOfRecord(bill) && !isOutlay(bill) && bill.action?.id === correction.action?.id;
+    if (isSameShare || isOfSameChain(items, bill, correction)) return false;
     const dueAt = currentDueDate(items, bill) ?? now;
     const fellDue = (findKnownDate(correction) ?? now) < dueAt && dueAt < now;
     if (bill.kind !== 'OBLIGATION' || fellDue) return false;

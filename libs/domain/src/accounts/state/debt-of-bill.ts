@@ -50,7 +50,9 @@ function findEarlierBill(
   if (isOwedToParty) return party.kind === 'SUPPLIER' ? findVoidedInvoice(items, bill, isNewInvoice) : undefined;
   // A member owes a sale only what it was credited too much, however often the proceeds are shared.
   const isOwedToSale = party.kind === 'MEMBER' && bill.action?.kind === 'jointSale';
-  return corrects || isOwedToSale ? findCorrectedBill(items, bill, isNewInvoice) : undefined;
+  if (corrects || isOwedToSale) return findCorrectedBill(items, bill, isNewInvoice);
+  const isCreditNote = party.kind === 'SUPPLIER' && isNewInvoice && isOfPurchase(bill);
+  return isCreditNote ? findVoidedInvoice(items, bill, isNewInvoice) : undefined;
 }
 
 const isBillLike = ({ kind, undoes, minor }: Item, { amount }: NewItem): boolean =>
@@ -77,7 +79,7 @@ function findCorrectedBill(items: Items, bill: NewItem, isNewInvoice: boolean): 
 }
 
 /**
- * A supplier's invoice replaces a voided one with its number. A bulk purchase names the others that it may replace.
+ * A supplier's invoice or credit note replaces a voided one with its number. A bulk purchase names the others that it may replace.
  * Elsewhere, and in postings of earlier releases, the amount decides. In a purchase, that may have been wrong too.
  */
 function findVoidedInvoice(items: Items, bill: NewItem, isNewInvoice: boolean): Item | undefined {

@@ -189,3 +189,24 @@ test.each([
   story.records({ ...boxes, settlement, paidBy: [paid(4, 120)] });
   expect(story.record.current !== undefined).toBe(isEnough);
 });
+
+it('A share that is withdrawn and entered again gets its payment back from the bill for a wrong refund', () => {
+  const story = new RecordStory().saves(1000_00).records(untaxed);
+  const right = { ...untaxed, paidBy: [paid(2, 120)] };
+  story.pay(member, 50_00, { direction: 'OUT' });
+  story.corrects(right);
+  const [shareId] = Object.keys(story.openOn(member)).filter((id) => story.openOn(member)[id] === 40_00);
+  story.pay(member, 15_00, { obligationId: shareId! });
+  story.does(WithdrawRecordedAction, { reason: 'A mistake.' });
+  story.approves();
+  expect(Object.values(story.corrects(right).openOn(member)).sort()).toEqual([25_00, 50_00]);
+});
+
+it('A wrong outlay that was taken back pays no other bill once its record is withdrawn', () => {
+  const story = new RecordStory();
+  bills(story, member, 100_00, 5, 'old');
+  story.records({ ...untaxed, paidBy: [paid(1, 30), paid(2, 90)] }).corrects({ ...untaxed, paidBy: [paid(2, 120)] });
+  story.does(WithdrawRecordedAction, { reason: 'A mistake.' });
+  story.approves();
+  expect(story.openOn(member)).toEqual({ old: 100_00 });
+});
