@@ -7,7 +7,7 @@ import {
   type ActiveAssociation,
 } from '@jointly/domain';
 import { getOrAdd, type AssociationId, type RecordedEvent, type StreamId } from '@jointly/kernel';
-import { hashFigure, Figures, findFormulaVersion, toHashedForm, type ShownFigure } from '../figures/figures';
+import { canCompare, hashFigure, Figures, toHashedForm, type ShownFigure } from '../figures/figures';
 import { rejectsUnknownPaper } from '../exports/votes';
 import { History } from '../history';
 import { Causes } from './causes';
@@ -81,7 +81,7 @@ export function rules(hasServerFigures: boolean): Check {
   check.atEnd = () => rights.finish();
   check.shown = (shownFigure) => {
     const { association, figure, formula } = shownFigure;
-    if (formula !== findFormulaVersion(figure))
+    if (!canCompare(shownFigure))
       return [harmless(`version ${formula} of the formula of ${figure} was used, which this build can’t compare`)];
     if (associationsWithChangedEvents.has(association))
       return [harmless(`${figure} can’t be compared, since an earlier event was changed`)];
@@ -94,11 +94,13 @@ export function rules(hasServerFigures: boolean): Check {
 
 /** Computes a figure from the log, and compares its hash with that of the figure that the server showed. */
 function compareWithLog(shownFigure: ShownFigure, figures: Figures | undefined, history: History): Remark[] {
-  const { association, figure, digest } = shownFigure;
+  const { association, figure, formula, digest } = shownFigure;
   const stream = associationStream(association);
   if (history.isHidden(stream)) return [];
   const { rules: associationRules } = history.at(stream).state as Partial<ActiveAssociation>;
-  const figuresFromLog: Record<string, unknown> | undefined = associationRules && figures?.all(associationRules);
+  const resultsVersion = figure === 'results' ? formula : undefined;
+  const figuresFromLog: Record<string, unknown> | undefined =
+    associationRules && figures?.all(associationRules, resultsVersion);
   const valueFromLog = figuresFromLog?.[figure] ?? null;
   const expectedDigest = hashFigure(toHashedForm(figure, valueFromLog));
   return digest === expectedDigest ? [] : [fault(`the server showed ${figure} that do not follow from the log`)];

@@ -53,6 +53,10 @@ export const findFormulaVersion = (figure: string): number | undefined =>
     ['results', resultsFormulaVersion],
   ]).get(figure);
 
+/** Version 6 of the results counts commitments as the present one does, so its lines can still be computed. */
+export const canCompare = ({ figure, formula }: ShownFigure): boolean =>
+  formula === findFormulaVersion(figure) || (figure === 'results' && formula === 6);
+
 /**
  * Converts a figure to the form in which it is hashed. Only reliability changes: written-off debts are counted among
  * the overdue ones. Exports of earlier releases hashed that form, and they must still verify.
@@ -99,7 +103,7 @@ export class Figures {
   }
 
   /** All figures as they are shown, by name. */
-  all(rules: AssociationRules) {
+  all(rules: AssociationRules, resultsVersion?: number) {
     const { folded } = this;
     const { asOf } = orThrow(this.time, 'the time of the last event');
     const balances = sortBy([...this.minorByAccount], [([key]) => key]).map(([key, minor]) => {
@@ -112,7 +116,7 @@ export class Figures {
       reliability: reliability.view(folded.reliability.state, asOf, reliabilityRules(rules)),
       balances,
       closedYears: this.years.closed,
-      results: listResults(resultLines(this.resultFacts, folded.reliability.state, asOf)),
+      results: listResults(resultLines(this.resultFacts, folded.reliability.state, asOf, { version: resultsVersion })),
     };
   }
 }

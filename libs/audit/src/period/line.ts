@@ -28,8 +28,12 @@ const periodFormula =
   sumBy(allAggregates, ({ snapshot }) => snapshot?.version ?? 0) -
   compatibleSnapshots.length;
 
-/** The lines of release 0.6 differ only in these versions. Remove this once their states no longer fit. */
-const ofRelease06 = { formula: 46, versions: { resultsVersion: 5, reliabilityVersion: 5 } };
+/** The lines of releases 0.6 and 0.7 differ only in these versions. Remove one once its states no longer fit. */
+const versionsByFormula = new Map([
+  [46, { resultsVersion: 5, reliabilityVersion: 5 }],
+  [47, { resultsVersion: 6 }],
+  [periodFormula, { resultsVersion: resultsFormulaVersion }],
+]);
 
 export interface ShownPeriod {
   readonly opening: Opening;
@@ -53,8 +57,8 @@ export const isUnchanged = ({ value = '', digest }: ShownFigure): boolean => has
 
 /** Parses the line. The result is undefined for another figure's line, or an unknown version. @throws SyntaxError */
 export function readPeriod({ figure, formula, value = '' }: ShownFigure): ShownPeriod | undefined {
-  if (figure !== periodFigure || ![periodFormula, ofRelease06.formula].includes(formula)) return undefined;
+  const versions = versionsByFormula.get(formula);
+  if (figure !== periodFigure || !versions) return undefined;
   const { opening, ...shown } = JSON.parse(value) as ShownPeriod;
-  const versions = formula === periodFormula ? { resultsVersion: resultsFormulaVersion } : ofRelease06.versions;
   return { opening: { ...opening, ...versions }, ...shown };
 }

@@ -13,12 +13,13 @@ import {
 } from '@jointly/kernel';
 import type { ResultTable } from '../framework/fact-table';
 import { getOrThrow } from '../framework/get-or-throw';
-import { duesKind, incomeAccount, isJointAction, isOutlay } from './chart';
+import { duesKind, incomeAccount, isJointAction, isOfRecord, isOutlay } from './chart';
 import type { AccountEvent, Action, RecordedAccountEvent, EntryLine } from './events';
 import { findItem, type AccountState, type Item, type OpenAccount } from './state/account';
 import { getAccountingDate } from './state/dates';
 import { findDecisionId, isChangeByDispute, ownersPartId } from './state/item-ids';
 import { signedAmountLeft } from './state/items';
+import { findReopenedShare } from './state/reopened-share';
 
 type ChangeOfItems = RecordedAccountEvent<'ItemPosted' | 'ItemRejected' | 'AdvancesFreed' | 'ItemDisputed'>;
 
@@ -54,6 +55,7 @@ function changedItemFacts(
     const at = item.datedAt ?? occurredAt;
     return [
       ...memberItemFacts(account, item, at),
+      ...reopenedShareFacts(account, item, at),
       ...buyerFacts(account, item),
       ...lostGrantFacts(account, item),
       ...associationCostFacts(findItem(before, itemId), item, at),
@@ -71,6 +73,14 @@ function memberItemFacts({ whose: { party } }: OpenAccount, item: Item, at: Inst
   // Other items of capital pay shares back.
   const isContribution = against === 'capital' && (isOfFunding(action) || id.startsWith('charge_'));
   return [{ fact: 'item', action, enterprise: party.id as EnterpriseId, id, heading, ...amounts, at, isContribution }];
+}
+
+function reopenedShareFacts(account: OpenAccount, item: Item, at: Instant): ResultFact[] {
+  const { party } = account.whose;
+  if (party.kind !== 'MEMBER' || !item.action || !isOfRecord(item)) return [];
+  const action = { kind: item.action.kind, id: item.action.id };
+  const share = findReopenedShare(account, action);
+  return share ? [{ fact: 'reopened', action, enterprise: party.id as EnterpriseId, ...share, at }] : [];
 }
 
 /** In a sale that is run step by step, the buyer's bills are those for a lot. */

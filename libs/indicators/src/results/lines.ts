@@ -18,7 +18,7 @@ import { placeKey, StandingFacts } from './standing-facts';
  * Must be raised with every change of how lines are made or added up. Closed statements and finished quarters keep
  * their version, so each version from 3 on must stay computable.
  */
-export const resultsFormulaVersion = 6;
+export const resultsFormulaVersion = 7;
 
 /** The oldest version that can be computed. A statement that names no version has this one. */
 export const oldestResultsFormulaVersion = 3;
@@ -55,7 +55,8 @@ export function linesOfFacts(
     // `stockUse` has the part of a round's margin that recovers no earlier leftovers, and the change of held deposits.
     const savings =
       version === 3 ? buildSavingsOfVersion3(facts) : buildSavings(facts, stockUse.get(actionId), version);
-    const bills = [...buildAccountLines(facts), ...buildOutsideLines(facts)];
+    const reopenedShares = version < 7 ? [] : buildReopenedLines(facts);
+    const bills = [...buildAccountLines(facts), ...reopenedShares, ...buildOutsideLines(facts)];
     return [...buildDeedLines(facts), ...buildContributionLines(facts), ...savings, ...bills];
   });
   return lines.filter(hasAnyAmount);
@@ -119,6 +120,13 @@ function buildAccountLines(facts: StandingFacts): ResultLine[] {
     return { action, enterprise, at, amounts };
   });
 }
+
+/** A share that a wrong outlay had settled is unpaid again, although another bill asks for it. */
+const buildReopenedLines = (facts: StandingFacts): ResultLine[] =>
+  facts.named('reopened').map((share) => {
+    const { action, enterprise, open, lost } = share;
+    return { action, enterprise, at: facts.dateOf(share), amounts: { unpaid: open, writtenOff: lost } };
+  });
 
 /** Builds one line for what each member paid or earned in a record that posted nothing. */
 function buildOutsideLines(facts: StandingFacts): ResultLine[] {

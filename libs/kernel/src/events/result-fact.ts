@@ -79,6 +79,11 @@ interface MemberFacts {
     at: Instant;
     isContribution: boolean;
   };
+  /**
+   * In a record: the part of the member's share that its outlay had settled, and that it owes again because the outlay
+   * was wrong. It counts from version 7 on.
+   */
+  reopened: { open: number; lost: number; at: Instant };
   /** The amount that the member was asked to pay ahead, and that no bill has used yet. */
   prepaid: { minor: number };
   /** A decision on a dispute changed the member's bill. */

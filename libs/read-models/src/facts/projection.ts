@@ -34,7 +34,7 @@ import { totalSavingsOfAction } from './totals';
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 44,
+  foldVersion: 45,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,

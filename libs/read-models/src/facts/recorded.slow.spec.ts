@@ -222,3 +222,48 @@ it('A withdrawn record that is entered again is found while it waits for a furth
   const story = withdraw(new RecordStory().records(sale)).owns(coordinator, 1).owns(treasurer, 2).records(sale);
   expect(await lookAt(story, ({ recordedActions }) => recordedActions.partlyApprovedIds())).toEqual([story.id]);
 });
+
+describe('A share of 255 whose member was wrongly named as a payer', () => {
+  const paidBy = (byFirst: number) =>
+    [byFirst, 510 - byFirst].flatMap((amount, index) =>
+      amount > 0 ? { enterpriseId: memberId(index + 1), amount: etb(amount) } : [],
+    );
+  const corrected = (wrong: number, right: number) =>
+    new RecordStory().records({ ...billed, paidBy: paidBy(wrong) }).corrects({ ...billed, paidBy: paidBy(right) });
+
+  async function readOwed(story: RecordStory, version?: number) {
+    const lines = await lookAt(story, ({ results }) => results.lines({ enterprise: first }, { version }));
+    const { unpaid, writtenOff } = addUpResults(lines, 'ETB').account!;
+    return [unpaid.minor / 100, writtenOff.minor / 100];
+  }
+
+  it.each([
+    [50, 0, 255],
+    [50, 20, 235],
+    [255, 0, 255],
+    [400, 20, 235],
+  ])('is unpaid as if %d had been %d at once', async (wrong, right, unpaid) => {
+    expect(await readOwed(corrected(wrong, right))).toEqual([unpaid, 0]);
+  });
+
+  it('is paid or written off with the bill that takes the outlay back', async () => {
+    const story = corrected(50, 0);
+    const obligationId = Object.keys(story.openOn(first)).find((id) => story.openOn(first)[id] === 50_00)!;
+    story.pay(first, 20_00, { obligationId });
+    expect(await readOwed(story)).toEqual([235, 0]);
+    story.world.now = daysAfter(story.world.now, 100);
+    story.writeOff(first, obligationId);
+    expect(await readOwed(story)).toEqual([205, 30]);
+  });
+
+  it('leaves out a refund that has to be paid back', async () => {
+    const story = new RecordStory().saves(1000_00).records({ ...billed, paidBy: paidBy(400) });
+    story.pay(first, 145_00, { direction: 'OUT' });
+    story.corrects({ ...billed, paidBy: paidBy(0) });
+    expect([story.owes(first), await readOwed(story)]).toEqual([400_00, [255, 0]]);
+  });
+
+  it('lacks the wrong outlay in version 6 of the results', async () => {
+    expect(await readOwed(corrected(50, 0), 6)).toEqual([205, 0]);
+  });
+});

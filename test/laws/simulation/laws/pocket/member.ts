@@ -18,11 +18,11 @@ export function checkMember(pocket: MemberPocket, whole: Pocket): void {
   if (pocket.action.kind === 'sharedAsset') checkStakes(pocket, whole);
 }
 
-function checkAccount({ name, action, lines, debts, invoices, prepaid, paidOutside }: MemberPocket): void {
+function checkAccount(pocket: MemberPocket): void {
+  const { name, action, lines, debts, invoices, prepaid, paidOutside } = pocket;
   const { account } = addUpResultLines(lines);
   if (!account) throw new Error('The row has no account.');
   const { billed, invested, earned, dividends, unpaid, writtenOff } = account;
-  const bills = debts.filter(({ minor }) => minor > 0);
   const net = billed.minor + invested.minor - earned.minor - dividends.minor;
   requireSame(
     `The account of ${name}`,
@@ -34,8 +34,8 @@ function checkAccount({ name, action, lines, debts, invoices, prepaid, paidOutsi
     },
     {
       net: sumChargedItems(debts),
-      unpaid: sumBy(bills, ({ open }) => open),
-      writtenOff: sumBy(bills, ({ lost }) => lost),
+      unpaid: findOwed(pocket, 'open', unpaid.minor),
+      writtenOff: findOwed(pocket, 'lost', writtenOff.minor),
       paidOutside,
     },
   );
@@ -43,6 +43,15 @@ function checkAccount({ name, action, lines, debts, invoices, prepaid, paidOutsi
   const invoiced = sumBy(invoices, ({ total }) => total.minor);
   if (invoices.length > 0)
     requireSame(`The invoices of ${name}`, { billed: billed.minor - prepaid }, { billed: invoiced });
+}
+
+/**
+ * Adds up what is open or written off of a member's bills. A bill that takes a wrong outlay back may ask for a part of
+ * the share or for a refund, so any part of it may be shown. Laws 3 and 4 check which part.
+ */
+function findOwed({ debts, outlays }: MemberPocket, amount: 'open' | 'lost', shown: number): number {
+  const sumBills = (items: typeof debts) => sumBy(items, (item) => (item.minor > 0 ? item[amount] : 0));
+  return clamp(shown, sumBills(debts), sumBills(debts) + sumBills(outlays));
 }
 
 /** Everything that a member pays or gets is a cost, a proceed, or uncompared. */

@@ -58,6 +58,7 @@ export function narrowToMember(whole: Pocket, member: EnterpriseId) {
     postings,
     invoices: whole.invoices.filter(({ enterpriseId }) => enterpriseId === member),
     uninvoiced: whole.uninvoiced.filter(({ enterpriseId }) => enterpriseId === member),
+    outlays: whole.debts.filter((debt) => debt.whose.party.id === member && isOutlay(debt)),
     paidOutside: sumPaidOutside(whole.record, member),
     /** The prepayment that no bill has used, and how much of it was taken off or written off. */
     prepaid,
