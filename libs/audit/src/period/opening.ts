@@ -1,6 +1,6 @@
 // An export for a period hides the earlier events. The server sends opening values in their place, from which the
 // period's figures can be recomputed. The reader of the export has to take these values as given.
-import { plainSnapshot, type AccountEvent, type EntryLine } from '@jointly/domain';
+import { plainSnapshot, withoutGaps, type AccountEvent, type AccountState, type EntryLine } from '@jointly/domain';
 import type { ReliabilityState, ResultLine } from '@jointly/indicators';
 import type { Currency, Instant, JsonValue, RecordedEvent, ResultFact, StreamId, StreamState } from '@jointly/kernel';
 import type { LateEvent } from '../exports/scope';
@@ -40,7 +40,11 @@ export interface Opening {
 export const stateForm = plainSnapshot<unknown>(3);
 
 export const openedStates = ({ streams }: Opening): StreamState[] =>
-  streams.map((stream) => ({ ...stream, state: stateForm.fromJson(stream.state) }));
+  streams.map((opened) => {
+    const state = stateForm.fromJson(opened.state);
+    const account = opened.stream.startsWith('account-') ? (state as AccountState) : undefined;
+    return { ...opened, state: account?.status === 'OPEN' ? withoutGaps(account) : state };
+  });
 
 /** The categories of streams whose state the results follow from. */
 export const carriedCategories: ReadonlySet<string> = new Set(

@@ -25,7 +25,7 @@ export { EnterTransfer } from './commands/enter-transfer';
 export { getAccountingDate } from './state/dates';
 export * from './events';
 export { computePaymentReliability } from './member-record/payment-record';
-export { carriedAccount, entersResults } from './state/carried';
+export { withoutGaps, carriedAccount, entersResults } from './state/carried';
 export { creditForAction, netDebt, sumPayments } from './state/balances';
 export type { AccountState, OpenAccount } from './state/account';
 export * from './notices/commands';

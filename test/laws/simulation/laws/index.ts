@@ -1,4 +1,5 @@
 import { difference } from 'es-toolkit';
+import { accountExcerpts } from './account-excerpts';
 import { allIsListed } from './all-is-listed';
 import { anyDay } from './any-day';
 import { anyWay, anyWayInHledger } from './any-way';
@@ -49,6 +50,7 @@ export const laws: readonly Law[] = [
   storedTotals,
   everyReader,
   periodReplay,
+  accountExcerpts,
   signedYear,
   explainedSavings,
   verdict,

@@ -4,10 +4,10 @@
 // An item's `minor` is its amount, and `left` is the part that was not reversed. A "match" says for how much a debt and
 // a credit settle each other, and an item's `matchedBy` has the keys of its matches.
 import { Map, OrderedMap, Set as ImmutableSet } from 'immutable';
-import { pick } from 'es-toolkit';
+import { pick, sumBy } from 'es-toolkit';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { isJointAction } from '../chart';
-import type { Match, OpenAccount } from './account';
+import { findOriginalItemId, type Match, type OpenAccount } from './account';
 import { ownCharges } from './continued-bills';
 import { billsOfDebt } from './debts';
 import { ownersPartId, deferralId, paymentOfDifference, replacedReversalId, wholeBillId } from './item-ids';
@@ -106,10 +106,13 @@ export function carriedAccount(account: OpenAccount, namedIds: ReadonlySet<strin
   const bills = changedItems.filter(entersResults);
   const matchKeys = bills.flatMap(({ matchedBy }) => matchedBy);
   const matches = Map(matchKeys.map((key) => [key, getOrThrow(account.matches, key)]));
+  const corrections = listCorrections(account, bills);
+  const everMatched = [...matches.values(), ...corrections.flatMap(({ changed }) => changed)];
   // If an item is listed twice, its later form is kept.
   const keptItems = [
-    ...listOutlines(account, changedItems, matches),
+    ...listOutlines(account, [...changedItems, ...corrections], matches, everMatched),
     ...listRelatedOutlines(account, changedItems, namedIds),
+    ...corrections,
     ...bills.map(toBillWithAmounts),
   ];
   // `prepaidBills` has the ids of purchases. `notices` has the member's reports that it paid a bill.
@@ -130,12 +133,44 @@ export function carriedAccount(account: OpenAccount, namedIds: ReadonlySet<strin
   };
 }
 
+/**
+ * Numbers the items of a cut-down account without gaps. A new item's place is the number of items before it, so it would
+ * otherwise seem older than they are.
+ */
+export function withoutGaps(account: OpenAccount): OpenAccount {
+  const items = allItems(account.items).map((item, nth): Item => ({ ...item, nth }));
+  return { ...account, items: OrderedMap(items.map((item) => [item.itemId, item])) };
+}
+
 const isActionInvolved = (actionId: string, changedItems: readonly Item[], namedIds: ReadonlySet<string>): boolean =>
   namedIds.has(actionId) || changedItems.some(({ action }) => action?.id === actionId);
 
-/** Lists the outlines of the changed items, of the items in the matches, and of all items that are read with these. */
-function listOutlines({ items }: OpenAccount, changedItems: readonly Item[], matches: Map<string, Match>): Item[] {
-  const matchedIds = [...matches.values()].flatMap(({ debit, credit }) => [debit, credit]);
+/**
+ * Lists the corrections of these bills with their amounts, and the corrections of credits that had settled them. Each
+ * has what it changed of the bills' matches. A member's time to pay depends on what was lowered and given back before.
+ */
+function listCorrections({ items }: OpenAccount, bills: readonly Item[]): Item[] {
+  const billIds = new Set(bills.map(({ itemId }) => itemId));
+  const corrections = allItems(items).filter(({ kind, undoes }) => kind === 'OBLIGATION' && undoes !== undefined);
+  return corrections.flatMap((item) => {
+    const changed = item.changed.filter(({ debit }) => billIds.has(debit));
+    const correctsBill = billIds.has(findOriginalItemId(items, item.itemId));
+    if (!correctsBill && changed.length === 0) return [];
+    return { ...toOutline(item), ...pick(item, correctsBill ? ['action', 'minor', 'left'] : ['action']), changed };
+  });
+}
+
+/**
+ * Lists the outlines of the changed items, of the items that were ever matched with the bills, and of all items that are
+ * read with these. A credit keeps as much of its amount as the matches show anyway.
+ */
+function listOutlines(
+  { items }: OpenAccount,
+  changedItems: readonly Item[],
+  matches: Map<string, Match>,
+  everMatched: readonly Match[],
+): Item[] {
+  const matchedIds = everMatched.flatMap(({ debit, credit }) => [debit, credit]);
   const ids = [...changedItems.map(({ itemId }) => itemId), ...matchedIds];
   const readItems = collectLinkedItems(items, ids, (item) => listIdsReadTogether(items, item));
   return readItems.map((item) => {
@@ -143,7 +178,11 @@ function listOutlines({ items }: OpenAccount, changedItems: readonly Item[], mat
     const isPaidOut = item.kind === 'PAYMENT' && item.minor > 0;
     const lossFields = isPaidOut ? pick(item, ['action', 'lost']) : {};
     const keptMatchKeys = item.matchedBy.filter((key) => matches.has(key));
-    return { ...toOutline(item), ...lossFields, matchedBy: keptMatchKeys };
+    const matched = sumBy(everMatched, ({ credit, minor }) => (credit === item.itemId ? Math.abs(minor) : 0));
+    const left = Math.min(item.left, Math.max(hiddenAmount, matched));
+    const isCorrectedCredit = changedItems.some(({ undoes, changed }) => undoes === item.itemId && changed.length > 0);
+    const actionField = isCorrectedCredit ? pick(item, ['action']) : {};
+    return { ...toOutline(item), ...lossFields, ...actionField, left, matchedBy: keptMatchKeys };
   });
 }
 
