@@ -49,7 +49,6 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 240
     env:
-      JOINTLY_SOAK_MINUTES: 60
       JOINTLY_SOAK_ROUNDS: 50
     steps:
       - uses: actions/checkout@v5
