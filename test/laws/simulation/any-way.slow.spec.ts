@@ -1,4 +1,5 @@
 import { range } from 'es-toolkit';
+import { memberId } from '@jointly/domain/testing';
 import { Dice } from './dice';
 import { chooseTimeZone } from './founding';
 import { requireSameByEachWay } from './laws/any-way';
@@ -26,6 +27,25 @@ describe('A rebate gives the same figures by each way', () => {
 
   it.each(mixedPurchases.slice(0, 3))('on one of two articles with a freight of $freight', async (papers) => {
     await expect(requireSameByEachWay({ ...papers, day: '2026-10-06', rebate: 100 })).resolves.toBeDefined();
+  });
+
+  it('if the fee on three members’ credit notes ends in half a cent', async () => {
+    const quantities = [171, 163, 34, 139];
+    const rows = quantities.map((quantity, index) => ({
+      enterpriseId: memberId(index + 1),
+      quantity,
+      amount: quantity * 1100,
+    }));
+    const terms = { rules: { purchaseFee: '0.025', salesTax: '0.19' }, taxRate: '0.23', freightTaxRate: '0.07' };
+    const prices = { unitPrice: 1100, priceAlone: 1090, freight: 50700, commission: 0, grant: 0, rebate: 100 };
+    const setting = {
+      kind: 'PURCHASE',
+      timeZone: 'Pacific/Fiji',
+      day: '2026-12-28',
+      bills: 'unpaid',
+      isProven: false,
+    } as const;
+    await expect(requireSameByEachWay({ ...setting, ...terms, ...prices, rows })).resolves.toBeDefined();
   });
 
   it.each([

@@ -1,4 +1,5 @@
 import { daysAfter } from '@jointly/kernel';
+import { isLongRun } from '../../support/harness/long-run';
 import { isMembersBill, listDebts } from './books';
 import { playHistory, playStep } from './history';
 import { requireNoTrace } from './laws/mended-mistake';
@@ -6,10 +7,10 @@ import { mistakes } from './mistakes';
 import { listVariants } from './mistakes/erring';
 import { Play } from './play';
 
-// The first variant is the latest one. Histories with other seeds play the rest.
+// The first variant is the latest one. The long tests play the others too.
 const cases = Object.entries(mistakes).flatMap(([name, mistake]) =>
   listVariants(mistake)
-    .slice(0, 1)
+    .slice(0, isLongRun ? undefined : 1)
     .map((variant) => [name, variant] as const),
 );
 
@@ -56,6 +57,7 @@ describe('A simulated mistake that is corrected later', () => {
   });
 
   it.each([
+    ['a known price is wrong', 'withdrawn while it waits'],
     ['a shop price is wrong', 'sent again while it waits'],
     ['a payment has a wrong amount, and is reversed', 'withdrawn while it waits'],
     ['a payment has a wrong amount, and is reversed', 'entered twice'],

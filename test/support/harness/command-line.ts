@@ -1,5 +1,6 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { mock } from 'node:test';
 import { format } from 'node:util';
 import { report } from '@jointly/terminal';
 import { commandLine } from '../../../apps/cli/src/command-line';
@@ -26,17 +27,18 @@ export async function jointly(directory: string, args: readonly string[], settin
       return true;
     };
   const formatLine = (...parts: unknown[]): string => `${format(...parts)}\n`;
+  // The simulation runs without Jest, so these are Node's mocks.
   const spies = [
-    jest.spyOn(process.stdout, 'write').mockImplementation(captureInto('out')),
-    jest.spyOn(process.stderr, 'write').mockImplementation(captureInto('err')),
-    jest.spyOn(console, 'log').mockImplementation(captureInto('out', formatLine)),
-    jest.spyOn(console, 'error').mockImplementation(captureInto('err', formatLine)),
+    mock.method(process.stdout, 'write', captureInto('out')),
+    mock.method(process.stderr, 'write', captureInto('err')),
+    mock.method(console, 'log', captureInto('out', formatLine)),
+    mock.method(console, 'error', captureInto('err', formatLine)),
   ];
   try {
     await commandLine().parseAsync(args, { from: 'user' }).catch(report);
     return { code: Number(process.exitCode ?? 0), ...written };
   } finally {
-    for (const spy of spies) spy.mockRestore();
+    for (const spy of spies) spy.mock.restore();
     process.exitCode = undefined;
     process.env = environment;
   }

@@ -22,10 +22,10 @@ const nodeOptions = process.env['TEST_NODE_OPTIONS']?.split(' ') ?? [];
 const defaultSettings = { JOINTLY_PORT: '0', JOINTLY_CLOCK: 'controlled', JOINTLY_LOG_LEVEL: 'warn' };
 
 /** Holds a function to stop each server that this test file has started. */
-const stops: (() => unknown)[] = [];
+const stops = new Set<() => unknown>();
 
 // A test that fails may leave its server running, and Jest would wait for that server for ever.
-if (typeof afterAll === 'function') afterAll(() => Promise.all(stops.map((stop) => stop())));
+if (typeof afterAll === 'function') afterAll(() => Promise.all([...stops].map((stop) => stop())));
 
 /**
  * Starts a server as `npm start` does. It inherits no environment variable except PATH.
@@ -42,7 +42,7 @@ export const spawnServer = (
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   if (errors === 'inherit') child.stderr.on('data', keepLog);
-  stops.push(() => child.kill('SIGKILL'));
+  stops.add(() => child.kill('SIGKILL'));
   return child;
 };
 
@@ -114,9 +114,11 @@ async function startInThisProcess(settings: Record<string, string>): Promise<Run
   let closed: Promise<void> | undefined;
   const close = (): Promise<void> => {
     if (!closed) serversWithTrials.delete(server.url);
+    // The simulation starts hundreds of servers, whose memory has to be freed.
+    stops.delete(close);
     return (closed ??= server.close());
   };
-  stops.push(close);
+  stops.add(close);
   const stop = async (signal: string): Promise<number> => {
     if (signal === 'SIGKILL') throw new Error('Only a server in a process of its own can be killed.');
     await close();

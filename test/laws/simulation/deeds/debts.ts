@@ -67,7 +67,7 @@ function judgeDebt(world: SimulatedWorld, account: PlainAccount, bills: AccountI
   );
   const paymentsCount = !isUnbilledPrepayment(world, account, bill) && !isOwnUse(account, bill);
   const isBroken = parts.some(({ isMissed, isLate }) => isMissed || (isLate && paymentsCount));
-  const isPaid = parts.every(({ isSettled }) => isSettled) && parts.some(({ hasTimelyPayment }) => hasTimelyPayment);
+  const isPaid = parts.every((part) => part.isPaid) && parts.some(({ hasTimelyPayment }) => hasTimelyPayment);
   const hasResult = isBroken ? !isExcused(world, account, bills, now) : isPaid && paymentsCount;
   const member = bill.whose.party.id;
   const at = sortBy(parts, ['dueAt'])[0]!.dueAt;
@@ -81,6 +81,8 @@ function judgeDebt(world: SimulatedWorld, account: PlainAccount, bills: AccountI
   };
 }
 
+const getUnsigned = ({ observed }: AccountItem): number => observed?.unsigned ?? 0;
+
 /** Judges the bills of a debt that are due on one date. Goods that the member did not sign for never count against it. */
 function judgePart(account: PlainAccount, bills: readonly AccountItem[], now: Instant, timeZone: string) {
   const dueAt = findDueDate(account, bills[0]!)!;
@@ -89,17 +91,18 @@ function judgePart(account: PlainAccount, bills: readonly AccountItem[], now: In
   const sumOf = (...ways: Way[]) =>
     sumMinor(settlements.filter((settlement) => ways.includes(findWay(settlement, lastMoment))));
   // An excused increase counts like them.
-  const unsigned = sumBy(bills, (bill) =>
-    bill.excused && bill.isIncreaseOnly ? bill.left : (bill.observed?.unsigned ?? 0),
-  );
+  const unsigned = sumBy(bills, (bill) => (bill.excused && bill.isIncreaseOnly ? bill.left : getUnsigned(bill)));
   const open = sumBy(bills, (bill) => bill.open);
-  const isSettled = open + sumOf('written off') <= unsigned;
+  const unpaid = open + sumOf('written off');
+  const isSettled = unpaid <= unsigned;
   const isOverdue = !isSettled && now > lastMoment;
   const exceedsUnsigned = (minor: number) => minor > 0 && minor + open > unsigned;
   const lost = sumOf('by others') + (dueAt <= now ? sumOf('written off', 'by a guarantee') : 0);
   return {
     dueAt,
     isSettled,
+    // An excused increase does no harm, but it is still owed. A debt is kept only once all of it is paid.
+    isPaid: unpaid <= sumBy(bills, getUnsigned),
     isOverdue,
     hasTimelyPayment: sumOf('on time') > 0,
     isMissed: isOverdue || exceedsUnsigned(lost),

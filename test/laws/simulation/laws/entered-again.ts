@@ -1,11 +1,14 @@
 // Law 3. No figure moves if a supplier's invoice is voided and entered again. Two plays are compared: `changed`, in
 // which that happens, and `plain`, in which it does not.
-import { BillRound } from '@jointly/domain';
+import { BillRound, findOutputTax } from '@jointly/domain';
+import { ifSet } from '@jointly/kernel';
 import { billRound } from '../moves/round-billing';
 import { Dice } from '../dice';
 import { listActions } from '../moves/course';
 import { billMembers, enterAgain } from '../moves/entering-again';
+import { purchaseOf } from '../moves/purchase-settling';
 import { roundOf } from '../moves/round-settling';
+import { findSalesTax } from '../moves/sale-tax';
 import type { Play } from '../play';
 import { exemptHeldPrepayments, requireSameFigures } from './beside-the-point';
 import { allExcept, type Law } from './law';
@@ -32,7 +35,7 @@ function catchUp(play: Play, actionId: string): void {
   play.wait(play.dice.pick([130, 40, 1]));
 }
 
-/** Whether the delivery has changed since the bills. Only the next invoice brings them up to date. */
+/** Whether the delivery or the rate of tax has changed since the bills. Only the next invoice brings them up to date. */
 function hasOutdatedBills(play: Play, actionId: string): boolean {
   if (play.progress.get(actionId)?.kind === 'orderRound') {
     const trial = play.fork();
@@ -42,5 +45,13 @@ function hasOutdatedBills(play: Play, actionId: string): boolean {
   }
   const types = play.world.log.filter(({ stream }) => stream.endsWith(actionId)).map(({ type }) => type);
   const billedAt = types.lastIndexOf('CostsAllocated');
-  return billedAt >= 0 && types.slice(billedAt).some((type) => /^(Delivery|Inspection)/.test(type));
+  const isDeliveryChanged = billedAt >= 0 && types.slice(billedAt).some((type) => /^(Delivery|Inspection)/.test(type));
+  return isDeliveryChanged || hasOutdatedTax(play, actionId);
+}
+
+/** Voiding a purchase's invoices is how a treasurer gives its bills the association's new rate. A correction keeps the old one. */
+function hasOutdatedTax(play: Play, purchaseId: string): boolean {
+  const purchase = purchaseOf(play, purchaseId);
+  const rules = ifSet({ salesTax: findSalesTax(play) });
+  return findOutputTax(purchase, rules) !== findOutputTax({ ...purchase, invoices: purchase.invoices.clear() }, rules);
 }

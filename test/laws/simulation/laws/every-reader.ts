@@ -1,11 +1,11 @@
 // Law 8. The server, a rebuilt server, a query at its first and its twentieth use, and an auditor get the same figures.
-import { spawnSync } from 'node:child_process';
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { testAssociation } from '@jointly/domain/testing';
 import { formatMoney } from '@jointly/kernel';
 import { caughtUp } from '../../../support/harness/caught-up';
 import { Client } from '../../../support/harness/client';
+import { jointly } from '../../../support/harness/command-line';
 import { freshDirectory, SpawnedServer } from '../../../support/harness/spawned-server';
 import { reader, writeDataDirectory } from '../data-directory';
 import { addUpResultLines, withFigures } from '../figures';
@@ -40,8 +40,8 @@ export const everyReader: Law = {
       const first = await askServer(directory, query, 20);
       // Figures are judged at the last event. In the fork, that is the reader’s login, which can be days later.
       await compareWithPlay(first.results.total, played.play);
-      audit(directory);
-      runCommandLine(directory, 'projections', 'rebuild');
+      await audit(directory);
+      await runCommandLine(directory, 'projections', 'rebuild');
       requireSame('The rebuilt server', await askServer(directory, query, 1), first);
     } finally {
       rmSync(directory, { recursive: true, force: true });
@@ -54,7 +54,7 @@ export const everyReader: Law = {
  * because a server compiles a query that it is often asked, and keeps what it has computed.
  */
 async function askServer(directory: string, query: string, uses: number) {
-  const server = await SpawnedServer.start(directory, { JOINTLY_LOG_LEVEL: 'error' });
+  const server = await SpawnedServer.here(directory);
   try {
     await caughtUp(server);
     const client = await Client.of(server, reader, testAssociation);
@@ -74,15 +74,14 @@ async function compareWithPlay(shown: Record<'saved' | 'kept' | 'actions', unkno
 }
 
 /** The export has the hashes of the server's figures. The verifier computes them again from the events. */
-function audit(directory: string): void {
+async function audit(directory: string): Promise<void> {
   const file = join(directory, 'export.ndjson');
-  runCommandLine(directory, 'audit', 'export', testAssociation, '--to', file);
+  await runCommandLine(directory, 'audit', 'export', testAssociation, '--to', file);
   requireThat(readFileSync(file, 'utf8').includes('"id":"results/'), 'The export has no results to compare.');
-  runCommandLine(directory, 'audit', 'verify', file);
+  await runCommandLine(directory, 'audit', 'verify', file);
 }
 
-function runCommandLine(directory: string, ...args: string[]): void {
-  const options = { env: { JOINTLY_DATA_DIR: directory }, encoding: 'utf8' } as const;
-  const { status, stdout, stderr } = spawnSync(process.execPath, ['dist/apps/cli/src/main.js', ...args], options);
-  requireThat(status === 0, `jointly ${args.slice(0, 2).join(' ')} fails:\n${stdout}${stderr}`);
+async function runCommandLine(directory: string, ...args: string[]): Promise<void> {
+  const { code, out, err } = await jointly(directory, args);
+  requireThat(code === 0, `jointly ${args.slice(0, 2).join(' ')} fails:\n${out}${err}`);
 }

@@ -64,6 +64,7 @@ export const purchaseMistakes: Mistakes = {
     }),
     correct: ({ play, recorded }, right) =>
       play.officer(domain.BuyAtKnownPrice, { ...right, purchaseId: recorded('purchaseId') }),
+    outlastsWithdrawal: true,
     isReliedOn: true,
   }),
   'a demand has a wrong quantity': mistakeIn(domain.RegisterDemand, {

@@ -129,6 +129,7 @@ export class Erring {
       return sentAgain;
     }
     this.withdrawWaiting(attempt);
+    if (this.mistake.outlastsWithdrawal) return this.mend(attempt, right, send);
     const answer = send(right);
     // Only a part of some entries waits, such as the cost of a completed run. The rest stands, and is corrected.
     return answer.refusal && this.mistake.correct ? this.mend(attempt, right, send) : answer;

@@ -50,6 +50,8 @@ export interface Mistake<Data = never> {
   readonly correction?: (slip: Slip<Data>) => Partial<Data>;
   /** Sends a command of its own that corrects it. The right command is then not sent. */
   readonly correct?: (slip: Slip<Data>, right: Data) => unknown;
+  /** Set if the entry stays when the part of it that waits is withdrawn, and a second one would stand beside it. */
+  readonly outlastsWithdrawal?: true;
   /** A later entry that takes over the wrong figure. If the mistake is found late, that entry is corrected too. */
   readonly copiedTo?: Copy;
   /** Set if the command is not sent at all, until `correct` makes up for it. */

@@ -1,4 +1,5 @@
 // Joint actions that are recorded afterwards.
+import { uniq } from 'es-toolkit';
 import * as domain from '@jointly/domain';
 import { etb, paper, price } from '@jointly/domain/testing';
 import { daysBefore } from '@jointly/kernel';
@@ -46,6 +47,13 @@ const inCorrection = (spoil: Spoil, detour?: string) =>
 
 const wrongDay: Spoil = (right) => moveToDay(right, daysBefore(right.happenedAt, 40));
 
+/** The first member is said to have paid a twentieth, which is less than its share. Nobody pays for a sale. */
+const addPayer: Spoil = ({ kind, rows, partyMemberId }) => {
+  const payerIds = uniq(rows.map(({ enterpriseId }) => enterpriseId)).filter((id) => id !== partyMemberId);
+  const paidBy = payerIds.slice(0, 2).map((enterpriseId, index) => ({ enterpriseId, amount: etb(index ? 19 : 1) }));
+  return kind === 'SALE' ? {} : { paidBy };
+};
+
 export const recordMistakes: Mistakes = {
   'a record has a wrong amount': corrected(scaleAmounts),
   'a record has a wrong amount, and is paid': corrected(scaleAmounts, 'everybody pays'),
@@ -53,6 +61,7 @@ export const recordMistakes: Mistakes = {
   'a record has a wrong price alone': corrected((_right, factor) => ({ priceAlone: price(String(10 * factor)) })),
   'a record has the wrong paper': corrected(() => ({ comparisonEvidence: paper })),
   'a record has the wrong member': corrected(moveFirstRow),
+  'a record names a payer that paid nothing': corrected(addPayer),
   'a record has the wrong choice about money': corrected(otherSettlement),
   'a record has a wrong amount, and is withdrawn': enteredAgain(scaleAmounts),
   'a record has a wrong day, and is withdrawn': enteredAgain(wrongDay),

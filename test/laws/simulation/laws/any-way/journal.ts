@@ -21,7 +21,7 @@ export async function requireHledgerAgrees(play: Play): Promise<Balances[]> {
   let server: SpawnedServer | undefined;
   try {
     await writeDataDirectory(play.fork(), directory);
-    server = await SpawnedServer.start(directory, { JOINTLY_LOG_LEVEL: 'error' });
+    server = await SpawnedServer.here(directory);
     await caughtUp(server);
     return await compareYears(server, play);
   } finally {

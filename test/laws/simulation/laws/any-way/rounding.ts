@@ -35,7 +35,8 @@ function countAllowedCents(name: string, papers: Case): number {
   // What is left of a bill is a rounded share of it. A write-off also brings one member's cents into the totals.
   const ofWriteOff = bills.endsWith('written off') && ofMember + countTaxRates(papers) > 0 ? ofMember + 1 : 0;
   if (name.includes('enterprise_')) return Math.max(ofMember, ofWriteOff);
-  return (ofFee + ofTax) * Math.ceil(rows.length / 2) + ofWriteOff;
+  // One rounding moves a member's amount by half a cent at most. A bill and its credit note are rounded once each.
+  return (ofFee + ofTax) * (rebate ? rows.length : Math.ceil(rows.length / 2)) + ofWriteOff;
 }
 
 /** Replaces each figure by the expected one, if rounding explains the difference. */

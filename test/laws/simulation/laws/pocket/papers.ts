@@ -1,6 +1,7 @@
 // Reads from a joint action's own records what a member got, what it was billed, and what that costs alone.
 import { sumBy, uniqBy } from 'es-toolkit';
 import type * as domain from '@jointly/domain';
+import { aggregateOf } from '@jointly/domain/testing';
 import { sumMinor, type RecordedEvent } from '@jointly/kernel';
 import { assetOf } from '../../moves/machine-bookings';
 import { purchaseOf } from '../../moves/purchase-settling';
@@ -63,6 +64,19 @@ function readRound({ play, action, member }: MemberPocket): Paper[] {
   return [{ bill: sums.total - sumKind('EMPTIES'), alone: sums.alone, net }];
 }
 
+/** Finds the monthly invoice of each use. A machine forgets its old bookings, so its present state can't tell. */
+function findInvoiceIds(events: readonly RecordedEvent[]): Map<string, string> {
+  const invoiceIds = new Map<string, string>();
+  let asset: unknown;
+  for (const event of events.filter(({ stream }) => stream.startsWith('sharedAsset-'))) {
+    const aggregate = aggregateOf(event.stream);
+    asset = aggregate.evolve(asset ?? aggregate.initial, event);
+    if (event.type !== 'UsesInvoiced') continue;
+    for (const [id, { billingId }] of (asset as domain.Asset).bookings) if (billingId) invoiceIds.set(id, billingId);
+  }
+  return invoiceIds;
+}
+
 function readUses({ play, action, member, events }: MemberPocket): Paper[] {
   const asset = assetOf(play, action.id);
   if (asset.owner.enterpriseId === member) return [];
@@ -71,13 +85,14 @@ function readUses({ play, action, member, events }: MemberPocket): Paper[] {
       ? event.data
       : [],
   );
+  const invoiceIds = findInvoiceIds(events);
   const estimatedIds = events.filter(({ data }) => data['isEstimate']).map(({ data }) => data['baselineId']);
   const findTaxRate = (baselineId?: string) =>
     Number(events.find(({ data }) => data['baselineId'] === baselineId)?.data['includedTaxRate'] ?? 0);
   return uniqBy(bills.toReversed(), ({ bookingId }) => bookingId).flatMap(({ bookingId: part, amount, baselines }) => {
     const rates = baselines.filter(({ basis }) => basis === 'HIRE_RATE').map(({ cost }) => cost.minor);
     const isEstimate = baselines.some(({ baselineId }) => estimatedIds.includes(baselineId));
-    const billPart = asset.bookings.get(part)?.billingId ?? part;
+    const billPart = invoiceIds.get(part) ?? part;
     const net = amount.minor / (1 + findTaxRate(baselines[0]?.baselineId));
     return rates.length === 0 ? [] : { part, billPart, isEstimate, bill: amount.minor, alone: Math.min(...rates), net };
   });
