@@ -27,9 +27,9 @@ import { doubleEntryLines } from './lines';
 import { undoMatches, matchWith, cancelInstalments, matchOpenItems } from './matching';
 import { matchUnnamedPayment, releaseLaterPayments } from './members-payments';
 import { cancelWrongOutlays, settleOwnShare } from './own-bills';
-import { settleLikeVoidedPaper } from './supplier-paper-again';
+import { settleLikeVoidedNote, settleLikeVoidedPaper } from './supplier-paper-again';
 import { returnUnneededCredit, settleAsBefore } from './taken-back';
-import { applyWriteOffs, returnPaymentsToDebt } from './write-offs';
+import { applyWriteOffs, recoverLostPayments, returnPaymentsToDebt } from './write-offs';
 
 export interface PostingOptions {
   /** Set for one of two reversals that cancel each other out. It undoes no match. */
@@ -62,17 +62,15 @@ export function computePosting(
   const regains = regainsPayments({ minor: item.amount.minor, ...item });
   if (regains) settleAsBefore(draft, originalId ?? itemId, now);
   else if (undoes === undefined) settleLikeVoidedPaper(draft, draft.item(itemId));
-  else if (!isSwap) undoMatches(draft, undoes);
+  else if (!isSwap) {
+    undoMatches(draft, undoes);
+    settleLikeVoidedNote(draft, draft.item(itemId));
+  }
   if (newBill) returnUnneededCredit(draft, newBill);
   if (item.action && kind === 'OBLIGATION' && isOutlay(item) && !isSwap) settleOwnShare(draft, item.action);
   matchAsMeant(before, draft, item, settlesFirst);
   if (originalId !== undefined) cancelInstalments(draft, originalId);
-  if (!isFollowed) {
-    cancelWrongOutlays(draft);
-    applyWriteOffs(draft);
-    if (kind === 'OBLIGATION') returnPaymentsToDebt(draft, itemId);
-    matchOpenItems(draft);
-  }
+  if (!isFollowed) matchWhatIsFree(draft, item);
 
   // People reverse payments and write-offs, and may name a new due date. Only the system reverses obligations.
   const isNamedByPerson = undoes !== undefined && kind !== 'OBLIGATION';
@@ -83,6 +81,17 @@ export function computePosting(
   const writtenOffId = kind === 'WRITE_OFF' ? settlesFirst[0] : undefined;
   const datedAtField = correctionDateField(before, item, now, undoes ?? writtenOffId);
   return { ...item, ...datedAtField, ...before.whose, ...effects, lines: doubleEntryLines(draft, item) };
+}
+
+/** Lets unused write-offs and free credit settle what is owed. What belongs to one debt comes before other debts. */
+function matchWhatIsFree(draft: Draft, { itemId, kind }: NewItem): void {
+  cancelWrongOutlays(draft);
+  applyWriteOffs(draft);
+  if (kind === 'OBLIGATION') {
+    returnPaymentsToDebt(draft, itemId);
+    recoverLostPayments(draft, itemId);
+  }
+  matchOpenItems(draft);
 }
 
 /**

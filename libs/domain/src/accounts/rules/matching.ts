@@ -16,11 +16,15 @@ import { allItems } from '../state/items';
 import { isShareOfOutlay, outlastsCorrection } from '../state/records';
 import { Draft } from './draft';
 import { findWriteOff } from './lines';
+import { isEnteredAgain } from './supplier-paper-again';
 import { replaceWriteOffs } from './write-offs';
 
 /** Undoes the matches of an item that is reversed, and restores those that it had reduced. */
 export function undoMatches(draft: Draft, reversedId: string): void {
-  for (const change of draft.item(reversedId).changed.toReversed())
+  const reversed = draft.item(reversedId);
+  // A supplier's paper that was entered again only took its own payments back. A credit note must not return them.
+  const keepsPayments = draft.account.whose.party.kind === 'SUPPLIER' && isEnteredAgain(draft.account.items, reversed);
+  for (const change of keepsPayments ? [] : reversed.changed.toReversed())
     if (change.minor < 0) draft.restore({ ...change, minor: -change.minor });
     else draft.reduce(change, change.minor);
   const originalId = findOriginalItemId(draft.account.items, reversedId);

@@ -8,14 +8,16 @@ import { sumBy } from 'es-toolkit';
 import { isOutlay } from '../chart';
 import type { Action, NewItem } from '../events';
 import { isOfAction, type OpenAccount } from '../state/account';
+import { openItems } from '../state/balances';
 import { ownCharges } from '../state/continued-bills';
 import { isOnHold } from '../state/disputed-bills';
 import { isRefundOfRound } from '../state/items';
 import { isShareOfOutlay } from '../state/records';
-import { originalsForSameThing } from '../state/same-thing';
+import { billsForSameThing, originalsForSameThing } from '../state/same-thing';
 import type { Draft } from './draft';
 import { listPayableDebts } from './members-payments';
 import { spareAmount } from './taken-back';
+import { replaceWriteOffs } from './write-offs';
 
 /**
  * Lists the ids of the bills that an owner's earnings or a refund settle first. Other items have none.
@@ -52,13 +54,17 @@ export function settleOwnShare(draft: Draft, action: Action): void {
 
 /**
  * A bill can take back an outlay that had settled a part of the share. If that outlay becomes free, as when the record
- * is withdrawn, the two cancel each other. The member never had that money, so it pays nothing else.
+ * is withdrawn, the two cancel each other, even if the bill is disputed or written off. The member never had that money,
+ * so it pays nothing else.
  */
 export function cancelWrongOutlays(draft: Draft): void {
-  for (const { itemId, kind, action } of listPayableDebts(draft).filter(isOutlay)) {
-    if (kind !== 'OBLIGATION' || !action) continue;
-    const credits = originalsForSameThing(draft.account.items, { action }).filter(({ minor }) => minor < 0);
-    for (const credit of credits) draft.match(itemId, credit.itemId, spareAmount(draft.account, credit.itemId));
+  for (const { itemId: creditId, kind, minor, action } of openItems(draft.account).filter(isOutlay)) {
+    if (kind !== 'OBLIGATION' || minor > 0 || !action) continue;
+    const reserved = draft.item(creditId).open - spareAmount(draft.account, creditId);
+    for (const { itemId } of billsForSameThing(draft.account.items, { action })) {
+      draft.match(itemId, creditId, draft.item(creditId).open - reserved);
+      replaceWriteOffs(draft, itemId, creditId, reserved);
+    }
   }
 }
 

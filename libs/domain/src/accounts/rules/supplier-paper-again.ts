@@ -1,46 +1,89 @@
 // A supplier's invoice or credit note that is voided frees what had settled it, and that then settles other items. If
 // the paper is entered again, it gets those amounts back. Example: invoice A is paid and voided, so its payment goes to
-// invoice B. Once A is entered again, A is paid and B is open, as before.
+// invoice B. Once A is entered again, A is paid and B is open, as before. B only borrowed that payment, so B has no
+// claim on it against A, even if B is voided and entered again too.
 //
 // An item's `changed` lists what its posting did to earlier matches, and `nth` is its place in the order of posting.
-import { minBy } from 'es-toolkit';
-import type { Item, Match } from '../state/account';
-import { billsOfDebt } from '../state/debts';
+// A match is made `by` a posting.
+import { partition } from 'es-toolkit';
+import type { Item, Items, Match } from '../state/account';
+import { billsOfDebt, findDebtId } from '../state/debts';
 import { itemsOfAction } from '../state/items';
 import type { Draft } from './draft';
 import { spareAmount } from './taken-back';
 
-/** Settles a supplier's paper that replaces a voided one with what had settled that one. */
+/** An amount of an item, such as a payment, that had settled a paper until its voiding. */
+interface Freed {
+  readonly freedId: string;
+  readonly minor: number;
+  readonly voiding: Item;
+  /** Whether the paper got the amount only because a paper was voided or entered again. */
+  readonly wasBorrowed: boolean;
+}
+
+/** Settles a supplier's paper that replaces voided ones with what had settled those. */
 export function settleLikeVoidedPaper(draft: Draft, paper: Item): void {
   const { items, whose } = draft.account;
   if (whose.party.kind !== 'SUPPLIER' || paper.kind !== 'OBLIGATION' || !paper.action) return;
   const voidedIds = billsOfDebt(items, paper).flatMap(({ itemId, left }) => (left === 0 ? itemId : []));
   const voidings = itemsOfAction(items, paper.action).filter(({ undoes = '' }) => voidedIds.includes(undoes));
-  const firstVoiding = minBy(voidings, ({ nth }) => nth);
-  const lastVoiding = voidings.at(-1);
-  if (!firstVoiding || !lastVoiding?.undoes) return;
-  for (const change of lastVoiding.changed.toReversed()) {
-    const freedId = findOtherSide(change, lastVoiding.undoes);
-    if (freedId === undefined || change.minor > 0 || draft.item(freedId).kind === 'WRITE_OFF') continue;
-    regain(draft, paper.itemId, freedId, -change.minor, firstVoiding);
+  const freed = voidings.flatMap((voiding) => listFreed(items, voiding));
+  const [borrowed, own] = partition(freed, ({ wasBorrowed }) => wasBorrowed);
+  const lastBorrowed = borrowed.filter(({ voiding }) => voiding === voidings.at(-1));
+  for (const amount of [...own, ...lastBorrowed]) regain(draft, paper.itemId, amount);
+}
+
+/**
+ * A credit note for a paid invoice frees a payment, which then settles another paper. Voiding the note ends that. If
+ * the note is entered again, the payment returns to that paper, even if something else has settled it meanwhile.
+ */
+export function settleLikeVoidedNote(draft: Draft, note: Item): void {
+  const { items, whose } = draft.account;
+  if (whose.party.kind !== 'SUPPLIER' || note.kind !== 'OBLIGATION' || !note.action) return;
+  const voiding = itemsOfAction(items, note.action).findLast(
+    ({ undoes = '' }) => items.get(undoes)?.undoes === note.undoes,
+  );
+  if (!voiding) return;
+  const freedIds = draft.changes.flatMap((change) => (change.minor < 0 ? findOtherSide(change, note.undoes) : []));
+  for (const change of voiding.changed.filter(({ minor }) => minor < 0).toReversed()) {
+    const paymentId = [change.debit, change.credit].find((id) => freedIds.includes(id));
+    const paperId = findOtherSide(change, paymentId);
+    if (paymentId && draft.item(paperId).kind === 'OBLIGATION')
+      regain(draft, paymentId, { freedId: paperId, minor: -change.minor, voiding, wasBorrowed: false });
   }
 }
 
-function findOtherSide({ debit, credit }: Match, itemId: string): string | undefined {
-  if (debit === itemId) return credit;
-  return credit === itemId ? debit : undefined;
+export const isEnteredAgain = (items: Items, item: Item): boolean =>
+  item.kind === 'OBLIGATION' && item.undoes === undefined && findDebtId(items, item) !== item.itemId;
+
+const findOtherSide = ({ debit, credit }: Match, itemId: string | undefined): string =>
+  debit === itemId ? credit : debit;
+
+/** Lists the matches of a paper that its voiding undid, the oldest first. A write-off follows its debt by itself. */
+function listFreed(items: Items, voiding: Item): Freed[] {
+  const undone = voiding.changed.filter(
+    ({ debit, credit, minor }) => minor < 0 && (debit === voiding.undoes || credit === voiding.undoes),
+  );
+  return undone.toReversed().flatMap((match) => {
+    const freedId = findOtherSide(match, voiding.undoes);
+    if (items.get(freedId)?.kind === 'WRITE_OFF') return [];
+    const cause = items.get(match.by);
+    const wasBorrowed = cause?.kind === 'OBLIGATION' && (cause.undoes !== undefined || isEnteredAgain(items, cause));
+    return { freedId, minor: -match.minor, voiding, wasBorrowed };
+  });
 }
 
-/** Matches up to `minor` of a freed item with the paper. If need be, that is taken from what it has settled since. */
-function regain(draft: Draft, paperId: string, freedId: string, minor: number, firstVoiding: Item): void {
+/** Matches a freed amount with the paper. If need be, it is taken from the papers and write-offs that have had it since. */
+function regain(draft: Draft, paperId: string, { freedId, minor, voiding, wasBorrowed }: Freed): void {
+  const { items } = draft.account;
   const needed = Math.min(minor, draft.item(paperId).open);
   const findSpare = () =>
     draft.item(freedId).minor < 0 ? spareAmount(draft.account, freedId) : draft.item(freedId).open;
   for (const match of draft.getMatches(freedId).toReversed()) {
-    const settled = draft.item(match.debit === freedId ? match.credit : match.debit);
-    const isSinceVoiding = (draft.account.items.get(match.by)?.nth ?? -1) >= firstVoiding.nth;
-    if (isSinceVoiding && settled.kind === 'OBLIGATION' && settled.itemId !== paperId)
-      draft.reduce(match, needed - findSpare());
+    const settled = draft.item(findOtherSide(match, freedId));
+    const isSinceVoiding = (items.get(match.by)?.nth ?? -1) >= voiding.nth;
+    const hasBetterClaim = settled.itemId === paperId || (wasBorrowed && isEnteredAgain(items, settled));
+    if (isSinceVoiding && settled.kind !== 'PAYMENT' && !hasBetterClaim) draft.reduce(match, needed - findSpare());
   }
   draft.matchPair(paperId, freedId, Math.min(needed, findSpare()));
 }

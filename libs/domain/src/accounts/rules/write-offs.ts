@@ -96,6 +96,16 @@ function sumReleased(draft: Draft, { itemId }: Item, bills: readonly Item[]): nu
 }
 
 /**
+ * Settles what a correction left open of a debt with the written-off part of its own payments. Suppose that a credit note
+ * of 115 for a paid invoice was written off, and is entered again as 92. The loss is then 92, and the invoice stays paid.
+ */
+export function recoverLostPayments(draft: Draft, correctionId: string): void {
+  for (const bill of billsOfDebt(draft.account.items, draft.item(correctionId)).filter(({ open }) => open > 0))
+    for (const { itemId, kind, lost } of listCounterparts(draft, [bill]))
+      if (kind === 'PAYMENT' && lost > 0) replaceWriteOffs(draft, itemId, bill.itemId);
+}
+
+/**
  * Gives a corrected debt its own payments back, in place of its write-offs. Otherwise a lower bill could leave the
  * party a credit while the book has a loss.
  */

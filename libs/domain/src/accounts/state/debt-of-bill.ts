@@ -79,8 +79,9 @@ function findCorrectedBill(items: Items, bill: NewItem, isNewInvoice: boolean): 
 }
 
 /**
- * A supplier's invoice or credit note replaces a voided one with its number. A bulk purchase names the others that it may replace.
- * Elsewhere, and in postings of earlier releases, the amount decides. In a purchase, that may have been wrong too.
+ * A supplier's invoice or credit note replaces a voided one with its number. A bulk purchase names the others that it may
+ * replace. Elsewhere, and in postings of earlier releases, the amount decides. In a purchase or round, that may have been
+ * wrong too, so the latest voided paper without a replacement is taken.
  */
 function findVoidedInvoice(items: Items, bill: NewItem, isNewInvoice: boolean): Item | undefined {
   const voided = listEarlierBills(items, bill).filter(({ left }) => left === 0);

@@ -3,7 +3,7 @@ import { ConfirmRecordedAction, WithdrawRecordedAction } from '.';
 import { currentDueDate } from '../../accounts/state/account';
 import { openItems } from '../../accounts/state/balances';
 import { lenderFiguresIn, member, passDays, trustIn } from '../../accounts/trust.fixture';
-import { bills, delegateOf, etb, memberId, RecordStory, supplierId, treasurer } from '../../testing';
+import { bills, delegateOf, Disputes, etb, memberId, RecordStory, supplierId, treasurer } from '../../testing';
 
 const paid = (number: number, amount: number) => ({ enterpriseId: memberId(number), amount: etb(amount) });
 const rows = [1, 2, 3].map((number) => ({ enterpriseId: memberId(number), quantity: '1' }));
@@ -202,11 +202,27 @@ it('A share that is withdrawn and entered again gets its payment back from the b
   expect(Object.values(story.corrects(right).openOn(member)).sort()).toEqual([25_00, 50_00]);
 });
 
-it('A wrong outlay that was taken back pays no other bill once its record is withdrawn', () => {
-  const story = new RecordStory();
-  bills(story, member, 100_00, 5, 'old');
-  story.records({ ...untaxed, paidBy: [paid(1, 30), paid(2, 90)] }).corrects({ ...untaxed, paidBy: [paid(2, 120)] });
-  story.does(WithdrawRecordedAction, { reason: 'A mistake.' });
-  story.approves();
-  expect(story.openOn(member)).toEqual({ old: 100_00 });
-});
+it.each<[string, (story: RecordStory, billId: string) => unknown]>([
+  ['open', () => undefined],
+  ['written off', (story, billId) => story.writeOff(member, billId)],
+  [
+    'disputed',
+    (story, lineId) =>
+      new Disputes(story).opens({ enterpriseId: member, lineId, action: { kind: 'recordedAction', id: story.id } }),
+  ],
+])(
+  'A wrong outlay pays nothing once its record is withdrawn, if the bill that took it back is %s',
+  (_state, change) => {
+    const story = new RecordStory();
+    bills(story, member, 100_00, 5, 'old');
+    story.records({ ...untaxed, paidBy: [paid(1, 30), paid(2, 90)] }).corrects({ ...untaxed, paidBy: [paid(2, 120)] });
+    passDays(story, 40);
+    change(
+      story,
+      Object.keys(story.openOn(member)).find((id) => story.openOn(member)[id] === 30_00)!,
+    );
+    story.does(WithdrawRecordedAction, { reason: 'A mistake.' });
+    story.approves();
+    expect([story.openOn(member), story.balance('loss')]).toEqual([{ old: 100_00 }, 0]);
+  },
+);
