@@ -55,25 +55,24 @@ describe('An officer with an interest in a supplier', () => {
   it.each([
     ['that it made for a member', { payer: supplier }],
     ['whose other side is on its account', { counterpart: { party: supplier } }],
-  ])('neither confirms, reverses nor corrects a payment %s', (_how, details) => {
+  ])('neither confirms, reverses, corrects nor moves a payment %s', (_how, details) => {
     const story = new RecordStory();
     cast.bills(story, member, 200_00, 30, 'bill');
     const paid = story.pay(member, 100_00, { obligationId: 'bill', ...details });
     const itemId = paid.events[0]!.data['itemId'] as string;
+    const bounced = story.pay(member, 20_00, { obligationId: 'bill', ...details });
+    const reversal = story.reverse(member, cast.idIn(bounced, 'itemId'));
     states(story, secondTreasurer);
     const entries = [
       story.enter(member, 50_00, { obligationId: 'bill', ...details }),
       story.entersReversal(member, itemId),
+      story.entersReversal(member, cast.idIn(reversal, 'itemId')),
       story.enter(member, 60_00, { replaces: itemId }),
+      story.enter(cast.memberId(2), 100_00, { replaces: itemId, formerParty: { kind: 'MEMBER', id: member } }),
       story.enter(member, 10_00),
     ];
-    const refused = 'CONFLICT_OF_INTEREST';
-    expect(entries.map((entry) => decides(story, entry, secondTreasurer))).toEqual([
-      refused,
-      refused,
-      refused,
-      undefined,
-    ]);
+    const refusals = entries.map((entry) => decides(story, entry, secondTreasurer));
+    expect(refusals).toEqual([...Array<string>(5).fill('CONFLICT_OF_INTEREST'), undefined]);
   });
 
   it('is kept out everywhere if the interest was stated on an agreement', () => {

@@ -2,7 +2,7 @@
 // deciding. It serves all kinds of joint action, and so looks for the usual field names in the input and the state.
 import { compact, uniq } from 'es-toolkit';
 import type { Command } from '@jointly/kernel';
-import type { OpenAccount } from '../../accounts/state/account';
+import { findOriginalItemId, type OpenAccount } from '../../accounts/state/account';
 import { hasRulesOf } from '../rules-version';
 
 type Fields = { readonly [name: string]: unknown };
@@ -20,8 +20,9 @@ function findPart(parts: unknown, id: unknown): Fields | undefined {
  */
 function listFurtherParties({ entered, items }: Partial<OpenAccount>, itemId: string) {
   const entry = entered?.get(itemId);
-  const named = items?.get(entry ? (entry.replaces ?? entry.undoes ?? '') : itemId);
-  return compact([entry, named]).flatMap(({ payer, counterpart }) => [payer, counterpart?.party]);
+  const namedId = entry ? (entry.replaces ?? entry.undoes ?? '') : itemId;
+  const original = items?.has(namedId) && items.get(findOriginalItemId(items, namedId));
+  return compact([entry, original]).flatMap(({ payer, counterpart }) => [payer, counterpart?.party]);
 }
 
 /**

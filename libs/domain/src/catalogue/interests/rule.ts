@@ -10,6 +10,7 @@ import {
   type Refusal,
   type StreamId,
 } from '@jointly/kernel';
+import type { PartyLookups } from '../../accounts/commands/account-command';
 import type { OpenAccount } from '../../accounts/state/account';
 import { byInterestedOfficer, listOfficers, type AssociationLookups } from '../../authority';
 import { bookOfCommand } from '../../framework/lookups';
@@ -26,11 +27,18 @@ import { listOutsideParties } from './parties';
 const lookUpStates = <State>(streams: StreamId[], known: AssociationLookups) =>
   Object.values(lookUpFurther<State>(known, Object.fromEntries(streams.entries()))).map(({ state }) => state);
 
+/** A correction that moves a payment from another account also concerns whoever paid it there. */
+function listPartiesOfMovedPayment(command: Command, state: unknown, { formerAccount }: Partial<PartyLookups>) {
+  const { movedFrom } = (state as Partial<OpenAccount>).entered?.get(command.data['itemId'] as string) ?? {};
+  return movedFrom && formerAccount ? listOutsideParties(movedFrom, formerAccount.state, command) : [];
+}
+
 /** Lists who has stated an interest in a party, or on its agreement in the association's book or in this one. */
 function listStatingOfficers(command: Command, state: unknown, known: AssociationLookups) {
   const { association } = command;
   const input = { ...command.data };
-  const streams = listOutsideParties(input, state, command).flatMap((id) => {
+  const partyIds = [...listOutsideParties(input, state, command), ...listPartiesOfMovedPayment(command, state, known)];
+  const streams = partyIds.flatMap((id) => {
     const books = hasRulesOf(7, command) ? [undefined, bookOfCommand(input['said'] ?? input)] : [];
     const agreements = books.map((book) => supplyAgreementStream(association, agreementIdOf(id, book)));
     return [supplierStream(association, id), ...agreements];
