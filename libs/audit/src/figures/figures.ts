@@ -53,7 +53,10 @@ export const findFormulaVersion = (figure: string): number | undefined =>
     ['results', resultsFormulaVersion],
   ]).get(figure);
 
-/** Version 6 of the results counts commitments as the present one does, so its lines can still be computed. */
+/**
+ * Whether this build can compute a shown figure again. Besides the present formulas, it can do that for version 6 of
+ * the results, which counts commitments in the same way.
+ */
 export const canCompare = ({ figure, formula }: ShownFigure): boolean =>
   formula === findFormulaVersion(figure) || (figure === 'results' && formula === 6);
 

@@ -4,14 +4,14 @@
 // An item's `minor` is its amount, and `left` is the part that was not reversed. A "match" says for how much a debt and
 // a credit settle each other, and an item's `matchedBy` has the keys of its matches.
 import { Map, OrderedMap, Set as ImmutableSet } from 'immutable';
-import { pick, sumBy } from 'es-toolkit';
+import { groupBy, pick, sumBy, uniq } from 'es-toolkit';
 import { getOrThrow } from '../../framework/get-or-throw';
-import { isJointAction } from '../chart';
+import { isJointAction, isOfRecord, isOutlay } from '../chart';
 import { findOriginalItemId, type Match, type OpenAccount } from './account';
 import { ownCharges } from './continued-bills';
 import { billsOfDebt } from './debts';
 import { ownersPartId, deferralId, paymentOfDifference, replacedReversalId, wholeBillId } from './item-ids';
-import { allItems, isRefundOfRound, type Item, type Items } from './items';
+import { allItems, isRefundOfRound, itemsOfAction, type Item, type Items } from './items';
 
 /**
  * Whether an item's amount counts for savings or kept commitments. The amounts of dues, payments and expenses do not.
@@ -78,11 +78,15 @@ function collectLinkedItems(
   return [...reachedIds].flatMap((id) => items.get(id) ?? []);
 }
 
+/** What is unpaid of a member's share in a record also depends on its outlays, and on the bills that take them back. */
+const listOutlays = (items: Items, item: Item): Item[] =>
+  item.action && isOfRecord(item) ? itemsOfAction(items, item.action).filter(isOutlay) : [];
+
 /** Lists the ids of the items that an event can change, or report again, when it changes this item. */
 const listIdsChangedTogether = (items: Items, item: Item) => [
   item.undoes,
   ...ownCharges(items, item.itemId),
-  ...billsOfDebt(items, item).map(({ itemId }) => itemId),
+  ...[...billsOfDebt(items, item), ...listOutlays(items, item)].map(({ itemId }) => itemId),
 ];
 
 /** Lists the ids of the items that are read when the figures of this item are calculated. */
@@ -147,7 +151,8 @@ const isActionInvolved = (actionId: string, changedItems: readonly Item[], named
 
 /**
  * Lists the corrections of these bills with their amounts, and the corrections of credits that had settled them. Each
- * has what it changed of the bills' matches. A member's time to pay depends on what was lowered and given back before.
+ * has what it changed of the bills' matches. If a paid bill was lowered and is raised again, the member gets new time to
+ * pay what the lowering had returned to it.
  */
 function listCorrections({ items }: OpenAccount, bills: readonly Item[]): Item[] {
   const billIds = new Set(bills.map(({ itemId }) => itemId));
@@ -162,7 +167,8 @@ function listCorrections({ items }: OpenAccount, bills: readonly Item[]): Item[]
 
 /**
  * Lists the outlines of the changed items, of the items that were ever matched with the bills, and of all items that are
- * read with these. A credit keeps as much of its amount as the matches show anyway.
+ * read with these. A credit keeps its amount only up to the total of the bills that it settled, since no more of it can
+ * be returned by their corrections.
  */
 function listOutlines(
   { items }: OpenAccount,
@@ -173,15 +179,17 @@ function listOutlines(
   const matchedIds = everMatched.flatMap(({ debit, credit }) => [debit, credit]);
   const ids = [...changedItems.map(({ itemId }) => itemId), ...matchedIds];
   const readItems = collectLinkedItems(items, ids, (item) => listIdsReadTogether(items, item));
+  const matchesByCredit = groupBy(everMatched, ({ credit }) => credit);
+  const correctedIds = new Set(changedItems.filter(({ changed }) => changed.length > 0).map(({ undoes }) => undoes));
   return readItems.map((item) => {
     // The part of an advance that was written off (`lost`) is a cost of its joint action, so it is kept.
     const isPaidOut = item.kind === 'PAYMENT' && item.minor > 0;
     const lossFields = isPaidOut ? pick(item, ['action', 'lost']) : {};
     const keptMatchKeys = item.matchedBy.filter((key) => matches.has(key));
-    const matched = sumBy(everMatched, ({ credit, minor }) => (credit === item.itemId ? Math.abs(minor) : 0));
-    const left = Math.min(item.left, Math.max(hiddenAmount, matched));
-    const isCorrectedCredit = changedItems.some(({ undoes, changed }) => undoes === item.itemId && changed.length > 0);
-    const actionField = isCorrectedCredit ? pick(item, ['action']) : {};
+    const settledIds = uniq((matchesByCredit[item.itemId] ?? []).map(({ debit }) => debit));
+    const settledTotal = sumBy(settledIds, (id) => getOrThrow(items, id).minor);
+    const left = Math.min(item.left, Math.max(hiddenAmount, settledTotal));
+    const actionField = correctedIds.has(item.itemId) ? pick(item, ['action']) : {};
     return { ...toOutline(item), ...lossFields, ...actionField, left, matchedBy: keptMatchKeys };
   });
 }
