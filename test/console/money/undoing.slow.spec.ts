@@ -14,7 +14,9 @@ test('Undoing an approved invoice, or dismissing a payment notice with a receipt
   const village = await found(server, 'village', 2);
   const { by, supplierId } = village;
   const delegate = village.members[0]!.by;
-  const purchaseId = await cheeseDelivered(server, village);
+  const purchaseId = await cheeseDelivered(server, village, {}, undefined, {
+    buyerOfRecord: 'ASSOCIATION_AS_PRINCIPAL',
+  });
   const [treasurer, cashier, member] = await signIn(server, village, [by.treasurer, by.cashier, delegate]);
   const open = (page: Page, path = `purchases/${purchaseId}`) => page.goto(`${server.url}/village/${path}`);
   const read = async (page: Page, path?: string) => open(page, path).then(() => text(page));
@@ -31,6 +33,19 @@ test('Undoing an approved invoice, or dismissing a payment notice with a receipt
     expect(await read(cashier)).toMatch(/Credit note for\s+F-1/);
     await by.treasurer.does('voidInvoice', { invoiceId: note['invoiceId'], reason: 'It came twice.' });
   });
+
+  await step(
+    'the form warns that new bills would get another rate of tax, once the association has registered',
+    async () => {
+      const readForm = () =>
+        open(treasurer)
+          .then(() => chooseInRow(treasurer, 'Invoice F-1', 'Withdraw'))
+          .then(() => text(treasurer));
+      expect(await readForm()).not.toContain('rate of tax');
+      await by.coordinator.doesApproved('changeRules', { salesTax: '0.15' });
+      expect(await readForm()).toContain('Your rate of tax has changed since.');
+    },
+  );
 
   await step('withdrawing the invoice waits, and the approver sees which one it is', async () => {
     await open(treasurer);

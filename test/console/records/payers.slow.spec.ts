@@ -1,8 +1,9 @@
 import { caughtUp } from '../../support/harness/caught-up';
+import { proposals, verdict } from '../../support/harness/client';
 import { expectSoundLog } from '../../support/harness/command-line';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
-import { found } from '../../support/scenes/village';
+import { birr, evidence, found } from '../../support/scenes/village';
 import { paper, signIn, type Page } from '../driver';
 import { fill, press, rowOf } from './record-form';
 
@@ -96,6 +97,29 @@ test('An officer records that one of three members paid 90 at the till', async (
     await page.getByLabel('Settled outside').check();
     await sendAndApprove();
     expect(await read(fourth, 'recorded')).not.toContain('Boxes');
+  });
+
+  await step('shows a whole share as unpaid once the payer of a part of it is removed', async () => {
+    const [wrong, right] = members.map(({ enterpriseId }) => enterpriseId);
+    const rows = [wrong, right].map((enterpriseId) => ({ enterpriseId, amount: birr(200) }));
+    const flour = {
+      clusterId: village.clusterId,
+      kind: 'PURCHASE',
+      title: 'Flour',
+      happenedAt: '2025-12-20T12:00:00Z',
+    };
+    const record = { ...flour, partyName: 'Mill', settlement: 'BILLED', evidence, rows };
+    const paidBy = [
+      { enterpriseId: wrong, amount: birr(80) },
+      { enterpriseId: right, amount: birr(320) },
+    ];
+    const entered = await by.coordinator.does('recordJointAction', { ...record, paidBy }, `recordId ${proposals}`);
+    await by.treasurer.does('decide', verdict(entered));
+    const corrects = entered.recordId;
+    const correction = { ...record, corrects, paidBy: [{ enterpriseId: right, amount: birr(400) }] };
+    await by.coordinator.doesApproved('recordJointAction', correction);
+    expect(await read(payer, `benefits/${wrong}/${corrects}`)).toMatch(/200.00\D+not paid yet/);
+    expect(await read(payer, 'money')).toContain('Flour, Paid for the group, corrected');
   });
   await expectSoundLog(server, 'village');
 });

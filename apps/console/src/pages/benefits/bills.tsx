@@ -1,6 +1,6 @@
 // What a member was billed, what it put in and what it received, each in a table of its own.
 import { Table, type TableColumns } from '../../components';
-import { add, isZero, negate, subtract, sum } from '../../parts/money/amounts';
+import { add, isAboveZero, isZero, negate, subtract, sum } from '../../parts/money/amounts';
 import type { Money } from '../../texts/formatter';
 import { joinWithDots } from '../../texts/join';
 import { useMemberVisit, type Visit } from '../../visit';
@@ -36,6 +36,18 @@ function explainTotal({ t, format }: Visit, { heading, results }: Props, total: 
   return `${amountText} ${reason}`;
 }
 
+/**
+ * A bill that takes a wrong outlay back has no row, since it is no cost. The results know how much of it is for the
+ * member's share in the record, and the share's first row shows that as unpaid too.
+ */
+function withReopenedShare(rows: readonly BillRow[], { heading, results }: Props): readonly BillRow[] {
+  const [first, ...others] = rows;
+  const isOfRecord = heading === 'BILLED' && results?.action?.__typename === 'RecordedAction';
+  if (!isOfRecord || !results.account || !first) return rows;
+  const unpaid = add(results.account.unpaid, ...others.flatMap((row) => (row.unpaid ? negate(row.unpaid) : [])));
+  return isAboveZero(unpaid) ? [{ ...first, unpaid }, ...others] : rows;
+}
+
 /** Shows the member's bills under one heading, such as `BILLED` or `DUES`. Only the dues are shown when empty. */
 export function BillTable(props: Props) {
   const visit = useMemberVisit();
@@ -43,7 +55,7 @@ export function BillTable(props: Props) {
   const { of: bills, heading } = props;
   // Rows are negative where the member receives money. Tables of received money show them as positive.
   const isReceived = heading === 'EARNED' || heading === 'DIVIDENDS';
-  const rows = listBillRows(visit, bills, heading).map((row) =>
+  const rows = withReopenedShare(listBillRows(visit, bills, heading), props).map((row) =>
     isReceived ? { ...row, amount: negate(row.amount) } : row,
   );
   return (

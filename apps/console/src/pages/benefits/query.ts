@@ -63,6 +63,10 @@ const actionsDocument = graphql(
               amount
               currency
             }
+            unpaid {
+              amount
+              currency
+            }
             writtenOff {
               amount
               currency

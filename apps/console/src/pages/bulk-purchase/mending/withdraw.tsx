@@ -33,6 +33,12 @@ function withdrawDelivery(visit: MemberVisit, purchase: StaffPurchase, corrects:
   return mendingPage(visit, purchase, { ...texts, ...form }, zeroQuantity);
 }
 
+/** A purchase whose terms state no rate keeps the rate of its first bills, until all its invoices are withdrawn. */
+function hasOutdatedTax({ who }: MemberVisit, { terms, salesTax }: StaffPurchase): boolean {
+  const followsRules = terms.taxRate === null && terms.buyerOfRecord === 'ASSOCIATION_AS_PRINCIPAL';
+  return followsRules && Number(salesTax ?? 0) !== Number(who.association?.rules?.salesTax ?? 0);
+}
+
 function withdrawInvoice(visit: MemberVisit, purchase: StaffPurchase, invoiceId: string) {
   const invoice = validInvoices(purchase).find(({ id }) => id === invoiceId);
   if (!invoice || !mayWithdrawInvoice(purchase, invoice)) return undefined;
@@ -41,10 +47,13 @@ function withdrawInvoice(visit: MemberVisit, purchase: StaffPurchase, invoiceId:
     note: visit.t(invoice.returned ? 'returns.withdraw' : 'purchase.withdraw.credit.effect'),
     done: visit.t('purchase.withdraw.credit.done'),
   };
+  const note = hasOutdatedTax(visit, purchase)
+    ? `${texts.note} ${visit.t('purchase.withdraw.invoice.newTax')}`
+    : texts.note;
   return mendingPage(
     visit,
     purchase,
-    { ...texts, ...creditTexts, mutation: 'voidInvoice', values: { invoiceId } },
+    { ...texts, note, ...creditTexts, mutation: 'voidInvoice', values: { invoiceId } },
     <ReasonField />,
   );
 }

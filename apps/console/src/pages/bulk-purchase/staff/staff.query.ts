@@ -63,6 +63,7 @@ export const staffDocument = graphql(
         terms {
           taxRate
           freightTaxRate
+          buyerOfRecord
           prepayment {
             share
             dueAt

@@ -15,6 +15,7 @@ export const accountDocument = graphql(
       enterprise(id: $firm) {
         bills {
           id
+          isOutlay
           dueAt
           standing
           extendedDueAt

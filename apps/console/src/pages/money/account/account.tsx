@@ -93,7 +93,8 @@ const isCreditWrittenOff = ({ format }: MemberVisit, { kind, amount, item, at }:
 /** Returns the name of a bill, which says what it is for. A joining fee and an opening balance also name their kind. */
 function nameBill(visit: MemberVisit, { kind, ...bill }: Bill): string {
   const kindName = (kind === 'JOINING_FEE' || kind === 'OPENING') && visit.t(`money.entryKinds.${kind}`);
-  return joinWithCommas(kindName, billFor(visit, bill)) || visit.t('money.entryKinds.CHARGE');
+  const outlay = bill.isOutlay && visit.t('money.outlayCorrected');
+  return joinWithCommas(kindName, billFor(visit, bill), outlay) || visit.t('money.entryKinds.CHARGE');
 }
 
 function Bills({ firm, payment, bills }: { firm: Firm; payment: ToPay; bills: readonly Bill[] }) {

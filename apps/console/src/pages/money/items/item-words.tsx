@@ -47,11 +47,18 @@ export function getItemWords(visit: MemberVisit, book: Book, item: Item) {
   // Only an unpaid income or expense has its reason here. Lists of payments add the reason of other items themselves.
   const isUnpaidIncomeOrExpense = category && item.dueAt;
   const note = isUnpaidIncomeOrExpense ? item.reason : item.note;
-  const purpose = joinWithCommas(nameOfCapitalItem(visit, item), billFor(visit, item), item.dueAt && category, note);
+  const outlay = item.isOutlay && item.kind === 'CHARGE' && kind;
+  const purpose = joinWithCommas(
+    nameOfCapitalItem(visit, item),
+    billFor(visit, item),
+    outlay,
+    item.dueAt && category,
+    note,
+  );
   if (party) return { name: party, details: purpose, purpose, kind };
   const isDecidedSpending = item.action?.__typename === 'Consortium' && item.kind === 'ADVANCED';
   if (isDecidedSpending) return { name: item.purpose ?? visit.t('money.decidedSpending'), details: '', purpose, kind };
-  const details = joinWithCommas(billFor(visit, { ...item, action: null }), note);
+  const details = joinWithCommas(billFor(visit, { ...item, action: null }), outlay, note);
   return { name: item.action?.title ?? category ?? kind, details, purpose, kind };
 }
 
