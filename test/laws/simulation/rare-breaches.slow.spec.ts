@@ -155,6 +155,14 @@ const histories: Record<string, SavedHistory> = {
       ['lateness', 'a friend enters a payment, and reverses it late', 176099, 'plainly'],
     ],
   },
+  'the corrected day of a round’s receipt puts its leftovers after the next round': {
+    law: pocket,
+    seed: 438265,
+    steps: [
+      ['round', 'an unsigned excess stays unpaid', 214897, 'plainly'],
+      ['round', 'the day of the receipt is corrected', 943740, 'plainly'],
+    ],
+  },
 };
 
 it.each(Object.entries(histories))('The laws hold if %s', async (_title, history) => {

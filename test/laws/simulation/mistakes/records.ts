@@ -6,7 +6,8 @@ import { daysBefore } from '@jointly/kernel';
 import { listActions } from '../moves/course';
 import { fitOutlays } from '../moves/outlays';
 import { correcting, moveFirstRow, otherParty, otherSettlement, record } from '../moves/record';
-import { moveToDay, scaleAmounts, withdrawRecord } from '../moves/record';
+import { findVersion, moveToDay, scaleAmounts, withdrawRecord } from '../moves/record';
+import type { Play } from '../play';
 import { corrects, courseOf, mistakeIn, wrongMember, type Episode, type Mistake, type Mistakes } from './mistake';
 
 type Spoil = Mistake<domain.RecordInput>['spoil'];
@@ -54,6 +55,12 @@ const addPayer: Spoil = ({ kind, rows, partyMemberId }) => {
   return kind === 'SALE' ? {} : { paidBy };
 };
 
+/** A member takes its objection back by confirming its row, which can begin a debt. So the others confirm in both plays. */
+function confirmOtherRows(play: Play, recordId: string): void {
+  for (const { enterpriseId, answer } of findVersion(play, recordId)?.parts ?? [])
+    if (answer !== 'OBJECTED') play.member(domain.ConfirmRecordedAction, { recordId, enterpriseId });
+}
+
 export const recordMistakes: Mistakes = {
   'a record has a wrong amount': corrected(scaleAmounts),
   'a record has a wrong amount, and is paid': corrected(scaleAmounts, 'everybody pays'),
@@ -77,7 +84,7 @@ export const recordMistakes: Mistakes = {
     'one of its debts is written off',
   ),
   'the wrong member objects to a record': mistakeIn(domain.ObjectToRecordedAction, {
-    episode: withRecord('a member objects'),
+    episode: { ...withRecord('a member objects'), catchUp: confirmOtherRows },
     spoil: wrongMember,
     withdraw: ({ play, wrong: { recordId, enterpriseId } }) =>
       play.member(domain.ConfirmRecordedAction, { recordId, enterpriseId }),

@@ -5,6 +5,7 @@ import { bookOf, calculateStock, orderRound, type Round } from '@jointly/domain'
 import { groupBy, type Money } from '@jointly/kernel';
 import { sumPayable } from '../../books';
 import { addUpResultLines } from '../../figures';
+import { roundOf } from '../../moves/round-billing';
 import { requireThat } from '../law';
 import { sumUsedUp } from './outsiders';
 import { sumAmount, sumTransfers, type Pocket } from './pocket';
@@ -61,7 +62,8 @@ function readAsBilled(pocket: Pocket) {
   return {
     ...pocket,
     round,
-    receivedAt: round.receipt?.receivedAt,
+    // A corrected day of the receipt moves the bills without a new billing.
+    receivedAt: (roundOf(pocket.play, pocket.action.id).receipt ?? round.receipt)?.receivedAt,
     billedAt: pocket.play.world.log.indexOf(billings[0]),
   };
 }
