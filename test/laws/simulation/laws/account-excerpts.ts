@@ -35,7 +35,9 @@ function replay(start: domain.AccountState, events: readonly RecordedEvent[], ti
     account = aggregateOf(event.stream).evolve(before, event) as domain.AccountState;
     const commitments = domain
       .translateToStoredFacts(before, event, account, timeZone)
-      .filter((fact) => 'obligation' in fact && fact.fact !== 'otherDebt');
+      .filter((fact) => 'obligation' in fact && fact.fact !== 'otherDebt')
+      // An id counts the event's facts, also those about dues, which the excerpt leaves out.
+      .map((fact) => ({ ...fact, id: undefined }));
     const results = domain.translateToResultFacts(before, event, account);
     return [...commitments, ...results].filter(({ action }) => kindOfAction(action));
   });

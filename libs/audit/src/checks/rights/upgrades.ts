@@ -1,5 +1,7 @@
 // Today's servers record the ids in each command's input, which `readSentInput` returns. Commands of earlier releases
 // lack them, and are judged more mildly. So a forger must not be able to pass a command off as an old one.
+import { clamp } from 'es-toolkit';
+import { rulesNote } from '@jointly/domain';
 import { days, getOrAdd, later, readSentInput, systemActor } from '@jointly/kernel';
 import type { AssociationId, Instant, RecordedEvent } from '@jointly/kernel';
 
@@ -23,7 +25,7 @@ export class Upgrades {
    */
   findOldestRules({ association, recordedAt, metadata }: RecordedEvent): number {
     const note = metadata.lookups?.['rulesVersion'];
-    const notedVersion = typeof note === 'number' ? note : unnotedRules;
+    const notedVersion = clamp(Math.floor(Number(note)) || unnotedRules, unnotedRules, rulesNote.rulesVersion);
     const times = getOrAdd(this.timesOfRules, association, () => new Map<number, Instant>());
     getOrAdd(times, notedVersion, () => recordedAt);
     const established = [...times].filter(([, since]) => recordedAt > later(since, longestUpgrade));
