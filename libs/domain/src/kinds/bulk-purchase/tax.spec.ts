@@ -67,15 +67,20 @@ it.each([
 });
 
 it.each([
-  ['0', '0.23'],
-  ['0.23', '0'],
-])('A purchase keeps its bills if the association’s rate changes from %s to %s', (salesTax, later) => {
-  const story = orderAtQuotedMaximum(begin({ salesTax }, { taxRate: '0.23' }));
-  invoice(story, [goods('0.23')]);
-  const ruleChangeId = idIn(story.does(ChangeRules, { salesTax: later }), 'ruleChangeId');
-  story.does(ConfirmRules, { ruleChangeId }, treasurer);
-  expect(billed(story.deliver('20'))).toBe(246);
-});
+  ['0', '0.23', { taxRate: '0.23' }],
+  ['0.23', '0', { taxRate: '0.23' }],
+  ['0', '0.23', {}],
+  ['0.23', '0', {}],
+])(
+  'Members pay tax once if the association’s rate changes from %s to %s, with the terms %j',
+  (salesTax, later, terms) => {
+    const story = begin({ salesTax }, terms).order();
+    invoice(story, [goods('0.23')]);
+    const ruleChangeId = idIn(story.does(ChangeRules, { salesTax: later }), 'ruleChangeId');
+    story.does(ConfirmRules, { ruleChangeId }, treasurer);
+    expect(billed(story.deliver('20'))).toBe(246);
+  },
+);
 
 describe('A registered association', () => {
   const delivered = (maxima?: string[]) =>

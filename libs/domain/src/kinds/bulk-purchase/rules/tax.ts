@@ -57,7 +57,7 @@ export const withoutTax = (facts: readonly NewFact[], tax = 0): NewFact[] =>
 /**
  * Finds the association's own rate for this purchase. Undefined if it is not registered. If the terms have a `taxRate`,
  * the own rate was stored with them. Otherwise it is that of the first billing ("allocation") whose invoice still
- * stands or is being corrected. Without such a billing, the association's present rule applies.
+ * stands or is being corrected.
  */
 export function findOutputTax(purchase: Purchase, rules: { readonly salesTax?: string }): string | undefined {
   const { invoices, allocations, terms, salesTax } = purchase;
@@ -65,7 +65,19 @@ export function findOutputTax(purchase: Purchase, rules: { readonly salesTax?: s
   const billed = invoices.find(({ allocationId }) => allocationId !== undefined);
   const correction = invoices.find(({ voided, corrects }) => !voided && corrects !== undefined);
   const allocationId = billed?.allocationId ?? invoices.get(correction?.corrects ?? '')?.firstAllocationId;
-  return allocationId === undefined ? outputTax(purchase, rules) : allocations.get(allocationId)?.taxRate;
+  return allocationId === undefined ? findRateBeforeBilling(purchase, rules) : allocations.get(allocationId)?.taxRate;
+}
+
+/**
+ * Before the first billing, the association's present rule applies, unless an invoice was entered under another
+ * registration. Tax that was entered as a cost gets no tax on top, and tax that was reclaimed is still charged.
+ */
+function findRateBeforeBilling(purchase: Purchase, rules: { readonly salesTax?: string }): string | undefined {
+  const presentRate = outputTax(purchase, rules);
+  const findRate = ({ lines }: Invoice) => lines.find((line) => grossAmount(line).minor !== line.amount.minor)?.taxRate;
+  const taxed = purchase.invoices.find((invoice) => !invoice.voided && findRate(invoice) !== undefined);
+  if (!taxed) return presentRate;
+  return taxed.recovered ? (presentRate ?? findRate(taxed)) : undefined;
 }
 
 /**
