@@ -28,6 +28,7 @@ import { regainsPayments } from '../state/debt-of-bill';
 import { billsOfDebt } from '../state/debts';
 import { isPrepayment, isDeferral, isPostedByDecision, toObligationId, redatingId } from '../state/item-ids';
 import { findIssueDate, findKnownDate, isPostedAfter, itemsOfAction, itemsOfDecisions } from '../state/items';
+import { isShareOfOutlay } from '../state/records';
 import { findSwappedDecision, isStandingDecision } from './dispute-reductions';
 import type { Draft } from './draft';
 
@@ -82,17 +83,17 @@ function listUndoneMatches({ items }: OpenAccount, correction: Item): Match[] {
 }
 
 /**
- * Lists the matches by which a credit has paid other debts since a correction. A debt that fell due meanwhile is left
- * out. It keeps the credit, because the member saw it as paid.
+ * Lists the matches by which a credit has paid other debts since a correction. A member's debt that fell due meanwhile
+ * is left out. It keeps the credit, because the member saw it as paid.
  */
 function listMatchesSince(account: OpenAccount, creditId: string, correction: Item, now: Instant): Match[] {
-  const { items } = account;
+  const { items, whose } = account;
   return getMatches(account, creditId).filter(({ debit, by }) => {
     const bill = getOrThrow(items, debit);
     const isSameShare = isOfRecord(bill) && !isOutlay(bill) && bill.action?.id === correction.action?.id;
     if (isSameShare || isOfSameChain(items, bill, correction)) return false;
     const dueAt = currentDueDate(items, bill) ?? now;
-    const fellDue = (findKnownDate(correction) ?? now) < dueAt && dueAt < now;
+    const fellDue = whose.party.kind === 'MEMBER' && (findKnownDate(correction) ?? now) < dueAt && dueAt < now;
     if (bill.kind !== 'OBLIGATION' || fellDue) return false;
     const causeOfMatch = items.get(by);
     return causeOfMatch !== undefined && causeOfMatch.nth >= correction.nth;
@@ -224,11 +225,28 @@ export function settleAsBefore(draft: Draft, billId: string, now: Instant): void
       const laterBill = draft.account.items.get(by);
       if (laterBill && regainsPayments(laterBill)) regained.push({ credit, minor, nth: laterBill.nth });
       const neededAmount = Math.min(minor - repeatedAmount, draft.item(billId).open);
-      const findSpare = () => spareAmount(draft.account, credit);
-      const matchesWithOtherBills = listMatchesSince(draft.account, credit, correction, now);
-      for (const match of matchesWithOtherBills) draft.reduce(match, neededAmount - findSpare());
-      draft.match(billId, credit, Math.min(neededAmount, findSpare()));
+      regainCredit(draft, { billId, credit, correction }, neededAmount, now);
     }
+}
+
+interface Claim {
+  readonly billId: string;
+  readonly credit: string;
+  readonly correction: Item;
+}
+
+/** Settles up to `minor` of a bill with a credit that a correction had freed. */
+function regainCredit(draft: Draft, { billId, credit, correction }: Claim, minor: number, now: Instant): void {
+  // If a record's day is corrected, its outlay is reversed and posted again under another id.
+  const isReposted = draft.item(credit).left === 0 && isShareOfOutlay(draft.item(billId), draft.item(credit));
+  const credits = isReposted ? billsOfDebt(draft.account.items, draft.item(credit)) : [draft.item(credit)];
+  let neededAmount = minor;
+  for (const { itemId } of credits) {
+    const findSpare = () => spareAmount(draft.account, itemId);
+    const matchesWithOtherBills = listMatchesSince(draft.account, itemId, correction, now);
+    for (const match of matchesWithOtherBills) draft.reduce(match, neededAmount - findSpare());
+    neededAmount -= draft.match(billId, itemId, Math.min(neededAmount, findSpare()));
+  }
 }
 
 /** How much of a credit the bill at the place `nth` got back from the corrections before it. */
