@@ -77,7 +77,7 @@ function memberItemFacts({ whose: { party } }: OpenAccount, item: Item, at: Inst
 
 function reopenedShareFacts(account: OpenAccount, item: Item, at: Instant): ResultFact[] {
   const { party } = account.whose;
-  if (party.kind !== 'MEMBER' || !item.action || !isOfRecord(item)) return [];
+  if (party.kind !== 'MEMBER' || item.kind !== 'OBLIGATION' || !item.action || !isOfRecord(item)) return [];
   const action = { kind: item.action.kind, id: item.action.id };
   const share = findReopenedShare(account, action);
   return share ? [{ fact: 'reopened', action, enterprise: party.id as EnterpriseId, ...share, at }] : [];

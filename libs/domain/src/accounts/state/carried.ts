@@ -78,15 +78,20 @@ function collectLinkedItems(
   return [...reachedIds].flatMap((id) => items.get(id) ?? []);
 }
 
-/** What is unpaid of a member's share in a record also depends on its outlays, and on the bills that take them back. */
-const listOutlays = (items: Items, item: Item): Item[] =>
-  item.action && isOfRecord(item) ? itemsOfAction(items, item.action).filter(isOutlay) : [];
+/** What is unpaid of a payer's share in a record follows from the share, the outlays and the bills that take them back. */
+function listItemsOfPayer(items: Items, item: Item): Item[] {
+  const itemsOfRecord = item.action && isOfRecord(item) ? itemsOfAction(items, item.action) : [];
+  return itemsOfRecord.some(isOutlay) ? itemsOfRecord.filter(entersResults) : [];
+}
+
+const listOutlayIds = ({ items }: OpenAccount, recordIds: ReadonlySet<string>): string[] =>
+  allItems(items).flatMap((item) => (isOutlay(item) && recordIds.has(item.action?.id ?? '') ? item.itemId : []));
 
 /** Lists the ids of the items that an event can change, or report again, when it changes this item. */
 const listIdsChangedTogether = (items: Items, item: Item) => [
   item.undoes,
   ...ownCharges(items, item.itemId),
-  ...[...billsOfDebt(items, item), ...listOutlays(items, item)].map(({ itemId }) => itemId),
+  ...[...billsOfDebt(items, item), ...listItemsOfPayer(items, item)].map(({ itemId }) => itemId),
 ];
 
 /** Lists the ids of the items that are read when the figures of this item are calculated. */
@@ -104,7 +109,7 @@ const listIdsReadTogether = (items: Items, item: Item) => [
  * @param namedIds the ids that occur in the later events and their facts
  */
 export function carriedAccount(account: OpenAccount, namedIds: ReadonlySet<string>): OpenAccount {
-  const changedItems = collectLinkedItems(account.items, [...namedIds], (item) =>
+  const changedItems = collectLinkedItems(account.items, [...namedIds, ...listOutlayIds(account, namedIds)], (item) =>
     listIdsChangedTogether(account.items, item),
   );
   const bills = changedItems.filter(entersResults);
