@@ -4,6 +4,7 @@ import { quickLaws } from './laws';
 import { accountExcerpts } from './laws/account-excerpts';
 import { deedsAndDebts } from './laws/deeds-and-debts';
 import { enteredAgain } from './laws/entered-again';
+import { mendedMistake } from './laws/mended-mistake';
 import { ownFirm } from './laws/own-firm';
 import { periodReplay } from './laws/period-replay';
 import { pocket } from './laws/pocket';
@@ -161,6 +162,80 @@ const histories: Record<string, SavedHistory> = {
     steps: [
       ['round', 'an unsigned excess stays unpaid', 214897, 'plainly'],
       ['round', 'the day of the receipt is corrected', 943740, 'plainly'],
+    ],
+  },
+  'a payer’s credit is written off after a period began': {
+    law: accountExcerpts,
+    seed: 5700,
+    timeZone: 'Africa/Addis_Ababa',
+    steps: [
+      ['payers', 'the wrong payer is refunded', 241598, 'plainly'],
+      ['payments', 'a bill is written off', 488410, 'plainly'],
+      ['disputes', 'mediators decide twice', 986698, 'plainly'],
+    ],
+  },
+  'a record with several outlays is written off after a period began': {
+    law: accountExcerpts,
+    seed: 209838,
+    timeZone: 'Africa/Cairo',
+    steps: [
+      ['association', 'dues are charged', 209209, 'plainly'],
+      ['record', 'a taxed purchase is recorded, and mediators lower a bill', 733186, 'plainly'],
+      ['payers', 'they paid another amount', 173681, 'plainly'],
+      ['payers', 'they paid another amount', 999991, 'plainly'],
+      ['record', 'runs its course', 588610, 'plainly'],
+      ['payers', 'the wrong payer is refunded', 73580, 'plainly'],
+      ['record', 'one of its debts is written off', 216734, 'plainly'],
+    ],
+  },
+  'a refunded payer’s row moves to another member': {
+    law: accountExcerpts,
+    seed: 491636,
+    timeZone: 'Africa/Dakar',
+    steps: [
+      ['payers', 'a payer is refunded', 584855, 'plainly'],
+      ['record', 'its amount is corrected', 3, 'plainly'],
+      ['record', 'a row was that of another member', 999983, 'plainly'],
+    ],
+  },
+  'a payout that must be paid back has no due date of its own': {
+    law: mendedMistake,
+    seed: 660156,
+    timeZone: 'Africa/Dakar',
+    steps: [
+      ['round', 'a member returns empties', 567990, 'plainly'],
+      ['round', 'everybody pays', 905444, 'plainly'],
+      ['payments', 'a payment is corrected', 803763, 'plainly'],
+      ['payments', 'a payment is reversed', 682589, 'plainly'],
+      ['payers', 'all confirm and repay', 423792, 'plainly'],
+      ['record', 'a sale is recorded', 924284, 'plainly'],
+      ['payments', 'a payment is corrected', 726684, 'plainly'],
+      ['record', 'all of it is corrected', 587635, 'plainly'],
+    ],
+  },
+  'a record with an outlay gets a wrong day, and then the right one': {
+    law: mendedMistake,
+    seed: 303663,
+    timeZone: 'Africa/Cairo',
+    steps: [
+      ['campaign of a consortium', 'a called pledge is corrected', 426779, 'plainly'],
+      ['record', 'its day is corrected', 743943, 'plainly'],
+    ],
+  },
+  'a buyer’s payment goes to an overdue bill while its record is withdrawn': {
+    law: recordedAgain,
+    seed: 788572,
+    timeZone: 'America/Guayaquil',
+    steps: [
+      ['split', 'a member confirms', 0, 'plainly'],
+      ['record', 'a row is removed', 750937, 'plainly'],
+      ['record', 'a taxed purchase is recorded, and mediators lower a bill', 666132, 'plainly'],
+      ['split', 'its author takes it back, if it waits', 999991, 'twice'],
+      ['record', 'a month of a machine is recorded', 11, 'after a rejection'],
+      ['record', 'a sale is recorded', 382938, 'plainly'],
+      ['record', 'another is recorded after the year is closed', 11, 'on paper'],
+      ['record', 'everybody pays', 709566, 'plainly'],
+      ['record', 'a fair is recorded', 616949, 'plainly'],
     ],
   },
 };

@@ -1,4 +1,6 @@
-import { listDebts } from '../books';
+import { EnterPayment } from '@jointly/domain';
+import type { Money } from '@jointly/kernel';
+import { listDebts, type AccountItem } from '../books';
 import type { Course } from '../moves/course';
 import { pay } from '../moves/payments';
 import type { Play } from '../play';
@@ -19,6 +21,14 @@ export interface Ending {
 export function payDebts(play: Play): void {
   for (const { itemId, whose } of listDebts(play.world).toSorted((left, right) => right.minor - left.minor)) {
     const debt = listDebts(play.world).find((item) => item.itemId === itemId && item.whose.party.id === whose.party.id);
-    if (debt) pay(play, debt);
+    if (debt) payAsFarAsAllowed(play, debt);
   }
+}
+
+/** A payout that waits for its approval reserves a part of the party's credit. Only the rest can be paid. */
+function payAsFarAsAllowed(play: Play, debt: AccountItem): void {
+  if (!pay(play, debt).refusal) return;
+  const { code, values } = play.refusals.get(EnterPayment.type) ?? {};
+  const amount = values?.['credit'] as Money | undefined;
+  if (code === 'ABOVE_CREDIT' && amount?.minor) pay(play, debt, { amount });
 }

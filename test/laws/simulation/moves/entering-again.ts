@@ -18,7 +18,7 @@ export function billMembers(play: Play, actionId: string): void {
 
 /**
  * A round's invoice covers all that was received, unless it says otherwise. So the invoice that is entered again must
- * list the goods of which more came after the first one, with the paper's quantity. This returns its lines, if it needs any.
+ * state the first one's quantities, and zero for goods that came after it. This returns its lines, if it needs any.
  */
 function withoutLaterGoods({ world }: Play, entry: Deed, invoiceId: string) {
   const { roundId, lines, isPart, credits } = entry.data as Partial<RoundPaper>;
@@ -28,14 +28,18 @@ function withoutLaterGoods({ world }: Play, entry: Deed, invoiceId: string) {
   if (!lines || invoiceIndex < 0 || isPart || credits) return {};
   const listArticles = ({ data }: RecordedEvent) =>
     (data['lines'] as RoundPaper['lines']).map(({ article }) => article);
-  const linesOfPaper = world.log[invoiceIndex]!.data['lines'] as RoundPaper['lines'];
+  const paperEvent = world.log[invoiceIndex]!;
+  const linesOfPaper = paperEvent.data['lines'] as RoundPaper['lines'];
   const laterEvents = world.log.slice(invoiceIndex).filter(({ data }) => data['roundId'] === roundId);
   const receivedArticles = laterEvents.filter(({ type }) => type === 'RoundReceiptRecorded').flatMap(listArticles);
   const receivedExtras = laterEvents
     .filter(({ type, data }) => type === 'RoundExtraSet' && data['received'])
     .map(({ data }) => data['code'] as string);
   const listedArticles = lines.map(({ article }) => article);
-  const laterArticles = difference(uniq([...receivedArticles, ...receivedExtras]), listedArticles);
+  const laterArticles = difference(
+    uniq([...receivedArticles, ...receivedExtras, ...listArticles(paperEvent)]),
+    listedArticles,
+  );
   const findQuantity = (article: string) => linesOfPaper.find((line) => line.article === article)?.quantity ?? '0';
   return { lines: [...lines, ...laterArticles.map((article) => ({ article, quantity: findQuantity(article) }))] };
 }

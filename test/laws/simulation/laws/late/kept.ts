@@ -8,7 +8,8 @@ import type { ShownDebt } from './shown-debt';
 
 /** The end of the due day that the bill or mediators named. A reversal does not move it, even if the bill is issued again. */
 function findOwnDeadline(debt: ShownDebt, { dues, itemId, continues }: Item): Instant {
-  const { dueAt } = dues.findLast(({ by }) => by === itemId)!;
+  // A payout that has to be paid back gets its due date from the posting that freed it.
+  const { dueAt } = dues.findLast(({ by }) => by === itemId) ?? dues[0]!;
   const former = continues && debt.today.account.items.get(continues.billId);
   return former?.dues.at(-1)?.dueAt === dueAt ? findOwnDeadline(debt, former) : findLastMoment(dueAt, debt.timeZone);
 }
