@@ -134,6 +134,8 @@ function playEpisode(play: Play, { act, catchUp }: Episode, seed: number, erring
 /** @param wasPaidOn whether money was paid by the wrong figure. The difference is then always settled. */
 function finish(play: Play, seed: number, wasPaidOn: boolean): void {
   const choices = new Dice(2 * seed);
+  // The credit note for a corrected monthly invoice comes by a deadline that is due at once. Nobody pays before it.
+  play.wait(0);
   if (!choices.oneIn(3) || wasPaidOn) play.step('all debts are paid', payDebts);
   if (wasPaidOn) play.step('what was paid too much is returned', returnOverpayments);
   play.wait(choices.pick([50, 1]));
