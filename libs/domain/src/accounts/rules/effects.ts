@@ -75,8 +75,10 @@ export function computePosting(
   // People reverse payments and write-offs, and may name a new due date. Only the system reverses obligations.
   const isNamedByPerson = undoes !== undefined && kind !== 'OBLIGATION';
   const changedIds = originalId === undefined ? [itemId] : [itemId, originalId];
-  // A bill that continues an earlier one can take payments back from other bills. Those bills keep their due dates.
-  const dueAt = regains ? undefined : item.dueAt;
+  // A bill that continues an earlier one can take payments back from other bills, and so can an outlay that is raised.
+  // Those bills keep their due dates.
+  const raisesOutlay = kind === 'OBLIGATION' && isOutlay(item) && item.amount.minor < 0;
+  const dueAt = regains || raisesOutlay ? undefined : item.dueAt;
   const effects = collectEffects(before, draft, changedIds, { now, dueAt, isNamedByPerson, isLate });
   const writtenOffId = kind === 'WRITE_OFF' ? settlesFirst[0] : undefined;
   const datedAtField = correctionDateField(before, item, now, undoes ?? writtenOffId);
