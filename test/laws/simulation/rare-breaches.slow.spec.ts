@@ -4,6 +4,7 @@ import { quickLaws } from './laws';
 import { accountExcerpts } from './laws/account-excerpts';
 import { deedsAndDebts } from './laws/deeds-and-debts';
 import { enteredAgain } from './laws/entered-again';
+import { lateMeansLate } from './laws/late';
 import { mendedMistake } from './laws/mended-mistake';
 import { ownFirm } from './laws/own-firm';
 import { periodReplay } from './laws/period-replay';
@@ -236,6 +237,47 @@ const histories: Record<string, SavedHistory> = {
       ['record', 'another is recorded after the year is closed', 11, 'on paper'],
       ['record', 'everybody pays', 709566, 'plainly'],
       ['record', 'a fair is recorded', 616949, 'plainly'],
+    ],
+  },
+  'a raised outlay takes its credit back from a bill that was settled late': {
+    law: lateMeansLate,
+    seed: 43918,
+    timeZone: 'Africa/Cairo',
+    steps: [
+      ['round', 'a member empties its basket', 97840, 'plainly'],
+      ['round', 'runs its course', 121172, 'plainly'],
+      ['consortium', 'tellers count the votes', 750254, 'plainly'],
+      ['round', 'runs its course', 927418, 'plainly'],
+      ['sale', 'runs its course', 623356, 'plainly'],
+      ['record', 'runs its course', 166393, 'plainly'],
+      ['record', 'a fair is recorded', 681335, 'plainly'],
+      ['record', 'everybody pays', 808084, 'plainly'],
+      ['record', 'a row was that of another member', 2, 'plainly'],
+      ['record', 'it is withdrawn', 54030, 'plainly'],
+      ['record', 'its costs are corrected', 651290, 'plainly'],
+    ],
+  },
+  'mediators let a member keep the proceeds of a sale whose share fell to zero': {
+    law: pocket,
+    seed: 934342,
+    timeZone: 'America/Guayaquil',
+    steps: [
+      ['round', 'a member empties its basket', 656622, 'plainly'],
+      ['sale', 'the buyer corrects its result', 204056, 'plainly'],
+      ['machine', 'a cost is voided', 779094, 'twice', 'only prepares'],
+      ['sale', 'the gain is rejected after a late cost', 824766, 'plainly'],
+      ['sale', 'the prices of a sale to a known buyer are rejected', 994986, 'plainly'],
+      ['association', 'dues are charged, and one line is corrected', 511035, 'plainly'],
+      ['disputes', 'mediators decide twice', 971569, 'twice'],
+      ['campaign', 'the deadline moves', 345251, 'plainly'],
+      ['consortium', 'a meeting is moved, and then called off', 963823, 'plainly'],
+      ['round', 'runs its course', 316190, 'plainly'],
+      ['campaign', 'a budget line is renamed', 240215, 'after a rejection'],
+      ['disputes', 'a bill is disputed', 826545, 'plainly'],
+      ['round', 'an unsigned excess stays unpaid', 328834, 'on paper'],
+      ['sale', 'the gate price is corrected after the sharing', 17727, 'plainly'],
+      ['machine', 'runs its course', 109711, 'plainly'],
+      ['disputes', 'mediators decide twice', 957332, 'plainly'],
     ],
   },
 };

@@ -57,6 +57,8 @@ interface MemberFacts {
     isSettledOutside?: boolean;
     /** In a sale: set while no person who sells nothing stands behind the baseline, which then counts as soft. */
     isUnchecked?: boolean;
+    /** Set if all of the bill is compared, even if it was zero before a dispute. */
+    isWhollyCompared?: boolean;
   };
   /** A charge that is posted only with a monthly `invoice`. `rent` is the part that the machine's owner gets. */
   accrued: { id: string; minor: number; rent: number; at: Instant; invoice?: string };

@@ -99,7 +99,7 @@ function compareUse(
   const [participation] = facts.about(use, 'tookPart');
   const isUnproven = participation?.isUnconfirmed === true && !isPaid(bill);
   const baselines = isUnproven ? use.baselines.map(asSoft) : use.baselines;
-  const compared = scale(use.compared, bill.total, billedMinor);
+  const compared = use.isWhollyCompared ? total : scale(use.compared, total, billedMinor);
   const { action, enterprise, subsidy = 0 } = use;
   return { action, enterprise, at: facts.dateOf(use), baselines, compared, subsidy, bill };
 }

@@ -4,9 +4,10 @@ import { clamp, sumBy } from 'es-toolkit';
 import { groupBy, sumMinor, type ResultFact } from '@jointly/kernel';
 import { placeKey, type FactNamed, type StandingFacts } from '../standing-facts';
 
-export function restateBills(recorded: StandingFacts): StandingFacts {
+export function restateBills(recorded: StandingFacts, version: number): StandingFacts {
   const facts = recorded.with([
     ...takeOutTax(recorded),
+    ...(version >= 7 ? markEmptyShares(recorded) : []),
     ...writeOffDisowned(recorded),
     ...chargeForgoneCredits(recorded),
   ]);
@@ -16,6 +17,12 @@ export function restateBills(recorded: StandingFacts): StandingFacts {
 /** Baselines are without tax, since members pay tax alone too. */
 const takeOutTax = (facts: StandingFacts): ResultFact[] =>
   facts.named('compared').flatMap((use) => (use.tax ? { ...use, compared: use.compared - use.tax } : []));
+
+/** A member's share in a sale can fall to zero. If mediators let it keep what it had received, that is its income. */
+const markEmptyShares = (facts: StandingFacts): ResultFact[] =>
+  facts
+    .named('compared')
+    .flatMap((use) => (use.action.kind === 'jointSale' && use.bill === 0 ? { ...use, isWhollyCompared: true } : []));
 
 /** Builds an item that raises both a bill and its write-off, so that the member pays the same. */
 function buildLostItem(facts: StandingFacts, place: FactNamed<'disputed' | 'prepaid'>, minor: number): ResultFact[] {

@@ -22,7 +22,7 @@ import { withholdGain, withholdUnsharedCharges } from './withheld-gain';
  */
 export function buildSavings(recorded: StandingFacts, stockUse: StockUse | undefined, version: number): ResultLine[] {
   if (!hasSavings(recorded)) return [];
-  const facts = restateBills(recorded);
+  const facts = restateBills(recorded, version);
   const comparisons = compareBills(facts, version >= 6);
   const lines = [
     ...comparisons,
