@@ -5,7 +5,7 @@ import { accountExcerpts } from './laws/account-excerpts';
 import { deedsAndDebts } from './laws/deeds-and-debts';
 import { enteredAgain } from './laws/entered-again';
 import { lateMeansLate } from './laws/late';
-import { mendedMistake } from './laws/mended-mistake';
+import { mendedMistakeOf } from './laws/mended-mistake';
 import { ownFirm } from './laws/own-firm';
 import { periodReplay } from './laws/period-replay';
 import { pocket } from './laws/pocket';
@@ -200,7 +200,7 @@ const histories: Record<string, SavedHistory> = {
     ],
   },
   'a payout that must be paid back has no due date of its own': {
-    law: mendedMistake,
+    law: mendedMistakeOf('a record has a wrong tax', 'mended late'),
     seed: 660156,
     timeZone: 'Africa/Dakar',
     steps: [
@@ -215,7 +215,7 @@ const histories: Record<string, SavedHistory> = {
     ],
   },
   'a record with an outlay gets a wrong day, and then the right one': {
-    law: mendedMistake,
+    law: mendedMistakeOf('a record’s correction has a wrong day', 'mended at once'),
     seed: 303663,
     timeZone: 'Africa/Cairo',
     steps: [
