@@ -229,14 +229,14 @@ export function settleAsBefore(draft: Draft, billId: string, now: Instant): void
     }
 }
 
-interface FreedCredit {
+interface CreditToRegain {
   readonly billId: string;
   readonly credit: string;
   readonly correction: Item;
 }
 
 /** Settles up to `minor` of a bill with a credit that a correction had freed. */
-function regainCredit(draft: Draft, { billId, credit, correction }: FreedCredit, minor: number, now: Instant): void {
+function regainCredit(draft: Draft, { billId, credit, correction }: CreditToRegain, minor: number, now: Instant): void {
   // If a record's day is corrected, its outlay is reversed and posted again under another id.
   const isReposted = draft.item(credit).left === 0 && isShareOfOutlay(draft.item(billId), draft.item(credit));
   const credits = isReposted ? billsOfDebt(draft.account.items, draft.item(credit)) : [draft.item(credit)];
