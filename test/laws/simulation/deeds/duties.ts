@@ -10,7 +10,7 @@ import { keepLatest, listEvents, listStates, type Commitment } from './records';
 export const judgeDuties = (world: SimulatedWorld, debts: readonly Debt[], now: Instant): Commitment[] => [
   ...judgeBookings(world, debts),
   ...judgeRuns(world, debts),
-  ...listStates<Sale>(world, 'jointSale').flatMap((sale) => judgePromises(sale, now, world.timeZone)),
+  ...listStates<Sale>(world, 'jointSale').flatMap((sale) => judgePromises(sale, now, world)),
 ];
 
 /** Trust is earned by paying, so what was kept does not count while its bill is in default. */
@@ -107,12 +107,18 @@ function judgeRuns(world: SimulatedWorld, debts: readonly Debt[]): Commitment[] 
 const sumQuantities = (entries: readonly { readonly quantity: Quantity }[]): number =>
   sumBy(entries, ({ quantity }) => Math.round(Number(quantity.value) * 1000));
 
-function judgePromises(sale: Sale, now: Instant, timeZone: string): Commitment[] {
+/** Whether the first contract was approved only after its deadline for deliveries, which has not moved since. */
+function wasBoundTooLate(world: SimulatedWorld, saleId: string, dueAt: Instant): boolean {
+  const approval = listEvents(world, 'SaleContracted').find(({ data }) => data.saleId === saleId);
+  return approval?.data.deliveryDueAt === dueAt && approval.occurredAt >= dueAt;
+}
+
+function judgePromises(sale: Sale, now: Instant, world: SimulatedWorld): Commitment[] {
   const { saleId: actionId, contract, ended, deliveries, promises, excused, dateStandings } = sale;
   if (!contract || !ended || contract.deliveryDueAt > now) return [];
   const at = contract.deliveryDueAt;
   const timelyDeliveries = [...deliveries.values()].filter(
-    ({ weighedAt }) => weighedAt <= at && weighedAt < findMidnight(at, timeZone),
+    ({ weighedAt }) => weighedAt <= at && weighedAt < findMidnight(at, world.timeZone),
   );
   return [...promises.keys()].flatMap((member) => {
     const isReleased = excused.has(member) || ['WITHDRAWN', 'MUST_AGREE'].includes(dateStandings?.get(member) ?? '');
@@ -121,7 +127,9 @@ function judgePromises(sale: Sale, now: Instant, timeZone: string): Commitment[]
     // With weighing sheets, goods are missing only if the last sheet says so.
     const brought = sumQuantities([...deliveries.values()].filter(({ enterpriseId }) => enterpriseId === member));
     const isUntyped = (sale.knownBuyer ?? sale.weighedIds) && !sale.weighedIds?.has(member) && brought < promised;
-    return isReleased || isUntyped || promised === 0 ? [] : { actionId, member, at, isKept: delivered >= promised };
+    const isKept = delivered >= promised;
+    const couldNotKeep = !isKept && wasBoundTooLate(world, actionId, at);
+    return isReleased || isUntyped || couldNotKeep || promised === 0 ? [] : { actionId, member, at, isKept };
   });
 }
 

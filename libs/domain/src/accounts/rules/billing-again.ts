@@ -10,8 +10,9 @@
 import { partition, sortBy, sumBy, uniqBy } from 'es-toolkit';
 import { daysAfter, ifSet, money, sumMinor, type Instant } from '@jointly/kernel';
 import type { NewItem } from '../events';
-import { currentDueDate, findItem, type Item, type OpenAccount } from '../state/account';
+import { currentDueDate, findItem, type Item, type Items, type OpenAccount } from '../state/account';
 import { findChainId, firstBill, partsOfBill } from '../state/continued-bills';
+import { findBillForGoods } from '../state/debt-of-bill';
 import { billsOfDebt, findDebtId, wasDisputed } from '../state/debts';
 import {
   isPrepayment,
@@ -180,10 +181,24 @@ function calculateComingReduction(
  */
 function continuableBills({ items }: OpenAccount, obligation: Obligation): Item[] {
   const bills = billsForSameThing(items, obligation);
-  if (obligation.document === undefined) return bills;
+  if (obligation.document === undefined) return withoutOtherInvoices(items, obligation, bills);
   const replaced = itemsForSameThing(items, obligation).filter((item) => sharesDocument(item, obligation));
   const chainIds = replaced.map((item) => findChainId(items, item));
   return bills.filter((bill) => chainIds.includes(findChainId(items, bill)));
+}
+
+/**
+ * If a member of a purchase takes more goods, that does not bill again what the supplier took off another invoice, such
+ * as that for freight. Such a bill is left out, unless an earlier change of quantities has lowered it.
+ */
+function withoutOtherInvoices(items: Items, obligation: Obligation, bills: Item[]): Item[] {
+  if (obligation.action.kind !== 'bulkPurchase') return bills;
+  const isPrepaid = (bill: Item) => isPrepayment(findDebtId(items, bill));
+  const [prepayments, finalBills] = partition(bills, isPrepaid);
+  const billForGoods = findBillForGoods(items, finalBills);
+  const changes = itemsForSameThing(items, obligation).filter(({ undoes, document }) => undoes && !document);
+  const debtIds = [...prepayments, billForGoods ?? [], ...changes].flat().map((item) => findDebtId(items, item));
+  return bills.filter((bill) => debtIds.includes(findDebtId(items, bill)));
 }
 
 /**

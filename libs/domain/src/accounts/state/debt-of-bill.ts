@@ -4,9 +4,9 @@ import { maxBy } from 'es-toolkit';
 import { isOfRecord } from '../chart';
 import type { NewItem, Party } from '../events';
 import { itemsForSameThing, listDocumentNumbers, sharesDocument } from './same-thing';
-import { billsOfDebt, findDebtId } from './debts';
+import { billsOfDebt, findDebtId, sumOfDebt } from './debts';
 import { isPrepayment, wholeBillId } from './item-ids';
-import type { Item, Items } from './items';
+import { itemsOfAction, type Item, type Items } from './items';
 
 /** What a joint action says about a bill. */
 interface Intent {
@@ -14,8 +14,26 @@ interface Intent {
   readonly corrects: boolean;
   /** The item that it replaces or raises. */
   readonly namedId?: string | undefined;
+  /** Set for the posting of an earlier release, which has to stay in the debt that it had then. */
+  readonly isInferred?: true;
   /** Set if it voids no credit note. It then joins no debt that an invoice with another number still bills. */
   readonly isNewInvoice?: boolean;
+}
+
+/**
+ * A change without an invoice, as after a hand-out, is mostly about the goods. Theirs is the largest bill, unless that
+ * was voided and not issued again.
+ */
+export function findBillForGoods(items: Items, bills: readonly Item[]): Item | undefined {
+  const standingBills = bills.filter((bill) => !isVoided(items, bill));
+  return maxBy(standingBills.length > 0 ? standingBills : bills, ({ minor }) => minor);
+}
+
+/** Whether nothing is left of a bill's debt, and the supplier's paper was the last to lower it. */
+function isVoided(items: Items, bill: Item): boolean {
+  if (!bill.action || sumOfDebt(items, bill, 'left') > 0) return false;
+  const isOfDebt = (item: Item) => findDebtId(items, item) === findDebtId(items, bill);
+  return itemsOfAction(items, bill.action).findLast(isOfDebt)?.document !== undefined;
 }
 
 const isOfPurchase = ({ action }: NewItem): boolean => action?.kind === 'bulkPurchase' || action?.kind === 'orderRound';
@@ -29,17 +47,13 @@ function inferIntent(bill: NewItem): Intent {
 }
 
 /** Returns the id of the debt that a bill joins, or the bill's own id if it begins a debt. */
-export function chooseDebtId(items: Items, party: Party, bill: NewItem, intent = inferIntent(bill)): string {
-  const earlierBill = findEarlierBill(items, party, bill, intent);
+export function chooseDebtId(items: Items, party: Party, bill: NewItem, intent?: Intent): string {
+  const earlierBill = findEarlierBill(items, party, bill, intent ?? { ...inferIntent(bill), isInferred: true });
   return earlierBill ? findDebtId(items, earlierBill) : bill.itemId;
 }
 
-function findEarlierBill(
-  items: Items,
-  party: Party,
-  bill: NewItem,
-  { corrects, namedId, isNewInvoice = false }: Intent,
-): Item | undefined {
+function findEarlierBill(items: Items, party: Party, bill: NewItem, intent: Intent): Item | undefined {
+  const { corrects, namedId, isNewInvoice = false } = intent;
   if (isOfRecord(bill)) return listEarlierBills(items, bill)[0];
   const isOwedToParty = bill.amount.minor < 0;
   if (isOwedToParty && party.kind === 'MEMBER') return undefined;
@@ -50,7 +64,7 @@ function findEarlierBill(
   if (isOwedToParty) return party.kind === 'SUPPLIER' ? findVoidedInvoice(items, bill, isNewInvoice) : undefined;
   // A member owes a sale only what it was credited too much, however often the proceeds are shared.
   const isOwedToSale = party.kind === 'MEMBER' && bill.action?.kind === 'jointSale';
-  if (corrects || isOwedToSale) return findCorrectedBill(items, bill, isNewInvoice);
+  if (corrects || isOwedToSale) return findCorrectedBill(items, bill, intent);
   const isCreditNote = party.kind === 'SUPPLIER' && isNewInvoice && isOfPurchase(bill);
   return isCreditNote ? findVoidedInvoice(items, bill, isNewInvoice) : undefined;
 }
@@ -64,12 +78,12 @@ function listEarlierBills(items: Items, bill: NewItem): Item[] {
 }
 
 /** A prepayment and the final bill are two debts. So are the bills for two invoices, such as goods and freight. */
-function findCorrectedBill(items: Items, bill: NewItem, isNewInvoice: boolean): Item | undefined {
+function findCorrectedBill(items: Items, bill: NewItem, { isNewInvoice, isInferred }: Intent): Item | undefined {
   const candidates = listEarlierBills(items, bill).filter(
     (earlier) => isPrepayment(findDebtId(items, earlier)) === isPrepayment(bill.itemId),
   );
-  // A change without an invoice, as after a hand-out, is mostly about the goods.
-  if (bill.document === undefined) return maxBy(candidates, ({ minor }) => minor);
+  if (bill.document === undefined)
+    return isInferred ? maxBy(candidates, ({ minor }) => minor) : findBillForGoods(items, candidates);
   const ownNumbers = isNewInvoice ? [bill.document] : listDocumentNumbers(bill);
   const isOfAnotherInvoice = ({ left, document }: Item) =>
     left > 0 && document !== undefined && !ownNumbers.includes(document);
