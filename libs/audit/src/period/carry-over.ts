@@ -4,7 +4,7 @@
 // Earlier data is handed over in one of two ways. If the period's events change a joint action, its earlier facts and
 // commitments ("obligations") are carried over, so that the auditor can go on from them. For any other joint action,
 // only the finished lines of results that fall into the period are handed over.
-import { carriedAccount, findTimeZone, isWithin, type AccountState } from '@jointly/domain';
+import { carriedAccount, findTimeZone, isWithin, type AccountState, type Match } from '@jointly/domain';
 import { FoldInParts, folds, idOfPart, kindOfAction, resultLines, standingKey } from '@jointly/indicators';
 import type { Obligation, ReliabilityState } from '@jointly/indicators';
 import { addTo, getOrAdd, ifSet, parseStreamId } from '@jointly/kernel';
@@ -17,11 +17,12 @@ import { carriedCategories, postedLines, stateForm, type Opening } from './openi
 
 type Times = Pick<Opening, 'start' | 'end' | 'asOf' | 'closedAt'>;
 
-/** A stream before its first event in the period, and the ids that its events in the period name. */
+/** A stream before its first event in the period, and the ids and matches that its events in the period name. */
 interface CarriedStream {
   readonly revision: number;
   readonly state: unknown;
   readonly named: Set<string>;
+  readonly matches: Match[];
 }
 
 /**
@@ -106,14 +107,20 @@ export class CarryOver {
     }
     // Only the streams that results follow from get an opening state.
     if (!carriedCategories.has(parseStreamId(event.stream).category)) return;
-    const createCarried = (): CarriedStream => ({ revision: event.revision - 1, state: before, named: new Set() });
-    const { revision, named: namedIds } = getOrAdd(this.streams, event.stream, createCarried);
+    const createCarried = (): CarriedStream => ({
+      revision: event.revision - 1,
+      state: before,
+      named: new Set(),
+      matches: [],
+    });
+    const { revision, named: namedIds, matches } = getOrAdd(this.streams, event.stream, createCarried);
     const isEarlierAccount = revision >= 0 && event.stream.startsWith('account-');
     if (!isEarlierAccount) return;
     // Every word in the event's data is taken for an id, so that no item that it names is missed.
     const words = JSON.stringify(event.data).match(/[\w-]+/g) ?? [];
     for (const word of words) namedIds.add(word);
     for (const { obligation } of obligations) namedIds.add(obligation);
+    matches.push(...((event.data as { readonly matches?: readonly Match[] }).matches ?? []));
   }
 
   /**
@@ -140,11 +147,11 @@ export class CarryOver {
 }
 
 /** Writes a stream's state as JSON. An account is cut down to the items that the period's events need. */
-function openingOfStream([stream, { revision, state, named: namedIds }]: [
+function openingOfStream([stream, { revision, state, named: namedIds, matches }]: [
   StreamId,
   CarriedStream,
 ]): Opening['streams'][number] {
   const account = stream.startsWith('account-') ? (state as AccountState) : undefined;
-  const carriedState = account?.status === 'OPEN' ? carriedAccount(account, namedIds) : state;
+  const carriedState = account?.status === 'OPEN' ? carriedAccount(account, namedIds, matches) : state;
   return { stream, revision, state: stateForm.toJson(carriedState) };
 }

@@ -27,7 +27,7 @@ export * from './events';
 export { computePaymentReliability } from './member-record/payment-record';
 export { withoutGaps, carriedAccount, entersResults } from './state/carried';
 export { creditForAction, netDebt, sumPayments } from './state/balances';
-export type { AccountState, OpenAccount } from './state/account';
+export type { AccountState, Match, OpenAccount } from './state/account';
 export * from './notices/commands';
 export { isLapsedNotice } from './notices/taking-up';
 export * from './years';

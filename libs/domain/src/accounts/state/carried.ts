@@ -107,8 +107,13 @@ const listIdsReadTogether = (items: Items, item: Item) => [
  * Cuts an account down for an auditor. Bills of joint actions and loans that the later events name keep their amounts
  * and matches. Other items that these events or bills lead to become outlines. The rest is left out.
  * @param namedIds the ids that occur in the later events and their facts
+ * @param laterMatches how the later events change matches, which the auditor sees there
  */
-export function carriedAccount(account: OpenAccount, namedIds: ReadonlySet<string>): OpenAccount {
+export function carriedAccount(
+  account: OpenAccount,
+  namedIds: ReadonlySet<string>,
+  laterMatches: readonly Match[] = [],
+): OpenAccount {
   const changedItems = collectLinkedItems(account.items, [...namedIds, ...listOutlayIds(account, namedIds)], (item) =>
     listIdsChangedTogether(account.items, item),
   );
@@ -119,7 +124,7 @@ export function carriedAccount(account: OpenAccount, namedIds: ReadonlySet<strin
   const everMatched = [...matches.values(), ...corrections.flatMap(({ changed }) => changed)];
   // If an item is listed twice, its later form is kept.
   const keptItems = [
-    ...listOutlines(account, [...changedItems, ...corrections], matches, everMatched),
+    ...listOutlines(account, [...changedItems, ...corrections], matches, everMatched, laterMatches),
     ...listRelatedOutlines(account, changedItems, namedIds),
     ...corrections,
     ...bills.map(toBillWithAmounts),
@@ -172,19 +177,21 @@ function listCorrections({ items }: OpenAccount, bills: readonly Item[]): Item[]
 
 /**
  * Lists the outlines of the changed items, of the items that were ever matched with the bills, and of all items that are
- * read with these. A credit keeps its amount only up to the total of the bills that it settled, since no more of it can
- * be returned by their corrections.
+ * read with these. A credit keeps its amount only up to the total of the bills that it settled, and of what it settles
+ * later, since no more of it can be returned by their corrections.
  */
 function listOutlines(
   { items }: OpenAccount,
   changedItems: readonly Item[],
   matches: Map<string, Match>,
   everMatched: readonly Match[],
+  laterMatches: readonly Match[],
 ): Item[] {
   const matchedIds = everMatched.flatMap(({ debit, credit }) => [debit, credit]);
   const ids = [...changedItems.map(({ itemId }) => itemId), ...matchedIds];
   const readItems = collectLinkedItems(items, ids, (item) => listIdsReadTogether(items, item));
   const matchesByCredit = groupBy(everMatched, ({ credit }) => credit);
+  const laterMatchesByCredit = groupBy(laterMatches, ({ credit }) => credit);
   const correctedIds = new Set(changedItems.filter(({ changed }) => changed.length > 0).map(({ undoes }) => undoes));
   return readItems.map((item) => {
     // The part of an advance that was written off (`lost`) is a cost of its joint action, so it is kept.
@@ -193,7 +200,8 @@ function listOutlines(
     const keptMatchKeys = item.matchedBy.filter((key) => matches.has(key));
     const settledIds = uniq((matchesByCredit[item.itemId] ?? []).map(({ debit }) => debit));
     const settledTotal = sumBy(settledIds, (id) => getOrThrow(items, id).minor);
-    const left = Math.min(item.left, Math.max(hiddenAmount, settledTotal));
+    const settledLater = sumBy(laterMatchesByCredit[item.itemId] ?? [], ({ minor }) => Math.max(0, minor));
+    const left = Math.min(item.left, Math.max(hiddenAmount, settledTotal + settledLater));
     const actionField = correctedIds.has(item.itemId) ? pick(item, ['action']) : {};
     return { ...toOutline(item), ...lossFields, ...actionField, left, matchedBy: keptMatchKeys };
   });
