@@ -33,7 +33,10 @@ function countAllowedCents(name: string, papers: Case): number {
   const ofTax = netFigures.test(name) && kind === 'PURCHASE' ? 0 : countTaxRates(papers);
   const ofMember = oddShares + ofFee + ofTax;
   // What is left of a bill is a rounded share of it. A write-off also brings one member's cents into the totals.
-  const ofWriteOff = bills.endsWith('written off') && ofMember + countTaxRates(papers) > 0 ? ofMember + 1 : 0;
+  // A partial loss is also shared between the goods and the fee.
+  const sharesLossWithFee = bills === 'half written off' && kind === 'PURCHASE' && Boolean(rules.purchaseFee);
+  const isLossRounded = ofMember + countTaxRates(papers) > 0 || sharesLossWithFee;
+  const ofWriteOff = bills.endsWith('written off') && isLossRounded ? ofMember + 1 : 0;
   if (name.includes('enterprise_')) return Math.max(ofMember, ofWriteOff);
   // One rounding moves a member's amount by half a cent at most. A bill and its credit note are rounded once each.
   return (ofFee + ofTax) * (rebate ? rows.length : Math.ceil(rows.length / 2)) + ofWriteOff;
