@@ -74,8 +74,8 @@ export class Client {
     private readonly url: string,
     private readonly bearer: string,
     private readonly association: string,
-    /** Identifies the event log, which several servers may share. It is the URL of this client's first server. */
-    private readonly log = url,
+    /** Identifies the event log, which several servers may share. A later server may get the same port. */
+    private readonly log: string,
     /** Signs in another person of the association. */
     private readonly signInColleague?: (subject: string) => Promise<Client>,
     private readonly furtherHeaders: Readonly<Record<string, string>> = {},
@@ -84,7 +84,8 @@ export class Client {
   /** Signs in the person whose login is `subject`. */
   static async of(server: SpawnedServer, subject: string, association: string): Promise<Client> {
     const signInColleague = (colleague: string) => Client.of(server, colleague, association);
-    return new Client(server.url, await server.token(subject), association, server.url, signInColleague);
+    const log = `${server.url} ${server.directory}`;
+    return new Client(server.url, await server.token(subject), association, log, signInColleague);
   }
 
   private get latestToken(): string | null {
