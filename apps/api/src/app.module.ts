@@ -9,6 +9,7 @@ import { QueriesModule } from './core/queries/queries.module';
 import { OutlooksModule } from './features/outlooks/outlooks.module';
 import { PartiesModule } from './features/parties/parties.module';
 import { SignInModule } from './features/sign-in/sign-in.module';
+import { JoiningModule } from './features/joining/joining.module';
 import { SessionsModule } from './features/sessions/sessions.module';
 import { NetworkModule } from './features/network/network.module';
 import { LeavingModule } from './features/leaving/leaving.module';
@@ -73,6 +74,7 @@ import { DemoClockModule, OperationsModule } from './features/operations/operati
     PartiesModule,
     SignInModule,
     SessionsModule,
+    JoiningModule,
     NetworkModule,
     LeavingModule,
     ProgrammeModule,

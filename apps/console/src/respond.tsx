@@ -13,6 +13,7 @@ import { loadMember } from './member';
 import { declaredForms, pages } from './pages';
 import { signIn, enterByLink } from './pages/sign-in/enter';
 import { appCodePage } from './pages/sign-in/app-code';
+import { joinPage } from './pages/sign-in/join';
 import { emptyServerPage, setupPage } from './pages/sign-in/setup';
 import { wrongAddress } from './pages/sign-in/wrong-address';
 import { myDay } from './pages/tasks/my-day';
@@ -107,6 +108,8 @@ const handlers: Readonly<Record<RouteName, Handler>> = {
   bid: async ({ request, server, visit }, link) => bidPage(request, visit, server, link, await readForm(request)),
   setup: async ({ request, server, visit }, [secret = '']) =>
     setupPage(visit, server.setup, { secret, headers: request.headers, form: await readForm(request) }),
+  join: async ({ request, server, visit }, path) =>
+    joinPage(visit, server, { path, headers: request.headers, form: await readForm(request) }),
   signIn: handleSignIn,
   file: ({ server, visit }) => asset(visit.address.pathname) ?? askToSignIn(visit, server.messages),
   myDay: ({ server, visit }) =>

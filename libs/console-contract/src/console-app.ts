@@ -45,6 +45,8 @@ export interface MessageInput {
   readonly isAboutClosing?: boolean;
   /** The message tells the person that these sign-in links were printed on the server's command line. */
   readonly printedLinkIds: readonly string[];
+  /** The message tells the person that these devices were added, by themselves or by another officer. */
+  readonly addedDeviceIds?: readonly string[];
   readonly news: readonly News[];
   /** The tasks that the message names. */
   readonly tasks: readonly {

@@ -20,6 +20,9 @@ export const myDayPath = '/my-day';
 /** The link that `jointly setup` prints begins with this. The server's log leaves out all that follows `/enter/`. */
 export const setupPath = '/enter/setup';
 
+/** The link by which people ask to join begins with this. The association's id and a secret follow. */
+export const joinPath = '/enter/join';
+
 /** The path of the log's export within an association. The API streams it, and a page links to it. */
 export const logExportPath = ['audit', 'export', 'log'] as const;
 
@@ -33,6 +36,11 @@ export const routes = {
   bid: [{ url: '/enter/bid/:invitedBy/:purchase/:half', isSecret: true }],
   // The form for a new association.
   setup: [{ url: `${setupPath}/:secret`, maxBytes: 16_384 }],
+  // The form by which people ask to join, and the page on which they wait.
+  join: [
+    { url: `${joinPath}/:invitedBy/:secret`, maxBytes: 8_192 },
+    { url: `${joinPath}/*`, maxBytes: 8_192 },
+  ],
   signIn: [{ url: '/enter' }, { url: '/enter/:code' }, { url: '/' }],
   // Scripts and the icon.
   file: [{ url: '/look/:file' }],

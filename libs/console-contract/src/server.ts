@@ -2,6 +2,7 @@
 import type { Refusal as Sentence } from '@jointly/languages';
 import type { ListKind, ListToRead, Reading } from '@jointly/tables';
 import type { BidLink, Invitation, Receipt } from './bids';
+import type { JoinServer } from './joining';
 import type { Refusal } from './refusal';
 import type { SetupServer } from './setup';
 
@@ -83,7 +84,7 @@ export interface Server {
   readonly signedIn: boolean;
   /** Whether it is the installation's only server, which gets the browser's next request too. */
   readonly isAlone: boolean;
-  /** The associations in which this browser is signed in, each with its API. Only for the route `myDay`. */
+  /** The associations in which this browser is signed in, each with its API. Only for the routes `myDay` and `join`. */
   everywhere(): Promise<readonly { readonly association: string; readonly ask: Server['ask'] }[]>;
   /** Sends a query to the API, with the rights of the person who is signed in. */
   ask(document: string, variables?: object, past?: PastMoment): Promise<Answer>;
@@ -100,6 +101,7 @@ export interface Server {
   /** Ends the session of this browser. */
   leave(): Promise<void>;
   readonly setup: SetupServer;
+  readonly joining: JoinServer;
   /** Absent if this installation sends no messages. */
   readonly messages?: MessageServer;
   /** What a supplier reads behind its link. Undefined unless the browser has both halves of the link. */

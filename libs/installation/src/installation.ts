@@ -113,6 +113,7 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
     signInCode: keys.secrets.signInCode,
     contacts: Object.keys(channels) as Contact[],
     bidLink: keys.secrets.bidLink,
+    joinLink: keys.secrets.joinLink,
     bids: new SealedFiles(filesOf('bids'), keys.secrets.bids),
     papers: filesOf('evidence'),
     log: rows,

@@ -54,6 +54,7 @@ export interface SharedSources {
   /** The kinds of contact to which this installation can send messages. */
   readonly contacts: readonly Contact[];
   readonly bidLink: Secrets['bidLink'];
+  readonly joinLink: Secrets['joinLink'];
   readonly bids: SealedFiles<SealedBid>;
   /** The uploaded papers. */
   readonly papers: SharedFiles;

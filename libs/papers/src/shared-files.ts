@@ -12,7 +12,7 @@ export interface PaperSettings {
  * Returns one kind of the files that all servers of an installation share:
  * - `evidence`: uploaded papers.
  * - `bids`: sealed bids.
- * - `sign-in`: how often sign-in codes were guessed, and each person's sessions.
+ * - `sign-in`: how often sign-in codes were guessed, each person's sessions, and the requests to join.
  * - `first-data`: a copy of what was computed from the log, with which a new server starts.
  */
 export type FilesOf = (kind: 'evidence' | 'bids' | 'sign-in' | 'first-data') => SharedFiles;
@@ -20,6 +20,10 @@ export type FilesOf = (kind: 'evidence' | 'bids' | 'sign-in' | 'first-data') => 
 /** The name of the file of kind `sign-in` that lists a person's sessions. */
 export const sessionsFileName = (secrets: Secrets, association: AssociationId, person: string): string =>
   `sessions/${secrets.fingerprint(`sessions of ${association} ${person}`)}`;
+
+/** The name of the file of kind `sign-in` that lists the requests to join an association. */
+export const requestsFileName = (secrets: Secrets, association: AssociationId): string =>
+  `requests/${secrets.fingerprint(`requests to join ${association}`)}`;
 
 /** Whether a place for files is the address of a bucket. Any other is a directory. */
 export const isBucket = (place: string): boolean => /^https?:/.test(place);

@@ -9,6 +9,7 @@ const reasons: Readonly<Record<string, string>> = {
     platform identity signIn legalIdentity person network programKeys feedReader auditPermit
     GrantRole ConfirmRole RevokeRole ApproveRevokeRole RejectRevokeRole NameCustodians
     AppointDelegate ConfirmMandate EndMandate TakeMandateBack MoveMandate
+    AppointByRequest AgreeToJoinRequest ConfirmRequestedMandate
     StateConflictOfInterest EndConflictOfInterest StateSupplierInterest EndSupplierInterest`,
   'They keep names, settings, notes and copies, and move no money and no figure.': `
     supplier messages notices finding listChoices billingDetails rulePack paymentRecord

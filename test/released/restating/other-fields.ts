@@ -55,7 +55,7 @@ const aboutOneRequest = {
   changeClusterStage: 'evidence',
   closeYear: 'isBankCompared',
   correctTraining: 'newGuests',
-  decide: 'decisions.buyerResult',
+  decide: 'decisions.buyerResult decisions.number',
   dismissLeader: 'electionId',
   endCampaign: 'costs',
   enterPayments: 'bankFile bankList choices evidence leftOutRows payments.correctedFrom payments.leftOutRows',

@@ -61,7 +61,8 @@ describe('the conventions of the API', () => {
     // So can a proposal's record, and some of those types are no entities.
     const exceptions = ['BookSummary.advances', 'EditableTexts.entry', 'EditableTexts.part', 'Proposal.recordId'];
     // `splitBy` marks a split in long lists. `payingMembers` has the member itself.
-    const marks = ['RecordedAction.splitBy', 'RecordedVersion.splitBy'];
+    // `endsWith` marks other rows of `sessions`.
+    const marks = ['RecordedAction.splitBy', 'RecordedVersion.splitBy', 'Session.endsWith'];
     expect(bare.filter((field) => !within.test(field))).toEqual([...exceptions, ...marks]);
   });
 

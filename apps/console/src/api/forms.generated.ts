@@ -267,6 +267,7 @@ const Verdict = ['AGAINST', 'FOR', 'WITHDRAW'];
 const DecisionInput: Fields = [
   { name: 'buyerResult', type: 'BuyerResultInput', fields: BuyerResultInput },
   { name: 'login', type: 'LoginInput', fields: LoginInput },
+  { name: 'number', type: 'String' },
   { name: 'proposalId', type: 'ID', isRequired: true },
   { name: 'reason', type: 'String' },
   { name: 'verdict', type: 'Verdict', isRequired: true, codes: Verdict },
@@ -410,6 +411,13 @@ const RepaymentMarkInput: Fields = [
   { name: 'debtorId', type: 'ID', isRequired: true },
   { name: 'earlierTotal', type: 'MoneyInput', fields: MoneyInput },
   { name: 'total', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+];
+const JoinMatchInput: Fields = [
+  { name: 'enterpriseId', type: 'ID' },
+  { name: 'isNewPerson', type: 'Boolean' },
+  { name: 'overrules', type: 'Boolean' },
+  { name: 'personId', type: 'ID' },
+  { name: 'requestId', type: 'ID', isRequired: true },
 ];
 const GradePriceInput: Fields = [
   { name: 'grade', type: 'String', isRequired: true },
@@ -692,6 +700,8 @@ export const forms = {
     { name: 'agenda', type: 'MotionInput', isRequired: true, isList: true, fields: MotionInput },
     { name: 'meetingId', type: 'ID', isRequired: true },
   ] as Fields,
+  addDevice: [
+  ] as Fields,
   addDisputeStatement: [
     { name: 'disputeId', type: 'ID', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
@@ -740,6 +750,10 @@ export const forms = {
     { name: 'interest', type: 'Decimal', isShare: true },
     { name: 'reserves', type: 'ReserveRuleInput', isRequired: true, isList: true, fields: ReserveRuleInput },
     { name: 'rest', type: 'SharingMethod', isRequired: true, codes: SharingMethod },
+  ] as Fields,
+  agreeToJoinRequest: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'mandateId', type: 'ID', isRequired: true },
   ] as Fields,
   agreeToShareTransfer: [
     { name: 'buyerId', type: 'ID', isRequired: true },
@@ -1284,6 +1298,9 @@ export const forms = {
     { name: 'purchaseId', type: 'ID', isRequired: true },
     { name: 'reason', type: 'DeclineReason', isRequired: true, codes: DeclineReason },
   ] as Fields,
+  dismissJoinRequests: [
+    { name: 'requestIds', type: 'ID', isRequired: true, isList: true },
+  ] as Fields,
   dismissLeader: [
     { name: 'electionId', type: 'ID' },
     { name: 'networkId', type: 'ID', isRequired: true },
@@ -1342,6 +1359,8 @@ export const forms = {
   endDowntime: [
     { name: 'assetId', type: 'ID', isRequired: true },
     { name: 'occurredAt', type: 'DateTime' },
+  ] as Fields,
+  endJoinLink: [
   ] as Fields,
   endMandate: [
     { name: 'mandateId', type: 'ID', isRequired: true },
@@ -1571,6 +1590,9 @@ export const forms = {
     { name: 'recordId', type: 'ID', isRequired: true },
     { name: 'repayments', type: 'RepaymentMarkInput', isRequired: true, isList: true, fields: RepaymentMarkInput },
   ] as Fields,
+  matchJoinRequests: [
+    { name: 'matches', type: 'JoinMatchInput', isRequired: true, isList: true, fields: JoinMatchInput },
+  ] as Fields,
   moveBidDeadline: [
     { name: 'closesAt', type: 'DateTime', isRequired: true },
     { name: 'purchaseId', type: 'ID', isRequired: true },
@@ -1700,6 +1722,8 @@ export const forms = {
     { name: 'actionId', type: 'ID', isRequired: true },
     { name: 'closesAt', type: 'DateTime', isRequired: true },
     { name: 'target', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  ] as Fields,
+  openJoinLink: [
   ] as Fields,
   openJointSale: [
     { name: 'book', type: 'ID' },

@@ -21,6 +21,7 @@ export * from './menu/address';
 export { MenuLink, RowMenu } from './menu/menu';
 export * from './menu/menu-form';
 export * from './print-sheet';
+export * from './qr-code';
 export * from './rests-on';
 export * from './status';
 export type { Column, FileCells, TableColumns } from './table/columns';

@@ -19,6 +19,8 @@ export const print = `
 
 /* A QR code beside its text: the seal of a sheet, and strips with sign-in codes. */
 .seal { display: grid; grid-template-columns: minmax(0, 10rem) minmax(50%, 1fr); gap: 1rem; align-items: flex-end; break-inside: avoid }
+.qr svg { display: block; inline-size: 14rem; max-inline-size: 100%; shape-rendering: crispEdges }
+.print .qr svg { inline-size: 26rem; margin-inline: auto }
 .codes li { display: grid; grid-template-columns: 7rem minmax(0, 1fr); gap: 1rem; align-items: center; padding-block: 1rem; border-block-start: 1px dashed var(--field); break-inside: avoid }
 
 @media screen and (max-width: 47.99rem) {

@@ -1,6 +1,7 @@
 // Writes the messages that people get: news and tasks, codes to sign in, and reminders for bidders. Each message is a
 // `Letter`, which has the same content as a mail (`subject` and `text`) and as a text message (`short`).
 import { mapValues } from 'es-toolkit';
+import type { ResultOf } from 'gql.tada';
 import { oneLine } from '@jointly/kernel';
 import { translatorFor, type Key, type Translate, type Values } from '@jointly/languages';
 import type { Asker, MessageInput, BidReminderParts, CodeParts } from '@jointly/console-contract';
@@ -8,12 +9,13 @@ import { shorten, textMessage, type Letter } from '@jointly/messages';
 import { graphql } from '../api/graphql';
 import { loadMember } from '../member';
 import { describeClosing } from '../parts/closing';
+import { addedDeviceFields, describeAddedDevice } from '../parts/tasks/added-devices';
 import { lostPhoneFields, lostPhoneToDos } from '../parts/tasks/lost-phones';
 import { printedLinkFields, printedLinkInWords } from '../parts/tasks/printed-links';
 import { toDoFields } from '../parts/tasks/to-do.query';
 import { Formatter } from '../texts/formatter';
 import type { MemberVisit } from '../visit';
-import { withFullStop, writeLetter, type Paragraph } from './letter';
+import { hasWarning, withFullStop, writeLetter, type Paragraph } from './letter';
 import { newsAndTasks } from './news';
 import { withPayments } from './payments';
 import { tasksInWords } from './tasks';
@@ -27,6 +29,9 @@ const document = graphql(
       printedSignInLinks @include(if: $hasWarning) {
         ...PrintedLinkFields
       }
+      addedDevices @include(if: $hasWarning) {
+        ...AddedDeviceFields
+      }
       me {
         toDo {
           ...ToDoFields
@@ -34,7 +39,7 @@ const document = graphql(
       }
     }
   `,
-  [lostPhoneFields, printedLinkFields, toDoFields],
+  [addedDeviceFields, lostPhoneFields, printedLinkFields, toDoFields],
 );
 
 /** `loadMember` needs a function that reads imported lists. A message never calls it. */
@@ -64,8 +69,17 @@ export async function messageOf(server: Asker, input: MessageInput): Promise<Let
     format: new Formatter(t, 'UTC', server.now),
   };
   const member = await loadMember({ ...server, readList: refuseList }, visit, input.association);
-  const hasWarning = input.isAboutLostPhone || input.printedLinkIds.length > 0;
-  const { lostPhones, printedSignInLinks, me } = await member.query(document, { hasWarning });
+  const data = await member.query(document, { hasWarning: hasWarning(input) });
+  const tasks = tasksInWords(member, data.me?.toDo ?? [], input);
+  const closings = input.isAboutClosing ? writeClosing(member) : [];
+  const paragraphs = [...writeWarnings(member, data, input), ...closings, ...newsAndTasks(member, input, tasks)];
+  return paragraphs.length > 0 ? writeLetter(member, await withPayments(member, paragraphs, input), input) : undefined;
+}
+
+/** Writes the warnings that somebody else may be able to sign in as the person, or as another officer. */
+function writeWarnings(member: MemberVisit, data: ResultOf<typeof document>, input: MessageInput): Paragraph[] {
+  const { t } = member;
+  const { lostPhones, printedSignInLinks, addedDevices } = data;
   const lostPhoneReports = (lostPhones ?? []).filter(({ status }) => status === 'CONFIRMED' && input.isAboutLostPhone);
   const lostPhoneWarnings = lostPhoneToDos(member, lostPhoneReports).map(({ title, href }) => ({
     headline: t('message.lostPhone'),
@@ -86,10 +100,18 @@ export async function messageOf(server: Asker, input: MessageInput): Promise<Let
       details: [t('printedLink.ifUnexpected')],
       href: member.linkTo('people', 'lost-phone'),
     }));
-  const tasks = tasksInWords(member, me?.toDo ?? [], input);
-  const closings = input.isAboutClosing ? writeClosing(member) : [];
-  const paragraphs = [...lostPhoneWarnings, ...printedLinkWarnings, ...closings, ...newsAndTasks(member, input, tasks)];
-  return paragraphs.length > 0 ? writeLetter(member, await withPayments(member, paragraphs, input), input) : undefined;
+  const deviceWarnings = (addedDevices ?? [])
+    .filter(({ id }) => input.addedDeviceIds?.includes(id))
+    .map((device) => describeAddedDevice(member, device))
+    .map(({ told, advice, href }) => ({
+      headline: t('addedDevice.headline'),
+      sentences: [told],
+      brief: [told],
+      hasFigures: false,
+      details: [advice],
+      href,
+    }));
+  return [...lostPhoneWarnings, ...printedLinkWarnings, ...deviceWarnings];
 }
 
 function writeClosing(visit: MemberVisit): Paragraph[] {

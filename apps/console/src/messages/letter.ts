@@ -88,6 +88,10 @@ export function writeLetter(visit: MemberVisit, givenParagraphs: readonly Paragr
   };
 }
 
+/** Whether the message warns about a sign-in. */
+export const hasWarning = ({ isAboutLostPhone, printedLinkIds, addedDeviceIds = [] }: MessageInput): boolean =>
+  isAboutLostPhone || printedLinkIds.length > 0 || addedDeviceIds.length > 0;
+
 /**
  * A text message has one link. If it is about several pages, the link leads to the approval, since somebody waits for
  * that. Without an approval, or with a warning about a sign-in, it leads to the home page.
@@ -95,9 +99,8 @@ export function writeLetter(visit: MemberVisit, givenParagraphs: readonly Paragr
 function chooseOnlyLink({ linkTo }: MemberVisit, paragraphs: readonly Paragraph[], input: MessageInput): string {
   const [firstHref, ...otherHrefs] = new Set(paragraphs.map(({ href }) => href));
   if (firstHref && otherHrefs.length === 0) return firstHref;
-  const hasWarning = input.isAboutLostPhone || input.printedLinkIds.length > 0;
   const approval = paragraphs.find(({ isApproval }) => isApproval);
-  return approval && !hasWarning ? approval.href : linkTo();
+  return approval && !hasWarning(input) ? approval.href : linkTo();
 }
 
 /** Puts the member's name before the paragraph, if the person acts for several members. */

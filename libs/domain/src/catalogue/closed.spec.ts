@@ -28,7 +28,8 @@ it('A closed association takes only commands about people, signing in, audits an
   const open = allAggregates.filter(({ category }) => category !== 'person').flatMap(listOpen);
   expect(open.filter((name) => !/^(Approve|Reject)(RevokeRole|AllowErasure|ReopenAssociation)$/.test(name))).toEqual(
     `platform GrantRole ConfirmRole RevokeRole AllowErasure ReopenAssociation TakeArchive WithdrawLeavingConsent
-    AppointDelegate ConfirmMandate EndMandate identity signIn messages auditPermit finding
+    AppointDelegate ConfirmMandate EndMandate identity PrepareSignInSheet ApproveSignInSheet RejectSignInSheet
+    GiveOwnSignInCode SendSignInCode RecordSignInCodeFailed PrintSignInLink AddDevice EndJoinLink messages auditPermit finding
     paymentRecord programKeys feedReader`.split(/\s+/),
   );
 });

@@ -43,6 +43,7 @@ export const proposalKindSchema = enumSchema('ProposalKind', 'The proposal.', {
   INVOICE:
     'An invoice that differs from the agreement, a large cost of an asset, a cost above a campaign’s budget, or a joint run that cost far more than estimated.',
   JOIN: 'The joining of two entries of one enterprise or person.',
+  JOIN_REQUEST: 'A delegate of an enterprise who asked by the association’s link. Approving it takes their `number`.',
   KEY_RESUMPTION: 'That a program’s key works again after a restore.',
   LOGIN: 'The correction of a login.',
   MANDATE: 'A delegate of an enterprise, appointed by a signed paper.',

@@ -195,6 +195,7 @@ export const commonRefusals = {
     'amount',
   ],
   COST_VOIDED: ['This cost is voided already.', 'costId', 'REFRESH'],
+  NOTICE_RUNS: ['The member can answer until {until}. Decide after that, or as soon as it has answered.', 'WAIT'],
   ALREADY_DECIDED: ['This is {status} already.', 'itemId', 'REFRESH'],
   NOTHING_OPEN: ['This is fully settled, so there is nothing to write off.', 'itemId', 'REFRESH'],
   ABOVE_FOREIGN_BILL: [
@@ -292,9 +293,6 @@ export const refusalsWith = <Table extends RefusalTable>(table: Table) =>
 
 export const refusal = refusalsWith({});
 
-/**
- * Returns the refusal for something that does not exist. Things of another association get the same refusal, so that
- * it does not reveal whether they exist.
- */
+/** The refusal for something that does not exist, or that belongs to another association. */
 export const noSuch = (subject: string, field?: string): Refusal =>
   refusal('NOT_FOUND', { thing: subject, ...ifSet({ field }) });

@@ -123,7 +123,11 @@ const otherChanges: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent | 
       return { [field]: new EntryDetail(subjectId, field) };
     },
   },
-  DelegateAppointed: { adds: ({ personId }) => presentContacts(personId) },
+  // The contacts that somebody typed into a request to join are not in the log yet. `joinRequests` has them.
+  DelegateAppointed: {
+    adds: ({ personId, consent }) =>
+      consent.how === 'OWN_REQUEST' ? pick(consent, ['admits', 'overrules']) : presentContacts(personId),
+  },
   // This event and the next hold a whole command that waits. The fields of its input (`said`) are shown.
   ChangeProposed: {
     leftOut: ['said', 'subjectId', 'personalValues', 'accountsDigest', ...ownFirmGains],

@@ -9,6 +9,7 @@ import { joinProposalId } from './duplicates/kind';
 import { correctedDetails, asNamedId } from '../party-states/entry/corrections';
 import type { AssociationEvent } from '../party-states/association/events';
 import type { EnterpriseEvent } from '../party-states/enterprise/events';
+import { needsConfirmation } from '../party-states/enterprise/state';
 import type { NetworkEvent } from './network/events';
 import type { PersonEvent } from '../party-states/person/events';
 import { type ChangeEvent } from '../framework/proposed-changes';
@@ -133,15 +134,15 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
       data: { networkId, personId, electionId: id },
     }),
     DelegateAppointed: ({ consent, mandateId: id, enterpriseId, personId, scopes, start, end }) => {
-      const isFromSignedPaper = consent.how === 'RECORDED_ON_BEHALF';
-      if (!isFromSignedPaper) return undefined;
+      if (!needsConfirmation(consent)) return undefined;
+      const isRequest = consent.how === 'OWN_REQUEST';
       return {
         id,
-        kind: 'MANDATE',
+        kind: isRequest ? 'JOIN_REQUEST' : 'MANDATE',
         enterpriseId,
         personId,
         terms: toTerms({ scopes, start, end }),
-        approve: 'ConfirmMandate',
+        approve: isRequest ? 'ConfirmRequestedMandate' : 'ConfirmMandate',
         reject: 'EndMandate',
         data: { enterpriseId, mandateId: id, personId },
       };
@@ -180,6 +181,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
   },
   // Any other change of the rules or the stage ends the proposal.
   lapsed: {
+    MandateEnded: ({ mandateId, isLapsed }) => (isLapsed ? mandateId : undefined),
     WordTurnedDown: ({ wordId, isLapsed }) => isLapsed && wordId,
     RulesChanged: rulesProposalId,
     ClusterStageChanged: stageProposalId,
@@ -192,7 +194,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
     LeaderDismissed: 'electionId',
     NetworkListsRejected: ({ networkId, othersWait }) => (othersWait ? undefined : networkId),
     LoginRejected: ({ personId }) => loginProposalId(personId),
-    MandateEnded: 'mandateId',
+    MandateEnded: ({ mandateId, isLapsed }) => (isLapsed ? undefined : mandateId),
     WordTurnedDown: ({ wordId, isLapsed }) => (isLapsed ? undefined : wordId),
     ChangeRejected: 'changeId',
     CorrectionRejected: correctionProposalId,

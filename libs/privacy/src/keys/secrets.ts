@@ -16,6 +16,8 @@ export interface Secrets {
    * stored nowhere.
    */
   signInCode(association: AssociationId, sheetId: string, personId: string): readonly [string, string];
+  /** The unguessable part of the link by which people ask to join. It is stored nowhere. */
+  joinLink(association: AssociationId, linkId: string): string;
   /** The two halves of the link by which a supplier bids without an account. They are stored nowhere. */
   bidLink(association: AssociationId, tenderId: string, supplierId: string): readonly [string, string];
   /** The unguessable part of a program's key. The idempotency key from which it is made is stored nowhere. */
@@ -64,6 +66,7 @@ export function deriveSecrets(logSecret: Uint8Array): Secrets {
     signInCode: deriveKey(logSecret, 'sign-in-code'),
     paperAddress: deriveKey(logSecret, 'paper-address'),
     messagesPage: deriveKey(logSecret, 'messages-page'),
+    joinLink: deriveKey(logSecret, 'join-link'),
     bidLink: deriveKey(logSecret, 'bid-link'),
     programKey: deriveKey(logSecret, 'program-key'),
     refreshToken: deriveKey(logSecret, 'refresh-token'),
@@ -78,6 +81,8 @@ export function deriveSecrets(logSecret: Uint8Array): Secrets {
       const letters = Array.from(bytes, (byte) => codeLetters[byte % codeLetters.length]).join('');
       return [letters.slice(0, 5), letters.slice(5, 10)];
     },
+    // The link has only letters and digits, since chat apps take a sign at its end for punctuation.
+    joinLink: (...about) => Buffer.from(hmac(keys.joinLink, canonicalJson(about)), 'base64url').toString('hex', 0, 10),
     bidLink(association, tenderId, supplierId) {
       const whole = hmac(keys.bidLink, canonicalJson([association, tenderId, supplierId]));
       return [whole.slice(0, 20), whole.slice(20, 40)];

@@ -152,6 +152,7 @@ export const mandateShape = defineDocument('Mandate', 'A mandate of a person to 
   start: described(instantSchema, 'From when.'),
   end,
   ...consentFields,
+  isByRequest: optional(Type.Boolean(), 'True if the person asked for it by the association’s link.'),
   endedAt: nullable(instantSchema, 'When it was ended before its end date.'),
 });
 export type MandateDocument = DocumentOf<typeof mandateShape>;

@@ -21,7 +21,7 @@ import { orThrow, parseStreamId, type DataOfType, type Instant } from '@jointly/
 import { wholeAssociation, type Change, type Recorded } from '@jointly/projections';
 import { changeFolds, dataWithSealPlaces, documentsUnchanged, type FoldsInto } from '../documents';
 import { toConsentFields } from '../consent';
-import type { AssociationDocument } from './documents';
+import type { AssociationDocument, MandateDocument } from './documents';
 import { clusterFolds } from './cluster-folds';
 import { peopleFolds } from './people-folds';
 import type { DirectoryTables } from './tables';
@@ -118,7 +118,7 @@ function addMandate(
     start,
     end,
   }: DataOfType<EnterpriseEvent, 'DelegateAppointed' | 'MandateMoved'>,
-  consent: ReturnType<typeof toConsentFields>,
+  consent: ReturnType<typeof toConsentFields> & Pick<MandateDocument, 'isByRequest'>,
   { mandates }: DirectoryTables,
 ): void {
   mandates.put(id, { id, enterpriseId, personId, scopes, start, end: end ?? null, ...consent, endedAt: null });
@@ -148,7 +148,11 @@ const enterpriseFolds: FoldsInto<
       membership: 'FORMER',
       memberships: memberships.map((span) => (span.end === null ? { ...span, end: event.occurredAt } : span)),
     })),
-  DelegateAppointed: ({ data, metadata }, tables) => addMandate(data, toConsentFields(data.consent, metadata), tables),
+  DelegateAppointed: ({ data, metadata }, tables) => {
+    const requestField = data.consent.how === 'OWN_REQUEST' && { isByRequest: true };
+    addMandate(data, { ...toConsentFields(data.consent, metadata), ...requestField }, tables);
+  },
+  JoinRequestAgreed: documentsUnchanged,
   MandateMoved: ({ data, metadata }, tables) => {
     // The mandate passes from a duplicate entry to the original. The joining of the entries stands in for a signed
     // paper.

@@ -12,7 +12,7 @@ import {
 } from '@jointly/domain';
 import { ifSet, parseStreamId } from '@jointly/kernel';
 import { wholeAssociation, type Recorded, type Change } from '@jointly/projections';
-import { omit, uniq, without } from 'es-toolkit';
+import { compact, omit, union, uniq, without } from 'es-toolkit';
 import { changeFolds, dataWithSealPlaces, documentsUnchanged, type FoldsInto } from '../documents';
 import type { WithCorrections } from './corrections';
 import type { PersonDocument } from './documents';
@@ -117,6 +117,15 @@ export const peopleFolds: FoldsInto<DirectoryTables, PersonEvent | SupplierEvent
   LoginRejected: documentsUnchanged,
   SignedOutEverywhere: documentsUnchanged,
   SessionEnded: documentsUnchanged,
+  DeviceAdded: documentsUnchanged,
+  PersonLetIn: (event, { persons }) => {
+    const { personId, phone, email } = dataWithSealPlaces(event);
+    const typedContacts = compact([phone && ('PHONE' as const), email && ('EMAIL' as const)]);
+    persons.update(personId, ({ confirmedContacts }) => ({
+      ...ifSet({ phone, email }),
+      confirmedContacts: union(confirmedContacts, typedContacts),
+    }));
+  },
   LostPhoneReported: ({ data }, { associations }) =>
     associations.update(wholeAssociation, (storedEntry) => ({
       lostPhoneIds: uniq([...(storedEntry.lostPhoneIds ?? []), data.personId]),

@@ -8,4 +8,7 @@ export const authority: Area = {
   AppointDelegate: by('EndMandate'),
   ConfirmMandate: by('EndMandate'),
   EndMandate: by('AppointDelegate'),
+  AgreeToJoinRequest: by('EndMandate'),
+  OpenJoinLink: sentAgain('EndJoinLink'),
+  EndJoinLink: by('OpenJoinLink'),
 };

@@ -49,6 +49,7 @@ export const parties: Area = {
   CancelLostPhone: by('ReportLostPhone'),
   PrepareSignInSheet: by('SignOutEverywhere'),
   GiveOwnSignInCode: by('SignOutEverywhere'),
+  AddDevice: sentAgain('EndSession'),
   ChooseMessages: sentAgain(),
   SendNotice: by('WithdrawNotice'),
   WithdrawNotice: by('SendNotice'),

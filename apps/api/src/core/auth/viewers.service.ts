@@ -162,7 +162,7 @@ export class Viewers {
 }
 
 /** The id that a client sent; undefined if it can't be an association's id. */
-function readAssociation(id: string): AssociationId | undefined {
+export function readAssociation(id: string): AssociationId | undefined {
   try {
     return associationId(id);
   } catch {

@@ -7,6 +7,8 @@ import { INSTALLATION, SETTINGS } from '../../core/installation/tokens';
 import type { Settings } from '../../core/settings/settings';
 import { ArchiveModule } from '../archive/archive.module';
 import { Archives } from '../archive/archives.service';
+import { Asking } from '../joining/asking.service';
+import { JoiningModule } from '../joining/joining.module';
 import { LogExportModule } from '../log-export/log-export.module';
 import { LogExports } from '../log-export/log-exports.service';
 import { MessagePages } from '../messages/message-pages.service';
@@ -23,7 +25,16 @@ import { consolePages } from './pages';
 
 /** Serves the pages of apps/console. */
 @Module({
-  imports: [ArchiveModule, LogExportModule, MessagesModule, PapersModule, SessionsModule, SetupModule, TenderModule],
+  imports: [
+    ArchiveModule,
+    JoiningModule,
+    LogExportModule,
+    MessagesModule,
+    PapersModule,
+    SessionsModule,
+    SetupModule,
+    TenderModule,
+  ],
 })
 export class ConsoleModule implements OnModuleInit {
   constructor(
@@ -38,6 +49,7 @@ export class ConsoleModule implements OnModuleInit {
     private readonly exports: LogExports,
     private readonly archives: Archives,
     private readonly setup: Setup,
+    private readonly joining: Asking,
   ) {}
 
   /** The pages are a plugin and not a controller, so that no other route accepts cookies or forms. */
@@ -56,6 +68,7 @@ export class ConsoleModule implements OnModuleInit {
       exports,
       archives,
       setup,
+      joining: this.joining,
     });
     void this.host.httpAdapter.getInstance<FastifyInstance>().register(pages);
   }

@@ -1,11 +1,14 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { myDayPath, type Answer } from '@jointly/console-contract';
+import { joinPath, myDayPath, type Answer } from '@jointly/console-contract';
 
 /**
  * The name of the cookie with a copy of a session. The page "My day" covers all of a person's associations. A session's
- * own cookie is sent only to its association's path, so "My day" gets a copy of each session.
+ * own cookie is sent only to its association's path, so "My day" gets a copy of each session. So does the association's
+ * link to join, which must not replace a session without asking.
  */
 const copyCookieName = (association: string): string => `session-${association}`;
+
+const listCopyPaths = (association: string): string[] => [myDayPath, `${joinPath}/${association}`];
 
 /**
  * The lifetime of the cookie `written`, which has the consistency token of the browser's last write. While the cookie
@@ -50,19 +53,20 @@ export class Cookies {
     }
   }
 
-  /** Stores the session for the association with this id, and a copy of it for the page "My day". */
+  /** Stores the session for the association with this id, and its copies. */
   remember(id: string, session: string): void {
     const longLived = { ...this.options, maxAge: sessionSeconds };
     this.reply.setCookie('session', session, { ...longLived, path: `/${id}` });
-    this.reply.setCookie(copyCookieName(id), session, { ...longLived, path: myDayPath });
+    for (const path of listCopyPaths(id)) this.reply.setCookie(copyCookieName(id), session, { ...longLived, path });
   }
 
   forget(): void {
     this.reply.clearCookie('session', this.options);
-    this.reply.clearCookie(copyCookieName(this.association), { ...this.options, path: myDayPath });
+    for (const path of listCopyPaths(this.association))
+      this.reply.clearCookie(copyCookieName(this.association), { ...this.options, path });
   }
 
-  /** The sessions in all associations, which only the page `/my-day` gets. */
+  /** The copies of sessions. The page `/my-day` gets those of all associations. */
   get copies(): [association: string, session: string | undefined][] {
     const ids = Object.keys(this.request.cookies).map((name) => /^session-(.*)$/.exec(name)?.[1] ?? '');
     return ids.map((id) => [id, this.request.cookies[copyCookieName(id)]]);

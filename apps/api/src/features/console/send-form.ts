@@ -162,7 +162,7 @@ function adaptInvalidInput(refusal: Refusal & { readonly path: string }): Refusa
   const [phoneFieldPath] = /^.*[pP]hones?\b/.exec(path) ?? [];
   if (phoneFieldPath) return { ...refusal, code: 'NOT_A_PHONE', path: phoneFieldPath };
   const messageWithoutPath = message.replace(/^\S+ /, '');
-  return { ...refusal, values: [{ name: 'why', text: messageWithoutPath }] };
+  return { ...refusal, values: [{ name: 'why', text: messageWithoutPath }, ...(refusal.values ?? [])] };
 }
 
 /** Reads a form. Returns refusals instead if a typed text is unclear or an attached document is unsuitable. */

@@ -3,7 +3,7 @@ import { holderOfSession, type Installation } from '@jointly/installation';
 import { ifSet, orThrow, type Clock } from '@jointly/kernel';
 import type { SessionGrant } from '@jointly/privacy';
 import { UnreadableTable, readListInThread } from '@jointly/tables';
-import type { Answer, Server, SetupServer } from '@jointly/console-contract';
+import type { Answer, JoinServer, Server, SetupServer } from '@jointly/console-contract';
 import { type EvidenceFiles } from '../papers/evidence-files.service';
 import { costOfList } from '../../core/graphql/limits/cost';
 import type { WorkBudget } from '../../core/graphql/limits/work-budget';
@@ -30,6 +30,7 @@ export interface ConsoleParts {
   readonly messages?: MessagePages;
   readonly bidding: Bidding;
   readonly setup: SetupServer;
+  readonly joining: JoinServer;
   readonly exports: Download;
   readonly archives: Download;
 }
@@ -66,7 +67,7 @@ function createAsk(grant: SessionGrant | undefined, { http, request, reply, cook
 
 /** Makes the `Server` for one request. It is all that a page can do, and has the rights of the browser's session. */
 export async function serverFor(
-  { sessions, tokens, clock, papers, budget, messages, bidding, isAlone, setup }: ConsoleParts,
+  { sessions, tokens, clock, papers, budget, messages, bidding, isAlone, setup, joining }: ConsoleParts,
   http: FastifyInstance,
   request: PageRequest,
   reply: FastifyReply,
@@ -122,6 +123,7 @@ export async function serverFor(
       if (grant) await sessions.leave(grant);
     },
     setup,
+    joining,
     ...ifSet({ messages }),
     invitation: (link) => bidding.invitation({ ...link, address: request.ip }),
     bid: sendingBids(http.graphql.schema, (link, ...bid) => bidding.send({ ...link, address: request.ip }, ...bid)),

@@ -87,6 +87,7 @@ export class Letters {
         isAboutLostPhone: newTopics.some(({ lostPhone }) => lostPhone),
         isAboutClosing: newTopics.some(({ isAboutClosing }) => isAboutClosing),
         printedLinkIds: newTopics.flatMap(({ printedLinkId }) => printedLinkId ?? []),
+        addedDeviceIds: newTopics.flatMap(({ addedDeviceId }) => addedDeviceId ?? []),
         news: newTopics.flatMap(({ news }) => news ?? []),
         tasks: newTopics.flatMap(({ key, task }) =>
           task ? [{ ...task, isRepeated: keysOfLastMessage.includes(key) }] : [],

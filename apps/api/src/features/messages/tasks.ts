@@ -11,6 +11,7 @@ import { Viewer } from '../../core/rights/viewer';
 import { toDo } from '../joint-actions/to-do.queries';
 import type { TaskSearch, ToDo } from '../joint-actions/tasks';
 import { officersWhoMayDecide } from '../proposals/who-may-decide.fields';
+import { addedDevices } from '../sign-in/added-devices.fields';
 import { loadReports } from '../sign-in/lost-phone.fields';
 import { printedSignInLinks } from '../sign-in/printed-link.fields';
 import { isReminderHeldBack } from './held-back';
@@ -27,6 +28,8 @@ export interface Topic extends Task {
   readonly lostPhone?: string;
   /** The id of a sign-in link that was newly printed. */
   readonly printedLinkId?: string;
+  /** The session of a device that was newly added. */
+  readonly addedDeviceId?: string;
   readonly isAboutClosing?: true;
 }
 
@@ -53,13 +56,18 @@ export async function topicsFor(
   const printedLinks = links
     .filter(({ isNew }) => isNew)
     .map(({ id }) => ({ key: id, dueAt: null, printedLinkId: id }));
+  const devices = (await addedDevices.answer(viewer, {}, models)).map(({ id }) => ({
+    key: id,
+    dueAt: null,
+    addedDeviceId: id,
+  }));
   const { closed } = await loadLeaving(models);
   const closings = closed && (isDelegateOrOfficer || viewer.permit) ? [toClosingTopic(closed)] : [];
   const finders = ownEnterprises.length > 0 && !closed ? await chooseFinders() : [];
   const news = await findNewsTopics(finders, ownEnterprises, viewer, models);
   const openTasks = await toDo.answer(viewer, { onRefused }, models);
   const tasks = await flatMapAsync(openTasks, (task) => toTopics(task, viewer, models));
-  return [...lostPhones, ...printedLinks, ...closings, ...news, ...tasks].slice(0, mostInMessage);
+  return [...lostPhones, ...printedLinks, ...devices, ...closings, ...news, ...tasks].slice(0, mostInMessage);
 }
 
 const joinKey = (...parts: readonly (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' ');

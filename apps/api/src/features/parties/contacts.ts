@@ -20,8 +20,12 @@ export async function withContacts(data: JsonObject, ask: Ask): Promise<JsonObje
   // The country follows from the association's time zone and locale. The input that founds an association has these
   // itself.
   const place = 'timeZone' in data ? (data as { timeZone: string; locale?: string }) : await ask(latestAssociation, {});
-  return normalizeContacts(data, findCountry(place)) as JsonObject;
+  return withContactsAt(data, place);
 }
+
+/** Does the same for a sender who is not signed in. `place` has the association's time zone and locale. */
+export const withContactsAt = (data: JsonObject, place: Parameters<typeof countryOf>[0]): JsonObject =>
+  normalizeContacts(data, findCountry(place)) as JsonObject;
 
 function findCountry(place: Parameters<typeof countryOf>[0]): CountryCode | undefined {
   try {

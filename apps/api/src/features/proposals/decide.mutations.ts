@@ -9,6 +9,7 @@ import {
   ConfirmFirstContacts,
   ConfirmJoin,
   ConfirmMandate,
+  ConfirmRequestedMandate,
   ConfirmRole,
   idSchema,
   nonEmptyListSchema,
@@ -19,6 +20,8 @@ import { described, enumSchema, ifSet, named, optional } from '@jointly/kernel';
 import type { ProposalDocument } from '@jointly/read-models';
 import { defineMutation } from '../../core/commands/define-mutation';
 import { hasOpenVote, noteNetAssets } from '../consortium/books.fields';
+import { approveRequest, numberField } from '../joining/approving';
+import { JoinRequests } from '../joining/join-requests.service';
 import { requireClosable } from '../leaving/obstacles.queries';
 import { seesContacts } from '../parties/association.fields';
 import { requireNoHistory } from '../parties/duplicates.mutations';
@@ -51,6 +54,7 @@ const decision = named(
       login,
       'For a role or a mandate: the holder’s login, as they gave it to you in person. This prevents somebody else from signing in in their place.',
     ),
+    ...numberField,
     ...buyerResultField,
   }),
 );
@@ -59,7 +63,7 @@ const description =
   'Approves or rejects proposals of other people, such as an award, a payment, a booking, a baseline, an invoice, a distribution, a role or a signed paper. It also withdraws the sender’s own proposals. Each decision is independent. Decisions that `userErrors` does not name were carried out.';
 
 const input = Type.Object({
-  decisions: described(nonEmptyListSchema(decision, 50), 'The decisions, one for each proposal, 50 at most.'),
+  decisions: described(nonEmptyListSchema(decision, 200), 'The decisions, one for each proposal, 200 at most.'),
 });
 
 type Decision = Static<typeof decision>;
@@ -100,8 +104,9 @@ async function findCommand({ ask }: MutationContext, proposal: ProposalDocument,
  */
 async function decideOnOne(
   context: MutationContext,
-  { proposalId, verdict, reason, login, buyerResult }: Decision,
+  { proposalId, verdict, reason, login, number, buyerResult }: Decision,
   { proposals, confirmsContacts }: DecisionData,
+  requests: JoinRequests,
 ): Promise<Outcome> {
   const proposal = proposals.find(({ id }) => id === proposalId);
   if (!proposal) throw unknownId('proposal', 'proposalId');
@@ -114,6 +119,7 @@ async function decideOnOne(
     ...reasonField,
     ...ifSet({ buyerResult }),
   });
+  if (type === ConfirmRequestedMandate.type) return approveRequest(context, requests, input, number);
   // Whoever confirms a role or a mandate sees the holder's telephone number and e-mail address, and confirms them too.
   const { personId } = proposal;
   const confirmsPerson = personId && (type === ConfirmRole.type || type === ConfirmMandate.type);
@@ -150,7 +156,8 @@ export const decide = defineMutation(
   { type: 'Decide', description, input },
   {
     cost: 2_000,
-    async resolve({ idempotencyKey, decisions }: Envelope & Static<typeof input>, { run }): Promise<Answer> {
+    inject: [JoinRequests],
+    async resolve({ idempotencyKey, decisions }: Envelope & Static<typeof input>, { run }, requests): Promise<Answer> {
       // Decisions are carried out in their order, since one may depend on an earlier one. For example, a sign-in code
       // may need its owner's role. Mandates don't depend on each other, and an imported list of members creates
       // thousands. So if all decisions are on mandates, their proposals are loaded once and decided concurrently.
@@ -172,7 +179,7 @@ export const decide = defineMutation(
       };
       const { answer } = await carryOutEach(list, (item, itemEnvelope, inputPath) => {
         const handle: MutationHandler = async (context) =>
-          decideOnOne(context, item, await loadDataFor(item, context.ask));
+          decideOnOne(context, item, await loadDataFor(item, context.ask), requests);
         return run(itemEnvelope, { ...item }, handle, { within: inputPath });
       });
       return { ...answer, decidedOn: decisions.map(getId) };

@@ -137,7 +137,7 @@ export const payloadProposals = defineField(MutationPayload, 'proposals', {
     'The proposals that now wait for another person because of this mutation. For `decide`, the proposals that it decided on.',
   type: [proposalShape],
   async resolve({ commands, decidedOn }: Answer, { ask }): Promise<object[]> {
-    // Only the mutation `decide` sets `decidedOn`, to the ids of its proposals.
+    // Mutations about a list set `decidedOn` to the ids of their proposals.
     if (!decidedOn) return commands?.length ? ask(proposalsByCommands, commands) : [];
     if (decidedOn.length === 0) return [];
     const decidedProposals = await ask(getEntityQuery(proposalShape), decidedOn);

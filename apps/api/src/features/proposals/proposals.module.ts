@@ -4,6 +4,7 @@ import { entityQuery } from '../../core/entities/entity-registry';
 import { collectFields } from '../../core/fields/define-field';
 import { RegisterEntities } from '../../core/entities/register-entities';
 import { involvementModels } from '../dispute/dispute.fields';
+import { JoiningModule } from '../joining/joining.module';
 import { RegisterTasks } from '../joint-actions/to-do.queries';
 import * as changesFields from './changes.fields';
 import { decide } from './decide.mutations';
@@ -20,6 +21,7 @@ import * as withdrawnFields from './withdrawn.fields';
 
 /** What waits for a second person’s decision. */
 @Module({
+  imports: [JoiningModule],
   providers: [
     decide,
     ...collectFields(

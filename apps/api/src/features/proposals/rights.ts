@@ -10,6 +10,7 @@ import { filterAsync } from '../../core/queries/filter-async';
 import { refusalNow, type Who } from '../../core/queries/refusal';
 import type { Viewer } from '../../core/rights/viewer';
 import { disputesShownTo, findInvolvement } from '../dispute/dispute.fields';
+import { listSignedInDelegates } from '../joining/signing-in';
 import { seesWholeRecord } from './record-changes';
 
 /** The proposals with these ids that the viewer may see. */
@@ -120,7 +121,8 @@ async function seesContactsAndLists(proposal: ProposalDocument, viewer: Viewer, 
 /**
  * Returns the proposal with the viewer's involvement added to `data`, the input of the command that decides. The
  * involvement is a member for which the viewer acts (`memberId`). In a dispute, it can also be that the viewer recorded
- * something about the disputed item. The rules need this to admit delegates and to refuse involved people.
+ * something about the disputed item. The rules need this to admit delegates and to refuse involved people. For a request
+ * to join, they also need to know whether a delegate can refuse it.
  */
 export async function addInvolvement(
   viewer: Viewer,
@@ -133,7 +135,11 @@ export async function addInvolvement(
     return { ...proposal, data: { ...involvement, ...data } };
   }
   const [memberId] = await viewer.ownEnterprises();
-  return { ...proposal, data: { ...ifSet({ memberId }), ...data } };
+  const { enterpriseId, personId, status } = proposal;
+  const isOpenRequest = kind === 'JOIN_REQUEST' && status === 'OPEN' && enterpriseId && personId;
+  const delegates = isOpenRequest ? await listSignedInDelegates({ enterpriseId, personId }, viewer, models) : [];
+  const delegateField = delegates.length > 0 && { hasSignedInDelegate: true };
+  return { ...proposal, data: { ...ifSet({ memberId }), ...delegateField, ...data } };
 }
 
 const definitions = indexBy(allCommands, 'type');

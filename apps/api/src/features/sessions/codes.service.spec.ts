@@ -21,7 +21,7 @@ describe('people who guess sign-in codes', () => {
   it('share a single rate limit, however many they are', async () => {
     const budget = new WorkBudget(1, () => 0);
     const installation = { keys: { secrets: {} }, time: wallClock, models: hosting() };
-    const codes = new Codes(installation as never, budget, {} as never);
+    const codes = new Codes(installation as never, budget, {} as never, {} as never);
     for (let tries = 0; tries < 60; tries++)
       expect(await codes.use(`ABCDE ${10_000 + tries}`)).toMatchObject({ code: 'CODE_NOT_GOOD' });
     await expect(codes.use('ABCDE 20000')).rejects.toMatchObject({ code: 'RATE_LIMITED' });
@@ -43,7 +43,7 @@ describe('people who guess sign-in codes', () => {
       },
       executor: { execute: async () => ({}) },
     } as never;
-    const server = () => new Codes(installation, new WorkBudget(1_000), new WrongCodes(installation));
+    const server = () => new Codes(installation, new WorkBudget(1_000), new WrongCodes(installation), {} as never);
     const codeOf = (person: string) => secrets.signInCode(reop, 'sheet', person);
     const here = server();
     const there = server();

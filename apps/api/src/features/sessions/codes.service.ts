@@ -6,6 +6,7 @@ import {
   hasValidCodes,
   isCodeStillUsable,
   isFirstLink,
+  RecordDeviceAdded,
   refusal,
   sheetAfterLoss,
   SignIn,
@@ -15,11 +16,13 @@ import {
 } from '@jointly/domain';
 import type { SessionGrant } from '@jointly/privacy';
 import { codeIssuer, type Installation, type ReadModels } from '@jointly/installation';
+import { sendAsSystem } from '../../core/commands/as-system';
 import { costOfMillisecond } from '../../core/graphql/limits/cost';
 import { WorkBudget, anonymousHolder } from '../../core/graphql/limits/work-budget';
 import { INSTALLATION } from '../../core/installation/tokens';
 import { PerAssociation } from '../../core/queries/per-association';
 import { loadPerson, loadSignIn } from '../../core/queries/states';
+import { Asking, isCodeOfRequest } from '../joining/asking.service';
 import { WrongCodes } from './wrong-codes.service';
 
 /** A session, apart from the cookie or the token that carries it. */
@@ -38,6 +41,7 @@ export class Codes {
     @Inject(INSTALLATION) private readonly installation: Installation,
     private readonly budget: WorkBudget,
     private readonly wrongCodes: WrongCodes,
+    private readonly asking: Asking,
   ) {
     this.sheets = new PerAssociation(installation, async (association, head) => {
       const { state } = await installation.models.load<SignInState>(signInStream(association), head);
@@ -53,8 +57,8 @@ export class Codes {
    */
   async use(typedCode: string, key: string = randomUUID()): Promise<Session | Refusal> {
     this.budget.spend(anonymousHolder, costOfMillisecond);
-    const halves = splitHalves(typedCode);
-    const match = halves && (await this.findPerson(halves));
+    const isOfRequest = isCodeOfRequest(typedCode);
+    const match = await (isOfRequest ? this.asking.findPerson(typedCode) : this.findPerson(splitHalves(typedCode)));
     if (!match) return refusal('CODE_NOT_GOOD');
     const { executor, keys, models, time, clock } = this.installation;
     const { association, person, sheet } = match;
@@ -70,8 +74,9 @@ export class Codes {
       idempotencyKey: id,
       data: { identity, personId: person, sheetId: sheet.sheetId },
     });
-    // Only demonstrations have a clock that can be moved. There, a code can be used again.
-    const isReuseInDemo = clock && signInRefusal?.code === 'CODE_USED';
+    // Only demonstrations have a clock that can be moved. There, the codes that officers hand out can be used again.
+    const { fromSessionId } = sheet;
+    const isReuseInDemo = clock && signInRefusal?.code === 'CODE_USED' && !isOfRequest && !fromSessionId;
     if (signInRefusal && !isReuseInDemo) return signInRefusal;
     // For a repeated request, the executor returns the first outcome without running the rules. The person may have
     // been signed out everywhere since then, so this is checked here.
@@ -79,7 +84,14 @@ export class Codes {
       const personState = await loadPerson(person, models.of(association));
       if (!isCodeStillUsable(sheet, personState)) return refusal('CODE_NOT_GOOD');
     }
-    return { id, association, person, subject, since: time.now() };
+    const session = { id, association, person, subject, since: time.now() };
+    return (fromSessionId && (await this.recordAdded(session, fromSessionId))) || session;
+  }
+
+  /** Records from which session this one was added. It is refused if that session has ended meanwhile. */
+  private async recordAdded({ id: sessionId, association, person: personId }: Session, fromSessionId: string) {
+    const models = this.installation.models.of(association);
+    return (await sendAsSystem(RecordDeviceAdded, { personId, sessionId, fromSessionId }, models, sessionId)).refusal;
   }
 
   /**
@@ -87,7 +99,8 @@ export class Codes {
    * and compared. A wrong attempt is counted against the half that was right. It is not counted against the caller's IP
    * address, since a whole village may share one.
    */
-  private async findPerson(halves: readonly string[]) {
+  private async findPerson(halves: readonly string[] | undefined) {
+    if (!halves) return undefined;
     const { keys, models, time } = this.installation;
     const rightHalves = new Set<string>();
     for (const association of await this.listAssociationsWithCodes()) {

@@ -1,8 +1,9 @@
 // The OAuth 2.0 endpoints at which apps sign people in and out. A person types a one-time code into the app, which
 // exchanges it for an access token and a refresh token.
 import type { FastifyPluginCallback, FastifyRequest } from 'fastify';
-import type { MessageServer } from '@jointly/console-contract';
+import type { JoinServer, MessageServer } from '@jointly/console-contract';
 import type { AppSessions, Tokens } from './app-sessions.service';
+import { answerJoining } from './oauth-join';
 import { describeDevice } from './device';
 import { OAuthError, Parameters, sendOAuthError, type Rule } from './oauth-request';
 
@@ -27,7 +28,12 @@ const limits = { bodyLimit: 4_096 };
  * too. The routes read no cookies.
  */
 export const oauthRoutes =
-  (sessions: AppSessions, sender: CodeSender, publicUrl: string | undefined): FastifyPluginCallback =>
+  (
+    sessions: AppSessions,
+    joining: JoinServer,
+    sender: CodeSender,
+    publicUrl: string | undefined,
+  ): FastifyPluginCallback =>
   (http, _options, done) => {
     http.addContentTypeParser('application/x-www-form-urlencoded', { parseAs: 'string' }, (_request, text, parsed) =>
       parsed(null, new URLSearchParams(text.toString())),
@@ -48,6 +54,7 @@ export const oauthRoutes =
       sendCode(sender, new Parameters(body));
       return reply.code(202).send({});
     });
+    http.post('/oauth/join', limits, ({ body }) => answerJoining(joining, new Parameters(body)));
     http.post('/oauth/token', limits, (request) => grantTokens(sessions, request));
     // RFC 7009: the answer is the same for a token that is not valid.
     http.post('/oauth/revoke', limits, ({ body }) =>
@@ -63,6 +70,7 @@ const describeServer = (issuer: string) => ({
   token_endpoint: `${issuer}/oauth/token`,
   revocation_endpoint: `${issuer}/oauth/revoke`,
   code_request_endpoint: `${issuer}/oauth/code`,
+  join_request_endpoint: `${issuer}/oauth/join`,
   response_types_supported: ['code'],
   grant_types_supported: ['authorization_code', 'refresh_token'],
   token_endpoint_auth_methods_supported: ['none'],

@@ -1,8 +1,8 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Instant } from '@jointly/kernel';
 import { sessionsFileName } from '@jointly/papers';
-import { unwrap, wrap, type SharedFiles } from '@jointly/privacy';
 import type { Installation } from '@jointly/installation';
+import { EncryptedLists } from '../../core/installation/encrypted-lists';
 import { INSTALLATION } from '../../core/installation/tokens';
 import type { Session } from './codes.service';
 import type { Device } from './device';
@@ -21,40 +21,19 @@ export interface ListedSession extends Session, Device {
  */
 @Injectable()
 export class SessionFiles {
-  private readonly files: SharedFiles;
+  private readonly lists: EncryptedLists<ListedSession>;
 
   constructor(@Inject(INSTALLATION) private readonly installation: Installation) {
-    this.files = installation.filesOf('sign-in');
+    this.lists = new EncryptedLists(installation);
   }
 
-  async read(owner: Owner): Promise<ListedSession[]> {
-    const name = this.fileName(owner);
-    return this.decrypt(name, await this.files.read(name));
+  read(owner: Owner): Promise<ListedSession[]> {
+    return this.lists.read(this.fileName(owner));
   }
 
-  /**
-   * Replaces a person's list of sessions with the result of `change`.
-   * @param change is called again with the newer list if another server has changed the file meanwhile
-   * @returns the sessions just before the change
-   */
-  async change(owner: Owner, change: (before: ListedSession[]) => ListedSession[]): Promise<ListedSession[]> {
-    const name = this.fileName(owner);
-    let before: ListedSession[] = [];
-    await this.files.change(name, (bytes) => {
-      before = this.decrypt(name, bytes);
-      return wrap(this.installation.keys.secrets.session, Buffer.from(JSON.stringify(change(before))), name);
-    });
-    return before;
-  }
-
-  /** A damaged file counts as empty. Otherwise its owner could never sign in again. */
-  private decrypt(name: string, bytes: Buffer | undefined): ListedSession[] {
-    if (!bytes) return [];
-    try {
-      return JSON.parse(unwrap(this.installation.keys.secrets.session, bytes, name).toString()) as ListedSession[];
-    } catch {
-      return [];
-    }
+  /** Replaces a person's list of sessions with the result of `change`, and returns the sessions just before that. */
+  change(owner: Owner, change: (before: ListedSession[]) => ListedSession[]): Promise<ListedSession[]> {
+    return this.lists.change(this.fileName(owner), change);
   }
 
   private fileName({ association, person }: Owner): string {

@@ -1,10 +1,11 @@
 // A person lists their sessions.
 import { Type } from '@sinclair/typebox';
-import { idSchema, instantSchema } from '@jointly/domain';
+import { idSchema, instantSchema, listAddedFrom } from '@jointly/domain';
 import { described, enumSchema, nullable } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
+import { loadPerson } from '../../core/queries/states';
 import { idleUntil, Sessions } from './sessions.service';
 
 const kindSchema = enumSchema('SessionKind', 'What a person is signed in to.', {
@@ -25,6 +26,10 @@ const sessionShape = defineDocument('Session', 'A browser or an app in which a p
   lastUsedAt: described(instantSchema, 'The last refresh of an app. For the pages it is updated once a day.'),
   expiresAt: described(instantSchema, 'When it ends unless it is used again: 180 days after `lastUsedAt`.'),
   isCurrent: described(Type.Boolean(), 'Whether this request came from it.'),
+  endsWith: described(
+    Type.Array(idSchema),
+    'The sessions that were added from it, or from one of those. They end too if it is ended from elsewhere.',
+  ),
 });
 
 /**
@@ -34,7 +39,9 @@ const sessionShape = defineDocument('Session', 'A browser or an app in which a p
 const viewerIdentity = defineQuery({
   waitsFor: [],
   isAboutViewer: () => true,
-  answer: ({ association, person, sessionId }, _args: object) => Promise.resolve({ association, person, sessionId }),
+  async answer({ association, person, sessionId }, _args: object, models) {
+    return { association, person, sessionId, state: await loadPerson(person, models) };
+  },
 });
 
 export const sessions = defineField('Query', 'sessions', {
@@ -44,7 +51,7 @@ export const sessions = defineField('Query', 'sessions', {
   cost: 100,
   inject: [Sessions],
   async resolve(_args, { ask }, sessionsService): Promise<object[]> {
-    const { sessionId, ...owner } = await ask(viewerIdentity, {});
+    const { sessionId, state, ...owner } = await ask(viewerIdentity, {});
     const activeSessions = await sessionsService.of(owner);
     return activeSessions.map((session) => ({
       ...session,
@@ -52,6 +59,7 @@ export const sessions = defineField('Query', 'sessions', {
       lastUsedAt: session.usedAt,
       expiresAt: idleUntil(session.usedAt),
       isCurrent: session.id === sessionId,
+      endsWith: listAddedFrom(state, session.id),
     }));
   },
 });

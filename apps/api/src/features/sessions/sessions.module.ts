@@ -5,6 +5,8 @@ import type { Installation } from '@jointly/installation';
 import { INSTALLATION, SETTINGS } from '../../core/installation/tokens';
 import type { Settings } from '../../core/settings/settings';
 import { collectFields } from '../../core/fields/define-field';
+import { Asking } from '../joining/asking.service';
+import { JoiningModule } from '../joining/joining.module';
 import { MessagePages } from '../messages/message-pages.service';
 import { MessagesModule } from '../messages/messages.module';
 import { AppSessions } from './app-sessions.service';
@@ -13,13 +15,13 @@ import { Codes } from './codes.service';
 import { oauthRoutes } from './oauth';
 import { SessionFiles } from './session-files.service';
 import { Sessions } from './sessions.service';
-import { endSession } from './sessions.mutations';
+import { addDevice, endSession } from './sessions.mutations';
 import * as sessionsFields from './sessions.fields';
 import { WrongCodes } from './wrong-codes.service';
 
 /** Exchanges one-time codes for sessions, and keeps people signed in to pages and apps. */
 @Module({
-  imports: [MessagesModule],
+  imports: [JoiningModule, MessagesModule],
   providers: [
     Codes,
     WrongCodes,
@@ -27,6 +29,7 @@ import { WrongCodes } from './wrong-codes.service';
     Sessions,
     BrowserSessions,
     AppSessions,
+    addDevice,
     endSession,
     ...collectFields(sessionsFields),
   ],
@@ -38,6 +41,7 @@ export class SessionsModule implements OnModuleInit {
     @Inject(SETTINGS) private readonly settings: Settings,
     private readonly host: HttpAdapterHost,
     private readonly apps: AppSessions,
+    private readonly asking: Asking,
     private readonly messages: MessagePages,
   ) {}
 
@@ -46,6 +50,6 @@ export class SessionsModule implements OnModuleInit {
     const sender = this.installation.models.contacts.length > 0 ? this.messages : undefined;
     void this.host.httpAdapter
       .getInstance<FastifyInstance>()
-      .register(oauthRoutes(this.apps, sender, this.settings.publicUrl));
+      .register(oauthRoutes(this.apps, this.asking, sender, this.settings.publicUrl));
   }
 }

@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { collectFields } from '../../core/fields/define-field';
+import * as addedDevicesFields from './added-devices.fields';
 import * as lostPhoneFields from './lost-phone.fields';
 import * as printedLinkFields from './printed-link.fields';
 import * as progressFields from './progress.fields';
@@ -12,7 +13,7 @@ import { signOutMutations } from './sign-out.mutations';
   providers: [
     ...signInMutations,
     ...signOutMutations,
-    ...collectFields(lostPhoneFields, printedLinkFields, progressFields, sheetFields),
+    ...collectFields(addedDevicesFields, lostPhoneFields, printedLinkFields, progressFields, sheetFields),
   ],
 })
 export class SignInModule {}

@@ -19,6 +19,7 @@ import {
   Papers,
 } from './entry-parts';
 import { inAuditFrame, type AuditPage, type AuditVisit } from './frame';
+import { loadJoinedTable } from './joined';
 import { ReviewGains } from './review-gains';
 import { describeMarks, markColumn, markFields } from './review-marks';
 import { keyOfPart, linkToLines, loadTotals, nameOfGroup, nameOfPart, ReviewTotals, type Part } from './review-totals';
@@ -147,6 +148,7 @@ export const review: AuditPage = async (visit) => {
       <ReviewTotals of={totals} />
       <ReviewGains of={totals} />
       {comparisons && <ComparisonTables of={comparisons} />}
+      {!showsOnlyEntries && (await loadJoinedTable(visit, period))}
       <div id="entries">
         <Table
           title={choice ?? t('review.lines')}

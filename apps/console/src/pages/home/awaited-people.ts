@@ -53,7 +53,8 @@ export async function loadAwaitedPeople(visit: MemberVisit): Promise<Step[]> {
   const steps = [...(couldBeOfficersFirm ? [buildOwnFirmsStep(visit)] : []), ...approvals, ...invitations];
   if (members.length === 0) return steps;
   const names = members.slice(0, mostNames).map(format.name).join(' · ') + (members.length > mostNames ? ' …' : '');
-  return [...steps, { title: t('firstSteps.membersSignIn'), note: t('firstSteps.notSignedIn', { names }), href }];
+  const note = t('firstSteps.notSignedIn', { names });
+  return [{ title: t('firstSteps.invite'), note, href: linkTo('members', 'invite') }, ...steps];
 }
 
 /** One step for each group of people of whom one has to approve. What waits for the viewer is among their tasks. */

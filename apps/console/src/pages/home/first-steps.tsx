@@ -95,7 +95,11 @@ function isEstablished({ format }: MemberVisit, { association, underWay }: Setup
 
 /** What one person can do alone to see the first figures. */
 function listStepsToFigures({ t, linkTo }: MemberVisit, { enterprises, standing }: Setup): Step[] {
-  if (!enterprises?.totalCount) return [{ title: t('firstSteps.members'), href: linkTo('members', 'names') }];
+  if (!enterprises?.totalCount)
+    return [
+      { title: t('firstSteps.invite'), note: t('firstSteps.inviteHelp'), href: linkTo('members', 'invite') },
+      { title: t('firstSteps.members'), href: linkTo('members', 'names') },
+    ];
   if (standing?.nodes.length) return [];
   return [
     { title: t('firstSteps.record'), href: linkTo('recorded', 'new') },

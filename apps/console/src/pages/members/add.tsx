@@ -49,6 +49,7 @@ export function DelegateFields() {
       {/* The delegate is entered as a new person. If an officer has the same name, the form asks before saving. */}
       <Hidden values={{ 'members.0.isNewPerson': 'true' }} />
       <Input name="members.0.phones" type="tel" label={t('people.phone')} size={20} autocomplete="off" />
+      <Input name="members.0.email" inputMode="email" label={t('people.email')} size={32} autocomplete="off" />
       <Input name="evidence" label={t('people.members.paper')} hint={t('people.members.paperHelp')} required />
     </>
   );

@@ -6,19 +6,23 @@ import { defineForm } from '../../forms/define-form';
 import { sendChanges } from '../../parts/members/send-changes';
 import { requireTicked } from '../../parts/lists/require-ticked';
 import { requireShown } from '../../parts/lists/load-list';
+import { readMatches, rewordMatch } from './joining/checks';
 import { askAboutDoubtfulNames, askAboutSimilarNames, sendNames } from './names/checks';
 import { askAboutOfficerName } from './officer-as-delegate';
 import { askAboutSameName } from './suppliers';
 
 export const memberForms = [
   defineForm('admitMember', { unguarded: 'takesStep' }),
+  defineForm('agreeToJoinRequest', { unguarded: 'takesStep' }),
   defineForm('appointDelegate', { unguarded: 'addsEntry' }),
   defineForm('correctEntry', {
     checks: [sendChanges({ mutation: 'reclassifyEnterprise', fields: ['size', 'kind', 'clusterId'] })],
   }),
   defineForm('deactivateSupplier', { unguarded: 'takesStep' }),
+  defineForm('dismissJoinRequests', { unguarded: 'takesStep', checks: [requireTicked('requestIds')] }),
   defineForm('dismissLeader', { unguarded: 'takesStep' }),
   defineForm('electLeader', { unguarded: 'takesStep', checks: [requireTicked('scopes')] }),
+  defineForm('endJoinLink', { unguarded: 'takesStep' }),
   defineForm('endMandate', { unguarded: 'takesStep' }),
   defineForm('endMembership', { unguarded: 'takesStep' }),
   defineForm('eraseEntry', { unguarded: 'takesStep' }),
@@ -27,6 +31,8 @@ export const memberForms = [
   defineForm('joinEntries', { unguarded: 'takesStep' }),
   defineForm('joinNetwork', { unguarded: 'takesStep', checks: [requireTicked('each..*.')] }),
   defineForm('leaveNetwork', { unguarded: 'takesStep' }),
+  defineForm('matchJoinRequests', { unguarded: 'confirmsShown', checks: [readMatches], reword: rewordMatch }),
+  defineForm('openJoinLink', { unguarded: 'takesStep' }),
   defineForm('reactivateSupplier', { unguarded: 'takesStep' }),
   defineForm('recordPartyInterest', { unguarded: 'addsEntry' }),
   defineForm('reclassifyEnterprise'),

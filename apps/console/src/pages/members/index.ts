@@ -2,6 +2,8 @@ import { addMember } from './add';
 import { duplicate } from './duplicate';
 import { firm } from './firm';
 import { importMembers } from './import/page';
+import { invite } from './joining/invite';
+import { joinRequests } from './joining/requests';
 import { members as allMembers } from './members';
 import { addNames } from './names/page';
 import { network } from './network';
@@ -28,6 +30,8 @@ export const members = route(
     suppliers: (visit) => suppliers(visit, 'suppliers'),
     buyers: (visit) => suppliers(visit, 'buyers'),
     networks,
+    invite,
+    requests: joinRequests,
     names: forCoordinators(addNames),
     'signing-in': forCoordinators(signingIn),
     import: forCoordinators(importMembers),

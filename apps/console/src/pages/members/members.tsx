@@ -144,6 +144,7 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
   const shownFigures = isBeforeFirstAction ? { owed: figures.owed } : figures;
   const actions = isCoordinator(visit) && !isClosed(visit) && (
     <>
+      <LinkButton href={linkTo('members', 'invite')}>{t('invite.title')}</LinkButton>
       <LinkButton href={linkTo('members', 'import')}>{t('people.members.import')}</LinkButton>
       <LinkButton href={linkTo('members', hasNoMembersYet ? 'names' : 'new')} look="primary" icon="add">
         {t(hasNoMembersYet ? 'firstSteps.members' : 'people.members.add')}

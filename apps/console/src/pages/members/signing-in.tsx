@@ -95,6 +95,13 @@ function MembersWay({ needs, sendsCodes }: { readonly needs: readonly string[]; 
   const needsCodes = needs.includes('CODE') || (!sendsCodes && needs.includes('APPROVAL'));
   return (
     <Card title={t('common.members')}>
+      <p>{t('signingIn.byLink')}</p>
+      <Row>
+        <LinkButton href={linkTo('members', 'invite')} look="primary">
+          {t('invite.title')}
+        </LinkButton>
+      </Row>
+      <h3>{t('signingIn.otherWays')}</h3>
       {needs.includes('PERSON') && (
         <p>{t.rich('signingIn.addPeople', { a: (text) => <a href={linkTo('members', 'import')}>{text}</a> })}</p>
       )}

@@ -69,6 +69,8 @@ const aboutMoney: readonly Destination[] = [
 
 const aboutAssociation: readonly Destination[] = [
   { name: 'registerEnterprises', path: 'members/new', users: coordinators },
+  { name: 'openJoinLink', path: 'members/invite', users: bookkeepers },
+  { name: 'joinRequests', path: 'members/requests', users: bookkeepers },
   { name: 'importMembers', path: 'members/import', users: coordinators },
   { name: 'correctEntry', path: 'members', users: coordinators, pick: 'member' },
   { name: 'endMembership', path: 'members', users: coordinators, pick: 'member' },

@@ -1,9 +1,9 @@
-// The page that lists the browsers and apps in which the viewer is signed in, with forms to sign out of them.
+// The page that lists the browsers and apps in which the viewer is signed in, with forms to add one and to sign out.
 import { orderBy } from 'es-toolkit';
-import { graphql } from '../../api/graphql';
-import { Badge, Card, Form, MenuForm, Table } from '../../components';
+import { graphql, type ResultRow } from '../../api/graphql';
+import { Badge, Card, Form, MenuForm, Notice, QrCode, Table } from '../../components';
 import type { Page } from '../../page';
-import type { Visit } from '../../visit';
+import { useVisit, type Visit } from '../../visit';
 import { withHeader } from '../../parts/page-content';
 
 const document = graphql(`
@@ -17,27 +17,26 @@ const document = graphql(`
       startedAt
       lastUsedAt
       isCurrent
+      endsWith
     }
   }
 `);
 
 export const devices: Page = async (visit) => {
-  const { t, who } = visit;
-  const { sessions } = await visit.query(document);
+  const { t, who, secret } = visit;
+  const sessions = (await visit.query(document)).sessions ?? [];
   const title = t('devices.title');
   return withHeader(
     { title, isNarrow: true },
     <>
+      {secret ? <NewCode code={secret} /> : <AddDevice />}
       <Table
         name={title}
-        rows={orderBy(sessions ?? [], ['isCurrent'], ['desc'])}
+        rows={orderBy(sessions, ['isCurrent'], ['desc'])}
         columns={{
           device: {
             label: t('devices.device'),
-            value: (session) => {
-              if (session.kind === 'APP') return session.appName ?? t('devices.app');
-              return describeSoftware(visit, session);
-            },
+            value: (session) => nameDevice(visit, session),
             note: (session) => (session.kind === 'APP' ? describeSoftware(visit, session) : undefined),
           },
           since: { label: t('devices.since'), day: 'startedAt', place: 'wide-only' },
@@ -48,11 +47,7 @@ export const devices: Page = async (visit) => {
             cell: ({ isCurrent }) => isCurrent && <Badge tone="good">{t('devices.current')}</Badge>,
           },
         }}
-        menu={({ id, isCurrent }) =>
-          !isCurrent && (
-            <MenuForm title={t('frame.signOut')} mutation="endSession" values={{ sessionId: id }} isDangerous />
-          )
-        }
+        menu={(session) => !session.isCurrent && <SignOut session={session} all={sessions} />}
       />
       <Card title={t('devices.lost.title')}>
         <Form
@@ -68,6 +63,53 @@ export const devices: Page = async (visit) => {
     </>,
   );
 };
+
+type Session = ResultRow<typeof document, 'sessions'>;
+
+function AddDevice() {
+  const { t } = useVisit();
+  return (
+    <Card>
+      <Form mutation="addDevice" submit={t('devices.add.title')}>
+        <p>{t('devices.add.help')}</p>
+      </Form>
+    </Card>
+  );
+}
+
+/** Shows the code for the other device. It is in no address, and is gone once the page is left. */
+function NewCode({ code }: { readonly code: string }) {
+  const { t, address } = useVisit();
+  return (
+    <Card title={t('devices.add.title')}>
+      <p>{t('devices.add.scan', { address: `${address.host}/enter` })}</p>
+      <QrCode link={`${address.origin}/enter/${code}`} label={t('signIn.codeLabel')} />
+      <p class="figure">
+        <b class="code" translate={false}>
+          {code.slice(0, 5)} {code.slice(5)}
+        </b>
+      </p>
+      <Notice tone="wait">{t('devices.add.warning')}</Notice>
+    </Card>
+  );
+}
+
+/** Signs another device out. The form names the devices that were added from it, since they are signed out too. */
+function SignOut({ session, all }: { readonly session: Session; readonly all: readonly Session[] }) {
+  const visit = useVisit();
+  const { t, format } = visit;
+  const added = all.filter(({ id }) => session.endsWith.includes(id));
+  const names = format.list(added.map((device) => nameDevice(visit, device)));
+  return (
+    <MenuForm title={t('frame.signOut')} mutation="endSession" values={{ sessionId: session.id }} isDangerous>
+      {added.length > 0 && <Notice tone="wait">{t('devices.endsWith', { names })}</Notice>}
+      {added.some(({ isCurrent }) => isCurrent) && <Notice tone="bad">{t('devices.endsThis')}</Notice>}
+    </MenuForm>
+  );
+}
+
+const nameDevice = (visit: Visit, session: Session): string =>
+  session.kind === 'APP' ? (session.appName ?? visit.t('devices.app')) : describeSoftware(visit, session);
 
 function describeSoftware(
   { t }: Visit,

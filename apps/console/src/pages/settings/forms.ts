@@ -7,6 +7,7 @@ import { sendChanges } from '../../parts/members/send-changes';
 import { requireTicked } from '../../parts/lists/require-ticked';
 
 export const settingsForms = [
+  defineForm('addDevice', { unguarded: 'takesStep' }),
   defineForm('allowArchive', { unguarded: 'takesStep' }),
   defineForm('allowErasure', { unguarded: 'takesStep' }),
   defineForm('closeAssociation', { unguarded: 'takesStep' }),

@@ -49,6 +49,7 @@ export function findMistakes({ coordinator, treasurer }: Founding): Refusal[] {
 /** The text for a mistake in each field, by the last part of the field's name. */
 const mistakeTextKeys: Readonly<Record<string, Key>> = {
   name: 'setup.mistake.name',
+  firm: 'setup.mistake.name',
   currency: 'setup.mistake.currency',
   timeZone: 'setup.mistake.timeZone',
   locale: 'setup.mistake.locale',

@@ -25,7 +25,13 @@ describe.each([
       const batch = [propose(kind, 'proposal_1'), propose(kind, 'proposal_2')];
       const proposals = [...older, ...batch];
       const toDo = proposals.map((subject) => ({ command: 'decide', subject })) as unknown as Waiting[];
-      const visit = visitBy(roles, () => ({ me: { toDo }, proposals }));
+      const joinRequests = batch.map(({ id }, index) => ({
+        id: `request_${index}`,
+        name: 'Dan',
+        firm: 'Damson',
+        match: { id, mayApprove: true },
+      }));
+      const visit = visitBy(roles, () => ({ me: { toDo }, proposals, joinRequests }));
       const tasks = batch.map(({ id }) => ({ subjectId: id, command: 'decide', standsIn: roles.length === 0 }));
       const input = { tasks, origin: '', printedLinkIds: [] } as unknown as MessageInput;
       const paragraphs = tasksInWords(visit, toDo, input);

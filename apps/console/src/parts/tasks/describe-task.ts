@@ -81,6 +81,11 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
     const formOfAction = subject && { path: ['money', 'enter', subject.id] };
     return { ...words, ...describePayments(visit, task), ...formOfAction, about: debtorNote };
   }
+  if (command === 'agreeToJoinRequest')
+    return {
+      title: t('joinRequests.answer.task', { firm: visit.format.name(task.enterprise) }),
+      path: ['members', 'requests'],
+    };
   if (!subject) return undefined;
   const { id } = subject;
   if (command === 'correctRunCost') return { ...words, path: ['equipment', id, 'runs'] };

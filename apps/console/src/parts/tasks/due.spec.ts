@@ -31,6 +31,7 @@ it('Every step that a kind of joint action names has a title for its task', () =
   // Approvals, members' answers and tasks about a bill are named after their subjects.
   const namedBySubject = [
     'decide',
+    'agreeToJoinRequest',
     'promiseToSell',
     'castBallot',
     'setBasket',

@@ -43,6 +43,7 @@ const document = graphql(
           isSent
         }
       }
+      joinRequestCount @include(if: $keepsBooks)
       expiredSignInCodes @include(if: $keepsBooks) {
         expiredAt
         persons {
@@ -70,9 +71,9 @@ function loadTasks(visit: MemberVisit) {
   return answer;
 }
 
-/** Whether a proposal is decided on a card of the tasks page. Payments and supply terms have pages of their own. */
+/** Whether a proposal is decided on a card of the tasks page. Payments, supply terms and requests to join have pages of their own. */
 export const hasCard = (proposal: { readonly kind: string } & Parameters<typeof isSupplyTerms>[0]): boolean =>
-  proposal.kind !== 'PAYMENT' && !isSupplyTerms(proposal);
+  proposal.kind !== 'PAYMENT' && proposal.kind !== 'JOIN_REQUEST' && !isSupplyTerms(proposal);
 
 /** Counts the approvals and the other tasks that the page of tasks shows. */
 export async function countOfTasks(visit: MemberVisit): Promise<number> {
@@ -104,6 +105,13 @@ function listCodesToSend({ t, linkTo, sentSheets }: MemberVisit, { signInSheets 
   return [{ href: linkTo('people', 'codes'), icon: 'phone', title: t('tasks.sendCodes'), due: unsentSheet.expiresAt }];
 }
 
+function listRequestsToMatch(visit: MemberVisit, { joinRequestCount: count }: OwnTasks): ToDo[] {
+  if (!count || isClosed(visit)) return [];
+  return [
+    { href: visit.linkTo('members', 'requests'), icon: 'people', title: visit.t('joinRequests.task', { count }) },
+  ];
+}
+
 function listCodesToRenew({ t, format, linkTo }: MemberVisit, { expiredSignInCodes }: OwnTasks): ToDo[] {
   const { expiredAt, persons = [] } = expiredSignInCodes ?? {};
   if (!expiredAt || persons.length === 0) return [];
@@ -124,6 +132,7 @@ export async function loadOwnTasks(visit: MemberVisit, getsEntry: (task: Waiting
   const toDos: ToDo[] = [
     ...lostPhoneToDos(visit, data.lostPhones),
     ...printedLinkToDos(visit, data.printedSignInLinks),
+    ...listRequestsToMatch(visit, data),
     ...listCodesToSend(visit, data),
     ...(await loadToDos(visit, waiting.filter(getsEntry))),
     ...listCodesToRenew(visit, data),

@@ -32,6 +32,7 @@ export function titleAbout(proposal: Proposal): string | undefined {
 /** The path of the page on which a proposal is decided: of its joint action, mark or dispute, or else `tasks`. */
 export function getDecisionPath(proposal: Proposal): readonly string[] {
   const { kind, subject } = proposal;
+  if (kind === 'JOIN_REQUEST') return ['members', 'requests'];
   if (subject?.__typename === 'Batch') return ['money', 'batches', subject.id];
   const action = findAction(proposal);
   if (action) return [folders[action.__typename], action.id];
@@ -44,5 +45,5 @@ export function getApprovalPath(proposal: Proposal & { readonly id: string }): r
   const { id, kind, subject } = proposal;
   if (kind === 'PAYMENT') return ['money', 'confirm'];
   const isList = subject?.__typename === 'Batch' || subject?.__typename === 'SupplyAgreement';
-  return isList ? getDecisionPath(proposal) : ['tasks', id];
+  return isList || kind === 'JOIN_REQUEST' ? getDecisionPath(proposal) : ['tasks', id];
 }

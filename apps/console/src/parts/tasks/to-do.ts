@@ -42,6 +42,7 @@ const icons: Readonly<Partial<Record<string, IconName>>> = {
 /** Tasks of these sorts are shown as one entry with their number. */
 const groups = [
   { name: 'people', title: 'people.confirm.task', path: ['tasks'], icon: 'people' },
+  { name: 'joining', title: 'joinRequests.approveTask', path: ['members', 'requests'], icon: 'people' },
   { name: 'codes', title: 'people.confirm.kinds.SIGN_IN', path: ['tasks'], icon: 'phone' },
   { name: 'payments', title: 'task.confirmPayments', path: ['money', 'confirm'], icon: 'money' },
   { name: 'reversals', title: 'task.confirmReversals', path: ['money', 'confirm'], icon: 'money' },
@@ -73,6 +74,7 @@ function findGroup(task: Waiting): (typeof groups)[number]['name'] | 'refunds' |
   if (subject?.__typename !== 'Proposal') return undefined;
   if (isAboutNewRecord(task)) return 'records';
   if (subject.kind === 'PAYMENT') return findTerm(task, 'kind') === 'REVERSAL' ? 'reversals' : 'payments';
+  if (subject.kind === 'JOIN_REQUEST' && command === 'decide') return 'joining';
   if (subject.kind === 'SIGN_IN' && countCodes(task) > 0) return 'codes';
   return kindsAboutPeople.includes(subject.kind) ? 'people' : undefined;
 }

@@ -101,6 +101,11 @@ const byCommand: Readonly<Record<string, Fields>> = {
   },
   // The login that a delegate stated is not recorded. It tells who the new delegate is, and gives the sender no right.
   AppointDelegate: { identity: () => 'not recorded' },
+  AppointByRequest: {
+    requestId: (data) => get(data, 'consent.requestId'),
+    lapsesAt: (data) => get(data, 'consent.lapsesAt'),
+    overrules: (data) => get(data, 'consent.overrules'),
+  },
   ApproveBatch: {
     partyId: ({ batchId }, { state }) => (state as Batches).batches.get(batchId as string)?.reversal?.partyId,
     favouredIds: (_data, command) => listSingledOutMembers(command),

@@ -36,7 +36,7 @@ export function listServerRules({
   hasFormerRights,
 }: LoggedCommand): readonly Rule[] {
   if (type === 'NoteNetAssets') return [mayNoteNetAssets(hasFormerRights)];
-  if (type === 'SignIn' || type === 'GiveOwnSignInCode')
+  if (['SignIn', 'GiveOwnSignInCode', 'AddDevice'].includes(type))
     return [onlyBy('the person that it is about', ({ actor }) => actor === event.data['personId'])];
   return rulesByCommand[type] ?? [];
 }

@@ -32,7 +32,6 @@ export const markRefusals = {
     'enterpriseId',
   ],
   NO_NOTICE: 'No finding waits for an answer here.',
-  NOTICE_RUNS: ['The member can answer until {until}. Decide after that, or as soon as it has answered.', 'WAIT'],
 } as const satisfies RefusalTable;
 
 export const refusal = refusalsWith(markRefusals);

@@ -17,6 +17,7 @@ import { MoveMandate } from '../duplicates/mandates';
 import type { LegalIdentityState } from '../../party-states/legal-identity/state';
 import { GiveMandate, TakeMandateBack } from './elected';
 import { AppointDelegate, ConfirmMandate, EndMandate, isRegistered } from './mandates';
+import { AgreeToJoinRequest, AppointByRequest, ConfirmRequestedMandate, requestDeadlines } from '../joining/mandates';
 import { LocatePlot } from './plots';
 import { evolveEnterprise, isMember, noEnterprise, type EnterpriseState } from '../../party-states/enterprise/state';
 import {
@@ -170,5 +171,9 @@ export const enterprise: Aggregate<EnterpriseState, EnterpriseEvent> = {
     TakeMandateBack,
     LocatePlot,
     MoveMandate,
+    AppointByRequest,
+    AgreeToJoinRequest,
+    ConfirmRequestedMandate,
   ],
+  ...requestDeadlines,
 };

@@ -23,6 +23,7 @@ export const enterpriseFacts: FactTable<EnterpriseState, EnterpriseEvent> = {
     'EnterpriseRegistered',
     'EnterpriseReclassified',
     'DelegateAppointed',
+    'JoinRequestAgreed',
     'MandateConfirmed',
     'MandateEnded',
     'MandateMoved',

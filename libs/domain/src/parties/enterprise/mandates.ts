@@ -17,6 +17,7 @@ import {
   enterpriseRefusal,
   isClusterAgent,
   personIsKnown,
+  requiresOffice,
   roleRefusal,
   hasThisLogin,
   loginRefusal,
@@ -62,8 +63,11 @@ type AppointDelegateLookups = AssociationLookups & PersonLookups;
 type AppointDelegateRule = Policy<AppointDelegateInput, EnterpriseState, AppointDelegateLookups>;
 
 /** A cluster development agent (CDA) has to be impartial, and can't act for an enterprise. */
-const isNoAgent: AppointDelegateRule = ({ now, data }, _state, { association }) =>
-  isClusterAgent(association.state, { actor: data.personId, now }) ? refusal('CDA_IS_IMPARTIAL') : undefined;
+export const isNoAgent: Policy<{ readonly personId: PersonId }, unknown, AssociationLookups> = (
+  { now, data },
+  _state,
+  { association },
+) => (isClusterAgent(association.state, { actor: data.personId, now }) ? refusal('CDA_IS_IMPARTIAL') : undefined);
 
 type Term = Pick<AppointDelegateInput, 'end'>;
 
@@ -153,7 +157,12 @@ const confirmMandateFields = {
 };
 type ConfirmMandateRule = Policy<FieldValues<typeof confirmMandateFields>, EnterpriseState, AppointDelegateLookups>;
 
-const isProposedByAnother: ConfirmMandateRule = ({ actor, now, data }, enterprise, known) => {
+/** Requires that the mandate waits, and that the actor can be the second person. */
+export const isRecordedByAnother: Policy<
+  { readonly mandateId: string; readonly personId: PersonId },
+  EnterpriseState,
+  AssociationLookups
+> = ({ actor, now, data }, enterprise, known) => {
   const mandate = requireExisting(enterprise).mandates.get(data.mandateId);
   const isWaiting = mandate?.awaits !== undefined && !mandate.endedAt && mandate.personId === data.personId;
   if (!isWaiting) return noSuch('proposal');
@@ -167,6 +176,10 @@ const isProposedByAnother: ConfirmMandateRule = ({ actor, now, data }, enterpris
   return secondPersonRefusal(actor, { by: recorder }) ?? (isOwnMatter ? refusal('OWN_MATTER') : undefined);
 };
 
+/** A mandate that was asked for is confirmed only with the number that its holder was shown. */
+const isFromPaper: ConfirmMandateRule = ({ data }, enterprise) =>
+  requireExisting(enterprise).mandates.get(data.mandateId)?.request ? noSuch('proposal') : undefined;
+
 export const ConfirmMandate = enterpriseCommand({
   type: 'ConfirmMandate',
   description:
@@ -176,7 +189,8 @@ export const ConfirmMandate = enterpriseCommand({
   rules: [
     isRegistered,
     (command, enterprise, { association }) => confirmingRefusal(association.state, enterprise, command),
-    isProposedByAnother,
+    isRecordedByAnother,
+    isFromPaper,
     personIsKnown,
     // The actor must name the holder's login, unless the holder has a role, for which two people already checked it.
     (command, _enterprise, known) => loginRefusal(known.association.state, command, known),
@@ -194,11 +208,15 @@ const endMandateFields = {
 };
 type EndMandateRule = Policy<FieldValues<typeof endMandateFields>, EnterpriseState, AssociationLookups>;
 
-/** Its holder or a coordinator ends a mandate. Everybody who could confirm an unconfirmed one can reject it. */
+/**
+ * Its holder or a coordinator ends a mandate. Everybody who could confirm an unconfirmed one can reject it. But a
+ * delegate can refuse a request only once.
+ */
 const mayEndMandate: EndMandateRule = (command, enterprise, known) => {
   const mandate = requireExisting(enterprise).mandates.get(command.data.mandateId);
   if (mandate?.personId === command.actor) return undefined;
   const awaitsConfirmation = mandate?.awaits !== undefined;
+  if (awaitsConfirmation && mandate.request?.overrules) return requiresOffice(command, undefined, known);
   if (awaitsConfirmation) return confirmingRefusal(known.association.state, enterprise, command);
   return roleRefusal(known.association.state, command, ['COORDINATOR'], 'its holder');
 };

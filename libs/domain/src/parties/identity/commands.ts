@@ -19,7 +19,14 @@ import { refusal } from '../../framework/refusals';
 import { idSchema, keyedHashSchema, personIdSchema, objectSchema } from '../../framework/schemas';
 import { defineProcessManager } from '../../framework/process-manager';
 import { identityStream, personStream, signInStream } from '../../framework/streams';
-import { hasValidCodes, isCodeStillUsable, sheetAfterLoss, type SignInSheet, type SignInState } from '../sign-in/state';
+import {
+  hasValidCodes,
+  isCodeStillUsable,
+  sheetAfterLoss,
+  sheetAfterRequest,
+  type SignInSheet,
+  type SignInState,
+} from '../sign-in/state';
 import type { LoginConfirmed } from '../../party-states/person/events';
 import { evolveIdentity, unlinked, type IdentityState } from './state';
 import type { IdentityEvent } from './events';
@@ -68,12 +75,15 @@ type SigningIn = Static<typeof signInInput>;
 type SheetsLookups = PersonLookups & { readonly signIn: StreamState<SignInState> };
 
 /**
- * Finds the sheet with the person's code. The code after a lost phone is stored with the person, not with the sheets.
+ * Finds the sheet with the person's code. The codes after a lost phone and after a request to join are stored with the
+ * person, not with the sheets.
  */
 const findSheet = ({ data, now }: Command<SigningIn>, { signIn, person }: SheetsLookups): SignInSheet | undefined =>
-  [...signIn.state.sheets, ...sheetAfterLoss(data.personId, person.state, now)].find(
-    ({ sheetId, personIds }) => sheetId === data.sheetId && personIds.includes(data.personId),
-  );
+  [
+    ...signIn.state.sheets,
+    ...sheetAfterLoss(data.personId, person.state, now),
+    ...sheetAfterRequest(data.personId, person.state),
+  ].find(({ sheetId, personIds }) => sheetId === data.sheetId && personIds.includes(data.personId));
 
 const codeIsValid: Policy<SigningIn, IdentityState, SheetsLookups> = (command, _login, known) => {
   const sheet = findSheet(command, known);

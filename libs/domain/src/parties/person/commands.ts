@@ -41,9 +41,10 @@ import { joinCommands } from '../duplicates/commands';
 import { CorrectCluster } from '../entry/cluster';
 import { CorrectEntry, EraseEntry } from '../entry/commands';
 import { ConfirmCorrection, RejectCorrection } from '../entry/confirming';
+import { LetInByRequest } from '../joining/let-in';
 import { CancelLostPhone, ConfirmLostPhone, ReportLostPhone } from '../lost-phone/commands';
 import { personDetails } from '../../party-states/person/details';
-import { EndCopiedSession, EndSession, signedOutEverywhere } from './sessions';
+import { EndCopiedSession, EndSession, RecordDeviceAdded, signedOutEverywhere } from './sessions';
 import { evolvePerson, type PersonState } from '../../party-states/person/state';
 import type { PersonEvent } from '../../party-states/person/events';
 import { personCommand, personSystemCommand } from './define';
@@ -210,5 +211,7 @@ export const person: Aggregate<PersonState, PersonEvent> = {
     ConfirmLostPhone,
     CancelLostPhone,
     RegisterGuest,
+    RecordDeviceAdded,
+    LetInByRequest,
   ],
 };

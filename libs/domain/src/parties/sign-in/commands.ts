@@ -18,9 +18,8 @@ import {
   type Aggregate,
   type Policy,
 } from '@jointly/kernel';
-import { personIsKnown, requiresRole, type AssociationLookups, type PersonLookups } from '../../authority';
-import { commandsIn } from '../../framework/commands-in';
-import { withAssociation, lookUpActor, lookUpPerson } from '../../framework/lookups';
+import { personIsKnown, requiresRole, type PersonLookups } from '../../authority';
+import { lookUpActor, lookUpPerson } from '../../framework/lookups';
 import { refusal, noSuch } from '../../framework/refusals';
 import { idSchema, instantSchema, personIdSchema, objectSchema, type FieldValues } from '../../framework/schemas';
 import { signInStream } from '../../framework/streams';
@@ -30,6 +29,8 @@ import { personIsNoDuplicate } from '../duplicates/is-duplicate';
 import { isContactConfirmed } from '../../party-states/person/state';
 import { contactSchema } from '../../party-states/contact/events';
 import { evolveSignIns, hasValidCodes, isCodeStillUsable, type SignInSheet, type SignInState } from './state';
+import { EndJoinLink, OpenJoinLink } from '../joining/link';
+import { sheetApproval, sheetCommand } from './define';
 import { mostOnSheet, SignInCodeFailed, type SignInEvent } from './events';
 
 /** How long codes are valid. */
@@ -64,11 +65,6 @@ const meetingIsNear: Policy<FieldValues<typeof preparationFields>, SignInState, 
   return isNear ? undefined : refusal('MEETING_NOT_NEAR');
 };
 
-const { command: sheetCommand, approval } = commandsIn<SignInState, SignInEvent, AssociationLookups>({
-  stream: ({ association }) => signInStream(association),
-  lookups: withAssociation,
-});
-
 export const PrepareSignInSheet = sheetCommand({
   type: 'PrepareSignInSheet',
   description:
@@ -89,7 +85,7 @@ export const mayApproveSheets: readonly Role[] = [
 ];
 
 /** Each of the two people gets half of every code, since a person with a whole code could sign in as its owner. */
-export const [ApproveSignInSheet, RejectSignInSheet] = approval({
+export const [ApproveSignInSheet, RejectSignInSheet] = sheetApproval({
   rules: [requiresRole(...mayApproveSheets)],
   fields: { sheetId: described(idSchema, 'The sheet.') },
   findProposal: ({ sheets }, data) => {
@@ -134,6 +130,27 @@ export const GiveOwnSignInCode = defineCommand<Record<string, never>, SignInStat
     accept({
       type: 'OwnSignInCodeGiven',
       data: { sheetId: newSheetId(id), personId, codeFrom, expiresAt: later(now, codeLifetime) },
+    }),
+});
+
+const deviceCodeLifetime = 10 * 60_000;
+
+const addDeviceInput = objectSchema({ fromSessionId: described(idSchema, 'The session of the sender’s browser.') });
+
+/** The event names the sender's session, so that the new one can be ended with it. */
+export const AddDevice = defineCommand<Static<typeof addDeviceInput>, SignInState, PersonLookups, SignInEvent>({
+  type: 'AddDevice',
+  description:
+    'A person who is signed in to the pages gets a one-time code for another browser or an app. It is valid for ten minutes, and ends their previous code of this kind. One person is enough: it is their own affair.',
+  stream: ({ association }) => signInStream(association),
+  lookups: lookUpActor,
+  input: addDeviceInput,
+  foundByServer: ['fromSessionId'],
+  policies: [personIsKnown],
+  decide: ({ id, actor: personId, signInBy: codeFrom = personId, now, data }) =>
+    accept({
+      type: 'DeviceCodeGiven',
+      data: { sheetId: newSheetId(id), personId, codeFrom, expiresAt: later(now, deviceCodeLifetime), ...data },
     }),
 });
 
@@ -219,5 +236,8 @@ export const signIn: Aggregate<SignInState, SignInEvent> = {
     SendSignInCode,
     RecordSignInCodeFailed,
     PrintSignInLink,
+    AddDevice,
+    OpenJoinLink,
+    EndJoinLink,
   ],
 };

@@ -44,6 +44,20 @@ export const OwnSignInCodeGiven = defineEvent(
   },
 );
 
+export const DeviceCodeGiven = defineEvent(
+  'DeviceCodeGiven',
+  'A person who was signed in got a one-time code for another device.',
+  {
+    sheetId: idSchema,
+    personId: personIdSchema,
+    /** The person on whom the owner's session depends. A session by this code depends on that person too. */
+    codeFrom: personIdSchema,
+    expiresAt: instantSchema,
+    /** The session that asked for the code. */
+    fromSessionId: idSchema,
+  },
+);
+
 export const SignInCodeFailed = defineEvent(
   'SignInCodeFailed',
   'The server gave up sending a code, because the mail server or the provider of text messages did not accept it in time.',
@@ -61,5 +75,15 @@ export const SignInLinkPrinted = defineEvent(
     isFirst: optional(Type.Boolean()),
   },
 );
+
+export const JoinLinkOpened = defineEvent(
+  'JoinLinkOpened',
+  'An officer made a link by which people ask to join. An earlier link no longer works.',
+  { linkId: idSchema, expiresAt: instantSchema },
+);
+
+export const JoinLinkEnded = defineEvent('JoinLinkEnded', 'An officer ended the link by which people ask to join.', {
+  linkId: idSchema,
+});
 
 export type SignInEvent = EventOf<typeof import('./events')>;

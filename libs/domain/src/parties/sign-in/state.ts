@@ -1,12 +1,12 @@
 // The one-time codes with which people sign in. A "sheet" is a batch of codes, one for each of its people. One officer
 // prepares a sheet, another approves it, and each hands out one half of every code. A person can also get a whole code
 // of their own, which is stored as a sheet with one person. The log has the sheets, but never a code itself.
-import { ifSet, type EventOf, type Instant, type PersonId } from '@jointly/kernel';
+import { daysAfter, ifSet, type EventOf, type Instant, type PersonId } from '@jointly/kernel';
 import { evolveByType } from '../../framework/fold-table';
 import type { Contact } from '../../party-states/contact/state';
 import { codePeriodAfter } from '../../party-states/lost-phone/state';
 import type { PersonState } from '../../party-states/person/state';
-import type { OwnSignInCodeGiven, SignInCodeFailed, SignInEvent } from './events';
+import type { JoinLinkOpened, OwnSignInCodeGiven, SignInCodeFailed, SignInEvent } from './events';
 
 export interface SignInSheet {
   readonly sheetId: string;
@@ -20,6 +20,8 @@ export interface SignInSheet {
   readonly isOwn?: true;
   /** Where the code was sent; absent for a code that was not sent. */
   readonly sentTo?: Contact;
+  /** For a code that adds a device: the session that asked for it. */
+  readonly fromSessionId?: string;
   /** Set if the server gave up sending the code. */
   readonly hasFailed?: true;
   /** The whole codes that were sent to people on this sheet while the sheet was valid. Each has a sheet of its own. */
@@ -33,10 +35,15 @@ interface PrintedLink {
   readonly printedAt: Instant;
 }
 
-type OwnCode = EventOf<typeof OwnSignInCodeGiven>['data'];
+/** The link by which people ask to join. */
+export type JoinLink = EventOf<typeof JoinLinkOpened>['data'];
+
+type OwnCode = EventOf<typeof OwnSignInCodeGiven>['data'] & Pick<SignInSheet, 'fromSessionId'>;
 type FailedCode = EventOf<typeof SignInCodeFailed>['data'];
 
 export interface SignInState {
+  /** The newest link. One that was ended has expired at that time. */
+  readonly joinLink?: JoinLink;
   /** The codes that could not be sent, unless their owner was sent a newer one. */
   readonly failedCodes?: readonly FailedCode[];
   /** The newest printed link of each person, except links from the founding. Officers are told of these links. */
@@ -44,6 +51,9 @@ export interface SignInState {
   /** Sheets that wait for another person or have valid codes, and expired ones with people who got no code since. */
   readonly sheets: readonly SignInSheet[];
 }
+
+/** A link lasts so many days. So does a request, and the sign-in that follows from its confirmation. */
+export const daysToJoin = 14;
 
 export const hasValidCodes = ({ handedOut }: SignInSheet, now: Instant): boolean =>
   handedOut !== undefined && now < handedOut.expiresAt;
@@ -60,15 +70,27 @@ export function sheetAfterLoss(personId: PersonId, { lostPhone }: PersonState, n
 }
 
 /**
+ * Builds the sheet for the code of a person whom two officers let in at their own request. That code is the secret of
+ * the browser or the app that asked.
+ */
+export function sheetAfterRequest(personId: PersonId, { letIn }: PersonState): SignInSheet[] {
+  if (!letIn) return [];
+  const { mandateId: sheetId, recordedBy: preparedBy, by, at } = letIn;
+  return [{ sheetId, personIds: [personId], preparedBy, handedOut: { by, at, expiresAt: daysAfter(at, daysToJoin) } }];
+}
+
+/**
  * Whether a code still signs in the person it was made for. A code ends when the person is signed out everywhere, as
  * after the loss of a phone. A code that was sent to a contact also ends when that contact is removed or replaced.
- * No code works while the person is joined to another entry.
+ * A code that adds a device ends with the session that asked for it. No code works while the person is joined to another
+ * entry.
  */
 export function isCodeStillUsable(
-  { handedOut, sentTo }: SignInSheet,
-  { signedOutAt, contacts, join }: PersonState,
+  { handedOut, sentTo, fromSessionId }: SignInSheet,
+  { signedOutAt, endedSessions, contacts, join }: PersonState,
 ): boolean {
   if (!handedOut || join?.isConfirmed) return false;
+  if (fromSessionId && endedSessions?.includes(fromSessionId)) return false;
   const wasSignedOutSince = signedOutAt !== undefined && handedOut.at <= signedOutAt;
   if (wasSignedOutSince) return false;
   if (!sentTo) return true;
@@ -97,14 +119,14 @@ const pruneExpiredSheets = (
 
 /** Adds a sheet with one whole code. */
 function withOwnCode(state: SignInState, code: OwnCode, at: Instant): SignInState {
-  const { sheetId, personId, codeFrom: by, expiresAt, sentTo } = code;
+  const { sheetId, personId, codeFrom: by, expiresAt, sentTo, fromSessionId } = code;
   const ownSheet = {
     sheetId,
     personIds: [personId],
     preparedBy: personId,
     handedOut: { by, at, expiresAt },
     isOwn: true as const,
-    ...ifSet({ sentTo }),
+    ...ifSet({ sentTo, fromSessionId }),
   };
   return { ...state, sheets: [...pruneExpiredSheets(state, at, [personId]), ownSheet] };
 }
@@ -141,6 +163,14 @@ export const evolveSignIns = evolveByType<SignInState, SignInEvent>({
     const notedState = code.sentTo ? afterSending(state, code, occurredAt) : state;
     return withOwnCode(notedState, code, occurredAt);
   },
+  DeviceCodeGiven: (state, { data: code, occurredAt }) => {
+    const sheets = state.sheets.filter(
+      ({ fromSessionId, preparedBy }) => !fromSessionId || preparedBy !== code.personId,
+    );
+    return withOwnCode({ ...state, sheets }, code, occurredAt);
+  },
+  JoinLinkOpened: (state, { data: joinLink }) => ({ ...state, joinLink }),
+  JoinLinkEnded: (state, { data, occurredAt: expiresAt }) => ({ ...state, joinLink: { ...data, expiresAt } }),
   SignInCodeFailed: (state, { data }) => withFailedCode(state, data),
   SignInLinkPrinted: (state, { data, occurredAt: printedAt }) => {
     const { sheetId, personId, isFirst } = data;

@@ -48,11 +48,11 @@ export const ownProposalsRejected = (personId: PersonId, { proposed }: Contacts 
 export const determineContactKind = (data: object): Contact => ('phone' in data ? 'PHONE' : 'EMAIL');
 
 /**
- * The contacts after one person recorded them without a proposal: at a registration, or in a correction by an earlier
- * version of the program.
+ * The contacts after those in `data` were recorded without a proposal: at a registration, with a request to join, or in
+ * a correction by an earlier version of the program.
  */
-export const recordedAlone = ({ known, proposed }: Contacts, data: object, by: PersonId): Contacts => ({
-  known: { ...known, ...('phone' in data && { PHONE: { by } }), ...('email' in data && { EMAIL: { by } }) },
+export const withKnown = ({ known, proposed }: Contacts, data: object, contact: KnownContact): Contacts => ({
+  known: { ...known, ...('phone' in data && { PHONE: contact }), ...('email' in data && { EMAIL: contact }) },
   proposed,
 });
 

@@ -99,17 +99,35 @@ export const mandateFields = {
   end: optional(instantSchema),
 };
 
+/** The person asked for the mandate by the association's link, and a coordinator passed the request on. */
+const ownRequestSchema = objectSchema({
+  how: Type.Literal('OWN_REQUEST'),
+  requestId: idSchema,
+  /** The mandate ends at this time unless another officer has confirmed it. */
+  lapsesAt: instantSchema,
+  /** Set if the confirmation also admits the enterprise as a member. */
+  admits: optional(Type.Boolean()),
+  /** Set if a delegate of the enterprise has refused the request, and the coordinator passed it on again. */
+  overrules: optional(Type.Boolean()),
+});
+
 export const DelegateAppointed = defineEvent(
   'DelegateAppointed',
-  'A person was given a mandate to act for the enterprise, within its scopes and dates. It was given by the enterprise’s delegate, or by a signed paper that another person still has to confirm.',
+  'A person was given a mandate to act for the enterprise, within its scopes and dates. It was given by the enterprise’s delegate. Or it rests on a signed paper or on the person’s own request, and another person still has to confirm it.',
   {
     ...mandateFields,
     /**
      * How the enterprise agreed. A signed mandate is a paper about the person, so it is sealed with the person's key.
      */
-    consent: Type.Union([consentAbout('personId'), objectSchema({ how: Type.Literal('ELECTED') })]),
+    consent: Type.Union([consentAbout('personId'), objectSchema({ how: Type.Literal('ELECTED') }), ownRequestSchema]),
     listedAs: listedAsAbout('personId'),
   },
+);
+
+export const JoinRequestAgreed = defineEvent(
+  'JoinRequestAgreed',
+  'A delegate of the enterprise agreed that the person who asked for a mandate gets it. An officer need not wait a day to confirm it.',
+  { enterpriseId: enterpriseIdSchema, mandateId: idSchema },
 );
 
 export const MandateMoved = defineEvent(
@@ -125,14 +143,19 @@ export const MandateMoved = defineEvent(
 
 export const MandateConfirmed = defineEvent(
   'MandateConfirmed',
-  'Another person confirmed a signed mandate. It takes effect, within its dates.',
+  'Another person confirmed a mandate that was signed or asked for. It takes effect, within its dates.',
   { enterpriseId: enterpriseIdSchema, mandateId: idSchema },
 );
 
 export const MandateEnded = defineEvent(
   'MandateEnded',
   'A mandate to act for the enterprise was ended before its end date.',
-  { enterpriseId: enterpriseIdSchema, mandateId: idSchema },
+  {
+    enterpriseId: enterpriseIdSchema,
+    mandateId: idSchema,
+    /** Set if the mandate was asked for, and nobody confirmed it in time. */
+    isLapsed: optional(Type.Boolean()),
+  },
 );
 
 export const PlotLocated = defineEvent(

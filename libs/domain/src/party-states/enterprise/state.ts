@@ -1,13 +1,14 @@
 // The state of an enterprise: its membership, and who may act for it.
 import { maxBy, omit } from 'es-toolkit';
 import { Map } from 'immutable';
-import type { EnterpriseId, Instant, Money, PersonId } from '@jointly/kernel';
+import { orThrow, type EnterpriseId, type Instant, type Money, type PersonId } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { evolveByType, unchanged } from '../../framework/fold-table';
 import { joinFolds, type MayBeDuplicate } from '../duplicates/state';
 import type { MandateScope, EnterpriseKind, EnterpriseEvent } from './events';
 import { correctionFolds, type HasCorrections } from '../entry/corrections';
 import type { Absent } from '../../framework/existing';
+import { withEnding, type MandateRequest } from './requests';
 
 export interface Mandate {
   readonly mandateId: string;
@@ -21,12 +22,14 @@ export interface Mandate {
   /** An elected person can't appoint others under the mandate. */
   readonly isElected?: true;
   /**
-   * The person who recorded the mandate from a signed paper, while nobody else has confirmed it. Until then it gives no
-   * rights.
+   * The person who recorded the mandate from a signed paper or a request, while nobody else has confirmed it. Until
+   * then it gives no rights.
    */
   readonly awaits?: PersonId;
   /** When it was withdrawn before its end. */
   readonly endedAt?: Instant;
+  /** Set if its holder asked for it by the association's link. */
+  readonly request?: MandateRequest;
 }
 
 export interface RegisteredEnterprise extends MayBeDuplicate, HasCorrections {
@@ -55,6 +58,10 @@ export type EnterpriseState = Absent | RegisteredEnterprise;
 
 export const noEnterprise: EnterpriseState = { status: 'ABSENT' };
 
+/** Whether a mandate with this consent gives no rights until another person has confirmed it. */
+export const needsConfirmation = ({ how }: { readonly how: string }): boolean =>
+  how === 'RECORDED_ON_BEHALF' || how === 'OWN_REQUEST';
+
 export const evolveEnterprise = evolveByType<EnterpriseState, EnterpriseEvent>({
   EnterpriseRegistered: {
     creates: ({ data: { enterpriseId, kind, clusterId } }) => ({
@@ -75,9 +82,15 @@ export const evolveEnterprise = evolveByType<EnterpriseState, EnterpriseEvent>({
   MembershipEnded: (enterprise, { recordedAt: leftAt }) => ({ ...enterprise, membership: 'FORMER', leftAt }),
   DelegateAppointed: (enterprise, { data, metadata }) => {
     const { consent, ...mandate } = omit(data, ['enterpriseId', 'listedAs']);
-    const awaitsField = consent.how === 'RECORDED_ON_BEHALF' && { awaits: metadata.actor };
+    const awaitsField = needsConfirmation(consent) && { awaits: metadata.actor };
     const isElectedField = consent.how === 'ELECTED' && { isElected: true as const };
-    return withMandate(enterprise, { ...mandate, ...awaitsField, ...isElectedField });
+    const requestField = consent.how === 'OWN_REQUEST' && { request: omit(consent, ['how']) };
+    return withMandate(enterprise, { ...mandate, ...awaitsField, ...isElectedField, ...requestField });
+  },
+  JoinRequestAgreed: (enterprise, { data }) => {
+    const mandate = getOrThrow(enterprise.mandates, data.mandateId);
+    const request = { ...orThrow(mandate.request, 'the request for the mandate'), isAgreed: true };
+    return withMandate(enterprise, { ...mandate, request });
   },
   MandateConfirmed: (enterprise, { data }) => {
     const { awaits: _, ...mandate } = getOrThrow(enterprise.mandates, data.mandateId);
@@ -96,8 +109,12 @@ export const evolveEnterprise = evolveByType<EnterpriseState, EnterpriseEvent>({
     return { ...corrected, numbers: { ...numbers, confirmed: numbers.proposed.at(-1) } };
   },
   PlotLocated: unchanged,
-  MandateEnded: (enterprise, { data, occurredAt }) =>
-    withMandate(enterprise, { ...getOrThrow(enterprise.mandates, data.mandateId), endedAt: occurredAt }),
+  MandateEnded: (enterprise, event) => {
+    const { data, metadata, occurredAt: endedAt } = event;
+    const mandate = getOrThrow(enterprise.mandates, data.mandateId);
+    const isByDelegate = actsFor(enterprise, metadata.actor, endedAt);
+    return withMandate(enterprise, { ...withEnding(mandate, event, isByDelegate), endedAt });
+  },
   EntryCorrected: unchanged,
   EntryErased: (enterprise, { recordedAt: leftAt }) => ({ ...enterprise, status: 'ERASED', leftAt }),
 });

@@ -3,6 +3,7 @@ import { Type } from '@sinclair/typebox';
 import { defineEvent, optional, personal, type EventOf } from '@jointly/kernel';
 import {
   recordedEmailSchema,
+  enterpriseIdSchema,
   idSchema,
   instantSchema,
   keyedHashSchema,
@@ -60,6 +61,30 @@ export const SessionEnded = defineEvent('SessionEnded', 'A person was signed out
   /** Set if a refresh token was sent again after its successor had been used, so that two parties had it. */
   wasCopied: optional(Type.Boolean()),
 });
+
+export const DeviceAdded = defineEvent('DeviceAdded', 'A person signed in with a code from another of their devices.', {
+  personId: personIdSchema,
+  sessionId: idSchema,
+  /** The session that asked for the code. */
+  fromSessionId: idSchema,
+});
+
+export const PersonLetIn = defineEvent(
+  'PersonLetIn',
+  'A second officer checked the number of a person who asked to join. The browser or app that asked can sign in once, and sign-in codes go to the contacts that the person typed.',
+  {
+    personId: personIdSchema,
+    enterpriseId: enterpriseIdSchema,
+    /** The mandate that the person asked for. */
+    mandateId: idSchema,
+    /** The coordinator who passed the request on. */
+    recordedBy: personIdSchema,
+    phone: optional(personal(phoneSchema, 'personId')),
+    email: optional(personal(recordedEmailSchema, 'personId')),
+    /** Set if the person was entered with another number or address. */
+    replacesContact: optional(Type.Boolean()),
+  },
+);
 
 export type PersonEvent =
   | EventOf<typeof import('./events')>

@@ -1,7 +1,7 @@
 // The state of a person: their login and their contacts.
 import { ifSet, orThrow, type Instant, type PersonId, type RecordedEvent } from '@jointly/kernel';
 import { evolveByType } from '../../framework/fold-table';
-import { evolveContacts, noContacts, recordedAlone, type Contact, type Contacts } from '../contact/state';
+import { evolveContacts, noContacts, withKnown, type Contact, type Contacts } from '../contact/state';
 import { correctionFolds, type HasCorrections } from '../entry/corrections';
 import type { LostPhone } from '../lost-phone/state';
 import type { ContactEvent } from '../contact/events';
@@ -16,6 +16,13 @@ interface Login {
   readonly isConfirmed?: true;
 }
 
+/** A session that began with a code from another session of the person. */
+interface AddedDevice {
+  readonly sessionId: string;
+  readonly fromSessionId: string;
+  readonly addedAt: Instant;
+}
+
 /** Names, telephone numbers and e-mail addresses are in no state, so that no decision depends on them. */
 export interface PersonState extends HasCorrections, MayBeDuplicate {
   readonly status: 'ABSENT' | 'REGISTERED' | 'ERASED';
@@ -23,6 +30,15 @@ export interface PersonState extends HasCorrections, MayBeDuplicate {
   readonly signedOutAt?: Instant;
   /** The sessions that were ended one by one since then. */
   readonly endedSessions?: readonly string[];
+  /** The devices that were added since then, the oldest first. */
+  readonly addedDevices?: readonly AddedDevice[];
+  /** The newest request to join for which two officers let the person sign in. `by` is the second of them. */
+  readonly letIn?: {
+    readonly mandateId: string;
+    readonly recordedBy: PersonId;
+    readonly by: PersonId;
+    readonly at: Instant;
+  };
   /** Tokens that were issued up to this real time are refused. */
   readonly tokensEndedAt?: Instant;
   /** The last report of a lost phone, unless it was cancelled. */
@@ -75,14 +91,14 @@ export const evolvePerson = evolveByType<PersonState, PersonEvent>({
     creates: ({ data, metadata: { actor: by } }) => ({
       status: 'REGISTERED',
       ...(data.identity !== undefined && { login: { identity: data.identity, by } }),
-      ...(hasContact(data) && { contacts: recordedAlone(noContacts, data, by) }),
+      ...(hasContact(data) && { contacts: withKnown(noContacts, data, { by }) }),
     }),
   },
   EntryCorrected: (person, { data, metadata: { actor: by } }) => ({
     ...person,
     ...(data.identity !== undefined && { corrected: { identity: data.identity, by } }),
     // Only corrections by an earlier version contain contacts. This version records `ContactProposed` instead.
-    ...(hasContact(data) && { contacts: recordedAlone(person.contacts ?? noContacts, data, by) }),
+    ...(hasContact(data) && { contacts: withKnown(person.contacts ?? noContacts, data, { by }) }),
   }),
   LoginConfirmed: ({ corrected, ...person }) => ({
     ...person,
@@ -90,12 +106,25 @@ export const evolvePerson = evolveByType<PersonState, PersonEvent>({
   }),
   LoginRejected: ({ corrected: _, ...person }) => person,
   EntryErased: () => ({ status: 'ERASED' }),
-  SignedOutEverywhere: ({ endedSessions: _, ...person }, { data, metadata, occurredAt: signedOutAt }) => {
+  SignedOutEverywhere: (
+    { endedSessions: _, addedDevices: _added, ...person },
+    { data, metadata, occurredAt: signedOutAt },
+  ) => {
     // Tokens carry the real time. In a demo or a test the log's clock is set by hand, so `realTime` is used there.
     const tokensEndedAt = metadata.clock === 'wall' ? signedOutAt : data.realTime;
     return { ...person, signedOutAt, ...ifSet({ tokensEndedAt }) };
   },
   SessionEnded: (person, { data }) => ({ ...person, endedSessions: [...(person.endedSessions ?? []), data.sessionId] }),
+  DeviceAdded: (person, { data: { sessionId, fromSessionId }, occurredAt: addedAt }) => ({
+    ...person,
+    addedDevices: [...(person.addedDevices ?? []), { sessionId, fromSessionId, addedAt }],
+  }),
+  PersonLetIn: (person, { data, metadata: { actor: by }, occurredAt: at }) => {
+    const { mandateId, recordedBy } = data;
+    const confirmed = { by: recordedBy, isConfirmed: true as const, since: at };
+    const contactsField = hasContact(data) && { contacts: withKnown(person.contacts ?? noContacts, data, confirmed) };
+    return { ...person, letIn: { mandateId, recordedBy, by, at }, ...contactsField };
+  },
   LostPhoneReported: (person, { data: { reportId }, metadata, occurredAt: reportedAt }) => ({
     ...person,
     lostPhone: { reportId, reportedBy: metadata.actor, reportedAt },

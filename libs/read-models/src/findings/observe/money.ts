@@ -4,11 +4,12 @@
 import { compact, uniq, uniqBy } from 'es-toolkit';
 import {
   absoluteAmount,
+  needsConfirmation,
   type AccountEvent,
   type AssociationEvent,
-  type ContactEvent,
   type EnterpriseEvent,
   type JointSaleEvent,
+  type PersonEvent,
   type SharedAssetEvent,
   type SupplierEvent,
 } from '@jointly/domain';
@@ -84,13 +85,13 @@ function listConcernedIds({ data, metadata }: Posted, enteredBy: string): string
 /** Returns the number and the time of the event that made a change. That event is the change's only step. */
 const readChangeEvent = ({ steps }: Pick<Found, 'steps'>) => orThrow(steps[0], 'the event of a change');
 
-type PartyEvent = Recorded<AssociationEvent | ContactEvent | EnterpriseEvent | SupplierEvent>;
+type PartyEvent = Recorded<AssociationEvent | PersonEvent | EnterpriseEvent | SupplierEvent>;
 
-/** Stores who acts for which enterprise. An appointment from a signed paper counts once it is confirmed. */
+/** Stores who acts for which enterprise. An appointment from a signed paper or a request counts once it is confirmed. */
 function observeMandates({ type, data }: PartyEvent, { appointees, delegates }: Tables): void {
   const addDelegate = (personId: string, enterpriseId: string) =>
     delegates.put(personId, { enterpriseIds: uniq([...(delegates.get(personId)?.enterpriseIds ?? []), enterpriseId]) });
-  if (type === 'DelegateAppointed' && data.consent.how === 'RECORDED_ON_BEHALF')
+  if (type === 'DelegateAppointed' && needsConfirmation(data.consent))
     appointees.put(data.mandateId, { personId: data.personId });
   else if (type === 'DelegateAppointed' || type === 'MandateMoved') addDelegate(data.personId, data.enterpriseId);
   else if (type === 'MandateConfirmed') addDelegate(appointees.getOrThrow(data.mandateId).personId, data.enterpriseId);
@@ -113,6 +114,11 @@ export function observeChanges(event: PartyEvent, tables: Tables): void {
   if (event.type === 'ContactConfirmed' && event.data.contactId) {
     const { personId } = event.data;
     for (const id of [personId, ...findEnterpriseIds(personId)]) noteChange(id, { personIds: [personId] });
+  }
+  if (event.type === 'PersonLetIn' && event.data.replacesContact) {
+    const { personId, enterpriseId } = event.data;
+    for (const id of [personId, enterpriseId, ...findEnterpriseIds(personId)])
+      noteChange(id, { personIds: [personId] });
   }
   const supplierId = findSupplierWithNewContact(event);
   if (supplierId) noteChange(supplierId, { supplierId });

@@ -10,7 +10,7 @@ import type { KnownDelegate } from './register';
 type Values = Readonly<Record<string, string>>;
 
 /** Splits a name at blanks and commas, and brings each part into the form in which names are compared. */
-function splitName(name: string | null): string[] {
+export function splitName(name: string | null): string[] {
   const parts = (name ?? '').split(/[\s,]+/).map((part) => plain(part));
   return parts.filter((part) => part !== '');
 }

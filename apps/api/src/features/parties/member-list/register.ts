@@ -42,6 +42,7 @@ export interface KnownDelegate {
 }
 
 export interface Register {
+  readonly members: readonly KnownMember[];
   /** The member numbers of all entries, joined duplicates included. */
   readonly numbers: readonly (string | null)[];
   /** Finds a person whom an interrupted import entered without giving them their mandate. */
@@ -80,6 +81,7 @@ export async function loadRegister(models: ReadModels): Promise<Register> {
   const byNumber = lookupBy(({ memberNumber }) => memberNumber && memberNumberKey(memberNumber));
   const byName = lookupBy(({ name }) => name && plain(name));
   return {
+    members,
     numbers: [...entries, ...duplicates].map(({ memberNumber }) => memberNumber),
     withMemberNumber: (number) => byNumber(memberNumberKey(number))[0],
     takeLeftPerson: await loadLeftoverPersonFinder(people, models),

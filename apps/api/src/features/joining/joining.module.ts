@@ -1,0 +1,18 @@
+import { Module } from '@nestjs/common';
+import { directory, proposals } from '@jointly/read-models';
+import { collectFields } from '../../core/fields/define-field';
+import { RegisterTasks } from '../joint-actions/to-do.queries';
+import { Asking } from './asking.service';
+import { JoinRequests } from './join-requests.service';
+import * as linkFields from './link.fields';
+import { matchJoinRequests } from './match.mutations';
+import * as requestsFields from './requests.fields';
+import { findRequestsToAnswer } from './tasks';
+
+/** People ask to join by one link, and two officers let them in. */
+@Module({
+  providers: [Asking, JoinRequests, matchJoinRequests, ...collectFields(linkFields, requestsFields)],
+  exports: [Asking, JoinRequests],
+})
+@RegisterTasks([directory, proposals], findRequestsToAnswer)
+export class JoiningModule {}

@@ -1,0 +1,74 @@
+// A request to join. A shared file has what the person typed. Once a coordinator has passed the request on, the log has
+// a mandate for it, which says what became of it.
+import type { JoinDetails, JoinFailure } from '@jointly/console-contract';
+import { daysToJoin, listMandatesOfRequest, type Mandate } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { daysAfter, type EnterpriseId, type Instant, type PersonId } from '@jointly/kernel';
+import { loadEnterprise } from '../../core/queries/states';
+
+/** The most requests that can be open in an association. */
+export const mostOpenRequests = 200;
+
+/** A request ends after so many wrong numbers. Guessing then succeeds once in 1,800 times. */
+export const mostWrongTries = 5;
+
+export interface StoredRequest {
+  /** A hash of the secret that the person's browser or app keeps. */
+  readonly id: string;
+  readonly askedAt: Instant;
+  /** Four digits that no other open request has. Only the person is shown them. */
+  readonly number: string;
+  /** Removed once the request is no longer open. */
+  readonly details?: JoinDetails | undefined;
+  /** The person who was signed in in the browser that asked. */
+  readonly askedBy?: PersonId;
+  /** The enterprise for which a coordinator passed it on last. */
+  readonly enterpriseId?: EnterpriseId;
+  /** The person who was entered for it. If it is passed on again, no second entry is made. */
+  readonly newPersonId?: PersonId;
+  readonly wrongTries?: number;
+  readonly isDismissed?: boolean;
+}
+
+/** In these states, officers can still decide on a request. */
+const openStatuses = ['WAITING', 'PASSED_ON', 'REFUSED_BY_FIRM'] as const;
+
+type Status = (typeof openStatuses)[number] | JoinFailure | 'APPROVED';
+
+export interface JoinRequest extends StoredRequest {
+  readonly status: Status;
+  readonly lapsesAt: Instant;
+  /** The mandate for which it was passed on last. */
+  readonly mandate: Mandate | undefined;
+}
+
+export type OpenRequest = JoinRequest & { readonly details: JoinDetails };
+
+export const isOpen = (request: JoinRequest): request is OpenRequest =>
+  request.details !== undefined && openStatuses.some((status) => status === request.status);
+
+/** Whether a coordinator can pass it on. */
+export const awaitsMatch = (request: JoinRequest): request is OpenRequest =>
+  isOpen(request) && request.status !== 'PASSED_ON';
+
+function determineStatus(request: StoredRequest, mandates: readonly Mandate[], hasLapsed: boolean): Status {
+  const newest = mandates.at(-1);
+  if (newest && !newest.awaits) return 'APPROVED';
+  if ((request.wrongTries ?? 0) >= mostWrongTries) return 'WRONG_NUMBER';
+  if (request.isDismissed || newest?.request?.ending === 'REFUSED') return 'REFUSED';
+  const wasRefusedByFirm = mandates.some((mandate) => mandate.request?.ending === 'REFUSED_BY_FIRM');
+  if (hasLapsed) return wasRefusedByFirm ? 'REFUSED' : 'LAPSED';
+  // After a restore, the log may no longer have the decision by which the request ended.
+  if (!request.details) return 'LAPSED';
+  if (newest && !newest.endedAt) return 'PASSED_ON';
+  return wasRefusedByFirm ? 'REFUSED_BY_FIRM' : 'WAITING';
+}
+
+/** Adds what the log says about a request. */
+export async function withStatus(request: StoredRequest, models: ReadModels): Promise<JoinRequest> {
+  const { id, enterpriseId, askedAt } = request;
+  const mandates = enterpriseId ? listMandatesOfRequest(await loadEnterprise(enterpriseId, models), id) : [];
+  const lapsesAt = daysAfter(askedAt, daysToJoin);
+  const status = determineStatus(request, mandates, lapsesAt <= models.clock.now());
+  return { ...request, status, lapsesAt, mandate: mandates.at(-1) };
+}

@@ -1,0 +1,31 @@
+// The endpoint at which an app asks to join with an association's link, and then learns what became of the request.
+import { joinPath, type JoinServer, type JoinState } from '@jointly/console-contract';
+import { ifSet } from '@jointly/kernel';
+import { OAuthError, type Parameters, type Rule } from './oauth-request';
+
+const linkPattern = new RegExp(`${joinPath}/(\\w+)/(\\w+)`);
+const linkRule: Rule = [linkPattern, 'the link that an officer has sent, or its path'];
+const secretRule: Rule = [/^[\w-]{32,200}$/, 'a random text of 32 to 200 letters, digits and hyphens, such as a UUID'];
+
+/** With `name` and `firm`, it adds a request unless `secret` has one. Without them, it only answers. */
+export async function answerJoining(joining: JoinServer, parameters: Parameters) {
+  const [, association = '', linkSecret = ''] = linkPattern.exec(parameters.required('link', linkRule)) ?? [];
+  const visitor = { association, linkSecret, secret: parameters.required('secret', secretRule) };
+  if (parameters.optional('withdraw', [/^true$/, 'the text true'])) await joining.withdraw(visitor);
+  const isAsking = parameters.optional('name') ?? parameters.optional('firm');
+  if (!isAsking) return toAnswer(await joining.stateOf(visitor));
+  const contacts = ifSet({ phone: parameters.optional('phone'), email: parameters.optional('email') });
+  const details = { name: parameters.required('name').trim(), firm: parameters.required('firm').trim(), ...contacts };
+  return toAnswer(await joining.ask(visitor, details));
+}
+
+function toAnswer(state: JoinState) {
+  const [refusal] = (state.is === 'OPEN' && state.refused) || [];
+  if (refusal) throw new OAuthError('invalid_request', refusal.message, refusal.code);
+  return {
+    status: state.is,
+    ...('associationName' in state && { association_name: state.associationName }),
+    ...('number' in state && { number: state.number }),
+    ...('code' in state && { code: state.code }),
+  };
+}

@@ -1,0 +1,54 @@
+// The part of the review that lists who joined by the association's link. These people signed no paper.
+import type { VariablesOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { Table } from '../../components';
+import type { AuditVisit } from './frame';
+
+const document = graphql(`
+  query JoinedByLink($start: DateTime, $end: DateTime) {
+    auditAccess {
+      joinedByLink(periodStartsAt: $start, periodEndsAt: $end) {
+        start
+        endedAt
+        person {
+          name
+        }
+        enterprise {
+          name
+        }
+        givenBy {
+          name
+        }
+        confirmedBy {
+          name
+        }
+      }
+    }
+  }
+`);
+
+export async function loadJoinedTable({ t, format, query }: AuditVisit, period: VariablesOf<typeof document>) {
+  const rows = (await query(document, period)).auditAccess?.joinedByLink ?? [];
+  return (
+    <Table
+      id="joined"
+      title={t('review.joined.title')}
+      note={t('review.joined.help')}
+      outcome={t('review.joined.count', { count: rows.length })}
+      rows={rows}
+      pageSize={10}
+      empty={false}
+      columns={{
+        person: {
+          label: t('common.name'),
+          value: ({ person }) => format.name(person),
+          note: ({ endedAt }) => endedAt && t('review.joined.ended', { day: format.dayAndYear(endedAt) }),
+        },
+        member: { label: t('common.member'), value: ({ enterprise }) => format.name(enterprise) },
+        matched: { label: t('review.joined.matchedBy'), value: ({ givenBy }) => format.name(givenBy) },
+        approved: { label: t('review.joined.approvedBy'), value: ({ confirmedBy }) => format.name(confirmedBy) },
+        date: { label: t('common.date'), day: 'start', place: 'brief' },
+      }}
+    />
+  );
+}

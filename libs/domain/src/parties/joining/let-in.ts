@@ -1,0 +1,67 @@
+// The officer who confirms a request also lets the person sign in, and confirms the contacts that the person typed.
+import { accept, ifSet, optional, orThrow, type Policy } from '@jointly/kernel';
+import { type MemberLookups } from '../../authority';
+import { secondPersonRefusal } from '../../framework/approval';
+import { withEnterprise } from '../../framework/lookups';
+import { noSuch, refusal } from '../../framework/refusals';
+import {
+  emailSchema,
+  enterpriseIdSchema,
+  idSchema,
+  personIdSchema,
+  phoneSchema,
+  type FieldValues,
+} from '../../framework/schemas';
+import { grantsIn, type AssociationState } from '../../party-states/association/state';
+import type { PersonState } from '../../party-states/person/state';
+import { personCommand } from '../person/define';
+import { isSecondOfficer, isWaitingRequest } from './mandates';
+import type { PersonId } from '@jointly/kernel';
+
+/**
+ * Whether a request can sign this person in. It never signs in somebody with a login, or with a role, even one that has
+ * not begun or is not confirmed. The server also leaves out everybody who has ever signed in with a code.
+ */
+export const maySignInByRequest = (personId: PersonId, person: PersonState, association: AssociationState): boolean =>
+  person.status === 'REGISTERED' &&
+  !person.login &&
+  !grantsIn(association).some((grant) => grant.personId === personId);
+
+const fields = {
+  personId: personIdSchema,
+  enterpriseId: enterpriseIdSchema,
+  mandateId: idSchema,
+  phone: optional(phoneSchema, 'The telephone number that the person typed.'),
+  email: optional(emailSchema, 'The e-mail address that the person typed.'),
+};
+type Input = FieldValues<typeof fields>;
+type Rule = Policy<Input, PersonState, MemberLookups>;
+
+function findPassedOnBy({ personId, mandateId }: Input, { enterprise: { state } }: MemberLookups) {
+  const mandate = state.status === 'REGISTERED' ? state.mandates.get(mandateId) : undefined;
+  return isWaitingRequest(mandate) && mandate.personId === personId ? mandate.awaits : undefined;
+}
+
+const isPassedOnByAnother: Rule = ({ actor, data }, _person, known) => {
+  const by = findPassedOnBy(data, known);
+  return secondPersonRefusal(actor, by ? { by } : noSuch('request', 'mandateId'));
+};
+
+const hasNoOtherWayIn: Rule = ({ data }, person, { association }) =>
+  maySignInByRequest(data.personId, person, association.state) ? undefined : refusal('SIGNS_IN_OTHERWISE');
+
+export const LetInByRequest = personCommand({
+  type: 'LetInByRequest',
+  description:
+    'Another officer lets a person sign in who asked by the association’s link, and confirms the telephone number and the e-mail address that they typed.',
+  isStep: true,
+  lookups: withEnterprise,
+  fields,
+  rules: [isSecondOfficer, isPassedOnByAnother, hasNoOtherWayIn],
+  decide: ({ data }, { contacts }, known) => {
+    const recordedBy = orThrow(findPassedOnBy(data, known), 'the coordinator who passed the request on');
+    const replacesContact =
+      Boolean((data.phone && contacts?.known.PHONE) ?? (data.email && contacts?.known.EMAIL)) || undefined;
+    return accept({ type: 'PersonLetIn', data: { ...data, recordedBy, ...ifSet({ replacesContact }) } });
+  },
+});
