@@ -4,6 +4,7 @@ import { startStandIn, type StandIn } from '../../storage/eventstoredb/stand-in/
 import { jointly } from '../../support/harness/command-line';
 import { codesFor, enterWith } from '../../support/harness/sign-in';
 import { freshDirectory, SpawnedServer } from '../../support/harness/spawned-server';
+import { Applicant, approve, openLink, passOn, toDecision } from '../../support/scenes/joining';
 import { found, type Village } from '../../support/scenes/village';
 import { exchange, ownCode, post, refresh, whoHas } from './app';
 
@@ -116,6 +117,23 @@ describe('With two servers on one log', () => {
     const [first, second] = await Promise.all([send(here, browser, 'Weavers'), send(there, browser, 'Potters')]);
     expect([first, second]).toEqual([[200, expect.any(String), expect.any(String)], first]);
     expect(await send(there, randomUUID(), 'Smiths')).toEqual([410]);
+  });
+
+  it('a request to join is made at one server, decided at the other, and its wrong numbers count together', async () => {
+    const { coordinator, treasurer } = village.by;
+    const link = await openLink(coordinator);
+    const [dan, eve] = await Promise.all([
+      Applicant.asks(here, link, 'Dan', 'Damson'),
+      Applicant.asks(there, link, 'Eve', 'Elm'),
+    ]);
+    for (const applicant of [dan, eve]) expect(await passOn(coordinator.on(there), applicant)).toBeUndefined();
+    const wrongDecision = await toDecision(treasurer, eve, 'FOR', dan.answer['number']);
+    for (const server of [here, there, here, there, here]) await treasurer.on(server).say('decide', wrongDecision);
+    expect(await eve.status()).toBe('WRONG_NUMBER');
+    expect(await approve(treasurer.on(here), dan)).toBeUndefined();
+    const { code = '' } = await dan.send({}, there);
+    const answers = await Promise.all([exchange(here, code), exchange(there, code)]);
+    expect(answers.map(({ status }) => status).sort()).toEqual([200, 400]);
   });
 
   it('an app is told if no sign-in codes can be sent', async () => {
