@@ -1,7 +1,10 @@
-// In each of these histories, the commitments of members were counted wrongly, by the product, by an audit or by law 11.
+// In each of these histories, the product, an audit or a law once misjudged what members owed, or whether they were late.
 import { isLongRun } from '../../support/harness/long-run';
 import { quickLaws } from './laws';
 import { deedsAndDebts } from './laws/deeds-and-debts';
+import { lateMeansLate } from './laws/late';
+import { mendedMistakeOf } from './laws/mended-mistake';
+import { ownFirm } from './laws/own-firm';
 import { periodReplay } from './laws/period-replay';
 import { replaySaved, type SavedHistory } from './saved';
 
@@ -37,6 +40,36 @@ const histories: Record<string, SavedHistory> = {
       ['sale', 'the rate of tax is corrected after the sharing', 0, 'plainly'],
       ['lateness', 'a friend enters a payment, and reverses it late', 0, 'plainly'],
       ['lateness', 'a fair refunds a member, and then costs more', 0, 'plainly'],
+    ],
+  },
+  'the refund that settled a bill is lowered after that bill was voided and entered again': {
+    law: lateMeansLate,
+    seed: 0,
+    steps: [
+      ['campaign', 'a budget line is renamed', 0, 'plainly'],
+      ['purchase', 'runs its course', 0, 'plainly'],
+      ['payments', 'a payment is entered late', 444420, 'plainly'],
+      ['campaign', 'a cost is corrected after the end', 0, 'plainly'],
+      ['purchase', 'an invoice is voided and entered again', 0, 'plainly'],
+      ['payments', 'a payment is entered late', 628581, 'plainly'],
+      ['campaign', 'a cost arrives after the end', 0, 'plainly'],
+    ],
+  },
+  'an officer approves the withdrawal of a record whose other bill mediators have lowered': {
+    law: ownFirm,
+    seed: 0,
+    steps: [
+      ['payers', 'a payer is refunded', 15, 'plainly'],
+      ['record', 'mediators lower one of its bills', 203983, 'plainly'],
+      ['record', 'it is withdrawn', 0, 'plainly'],
+    ],
+  },
+  'a refund of a wrong amount settles shares that the association collects for a consortium': {
+    law: mendedMistakeOf('payers are refunded a wrong amount', 'mended late'),
+    seed: 194240,
+    steps: [
+      ['consortium', 'runs its course', 579086, 'plainly'],
+      ['split', 'its author takes it back, if it waits', 0, 'plainly'],
     ],
   },
 };

@@ -137,6 +137,8 @@ function finish(play: Play, seed: number, wasPaidOn: boolean): void {
   // The credit note for a corrected monthly invoice comes by a deadline that is due at once. Nobody pays before it.
   play.wait(0);
   if (!choices.oneIn(3) || wasPaidOn) play.step('all debts are paid', payDebts);
+  // A member's payment can settle its shares in a consortium, which the association then owes to that consortium.
+  if (wasPaidOn) play.step('what was collected for others is passed on', payDebts);
   if (wasPaidOn) play.step('what was paid too much is returned', returnOverpayments);
   play.wait(choices.pick([50, 1]));
   // Commitments are judged at the last event, so both plays end with one.

@@ -81,12 +81,18 @@ function findClearingEvents(world: World, firm: EnterpriseId): Set<RecordedEvent
 const isAsDelegate = ([first]: readonly RecordedEvent[], firm: EnterpriseId): boolean =>
   first?.metadata.onBehalfOf === firm;
 
-/** Whether another member owes less, or gets a credit note. That lowers no debt which mediators have cut by more. */
+/**
+ * Whether another member owes less, gets a credit note, or has a bill taken back. The last two lower no debt which
+ * mediators have cut already.
+ */
 function othersGain(chain: readonly RecordedEvent[], firm: EnterpriseId): boolean {
   const documents = chain.flatMap((event) => findMemberInvoice(event) ?? []);
   return (
     documents.some(({ enterpriseId, total }) => enterpriseId !== firm && total.minor < 0) ||
-    listMemberPostings(chain).some(({ party }) => party.id !== firm && sumAddedDebt(chain, party.id) < 0)
+    listMemberPostings(chain).some(
+      ({ party, undoes, amount }) =>
+        party.id !== firm && (sumAddedDebt(chain, party.id) < 0 || (undoes && amount.minor < 0)),
+    )
   );
 }
 
@@ -115,6 +121,13 @@ function isSecondPerson({ world: { log } }: Play, [decision]: readonly RecordedE
   return opening !== undefined && ![systemActor, decision.metadata.actor].includes(opening.metadata.actor);
 }
 
+/** A prepayment that she took on as her firm's delegate is not counted, so neither is its return. */
+function withoutReturnedPrepayments(chains: RecordedEvent[][], firm: EnterpriseId): RecordedEvent[][] {
+  const takenOn = listMemberPostings(chains.filter((chain) => isAsDelegate(chain, firm)).flat());
+  const prepaymentIds = takenOn.map(({ itemId }) => itemId).filter((id) => id.startsWith('prepayment_'));
+  return chains.map((chain) => chain.filter(({ data }) => !prepaymentIds.includes(data['undoes'] as string)));
+}
+
 /**
  * Checks the whole time in which the officer acts alone, including the deadlines that pass. It is a breach if her firm
  * ends up better off both than at the start and than if she had done nothing. What she gains as the second
@@ -126,7 +139,8 @@ function checkWholeTime(start: Play, alone: Play, firm: EnterpriseId): void {
   const listNewChains = ({ world }: Play) => groupByCause(world.log.slice(start.world.log.length));
   const isOwnDoing = (chain: readonly RecordedEvent[]) =>
     !isAsDelegate(chain, firm) && !(sumAddedDebt(chain, firm) < 0 && isSecondPerson(alone, chain));
-  const addedDebt = sumBy(listNewChains(alone).filter(isOwnDoing), (chain) => sumAddedDebt(chain, firm));
+  const chains = withoutReturnedPrepayments(listNewChains(alone), firm);
+  const addedDebt = sumBy(chains.filter(isOwnDoing), (chain) => sumAddedDebt(chain, firm));
   // A new bill in one joint action must not hide what another one would have returned anyway.
   const idlePostings = listMemberPostings(listNewChains(idle).flat()).filter(({ party }) => party.id === firm);
   const idleByAction = Object.values(groupBy(idlePostings, ({ action }) => action?.id ?? ''));

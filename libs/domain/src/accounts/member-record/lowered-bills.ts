@@ -49,9 +49,10 @@ export function listFreedCredits(account: OpenAccount, bills: readonly Item[]) {
   const returns = billIds.flatMap((id) => getMatches(account, id)).filter(isReturn);
   return [...groupBy([...freeings, ...returns], ({ credit }) => credit)].flatMap(([id, moves]) => {
     const credit = getOrThrow(items, id);
-    // What returned to the bills is not free, even if the credit was lowered since.
+    // What returned to the bills is not free, even if the credit was lowered since, or another bill took it back.
     const ownChanges = credit.action ? listChangesByCorrections(items, itemsOfAction(items, credit.action), [id]) : [];
-    const loweredReturns = ownChanges.filter((match) => match.credit === id && isOnBills(match) && isReturn(match));
+    const lowerings = [...ownChanges, ...bills.flatMap(({ lostMatches = [] }) => lostMatches)];
+    const loweredReturns = lowerings.filter((match) => match.credit === id && isOnBills(match) && isReturn(match));
     // Freeings and lowered returns are below zero.
     const minor = Math.min(credit.left, sumMinor(loweredReturns) - sumMinor(moves));
     return minor > 0 && credit.kind !== 'WRITE_OFF' ? { credit, minor } : [];

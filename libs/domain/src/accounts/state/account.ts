@@ -135,8 +135,17 @@ export function withPosting(before: OpenAccount, posting: Posting): OpenAccount 
   // An item remembers the earlier matches that its posting changed. A bill that is issued again does not:
   // it only takes back its own payments, so lowering it must not return these payments to other bills.
   const isIssuedAgain = matches.length > 0 && regainsPayments({ minor: item.amount.minor, ...item });
-  const changedEarlierMatches = isIssuedAgain ? [] : matches.filter(({ by }) => by !== item.itemId);
-  return withEffects(withPostedItem(before, item, changedEarlierMatches), { matches, standing }, item.itemId);
+  const changedEarlierMatches = matches.filter(({ by }) => by !== item.itemId);
+  const account = isIssuedAgain
+    ? changedEarlierMatches.reduce(withLostMatch, withPostedItem(before, item))
+    : withPostedItem(before, item, changedEarlierMatches);
+  return withEffects(account, { matches, standing }, item.itemId);
+}
+
+function withLostMatch(account: OpenAccount, change: Item['changed'][number]): OpenAccount {
+  if (change.minor > 0) return account;
+  const { lostMatches = [] } = getOrThrow(account.items, change.debit);
+  return { ...account, items: updateOrThrow(account.items, change.debit, { lostMatches: [...lostMatches, change] }) };
 }
 
 /**

@@ -59,7 +59,18 @@ function toOutline(item: Item): Item {
 /** A bill with its amounts, and the invoice numbers by which later bills find their debt. */
 const toBillWithAmounts = (item: Item): Item => ({
   ...toOutline(item),
-  ...pick(item, ['minor', 'left', 'open', 'lost', 'matchedBy', 'action', 'against', 'observed', 'shown']),
+  ...pick(item, [
+    'minor',
+    'left',
+    'open',
+    'lost',
+    'matchedBy',
+    'lostMatches',
+    'action',
+    'against',
+    'observed',
+    'shown',
+  ]),
   ...pick(item, ['disputed', 'isIncreaseOnly', 'excused', 'decidedBy', 'document', 'formerDocuments']),
 });
 
