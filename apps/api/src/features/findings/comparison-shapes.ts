@@ -60,7 +60,7 @@ const baselineShape = defineDocument('BaselineCheck', 'Baselines of a joint acti
   action,
   kind,
   alone: described(moneySchema, 'What members would have paid or earned alone, by the baselines.'),
-  together: described(moneySchema, 'What it cost with grants, or what members earned.'),
+  together: described(moneySchema, 'What it cost with grants and without tax, or what members earned.'),
   saving: described(moneySchema, 'The saving or gain that rests on these baselines, hard or estimated.'),
   isMarked: described(Type.Boolean(), 'Whether the two are far apart. Such bills of an action have their own row.'),
 });

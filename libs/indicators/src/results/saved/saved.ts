@@ -38,6 +38,10 @@ export function buildSavings(recorded: StandingFacts, stockUse: StockUse | undef
   return [...lines, ...withheld, ...buildFunderLines(facts), ...buildSurplusLines(facts, comparisons)];
 }
 
+/** Only the comparisons with baselines, exactly as `buildSavings` uses them. */
+export const listComparisons = (recorded: StandingFacts, version: number): ResultLine[] =>
+  compareBills(restateBills(recorded, version), version >= 6);
+
 /** Dues and a consortium's own business are overheads. A campaign counts at its end, when it is known who got what. */
 function hasSavings(facts: StandingFacts): boolean {
   const kind = kindOfAction(facts.action);

@@ -4,7 +4,7 @@
 // limit it `isExhausted`: the last read may lack rows and is dropped, and the result is marked as incomplete.
 import { hash } from 'node:crypto';
 import { orderBy } from 'es-toolkit';
-import { compareBills } from '@jointly/indicators';
+import { listComparisons, resultsFormulaVersion } from '@jointly/indicators';
 import type { Instant } from '@jointly/kernel';
 import { toReviewBounds, type ReviewPeriod } from '../../accounts/outflows/queries';
 import type { MandateDocument } from '../../parties/documents';
@@ -118,7 +118,9 @@ async function compareAction(rows: KnownRows, actionId: string, period: ReviewPe
   // Joint runs have no baselines.
   const kind = supplies.find((supply) => supply.kind !== 'RUN')?.kind;
   return {
-    baselines: kind ? checkBaselines(actionId, kind, compareBills(standingFacts).filter(isInPeriod)) : [],
+    baselines: kind
+      ? checkBaselines(actionId, kind, listComparisons(standingFacts, resultsFormulaVersion).filter(isInPeriod))
+      : [],
     prices: compareOfficerPrices(supplies, isOfOfficer),
     // Bills are compared without their lines, which would take most of the memory.
     supplies: valueAtBookedTime(supplies, isOfOfficer).map((supply): BilledSupply => ({ ...supply, lines: [] })),
