@@ -220,10 +220,14 @@ describeInBrowser('GraphiQL', () => {
       ['Confirm', 'WatchShares', 'myTasksChanged'],
     ] as const) {
       await page.getByRole('button', { name: tab, exact: true }).click();
+      // GraphiQL stores the headers of the open tab with a delay.
+      const { token } = tabs[findOperation(name).file]!;
+      const readHeaders = () => page.evaluate<string>("sessionStorage.getItem('graphiql:headers')");
+      await eventually(readHeaders, (headers) => headers.includes(token));
       const sent = page.waitForEvent('websocket').then((socket) => socket.waitForEvent('framesent'));
       await page.locator('.graphiql-execute-button[aria-haspopup]').click();
       await page.getByRole('menuitem', { name }).click();
-      expect((await sent).payload).toContain(tabs[findOperation(name).file]!.token);
+      expect((await sent).payload).toContain(token);
       await page.locator('.graphiql-response').getByText(field).waitFor();
     }
   });

@@ -34,8 +34,8 @@ export type JoinState =
       readonly number: string;
       readonly mayWithdraw: boolean;
     }
-  /** `code` signs the person in. There is none if they have used it, or if they sign in in another way. */
-  | { readonly is: 'APPROVED'; readonly associationName: string; readonly code?: string }
+  /** `code` signs the person in. There is none if they sign in in another way. */
+  | { readonly is: 'APPROVED'; readonly associationName: string; readonly code?: string; readonly isUsed?: boolean }
   | { readonly is: JoinFailure; readonly associationName: string };
 
 export interface JoinServer {

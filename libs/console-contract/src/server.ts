@@ -96,8 +96,8 @@ export interface Server {
     kind: ListKind<Meaning, Value, Known, Summary>,
     list: ListToRead<Known>,
   ): Promise<Reading<Value, Summary> | { readonly reason: string }>;
-  /** Signs in with a code. */
-  enter(code: string): Promise<{ readonly association: string } | Refusal>;
+  /** Signs in with a code. The same code with the same `key` gives the same session again. */
+  enter(code: string, key?: string): Promise<{ readonly association: string } | Refusal>;
   /** Ends the session of this browser. */
   leave(): Promise<void>;
   readonly setup: SetupServer;

@@ -197,8 +197,8 @@ describe('A signed-in person', () => {
     await page.getByRole('link', { name: 'Your devices' }).click();
     const row = page.getByRole('row').filter({ hasText: '<b>Orders</b>' });
     expect(await row.textContent()).toContain('Chrome on Android');
-    await choose(page, 'Sign out', row);
-    await page.getByRole('main').getByRole('button', { name: 'Sign out' }).click();
+    await choose(page, 'Sign this device out', row);
+    await page.getByRole('main').getByRole('button', { name: 'Sign this device out' }).click();
     expect(await page.locator('main').textContent()).toContain('That device is signed out.');
     expect([await row.count(), await page.getByRole('row').filter({ hasText: 'This device' }).count()]).toEqual([0, 1]);
     expect(await whoHas(server, app)).toBe('UNAUTHENTICATED');

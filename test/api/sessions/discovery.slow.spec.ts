@@ -34,6 +34,7 @@ it('The OAuth discovery document lists exactly the supported endpoints, grants a
     token_endpoint: `${server.url}/oauth/token`,
     revocation_endpoint: `${server.url}/oauth/revoke`,
     code_request_endpoint: `${server.url}/oauth/code`,
+    join_request_endpoint: `${server.url}/oauth/join`,
     response_types_supported: ['code'],
     grant_types_supported: ['authorization_code', 'refresh_token'],
     token_endpoint_auth_methods_supported: ['none'],

@@ -4,8 +4,7 @@ import { join } from 'node:path';
 import { range } from 'es-toolkit';
 import { moveClock, proposals, repeatLater, verdict } from '../../support/harness/client';
 import { expectSoundLog } from '../../support/harness/command-line';
-import { SpawnedServer } from '../../support/harness/spawned-server';
-import { afterTest, step } from '../../support/harness/story';
+import { step } from '../../support/harness/story';
 import {
   Applicant,
   approve,
@@ -15,18 +14,9 @@ import {
   passOn,
   toDecision,
 } from '../../support/scenes/joining';
-import { evidence, found } from '../../support/scenes/village';
+import { evidence } from '../../support/scenes/village';
 import { ask, exchange, whoHas } from './app';
-
-async function openVillage() {
-  const server = await SpawnedServer.here();
-  afterTest(() => server.discard());
-  const village = await found(server, 'village', 2, ['coordinator', 'treasurer', 'verifier']);
-  const link = await openLink(village.by.coordinator);
-  const asks = (name: string, firm: string, contacts = {}) => Applicant.asks(server, link, name, firm, contacts);
-  const signIn = async (applicant: Applicant) => exchange(server, (await applicant.send())['code'] ?? 'none');
-  return { server, village, link, asks, signIn, ...village.by };
-}
+import { openVillage } from './joining-village';
 
 const anyOtherNumber = ({ answer }: Applicant): string => (answer['number'] === '1000' ? '1001' : '1000');
 
@@ -81,13 +71,14 @@ describe('People ask to join with an app', () => {
     const eve = await asks('Eve', 'Elm');
     for (const applicant of [dan, eve]) await passOn(coordinator, applicant);
     expect(await approve(treasurer, dan, eve.answer['number'])).toBe('INVALID_INPUT');
-    // Neither a text that is no number nor a try by the first officer counts.
+    // The same number again, a text that is no number, and a try by the first officer don't count.
+    await approve(treasurer, dan, eve.answer['number']);
     await approve(treasurer, dan, '12');
     await approve(coordinator, dan, anyOtherNumber(dan));
     expect((await findRequest(treasurer, dan)).match.triesLeft).toBe(4);
     const rightDecision = await toDecision(treasurer, dan);
-    const wrongDecision = await toDecision(treasurer, dan, 'FOR', anyOtherNumber(dan));
-    await Promise.all(range(8).map(() => treasurer.say('decide', wrongDecision)));
+    const wrongDecisions = await Promise.all(range(8).map((nth) => toDecision(treasurer, dan, 'FOR', `000${nth}`)));
+    await Promise.all(wrongDecisions.map((decision) => treasurer.say('decide', decision)));
     expect(await treasurer.isRefused('decide', rightDecision)).toBe('NOT_FOUND');
     expect(await dan.status()).toBe('WRONG_NUMBER');
     expect(await approve(treasurer, eve)).toBeUndefined();
@@ -108,14 +99,19 @@ describe('People ask to join with an app', () => {
     await step('the request waits, and only that delegate sees it, without its contacts', async () => {
       expect(await approve(treasurer, rival)).toBe('NOTICE_RUNS');
       expect((await owner.ask('{ me { toDo { command } } }')).me.toDo).toEqual([{ command: 'agreeToJoinRequest' }]);
-      expect(await listRequests(owner)).toMatchObject([{ name: 'Rival', phone: null, suggestion: null }]);
+      expect(await listRequests(owner)).toMatchObject([
+        { name: 'Rival', phone: null, suggestion: null, match: { waitEndsAt: expect.any(String) } },
+      ]);
+      expect(await coordinator.ask('{ proposals(first: 5, statuses: [OPEN]) { noApprover } }')).toEqual({
+        proposals: [{ noApprover: null }],
+      });
       expect(await listRequests(neighbour)).toEqual([]);
     });
 
     await step('a refusal stands until both officers overrule it', async () => {
       const { number } = rival.answer;
       await owner.does('decide', await toDecision(owner, rival, 'AGAINST'));
-      expect(await rival.status()).toBe('REFUSED');
+      expect(await rival.send()).toMatchObject({ status: 'WAITING', number });
       expect(await passOn(coordinator, rival, { enterpriseId })).toBe('ALREADY_DECIDED');
       expect(await passOn(coordinator, rival, { enterpriseId, overrules: true })).toBeUndefined();
       expect(await approve(treasurer, rival, number)).toBeUndefined();
@@ -150,6 +146,7 @@ describe('People ask to join with an app', () => {
       const { enterprises, candidates } = (await findRequest(coordinator, fay)).suggestion;
       expect(candidates).toMatchObject([{ signsIn: true, isLikely: true }]);
       await passOn(coordinator, fay, { enterpriseId: enterprises[0].id });
+      expect((await findRequest(treasurer, fay)).match.replacedContacts).toEqual(['+251911555666']);
       await approve(treasurer, fay);
       const { data } = await ask(
         server,

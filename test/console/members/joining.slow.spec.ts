@@ -1,3 +1,5 @@
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { range } from 'es-toolkit';
 import { moveClock } from '../../support/harness/client';
 import { expectSoundLog } from '../../support/harness/command-line';
@@ -28,8 +30,8 @@ async function ask(link: string, name: string, firm: string, page = newPage()) {
 
 async function pass(almaz: Page, home: string, name: string): Promise<void> {
   await almaz.goto(`${home}/members/requests`);
-  await almaz.getByLabel(`Pass on ${name}`).check();
-  await send(almaz, 'Pass on to a second officer');
+  await almaz.getByLabel(`I know ${name}`).check();
+  await send(almaz, 'Send to a second officer');
 }
 
 describe('The pages for people who ask to join', () => {
@@ -51,11 +53,11 @@ describe('The pages for people who ask to join', () => {
 
     await step('Almaz chooses the wrong member, and takes that back', async () => {
       await openTask(almaz, '1 person asks to join');
-      await press(almaz, 'Pass on to a second officer');
+      await press(almaz, 'Send to a second officer');
       expect(await textOf(almaz)).toContain('Nothing is selected');
-      await almaz.getByLabel('Pass on Dan Reed').check();
+      await almaz.getByLabel('I know Dan Reed').check();
       await almaz.getByLabel('Acts for').selectOption({ label: 'Presser 1' });
-      await send(almaz, 'Pass on to a second officer');
+      await send(almaz, 'Send to a second officer');
       await choose(almaz, 'Take back');
       await send(almaz, 'Take back');
       await pass(almaz, home, 'Dan Reed');
@@ -98,23 +100,25 @@ describe('The pages for people who ask to join', () => {
     expect(await textOf(almaz)).toMatch(/Rival has also asked for this firm.*have a day to refuse/s);
     for (const name of ['Son', 'Rival']) await pass(almaz, home, name);
     await openTask(owner, 'Somebody asks to act for Presser 0');
+    expect(await textOf(owner)).toContain('Unless you refuse, an officer can let this person in after');
     await owner.locator('section', { hasText: 'May Rival act' }).getByRole('button', { name: 'Refuse' }).click();
     await send(owner, 'Agree');
     await rival.page.reload();
-    expect(await textOf(rival.page)).toMatch(/not accepted.*Talk to an officer/s);
+    expect(await textOf(rival.page)).toContain(rival.number);
     await second.goto(`${home}/members/requests`);
     await send(second, 'Let them in', { 'Number from Son': son.number });
     await almaz.goto(`${home}/members/requests`);
-    await almaz.getByLabel('Pass on Rival').check();
-    await press(almaz, 'Pass on to a second officer');
+    await almaz.getByLabel('I know Rival').check();
+    await press(almaz, 'Send to a second officer');
     expect(await textOf(almaz)).toContain('tick that you overrule the refusal');
     await almaz.getByLabel('Overrule this refusal').check();
-    await send(almaz, 'Pass on to a second officer');
+    await send(almaz, 'Send to a second officer');
     await second.goto(`${home}/members/requests`);
     expect(await textOf(second)).toContain('you and Almaz overrule that');
     await choose(second, 'Reject…');
     await send(second, 'Reject…');
     await rival.page.reload();
+    expect(await textOf(rival.page)).toMatch(/not accepted.*Talk to an officer/s);
     await press(rival.page, 'Ask again');
     await rival.page.getByLabel('Your name').waitFor();
   });
@@ -144,6 +148,34 @@ describe('The pages for people who ask to join', () => {
     await moveClock(server, '2026-01-20T08:00:00Z');
     await dan.reload();
     expect(await textOf(dan)).toMatch(/run out.*ask again/s);
+  });
+
+  it('survive a form that is sent twice, a lost answer and a lost file', async () => {
+    const { server, almaz, second, link, home } = await openVillage();
+    const dan = await ask(link, 'Dan', 'Damson');
+    await ask(link, 'Eve', 'Elm');
+    for (const name of ['Dan', 'Eve']) await pass(almaz, home, name);
+    await second.goto(`${home}/members/requests`);
+    await second.getByLabel('Number from Dan').fill(dan.number);
+    await second.getByLabel('Number from Eve').fill('0000');
+    const sent = jest.spyOn(globalThis, 'fetch');
+    await press(second, 'Let them in');
+    expect(await textOf(second)).toMatch(/Tries left: 4.*1 other person is in/s);
+    const secondAnswer = await (await fetch(...sent.mock.calls[0]!)).text();
+    expect(secondAnswer).toMatch(/^(?!.*idempotencyKey was).*Tries left: 4.*1 other person is in/s);
+    // The server signs Dan in, but its answer never arrives.
+    sent.mockImplementationOnce(async (...request) => {
+      sent.mockRestore();
+      expect((await fetch(...request)).status).toBe(303);
+      throw new Error('No connection');
+    });
+    await expect(dan.page.goto(link)).rejects.toThrow('No connection');
+    await dan.page.goto(link);
+    expect(dan.page.url()).toBe(home);
+    rmSync(join(server.directory, 'sign-in', 'requests'), { recursive: true });
+    await openTask(second, 'Let 1 person in');
+    await send(second, 'Reject…');
+    expect(await textOf(second)).toContain('Nobody is waiting to join');
   });
 
   it('replace another person’s session only by a button', async () => {
@@ -179,7 +211,7 @@ describe('Adding a device', () => {
         ),
       );
     const tablet = await addDevice(owner, home);
-    expect(await readHomes(owner, tablet, almaz)).toEqual([undefined, undefined, undefined]);
+    expect(await readHomes(owner, tablet, almaz)).toEqual(['A device was added', undefined, undefined]);
     const laptop = await addDevice(tablet, home);
     await addDevice(almaz, home);
     expect(await readHomes(owner, laptop, second)).toEqual([
@@ -199,7 +231,7 @@ describe('Adding a device', () => {
     );
     await owner.goto(new URL(forms.at(-1)!, owner.url()).href);
     expect(await textOf(owner)).toContain('were added from it, and are signed out too');
-    await owner.getByRole('main').getByRole('button', { name: 'Sign out' }).click();
+    await owner.getByRole('main').getByRole('button', { name: 'Sign this device out' }).click();
     const statuses = await Promise.all(
       [owner, borrowed, ofThief].map(async (page) => (await page.goto(home))?.status()),
     );

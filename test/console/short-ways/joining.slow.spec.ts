@@ -62,8 +62,8 @@ async function passAllOn(ann: Phone, home: string): Promise<void> {
   await follow(ann, /people ask to join/);
   expect([...(await layoutFaultsOf(ann, 360)), ...(await flawsOf(ann))]).toEqual([]);
   await ann.getByLabel('All of them').check();
-  await press(ann, 'Pass on to a second officer');
-  await sees(ann, 'Passed on. Another officer');
+  await press(ann, 'Send to a second officer');
+  await sees(ann, 'Sent. Another officer');
 }
 
 async function typeNumbers(bea: Phone, home: string, numbers: ReadonlyMap<string, string>): Promise<void> {
@@ -72,7 +72,7 @@ async function typeNumbers(bea: Phone, home: string, numbers: ReadonlyMap<string
   expect([...(await layoutFaultsOf(bea, 360)), ...(await flawsOf(bea))]).toEqual([]);
   for (const [name, number] of numbers) await bea.getByLabel(`Number from ${name}`, { exact: true }).fill(number);
   await press(bea, 'Let them in');
-  await sees(bea, /Approved.*Nobody is waiting to join/);
+  await sees(bea, /typed is in.*Nobody is waiting to join/);
 }
 
 describeInBrowser('Members get in by one link, on a server without mail', () => {
@@ -106,7 +106,6 @@ describeInBrowser('Members get in by one link, on a server without mail', () => 
       ] as const) {
         const tab = effort.watchWithoutScript('members', await officer.context().newPage());
         await tab.goto(link);
-        await tab.getByText('Ask to act for a firm').click();
         numbers.set(name, await ask(tab, name, firm));
         expect([...(await layoutFaultsOf(tab, 360)), ...(await flawsOf(tab))]).toEqual([]);
       }
@@ -144,7 +143,7 @@ describeInBrowser('Members get in by one link, on a server without mail', () => 
     await invite(ann, home);
     await follow(ann, 'Poster');
     await isOnOnePage(ann);
-    const link = await ann.locator('article code').innerText();
+    const link = await ann.locator('.poster small').innerText();
     const phones = new Map(range(60).map((index) => [`Member ${index}`, newPage()]));
     const numbers = new Map<string, string>();
     for (const [name, phone] of phones) {

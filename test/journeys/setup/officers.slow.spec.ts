@@ -61,7 +61,8 @@ test('Officers are given e-mail addresses, and one who lost her phone signs in o
 
   await step('First steps say who can ask for a code by mail', async () => {
     await coordinator.goto(home);
-    await coordinator.getByRole('link', { name: 'Invite your members to sign in' }).click();
+    await coordinator.getByRole('link', { name: 'Invite your members with one link' }).click();
+    await coordinator.getByRole('link', { name: 'See who still has to sign in' }).click();
     expect(await textOf(coordinator)).toMatch(/open this page and ask for a code[^]*Press[^]*Can ask for a code/);
     expect(await coordinator.locator('tbody a').allInnerTexts()).toEqual(['Press']);
   });
@@ -102,8 +103,8 @@ test('Officers are given e-mail addresses, and one who lost her phone signs in o
     const newPhone = await enter(out);
     await newPhone.getByRole('link', { name: 'made a link that signs Hawi Bekele in' }).click();
     await newPhone.getByRole('main').getByRole('link', { name: 'Your devices' }).click();
-    await choose(newPhone, 'Sign out');
-    await newPhone.getByRole('main').getByRole('button', { name: 'Sign out' }).click();
+    await choose(newPhone, 'Sign this device out');
+    await newPhone.getByRole('main').getByRole('button', { name: 'Sign this device out' }).click();
     expect([(await lostPhone.goto(home))?.status(), (await newPhone.goto(home))?.status()]).toEqual([401, 200]);
   });
 

@@ -26,8 +26,8 @@ function listPermitted(role: string) {
   return role === 'delegate' ? [...ticked, 'reportPayment' as const, 'withdrawPaymentNotice' as const] : ticked;
 }
 
-/** The table tries these for another person. */
-const ownAffairs = ['signOutEverywhere', 'revokeRole', 'eraseEntry'];
+/** The table tries these for another person, or with a token, which can add no device. */
+const ownAffairs = ['addDevice', 'signOutEverywhere', 'revokeRole', 'eraseEntry'];
 
 /** The upload of a list names no mutation until its preview. */
 const uploads: Record<string, string> = {

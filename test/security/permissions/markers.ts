@@ -47,6 +47,8 @@ export const markers = {
   'the passphrase of the archive': '"passphrase":"',
   'a notice to members': 'MARKED-NOTICE',
   'the name of a program’s key': 'MARKED-KEY',
+  'a request to join': 'MARKED-ASKER',
+  'the number in a request to join': '911736482',
 } as const;
 
 export type Secret = keyof typeof markers;

@@ -2,9 +2,10 @@
 import { caughtUp } from '../../support/harness/caught-up';
 import type { Client } from '../../support/harness/client';
 import { jointly } from '../../support/harness/command-line';
-import { signedIn } from '../../support/harness/sign-in';
+import { signedIn, withCode } from '../../support/harness/sign-in';
 import type { SpawnedServer } from '../../support/harness/spawned-server';
 import { flour } from '../../support/scenes/flour';
+import { Applicant, openLink, passOn } from '../../support/scenes/joining';
 import { birr, evidence, type Village } from '../../support/scenes/village';
 import { personOf, slot } from '../../support/scenes/workshop';
 import { markers } from './markers';
@@ -19,6 +20,7 @@ export async function doOfficeWork(
   await keepBooks(server, village);
   await organise(village, coordinator, assetId);
   await manageAccess(server, village);
+  await askToJoin(server, village);
 }
 
 async function keepBooks(server: SpawnedServer, village: Village): Promise<void> {
@@ -66,7 +68,17 @@ async function manageAccess(server: SpawnedServer, { by, members }: Village): Pr
   const key = { name: markers['the name of a program’s key'], scopes: ['NAMES'], endsAt: '2026-12-01T00:00:00Z' };
   await coordinator.doesApproved('createProgramKey', key);
   await coordinator.doesApproved('allowArchive', {});
-  await signedIn(server, members[0]!.by);
+  const browser = await signedIn(server, members[0]!.by);
+  const page = await (await browser('/village/devices', new URLSearchParams({ do: 'addDevice' }))).text();
+  await withCode(server, /class="code"[^>]*>([^<]+)/.exec(page)![1]!);
   expect(await jointly(server.directory, ['sign-in', 'inspector@village'])).toMatchObject({ code: 0 });
   await coordinator.does('reportLostPhone', { personId: await personOf(by.approver) });
+}
+
+async function askToJoin(server: SpawnedServer, { by: { coordinator }, members }: Village): Promise<void> {
+  const link = await openLink(coordinator);
+  await Applicant.asks(server, link, markers['a request to join'], 'Damson');
+  const phone = `+251${markers['the number in a request to join']}`;
+  const passedOn = await Applicant.asks(server, link, 'Son', 'Presser 0', { phone });
+  await passOn(coordinator, passedOn, { enterpriseId: members[0]!.enterpriseId });
 }

@@ -65,6 +65,8 @@ const readersOf: Readonly<Record<Secret, readonly string[]>> = {
   'the passphrase of the archive': books,
   'a notice to members': ['COORDINATOR', 'TREASURER', ...totals, ...members, 'MEDIATOR'],
   'the name of a program’s key': [...books, 'auditor of 2025'],
+  'a request to join': ['COORDINATOR', 'TREASURER'],
+  'the number in a request to join': ['COORDINATOR', 'TREASURER', ...totals, 'MEDIATOR'],
 };
 
 /**

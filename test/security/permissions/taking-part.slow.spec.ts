@@ -37,7 +37,7 @@ describe('An association’s data', () => {
   };
 
   /** What people without a part can do: look at themselves and their sessions, and get codes to sign in with. */
-  const nothing = ['me', 'myMessages', 'sessions', 'signInSheets'];
+  const nothing = ['addedDevices', 'joinRequestCount', 'me', 'myMessages', 'sessions', 'signInSheets'];
 
   it('can be read by a mediator only until the role is revoked', async () => {
     const mediator = cast.by['MEDIATOR']!;

@@ -41,7 +41,7 @@ export const openLink = async (officer: Client): Promise<string> =>
 
 const requestsQuery = `{ joinRequests {
   id status name firm phone email
-  match { id mandate { id } admits signsIn waitEndsAt mayApprove triesLeft }
+  match { id mandate { id } admits signsIn replacedContacts removedDelegates waitEndsAt mayApprove triesLeft }
   suggestion { enterprises { id } hasSignedInDelegate candidates { id isOfficer signsIn isLikely } }
 } }`;
 

@@ -20,7 +20,9 @@ export const print = `
 /* A QR code beside its text: the seal of a sheet, and strips with sign-in codes. */
 .seal { display: grid; grid-template-columns: minmax(0, 10rem) minmax(50%, 1fr); gap: 1rem; align-items: flex-end; break-inside: avoid }
 .qr svg { display: block; inline-size: 14rem; max-inline-size: 100%; shape-rendering: crispEdges }
-.print .qr svg { inline-size: 26rem; margin-inline: auto }
+.poster { display: grid; gap: 1.5rem; font-size: 1.75rem; line-height: 1.3; text-align: center }
+.poster .qr svg { inline-size: 32rem; margin-inline: auto }
+.poster small { font-size: 1rem; overflow-wrap: anywhere }
 .codes li { display: grid; grid-template-columns: 7rem minmax(0, 1fr); gap: 1rem; align-items: center; padding-block: 1rem; border-block-start: 1px dashed var(--field); break-inside: avoid }
 
 @media screen and (max-width: 47.99rem) {

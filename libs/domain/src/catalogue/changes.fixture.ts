@@ -22,6 +22,7 @@ import { ChangeRules } from '../parties/association/rule-changes';
 import { JoinEntries } from '../parties/duplicates';
 import { AppointDelegate } from '../parties/enterprise/mandates';
 import { CorrectEntry } from '../parties/entry/commands';
+import { AppointByRequest } from '../parties/joining/mandates';
 import { ElectLeader, FormNetwork, JoinNetwork } from '../parties/network';
 import { suspendedKeyResumed } from '../parties/program-key/resumed.fixture';
 import { PrepareSignInSheet } from '../parties/sign-in/commands';
@@ -213,6 +214,7 @@ export const stories: Readonly<Record<string, () => Pick<Story, 'world'>>> = {
     story.does(GrantRole, { personId: hawi, role: 'CDA', end: inAYear, clusterIds: [oilCluster] });
     const mandate = { enterpriseId, personId: custodian, identity: identityOf(custodian), end: inAYear };
     story.does(AppointDelegate, { ...mandate, scopes: ['COMMIT', 'VOTE'], evidence: paper });
+    story.does(AppointByRequest, { enterpriseId, personId: custodian, requestId: 'request_1', lapsesAt: inAYear });
     story.does(PrepareSignInSheet, { personIds: [hawi, custodian], expiresAt: later(morning, days(9)) });
     return story;
   },

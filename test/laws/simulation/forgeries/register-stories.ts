@@ -79,6 +79,20 @@ function people() {
   );
 }
 
+function joining() {
+  const story = withHawi();
+  const { log } = playLines(story, 'OpenJoinLink', 'EndJoinLink', ['RegisterPerson', { name: 'Dan Reed' }]);
+  const asked = { ...member, personId: log.at(-1)?.data['personId'], requestId: 'request_1', lapsesAt: nextYear };
+  return playLines(
+    story,
+    ['AppointByRequest', asked],
+    'AgreeToJoinRequest',
+    ['LetInByRequest', { phone: '+251911223344' }],
+    'ConfirmRequestedMandate',
+    ['AddDevice', { fromSessionId: 'session_1' }, hawi],
+  );
+}
+
 function firms() {
   const duplicate = { duplicateId: memberId(2), originalId: memberId(1), personIds: [], enterpriseIds: [] };
   return playLines(
@@ -180,6 +194,7 @@ export const registerStories = {
   officers,
   leaving,
   people,
+  joining,
   firms,
   suggestion,
   openedSuggestion,

@@ -112,8 +112,8 @@ export async function serverFor(
       });
     },
     /** Signs in with a code. If the sign-in is refused, the result is a refusal, which has a `code` of its own. */
-    async enter(code) {
-      const signInResult = await sessions.enter(code, request.headers['user-agent']);
+    async enter(code, key) {
+      const signInResult = await sessions.enter(code, request.headers['user-agent'], key);
       if ('code' in signInResult) return { ...userError(signInResult), path: null };
       cookies.remember(signInResult.association, signInResult.cookie);
       return { association: signInResult.association };

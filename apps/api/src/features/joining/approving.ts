@@ -1,15 +1,17 @@
 // The second officer approves a request to join with the number that only its sender was shown.
 import { Type } from '@sinclair/typebox';
-import { pick } from 'es-toolkit';
-import { ConfirmRequestedMandate, EndMandate, LetInByRequest } from '@jointly/domain';
+import { omit, pick, union, without } from 'es-toolkit';
+import type { JoinDetails } from '@jointly/console-contract';
+import { ConfirmRequestedMandate, EndMandate, LetInByRequest, listMandates } from '@jointly/domain';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
-import { inputRefusal, optional, type JsonObject, type PersonId } from '@jointly/kernel';
+import { ifSet, inputRefusal, optional, type JsonObject, type PersonId } from '@jointly/kernel';
 import { directory } from '@jointly/read-models';
 import { unknownId, type MutationContext } from '../../core/commands/handler';
 import { defineQuery } from '../../core/queries/query';
+import { loadEnterprise } from '../../core/queries/states';
 import type { JoinRequests } from './join-requests.service';
 import { isOpen, mostWrongTries, type OpenRequest, type StoredRequest } from './request';
-import { getsSession } from './signing-in';
+import { getsSession, listReplacedContacts } from './signing-in';
 
 export const numberField = {
   number: optional(
@@ -18,10 +20,21 @@ export const numberField = {
   ),
 };
 
-const signsIn = defineQuery({
+type Ids = Readonly<Record<'enterpriseId' | 'mandateId', string> & Record<'personId', PersonId>>;
+
+/** Finds the request of a waiting mandate, whether its approval signs the person in, and whether it replaces a contact. */
+const aboutMandate = defineQuery({
   waitsFor: [directory],
   latest: true,
-  answer: (viewer, person: PersonId, models) => getsSession(person, viewer, models),
+  async answer(viewer, { mandateId, ...asker }: Ids, models) {
+    const mandates = listMandates(await loadEnterprise(asker.enterpriseId, models));
+    const [person] = await models.directory.personsById([asker.personId]);
+    return {
+      requestId: mandates.find((mandate) => mandate.mandateId === mandateId)?.request?.requestId ?? '',
+      signsIn: await getsSession(asker, viewer, models),
+      replacesContact: (details: JoinDetails) => listReplacedContacts(person, details, models).length > 0,
+    };
+  },
 });
 
 /**
@@ -29,12 +42,12 @@ const signsIn = defineQuery({
  * @returns how many tries are left, or undefined if the number is right
  */
 async function tryNumber(context: MutationContext, requests: JoinRequests, { id }: OpenRequest, number: string) {
-  const countTries = (request: StoredRequest) => (request.wrongTries ?? 0) + (request.number === number ? 0 : 1);
+  const listWrong = (request: StoredRequest) => without(union(request.wrongNumbers ?? [], [number]), request.number);
   const before = await requests.change(context.association, new Set([id]), (request) => ({
-    wrongTries: countTries(request),
+    wrongNumbers: listWrong(request).slice(0, mostWrongTries),
   }));
   const request = before.find((stored) => stored.id === id);
-  const triesLeft = request ? Math.max(mostWrongTries - countTries(request), 0) : 0;
+  const triesLeft = request ? Math.max(mostWrongTries - listWrong(request).length, 0) : 0;
   return request?.number === number && triesLeft > 0 ? undefined : triesLeft;
 }
 
@@ -48,21 +61,22 @@ export async function approveRequest(
   // The dry run comes first, so that only somebody who may approve can try a number.
   const { repeated } = await context.rehearsed().send(ConfirmRequestedMandate, input);
   if (repeated) return context.send(ConfirmRequestedMandate, input);
-  const openRequests = (await requests.list(context.association)).filter(isOpen);
-  const request = openRequests.find(({ mandate }) => mandate?.mandateId === input['mandateId']);
-  if (!request) throw unknownId('request', 'proposalId');
+  const ids = pick(input, ['enterpriseId', 'mandateId', 'personId']) as Ids;
+  const known = await context.ask(aboutMandate, ids);
+  const request = await requests.find(context.association, known.requestId);
+  if (!request || !isOpen(request) || request.mandate?.mandateId !== ids.mandateId)
+    throw unknownId('request', 'proposalId');
   const number = typedNumber.normalize('NFKC').replace(/[\s.-]/g, '');
   if (!/^\d{4}$/.test(number))
     throw new MalformedCommand([inputRefusal('number', 'must be the four digits that the person was shown')]);
   const triesLeft = await tryNumber(context, requests, request, number);
-  const mandate = pick(input, ['enterpriseId', 'mandateId']);
-  if (triesLeft === 0) await context.send(EndMandate, mandate);
+  if (triesLeft === 0) await context.send(EndMandate, omit(ids, ['personId']));
   if (triesLeft !== undefined)
     throw new MalformedCommand([{ ...inputRefusal('number', describeWrongNumber(triesLeft)), values: { triesLeft } }]);
-  const personId = input['personId'] as PersonId;
-  // The person's step comes first, because it needs a mandate that waits. It signs nobody in before the confirmation.
-  if (await context.ask(signsIn, personId))
-    await context.send(LetInByRequest, { ...mandate, personId, ...pick(request.details, ['phone', 'email']) });
+  const { phone, email } = request.details;
+  const replacesContact = known.replacesContact(request.details) || undefined;
+  // The person's step comes first, so that a waiting browser never finds its request approved and its code missing.
+  if (known.signsIn) await context.send(LetInByRequest, { ...ids, ...ifSet({ phone, email, replacesContact }) });
   return context.send(ConfirmRequestedMandate, input);
 }
 

@@ -1,6 +1,6 @@
 import { hash, timingSafeEqual } from 'node:crypto';
 import { Inject, Injectable } from '@nestjs/common';
-import type { JoinDetails, JoinServer, JoinState, JoinVisitor } from '@jointly/console-contract';
+import type { JoinDetails, JoinFailure, JoinServer, JoinState, JoinVisitor } from '@jointly/console-contract';
 import {
   emailSchema,
   findJoinLink,
@@ -12,15 +12,7 @@ import {
   sheetAfterRequest,
 } from '@jointly/domain';
 import type { Installation, ReadModels } from '@jointly/installation';
-import {
-  ifSet,
-  inputRefusals,
-  optional,
-  orThrow,
-  type AssociationId,
-  type JsonObject,
-  type PersonId,
-} from '@jointly/kernel';
+import { ifSet, inputRefusals, optional, type AssociationId, type JsonObject, type PersonId } from '@jointly/kernel';
 import { readAssociation } from '../../core/auth/viewers.service';
 import { costOfMillisecond } from '../../core/graphql/limits/cost';
 import { WorkBudget } from '../../core/graphql/limits/work-budget';
@@ -29,7 +21,7 @@ import { INSTALLATION } from '../../core/installation/tokens';
 import { loadLeaving, loadPerson, loadSignIn, requireAssociation } from '../../core/queries/states';
 import { withContactsAt } from '../parties/contacts';
 import { JoinRequests } from './join-requests.service';
-import { isOpen, mostOpenRequests, type JoinRequest } from './request';
+import { isOpen, type JoinRequest } from './request';
 
 const detailsSchema = objectSchema({
   name: nameSchema,
@@ -67,8 +59,7 @@ export class Asking implements JoinServer {
     if (!request && !(await this.isLinkOpen(visitor, models))) return { is: 'NO_LINK' };
     const { name: associationName } = await requireAssociation(models);
     if (request) return { associationName, ...(await this.describe(request, visitor, models)) };
-    const openRequests = (await this.requests.list(association)).filter(isOpen);
-    return { is: openRequests.length < mostOpenRequests ? 'OPEN' : 'FULL', associationName };
+    return { is: (await this.requests.isFull(association)) ? 'FULL' : 'OPEN', associationName };
   }
 
   /** @throws Fault RATE_LIMITED */
@@ -76,11 +67,11 @@ export class Asking implements JoinServer {
     const state = await this.stateOf(visitor);
     if (state.is !== 'OPEN') return state;
     const association = visitor.association as AssociationId;
-    this.spend(association);
     const place = await requireAssociation(this.installation.models.lastGoodOf(association));
     const details = withContactsAt({ ...typed }, place);
     const refused = inputRefusals(detailsSchema, details).map((refusal) => userError(refusal));
     if (refused.length > 0) return { ...state, refused };
+    this.spend(association);
     const request = { id: toRequestId(visitor.secret), details: details as JsonObject & JoinDetails };
     await this.requests.add(association, { ...request, ...ifSet({ askedBy: askedBy as PersonId | undefined }) });
     return this.stateOf(visitor);
@@ -112,20 +103,16 @@ export class Asking implements JoinServer {
   }
 
   private async describe(request: JoinRequest, { association, secret }: JoinVisitor, models: ReadModels) {
-    const { status, details, number, enterpriseId } = request;
-    if (status === 'REFUSED_BY_FIRM') return { is: 'REFUSED' as const };
-    if (status === 'WAITING' || status === 'PASSED_ON') {
-      return {
-        is: 'WAITING' as const,
-        details: orThrow(details, 'the details of an open request'),
-        number,
-        mayWithdraw: !enterpriseId,
-      };
+    // A firm's refusal is not shown, since officers can still overrule it.
+    if (isOpen(request)) {
+      const { details, number, enterpriseId } = request;
+      return { is: 'WAITING' as const, details, number, mayWithdraw: !enterpriseId };
     }
-    if (status !== 'APPROVED') return { is: status };
+    if (request.status !== 'APPROVED') return { is: request.status as JoinFailure };
     const found = await findSheet(request, models);
-    const isUnused = found && (await models.directory.usedCodes([found.sheet])).length === 0;
-    return { is: status, ...(isUnused && { code: `join.${association}.${secret}` }) };
+    if (!found) return { is: request.status };
+    const isUsed = (await models.directory.usedCodes([found.sheet])).length > 0;
+    return { is: request.status, code: `join.${association}.${secret}`, isUsed };
   }
 
   /** Each association's link has a work budget of its own, so that a flood there keeps nobody from signing in. */

@@ -37,6 +37,12 @@ export class JoinRequests {
     return requests;
   };
 
+  /** Strangers can ask this. So the log is read only if the file alone would say yes. */
+  async isFull(association: AssociationId): Promise<boolean> {
+    if (!hasNoRoom(await this.read(association))) return false;
+    return hasNoRoom((await this.list(association)).filter(isOpen));
+  }
+
   async find(association: AssociationId, id: string): Promise<JoinRequest | undefined> {
     const request = (await this.read(association)).find((stored) => stored.id === id);
     return request && withStatus(request, this.installation.models.of(association));
@@ -46,8 +52,7 @@ export class JoinRequests {
   async add(association: AssociationId, request: Omit<StoredRequest, 'number' | 'askedAt'>): Promise<void> {
     const askedAt = this.installation.time.now();
     await this.write(association, (requests) => {
-      const isFull = requests.filter(({ details }) => details).length >= mostOpenRequests;
-      if (isFull || requests.some(({ id }) => id === request.id)) return requests;
+      if (hasNoRoom(requests) || requests.some(({ id }) => id === request.id)) return requests;
       return [...requests, { ...request, askedAt, number: drawNumber(requests) }];
     });
   }
@@ -96,6 +101,9 @@ export class JoinRequests {
     return requestsFileName(this.installation.keys.secrets, association);
   }
 }
+
+const hasNoRoom = (requests: readonly StoredRequest[]): boolean =>
+  requests.filter(({ details }) => details).length >= mostOpenRequests;
 
 /** Draws four digits that no open request has. So one person's number never lets another person in. */
 function drawNumber(requests: readonly StoredRequest[]): string {

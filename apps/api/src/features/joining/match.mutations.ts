@@ -37,8 +37,8 @@ import { loadRegister, type Register } from '../parties/member-list/register';
 import { enterPerson } from '../parties/people';
 import { JoinRequests } from './join-requests.service';
 import { listNamesakes, listSimilarOfficers } from './matches';
-import { awaitsMatch, mostOpenRequests, type OpenRequest } from './request';
-import { getsSession } from './signing-in';
+import { awaitsMatch, mostOpenRequests, type OpenRequest, type StoredRequest } from './request';
+import { getsSession, type Asker } from './signing-in';
 
 const matchSchema = named(
   'JoinMatch',
@@ -74,13 +74,13 @@ const forCoordinator = defineQuery({
   latest: true,
   async answer(viewer, _args: object, models) {
     const register = viewer.holds('COORDINATOR') ? await loadRegister(models) : null;
-    return { register, getsSession: (person: string) => getsSession(person as PersonId, viewer, models) };
+    return { register, getsSession: (asker: Asker) => getsSession(asker, viewer, models) };
   },
 });
 
 interface Matching {
   readonly register: Register;
-  readonly getsSession: (person: string) => Promise<boolean>;
+  readonly getsSession: (asker: Asker) => Promise<boolean>;
   readonly requests: JoinRequests;
   /** The enterprises that this mutation has entered, by their names. Two partners may both ask for a new firm. */
   readonly enteredFirms: Map<string, EnterpriseId>;
@@ -110,7 +110,9 @@ async function findPerson(match: Match, request: OpenRequest, { register, getsSe
   if (match.isNewPerson) return enteredId;
   if (listSimilarOfficers(request, register).length > 0)
     throw refuse(inputRefusal('personId', 'must say whether this is the officer of that name, or set isNewPerson'));
-  const [namesake, another] = await filterAsync(listNamesakes(request, member), ({ id }) => getsSession(id));
+  const [namesake, another] = await filterAsync(listNamesakes(request, member), ({ id }) =>
+    getsSession({ personId: id as PersonId, enterpriseId: match.enterpriseId }),
+  );
   return namesake && !another ? (namesake.id as PersonId) : enteredId;
 }
 
@@ -139,9 +141,12 @@ async function passOn(context: MutationContext, match: Match, matching: Matching
   if (!request || !awaitsMatch(request)) throw unknownId('request', 'requestId');
   const { outcome: _, ...ids } = await appoint(context.rehearsed(), match, request, matching);
   // The file names the enterprise first, so that the request finds its mandate even if the server stops in between.
-  const before = await requests.change(context.association, new Set([request.id]), () => ids);
-  const hasEndedMeanwhile = !before.some(({ id, details }) => id === request.id && details);
-  if (hasEndedMeanwhile) throw unknownId('request', 'requestId');
+  const isUnchanged = ({ id, details, enterpriseId }: StoredRequest) =>
+    id === request.id && details !== undefined && enterpriseId === request.enterpriseId;
+  const before = await requests.change(context.association, new Set([request.id]), (stored) =>
+    isUnchanged(stored) ? ids : {},
+  );
+  if (!before.some(isUnchanged)) throw unknownId('request', 'requestId');
   const { outcome, enterpriseId } = await appoint(context, match, request, matching);
   if (!match.enterpriseId) enteredFirms.set(plain(request.details.firm), enterpriseId);
   return { mandateId: newMandateId(outcome.commandId), outcome };

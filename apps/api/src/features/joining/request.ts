@@ -26,7 +26,8 @@ export interface StoredRequest {
   readonly enterpriseId?: EnterpriseId;
   /** The person who was entered for it. If it is passed on again, no second entry is made. */
   readonly newPersonId?: PersonId;
-  readonly wrongTries?: number;
+  /** The wrong numbers that were tried. A form that is sent twice counts once. */
+  readonly wrongNumbers?: readonly string[];
   readonly isDismissed?: boolean;
 }
 
@@ -54,7 +55,7 @@ export const awaitsMatch = (request: JoinRequest): request is OpenRequest =>
 function determineStatus(request: StoredRequest, mandates: readonly Mandate[], hasLapsed: boolean): Status {
   const newest = mandates.at(-1);
   if (newest && !newest.awaits) return 'APPROVED';
-  if ((request.wrongTries ?? 0) >= mostWrongTries) return 'WRONG_NUMBER';
+  if ((request.wrongNumbers?.length ?? 0) >= mostWrongTries) return 'WRONG_NUMBER';
   if (request.isDismissed || newest?.request?.ending === 'REFUSED') return 'REFUSED';
   const wasRefusedByFirm = mandates.some((mandate) => mandate.request?.ending === 'REFUSED_BY_FIRM');
   if (hasLapsed) return wasRefusedByFirm ? 'REFUSED' : 'LAPSED';

@@ -25,7 +25,7 @@ import type { Viewer } from '../../core/rights/viewer';
 import { hasEnded } from '../parties/has-ended';
 import { JoinRequests } from './join-requests.service';
 import { awaitsMatch, isOpen, mostWrongTries, type OpenRequest } from './request';
-import { getsSession, listSignedInDelegates } from './signing-in';
+import { getsSession, listRemovedDelegates, listReplacedContacts, listSignedInDelegates } from './signing-in';
 import { createSuggester, suggestionShape } from './suggestions';
 
 const matchShape = defineDocument(
@@ -50,9 +50,20 @@ const matchShape = defineDocument(
       Type.Array(Type.String()),
       'The other enterprises for which the person acts. Empty for a viewer without a role.',
     ),
+    replacedContacts: described(
+      Type.Array(Type.String()),
+      'The person’s number and address in the register, if the typed ones take their place. Empty for a viewer without a role.',
+    ),
+    removedDelegates: described(
+      Type.Array(Type.String()),
+      'Delegates of the enterprise who had signed in, and whose mandates ended in the last 14 days. They are not asked. Empty for a viewer without a role.',
+    ),
     isAgreed: described(Type.Boolean(), 'Whether a delegate of the enterprise has agreed.'),
     overrules: described(Type.Boolean(), 'Whether it was passed on although a delegate had refused it.'),
-    waitEndsAt: nullable(instantSchema, 'Until then a delegate can refuse it, and the viewer can’t approve it.'),
+    waitEndsAt: nullable(
+      instantSchema,
+      'Until then a delegate can refuse it, and no officer can approve it unless they act for the enterprise.',
+    ),
     mayApprove: described(Type.Boolean(), 'Whether the viewer can approve it now.'),
     triesLeft: described(Type.Integer(), 'How many wrong numbers end the request.'),
   },
@@ -90,7 +101,7 @@ async function listOtherFirms(
 }
 
 async function describeMatch(
-  { enterpriseId, mandate, wrongTries = 0 }: OpenRequest,
+  { enterpriseId, mandate, details, wrongNumbers = [] }: OpenRequest,
   viewer: Viewer,
   models: ReadModels,
 ) {
@@ -100,12 +111,17 @@ async function describeMatch(
   const [person] = await models.directory.personsById([personId]);
   const mandates = await models.directory.mandatesOfPerson(personId);
   const delegates = await listSignedInDelegates({ enterpriseId, personId }, viewer, models);
+  const signsIn = await getsSession({ personId, enterpriseId }, viewer, models);
+  const isOfficer = viewer.holds(...offices);
+  // An officer who acts for the firm need not wait. A delegate without a role is shown how long the officers do.
+  const approver = isOfficer ? viewer.person : matchedById;
   const endOfNotice = findEndOfNotice(
     await loadEnterprise(enterpriseId, models),
     mandate,
-    viewer.person,
+    approver,
     models.clock.now(),
   );
+  const removedIds = isOfficer ? await listRemovedDelegates(enterpriseId, viewer, models) : [];
   const approval = { enterpriseId, mandateId, personId, hasSignedInDelegate: delegates.length > 0 };
   return {
     id: proposalOn(mandateId),
@@ -117,11 +133,13 @@ async function describeMatch(
     isAgreed,
     overrules,
     personName: person ? models.name(person.name) : null,
-    signsIn: await getsSession(personId, viewer, models),
-    otherFirms: viewer.holds(...offices) ? await listOtherFirms(mandates, enterpriseId, models) : [],
+    signsIn,
+    otherFirms: isOfficer ? await listOtherFirms(mandates, enterpriseId, models) : [],
+    replacedContacts: isOfficer && signsIn ? listReplacedContacts(person, details, models) : [],
+    removedDelegates: (await models.directory.personsById(removedIds)).flatMap(({ name }) => models.name(name) ?? []),
     waitEndsAt: delegates.length > 0 ? (endOfNotice ?? null) : null,
     mayApprove: !(await refusalNow(ConfirmRequestedMandate, approval, viewer, models)),
-    triesLeft: mostWrongTries - wrongTries,
+    triesLeft: mostWrongTries - wrongNumbers.length,
   };
 }
 

@@ -1,17 +1,24 @@
 // Finds out who has a way to sign in already. A request never signs such a person in, and they are asked before somebody
 // else may act for their firm.
+import { difference, uniq } from 'es-toolkit';
+import type { JoinDetails } from '@jointly/console-contract';
 import {
   associationStream,
+  daysToJoin,
+  isWaitingRequest,
+  listMandates,
   listOwnDelegates,
   maySignInByRequest,
   type AssociationState,
   type Mandate,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import type { PersonId } from '@jointly/kernel';
+import { daysAfter, type PersonId } from '@jointly/kernel';
+import type { PersonDocument } from '@jointly/read-models';
 import { filterAsync } from '../../core/queries/filter-async';
 import { loadEnterprise, loadPerson } from '../../core/queries/states';
-import type { Viewer } from '../../core/rights/viewer';
+import { loadHeldOffices } from '../../core/rights/offices';
+import { Viewer } from '../../core/rights/viewer';
 
 async function listWhoUsedCode({ directory }: ReadModels): Promise<ReadonlySet<string>> {
   return new Set((await directory.allUsedCodes()).map(({ personId }) => personId));
@@ -23,11 +30,37 @@ async function hasSignedIn(person: PersonId, viewer: Viewer, models: ReadModels)
   return peopleWithCode.has(person) || (await loadPerson(person, models)).login !== undefined;
 }
 
+/** A person, and the enterprise for which they ask to act. It is absent for a firm that is not entered yet. */
+export interface Asker {
+  readonly personId: PersonId;
+  readonly enterpriseId: string | undefined;
+}
+
 /** Whether the approval of a request would sign its sender in as this person. Otherwise it gives only the mandate. */
-export async function getsSession(person: PersonId, viewer: Viewer, models: ReadModels): Promise<boolean> {
+export async function getsSession(asker: Asker, viewer: Viewer, models: ReadModels): Promise<boolean> {
+  const { personId } = asker;
   const { state: association } = await models.load<AssociationState>(associationStream(models.association));
-  const isAllowed = maySignInByRequest(person, await loadPerson(person, models), association);
-  return isAllowed && !(await hasSignedIn(person, viewer, models));
+  if (!maySignInByRequest(personId, await loadPerson(personId, models), association)) return false;
+  if (await hasSignedIn(personId, viewer, models)) return false;
+  const offices = await loadHeldOffices(await Viewer.of(personId, models), models);
+  return offices.length === 0 && !(await bypassesAnotherFirm(asker, viewer, models));
+}
+
+/**
+ * A session has all mandates of its person, but only the firm in the request is asked. So a request must not sign in a
+ * network's elected leader, or somebody who also acts for a firm whose other delegates could have been asked.
+ */
+async function bypassesAnotherFirm({ personId, enterpriseId }: Asker, viewer: Viewer, models: ReadModels) {
+  const firmIds = uniq((await models.directory.mandatesOfPerson(personId)).map((mandate) => mandate.enterpriseId));
+  const bypassed = await filterAsync(firmIds, async (firmId) => {
+    const mandates = listMandates(await loadEnterprise(firmId, models)).filter(
+      (mandate) => mandate.personId === personId && !mandate.endedAt && !isWaitingRequest(mandate),
+    );
+    if (mandates.some(({ isElected }) => isElected)) return true;
+    if (mandates.length === 0 || firmId === enterpriseId) return false;
+    return (await listSignedInDelegates({ enterpriseId: firmId, personId }, viewer, models)).length > 0;
+  });
+  return bypassed.length > 0;
 }
 
 /** The enterprise's other delegates who have signed in. They have a day to refuse a request. */
@@ -39,3 +72,24 @@ export async function listSignedInDelegates(
   const delegates = listOwnDelegates(await loadEnterprise(enterpriseId, models), models.clock.now());
   return filterAsync(delegates, async (delegate) => delegate !== personId && hasSignedIn(delegate, viewer, models));
 }
+
+/**
+ * The people who had signed in, and whose mandates of the enterprise ended within the time of a request. One coordinator
+ * can end a mandate, and its holder can then refuse nothing. So the second officer is told.
+ */
+export async function listRemovedDelegates(enterpriseId: string, viewer: Viewer, models: ReadModels) {
+  const now = models.clock.now();
+  const enterprise = await loadEnterprise(enterpriseId, models);
+  const ended = listMandates(enterprise).filter(
+    ({ awaits, endedAt }) => !awaits && endedAt !== undefined && now < daysAfter(endedAt, daysToJoin),
+  );
+  const removed = difference(uniq(ended.map(({ personId }) => personId)), listOwnDelegates(enterprise, now));
+  return filterAsync(removed, (person) => hasSignedIn(person, viewer, models));
+}
+
+/** The person's number and address in the register, as far as the request has others that would take their place. */
+export const listReplacedContacts = (person: PersonDocument | undefined, typed: JoinDetails, models: ReadModels) =>
+  (['phone', 'email'] as const).flatMap((contact) => {
+    const known = person && models.name(person[contact]);
+    return known && typed[contact] && known !== typed[contact] ? known : [];
+  });

@@ -60,7 +60,7 @@ export async function createSuggester(viewer: Viewer, models: ReadModels) {
         name,
         isOfficer: register.officers.some((officer) => officer.id === id),
         wasSignedIn: id === askedBy,
-        signsIn: await getsSession(id as PersonId, viewer, models),
+        signsIn: await getsSession({ personId: id as PersonId, enterpriseId: member?.id }, viewer, models),
       }),
     );
     const likely = findLikeliest(candidates, details.name);

@@ -149,8 +149,9 @@ async function decideOnOne(
   return outcome;
 }
 
-/** Whether the decision is on a mandate, by which a person acts for a member. */
-const isOnMandate = ({ proposalId }: Decision): boolean => proposalId.startsWith('proposal_mandate_');
+/** Whether the decision is on a mandate. Requests to join are left out, since they share a file and may share a person. */
+const isOnMandate = ({ proposalId, number }: Decision): boolean =>
+  proposalId.startsWith('proposal_mandate_') && number === undefined;
 
 export const decide = defineMutation(
   { type: 'Decide', description, input },

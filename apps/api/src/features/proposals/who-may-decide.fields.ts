@@ -43,6 +43,21 @@ const allDeciders = defineQuery({
   answer: (viewer, id: string, models) => findDeciders(id, viewer, models, { seesAll: true }),
 });
 
+/** Whether an officer can decide on it as soon as a member's time to answer is over. */
+const waitsForNotice = defineQuery({
+  waitsFor: whoMayDecide.waitsFor,
+  async answer(viewer, id: string, models) {
+    const [proposal] = await models.proposals.byIds([id]);
+    if (!proposal) return false;
+    const waiting = await filterAsync([...viewer.officers], async (person) => {
+      const officer = await Viewer.of(person, models);
+      const withInvolvement = await addInvolvement(officer, proposal, models);
+      return (await refusalOfStep(officer, proposal.approve, withInvolvement, models))?.code === 'NOTICE_RUNS';
+    });
+    return waiting.length > 0;
+  },
+});
+
 export const noApprover = defineField(proposalShape, 'noApprover', {
   description: 'If it is open and nobody can decide on it: what to do, in English. Otherwise null.',
   type: String,
@@ -50,7 +65,7 @@ export const noApprover = defineField(proposalShape, 'noApprover', {
   cost: 100,
   async resolve({ id }: ProposalDocument, { ask }) {
     const deciders = await ask(allDeciders, id);
-    return deciders?.length === 0
+    return deciders?.length === 0 && !(await ask(waitsForNotice, id))
       ? 'Nobody can approve this now. Appoint one more officer who has no part in it.'
       : null;
   },

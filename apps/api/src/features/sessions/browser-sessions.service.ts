@@ -38,8 +38,9 @@ export class BrowserSessions {
   async enter(
     code: string,
     userAgent?: string,
+    key?: string,
   ): Promise<{ readonly cookie: string; readonly association: string } | Refusal> {
-    const session = await this.codes.use(code);
+    const session = await this.codes.use(code, key);
     // Only a refusal has the field `code`.
     if ('code' in session) return session;
     await this.noteUse(session, userAgent);

@@ -26,6 +26,6 @@ function toAnswer(state: JoinState) {
     status: state.is,
     ...('associationName' in state && { association_name: state.associationName }),
     ...('number' in state && { number: state.number }),
-    ...('code' in state && { code: state.code }),
+    ...('code' in state && !state.isUsed && { code: state.code }),
   };
 }

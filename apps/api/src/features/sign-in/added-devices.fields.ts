@@ -12,7 +12,7 @@ const shape = defineDocument('AddedDevice', 'A browser or an app that a person a
   id: described(idSchema, 'Its session.'),
   personId: described(personIdSchema, 'Whoever has the device acts in their name.'),
   addedAt: described(instantSchema, 'When the code was entered.'),
-  isKnownHere: described(Type.Boolean(), 'Whether this request came from that device, or from the one that added it.'),
+  isCurrent: described(Type.Boolean(), 'Whether this request came from that device.'),
 });
 
 const daysShown = 7;
@@ -35,11 +35,11 @@ export const addedDevices = defineField('Query', 'addedDevices', {
             models.clock.now() < daysAfter(addedAt, daysShown) && !endedSessions.includes(sessionId),
         )
         .slice(-mostForPerson)
-        .map(({ sessionId: id, fromSessionId, addedAt }) => ({
+        .map(({ sessionId: id, addedAt }) => ({
           id,
           personId,
           addedAt,
-          isKnownHere: [id, fromSessionId].some((known) => known === ownId),
+          isCurrent: id === ownId,
         }));
     });
     return sortBy(devices, ['addedAt']).reverse();

@@ -11,6 +11,7 @@ const document = graphql(`
         start
         endedAt
         person {
+          id
           name
         }
         enterprise {
@@ -20,6 +21,7 @@ const document = graphql(`
           name
         }
         confirmedBy {
+          id
           name
         }
       }
@@ -46,8 +48,12 @@ export async function loadJoinedTable({ t, format, query }: AuditVisit, period: 
         },
         member: { label: t('common.member'), value: ({ enterprise }) => format.name(enterprise) },
         matched: { label: t('review.joined.matchedBy'), value: ({ givenBy }) => format.name(givenBy) },
-        approved: { label: t('review.joined.approvedBy'), value: ({ confirmedBy }) => format.name(confirmedBy) },
-        date: { label: t('common.date'), day: 'start', place: 'brief' },
+        date: { label: t('review.joined.matchedOn'), day: 'start', place: 'brief' },
+        approved: {
+          label: t('review.joined.approvedBy'),
+          value: ({ confirmedBy }) => format.name(confirmedBy),
+          note: ({ person, confirmedBy }) => person?.id === confirmedBy?.id && t('review.joined.own'),
+        },
       }}
     />
   );

@@ -79,6 +79,8 @@ export async function overview(visit: MemberVisit, forms: SuggestedForms): Promi
     </LinkButton>
   );
   const hasTasks = toDos.length > 0;
+  // People who ask to join are looking at their phones, so that task comes before the first steps.
+  const arePeopleWaiting = toDos.some(({ href }) => href === linkTo('members', 'requests'));
   return withHeader(
     { title: who.association?.name ?? '', note: format.weekday(format.now), actions: startButton },
     <>
@@ -91,13 +93,14 @@ export async function overview(visit: MemberVisit, forms: SuggestedForms): Promi
       {await loadStartButtons(visit)}
       {await loadProvisionalResults(visit)}
       {!hasTasks && achievements}
-      <FirstSteps steps={firstSteps} />
+      {!arePeopleWaiting && <FirstSteps steps={firstSteps} />}
       <Stack>
         {hasTasks && achievements}
         <Columns leadsOnPhone>
           <OwnTasks hasTaskAbove={taskCards.hasAnyTask} toDos={toDos} />
           <RunningNow actions={unlessWithheld(() => data.running?.nodes) ?? []} />
         </Columns>
+        {arePeopleWaiting && <FirstSteps steps={firstSteps} />}
         {await loadSplits(visit)}
         {rounds && <NextRounds all={rounds.next.slice(0, maxNextRounds)} />}
       </Stack>

@@ -101,7 +101,7 @@ function SignOut({ session, all }: { readonly session: Session; readonly all: re
   const added = all.filter(({ id }) => session.endsWith.includes(id));
   const names = format.list(added.map((device) => nameDevice(visit, device)));
   return (
-    <MenuForm title={t('frame.signOut')} mutation="endSession" values={{ sessionId: session.id }} isDangerous>
+    <MenuForm title={t('devices.signOut')} mutation="endSession" values={{ sessionId: session.id }} isDangerous>
       {added.length > 0 && <Notice tone="wait">{t('devices.endsWith', { names })}</Notice>}
       {added.some(({ isCurrent }) => isCurrent) && <Notice tone="bad">{t('devices.endsThis')}</Notice>}
     </MenuForm>

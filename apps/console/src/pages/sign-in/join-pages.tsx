@@ -11,6 +11,8 @@ import { useVisit, type Visit } from '../../visit';
 export interface SignedIn {
   readonly id: string;
   readonly name: string;
+  /** Whether they act for a firm already. */
+  readonly hasFirm: boolean;
 }
 
 interface Browser {
@@ -21,7 +23,7 @@ interface Browser {
 
 const secondsToReload = 10;
 
-/** With this parameter in the link, somebody who is signed in gets the form. */
+/** With this parameter in the link, somebody who acts for a firm already gets the form. */
 export const formParameter = 'ask';
 
 const toPage = (title: string, content: ComponentChildren, status = 200): PageContent => ({
@@ -32,7 +34,7 @@ const toPage = (title: string, content: ComponentChildren, status = 200): PageCo
 export function buildJoinPage(visit: Visit, state: JoinState, browser: Browser): PageContent {
   const { t } = visit;
   if (state.is === 'OPEN') return askingPage(visit, state.associationName, browser);
-  if (state.is === 'WAITING') return waitingPage(visit, state);
+  if (state.is === 'WAITING') return waitingPage(visit, state, browser);
   if (state.is === 'APPROVED') return approvedPage(visit, state, browser);
   const association = 'associationName' in state ? state.associationName : '';
   const mayAskAgain = state.is !== 'NO_LINK' && state.is !== 'FULL';
@@ -79,12 +81,12 @@ const PostButton = ({ name, look, values = {}, children }: PostButtonProps) => (
 );
 
 /** Leads somebody who is in already to the association, and everybody else to the page for codes. */
-function WayIn({ home, signedIn }: Browser) {
+function WayIn({ home, signedIn, isSecondary }: Browser & { readonly isSecondary?: boolean }) {
   const { t } = useVisit();
   if (!signedIn) return <p>{t.rich('join.haveCode', { a: (text) => <a href="/enter">{text}</a> })}</p>;
   return (
     <Row>
-      <LinkButton href={home} look="primary">
+      <LinkButton href={home} {...(!isSecondary && { look: 'primary' })}>
         {t('join.continueAs', { name: signedIn.name })}
       </LinkButton>
     </Row>
@@ -94,10 +96,10 @@ function WayIn({ home, signedIn }: Browser) {
 /** Members open the link in the chat again long after they have joined. They get the form only on request. */
 function askingPage({ t, address, refused }: Visit, association: string, browser: Browser): PageContent {
   const { signedIn } = browser;
-  const hidesForm = signedIn && !address.searchParams.has(formParameter);
+  const hidesForm = signedIn?.hasFirm && !address.searchParams.has(formParameter);
   const content = hidesForm
     ? [<WayIn {...browser} />, <a href={`?${formParameter}`}>{t('join.forFirm')}</a>]
-    : [<AskingForm name={signedIn?.name ?? ''} />, <WayIn {...browser} />];
+    : [<AskingForm name={signedIn?.name ?? ''} />, <WayIn {...browser} isSecondary />];
   return toPage(t('join.title', { association }), content, refused ? 422 : 200);
 }
 
@@ -131,7 +133,7 @@ function AskingForm({ name }: { readonly name: string }) {
   );
 }
 
-function waitingPage({ t }: Visit, state: Extract<JoinState, { is: 'WAITING' }>): PageContent {
+function waitingPage({ t }: Visit, state: Extract<JoinState, { is: 'WAITING' }>, browser: Browser): PageContent {
   const { associationName: association, details, number, mayWithdraw } = state;
   const { name, firm, phone, email } = details;
   const content = (
@@ -139,7 +141,9 @@ function waitingPage({ t }: Visit, state: Extract<JoinState, { is: 'WAITING' }>)
       <p>{t('join.waiting.number')}</p>
       <Figure value={number} />
       <p>{t('join.waiting.tell', { association })}</p>
-      <p>{t('join.waiting.continues')}</p>
+      {!mayWithdraw && <p>{t('join.waiting.seen')}</p>}
+      <p>{t(browser.signedIn ? 'join.waiting.signedIn' : 'join.waiting.continues')}</p>
+      {browser.signedIn && <WayIn {...browser} />}
       <Facts of={[[t('join.firm'), firm], phone && [t('people.phone'), phone], email && [t('people.email'), email]]} />
       {mayWithdraw && (
         <PostButton name="withdraw" values={{ ...details }}>
@@ -155,7 +159,7 @@ function waitingPage({ t }: Visit, state: Extract<JoinState, { is: 'WAITING' }>)
 function approvedPage({ t }: Visit, state: Extract<JoinState, { is: 'APPROVED' }>, browser: Browser): PageContent {
   const { signedIn } = browser;
   const content =
-    state.code && signedIn ? (
+    state.isUsed === false && signedIn ? (
       <>
         <p>{t('join.approved.otherSession', { name: signedIn.name })}</p>
         <WayIn {...browser} />

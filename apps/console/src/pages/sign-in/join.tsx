@@ -36,11 +36,13 @@ async function findSignedIn(visit: Visit, server: Server, association: string): 
   const session = (await server.everywhere()).find((signIn) => signIn.association === association);
   const member = session && (await loadMember({ ...server, ask: session.ask }, visit, association));
   const person = member?.who.me?.person;
-  return person ? { id: person.id, name: visit.format.name(person) } : undefined;
+  const hasFirm = Boolean(member?.who.me?.enterprises.length);
+  return person ? { id: person.id, name: visit.format.name(person), hasFirm } : undefined;
 }
 
 /** Whether nothing more follows from the browser's request, so that it can make another. */
-const isOver = (state: JoinState): boolean => state.is !== 'WAITING' && !(state.is === 'APPROVED' && state.code);
+const isOver = (state: JoinState): boolean =>
+  state.is !== 'WAITING' && !(state.is === 'APPROVED' && state.isUsed === false);
 
 export async function joinPage(visit: Visit, server: Server, { path, headers, form }: JoinRequest): Promise<Response> {
   // A chat app may take the full stop or the bracket after a link for a part of it.
@@ -55,7 +57,8 @@ export async function joinPage(visit: Visit, server: Server, { path, headers, fo
     : server.joining.stateOf(visitor));
   // A browser keeps one session for an association. So another person's session is replaced only by a button.
   if (state.is === 'APPROVED' && state.code && (!signedIn || form?.has('switch'))) {
-    const answer = await server.enter(state.code);
+    // The answer replaces the secret. A browser that still has it never got that answer, and may repeat the sign-in.
+    const answer = await server.enter(state.code, visitor.secret);
     if ('association' in answer)
       return withCookie(redirectTo(`/${association}`), writeCookie(visit, association, randomUUID()));
   }

@@ -9,7 +9,7 @@ export const addedDeviceFields = graphql(`
   fragment AddedDeviceFields on AddedDevice {
     id
     addedAt
-    isKnownHere
+    isCurrent
     person {
       id
       name
@@ -41,8 +41,8 @@ export function describeAddedDevice(visit: MemberVisit, { person, addedAt }: Res
 
 /** The notices for the home page, one for the newest device of each person. */
 export async function loadDeviceNotices(visit: MemberVisit) {
-  const unknownDevices = ((await visit.query(document)).addedDevices ?? []).filter(({ isKnownHere }) => !isKnownHere);
-  return uniqBy(unknownDevices, ({ person }) => person?.id).map((device) => {
+  const otherDevices = ((await visit.query(document)).addedDevices ?? []).filter(({ isCurrent }) => !isCurrent);
+  return uniqBy(otherDevices, ({ person }) => person?.id).map((device) => {
     const { told, advice, href } = describeAddedDevice(visit, device);
     return (
       <Notice>

@@ -8,7 +8,6 @@ import {
   defineIdKind,
   optional,
   orThrow,
-  recordAs,
   type Command,
   type PersonId,
   type Policy,
@@ -232,5 +231,8 @@ export const EndMandate = enterpriseCommand({
     'A coordinator or its holder ends a mandate. What was done under it stays valid. One person is enough: protection can’t wait, and the enterprise keeps all its own rights.',
   fields: endMandateFields,
   rules: [isRegistered, mayEndMandate, hasNotEnded],
-  decide: recordAs('MandateEnded'),
+  decide: ({ data }, enterprise) => {
+    const { request, awaits } = requireExisting(enterprise).mandates.get(data.mandateId) ?? {};
+    return accept({ type: 'MandateEnded', data: { ...data, ...(request && awaits && { isRequest: true }) } });
+  },
 });

@@ -1,5 +1,6 @@
 // The officer who confirms a request also lets the person sign in, and confirms the contacts that the person typed.
-import { accept, ifSet, optional, orThrow, type Policy } from '@jointly/kernel';
+import { Type } from '@sinclair/typebox';
+import { accept, optional, orThrow, type PersonId, type Policy } from '@jointly/kernel';
 import { type MemberLookups } from '../../authority';
 import { secondPersonRefusal } from '../../framework/approval';
 import { withEnterprise } from '../../framework/lookups';
@@ -16,11 +17,10 @@ import { grantsIn, type AssociationState } from '../../party-states/association/
 import type { PersonState } from '../../party-states/person/state';
 import { personCommand } from '../person/define';
 import { isSecondOfficer, isWaitingRequest } from './mandates';
-import type { PersonId } from '@jointly/kernel';
 
 /**
  * Whether a request can sign this person in. It never signs in somebody with a login, or with a role, even one that has
- * not begun or is not confirmed. The server also leaves out everybody who has ever signed in with a code.
+ * not begun or is not confirmed. The server leaves out more people, such as everybody who has ever signed in with a code.
  */
 export const maySignInByRequest = (personId: PersonId, person: PersonState, association: AssociationState): boolean =>
   person.status === 'REGISTERED' &&
@@ -33,6 +33,7 @@ const fields = {
   mandateId: idSchema,
   phone: optional(phoneSchema, 'The telephone number that the person typed.'),
   email: optional(emailSchema, 'The e-mail address that the person typed.'),
+  replacesContact: optional(Type.Boolean(), 'Whether the person was entered with another number or address.'),
 };
 type Input = FieldValues<typeof fields>;
 type Rule = Policy<Input, PersonState, MemberLookups>;
@@ -57,11 +58,10 @@ export const LetInByRequest = personCommand({
   isStep: true,
   lookups: withEnterprise,
   fields,
+  foundByServer: ['replacesContact'],
   rules: [isSecondOfficer, isPassedOnByAnother, hasNoOtherWayIn],
-  decide: ({ data }, { contacts }, known) => {
+  decide: ({ data }, _person, known) => {
     const recordedBy = orThrow(findPassedOnBy(data, known), 'the coordinator who passed the request on');
-    const replacesContact =
-      Boolean((data.phone && contacts?.known.PHONE) ?? (data.email && contacts?.known.EMAIL)) || undefined;
-    return accept({ type: 'PersonLetIn', data: { ...data, recordedBy, ...ifSet({ replacesContact }) } });
+    return accept({ type: 'PersonLetIn', data: { ...data, recordedBy } });
   },
 });

@@ -35,7 +35,7 @@ import { isNoAgent, isRecordedByAnother, isRegistered, newMandateId } from '../e
 
 type Lookups = AssociationLookups & PersonLookups;
 
-const listMandates = (enterprise: EnterpriseState): Mandate[] =>
+export const listMandates = (enterprise: EnterpriseState): Mandate[] =>
   enterprise.status === 'ABSENT' ? [] : [...enterprise.mandates.values()];
 
 /** Whether the mandate was asked for, and still waits for the second officer. */
@@ -176,6 +176,7 @@ export const ConfirmRequestedMandate = enterpriseCommand<typeof confirmingFields
   isStep: true,
   lookups: withPerson,
   fields: confirmingFields,
+  foundByServer: ['hasSignedInDelegate'],
   rules: [
     isSecondOfficer,
     isRegistered,
@@ -197,7 +198,7 @@ export const ConfirmRequestedMandate = enterpriseCommand<typeof confirmingFields
       { type: 'MandateConfirmed', data: { enterpriseId, mandateId } },
       ...replaced.map((earlier) => ({
         type: 'MandateEnded' as const,
-        data: { enterpriseId, mandateId: earlier.mandateId },
+        data: { enterpriseId, mandateId: earlier.mandateId, isReplaced: true },
       })),
       ...(admits ? [{ type: 'MemberAdmitted' as const, data: { enterpriseId } }] : []),
     ];

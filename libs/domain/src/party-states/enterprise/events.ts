@@ -155,6 +155,10 @@ export const MandateEnded = defineEvent(
     mandateId: idSchema,
     /** Set if the mandate was asked for, and nobody confirmed it in time. */
     isLapsed: optional(Type.Boolean()),
+    /** Set if it was asked for, and was refused or taken back before it took effect. */
+    isRequest: optional(Type.Boolean()),
+    /** Set if a mandate that the same person asked for takes its place. */
+    isReplaced: optional(Type.Boolean()),
   },
 );
 

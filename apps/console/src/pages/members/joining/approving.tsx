@@ -67,7 +67,7 @@ function NumberRow({ request, allRequests }: { readonly request: PassedOn } & Pi
 function listEffects(visit: MemberVisit, request: PassedOn, allRequests: readonly Request[]) {
   const { t, format } = visit;
   const { name, firm, phone, email, match } = request;
-  const { admits, signsIn, otherFirms, isAgreed, overrules } = match;
+  const { admits, signsIn, otherFirms, replacedContacts, removedDelegates, isAgreed, overrules } = match;
   const person = match.personName ?? '';
   const contacts = joinWithDots(phone, email);
   const rivals = describeRivals(visit, request, allRequests);
@@ -76,9 +76,20 @@ function listEffects(visit: MemberVisit, request: PassedOn, allRequests: readonl
     admits && { text: t('joinRequests.effect.admits', { firm: format.name(match.enterprise) }) },
     signsIn && !isSameName(name, person) && { text: t('joinRequests.effect.signsInAs', { person }) },
     signsIn &&
-      otherFirms.length > 0 && { text: t('joinRequests.effect.otherFirms', { firms: format.list(otherFirms) }) },
+      otherFirms.length > 0 && {
+        tone: 'wait' as const,
+        text: t('joinRequests.effect.otherFirms', { firms: format.list(otherFirms) }),
+      },
     signsIn && Boolean(contacts) && { text: t('joinRequests.effect.contacts', { contacts }) },
+    replacedContacts.length > 0 && {
+      tone: 'bad' as const,
+      text: t('joinRequests.effect.replaces', { contacts: joinWithDots(...replacedContacts) }),
+    },
     !signsIn && { text: t('joinRequests.effect.onlyMandate', { person }) },
+    removedDelegates.length > 0 && {
+      tone: 'bad' as const,
+      text: t('joinRequests.effect.removed', { names: format.list(removedDelegates) }),
+    },
     isAgreed && { tone: 'good' as const, text: t('joinRequests.effect.agreed') },
     overrules && {
       tone: 'bad' as const,

@@ -87,12 +87,13 @@ const posterPage: Page = async (visit) => {
   const { url, association, day } = link;
   return printPage(
     { title: t('invite.poster'), back: [linkTo('members', 'invite'), t('invite.title')] },
-    <PrintSheet from={association} title={t('join.title', { association })} footer={t('invite.until', { day })}>
-      <QrCode link={url} label={t('invite.link')} />
-      <p>{t('invite.posterText')}</p>
-      <p>
-        <code translate={false}>{url}</code>
-      </p>
+    <PrintSheet from="Jointly" title={t('join.title', { association })} footer={t('invite.until', { day })}>
+      <div class="poster">
+        <p>{t('invite.posterPurpose')}</p>
+        <QrCode link={url} label={t('invite.link')} />
+        <p>{t('invite.posterText')}</p>
+        <small translate={false}>{url}</small>
+      </div>
     </PrintSheet>,
   );
 };

@@ -22,7 +22,11 @@ export function Matching({ requests, allRequests, members }: Props) {
   const offersAll = requests.length * members.length <= mostOptions || requests.length === 1;
   return (
     <Card title={t('joinRequests.match.title')} note={t('joinRequests.match.help')} count={requests.length}>
-      <Form mutation="matchJoinRequests" submit={t('joinRequests.match.submit')}>
+      <Form
+        mutation="matchJoinRequests"
+        values={{ 'notice.saysWhoApproves': 'true' }}
+        submit={t('joinRequests.match.submit')}
+      >
         {requests.length > 1 && <Checkbox name="allRows">{t('joinRequests.tickAll')}</Checkbox>}
         {requests.map((request) => (
           <MatchRow request={request} allRequests={allRequests} members={offersAll ? members : undefined} />

@@ -1,4 +1,5 @@
 import { graphql, type ResultRow } from '../../../api/graphql';
+import { isSameName } from '../../../parts/members/same-name';
 import { joinWithDots } from '../../../texts/join';
 import type { MemberVisit } from '../../../visit';
 
@@ -28,6 +29,8 @@ export const requestsDocument = graphql(`
         admits
         signsIn
         otherFirms
+        replacedContacts
+        removedDelegates
         isAgreed
         overrules
         waitEndsAt
@@ -84,5 +87,6 @@ export function describeRivals(
   const names = allRequests
     .filter((rival) => rival !== request && identifyFirm(rival) === identifyFirm(request))
     .map(({ name }) => name);
+  if (names.some((name) => isSameName(name, request.name))) return t('joinRequests.sameName');
   return names.length > 0 && t('joinRequests.sameFirm', { names: format.list(names.slice(0, 3)), count: names.length });
 }

@@ -6,6 +6,7 @@ import { withHeader } from '../../../parts/page-content';
 import { membersByName, withOwnNumber } from '../../../parts/pickers/members-by-name';
 import { hasRole, isClosed, isCoordinator, keepsBooks } from '../../../visit';
 import { Approving, DelegatesAnswer, WaitingForOthers } from './approving';
+import { findLostRequests, LostRequests, PeopleLetIn } from './leftovers';
 import { Dismissing, Matching } from './matching';
 import { identifyFirm, isPassedOn, requestsDocument } from './query';
 
@@ -23,6 +24,7 @@ export const joinRequests: Page = async (visit) => {
     const isForOwnFirm = ownFirmIds.has(match.enterprise?.id ?? '');
     return isForOwnFirm && (!hasRole(visit) || match.waitEndsAt !== null);
   });
+  const lostIds = await findLostRequests(visit, allRequests);
   const actions = keepsBooks(visit) && unmatched.length > 0 && <Dismissing requests={unmatched} />;
   const invitation = keepsBooks(visit) && (
     <LinkButton href={linkTo('members', 'invite')}>{t('invite.title')}</LinkButton>
@@ -30,6 +32,7 @@ export const joinRequests: Page = async (visit) => {
   return withHeader(
     { title: t('joinRequests.title'), actions, isNarrow: true },
     <>
+      <PeopleLetIn allRequests={allRequests} />
       {toAnswer.map((request) => (
         <DelegatesAnswer request={request} />
       ))}
@@ -41,7 +44,8 @@ export const joinRequests: Page = async (visit) => {
         <Card>{t('joinRequests.waitForCoordinator', { count: unmatched.length })}</Card>
       )}
       <WaitingForOthers requests={waiting} />
-      {allRequests.length === 0 && (
+      <LostRequests proposalIds={lostIds} />
+      {allRequests.length + lostIds.length === 0 && (
         <Card isFlush>
           <EmptyState icon="people" title={t('joinRequests.none')} action={invitation} />
         </Card>
