@@ -22,7 +22,7 @@ export const print = `
 .qr svg { display: block; inline-size: 14rem; max-inline-size: 100%; shape-rendering: crispEdges }
 .poster { display: grid; gap: 1.5rem; font-size: 1.75rem; line-height: 1.3; text-align: center }
 .poster .qr svg { inline-size: 32rem; margin-inline: auto }
-.poster small { font-size: 1rem; overflow-wrap: anywhere }
+.poster small { font-size: 1rem; word-break: break-all }
 .codes li { display: grid; grid-template-columns: 7rem minmax(0, 1fr); gap: 1rem; align-items: center; padding-block: 1rem; border-block-start: 1px dashed var(--field); break-inside: avoid }
 
 @media screen and (max-width: 47.99rem) {

@@ -16,16 +16,10 @@ import { InviteSuppliers, ApproveInvitation, MakeCommitment, RecordHandOut, Reco
 import { ReportVotes } from '../kinds/consortium';
 import * as assets from '../kinds/shared-asset';
 import { ProposeDistribution } from '../sharing-out';
-import { GrantRole } from '../parties/association/officers';
 import { ProposePaymentAccount } from '../parties/association/payment-account';
 import { ChangeRules } from '../parties/association/rule-changes';
-import { JoinEntries } from '../parties/duplicates';
-import { AppointDelegate } from '../parties/enterprise/mandates';
 import { CorrectEntry } from '../parties/entry/commands';
-import { AppointByRequest } from '../parties/joining/mandates';
-import { ElectLeader, FormNetwork, JoinNetwork } from '../parties/network';
 import { suspendedKeyResumed } from '../parties/program-key/resumed.fixture';
-import { PrepareSignInSheet } from '../parties/sign-in/commands';
 import { ChangeClusterStage } from '../programme';
 import {
   article,
@@ -61,6 +55,7 @@ import {
   hourlyTariff,
 } from '../testing';
 import { EndMembership } from '../parties/enterprise/commands';
+import { storiesOfMandates } from './changed-mandates.fixture';
 import { storiesOfRecords } from './changed-records.fixture';
 import { storiesOfUses } from './changed-uses.fixture';
 import { storiesOfCalls } from './phone-orders/calls.fixture';
@@ -209,15 +204,7 @@ export const stories: Readonly<Record<string, () => Pick<Story, 'world'>>> = {
     story.pay(enterpriseId, 100_00, { obligationId: bill!, furtherObligationIds: [bill!] });
     return story;
   },
-  'a role, a mandate and codes'() {
-    const story = withHawi();
-    story.does(GrantRole, { personId: hawi, role: 'CDA', end: inAYear, clusterIds: [oilCluster] });
-    const mandate = { enterpriseId, personId: custodian, identity: identityOf(custodian), end: inAYear };
-    story.does(AppointDelegate, { ...mandate, scopes: ['COMMIT', 'VOTE'], evidence: paper });
-    story.does(AppointByRequest, { enterpriseId, personId: custodian, requestId: 'request_1', lapsesAt: inAYear });
-    story.does(PrepareSignInSheet, { personIds: [hawi, custodian], expiresAt: later(morning, days(9)) });
-    return story;
-  },
+  ...storiesOfMandates,
   'a year that is closed and reopened'() {
     const story = new Story();
     const yearEndsAt = instant('2025-12-31T21:00:00Z');
@@ -241,23 +228,6 @@ export const stories: Readonly<Record<string, () => Pick<Story, 'world'>>> = {
     story.does(assets.IssueShare, { enterpriseId, shares: 5 });
     story.does(CorrectEntry, { id: enterpriseId, name: 'Fana Oil' });
     story.does(EndMembership, { enterpriseId: memberId(2), reason: 'It closed.' });
-    return story;
-  },
-  'two entries of one enterprise'() {
-    const story = new PurchaseStory();
-    const originalId = story.members[0]!;
-    const duplicateId = story.members[1]!;
-    story.does(JoinEntries, { duplicateId, originalId, personIds: [delegateOf(duplicateId)], enterpriseIds: [] });
-    return story;
-  },
-  'a network and its leader'() {
-    const story = withHawi();
-    const [networkId, otherId] = ['Bonanza', 'Alegría'].map((name) =>
-      idIn(story.does(FormNetwork, { name }), 'networkId'),
-    );
-    story.does(JoinNetwork, { networkId: networkId!, enterpriseId, evidence: paper });
-    const term = { scopes: ['COMMIT' as const], most: etb(1_000), end: inAYear };
-    story.does(ElectLeader, { networkId: otherId!, personId: hawi, ...term, evidence: paper });
     return story;
   },
   'dues, an opening list, a reversal and the book’s own entries'() {

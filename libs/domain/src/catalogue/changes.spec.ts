@@ -90,6 +90,7 @@ const notListed = Object.values({
   'A reversal is listed as such, in place of the kind of what it reverses': ['ItemEntered.kind', 'ItemPosted.kind'],
   'It repeats all rules, and only those of RulesProposed differ': ['RulesChanged.rules'],
   'It says that a dispute’s decision still counts': ['UsageBilled.revises'],
+  'It says that the listed mandate takes the place of the same person’s earlier one': ['MandateEnded.isReplaced'],
   'It is the same sentence for every duplicate': ['MembershipEnded.reason'],
   'The server needs it to check a key': [
     'ProgramKeyProposed.secretHash',

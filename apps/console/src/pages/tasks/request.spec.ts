@@ -29,7 +29,7 @@ describe.each([
         id: `request_${index}`,
         name: 'Dan',
         firm: 'Damson',
-        match: { id, mayApprove: true },
+        match: { id, mayApprove: true, replacedContacts: [], removedDelegates: [] },
       }));
       const visit = visitBy(roles, () => ({ me: { toDo }, proposals, joinRequests }));
       const tasks = batch.map(({ id }) => ({ subjectId: id, command: 'decide', standsIn: roles.length === 0 }));
