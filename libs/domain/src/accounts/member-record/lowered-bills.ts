@@ -47,14 +47,12 @@ export function listFreedCredits(account: OpenAccount, bills: readonly Item[]) {
   const isReturn = (match: Match) => repostedBills.some(({ itemId }) => itemId === match.by) || wasFreedBefore(match);
   const freeings = changes.filter((match) => !isReturn(match));
   const returns = billIds.flatMap((id) => getMatches(account, id)).filter(isReturn);
+  // What returned to the bills is not free, even if the credit was lowered since, or another bill took it back.
+  const lostReturns = bills.flatMap(({ lostMatches = [] }) => lostMatches).filter(isReturn);
   return [...groupBy([...freeings, ...returns], ({ credit }) => credit)].flatMap(([id, moves]) => {
     const credit = getOrThrow(items, id);
-    // What returned to the bills is not free, even if the credit was lowered since, or another bill took it back.
-    const ownChanges = credit.action ? listChangesByCorrections(items, itemsOfAction(items, credit.action), [id]) : [];
-    const lowerings = [...ownChanges, ...bills.flatMap(({ lostMatches = [] }) => lostMatches)];
-    const loweredReturns = lowerings.filter((match) => match.credit === id && isOnBills(match) && isReturn(match));
-    // Freeings and lowered returns are below zero.
-    const minor = Math.min(credit.left, sumMinor(loweredReturns) - sumMinor(moves));
+    // Freeings and lost returns are below zero.
+    const minor = Math.min(credit.left, sumMinor(lostReturns.filter((match) => match.credit === id)) - sumMinor(moves));
     return minor > 0 && credit.kind !== 'WRITE_OFF' ? { credit, minor } : [];
   });
 }

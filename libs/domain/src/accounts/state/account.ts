@@ -136,14 +136,13 @@ export function withPosting(before: OpenAccount, posting: Posting): OpenAccount 
   // it only takes back its own payments, so lowering it must not return these payments to other bills.
   const isIssuedAgain = matches.length > 0 && regainsPayments({ minor: item.amount.minor, ...item });
   const changedEarlierMatches = matches.filter(({ by }) => by !== item.itemId);
-  const account = isIssuedAgain
-    ? changedEarlierMatches.reduce(withLostMatch, withPostedItem(before, item))
-    : withPostedItem(before, item, changedEarlierMatches);
+  const posted = withPostedItem(before, item, isIssuedAgain ? [] : changedEarlierMatches);
+  const correctedId = findOriginalItemId(posted.items, item.itemId);
+  const account = changedEarlierMatches.filter(({ debit }) => debit !== correctedId).reduce(withLostMatch, posted);
   return withEffects(account, { matches, standing }, item.itemId);
 }
 
-function withLostMatch(account: OpenAccount, change: Item['changed'][number]): OpenAccount {
-  if (change.minor > 0) return account;
+function withLostMatch(account: OpenAccount, change: MatchChange): OpenAccount {
   const { lostMatches = [] } = getOrThrow(account.items, change.debit);
   return { ...account, items: updateOrThrow(account.items, change.debit, { lostMatches: [...lostMatches, change] }) };
 }

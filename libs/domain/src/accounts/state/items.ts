@@ -65,7 +65,7 @@ export interface Item extends Readonly<Omit<NewItem, 'amount' | 'dueAt' | 'count
   readonly continuedBy?: readonly string[];
   /** The changes that its posting made to earlier matches. */
   readonly changed: readonly MatchChange[];
-  /** For a bill: the credits that it lost to other bills, which took their payments back when they were issued again. */
+  /** For a bill: what it lost of its credits, or got back, by postings that corrected other items. */
   readonly lostMatches?: readonly MatchChange[];
   /** The keys of its matches, in the order in which they were made. */
   readonly matchedBy: readonly string[];
