@@ -1,5 +1,6 @@
+import { sum } from 'es-toolkit';
 import type { Command, StreamState, StreamId } from '@jointly/kernel';
-import { findItem, type AccountState } from '../state/account';
+import { findItem, type AccountState, type Item } from '../state/account';
 import { getMatches } from '../state/balances';
 import { partsOfBill } from '../state/continued-bills';
 import { isPrepayment } from '../state/item-ids';
@@ -13,20 +14,26 @@ export const withCausingAccount = ({ cause }: Pick<Command, 'cause'>): Readonly<
   cause ? { account: cause.stream } : {};
 
 /**
- * The status that an event gave an item. Here `open` also includes what was written off, which an item calls `lost`.
+ * Whether the bill on the account still has the status that the causing event gave it. A process that starts over sends
+ * the commands of old events again. They must change nothing if a later event changed the bill.
  */
-type ItemStatus = { readonly settled: boolean } | { readonly open: number };
+export function isStillTrue(known: CausingAccountLookups, billId: string, status: { readonly settled: boolean }) {
+  const parts = listParts(known, billId);
+  return parts.length > 0 && status.settled === parts.every(({ open }) => open === 0);
+}
 
 /**
- * Whether the item on the account still has the status that the causing event gave it. A process that starts over sends
- * the commands of old events again. They must change nothing if a later event changed the item.
+ * Says how much of a bill is open or written off, in all its parts. The result is undefined if no part still has the
+ * amount that the causing event `reported`. Another command then reports the newer amount.
  */
-export function isStillTrue({ account }: CausingAccountLookups, itemId: string, status: ItemStatus): boolean {
-  const item = account && findItem(account.state, itemId);
-  if (!item || account.state.status === 'ABSENT') return false;
-  const { items, open: openItemIds } = account.state;
-  const isSettled = !partsOfBill(items, itemId).some((id) => openItemIds.has(id));
-  return 'settled' in status ? status.settled === isSettled : status.open === item.open + item.lost;
+export function findUnpaid(known: CausingAccountLookups, billId: string, reported: number): number | undefined {
+  const amounts = listParts(known, billId).map(({ open, lost }) => open + lost);
+  return amounts.includes(reported) ? sum(amounts) : undefined;
+}
+
+function listParts({ account }: CausingAccountLookups, billId: string): Item[] {
+  const state = account?.state;
+  return state?.status === 'OPEN' ? partsOfBill(state.items, billId).flatMap((id) => findItem(state, id) ?? []) : [];
 }
 
 /**

@@ -5,6 +5,7 @@ import type { Reaction } from '../../framework/process-manager';
 import { bookOf, associationBook } from '../../framework/streams';
 import type { Action, Party, Standing, Posting } from '../events';
 import type { Obligation } from '../rules/obligation';
+import { wholeBillId } from '../state/item-ids';
 
 export const memberParty = (id: string): Party => ({ kind: 'MEMBER', id });
 export const supplierParty = (id: string): Party => ({ kind: 'SUPPLIER', id });
@@ -72,6 +73,7 @@ export const postTransfer = (item: Transfer): Reaction[] =>
 /**
  * Lists the items of joint actions that an account's event settled or opened again. The event has them in its field
  * `standing`, with their open amounts. A new item that is open is left out, since the joint action itself posted it.
+ * A joint action does not know that an account has divided its bill, so each part is listed with the whole bill's id.
  * @param kind limits the list to joint actions of this kind
  */
 export function itemsWithNewStatus({ type, data }: RecordedEvent, kind?: string): readonly ChangedItem[] {
@@ -81,7 +83,9 @@ export function itemsWithNewStatus({ type, data }: RecordedEvent, kind?: string)
   for (const { action, ...item } of standing) {
     if (!action || (kind !== undefined && action.kind !== kind)) continue;
     const isNewAndOpen = item.itemId === newItemId && item.open !== 0;
-    if (!isNewAndOpen) changedItems.push({ ...item, action, party: orThrow(party, 'the party of an account’s event') });
+    if (isNewAndOpen) continue;
+    const billId = wholeBillId(item.itemId);
+    changedItems.push({ ...item, itemId: billId, action, party: orThrow(party, 'the party of an account’s event') });
   }
   return changedItems;
 }

@@ -4,7 +4,6 @@ import { postSupplierInvoice, postVoidedInvoice } from '../../billing/supplier-i
 import { defineSettlement, onlyMovesDays } from '../../accounts/settlement/trade-day';
 import type { AccountEvent, Action } from '../../accounts/events';
 import { memberParty, noteWaiver, itemsWithNewStatus, postDebt } from '../../accounts/settlement/postings';
-import { wholeBillId } from '../../accounts/state/item-ids';
 import type { ByEnterprise } from '../../framework/lookups';
 import type { Reaction } from '../../framework/process-manager';
 import { postOwnShare } from '../../accounts/settlement/own-share';
@@ -75,7 +74,7 @@ export const settlementProcess = defineSettlement<BulkPurchaseEvent | AccountEve
   (event) =>
     itemsWithNewStatus(event, kind).map(({ action, itemId, open }) => ({
       type: 'RecordSettlement',
-      data: { purchaseId: action.id, itemId: wholeBillId(itemId), settled: open === 0 },
+      data: { purchaseId: action.id, itemId, settled: open === 0 },
     })),
 );
 

@@ -15,11 +15,7 @@ import {
 } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { noSuch } from '../../../framework/refusals';
-import {
-  isStillTrue,
-  withCausingAccount,
-  type CausingAccountLookups,
-} from '../../../accounts/commands/causing-account';
+import { findUnpaid, withCausingAccount, type CausingAccountLookups } from '../../../accounts/commands/causing-account';
 import { isNotClusterAgent } from '../../../authority';
 import { needsSecondPerson } from '../../../authority/second-person';
 import type { ByEnterprise } from '../../../framework/lookups';
@@ -149,12 +145,10 @@ export const RecordRecovery = consortiumCommand({
   allowedWhenClosed: true,
   decide: ({ data }, { guarantees, currency }, known: CausingAccountLookups) => {
     const owedBefore = guarantees.get(data.guaranteeId)?.claimed;
-    const repaid = money((owedBefore?.minor ?? 0) - data.open, currency);
-    const recovery = { ...data, amount: repaid, open: money(data.open, currency) };
-    // The member's debt to the consortium is an item on its account. If that item has changed since it caused this
-    // command, another command reports the newer amount.
-    const isUpToDate = isStillTrue(known, claimItemId(data.guaranteeId), { open: data.open });
-    const isNew = owedBefore !== undefined && repaid.minor !== 0 && isUpToDate;
-    return isNew ? accept({ type: 'GuaranteeRecovered', data: recovery }) : accept();
+    // The member's debt to the consortium is an item on its account.
+    const unpaid = findUnpaid(known, claimItemId(data.guaranteeId), data.open);
+    if (owedBefore === undefined || unpaid === undefined || unpaid === owedBefore.minor) return accept();
+    const recovery = { ...data, amount: money(owedBefore.minor - unpaid, currency), open: money(unpaid, currency) };
+    return accept({ type: 'GuaranteeRecovered', data: recovery });
   },
 });

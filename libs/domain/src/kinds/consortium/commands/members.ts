@@ -1,11 +1,7 @@
 // Commands by which members sell their shares or leave, and by which the system records payments for shares. An
 // enterprise that has signed the statutes stays among the `signatures` until it gets its shares.
 import { accept, daysAfter, money, described, subtractMoney, type EnterpriseId } from '@jointly/kernel';
-import {
-  isStillTrue,
-  withCausingAccount,
-  type CausingAccountLookups,
-} from '../../../accounts/commands/causing-account';
+import { findUnpaid, withCausingAccount, type CausingAccountLookups } from '../../../accounts/commands/causing-account';
 import type { ByEnterprise } from '../../../framework/lookups';
 import { amountSchema, countSchema, enterpriseIdSchema, idSchema, optionalFlag } from '../../../framework/schemas';
 import { systemOnly } from '../../../framework/system-only';
@@ -94,17 +90,17 @@ export const RecordSharesPaid = consortiumCommand({
   allowed: [systemOnly],
   allowedWhenClosed: true,
   decide: ({ data }, { charges, loans, enterpriseId: companyId }, known: CausingAccountLookups) => {
-    // The account that caused this command may have changed since. Another command then reports its new status.
-    if (!isStillTrue(known, data.chargeId, { open: data.open })) return accept();
+    const unpaid = findUnpaid(known, data.chargeId, data.open);
+    if (unpaid === undefined) return accept();
     const loan = loans.get(data.chargeId);
-    if (loan && data.open === 0) {
+    if (loan && unpaid === 0) {
       const { consortiumId, chargeId: loanId } = data;
       return accept<ConsortiumEvent>({ type: 'LoanReceived', data: { consortiumId, loanId, ...loan } });
     }
     const charge = charges.get(data.chargeId);
-    if (!charge || charge.open.minor === data.open) return accept();
+    if (!charge || charge.open.minor === unpaid) return accept();
     const { enterpriseId, isHeld } = charge;
-    const openAmount = money(data.open, charge.open.currency);
+    const openAmount = money(unpaid, charge.open.currency);
     // The association receives the money for shares that were issued before the registration (`isHeld`). Once the
     // consortium is registered, the association owes it what comes in.
     const isPassedOn = isHeld && companyId !== undefined;
