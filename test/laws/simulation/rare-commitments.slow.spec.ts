@@ -2,6 +2,7 @@
 import { isLongRun } from '../../support/harness/long-run';
 import { quickLaws } from './laws';
 import { deedsAndDebts } from './laws/deeds-and-debts';
+import { enteredAgain } from './laws/entered-again';
 import { lateMeansLate } from './laws/late';
 import { mendedMistakeOf } from './laws/mended-mistake';
 import { ownFirm } from './laws/own-firm';
@@ -71,6 +72,14 @@ const histories: Record<string, SavedHistory> = {
       ['disputes', 'mediators return to a dispute', 0, 'plainly'],
       ['campaign', 'a called pledge is another member’s', 144192, 'plainly'],
       ['disputes', 'mediators return to a dispute', 811840, 'plainly'],
+    ],
+  },
+  'mediators lower a taxed prepayment that is above its bill, and the invoice is entered again': {
+    law: enteredAgain,
+    seed: 895942,
+    steps: [
+      ['purchase', 'members pay all ahead', 937227, 'plainly'],
+      ['disputes', 'mediators lower a bill', 0, 'plainly'],
     ],
   },
   'an officer approves the withdrawal of a record whose other bill mediators have lowered': {

@@ -3,11 +3,12 @@
 import { clamp, sumBy } from 'es-toolkit';
 import { groupBy, sumMinor, type ResultFact } from '@jointly/kernel';
 import { placeKey, type FactNamed, type StandingFacts } from '../standing-facts';
+import { scale } from './comparisons';
 
 export function restateBills(recorded: StandingFacts, version: number): StandingFacts {
   const facts = recorded.with([
     ...takeOutTax(recorded),
-    ...(version >= 7 ? markEmptyShares(recorded) : []),
+    ...(version >= 7 ? [...markEmptyShares(recorded), ...takeBackUnbilledTax(recorded)] : []),
     ...writeOffDisowned(recorded),
     ...chargeForgoneCredits(recorded),
   ]);
@@ -23,6 +24,20 @@ const markEmptyShares = (facts: StandingFacts): ResultFact[] =>
   facts
     .named('compared')
     .flatMap((use) => (use.action.kind === 'jointSale' && use.bill === 0 ? { ...use, isWhollyCompared: true } : []));
+
+/**
+ * A decision that lowers a prepayment also lowers the association's tax, by a transfer that is named after it. As far as
+ * no bill has used that prepayment, the reduction is no cost, so its tax is no gain either.
+ */
+const takeBackUnbilledTax = (facts: StandingFacts): ResultFact[] =>
+  facts.named('prepaid').flatMap((prepaid) => {
+    const changes = facts.about(prepaid, 'disputed');
+    const taxes = facts.named('borne').filter(({ id }) => changes.some((change) => id === `${change.id}_tax`));
+    const unbilled = facts.unbilledReduction(prepaid);
+    if (!taxes[0] || unbilled === 0) return [];
+    const minor = scale(-sumMinor(taxes), unbilled, -sumMinor(changes));
+    return { ...taxes[0], id: `unbilled tax ${prepaid.enterprise}`, minor };
+  });
 
 /** Builds an item that raises both a bill and its write-off, so that the member pays the same. */
 function buildLostItem(facts: StandingFacts, place: FactNamed<'disputed' | 'prepaid'>, minor: number): ResultFact[] {

@@ -3,7 +3,7 @@
 //   members' costs + association's cost + subsidy + uncompared
 //     = outsiders' bills + opening values + gifts − proceeds − reclaimable tax − value still held
 import { sumBy, uniq } from 'es-toolkit';
-import { groupBy, sumAmounts } from '@jointly/kernel';
+import { groupBy, sumAmounts, type EnterpriseId } from '@jointly/kernel';
 import { isOutlay, sumPayable } from '../../books';
 import { addUpResultLines } from '../../figures';
 import { members } from '../../founding';
@@ -28,7 +28,17 @@ export function sumUsedUp(pocket: Pocket): number {
   // The account `action` has the costs that nobody was billed for yet, less what members were asked to pay ahead.
   const prepaid = sumBy(members, (member) => narrowToMember(pocket, member).prepaid);
   const held = sumBalance(pocket, /^(asset:|action:|empties$)/) + prepaid;
-  return billsLessProceeds + rentToCome + lostAdvances + openingValues + gifts - sumBalance(pocket, /^tax$/) - held;
+  const tax = sumBy(members, (member) => findTaxToCome(pocket, member)) - sumBalance(pocket, /^tax$/);
+  return billsLessProceeds + rentToCome + lostAdvances + openingValues + gifts + tax - held;
+}
+
+/** Mediators' reduction of an unused prepayment falls away when that is given back, and its tax is then owed again. */
+function findTaxToCome(pocket: Pocket, member: EnterpriseId): number {
+  const { postings, prepaid } = narrowToMember(pocket, member);
+  const changes = postings.filter(({ byDispute }) => byDispute);
+  const reduced = -sumAmounts(changes);
+  const taxes = pocket.postings.filter(({ itemId }) => changes.some((change) => itemId === `${change.itemId}_tax`));
+  return reduced > 0 ? Math.round((sumAmounts(taxes) * Math.min(prepaid, reduced)) / reduced) : 0;
 }
 
 export function checkOutsiders(pocket: Pocket): void {
