@@ -7,6 +7,7 @@ import { lateMeansLate } from './laws/late';
 import { mendedMistakeOf } from './laws/mended-mistake';
 import { ownFirm } from './laws/own-firm';
 import { periodReplay } from './laws/period-replay';
+import { pocket } from './laws/pocket';
 import { replaySaved, type SavedHistory } from './saved';
 
 const histories: Record<string, SavedHistory> = {
@@ -80,6 +81,21 @@ const histories: Record<string, SavedHistory> = {
     steps: [
       ['purchase', 'members pay all ahead', 937227, 'plainly'],
       ['disputes', 'mediators lower a bill', 0, 'plainly'],
+    ],
+  },
+  'only free goods are left after an inspection is corrected': {
+    law: pocket,
+    seed: 848351,
+    timeZone: 'Africa/Dakar',
+    steps: [
+      ['purchase', 'everybody pays', 203459, 'on paper'],
+      ['purchase', 'a member’s order is corrected', 359527, 'plainly'],
+      ['purchase', 'the goods are invoiced again', 740998, 'plainly'],
+      ['purchase', 'runs its course', 553039, 'plainly'],
+      ['purchase', 'runs its course', 604441, 'plainly'],
+      ['purchase', 'free goods come', 331025, 'plainly'],
+      ['purchase', 'runs its course', 839861, 'plainly'],
+      ['purchase', 'an inspection is corrected after the bills', 479888, 'plainly'],
     ],
   },
   'an officer approves the withdrawal of a record whose other bill mediators have lowered': {

@@ -2,7 +2,7 @@
 import { sumBy, uniqBy } from 'es-toolkit';
 import type * as domain from '@jointly/domain';
 import { aggregateOf } from '@jointly/domain/testing';
-import { sumMinor, type RecordedEvent } from '@jointly/kernel';
+import { sumAmounts, sumMinor, type RecordedEvent } from '@jointly/kernel';
 import { assetOf } from '../../moves/machine-bookings';
 import { purchaseOf } from '../../moves/purchase-settling';
 import { roundOf } from '../../moves/round-billing';
@@ -23,6 +23,16 @@ export interface Paper {
   readonly roundings?: number;
 }
 
+const findLastShare = (events: MemberPocket['events'], member: string) =>
+  (events as RecordedEvent<domain.BulkPurchaseEvent>[])
+    .flatMap((event) => (event.type === 'MemberDeliveryShared' && event.data.enterpriseId === member ? event.data : []))
+    .at(-1);
+
+function hasBilledGoods({ invoices }: ReturnType<typeof purchaseOf>): boolean {
+  const lines = [...invoices.values()].flatMap(({ allocationId, lines }) => (allocationId ? lines : []));
+  return sumAmounts(lines.filter(({ kind }) => kind === 'GOODS')) > 0;
+}
+
 function readPurchase({ play, action, member, events, invoices }: MemberPocket): Paper[] {
   const purchase = purchaseOf(play, action.id);
   const parts = (events as RecordedEvent<domain.BulkPurchaseEvent>[]).flatMap((event) =>
@@ -33,16 +43,14 @@ function readPurchase({ play, action, member, events, invoices }: MemberPocket):
     .map(({ unitPrice }) => 100 * Number(unitPrice.amount));
   const cost = purchase.memberCosts.get(member);
   const billedGoods = invoices.flatMap(({ lines }) => lines).filter(({ kind }) => kind === 'GOODS');
-  const received = (events as RecordedEvent<domain.BulkPurchaseEvent>[]).flatMap((event) =>
-    event.type === 'MemberDeliveryShared' && event.data.enterpriseId === member
-      ? Number(event.data.quantity.value)
-      : [],
-  );
+  const share = findLastShare(events, member);
   const quantity = Math.min(
-    received.at(-1) ?? 0,
+    Number(share?.quantity.value ?? 0),
     sumBy(billedGoods, (line) => Number(line.quantity ?? 0)),
   );
-  if (!cost || prices.length === 0 || quantity === 0 || sumMinor(billedGoods) <= 0) return [];
+  // A member that got only free goods is billed nothing for them. It saves their price once the purchase is billed.
+  const isGift = share?.freeQuantity?.value === share?.quantity.value && hasBilledGoods(purchase);
+  if (!cost || prices.length === 0 || quantity === 0 || (sumMinor(billedGoods) <= 0 && !isGift)) return [];
   const net = sumBy(parts, ({ invoiceId, lineId, amount }) => {
     const invoice = purchase.invoices.get(invoiceId);
     const taxRate = invoice?.recovered ? 0 : invoice?.lines.find((line) => line.lineId === lineId)?.taxRate;
