@@ -37,7 +37,7 @@ function observePart(part: DebtPart, counting: Counting): ObservedPart[] {
   const observed = part.amounts
     .filter(({ by }) => by !== undefined || part.hasLapsed)
     .map((amount) => ({ minor: amount.minor, ...observe(amount, part.graceDays) }));
-  return withoutUnsigned(observed, part);
+  return withoutUnsigned(observed, part, counting);
 }
 
 /**
@@ -52,7 +52,7 @@ export function observeDebt(parts: readonly DebtPart[], counting: Counting): Obs
     observePart(part, counting).map((amount) => ({
       amount,
       dueAt: part.dueAt,
-      usedExtraTime: amount.outcome === '1' && amount.observedAt > part.earnsUntil,
+      usedExtraTime: hasUsedExtraTime(amount, part),
     })),
   );
   const countsNeitherWay =
@@ -64,18 +64,24 @@ export function observeDebt(parts: readonly DebtPart[], counting: Counting): Obs
 
 const isBroken = ({ outcome }: Observation): boolean => outcome !== '1' && outcome !== neutral;
 
+const hasUsedExtraTime = (amount: Observation, { earnsUntil }: DebtPart): boolean =>
+  amount.outcome === '1' && amount.observedAt > earnsUntil;
+
 /**
  * Makes the amount that the member did not sign for neutral. That amount is first taken from the part of the debt that
  * has no outcome yet. The rest is taken from the worst parts, since a member pays first for what it agreed to.
+ * That includes a part that used extra time, so that paying for unsigned goods soon is no worse than paying late.
  */
-function withoutUnsigned(parts: ObservedPart[], { unsigned, minor: billed, dueAt }: DebtPart): ObservedPart[] {
+function withoutUnsigned(parts: ObservedPart[], debtPart: DebtPart, { followsShown }: Counting): ObservedPart[] {
+  const { unsigned, minor: billed, dueAt } = debtPart;
   if (unsigned === 0) return parts;
   const amountWithoutOutcome = billed - sumMinor(parts);
   let remainingUnsignedAmount = Math.max(0, unsigned - amountWithoutOutcome);
   const unpaidFirst = ({ unpaid }: ObservedPart) => (unpaid ? 0 : 1);
   const worstFirst = sortBy(parts, ['outcome', unpaidFirst]);
   return worstFirst.flatMap((part) => {
-    const minor = isBroken(part) ? Math.min(remainingUnsignedAmount, part.minor) : 0;
+    const isAfterDueDay = isBroken(part) || (followsShown && hasUsedExtraTime(part, debtPart));
+    const minor = isAfterDueDay ? Math.min(remainingUnsignedAmount, part.minor) : 0;
     remainingUnsignedAmount -= minor;
     const split: ObservedPart[] = [
       { ...part, minor: part.minor - minor },
