@@ -12,7 +12,10 @@ export function restateBills(recorded: StandingFacts, version: number): Standing
     ...writeOffDisowned(recorded),
     ...chargeForgoneCredits(recorded),
   ]);
-  return facts.with(facts.named('prepaid').flatMap((prepaid) => cancelLostPrepayment(facts, prepaid)));
+  return facts.with([
+    ...facts.named('prepaid').flatMap((prepaid) => cancelLostPrepayment(facts, prepaid)),
+    ...(version >= 7 ? keepSoldGoods(facts) : []),
+  ]);
 }
 
 /** Baselines are without tax, since members pay tax alone too. */
@@ -68,6 +71,13 @@ const chargeForgoneCredits = (facts: StandingFacts): ResultFact[] =>
       { fact: 'disputed', action, enterprise, id: `forgone ${id}`, minor: -lost },
     ];
   });
+
+/** A seller owes money if the costs exceed its proceeds. Its goods were sold all the same if that debt is written off. */
+const keepSoldGoods = (facts: StandingFacts): ResultFact[] =>
+  facts
+    .named('item')
+    .filter(({ action, lost }) => action.kind === 'jointSale' && lost > 0)
+    .map((item) => ({ ...item, minor: item.minor - item.lost, lost: 0 }));
 
 /** Nothing is lost if a prepayment that no bill has used is written off. */
 function cancelLostPrepayment(facts: StandingFacts, prepaid: FactNamed<'prepaid'>): ResultFact[] {

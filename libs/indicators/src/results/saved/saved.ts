@@ -19,8 +19,7 @@ import { withholdGain, withholdUnsharedCharges } from './withheld-gain';
  * Builds the result lines for the savings of one joint action.
  * @param stockUse for an order round: how its margin is set against the leftovers of other rounds
  * @param version the version of the formula. From 6 on, a campaign's grants are shared to the last cent.
- *   From 7 on, a member's income includes what mediators let it keep of a sale in which its share fell to zero,
- *   and the association gains no tax by a decision on a prepayment that no bill has used.
+ *   From 7 on, `restateBills` corrects some rare cases of disputes and write-offs.
  */
 export function buildSavings(recorded: StandingFacts, stockUse: StockUse | undefined, version: number): ResultLine[] {
   if (!hasSavings(recorded)) return [];
