@@ -1,7 +1,7 @@
 // Law 4. A mended mistake leaves no trace in the figures. After the history, an episode such as a new purchase is
 // played twice: `mended` has the mistake and its mending, and `plain` has neither. The figures of both must be equal,
 // apart from those in `lasting-effects.ts`.
-import { sum, sumBy } from 'es-toolkit';
+import { sum } from 'es-toolkit';
 import { RegisterSupplier } from '@jointly/domain';
 import { etb } from '@jointly/domain/testing';
 import { addTo } from '@jointly/kernel';
@@ -106,19 +106,28 @@ function playBoth(start: Play, mistake: Mistakes[string], variant: Variant, seed
   const hasDecidedFunding = beforeMending && countReachedTargets(beforeMending) !== countReachedTargets(plain);
   if (hasDecidedFunding && !start.isWellFunded)
     return playBoth(Object.assign(start.fork(), { isWellFunded: true }), mistake, variant, seed);
-  const wasHeldLonger = sumHeldPrepayments(mended) !== sumHeldPrepayments(plain);
-  if (wasHeldLonger) [mended, plain].forEach(releasePrepayments);
+  const wasHeldLonger = releasePrepayments(mended, plain);
   for (const play of [mended, plain]) finish(play, seed, erring.wasPaidOn);
   return { mended, plain, erring, wasHeldLonger };
 }
 
-const sumHeldPrepayments = (play: Play): number =>
-  sumBy(listActions(play, 'bulkPurchase'), (id) => sum([...purchaseOf(play, id).prepayments.values()]));
+const listHeldPrepayments = (play: Play): number[] =>
+  listActions(play, 'bulkPurchase').map((id) => sum([...purchaseOf(play, id).prepayments.values()]));
 
-/** The rest of a prepayment is held for further bills until the purchase closes. A corrected bill has used it already. */
-function releasePrepayments(play: Play): void {
-  const debts = listDebts(play.world).filter(({ action }) => action?.kind === 'bulkPurchase');
-  play.step('the purchases are paid', () => debts.forEach((debt) => pay(play, debt))).wait(15);
+/**
+ * The rest of a prepayment is held for further bills until the purchase closes. A corrected bill has used it already.
+ * So a purchase that holds more in one play is paid in both. Other bills wait, since that rest may settle them.
+ * @returns whether there was such a purchase
+ */
+function releasePrepayments(...plays: [Play, Play]): boolean {
+  const [held, heldInOther] = plays.map(listHeldPrepayments) as [number[], number[]];
+  if (sum(held) === sum(heldInOther)) return false;
+  for (const play of plays) {
+    const ids = listActions(play, 'bulkPurchase').filter((_id, index) => held[index] !== heldInOther[index]);
+    const debts = listDebts(play.world).filter(({ action }) => ids.includes(action?.id ?? ''));
+    play.step('the purchases are paid', () => debts.forEach((debt) => pay(play, debt))).wait(15);
+  }
+  return true;
 }
 
 function playEpisode(play: Play, { act, catchUp }: Episode, seed: number, erring?: Erring): void {

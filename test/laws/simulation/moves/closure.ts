@@ -2,14 +2,17 @@
 import { uniqBy } from 'es-toolkit';
 import * as domain from '@jointly/domain';
 import { ifSet, money } from '@jointly/kernel';
-import { listDebts } from '../books';
+import { listItems } from '../books';
 import type { Play } from '../play';
 import type { Moves } from './course';
 import { anyBill, billOfRecord, memberOf, movedPayment, payRest, waitPastDue } from './lateness';
 import { pay } from './payments';
 
+/** As in the API, the debtors include a member that only has to return a payout. */
 function closeAndReopen(play: Play): void {
-  const debts = listDebts(play.world).filter(({ whose }) => whose.party.kind === 'MEMBER');
+  const debts = listItems(play.world).filter(
+    ({ whose, minor, open }) => whose.party.kind === 'MEMBER' && minor > 0 && open > 0,
+  );
   const owners = debts.map((debt) => ({ enterpriseId: memberOf(debt), ...ifSet({ book: debt.whose.book }) }));
   const debtors = uniqBy(owners, (owner) => JSON.stringify(owner));
   play.officer(domain.CloseAssociation, {});
