@@ -1,4 +1,4 @@
-import { sum } from 'es-toolkit';
+import { sum, sumBy } from 'es-toolkit';
 import type { Command, StreamState, StreamId } from '@jointly/kernel';
 import { findItem, type AccountState, type Item } from '../state/account';
 import { getMatches } from '../state/balances';
@@ -29,6 +29,12 @@ export function isStillTrue(known: CausingAccountLookups, billId: string, status
 export function findUnpaid(known: CausingAccountLookups, billId: string, reported: number): number | undefined {
   const amounts = listParts(known, billId).map(({ open, lost }) => open + lost);
   return amounts.includes(reported) ? sum(amounts) : undefined;
+}
+
+/** Says by how much a bill is now lower than when it was issued. */
+export function findReduction(known: CausingAccountLookups, billId: string): number {
+  const parts = listParts(known, billId);
+  return (parts[0]?.minor ?? 0) - sumBy(parts, ({ left }) => left);
 }
 
 function listParts({ account }: CausingAccountLookups, billId: string): Item[] {

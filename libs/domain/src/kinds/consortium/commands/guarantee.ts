@@ -15,7 +15,12 @@ import {
 } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { noSuch } from '../../../framework/refusals';
-import { findUnpaid, withCausingAccount, type CausingAccountLookups } from '../../../accounts/commands/causing-account';
+import {
+  findReduction,
+  findUnpaid,
+  withCausingAccount,
+  type CausingAccountLookups,
+} from '../../../accounts/commands/causing-account';
 import { isNotClusterAgent } from '../../../authority';
 import { needsSecondPerson } from '../../../authority/second-person';
 import type { ByEnterprise } from '../../../framework/lookups';
@@ -144,11 +149,19 @@ export const RecordRecovery = consortiumCommand({
   allowed: [systemOnly],
   allowedWhenClosed: true,
   decide: ({ data }, { guarantees, currency }, known: CausingAccountLookups) => {
-    const owedBefore = guarantees.get(data.guaranteeId)?.claimed;
+    const { claimed: owedBefore, loss } = guarantees.get(data.guaranteeId) ?? {};
     // The member's debt to the consortium is an item on its account.
-    const unpaid = findUnpaid(known, claimItemId(data.guaranteeId), data.open);
-    if (owedBefore === undefined || unpaid === undefined || unpaid === owedBefore.minor) return accept();
-    const recovery = { ...data, amount: money(owedBefore.minor - unpaid, currency), open: money(unpaid, currency) };
-    return accept({ type: 'GuaranteeRecovered', data: recovery });
+    const billId = claimItemId(data.guaranteeId);
+    const unpaid = findUnpaid(known, billId, data.open);
+    if (!owedBefore || !loss || unpaid === undefined) return accept();
+    // If mediators lower the bill, the member owes less, but the consortium gets nothing back.
+    const waived = Math.max(0, Math.min(findReduction(known, billId), loss.all - unpaid));
+    const repaid = owedBefore.minor + (loss.waived ?? 0) - unpaid - waived;
+    if (unpaid === owedBefore.minor && repaid === 0) return accept();
+    const recovery = { ...data, amount: money(repaid, currency), open: money(unpaid, currency) };
+    return accept({
+      type: 'GuaranteeRecovered',
+      data: { ...recovery, ...(waived > 0 && { waived: money(waived, currency) }) },
+    });
   },
 });

@@ -75,5 +75,9 @@ export const GuaranteeRecovered = defineEvent(
     amount: moneySchema,
     /** What the member still owes the consortium for the guarantee. */
     open: amountSchema,
+    waived: optional(
+      amountSchema,
+      'The part of the loss that mediators have taken off the claim so far. It is not recovered.',
+    ),
   },
 );

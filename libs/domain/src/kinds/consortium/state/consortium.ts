@@ -89,8 +89,11 @@ export interface Guarantee {
   readonly part: string;
   /** After the guarantee was called: what the member still owes of what was paid for it. */
   readonly claimed?: Money;
-  /** What the creditor's claim cost the consortium (`all`), and how much of it the reserves bore. In minor units. */
-  readonly loss?: { readonly all: number; readonly fromReserves: number };
+  /**
+   * What the creditor's claim cost the consortium (`all`), how much of it the reserves bore, and how much of it
+   * mediators have `waived`. In minor units.
+   */
+  readonly loss?: { readonly all: number; readonly fromReserves: number; readonly waived?: number };
 }
 
 /** The shares that a member lost because its guarantee was called. */

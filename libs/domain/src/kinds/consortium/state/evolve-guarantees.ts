@@ -1,5 +1,5 @@
 // How the events of guarantees change a consortium's state.
-import { addMoney, money, orThrow, subtractMoney, type DataOfType, type Money } from '@jointly/kernel';
+import { addMoney, ifSet, money, orThrow, subtractMoney, type DataOfType, type Money } from '@jointly/kernel';
 import { Map } from 'immutable';
 import { getOrThrow, updateOrThrow } from '../../../framework/get-or-throw';
 import type { ConsortiumEvent } from '../events';
@@ -51,17 +51,21 @@ export function withCalledGuarantee(
  */
 export function withRecovery(
   consortium: Consortium,
-  { guaranteeId, amount, open: owedByMember }: DataOfType<ConsortiumEvent, 'GuaranteeRecovered'>,
+  { guaranteeId, amount, open: owedByMember, waived }: DataOfType<ConsortiumEvent, 'GuaranteeRecovered'>,
 ): Consortium {
-  const loss = orThrow(getOrThrow(consortium.guarantees, guaranteeId).loss, 'the loss from a called guarantee');
-  const totalReturnedToReserves = (stillOwed: number): number => Math.min(loss.fromReserves, loss.all - stillOwed);
-  const returnedBefore = totalReturnedToReserves(owedByMember.minor + amount.minor);
-  const toReserves = money(totalReturnedToReserves(owedByMember.minor) - returnedBefore, amount.currency);
+  const { all, fromReserves } = orThrow(
+    getOrThrow(consortium.guarantees, guaranteeId).loss,
+    'the loss from a called guarantee',
+  );
+  const repaid = all - owedByMember.minor - (waived?.minor ?? 0);
+  const returnedBefore = Math.min(fromReserves, repaid - amount.minor);
+  const toReserves = money(Math.min(fromReserves, repaid) - returnedBefore, amount.currency);
+  const loss = { all, fromReserves, ...ifSet({ waived: waived?.minor }) };
   return {
     ...withAccounts(consortium, ({ netAssets, reserves }) => ({
       netAssets: addMoney(netAssets, amount),
       reserves: addMoney(reserves, toReserves),
     })),
-    guarantees: updateOrThrow(consortium.guarantees, guaranteeId, { claimed: owedByMember }),
+    guarantees: updateOrThrow(consortium.guarantees, guaranteeId, { claimed: owedByMember, loss }),
   };
 }

@@ -44,7 +44,8 @@ export function withoutLastClaim(consortium: Consortium): Consortium {
   const guarantee = getOrThrow(guarantees, claim.guaranteeId);
   const { claimed = money(0, currency), loss = { all: 0, fromReserves: 0 } } = guarantee;
   // What the member has repaid is back in the net assets and the reserves already.
-  const repaidMinor = loss.all - claimed.minor;
+  const unrecovered = money(claimed.minor + (loss.waived ?? 0), currency);
+  const repaidMinor = loss.all - unrecovered.minor;
   const toReserves = Math.max(0, loss.fromReserves - repaidMinor);
   return {
     ...withSharesBack(consortium, claim),
@@ -53,7 +54,7 @@ export function withoutLastClaim(consortium: Consortium): Consortium {
     earlierGuarantees: earlierGuarantees.delete(claim.guaranteeId),
     accounts: {
       ...accounts,
-      netAssets: addMoney(accounts.netAssets, claimed),
+      netAssets: addMoney(accounts.netAssets, unrecovered),
       reserves: addMoney(accounts.reserves, money(toReserves, currency)),
       perShare: claim.perShareBefore,
     },
