@@ -69,7 +69,8 @@ async function manageAccess(server: SpawnedServer, { by, members }: Village): Pr
   await coordinator.doesApproved('createProgramKey', key);
   await coordinator.doesApproved('allowArchive', {});
   const browser = await signedIn(server, members[0]!.by);
-  const page = await (await browser('/village/devices', new URLSearchParams({ do: 'addDevice' }))).text();
+  const addDevice = new URLSearchParams({ do: 'addDevice', idempotencyKey: 'tablet' });
+  const page = await (await browser('/village/devices', addDevice)).text();
   await withCode(server, /class="code"[^>]*>([^<]+)/.exec(page)![1]!);
   expect(await jointly(server.directory, ['sign-in', 'inspector@village'])).toMatchObject({ code: 0 });
   await coordinator.does('reportLostPhone', { personId: await personOf(by.approver) });

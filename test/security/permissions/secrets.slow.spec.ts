@@ -66,7 +66,8 @@ const readersOf: Readonly<Record<Secret, readonly string[]>> = {
   'a notice to members': ['COORDINATOR', 'TREASURER', ...totals, ...members, 'MEDIATOR'],
   'the name of a program’s key': [...books, 'auditor of 2025'],
   'a request to join': ['COORDINATOR', 'TREASURER'],
-  'the number in a request to join': ['COORDINATOR', 'TREASURER', ...totals, 'MEDIATOR'],
+  // Any officer can approve a request, and that confirms the phone number.
+  'the number in a request to join': ['COORDINATOR', 'TREASURER', ...totals, 'MEDIATOR', 'rival who mediates'],
 };
 
 /**
