@@ -127,8 +127,8 @@ describe('With two servers on one log', () => {
       Applicant.asks(there, link, 'Eve', 'Elm'),
     ]);
     for (const applicant of [dan, eve]) expect(await passOn(coordinator.on(there), applicant)).toBeUndefined();
-    const wrongDecision = await toDecision(treasurer, eve, 'FOR', dan.answer['number']);
-    for (const server of [here, there, here, there, here]) await treasurer.on(server).say('decide', wrongDecision);
+    for (const [nth, server] of [here, there, here, there, here].entries())
+      await treasurer.on(server).say('decide', await toDecision(treasurer, eve, 'FOR', `000${nth}`));
     expect(await eve.status()).toBe('WRONG_NUMBER');
     expect(await approve(treasurer.on(here), dan)).toBeUndefined();
     const { code = '' } = await dan.send({}, there);

@@ -95,12 +95,15 @@ describe('The text templates for events', () => {
       ),
     ),
   ];
+  /** A field of a union is looked up in each of its variants. */
+  const findField = (schema: TSchema | undefined, name: string): TSchema | undefined =>
+    ((schema?.['anyOf'] ?? [schema]) as TSchema[]).map((variant) => variant?.['properties']?.[name]).find(Boolean);
   const hasField = (type: string, name: string): boolean =>
     name
       .replace(/^has_|_length$/g, '')
       .split('_')
       .reduce<TSchema | undefined>(
-        (schema, part) => (/^\d/.test(part) ? schema?.['items'] : (schema?.['properties'] as never)?.[part]) as TSchema,
+        (schema, part) => (/^\d/.test(part) ? (schema?.['items'] as TSchema) : findField(schema, part)),
         { properties: eventSchemas.get(type) } as never,
       ) !== undefined;
 
