@@ -81,6 +81,11 @@ describe.each(['en', 'fr', 'es'])('In the language "%s", the sentence that descr
   });
 });
 
+it('A mandate from a request to join is told as the person’s own request', () => {
+  const event = withData('DelegateAppointed', { consent: { how: 'OWN_REQUEST' } });
+  expect(inEnglish(event)).toContain('Grace asked to act for Abay Oil');
+});
+
 describe('The text templates for events', () => {
   const texts = pickBy(readLanguageFile('en'), (_, key) => key.startsWith('event.')) as Record<string, string>;
   const derived =

@@ -22,7 +22,7 @@ import { billsAfterIncrease } from '../state/increases';
 import { findDecisionId, numberedId, toObligationId } from '../state/item-ids';
 import { itemsOfDecisions } from '../state/items';
 import { isShareOfOutlay, outlastsCorrection } from '../state/records';
-import { listItemsToReduce, reductionsToTakeBack } from './corrections';
+import { listItemsToReduce, reductionsToTakeBack, sumCreditLostSince } from './corrections';
 import {
   decisionsOnBill,
   listDecidedBills,
@@ -72,9 +72,10 @@ export function reduceEarlierItems(postings: Postings, obligation: Obligation, m
     ...listEarlierAdvances(account, obligation),
   ]) {
     const lowersDebt = remainingAmount < 0 && getOrThrow(postings.account.items, id).minor > 0;
-    if (lowersDebt) remainingAmount += useUpReductions(postings, obligation, id, -remainingAmount);
+    const forCredit = lowersDebt ? Math.min(-remainingAmount, sumCreditLostSince(account.items, obligation, id)) : 0;
+    if (lowersDebt) remainingAmount += useUpReductions(postings, obligation, id, -remainingAmount - forCredit);
     const restoresDebt = remainingAmount > 0 && obligation.corrects;
-    const limit = restoresDebt ? calculateCreditToTakeBack(postings, id, now) : Infinity;
+    const limit = restoresDebt ? calculateCreditToTakeBack(postings, id, now) : Math.abs(remainingAmount) - forCredit;
     const reversal = nextReversal(postings, obligation, id, Math.min(Math.abs(remainingAmount), limit));
     const hasSameSignAsRest = reversal.amount.minor * remainingAmount > 0;
     if (!hasSameSignAsRest) continue;

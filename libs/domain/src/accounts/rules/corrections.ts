@@ -3,9 +3,10 @@
 // of posting, and `left` is the part of it that was not reversed. A "reduction" is an item by which the decision on a
 // dispute lowered a bill.
 import { sortBy, uniq, sumBy } from 'es-toolkit';
-import { money, sumAmounts, type Money } from '@jointly/kernel';
+import { money, sumAmounts, sumMinor, type Money } from '@jointly/kernel';
+import { getOrThrow } from '../../framework/get-or-throw';
 import { isOfRecord } from '../chart';
-import type { OpenAccount } from '../state/account';
+import { findOriginalItemId, type OpenAccount } from '../state/account';
 import { findChainId, firstBill, partsOfBill } from '../state/continued-bills';
 import { isPrepayment, deferralId, isChangeByDispute, toObligationId, wholeBillId } from '../state/item-ids';
 import type { Item, Items } from '../state/items';
@@ -36,6 +37,18 @@ export function listItemsToReduce(items: Items, obligation: Obligation, minor: n
   if (isOfRecord(obligation)) return originalsForSameThing(items, obligation).map(toId).reverse();
   if (minor > 0) return uniq([...undoneIds, ...creditsToTakeBack(items, obligation).map(toId)]);
   return listBillsToLower(items, obligation, undoneIds);
+}
+
+/**
+ * How much corrections have taken off a record's credits since this bill of it was posted. A decrease gives that back
+ * as a credit before it lowers the bill. Suppose that an outlay of 80 was corrected to 30 by a bill of 50, and the record
+ * is then withdrawn. If it is entered again, the 30 are a credit again, and the bill stays as it was.
+ */
+export function sumCreditLostSince(items: Items, obligation: Obligation, billId: string): number {
+  if (!obligation.corrects || !isOfRecord(obligation)) return 0;
+  const changesCredit = (item: Item) => getOrThrow(items, findOriginalItemId(items, item.itemId)).minor < 0;
+  const laterItems = itemsForSameThing(items, obligation).filter(({ nth }) => nth > getOrThrow(items, billId).nth);
+  return Math.max(0, sumMinor(laterItems.filter((item) => changesCredit(item) && !isChangeByDispute(item))));
 }
 
 /**

@@ -4,7 +4,7 @@
 // - A refund for empties settles the bill of its round.
 // - An outlay, which a member paid to a supplier for the group, settles the member's own share of that purchase.
 // The first two choose their bills once, when they are posted. An outlay chooses again whenever it is corrected.
-import { sumBy } from 'es-toolkit';
+import { sortBy, sumBy } from 'es-toolkit';
 import { isOutlay } from '../chart';
 import type { Action, NewItem } from '../events';
 import { isOfAction, type OpenAccount } from '../state/account';
@@ -16,6 +16,7 @@ import { isShareOfOutlay } from '../state/records';
 import { billsForSameThing, originalsForSameThing } from '../state/same-thing';
 import type { Draft } from './draft';
 import { listPayableDebts } from './members-payments';
+import { falseFirst } from './sort-keys';
 import { spareAmount } from './taken-back';
 import { replaceWriteOffs } from './write-offs';
 
@@ -46,7 +47,9 @@ function listBillsToRefund(account: OpenAccount, { kind, action, amount: { minor
  */
 export function settleOwnShare(draft: Draft, action: Action): void {
   const credits = originalsForSameThing(draft.account.items, { action }).filter(({ minor }) => minor < 0);
-  for (const share of listPayableDebts(draft).filter((debt) => isShareOfOutlay(debt, { action }))) {
+  const bills = listPayableDebts(draft).filter((debt) => isShareOfOutlay(debt, { action }));
+  // A bill that took a part of the outlay back comes after the share itself.
+  for (const share of sortBy(bills, [falseFirst(isOutlay)])) {
     for (const { itemId } of credits) draft.match(share.itemId, itemId);
     for (const { itemId } of credits) moveSetOffs(draft, itemId, share.itemId);
   }

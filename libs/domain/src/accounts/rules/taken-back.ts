@@ -31,6 +31,7 @@ import { findIssueDate, findKnownDate, isPostedAfter, itemsOfAction, itemsOfDeci
 import { isShareOfOutlay } from '../state/records';
 import { findSwappedDecision, isStandingDecision } from './dispute-reductions';
 import type { Draft } from './draft';
+import { sumRecovered } from './past-matches';
 
 /** Lists the corrections that lowered a bill's chain, without decisions on disputes and returns of prepayments. */
 function listCorrections({ items }: OpenAccount, bill: Item): Item[] {
@@ -240,9 +241,12 @@ function regainCredit(draft: Draft, { billId, credit, correction }: CreditToRega
   // If a record's day is corrected, its outlay is reversed and posted again under another id.
   const isReposted = draft.item(credit).left === 0 && isShareOfOutlay(draft.item(billId), draft.item(credit));
   const credits = isReposted ? billsOfDebt(draft.account.items, draft.item(credit)) : [draft.item(credit)];
+  // What later payments have replaced of a write-off is not written off again.
+  const bills = billsOfDebt(draft.account.items, draft.item(billId));
+  const usedUp = draft.item(credit).kind === 'WRITE_OFF' ? sumRecovered(draft, draft.item(credit), bills) : 0;
   let neededAmount = minor;
   for (const { itemId } of credits) {
-    const findSpare = () => spareAmount(draft.account, itemId);
+    const findSpare = () => Math.max(0, spareAmount(draft.account, itemId) - usedUp);
     const matchesWithOtherBills = listMatchesSince(draft.account, itemId, correction, now);
     for (const match of matchesWithOtherBills) draft.reduce(match, neededAmount - findSpare());
     neededAmount -= draft.match(billId, itemId, Math.min(neededAmount, findSpare()));

@@ -9,7 +9,6 @@
 // are its changes so far.
 // `draft.reduce` lowers a match, which opens both items again. `draft.matchPair` matches what is open of two items.
 // Both change the draft, by at most the given amount.
-import { uniq } from 'es-toolkit';
 import { sumMinor } from '@jointly/kernel';
 import { findOriginalItemId, type Item, type Match } from '../state/account';
 import { openItems } from '../state/balances';
@@ -19,18 +18,8 @@ import { isSmallDifference } from '../state/item-ids';
 import { allItems } from '../state/items';
 import type { Draft } from './draft';
 import { findWriteOff } from './lines';
+import { listChanges, listCounterparts, sumRecovered } from './past-matches';
 import { spareAmount } from './taken-back';
-
-/** The items that are or once were matched with any of these. */
-const listCounterparts = (draft: Draft, items: readonly Item[]): Item[] =>
-  uniq(
-    items.flatMap(({ itemId }) =>
-      draft.getMatches(itemId).map(({ debit, credit }) => draft.item(debit === itemId ? credit : debit)),
-    ),
-  );
-
-/** What an item's posting changed of matches. For the item that is being posted, these are the changes so far. */
-const listChanges = (draft: Draft, { itemId, changed }: Item) => (itemId === draft.by ? draft.changes : changed);
 
 /**
  * Matches what was written off of an item with another item instead, such as a late payment.
@@ -43,14 +32,6 @@ export function replaceWriteOffs(draft: Draft, id: string, otherId: string, kept
     draft.reduce(match, available);
     draft.matchPair(id, otherId, available);
   }
-}
-
-/** How much of a write-off later payments of these bills have replaced. That much of its approval is used up. */
-function sumRecovered(draft: Draft, { itemId }: Item, bills: readonly Item[]): number {
-  const changes = listCounterparts(draft, bills)
-    .filter(({ kind, left }) => kind === 'PAYMENT' && left > 0)
-    .flatMap((payment) => listChanges(draft, payment));
-  return -sumMinor(changes.filter(({ debit, credit, minor }) => minor < 0 && [debit, credit].includes(itemId)));
 }
 
 /**

@@ -52,11 +52,13 @@ const termsByKind = {
 class History extends RecordStory {
   readonly disputes = new Disputes(this);
   readonly disputing = new Set<string>();
+  lastStatement: object;
 
   constructor(readonly kind: RecordStatement['kind']) {
     super({ rules: { salesTax: '0.19' } });
     this.world.tell(supplierStream(testAssociation, secondSupplier), supplierRegistered(secondSupplier));
-    this.saves(10_000_00).records({ kind, settlement: 'BILLED' });
+    this.lastStatement = { kind, settlement: 'BILLED' };
+    this.saves(10_000_00).records(this.lastStatement);
   }
 
   itemsOf(party: string) {
@@ -101,8 +103,10 @@ class History extends RecordStory {
     const total = calculateRecordTotal({ ...this.flour, ...figures }, this.currency);
     const amount = { ...total, minor: total.minor / payers.length };
     const paidBy = mayHavePayers ? payers.map((payer) => ({ enterpriseId: memberId(payer), amount })) : [];
-    if (this.record.current) this.corrects({ ...figures, paidBy, happenedAt, supplierId: supplier, reference });
-    else this.records({ ...figures, paidBy });
+    const { current } = this.record;
+    this.lastStatement = { ...figures, paidBy, ...(current && { happenedAt, supplierId: supplier, reference }) };
+    if (current) this.corrects(this.lastStatement);
+    else this.records(this.lastStatement);
   }
 }
 
@@ -144,6 +148,15 @@ function expectSoundPostings(history: History, party: string): void {
   }
 }
 
+function expectSameWhenEnteredAgain(history: History): void {
+  const listFigures = () => [parties.map((party) => history.owes(party)), history.balance('loss')];
+  const before = listFigures();
+  if (!history.record.current || history.tries(WithdrawRecordedAction, { reason: 'Wrong.' }).refusal) return;
+  history.approves();
+  history.corrects(history.lastStatement);
+  expect(listFigures()).toEqual(before);
+}
+
 test.each(['PURCHASE', 'SALE', 'CAMPAIGN', 'MACHINE'] as const)('The accounts follow any history of a %s', (kind) => {
   const property = fc.property(fc.array(anyStep, { maxLength: 16, size: 'max' }), (steps) => {
     const history = new History(kind);
@@ -153,6 +166,7 @@ test.each(['PURCHASE', 'SALE', 'CAMPAIGN', 'MACHINE'] as const)('The accounts fo
       expectRightTransfers(history);
       expect(history.balance(/^action:/)).toBe(0);
     }
+    expectSameWhenEnteredAgain(history);
     for (const party of parties) expectSoundPostings(history, party);
     expect(history.world.startOver()).toEqual([]);
   });

@@ -226,3 +226,37 @@ it.each<[string, (story: RecordStory, billId: string) => unknown]>([
     expect([story.openOn(member), story.balance('loss')]).toEqual([{ old: 100_00 }, 0]);
   },
 );
+
+it.each<[string, (story: RecordStory, billId: string) => unknown]>([
+  ['open', () => undefined],
+  ['written off', (story, billId) => story.writeOff(member, billId)],
+  ['paid', (story, obligationId) => story.pay(member, 25_00, { obligationId })],
+])('A record that is entered again leaves the bill for a lowered outlay %s', (_state, change) => {
+  const right = { ...untaxed, paidBy: [paid(1, 5), paid(2, 115)] };
+  const story = new RecordStory().records({ ...untaxed, paidBy: [paid(1, 30), paid(2, 90)] }).corrects(right);
+  passDays(story, 40);
+  change(
+    story,
+    Object.keys(story.openOn(member)).find((id) => story.openOn(member)[id] === 25_00)!,
+  );
+  const listFigures = () => [Object.values(story.openOn(member)).sort(), story.balance('loss')];
+  const before = listFigures();
+  story.does(WithdrawRecordedAction, { reason: 'A mistake.' });
+  story.approves();
+  story.corrects(right);
+  expect(listFigures()).toEqual(before);
+});
+
+it('A record that is entered again does not write off what the member paid after a write-off', () => {
+  const unpaid = { ...untaxed, paidBy: [] };
+  const story = new RecordStory().records(unpaid);
+  const findBillId = () => Object.keys(story.openOn(member))[0]!;
+  passDays(story, 40);
+  story.writeOff(member, findBillId());
+  const raised = { ...unpaid, amount: etb(300), happenedAt: daysBefore(story.flour.happenedAt, 5) };
+  story.corrects(raised).pay(member, 15_00, { obligationId: findBillId() });
+  story.does(WithdrawRecordedAction, { reason: 'A mistake.' });
+  story.approves();
+  story.corrects(raised);
+  expect([story.owes(member), story.balance('loss')]).toEqual([60_00, 25_00]);
+});
