@@ -8,6 +8,7 @@ import { mendedMistakeOf } from './laws/mended-mistake';
 import { ownFirm } from './laws/own-firm';
 import { periodReplay } from './laws/period-replay';
 import { pocket } from './laws/pocket';
+import { recordedAgain } from './laws/recorded-again';
 import { replaySaved, type SavedHistory } from './saved';
 
 const histories: Record<string, SavedHistory> = {
@@ -136,6 +137,15 @@ const histories: Record<string, SavedHistory> = {
     steps: [
       ['consortium', 'runs its course', 579086, 'plainly'],
       ['split', 'its author takes it back, if it waits', 0, 'plainly'],
+    ],
+  },
+  'the bill for a lowered outlay is written off, and its record is entered again': {
+    law: recordedAgain,
+    seed: 0,
+    steps: [
+      ['record', 'all of it is corrected', 2, 'plainly'],
+      ['record', 'its amount is corrected', 999982, 'plainly'],
+      ['payments', 'a bill is written off', 3, 'plainly'],
     ],
   },
 };
