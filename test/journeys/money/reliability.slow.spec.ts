@@ -14,7 +14,7 @@ test('A year of membersâ€™ payments gives the reliability figures of the manualâ
     await step('gives the figures of the examples to six digits', async () => {
       expect(await reliability('small', 'expected low high n months goodRecord formulaVersion')).toEqual({
         ...{ expected: '0.933794', low: '0.703435', high: '0.999992' },
-        ...{ n: 3, months: 3, goodRecord: true, formulaVersion: 6 },
+        ...{ n: 3, months: 3, goodRecord: true, formulaVersion: 7 },
       });
       const figures = await Promise.all(names.slice(1).map(async (name) => [name, await expected(name)]));
       expect(Object.fromEntries(figures)).toEqual({

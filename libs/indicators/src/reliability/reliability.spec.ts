@@ -39,7 +39,7 @@ describe('A member’s reliability figure', () => {
       broken: '0.000000',
       asOf: firstOfMay,
       rulesVersion: 4,
-      formulaVersion: 6,
+      formulaVersion: 7,
     });
     expect(figureOf(punctual(11_440_00))).toEqual(figureOf(punctual(11_44)));
   });

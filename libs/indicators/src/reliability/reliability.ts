@@ -90,7 +90,7 @@ export interface Reliability extends FigureOf<typeof reliabilityShape> {
  */
 export const reliability: Indicator<ReliabilityState, ReliabilityRules, readonly Reliability[]> = {
   name: 'reliability',
-  formulaVersion: 6,
+  formulaVersion: 7,
   initial: {},
 
   evolve(state: ReliabilityState, fact: Fact): ReliabilityState {

@@ -1,7 +1,7 @@
 // When a bill is due, and when it was really settled. Laws 11 and 16 both ask that.
 import { localTime, paymentOfDifference } from '@jointly/domain';
 import type { PlainAccount } from '@jointly/domain/testing';
-import { getOrAdd, instant, later, type Instant } from '@jointly/kernel';
+import { earliest, getOrAdd, instant, later, type Instant } from '@jointly/kernel';
 import type { AccountItem } from '../books';
 
 type Item = Omit<AccountItem, 'whose'>;
@@ -33,8 +33,8 @@ export const listCredits = ({ items, matches }: PlainAccount, bill: Item) =>
       return { credit, minor, at: findTrueDate(credit, bill) };
     });
 
-/** What a round refunds on its own bill was never owed. */
+/** What a round refunds on its own bill was never owed. On another bill, it counts from its entry at the latest. */
 export function findTrueDate({ kind, action, countsFrom, paidAt, datedAt }: Item, bill: Item): Instant {
   if (kind !== 'OBLIGATION' || action?.kind !== 'orderRound') return countsFrom ?? paidAt ?? datedAt!;
-  return action.id === bill.action?.id ? instant(0) : datedAt!;
+  return action.id === bill.action?.id ? instant(0) : earliest(datedAt!, countsFrom ?? datedAt!);
 }

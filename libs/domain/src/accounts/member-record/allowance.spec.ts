@@ -62,7 +62,7 @@ describe('In a purchase that waives prepayment for members with a good payment r
       amount: etb(6_000),
       allowance: etb(6_000),
       expected: '0.935501',
-      formulaVersion: 6,
+      formulaVersion: 7,
       rulesVersion: 1,
       accountRevision,
     });

@@ -113,7 +113,7 @@ function listAmounts(account: OpenAccount, bills: readonly Item[], dueAt: Instan
   const isAllInTime = amounts.every((amount: Amount) => amount.settledAt && !isSettledLate(amount));
   if (!counting.followsShown || !hasChanged || isAllInTime) return amounts;
   // Payments that a correction gave back help to find what was hidden. They settle nothing, so they are dropped again.
-  const freed = listFreedCredits(account, bills).map(({ credit, minor }): Amount => ({
+  const freed = listFreedCredits(account, bills, counting).map(({ credit, minor }): Amount => ({
     minor,
     by: credit,
     isFreed: true,

@@ -26,11 +26,21 @@ const listChangesByCorrections = (items: Items, candidates: readonly Item[], cor
 /** A bill that was lowered and restored was shown at least three times: as billed, as lowered and as restored. */
 const wasNeverLowered = ({ left, minor, shown = [] }: Item): boolean => left === minor && shown.length < 3;
 
+/** What bills lost of a credit because it was lowered, or, from version 7 on, because another bill took it back. */
+function listLostMatches(items: Items, bills: readonly Item[], credit: Item, { formulaVersion }: Counting): Match[] {
+  const { action, itemId } = credit;
+  const changes =
+    formulaVersion > 6
+      ? bills.flatMap(({ lostMatches = [] }) => lostMatches)
+      : listChangesByCorrections(items, action ? itemsOfAction(items, action) : [], [itemId]);
+  return changes.filter((match) => match.credit === itemId);
+}
+
 /**
  * Lists the credits that had settled these bills, as far as corrections gave them back to the member for good. In the
  * example, that is the payment with 30. If 20 of those have returned to the bills since, it is 10.
  */
-export function listFreedCredits(account: OpenAccount, bills: readonly Item[]) {
+export function listFreedCredits(account: OpenAccount, bills: readonly Item[], counting: Counting) {
   const { items } = account;
   const action = bills[0]?.action;
   // This saves a slow search.
@@ -47,12 +57,11 @@ export function listFreedCredits(account: OpenAccount, bills: readonly Item[]) {
   const isReturn = (match: Match) => repostedBills.some(({ itemId }) => itemId === match.by) || wasFreedBefore(match);
   const freeings = changes.filter((match) => !isReturn(match));
   const returns = billIds.flatMap((id) => getMatches(account, id)).filter(isReturn);
-  // What returned to the bills is not free, even if the credit was lowered since, or another bill took it back.
-  const lostReturns = bills.flatMap(({ lostMatches = [] }) => lostMatches).filter(isReturn);
   return [...groupBy([...freeings, ...returns], ({ credit }) => credit)].flatMap(([id, moves]) => {
     const credit = getOrThrow(items, id);
-    // Freeings and lost returns are below zero.
-    const minor = Math.min(credit.left, sumMinor(lostReturns.filter((match) => match.credit === id)) - sumMinor(moves));
+    // What returned to the bills is not free, even if they lost it again. Freeings and lost returns are below zero.
+    const lostReturns = listLostMatches(items, bills, credit, counting).filter(isOnBills).filter(isReturn);
+    const minor = Math.min(credit.left, sumMinor(lostReturns) - sumMinor(moves));
     return minor > 0 && credit.kind !== 'WRITE_OFF' ? { credit, minor } : [];
   });
 }
@@ -65,7 +74,7 @@ export function wasLoweredUnpaid(account: OpenAccount, bill: Item, counting: Cou
   const decisions = itemsOfDecisions(account.items).filter(({ undoes }) =>
     bills.some(({ itemId }) => itemId === undoes),
   );
-  const paidInTime = listFreedCredits(account, bills).filter(
+  const paidInTime = listFreedCredits(account, bills, counting).filter(
     ({ credit }) => dateSettlement(credit, bill, counting) <= counting.lateAfter(dueAt),
   );
   const billedOrDecided = sumBy([...bills, ...decisions], ({ left }) => left);

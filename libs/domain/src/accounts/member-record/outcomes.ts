@@ -72,7 +72,7 @@ const hasUsedExtraTime = (amount: Observation, { earnsUntil }: DebtPart): boolea
  * has no outcome yet. The rest is taken from the worst parts, since a member pays first for what it agreed to.
  * That includes a part that used extra time, so that paying for unsigned goods soon is no worse than paying late.
  */
-function withoutUnsigned(parts: ObservedPart[], debtPart: DebtPart, { followsShown }: Counting): ObservedPart[] {
+function withoutUnsigned(parts: ObservedPart[], debtPart: DebtPart, { formulaVersion }: Counting): ObservedPart[] {
   const { unsigned, minor: billed, dueAt } = debtPart;
   if (unsigned === 0) return parts;
   const amountWithoutOutcome = billed - sumMinor(parts);
@@ -80,7 +80,7 @@ function withoutUnsigned(parts: ObservedPart[], debtPart: DebtPart, { followsSho
   const unpaidFirst = ({ unpaid }: ObservedPart) => (unpaid ? 0 : 1);
   const worstFirst = sortBy(parts, ['outcome', unpaidFirst]);
   return worstFirst.flatMap((part) => {
-    const isAfterDueDay = isBroken(part) || (followsShown && hasUsedExtraTime(part, debtPart));
+    const isAfterDueDay = isBroken(part) || (formulaVersion > 6 && hasUsedExtraTime(part, debtPart));
     const minor = isAfterDueDay ? Math.min(remainingUnsignedAmount, part.minor) : 0;
     remainingUnsignedAmount -= minor;
     const split: ObservedPart[] = [

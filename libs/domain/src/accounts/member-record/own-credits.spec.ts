@@ -1,7 +1,7 @@
 // What a joint action credits to a member belongs to the member's bill for that joint action.
-import { systemActor } from '@jointly/kernel';
+import { daysAfter, daysBefore, systemActor } from '@jointly/kernel';
 import { KnownBuyerStory } from '../../kinds/joint-sale/known-buyer.fixture';
-import { RecordRoundEmpties } from '../../kinds/order-round';
+import { RecordRoundEmpties, RecordRoundReceipt } from '../../kinds/order-round';
 import { article, etb, exporter, price, RoundStory } from '../../testing';
 import { duesKind } from '../chart';
 import { PostObligation } from '../commands/post-obligation';
@@ -41,6 +41,23 @@ describe('A refund for crates', () => {
   ])('that does not cover its bill goes to an older one only if that is for a round: %s', (olderKind, open) => {
     expect(listOpen(returnCrates(olderKind, 100))).toEqual(open);
   });
+});
+
+it('A refund that settled an older bill in time stays in time if its round gets a later day', () => {
+  const story = new RoundStory();
+  const olderBill = { itemId: 'older', action: { kind: 'orderRound', id: 'older_1' }, amount: etb(60) };
+  const dueAt = daysAfter(story.world.now, 20);
+  story.does(PostObligation, { party: memberParty(member), ...olderBill, dueAt }, systemActor);
+  const milk = article('MILK', '20', { deposit: price('5') });
+  story.agreed([milk]).opened().closedWith({ MILK: 12 }).ordered().received().billed();
+  story.does(RecordRoundEmpties, { enterpriseId: member, lines: [{ article: 'MILK', quantity: '12' }] });
+  story.billed().pay(member, story.owes(member));
+  passDays(story, 60);
+  story.does(RecordRoundReceipt, { lines: [], arrivedAt: daysBefore(story.world.now, 1) });
+  const listDaysLate = (version?: number) => lenderFiguresIn(story, version).bills.map((bill) => bill.daysPastDue);
+  expect(listDaysLate()).toEqual([0, 0]);
+  // An audit repeats a record of release 0.7 as it was issued.
+  expect(listDaysLate(6)).not.toEqual([0, 0]);
 });
 
 it('Proceeds that are taken back are no paid bill on the record for a lender', () => {

@@ -92,6 +92,10 @@ function listMissedDeadlines(bill: Item, lateAfter: Instant, counting: Counting)
   );
 }
 
+/** An item's date, or the time of its entry if the day of its trade was corrected to a later one. */
+const findFirstDate = (item: Item): Instant =>
+  earliest(requireItemDate(item), item.countsFrom ?? requireItemDate(item));
+
 /**
  * Says from when a credit counts as having settled a bill. A backdated credit has `countsFrom`, and counts only from
  * then. A round's refund for crates counts from the day of that round's bill, however late the treasurer enters it.
@@ -99,8 +103,8 @@ function listMissedDeadlines(bill: Item, lateAfter: Instant, counting: Counting)
 export function dateSettlement(credit: Item, bill: Item, { followsShown, formulaVersion }: Counting): Instant {
   const date = credit.paidAt ?? requireItemDate(credit);
   if (followsShown && isRefundOfRound(credit)) {
-    const billDate = requireItemDate(bill);
-    return credit.action?.id === bill.action?.id ? earliest(billDate, bill.countsFrom ?? billDate) : date;
+    if (credit.action?.id === bill.action?.id) return findFirstDate(bill);
+    return formulaVersion > 6 ? findFirstDate(credit) : date;
   }
   const isBelieved = formulaVersion <= 3 && credit.kind === 'PAYMENT';
   return isBelieved ? date : (credit.countsFrom ?? date);
