@@ -255,7 +255,7 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   RoundOrderSkipped: (round, { occurredAt, metadata }) => withSkippedOrder(round, occurredAt, metadata.actor),
   RoundHandOutConfirmed: (round, { data, metadata }) => withConfirmation(round, data, metadata.actor),
   RoundInvoiceRecorded: (round, { data, metadata: { actor: recordedBy, command } }) => {
-    const { lines, freight, freeLines, returned, grounds, corrects, ...owed } = omit(data, [
+    const { lines, freight, freeLines, returned, isWhole, grounds, corrects, ...owed } = omit(data, [
       'agreed',
       'excess',
       'evidence',
@@ -268,7 +268,7 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
       owed,
       lines,
       freight: freight.minor,
-      ...ifSet({ freeLines, returned }),
+      ...ifSet({ freeLines, returned, isWhole }),
       recordedBy,
       ...approval,
       ...seenByTwo,

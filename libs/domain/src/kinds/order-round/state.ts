@@ -89,6 +89,8 @@ export interface SupplierInvoice {
   /** Set if it favoured the firm of the officer who entered it. `recordedBy` is then the person who approved that. */
   readonly isSeenByTwo?: true;
   readonly isForLateGoods?: true;
+  /** Set if it was not entered as a part of a paper for several rounds. */
+  readonly isWhole?: true;
   /**
    * Set while this paper waits for approval as a correction: the wrong paper, and its index among the round's invoices.
    * The wrong paper is still owed, and returns to that index if the correction is voided.

@@ -15,6 +15,7 @@ import { exceedsAgreed, calculateInvoicedExcess } from '../rules/invoice-approva
 import type { RoundEvent } from '../events';
 import { withoutPaper, withVoidedPaper, type Round, type SupplierInvoice } from '../state';
 import { returnBillingEvents } from './billing-returns';
+import { takenNumberRefusal } from './invoice-number';
 import { isNotBusy, roundCommand, type RoundRule } from './round-command';
 
 const invoiceIdField = { invoiceId: described(idSchema, 'The invoice or credit note.') };
@@ -31,6 +32,13 @@ const isProposedByAnother: InvoiceRule = (round, { actor, data }) => {
     : refusal('ALREADY_APPROVED');
 };
 
+/** A correction may keep the number of the paper that stays owed until now. */
+const hasStillUnusedNumber: InvoiceRule = (round, command, known) => {
+  const paper = requireLastPaper(round);
+  const keepsNumber = paper.replaces?.paper.owed.number === paper.owed.number;
+  return keepsNumber ? undefined : takenNumberRefusal(round, paper, command, known);
+};
+
 export const ApproveRoundInvoice = roundCommand({
   type: 'ApproveRoundInvoice',
   description:
@@ -39,7 +47,7 @@ export const ApproveRoundInvoice = roundCommand({
   isStep: true,
   fields: { ...invoiceIdField, reason: optional(reasonSchema, 'Why it is correct although it differs.') },
   allowed: mayKeepBooks,
-  rules: [isProposedByAnother],
+  rules: [isProposedByAnother, hasStillUnusedNumber],
   decide: (command, round, known) => {
     // Only the last paper can wait for approval.
     const { owed, replaces, returned } = requireLastPaper(round);

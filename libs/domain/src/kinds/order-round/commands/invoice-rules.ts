@@ -29,6 +29,7 @@ import {
   type InvoiceInput,
   type InvoiceLookups,
 } from './invoice-input';
+import { takenNumberRefusal } from './invoice-number';
 import { decimalsRefusal, isNotBusy, isReceived, linesRefusal, type RoundRule } from './round-command';
 import { calculateRoundBills } from '../rules/billing';
 import { sumWithheld } from '../rules/returns';
@@ -61,7 +62,8 @@ const hasKnownSender: InvoiceRule = (round, command, known) => {
  * Refuses a number that the supplier has used before. There are two exceptions: a paper that covers several rounds has
  * the same number in each of them, and a correction may keep the number of the paper that it replaces.
  */
-const hasNewNumber: InvoiceRule = (round, { data }, known) => {
+const hasNewNumber: InvoiceRule = (round, command, known) => {
+  const { data } = command;
   const papersOfSender = round.invoices
     .map(({ owed }) => owed)
     .filter(({ supplierId }) => supplierId === findSender(round, data));
@@ -69,10 +71,11 @@ const hasNewNumber: InvoiceRule = (round, { data }, known) => {
   const isNewPart = data.isPart && papersOfSender.every(({ number }) => number !== data.number);
   // A correction replaces an approved paper, one that waits for approval, or both. `owed` is a paper's supplier bill.
   const replacedPapers = findReplaced(round, data);
-  const keepsNumber = compact([replacedPapers.counted, replacedPapers.waiting]).some(
+  const namesake = compact([replacedPapers.counted, replacedPapers.waiting]).find(
     ({ owed }) => owed.number === data.number && owed.supplierId === findSender(round, data),
   );
-  return isNewPart || keepsNumber ? undefined : usedNumberRefusal(data.number, papersOfSender, known);
+  if (namesake?.approval === 'AWAITED' && !data.isPart) return takenNumberRefusal(round, namesake, command, known);
+  return isNewPart || namesake ? undefined : usedNumberRefusal(data.number, papersOfSender, known);
 };
 
 const hasValidFreeLines: InvoiceRule = (round, { data }) => {

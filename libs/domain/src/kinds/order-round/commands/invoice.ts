@@ -75,6 +75,10 @@ function wouldExceedCeiling({ terms }: Round, addition: number, now: Instant, kn
   return addition > 0 && orderedInLastYear(agreement, now) + addition > ceiling.minor;
 }
 
+/** The correction of a part is a part too, if it keeps the number. */
+const isWholePaper = ({ isPart, number }: InvoiceInput, corrected: SupplierInvoice | undefined): boolean =>
+  !isPart && (corrected?.owed.number !== number || corrected.isWhole === true);
+
 /**
  * Builds the events that void the replaced papers and record the new one. If the new paper needs approval, a replaced
  * paper that is owed stays until that approval.
@@ -145,6 +149,7 @@ export const RecordRoundInvoice = roundCommand<InvoiceLookups, typeof invoiceFie
         excess: money(calculateInvoicedExcess(roundWithPaper, articles), currency),
       }),
       ...(beyondOrder !== 0 && { agreementId, beyondOrder: money(beyondOrder, currency) }),
+      ...(isWholePaper(data, correctedPaper) && { isWhole: true as const }),
       grounds,
     };
     const rounds = { before: presentRound, after: roundWithPaper };

@@ -175,6 +175,10 @@ export const RoundInvoiceRecorded = defineEvent(
     agreed: amountSchema,
     /** The reasons why a second person has to approve the paper. Without any, the paper is owed at once. */
     grounds: Type.Array(approvalGroundSchema),
+    isWhole: optional(
+      Type.Literal(true),
+      'Set if it was not entered as a part of a paper for several rounds. Absent up to release 0.7.',
+    ),
     corrects: optional(idSchema, 'If it waits for approval: the paper that stays owed until then.'),
     evidence: evidenceAbout('supplierId'),
   },

@@ -1,0 +1,38 @@
+import { ApproveRoundInvoice } from '.';
+import { article, etb, idIn, RoundStory, secondTreasurer, supplierId } from '../../testing';
+
+/** The first round's invoice "May" is too high, and waits. The second round then gets an invoice with that number. */
+function enterTwice(first: object, second: object) {
+  const story = new RoundStory().agreed([article('RICE', '6')]);
+  for (const quantity of [5, 7]) story.opened().closedWith({ RICE: quantity }).ordered().received();
+  story.number = 1;
+  const tooHigh = { number: 'May', freight: etb(30), total: etb(60) };
+  const invoiceId = idIn(story.invoice({ ...tooHigh, ...first }), 'invoiceId');
+  story.number = 2;
+  expect(story.invoice({ number: 'May', ...second }).refusal).toBeUndefined();
+  story.number = 1;
+  const approve = () => story.tries(ApproveRoundInvoice, { invoiceId }, secondTreasurer).refusal?.code;
+  return { story, approve, correct: (more: object) => story.invoice({ number: 'May', corrects: invoiceId, ...more }) };
+}
+
+describe('A waiting invoice whose number another round has taken', () => {
+  it('can be neither approved nor corrected under that number', () => {
+    const { story, approve, correct } = enterTwice({}, {});
+    expect([approve(), correct({}).refusal?.code]).toEqual(['INVOICE_RECORDED', 'INVOICE_RECORDED']);
+    expect(story.owes(supplierId)).toBe(-42_00);
+  });
+
+  it.each([{ number: 'June' }, { isPart: true }])('can be corrected with %j', (changes) => {
+    const { story, correct } = enterTwice({}, {});
+    expect(correct(changes).refusal).toBeUndefined();
+    expect(story.owes(supplierId)).toBe(-72_00);
+  });
+
+  it.each([
+    [{ isPart: true }, {}],
+    [{}, { isPart: true }],
+  ])('is approved if one of the two is a part: %j and %j', (first, second) => {
+    const { story, approve } = enterTwice(first, second);
+    expect([approve(), story.owes(supplierId)]).toEqual([undefined, -102_00]);
+  });
+});
