@@ -2,6 +2,7 @@
 // each server notes the version of its rules in its events, and a narrowed rule asks which version applies.
 // - Version 7 looks for interests on agreements, in enclosed costs and among a sale's sellers.
 // - Version 8 also looks for them in who paid for a party, and in the other account of a payment.
+//   And if an approval changes bills, those bills must show that the members share its gain.
 import type { Command } from '@jointly/kernel';
 
 /** A server adds this to `metadata.lookups` of its events, so that an audit can hold it to these rules. */

@@ -1,4 +1,4 @@
-import { RecordInvoice, VoidInvoice } from '../../kinds/bulk-purchase';
+import { AbsorbExcessCost, RecordInvoice, VoidInvoice } from '../../kinds/bulk-purchase';
 import { BillRound, RecordRoundReceipt } from '../../kinds/order-round';
 import { CancelRun, CompleteRun, JoinRun, ScheduleRun } from '../../kinds/shared-asset';
 import * as cast from '../../testing';
@@ -51,6 +51,30 @@ describe('A supplier’s invoice below the agreed price', () => {
     const story = receivedRound();
     expect(decides(story, story.invoice(cheap('MILK')), coordinator)).toBeUndefined();
     expect(story.tries(RecordRoundReceipt, { lines: [{ article: 'MILK', quantity: '5' }] }).refusal).toBeUndefined();
+  });
+});
+
+describe('A credit note that the treasurer enters for a purchase of her firm', () => {
+  /** Freight raises the price above 95 a kilogram, even after the credit note. The coordinator acts for the second member. */
+  function approveCredit(maxima: string[]) {
+    const story = new cast.PurchaseStory().order(undefined, maxima).deliver('600');
+    story.invoice([{ kind: 'GOODS', minor: story.purchase.confirmation!.landedCost.minor }]);
+    const credits = story.purchase.invoices.keySeq().first()!;
+    story.invoice([{ kind: 'FREIGHT', minor: 9_000_00 }], 'F-1');
+    story.tries(AbsorbExcessCost, { asLoss: true }, cast.secondTreasurer);
+    appoint(story, treasurer, first);
+    appoint(story, coordinator, second);
+    const lines = [{ kind: 'GOODS' as const, amount: etb(1_200) }];
+    const note = { supplierId: cast.supplierId, number: 'C-1', lines, credits, evidence: cast.paper };
+    return decides(story, story.does(RecordInvoice, note, treasurer), coordinator);
+  }
+
+  it('can be approved by an officer whose firm gains like the others', () => {
+    expect(approveCredit(['110', '110', '110'])).toBeUndefined();
+  });
+
+  it('needs somebody else if only that firm gains, since the others pay their maximum', () => {
+    expect(approveCredit(['90', '110', '90'])).toBe('FAVOURS_OWN_FIRM');
   });
 });
 

@@ -68,6 +68,16 @@ export function tryOut(
 }
 
 /**
+ * A credit note is assumed to favour all buyers. Once it changes bills, those show who really gains. A member that pays
+ * its maximum price before and after gains nothing.
+ */
+export function withoutAssumedGains(effects: Effects): Effects {
+  const changesBills = [...effects.values()].some(({ owed }) => owed);
+  const isAssumed = ({ owed, clearsRecord }: Effect) => changesBills && !owed && !clearsRecord;
+  return new Map([...effects].map(([id, effect]) => [id, isAssumed(effect) ? { isGain: false } : effect]));
+}
+
+/**
  * Whether the trial also simulates the accounts of suppliers and buyers. It always does, except when an audit repeats a
  * decision of release 0.6. That release did so only if the result of a lot raised the buyer's bill.
  */

@@ -22,8 +22,9 @@ import { refusal } from '../../framework/refusals';
 import { enterpriseStream } from '../../framework/streams';
 import { isShared } from '../../joint-action/shared-gain';
 import { actsFor, everMandated, type EnterpriseState } from '../../party-states/enterprise/state';
+import { hasRulesOf } from '../rules-version';
 import { describeAccounts } from './accounts';
-import { tryOut, type Effect, type Effects } from './gains';
+import { tryOut, withoutAssumedGains, type Effect, type Effects } from './gains';
 import { billingCommands, lookUpFor, type Known } from './trial';
 import { ApproveOwnFirmChange, RejectOwnFirmChange } from './waiting';
 
@@ -102,14 +103,14 @@ function partialityRefusal(approve: AnyCommandDefinition, step: Command, state: 
   if (isRefusedAnyway) return undefined;
   const decision = approve.decide(approval, state, approvalLookups);
   const effects = tryOut(approve, approval, state, known, decision);
-
-  // If the members share the gain, only those firms are singled out whose missed commitment would no longer count.
-  const singledOutEffects = isShared(effects)
-    ? new Map([...effects].filter(([, effect]) => effect.clearsRecord))
-    : effects;
-  const ownGains = findOwnGains(singledOutEffects, approval, state, known);
+  const views = hasRulesOf(8, approval) ? [effects, withoutAssumedGains(effects)] : [effects];
+  const ownGains = views.flatMap((view) => findOwnGains(findSingledOut(view), approval, state, known));
   return ownGains.length > 0 ? refusal('FAVOURS_OWN_FIRM') : undefined;
 }
+
+/** If the members share the gain, only those firms are singled out whose missed commitment would no longer count. */
+const findSingledOut = (effects: Effects): Effects =>
+  isShared(effects) ? new Map([...effects].filter(([, effect]) => effect.clearsRecord)) : effects;
 
 const steps = new Map([ApproveOwnFirmChange, RejectOwnFirmChange].map((step) => [step.type, step]));
 const findCommand = (type = ''): AnyCommandDefinition | undefined => billingCommands.get(type) ?? steps.get(type);
