@@ -148,6 +148,31 @@ const histories: Record<string, SavedHistory> = {
       ['payments', 'a bill is written off', 3, 'plainly'],
     ],
   },
+  'a refund settles an older bill, and its round then gets a later day': {
+    law: lateMeansLate,
+    seed: 0,
+    steps: [
+      ['round', 'a price that is not listed is corrected', 0, 'plainly'],
+      ['round', 'runs its course', 0, 'plainly'],
+      ['round', 'a member takes goods that are not listed', 0, 'plainly'],
+      ['round', 'the supplier limits an article', 0, 'plainly'],
+      ['round', 'runs its course', 0, 'plainly'],
+      ['round', 'empties come back by their deposit', 33487, 'plainly'],
+      ['round', 'runs its course', 0, 'plainly'],
+      ['round', 'the invoice has a higher rate of tax', 11812, 'plainly'],
+      ['round', 'a basket is corrected after the order', 0, 'plainly'],
+      ['association', 'months pass', 0, 'plainly'],
+      ['round', 'the day of the receipt is corrected', 568994, 'plainly'],
+    ],
+  },
+  'a credit note lowers only the bill of the officer who would approve it': {
+    law: ownFirm,
+    seed: 0,
+    steps: [
+      ['purchase', 'freight is invoiced later', 518221, 'plainly'],
+      ['purchase', 'the supplier sends a credit note', 523283, 'plainly'],
+    ],
+  },
 };
 
 it.each(Object.entries(histories))('The laws hold if %s', async (_title, history) => {
