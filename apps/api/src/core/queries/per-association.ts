@@ -38,6 +38,11 @@ export class PerAssociation<Value> {
     }
   }
 
+  /** Has an association's value read again at the next call of `at`, although it has no new event. */
+  markOutdated(association: AssociationId): void {
+    this.outdated.add(association);
+  }
+
   /**
    * Marks the associations with new events. At the first call, or if the log can't say which they are, it marks all.
    */

@@ -50,12 +50,22 @@ export class NextSearch {
 
   /** Asks for a search at the next full ten minutes. */
   comeSoon(): void {
-    this.at = earliest(this.at, this.nextStep);
+    this.comeAt(this.nextStep);
+  }
+
+  comeAt(time: Instant): void {
+    this.at = earliest(this.at, time);
+  }
+
+  /** Asks for a search at the first full ten minutes at which something is due. `hour` is the local hour. */
+  comeWhen(isDue: (time: Instant, hour: number) => boolean): void {
+    const first = this.listSteps().find(({ time, hour }) => time >= this.at || isDue(time, hour));
+    if (first) this.comeAt(first.time);
   }
 
   noteRetry(time = this.nextStep): void {
     this.isRetrying = true;
-    this.at = earliest(this.at, time);
+    this.comeAt(time);
   }
 
   /** Notes the next try of a person's last message, if that is still to be sent. */
@@ -67,8 +77,7 @@ export class NextSearch {
   noteTopics(state: MessagesState, topics: readonly Task[]): void {
     const isUndelivered = state.last?.isDone === false;
     if (!isUndelivered && selectTasksToAnnounce(topics, state, this.inOneDay).length === 0) return;
-    const first = this.listSteps().find(({ time, hour }) => time >= this.at || isMessageDue(state, topics, time, hour));
-    if (first) this.at = earliest(this.at, first.time);
+    this.comeWhen((time, hour) => isMessageDue(state, topics, time, hour));
   }
 
   /** A task that can't be done yet may begin and end within the day, as the hand-over of a machine does. */

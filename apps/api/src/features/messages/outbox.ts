@@ -1,6 +1,4 @@
-// Sends the messages of one channel: email or phone. A "search" looks through an association for tasks and news of
-// which its people have not been told. It runs after new events, and at the time that the previous search set in
-// `next`.
+// Sends the messages of one channel: email or phone.
 import { mapAsync, once } from 'es-toolkit';
 import {
   ClaimMessage,
@@ -13,14 +11,10 @@ import {
   type Contact,
   type MessagesState,
 } from '@jointly/domain';
-import type { Position } from '@jointly/event-store';
-import { orThrow, type AssociationId, type Instant, type PersonId } from '@jointly/kernel';
-import type { AssociationDocument, PersonDocument } from '@jointly/read-models';
-import type { ReadModels } from '@jointly/installation';
+import type { AssociationId, PersonId } from '@jointly/kernel';
+import type { PersonDocument } from '@jointly/read-models';
 import { sendAsSystem } from '../../core/commands/as-system';
-import { skipIfStopped } from '../../core/http/fault';
 import { loadMessages } from '../../core/queries/messages';
-import { PerAssociation } from '../../core/queries/per-association';
 import { loadLeaving } from '../../core/queries/states';
 import type { FindNews } from '../joint-actions/news';
 import { remindSuppliers } from './bid-reminders';
@@ -28,19 +22,14 @@ import { deliver } from './deliver';
 import { describeFailure, type DeliveryParts } from './hand-over';
 import { sendInGroups, Turns, type Send } from './in-groups';
 import { chooseNewsFinders } from './news/finders';
-import { NextSearch } from './next-search';
+import type { NextSearch } from './next-search';
 import { isNoticeWithdrawn, loadDueNotices, type DueNotice } from './notices';
-import { listPeople, loadRecipient, loadUnlessErased, sharedAddresses, type Recipient } from './people';
+import { listPeople, loadRecipient, sharedAddresses, type Recipient } from './people';
+import { SearchSchedule, type Visit } from './search-schedule';
 import { topicsFor, type Topic } from './tasks';
 
 interface Parts extends DeliveryParts {
   readonly signal: AbortSignal;
-}
-
-/** An association while it is searched for messages. */
-interface Visit extends AssociationDocument {
-  readonly models: ReadModels;
-  readonly next: NextSearch;
 }
 
 /** Adds what is needed to write to people: the local hour, shared addresses, and the functions that find news. */
@@ -66,53 +55,18 @@ export class Outbox {
   searchCount = 0;
   /** Awaiting `turns.next()` lets the server answer requests after every few people. */
   private readonly turns = new Turns();
-  /** When each association is searched again. An event removes that time, so that it is searched at once. */
-  private readonly schedule: PerAssociation<{ at?: Instant }>;
-  /** The schedule as `listDue` last read it. `sendAll` writes the next times into its entries. */
-  private times = new Map<AssociationId, { at?: Instant }>();
-  /** The associations with a message that has failed and may still be delivered. */
-  private readonly retrying = new Set<AssociationId>();
+  readonly schedule: SearchSchedule;
 
   constructor(
     private readonly channel: Contact,
     private readonly parts: Parts,
   ) {
-    this.schedule = new PerAssociation(parts.installation, async (id) => {
-      const models = parts.installation.models.of(id);
-      const { closed } = await loadLeaving(models);
-      if (closed?.erasedAt || models.isErased(id)) return undefined;
-      // The first search after a start counts as one by the clock, since no event has caused it.
-      const isStart = this.times.size === 0;
-      return isStart ? { at: models.clock.now() } : {};
-    });
-  }
-
-  /** Lists the associations that have new events, or in which a message can be due by now. */
-  async listDue(head: Position): Promise<AssociationId[]> {
-    this.times = await this.schedule.at(head);
-    // An erased association is never searched again.
-    for (const id of this.retrying) if (!this.times.has(id)) this.retrying.delete(id);
-    const now = this.parts.installation.models.clock.now();
-    return [...this.times].filter(([, { at = now }]) => at <= now).map(([id]) => id);
+    this.schedule = new SearchSchedule(parts.installation);
   }
 
   async sendAll(associationIds: readonly AssociationId[]): Promise<void> {
-    await this.forEachAssociation(associationIds, async (visit) => {
-      const { id, next } = visit;
-      const entry = orThrow(this.times.get(id), 'the time of a search');
-      // An entry has no time after an event. More events are likely to follow, so the next search is simply set within
-      // ten minutes. Only a search that comes by the clock works out when the next message is due.
-      if (!entry.at) next.comeSoon();
-      await this.sendIn(visit).catch((error: unknown) => {
-        // This rethrows every error except that of a stopped read model, after which the search is repeated soon.
-        skipIfStopped(error);
-        next.comeSoon();
-      });
-      entry.at = next.at;
-      if (next.isRetrying) this.retrying.add(id);
-      else this.retrying.delete(id);
-    });
-    if (this.retrying.size === 0) this.fault = undefined;
+    await this.schedule.searchAll(associationIds, (visit) => this.sendIn(visit));
+    if (!this.schedule.isRetrying) this.fault = undefined;
   }
 
   private async sendIn(visit: Visit): Promise<void> {
@@ -128,7 +82,7 @@ export class Outbox {
   /** Records all open tasks, news and notices as known to their people, without sending a message. */
   async noteAll(): Promise<void> {
     const associationIds = await this.parts.installation.models.acrossAssociations.associationIds();
-    await this.forEachAssociation(associationIds, async (association) => {
+    await this.schedule.visitAll(associationIds, async (association) => {
       await this.forEachNotice(association, ({ noticeId }, { models }, { personId }) =>
         sendAsSystem(ClaimMessage, { personId, noticeId, about: [], isOld: true }, models),
       );
@@ -138,19 +92,6 @@ export class Outbox {
         return () => sendAsSystem(ClaimMessage, { personId, about, isOld: true }, context.models);
       });
     });
-  }
-
-  private async forEachAssociation(ids: readonly AssociationId[], work: (visit: Visit) => Promise<void>) {
-    for (const id of ids) {
-      const { models: allModels, executor } = this.parts.installation;
-      // Without new events, the states are not added to the cache. Hundreds of associations would fill the memory.
-      const isQuiet = this.times.get(id)?.at !== undefined;
-      const models = { ...allModels.of(id), ...(isQuiet && { load: executor.passingLoader() }) };
-      const association = await loadUnlessErased(models).catch(skipIfStopped);
-      if (!association) continue;
-      const next = new NextSearch(models.clock.now(), association.timeZone);
-      await work({ ...association, models, next }).catch(skipIfStopped);
-    }
   }
 
   /** Writes and sends to each person who prefers this channel. */
