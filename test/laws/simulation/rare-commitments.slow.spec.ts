@@ -173,6 +173,20 @@ const histories: Record<string, SavedHistory> = {
       ['purchase', 'the supplier sends a credit note', 523283, 'plainly'],
     ],
   },
+  'a waiting payout reserves a part of the credits that had paid a bill, and that bill is raised again': {
+    law: lateMeansLate,
+    seed: 0,
+    steps: [
+      ['sale', 'the buyer pays too little', 687230, 'plainly'],
+      ['sale', 'runs its course', 0, 'plainly'],
+      ['sale', 'runs its course', 0, 'plainly'],
+      ['sale', 'runs its course', 692446, 'plainly'],
+      ['sale', 'a promise is moved to another member', 882914, 'plainly'],
+      ['sale', 'the buyer corrects its result', 0, 'plainly'],
+      ['payments', 'a payment is corrected', 942153, 'without approval'],
+      ['lateness', 'a purchase refunds a member, and then costs more', 10, 'plainly'],
+    ],
+  },
 };
 
 it.each(Object.entries(histories))('The laws hold if %s', async (_title, history) => {

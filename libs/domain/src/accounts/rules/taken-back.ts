@@ -101,13 +101,19 @@ function listMatchesSince(account: OpenAccount, creditId: string, correction: It
   });
 }
 
-/** The open part of a credit, unless a refund has reserved it. */
-export function spareAmount(account: OpenAccount, creditId: string): number {
+/**
+ * The open part of a credit, unless a refund has reserved it. A refund reserves an amount of all credits together.
+ * @param claimed what other credits are about to pay, which is then no longer there for the refund
+ */
+export function spareAmount(account: OpenAccount, creditId: string, claimed: Claim['claimed'] = new Map()): number {
   const { kind, bound, payer, open } = getOrThrow(account.items, creditId);
   // A write-off and an advance (`bound`) are no free credit, so no refund can reserve them.
   if (kind === 'WRITE_OFF' || bound) return open;
-  const unreservedCredit = freeCredit(account, payer);
-  return clamp(unreservedCredit, 0, open);
+  const claimedOfOthers = sumBy([...claimed], ([id, minor]) => {
+    const other = getOrThrow(account.items, id);
+    return id !== creditId && !other.bound && other.payer?.id === payer?.id ? Math.min(minor, other.open) : 0;
+  });
+  return clamp(freeCredit(account, payer) - claimedOfOthers, 0, open);
 }
 
 /**
@@ -172,7 +178,7 @@ function claimOverdueOrSettled(account: OpenAccount, correction: Item, claim: Cl
     const spentOnOverdue = wasPastDue ? sumMovedWithinChain(account, credit, correction) : 0;
     const claimedBefore = claimed.get(credit) ?? 0;
     // What the credit has paid of other debts since the correction can be taken back from them.
-    const available = Math.max(0, spareAmount(account, credit) + spentElsewhere - claimedBefore);
+    const available = Math.max(0, spareAmount(account, credit, claimed) + spentElsewhere - claimedBefore);
     const amount = Math.min(minor, limit - total, isOverdueAgain ? minor : available + spentOnOverdue);
     claimed.set(credit, claimedBefore + Math.max(0, amount - spentOnOverdue));
     total += amount;
