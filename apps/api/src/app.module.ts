@@ -17,6 +17,7 @@ import { ProgrammeModule } from './features/programme/programme.module';
 import { JointActionsModule } from './features/joint-actions/joint-actions.module';
 import { PhoneOrdersModule } from './features/phone-orders/phone-orders.module';
 import { ProposalsModule } from './features/proposals/proposals.module';
+import { PushModule } from './features/push/push.module';
 import { AccountsModule } from './features/accounts/accounts.module';
 import { InvoicesModule } from './features/invoices/invoices.module';
 import { DisputeModule } from './features/dispute/dispute.module';
@@ -118,6 +119,7 @@ import { DemoClockModule, OperationsModule } from './features/operations/operati
     MessagesModule,
     NoticesModule,
     CalendarFeedModule,
+    PushModule,
     ConsoleModule,
 
     // How apps and other systems stay current

@@ -19,6 +19,7 @@ import {
 import { AppModule } from './app.module';
 import { Backups } from './features/backups/backups.service';
 import { Setup } from './features/setup/setup.service';
+import { Pusher } from './features/push/pusher.service';
 import { Messenger } from './features/messages/messenger.service';
 import { verifyKey } from './core/auth/program-keys';
 import { createLogger } from './core/http/log';
@@ -81,6 +82,7 @@ export async function serve(settings: Settings, seed?: Seed): Promise<RunningSer
 
   startProcesses();
   app.get(Messenger).start();
+  app.get(Pusher).start();
   app.get(Backups).start();
 
   const url = await app.getUrl();

@@ -1,5 +1,5 @@
 // This service worker keeps the last version of each page in the browser's cache. Without a connection, it shows that
-// copy, with the time at which it was loaded and without the buttons that send something.
+// copy, with the time at which it was loaded and without the buttons that send something. It also shows notifications.
 {
   const worker = self as unknown as ServiceWorkerGlobalScope;
   const cacheName = 'pages';
@@ -37,6 +37,33 @@
     }
   };
 
+  type Pushed = Partial<Record<'title' | 'body' | 'path' | 'language' | 'tag', string>>;
+
+  /** Every push shows something, also one that can't be read. A browser ends the subscription of a site that stays silent. */
+  const showPush = async ({ data }: PushEvent): Promise<void> => {
+    let pushed: Pushed = {};
+    try {
+      pushed = { ...(data?.json() as Pushed) };
+    } catch {}
+    const { title = 'Jointly', body = '', path = '/my-day', language: lang = '', tag = 'jointly' } = pushed;
+    // With `renotify`, the phone also rings for a notification that replaces an older one.
+    const look = { icon: '/look/icon-192.png', badge: '/look/badge.png', renotify: true };
+    await worker.registration.showNotification(title, { body, lang, tag, data: path, ...look });
+  };
+
+  /** Another window may have a form that is half filled in. So only one that shows this very page is used again. */
+  const openPage = async (path: string): Promise<unknown> => {
+    const { href, origin } = new URL(path, worker.location.origin);
+    if (origin !== worker.location.origin) return undefined;
+    const open = (await worker.clients.matchAll({ type: 'window' })).find(({ url }) => url === href);
+    return open ? (await open.focus()).navigate(href) : worker.clients.openWindow(href);
+  };
+
+  worker.addEventListener('push', (event) => event.waitUntil(showPush(event)));
+  worker.addEventListener('notificationclick', (event) => {
+    event.notification.close();
+    event.waitUntil(openPage(event.notification.data as string));
+  });
   worker.addEventListener('install', () => void worker.skipWaiting());
   worker.addEventListener('activate', (event) => event.waitUntil(worker.clients.claim()));
   worker.addEventListener('fetch', (event) => {

@@ -9,7 +9,8 @@ import { Notice, reasonsId } from './components';
 import { PageMenuSlot } from './components/menu/menu';
 import { renderWithMenus } from './components/menu/render';
 import { Languages, RoleSwitch, Shell } from './components/shell/shell';
-import { assets, styleCookie } from './look/assets';
+import { assets, iconPath, styleCookie } from './look/assets';
+import { manifestName } from './look/manifest';
 import { style, styleHash } from './look/style';
 import { describeClosing } from './parts/closing';
 import { isOnlyAuditor, useVisit, type MemberVisit, type Visit } from './visit';
@@ -103,6 +104,8 @@ function Page({ title, body, isForWall, isNarrow }: PageContent) {
         {/* A browser fetches a sheet for printing without waiting for it, and keeps it for the next page. */}
         {linksStyleSheet && <link rel="stylesheet" href={assets.style} media={hasStyle ? 'all' : 'print'} />}
         <link rel="icon" href={assets.icon} />
+        {hasShell && <link rel="manifest" href={visit.linkAs(undefined, manifestName)} crossOrigin="use-credentials" />}
+        {hasShell && <link rel="apple-touch-icon" href={iconPath(180)} />}
         <script src={assets.script} defer />
       </head>
       <body class={hasShell ? 'with-shell' : undefined}>

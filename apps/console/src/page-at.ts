@@ -14,6 +14,7 @@ import { declaredForms, pages } from './pages';
 import { withNotices } from './pages/notices/board';
 import { choiceOfFirm } from './pages/sign-in/choose-firm';
 import { withOwnEntries } from './parts/approvals/own-entries.query';
+import { withUnreachedNames } from './parts/notifications/share';
 import { withBookOfPage, withoutBook } from './parts/joint-actions/book';
 import { getLocale } from './texts/language';
 import { takesPart, type MemberVisit, type Visit } from './visit';
@@ -48,7 +49,10 @@ async function renderAsAsked(path: string[], member: MemberVisit, request: Reque
   const viewer = page ? await withOwnEntries(visitWithBook, subjectId) : member;
   // The leader of a network who has no firm of their own first has to choose for whom they act.
   const firmChoice = page && choiceOfFirm(viewer, path);
-  const content = firmChoice ?? (page && (await withNotices(name, page)(viewer, ...rest))) ?? missingPage(member, path);
+  const content =
+    firmChoice ??
+    (page && (await withNotices(name, withUnreachedNames(page))(viewer, ...rest))) ??
+    missingPage(member, path);
   const { file, movedTo } = content;
   if (movedTo) return redirectTo(movedTo);
   // This throws if a stopped read model has answered. A page warns that it may be incomplete, but a file can't.

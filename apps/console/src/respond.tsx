@@ -9,6 +9,7 @@ import { Withheld } from './api/withheld';
 import { brokenForm, readText } from './forms/form-text';
 import { renderPage } from './frame';
 import { asset, assets } from './look/assets';
+import { manifestName, manifestResponse } from './look/manifest';
 import { loadMember } from './member';
 import { declaredForms, pages } from './pages';
 import { signIn, enterByLink } from './pages/sign-in/enter';
@@ -44,6 +45,7 @@ import { takesPart, type MemberVisit, type Visit } from './visit';
 import { markPage } from './pages/quality-mark/public-page';
 import { bidReminder, codeMessage, messageOf } from './messages';
 import { noticeMessage } from './messages/notice';
+import { notificationOf, testNotification } from './messages/notification';
 import { adoptLanguage, switchLanguage } from './language/chosen-language';
 import { renderTooLarge } from './too-large';
 import { waitingPage } from './waiting';
@@ -57,6 +59,8 @@ export const consoleApp: ConsoleApp = {
   wrongAddressPage,
   markPage,
   messageOf,
+  notificationOf,
+  testNotification,
   codeMessage,
   bidReminder,
   noticeMessage,
@@ -172,6 +176,7 @@ async function respondForAssociation(
     return forgetTreasurersCode(redirectTo('/enter'), association);
   }
   const member = await loadMember(server, visit, association);
+  if (path[0] === manifestName) return manifestResponse(member);
   await adoptLanguage(request, server, member);
   if (form?.has('sentSheet')) return markSheetsAsSent(member, form);
   const findPath = (address?: string) => (address ? parsePagePath(address) : path);

@@ -24,18 +24,10 @@ export interface NoLicence extends Refusal {
   readonly status: number;
 }
 
-/** Whom a message about tasks is for, and its links. */
-export interface MessageInput {
+/** What a message or a notification tells a person. */
+export interface MessageContent {
   readonly association: string;
   readonly language: string;
-  /** The address at which people reach the server. */
-  readonly origin: string;
-  /** The end of the person's id. The link has it, so that a code can be sent to them if they have to sign in. */
-  readonly to: string;
-  /** The address of the page that stops messages. */
-  readonly stop: string;
-  /** The one link of a text message. */
-  readonly shortLink: string;
   /**
    * Whether the message may name amounts and quantities. It may not if somebody else has the same telephone number or
    * e-mail address.
@@ -59,6 +51,26 @@ export interface MessageInput {
     readonly isRepeated?: boolean;
   }[];
 }
+
+/** A mail or a text message about tasks, with its links. */
+export interface MessageInput extends MessageContent {
+  /** The address at which people reach the server. */
+  readonly origin: string;
+  /** The end of the person's id. The link has it, so that a code can be sent to them if they have to sign in. */
+  readonly to: string;
+  /** The address of the page that stops messages. */
+  readonly stop: string;
+  /** The one link of a text message. */
+  readonly shortLink: string;
+}
+
+export interface NotificationInput extends MessageContent {
+  readonly notices: readonly Pick<NoticeInput, 'words' | 'actionId'>[];
+  readonly suggestionIds: readonly string[];
+}
+
+/** What the service worker shows. `path` is the page that a tap opens. */
+export type Notification = Readonly<Record<'title' | 'body' | 'path' | 'language', string>>;
 
 type Offer = { readonly name: string; readonly price: Readonly<Record<'amount' | 'currency', string>> };
 type Quantity = Readonly<Record<'value' | 'unit', string>>;
@@ -158,6 +170,10 @@ export interface ConsoleApp {
   markPage(request: Request, licence: Licence | NoLicence): Response;
   /** The message about a person's tasks; undefined if there are none. */
   messageOf(server: Asker, to: MessageInput): Promise<Letter | undefined>;
+  /** The notification about what is new to a person; undefined if nothing is. */
+  notificationOf(server: Asker, input: NotificationInput): Promise<Notification | undefined>;
+  /** The notification with which a person tries a device. */
+  testNotification(language: string, association: Readonly<Record<'id' | 'name', string>>): Notification;
   /** The message with a code to sign in. */
   codeMessage(language: string, parts: CodeParts): Letter;
   /** The message with an officer's notice. */

@@ -1,12 +1,12 @@
 import { storedFiles } from '@jointly/backup';
 import type { AssociationId } from '@jointly/kernel';
-import { requestsFileName, sessionsFileName, type FilesOf } from '@jointly/papers';
+import { pushFileName, requestsFileName, sessionsFileName, type FilesOf } from '@jointly/papers';
 import type { Keys } from '@jointly/privacy';
 
 /**
- * Erases an association: it destroys its encryption keys, uploaded papers, sealed bids, lists of sessions and requests
- * to join. Its events stay in the log, but their personal data can't be read any more. Every step can be repeated, also
- * by several servers.
+ * Erases an association: it destroys its encryption keys, uploaded papers, sealed bids, and the lists of sessions,
+ * devices and requests to join. Its events stay in the log, but their personal data can't be read any more. Every step
+ * can be repeated, also by several servers.
  */
 export class Eraser {
   /** @param place the folder or the bucket that `filesOf` uses */
@@ -40,7 +40,8 @@ export class Eraser {
     // On a disk, the association's folder goes too, with any draft that a killed upload has left.
     await this.remove('evidence', [...evidence, association]);
     await this.remove('bids', bids);
-    await this.remove('sign-in', [...sessions, requestsFileName(this.keys.secrets, association)]);
+    const lists = [requestsFileName, pushFileName].map((toName) => toName(this.keys.secrets, association));
+    await this.remove('sign-in', [...sessions, ...lists]);
   }
 
   private async remove(kind: Parameters<FilesOf>[0], names: readonly string[]): Promise<void> {

@@ -2,6 +2,10 @@ export { AddressRefused, type Channel, type Letter, type Receipt, type Report } 
 export * from './channels';
 export { isHookSecret } from './hook';
 export { isMailServer } from './mail';
+export type { Push } from './push/request';
+export { PushSender, type PushOutcome } from './push/sender';
+export * from './push/services';
+export { findFaultOfKeys, type Subscription } from './push/subscription';
 export { readPostedReport } from './sms/africas-talking';
 export { smsProviders, type SmsProvider } from './sms/providers';
 export * from './text-message';

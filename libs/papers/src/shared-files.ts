@@ -12,7 +12,8 @@ export interface PaperSettings {
  * Returns one kind of the files that all servers of an installation share:
  * - `evidence`: uploaded papers.
  * - `bids`: sealed bids.
- * - `sign-in`: how often sign-in codes were guessed, each person's sessions, and the requests to join.
+ * - `sign-in`: how often sign-in codes were guessed, each person's sessions, the requests to join, and the devices that
+ *   get notifications.
  * - `first-data`: a copy of what was computed from the log, with which a new server starts.
  */
 export type FilesOf = (kind: 'evidence' | 'bids' | 'sign-in' | 'first-data') => SharedFiles;
@@ -24,6 +25,10 @@ export const sessionsFileName = (secrets: Secrets, association: AssociationId, p
 /** The name of the file of kind `sign-in` that lists the requests to join an association. */
 export const requestsFileName = (secrets: Secrets, association: AssociationId): string =>
   `requests/${secrets.fingerprint(`requests to join ${association}`)}`;
+
+/** The name of the file of kind `sign-in` that lists the devices that get an association's notifications. */
+export const pushFileName = (secrets: Secrets, association: AssociationId): string =>
+  `push/${secrets.fingerprint(`devices of ${association}`)}`;
 
 /** Whether a place for files is the address of a bucket. Any other is a directory. */
 export const isBucket = (place: string): boolean => /^https?:/.test(place);

@@ -62,7 +62,7 @@ test('A coordinator and a treasurer run a whole purchase without any other offic
     await openTask(coordinator, 'Invite members');
     await send(coordinator, 'Invite members');
     const purchase = coordinator.url();
-    await coordinator.getByRole('link', { name: 'Tell the members’ group' }).click();
+    await coordinator.getByRole('link', { name: 'Share in the chat' }).click();
     // No codes, no names, no quantities: everybody in the group reads it.
     expect(await coordinator.getByLabel('For the group').textContent()).toBe(
       `Niger seed.\nThere is no price yet. Tell us how much you need. This is not an order.\nAnswer by 20 January.\n${purchase}`,

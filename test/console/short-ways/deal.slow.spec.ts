@@ -74,7 +74,7 @@ describeInBrowser('A member who is invited', () => {
       for (const to of [...[0, 1, 2].map(numberOf), 'ama@example.org']) await receivers.told(to, sentence);
       expect(await read(members[0]!, home)).toContain(sentence);
       await read(coordinator, address);
-      await coordinator.getByRole('link', { name: 'Tell the members’ group' }).click();
+      await coordinator.getByRole('link', { name: 'Share in the chat' }).click();
       expect(await coordinator.getByLabel('For the group').textContent()).toContain(sentence);
     });
 

@@ -10,6 +10,7 @@ import { runWithTimeLimit, failure, warning, type Finding } from './finding';
 import { checkMail, checkTexts, sendTest, withSendingFault } from './messages';
 import { checkBackupPlace, checkForLostLog, checkLastBackup, checkPapers } from './places';
 import { checkMetrics, checkPublicAddress } from './public-address';
+import { checkPush } from './push';
 import { checkReadModels } from './read-models';
 import { askServer, checkServer } from './server';
 import { checkNames } from './settings';
@@ -54,6 +55,7 @@ function startChecks(settings: Settings): [string, Promise<Finding>][] {
     Metrics: () => checkMetrics(settings),
     Mail: async () => withSendingFault(await checkMail(channels), 'EMAIL', await server),
     'Text messages': async () => withSendingFault(await checkTexts(channels), 'PHONE', await server),
+    Notifications: async () => checkPush(settings, await server),
     Papers: () => checkPapers(settings),
     'Last backup': async () => (await checkForLostLog(settings)) ?? checkLastBackup(settings),
     ...(backupTo && { 'Backup place': () => checkBackupPlace(backupTo, settings) }),

@@ -13,7 +13,9 @@ async function tryChannel(channel: Channel): Promise<Finding> {
 
 export function checkMail({ EMAIL: mail, PHONE: texts }: Channels): Finding | Promise<Finding> {
   if (mail) return tryChannel(mail);
-  return texts ? ok('It is not set up.') : warning('Nobody gets messages. See docs/operations/messages.md.');
+  return texts
+    ? ok('It is not set up.')
+    : warning('Nobody gets e-mails or text messages. See docs/operations/messages.md.');
 }
 
 export const checkTexts = ({ PHONE: texts }: Channels): Finding | Promise<Finding> =>

@@ -67,8 +67,17 @@ describe('schema.graphql', () => {
     const offered = Object.keys(buildSchema(actual).getMutationType()!.getFields());
     const capital = (name: string) => name.charAt(0).toUpperCase() + name.slice(1);
     const ofMany = (name: string) => decided.has(capital(name).replace(/(s|File)$/, ''));
-    // These send the commands of other mutations, or change only the file with the requests to join.
-    const composed = ['importPastActions', 'decide', 'proposePriceChange', 'matchJoinRequests', 'dismissJoinRequests'];
+    // These send the commands of other mutations, or change only the file with the requests to join or that with the devices.
+    const composed = [
+      'importPastActions',
+      'decide',
+      'proposePriceChange',
+      'matchJoinRequests',
+      'dismissJoinRequests',
+      'subscribeToPush',
+      'unsubscribeFromPush',
+      'sendTestPush',
+    ];
     expect(offered.filter((name) => !composed.includes(name) && !decided.has(capital(name)) && !ofMany(name))).toEqual(
       [],
     );

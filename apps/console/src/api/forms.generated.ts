@@ -2461,6 +2461,9 @@ export const forms = {
     { name: 'reference', type: 'String', isRequired: true },
     { name: 'saleId', type: 'ID', isRequired: true },
   ] as Fields,
+  sendTestPush: [
+    { name: 'sessionId', type: 'ID', isRequired: true },
+  ] as Fields,
   separateEntries: [
     { name: 'duplicateId', type: 'ID', isRequired: true },
   ] as Fields,
@@ -2609,6 +2612,11 @@ export const forms = {
   stopRepeatingRounds: [
     { name: 'agreementId', type: 'ID', isRequired: true },
   ] as Fields,
+  subscribeToPush: [
+    { name: 'auth', type: 'String', isRequired: true },
+    { name: 'endpoint', type: 'String', isRequired: true },
+    { name: 'p256dh', type: 'String', isRequired: true },
+  ] as Fields,
   suggestJointAction: [
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'kind', type: 'SuggestionKind', isRequired: true, codes: SuggestionKind },
@@ -2631,6 +2639,8 @@ export const forms = {
     { name: 'name', type: 'String', isRequired: true },
     { name: 'territory', type: 'String', isRequired: true },
     { name: 'twinId', type: 'ID' },
+  ] as Fields,
+  unsubscribeFromPush: [
   ] as Fields,
   upholdUse: [
     { name: 'bookingId', type: 'ID', isRequired: true },

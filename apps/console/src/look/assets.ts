@@ -1,6 +1,8 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { once } from 'es-toolkit';
+import { drawIcon } from './app-icon';
 import { style } from './style';
 
 const icon = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><path d="M4 2v20h16V2" fill="none" stroke="#12312b" stroke-width="3"/><path d="M5.500 11h13v9.500h-13z" fill="#f7b733"/></svg>`;
@@ -38,6 +40,7 @@ export const assets = {
   icon: publish('icon', 'svg', 'image/svg+xml', icon),
   script: publish('script', 'js', scriptType, pageScript),
   download: publish('download', 'js', scriptType, ifSupported('download')),
+  notifications: publish('notifications', 'js', scriptType, ifSupported('notifications')),
 } as const;
 
 /**
@@ -73,10 +76,25 @@ const verifier = (): Response =>
     },
   });
 
+/** Installed apps and the service worker keep the addresses of these icons, so they have no hash. */
+export const iconPath = (size: number): string => `/look/icon-${size}.png`;
+
+/** An iPhone takes the icon of 180 pixels. */
+const drawingsByPath = new Map([
+  ...[180, 192, 512].map((size) => [iconPath(size), once(() => drawIcon(size))] as const),
+  ['/look/badge.png', once(() => drawIcon(96, true))],
+]);
+
+function appIcon(path: string): Response | undefined {
+  const headers = { 'content-type': 'image/png', 'cache-control': 'public, max-age=604800' };
+  const draw = drawingsByPath.get(path);
+  return draw && new Response(new Uint8Array(draw()), { headers });
+}
+
 /** During an update, a page can ask for another version's style sheet. It gets this version's sheet, uncached. */
 const otherStyle = (path: string): Response | undefined =>
   path.startsWith('/look/style-') ? new Response(style, { headers: { 'content-type': styleType } }) : undefined;
 
 /** Returns the file at a path below `/look/`, or undefined if there is none. */
 export const asset = (path: string): Response | undefined =>
-  path === verifierPath ? verifier() : (responsesByPath.get(path)?.clone() ?? otherStyle(path));
+  path === verifierPath ? verifier() : (responsesByPath.get(path)?.clone() ?? otherStyle(path) ?? appIcon(path));

@@ -4,7 +4,7 @@ import { mapValues } from 'es-toolkit';
 import type { ResultOf } from 'gql.tada';
 import { oneLine } from '@jointly/kernel';
 import { translatorFor, type Key, type Translate, type Values } from '@jointly/languages';
-import type { Asker, MessageInput, BidReminderParts, CodeParts } from '@jointly/console-contract';
+import type { Asker, MessageContent, MessageInput, BidReminderParts, CodeParts } from '@jointly/console-contract';
 import { shorten, textMessage, type Letter } from '@jointly/messages';
 import { graphql } from '../api/graphql';
 import { loadMember } from '../member';
@@ -57,14 +57,12 @@ function avoidAmounts(t: Translate): Translate {
   return Object.assign(translate, t);
 }
 
-/**
- * Writes the message with one person's warnings, news and tasks. `server` queries the API with that person's rights.
- * Returns undefined if there is nothing to tell the person any more.
- */
-export async function messageOf(server: Asker, input: MessageInput): Promise<Letter | undefined> {
+/** Words one person's warnings, news and tasks. `server` queries the API with that person's rights. */
+export async function loadParagraphs(server: Asker, input: MessageContent) {
   const t = translatorFor(input.language);
   const visit = {
-    address: new URL(input.origin),
+    // The paragraphs link to paths, so no particular address is needed.
+    address: new URL('http://localhost'),
     t: input.withAmounts ? t : avoidAmounts(t),
     format: new Formatter(t, 'UTC', server.now),
   };
@@ -73,11 +71,17 @@ export async function messageOf(server: Asker, input: MessageInput): Promise<Let
   const tasks = tasksInWords(member, data.me?.toDo ?? [], input);
   const closings = input.isAboutClosing ? writeClosing(member) : [];
   const paragraphs = [...writeWarnings(member, data, input), ...closings, ...newsAndTasks(member, input, tasks)];
+  return { member, paragraphs };
+}
+
+/** Returns undefined if there is nothing to tell the person any more. */
+export async function messageOf(server: Asker, input: MessageInput): Promise<Letter | undefined> {
+  const { member, paragraphs } = await loadParagraphs(server, input);
   return paragraphs.length > 0 ? writeLetter(member, await withPayments(member, paragraphs, input), input) : undefined;
 }
 
 /** Writes the warnings that somebody else may be able to sign in as the person, or as another officer. */
-function writeWarnings(member: MemberVisit, data: ResultOf<typeof document>, input: MessageInput): Paragraph[] {
+function writeWarnings(member: MemberVisit, data: ResultOf<typeof document>, input: MessageContent): Paragraph[] {
   const { t } = member;
   const { lostPhones, printedSignInLinks, addedDevices } = data;
   const lostPhoneReports = (lostPhones ?? []).filter(({ status }) => status === 'CONFIRMED' && input.isAboutLostPhone);

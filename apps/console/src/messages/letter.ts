@@ -1,7 +1,7 @@
 // Joins the paragraphs for one person into a mail and into a text message. A text message has little room. So it is
 // written in several wordings of falling length, and `textMessage` takes the first one that fits.
 import { uniq } from 'es-toolkit';
-import type { MessageInput } from '@jointly/console-contract';
+import type { MessageContent, MessageInput } from '@jointly/console-contract';
 import { oneLine, orThrow } from '@jointly/kernel';
 import { countSmsSegments, shorten, textMessage, type Letter } from '@jointly/messages';
 import type { MemberVisit } from '../visit';
@@ -23,7 +23,11 @@ export interface Paragraph {
   /** Set if the reader's silence counts as consent. Even the longest text message does not leave it out. */
   readonly isBinding?: boolean;
   readonly href: string;
-  readonly isApproval?: boolean;
+  readonly isApproval?: boolean | undefined;
+  /** Set if it asks a member for an answer. */
+  readonly isInvitation?: boolean | undefined;
+  /** What a notification shows, which strangers may read. Without it, that is the headline alone. */
+  readonly onLockScreen?: { readonly title?: string; readonly sentences?: Sentences } | undefined;
   /** The member that it concerns. */
   readonly enterpriseId?: string | undefined;
   /** Set if it asks for money. `bookId` is null for the association's book. */
@@ -35,7 +39,7 @@ export interface Paragraph {
   readonly bill?: { readonly title: string; readonly afterInvoice: Sentences } | undefined;
 }
 
-const joinSentences = (sentences: Sentences): string => oneLine(sentences.filter(Boolean).join(' '));
+export const joinSentences = (sentences: Sentences): string => oneLine(sentences.filter(Boolean).join(' '));
 
 export const withFullStop = (text: string): string => (/[.?!]$/.test(text) ? text : `${text}.`);
 
@@ -44,6 +48,10 @@ export const withPrefix = (prefix: string, paragraph: Paragraph, briefPrefix = p
   headline: `${prefix} ${paragraph.headline}`,
   sentences: [prefix, ...paragraph.sentences],
   brief: [briefPrefix, ...paragraph.brief],
+  onLockScreen: {
+    ...paragraph.onLockScreen,
+    title: `${prefix} ${paragraph.onLockScreen?.title ?? paragraph.headline}`,
+  },
 });
 
 /** The most paragraphs in a mail. Further ones are only counted. */
@@ -89,7 +97,7 @@ export function writeLetter(visit: MemberVisit, givenParagraphs: readonly Paragr
 }
 
 /** Whether the message warns about a sign-in. */
-export const hasWarning = ({ isAboutLostPhone, printedLinkIds, addedDeviceIds = [] }: MessageInput): boolean =>
+export const hasWarning = ({ isAboutLostPhone, printedLinkIds, addedDeviceIds = [] }: MessageContent): boolean =>
   isAboutLostPhone || printedLinkIds.length > 0 || addedDeviceIds.length > 0;
 
 /**

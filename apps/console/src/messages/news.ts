@@ -1,7 +1,7 @@
 // Writes the paragraphs of a message that tell a member what has happened. The field `became` of a piece of news says
 // what happened, such as `ARRIVED` or `INVOICE`, and selects its texts.
 // Each piece is also written with short names, as `brief`. A text message uses that if it has no room for `sentences`.
-import type { MessageInput, News } from '@jointly/console-contract';
+import type { MessageContent, News } from '@jointly/console-contract';
 import { shorten } from '@jointly/messages';
 import { findPathOfAction, getIdPrefix } from '../parts/joint-actions/folders';
 import { padToCurrencyDigits } from '../parts/money/amounts';
@@ -24,7 +24,7 @@ function getPagePath({ subjectId: id, number: invoiceNumber, became }: News): st
  * Returns the paragraphs of the news, followed by those of the tasks. The news of an invoice and the task to pay that
  * invoice are joined into one paragraph.
  */
-export function newsAndTasks(visit: MemberVisit, input: MessageInput, tasks: readonly Paragraph[]): Paragraph[] {
+export function newsAndTasks(visit: MemberVisit, input: MessageContent, tasks: readonly Paragraph[]): Paragraph[] {
   const unjoinedTasks = new Set(tasks);
   const newsParagraphs = input.news.map((news): Paragraph => {
     const paragraph = writeNews(visit, news);
@@ -54,10 +54,24 @@ export function newsAndTasks(visit: MemberVisit, input: MessageInput, tasks: rea
       brief: hasFigures(news) ? [...shortParagraph.sentences, ...figures, furtherGoods] : [briefHeadline],
       hasFigures: hasFigures(news),
       isBinding: news.became === 'PHONE_ORDER',
+      onLockScreen: privateNews.includes(news.became) ? { title: nameWithoutCause(visit, news) } : undefined,
     };
   });
   return [...newsParagraphs, ...unjoinedTasks];
 }
+
+/** The headlines of these tell of a debt or a fault of the member. */
+const privateNews: readonly News['became'][] = [
+  'BOOKING_MISSED',
+  'CREDIT_WRITTEN_OFF',
+  'MARK_REVOKED',
+  'MARK_SUSPENDED',
+  'NOTICE_DISMISSED',
+  'REPAYMENT_UNDONE',
+];
+
+const nameWithoutCause = ({ t }: MemberVisit, { title }: News): string =>
+  title ? t('push.news', { title }) : t('push.accountNews');
 
 /** These have a time to keep, or a deadline in their words, although they have no `dueAt`. */
 const newsWithTime: readonly News['became'][] = ['MEETING_MOVED', 'COLLECTION_CHANGED', 'TARGET_CORRECTED'];

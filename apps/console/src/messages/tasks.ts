@@ -2,7 +2,7 @@
 // Their details come from the API's list of tasks that still wait for the person (`Waiting`).
 // A paragraph's `brief` replaces its `sentences` if a text message lacks room. `hasFigures` marks one with an amount or
 // a deadline, for which a text message takes more segments.
-import type { MessageInput } from '@jointly/console-contract';
+import type { MessageContent } from '@jointly/console-contract';
 import { orThrow } from '@jointly/kernel';
 import { shorten } from '@jointly/messages';
 import { isPastDueDay } from '../parts/money/days-overdue';
@@ -14,7 +14,7 @@ import { withFullStop, withPrefix, type Paragraph } from './letter';
 import { dealInWords, describeUnpriced, findDeal } from '../parts/deals/deal';
 
 /** A task that the message is about. */
-type NamedTask = MessageInput['tasks'][number];
+type NamedTask = MessageContent['tasks'][number];
 
 const findWaiting = (waitingTasks: readonly Waiting[], task: NamedTask): Waiting | undefined =>
   waitingTasks.find(
@@ -27,7 +27,7 @@ const findWaiting = (waitingTasks: readonly Waiting[], task: NamedTask): Waiting
  * have their own texts for messages come first. The other tasks are worded as on the home page. Among those, the tasks
  * in which the person stands in for an officer come last.
  */
-export function tasksInWords(visit: MemberVisit, waitingTasks: readonly Waiting[], input: MessageInput): Paragraph[] {
+export function tasksInWords(visit: MemberVisit, waitingTasks: readonly Waiting[], input: MessageContent): Paragraph[] {
   const paragraphs: Paragraph[] = [];
   const ownTasks: Waiting[] = [];
   const standInTasks: Waiting[] = [];
@@ -64,7 +64,7 @@ function classifyBill(dueAt: string | null, { format }: MemberVisit): 'open' | '
 }
 
 /** The paragraph about a bill to pay, with its amount and its due date. Undefined for any other task. */
-function writeBill(visit: MemberVisit, waitingTask: Waiting, { withAmounts }: MessageInput): Paragraph | undefined {
+function writeBill(visit: MemberVisit, waitingTask: Waiting, { withAmounts }: MessageContent): Paragraph | undefined {
   const { t, format, linkAs } = visit;
   const { command, subject, dueAt, enterprise } = waitingTask;
   // A bill is an item on the member's account, whose task names no command.
@@ -80,6 +80,7 @@ function writeBill(visit: MemberVisit, waitingTask: Waiting, { withAmounts }: Me
     sentences: [t(`message.bill.${billStatus}.text`, values), amount],
     brief: [withFullStop(billStatus === 'overdue' ? `${briefHeadline} (${values.day})` : briefHeadline), amount],
     hasFigures: true,
+    onLockScreen: { title: t('push.bill', { title }) },
     debt: { bookId: subject.book?.id ?? null, amount: subject.open.amount },
     href: linkAs(enterprise?.id, 'money'),
     bill: billStatus === 'due' ? { title, afterInvoice: [t('message.bill.afterInvoice', values), amount] } : undefined,
@@ -87,7 +88,11 @@ function writeBill(visit: MemberVisit, waitingTask: Waiting, { withAmounts }: Me
 }
 
 /** Writes what a member is asked to do. Returns undefined unless the text `request.<mutation>.subject` exists. */
-function writeRequest(visit: MemberVisit, waitingTask: Waiting, { withAmounts }: MessageInput): Paragraph | undefined {
+function writeRequest(
+  visit: MemberVisit,
+  waitingTask: Waiting,
+  { withAmounts }: MessageContent,
+): Paragraph | undefined {
   const { t, format } = visit;
   const { command, dueAt, enterprise } = waitingTask;
   const values = { title: nameSubject(waitingTask) ?? '', time: dueAt ? format.dayAndTime(dueAt) : '' };
@@ -99,17 +104,22 @@ function writeRequest(visit: MemberVisit, waitingTask: Waiting, { withAmounts }:
   const day = deadline && format.deadline(deadline);
   const withDeadline = (words: string) => (day ? t('message.withDeadline', { headline: words, day }) : words);
   const briefHeadline = t.optional(`request.${command}.subject`, { ...values, title: shorten(values.title) });
+  // A deal is the offer of a purchase, a sale or a fair, with its prices. It replaces the general sentences.
+  const deal = findDeal(visit, waitingTask);
+  const text = t.optional(`request.${command}.text`, values);
+  const shownToAll = { sentences: [deal ? dealInWords(visit, deal) : text] };
   const paragraph = {
     headline: withDeadline(headline),
     brief: [withFullStop(withDeadline(briefHeadline ?? headline))],
     hasFigures: Boolean(dueAt),
-    sentences: [t.optional(`request.${command}.text`, values), day && withFullStop(t('message.answerBy', { day }))],
+    sentences: [text, day && withFullStop(t('message.answerBy', { day }))],
     details: [withAmounts && describeUnpriced(visit, waitingTask)],
     href: requireToDo(visit, waitingTask).href,
+    isInvitation: true,
+    // That a check found problems concerns nobody but the member.
+    onLockScreen: command === 'answerMarkNotice' ? { title: t('push.news', values) } : shownToAll,
   };
-  // A deal is the offer of a purchase, a sale or a fair, with its prices. It replaces the general sentences.
-  const deal = withAmounts && findDeal(visit, waitingTask);
-  if (!deal) return paragraph;
+  if (!deal || !withAmounts) return paragraph;
   return {
     ...paragraph,
     sentences: [dealInWords(visit, deal), deal.note, deal.deadline],
@@ -175,5 +185,7 @@ function writeAsOnPage(visit: MemberVisit, toDo: ToDo, { standsIn }: Pick<NamedT
     hasFigures: isAboutMoney || Boolean(due),
     href: approvalHref ?? href,
     isApproval: approvalHref !== undefined,
+    // Such a task can name a member that owes money.
+    onLockScreen: isAboutMoney && !approvalHref ? { title: t('push.moneyTask') } : undefined,
   };
 }

@@ -10,6 +10,8 @@ export interface PartHealth extends Pick<ProcessStatus, 'state' | 'error'> {
   readonly percent?: number;
   /** Set while messages fail: the reason for each failing channel. */
   readonly channels?: { readonly EMAIL?: string; readonly PHONE?: string };
+  /** Only for notifications: when a push service last took one from this server since its start. */
+  readonly lastSentAt?: string;
 }
 
 /** The health of a part without faults. */

@@ -28,6 +28,8 @@ export interface Secrets {
   readonly firstData: KeyObject;
   /** The Ed25519 key that signs the log's checkpoints. Its public half identifies the log. */
   readonly checkpoint: KeyObject;
+  /** The 32 bytes of the P-256 key by which push services recognise this installation (VAPID). */
+  readonly push: KeyObject;
   /**
    * The id that a calendar shows in place of the id of somebody else's booking. It is always the same, and the
    * booking's id can't be found from it.
@@ -91,6 +93,7 @@ export function deriveSecrets(logSecret: Uint8Array): Secrets {
     bids: deriveKey(logSecret, 'bids'),
     firstData: deriveKey(logSecret, 'first-data'),
     checkpoint: signingKey(deriveKey(logSecret, 'checkpoint')),
+    push: deriveKey(logSecret, 'push'),
     feedEntry: (association, bookingId) => hmac(keys.feedEntry, canonicalJson([association, bookingId])),
     paperAddress: (association, ...about) => hmac(keys.paperAddress, canonicalJson([association, ...about])),
     messagesPage: (association, personId) =>

@@ -1,5 +1,14 @@
 import { IsIn, IsOptional, Matches, ValidateIf } from 'class-validator';
-import { isHookSecret, isMailServer, smsProviders, type ChannelSettings, type SmsProvider } from '@jointly/messages';
+import {
+  isHookSecret,
+  isMailServer,
+  isPushService,
+  knownPushServices,
+  smsProviders,
+  splitPushServices,
+  type ChannelSettings,
+  type SmsProvider,
+} from '@jointly/messages';
 import { faultOfHttps, faultOfHttpsWithoutLogin } from './addresses';
 import { Checked, isSecret, Setting } from './setting';
 
@@ -10,7 +19,7 @@ const hasSmsProvider = ({ smsProvider }: MessageSettings): boolean =>
 const usesSmsSender = (settings: MessageSettings): boolean =>
   settings.smsProvider === 'twilio' || (hasSmsProvider(settings) && Boolean(settings.smsFrom));
 
-/** The settings for mails and text messages. */
+/** The settings for mails, text messages and notifications. */
 export class MessageSettings implements ChannelSettings {
   @Setting(
     'JOINTLY_SMTP_URL',
@@ -102,6 +111,16 @@ export class MessageSettings implements ChannelSettings {
   @ValidateIf(({ messageHookUrl }: MessageSettings) => Boolean(messageHookUrl))
   @Checked((secret) => !isHookSecret(secret) && 'it must be whsec_ and at least 24 bytes in base64')
   messageHookSecret?: string;
+
+  @Setting(
+    'JOINTLY_PUSH_SERVICES',
+    'The push services to which notifications may be sent, separated by commas. Each is a host, `*.` and a domain, or an address with a port. An empty list or `none` turns notifications off.',
+    'fcm.googleapis.com,*.push.apple.com',
+  )
+  @Checked(
+    (list) => !splitPushServices(list).every(isPushService) && 'it must list hosts, separated by commas, or be none',
+  )
+  pushServices = knownPushServices.join(',');
 }
 
 function faultOfAccount(account: string, { smsProvider }: MessageSettings) {

@@ -224,6 +224,8 @@ export function readSettings(environment: Environment): Settings {
     const value = typeof settings[property] === 'number' ? parseNumber(text) : text;
     Object.assign(settings, { [property]: value });
   }
+  // Any other empty setting counts as unset.
+  if (environment['JOINTLY_PUSH_SERVICES'] === '') settings.pushServices = 'none';
   const problems = listProblems(settings, environment);
   if (problems.length > 0) throw new InvalidSettings(problems);
   if (settings.publicUrl) settings.publicUrl = parseOrigin(settings.publicUrl);

@@ -1,6 +1,6 @@
 // The query for a person's own choices about messages: the channels, the hour and the language.
 import { Type, type Static } from '@sinclair/typebox';
-import { contactSchema } from '@jointly/domain';
+import { contactSchema, defaultMessageHour } from '@jointly/domain';
 import { described, nullable } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
@@ -24,7 +24,7 @@ export const myMessages = defineField('Query', 'myMessages', {
   isAboutViewer: () => true,
   async answer({ person }, _args, models): Promise<Static<typeof choiceShape>> {
     const state = await loadMessages(person, models);
-    const { stopped, hour = 8, language = null } = state.choice;
+    const { stopped, hour = defaultMessageHour, language = null } = state.choice;
     const refused = await refusedContacts(person, state, models);
     return { offered: [...models.contacts], stopped, refused, hour, language };
   },

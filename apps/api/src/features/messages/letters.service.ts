@@ -18,7 +18,7 @@ import { INSTALLATION, SETTINGS } from '../../core/installation/tokens';
 import { openConsole } from '../../core/pages/console';
 import type { Settings } from '../../core/settings/settings';
 import type { DueNotice } from './notices';
-import type { Topic } from './tasks';
+import { markIfRepeated, type Topic } from './tasks';
 
 /**
  * Returns the last eight characters of a person's id. The links in messages carry them, so that the server knows to
@@ -35,6 +35,12 @@ const newLinkCode = (): string =>
     .toString(36)
     .padStart(8, '0');
 
+/** Mails tell of a notice in a letter of its own, and of no suggestion. */
+export interface NotifiedTopic extends Topic {
+  readonly notice?: DueNotice;
+  readonly suggestionId?: string;
+}
+
 interface Addressee {
   readonly association: AssociationId;
   readonly personId: PersonId;
@@ -43,6 +49,16 @@ interface Addressee {
   /** False if the letter must not name amounts of money, because several people share the address. */
   readonly withAmounts: boolean;
 }
+
+/** Sorts topics into the lists from which the console words a message. */
+const toContent = (topics: readonly Topic[]) => ({
+  isAboutLostPhone: topics.some(({ lostPhone }) => lostPhone),
+  isAboutClosing: topics.some(({ isAboutClosing }) => isAboutClosing),
+  printedLinkIds: topics.flatMap(({ printedLinkId }) => printedLinkId ?? []),
+  addedDeviceIds: topics.flatMap(({ addedDeviceId }) => addedDeviceId ?? []),
+  news: topics.flatMap(({ news }) => news ?? []),
+  tasks: topics.flatMap(({ task }) => task ?? []),
+});
 
 /**
  * Writes the texts of messages, which are called letters. The console (the web pages) has the wording. It reads the
@@ -84,20 +100,27 @@ export class Letters {
         ...choice,
         stop: `${origin}/my-messages/${links.choicePage}`,
         shortLink: `${origin}/-/${association}/${person.slice(-personIdLengthInLink)}${code}`,
-        isAboutLostPhone: newTopics.some(({ lostPhone }) => lostPhone),
-        isAboutClosing: newTopics.some(({ isAboutClosing }) => isAboutClosing),
-        printedLinkIds: newTopics.flatMap(({ printedLinkId }) => printedLinkId ?? []),
-        addedDeviceIds: newTopics.flatMap(({ addedDeviceId }) => addedDeviceId ?? []),
-        news: newTopics.flatMap(({ news }) => news ?? []),
-        tasks: newTopics.flatMap(({ key, task }) =>
-          task ? [{ ...task, isRepeated: keysOfLastMessage.includes(key) }] : [],
-        ),
+        ...toContent(newTopics.map((topic) => markIfRepeated(topic, keysOfLastMessage.includes(topic.key)))),
       },
     );
     if (!letter) return undefined;
     const phoneOrders = newTopics.flatMap(({ news }) => news?.phoneOrder ?? []);
     const path = orThrow(letter.parts['link'], 'the link of a message').slice(origin.length);
     return { letter, topics: newTopics.map(({ key }) => key), phoneOrders, link: { code: links.hashOf(code), path } };
+  }
+
+  /** Writes a notification, which may be read on a lock screen. Returns undefined if there is nothing to say. */
+  notification(topics: readonly NotifiedTopic[], to: Pick<Addressee, 'association' | 'personId' | 'language'>) {
+    const { association, personId, language } = to;
+    const asker = { now: this.installation.time.now(), ask: this.askingAs(association, personId) };
+    return openConsole().notificationOf(asker, {
+      association,
+      language,
+      withAmounts: false,
+      ...toContent(topics),
+      notices: topics.flatMap(({ notice }) => notice ?? []),
+      suggestionIds: topics.flatMap(({ suggestionId }) => suggestionId ?? []),
+    });
   }
 
   /**

@@ -20,6 +20,6 @@ import * as sentFields from './sent.fields';
     MessagePages,
     ...collectFields(choiceFields, sentFields),
   ],
-  exports: [MessagePages],
+  exports: [Letters, MessagePages],
 })
 export class MessagesModule {}

@@ -144,7 +144,7 @@ export class Messenger implements OnModuleDestroy {
     const { models } = this.installation;
     const head = await models.head();
     await awaitReadModels(models, head, this.stopping.signal);
-    const dueIds = await outbox.schedule.listDue(head);
+    const dueIds = await outbox.listDue(head);
     if (dueIds.length >= manyAssociations) setFlagsFromString(slowHeapGrowth);
     // The loops of all channels share one call of `begin`.
     this.beginning ??= this.begin().finally(() => {

@@ -46,7 +46,15 @@ export async function loadDueNotices(models: ReadModels, now = models.clock.now(
     const [author] = await models.directory.personsById([personId]);
     const words = await wordNotice(text, actionId, personId, models);
     const authorName = models.name(author?.name ?? null) ?? '';
-    return [{ noticeId, actionId, recipientIds: new Set(recipientIds), words: { ...words, author: authorName } }];
+    return [
+      {
+        noticeId,
+        actionId,
+        authorId: personId,
+        recipientIds: new Set(recipientIds),
+        words: { ...words, author: authorName },
+      },
+    ];
   });
 }
 

@@ -12,7 +12,8 @@ it.each([
     acrossAssociations: { associationIds: async () => ['village'] },
   };
   const outbox = new Outbox('PHONE', { installation: { models } } as never);
-  Object.assign(outbox, { fault: 'Not delivered.', retrying: new Set(['village']) });
+  outbox.fault = 'Not delivered.';
+  outbox['schedule']['retrying'].add('village');
   await outbox.listDue(1n);
   await outbox.sendAll([]);
   expect(outbox.fault).toBe(fault);

@@ -11,6 +11,7 @@ import {
   type Contact,
   type MessagesState,
 } from '@jointly/domain';
+import type { Position } from '@jointly/event-store';
 import type { AssociationId, PersonId } from '@jointly/kernel';
 import type { PersonDocument } from '@jointly/read-models';
 import { sendAsSystem } from '../../core/commands/as-system';
@@ -55,13 +56,17 @@ export class Outbox {
   searchCount = 0;
   /** Awaiting `turns.next()` lets the server answer requests after every few people. */
   private readonly turns = new Turns();
-  readonly schedule: SearchSchedule;
+  private readonly schedule: SearchSchedule;
 
   constructor(
     private readonly channel: Contact,
     private readonly parts: Parts,
   ) {
     this.schedule = new SearchSchedule(parts.installation);
+  }
+
+  listDue(head: Position): Promise<AssociationId[]> {
+    return this.schedule.listDue(head);
   }
 
   async sendAll(associationIds: readonly AssociationId[]): Promise<void> {
@@ -224,6 +229,8 @@ export class Outbox {
   private async search(person: PersonId, { models, chooseFinders, next }: AssociationContext) {
     await this.turns.next();
     this.searchCount++;
-    return topicsFor(person, models, chooseFinders, next.noteRefusedTask);
+    const topics = await topicsFor(person, models, chooseFinders, next.noteRefusedTask);
+    // Text messages cost money, so an invitation waits for the daily one.
+    return this.channel === 'PHONE' ? topics.map((topic) => ({ ...topic, isInvitation: false })) : topics;
   }
 }

@@ -19,6 +19,7 @@ import { loadMessages, refusedContacts } from '../../core/queries/messages';
 import { loadSignIn } from '../../core/queries/states';
 import { loadNotices } from './notices';
 import { contactsFor, listPeople } from './people';
+import { parseSubjectId } from './tasks';
 
 const obstacles = enumSchema('MessageObstacle', 'Why messages do not reach a person.', {
   NO_SERVICE: 'This installation sends no messages.',
@@ -71,12 +72,6 @@ function findObstacle(
     NOT_DELIVERED: isUndelivered,
   };
   return (Object.keys(applies) as Obstacle[]).find((obstacle) => applies[obstacle]) ?? null;
-}
-
-/** The first word of a topic's key is the id of what the topic is about. */
-function parseSubjectId(topicKey: string): string {
-  const endOfId = topicKey.indexOf(' ');
-  return endOfId < 0 ? topicKey : topicKey.slice(0, endOfId);
 }
 
 /** Lists the people whose newest sent code failed, unless they have used their newest halves from officers. */

@@ -33,9 +33,23 @@ export interface Topic extends Task {
   readonly isAboutClosing?: true;
 }
 
+/** Has a task worded as a reminder, if the person was told of it before. */
+export const markIfRepeated = <Told extends Topic>(topic: Told, isRepeated: boolean): Told =>
+  topic.task ? { ...topic, task: { ...topic.task, isRepeated } } : topic;
+
+/** The first word of a topic's key is the id of what the topic is about. */
+export function parseSubjectId(topicKey: string): string {
+  const endOfId = topicKey.indexOf(' ');
+  return endOfId < 0 ? topicKey : topicKey.slice(0, endOfId);
+}
+
 /** Waits until the read models from which messages are written have reached this position, for a minute at most. */
-export const awaitReadModels = ({ status }: Pick<ReadModels, 'status'>, position: bigint, signal?: AbortSignal) =>
-  status.waitFor([...readModelNames(toDo.waitsFor), memberInvoices.name], position, 60_000, signal);
+export const awaitReadModels = (
+  { status }: Pick<ReadModels, 'status'>,
+  position: bigint,
+  signal?: AbortSignal,
+  furtherNames: readonly string[] = [],
+) => status.waitFor([...readModelNames(toDo.waitsFor), memberInvoices.name, ...furtherNames], position, 60_000, signal);
 
 /** Everything that a person could be told now, the most important first. */
 export async function topicsFor(
@@ -99,6 +113,18 @@ const toNewsTopic = ({ version, ...news }: FoundNews, enterpriseId: EnterpriseId
   news: { ...news, enterpriseId },
 });
 
+/** The mutations with which a member answers an invitation. */
+const answersToInvitations: readonly ToDo['command'][] = [
+  'registerDemand',
+  'makeCommitment',
+  'setBasket',
+  'promiseToSell',
+  'pledge',
+  'signStatutes',
+  'giveProxy',
+  'castBallot',
+];
+
 /** Returns a list with the task's topic, or an empty list if no message is to mention the task. */
 async function toTopics(openTask: ToDo, viewer: Viewer, models: ReadModels): Promise<Topic[]> {
   const { subjectId, command, enterpriseId, dueAt } = openTask;
@@ -115,8 +141,9 @@ async function toTopics(openTask: ToDo, viewer: Viewer, models: ReadModels): Pro
     bill !== undefined && standingAt(bill, await models.accounts.dueClock(models.clock.now())) === 'OVERDUE';
   const splitKey = command === 'decide' ? await findSplitKey(subjectId, models) : undefined;
   const key = splitKey ?? joinKey(subjectId, command, enterpriseId, dueAt, isOverdue && 'overdue');
+  const isInvitation = enterpriseId !== undefined && answersToInvitations.includes(command);
   const task = { subjectId, command, enterpriseId, standsIn: partInDecision === 'STANDS_IN' };
-  return [{ key, dueAt, isApproval: command === 'decide', task }];
+  return [{ key, dueAt, isApproval: command === 'decide', isInvitation, task }];
 }
 
 /** All that a member splits or corrects on one day is announced once, so that it can't flood the officers. */

@@ -32,7 +32,7 @@ export async function loadAudience(actionId: string | undefined, models: ReadMod
   const reachableIds = new Set(reachable.map(({ personId }) => personId));
   const unreached = members.filter(({ delegates }) => !delegates.some((person) => reachableIds.has(person)));
   return {
-    memberCount: members.length,
+    members,
     unreachedIds: unreached.map(({ id }) => id),
     // People who share a telephone get one text message. Each mail has its reader's own links.
     recipients: uniqBy(reachable, ({ personId, contact, address }) => (contact === 'PHONE' ? address : personId)),

@@ -48,14 +48,14 @@ export const noticePreview = defineField('Query', 'noticePreview', {
     const text = oneLine(args.text);
     const [malformed] = inputRefusals(SendNotice.input, { text, recipientIds: [] });
     const refusal = malformed ?? (await refusalNow(SendNotice, { actionId }, viewer, models));
-    const { memberCount, unreachedIds, recipients } = await loadAudience(actionId, models);
+    const { members, unreachedIds, recipients } = await loadAudience(actionId, models);
     const unreached = await models.directory.enterprisesById(unreachedIds);
     const { short: textMessage } = await wordNotice(malformed ? '' : text, actionId, viewer.person, models);
     const phoneCount = recipients.filter(({ contact }) => contact === 'PHONE').length;
     const segmentsPerPhone = countSmsSegments(textMessage);
     const { timeZone } = await requireAssociation(models);
     return {
-      memberCount,
+      memberCount: members.length,
       unreachedNames: unreached.flatMap(({ name }) => models.name(name) ?? []),
       mailCount: recipients.length - phoneCount,
       phoneCount,

@@ -4,9 +4,8 @@ import { idSchema, instantSchema, listAddedFrom } from '@jointly/domain';
 import { described, enumSchema, nullable } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
-import { defineQuery } from '../../core/queries/query';
-import { loadPerson } from '../../core/queries/states';
 import { idleUntil, Sessions } from './sessions.service';
+import { viewerIdentity } from './viewer-identity';
 
 const kindSchema = enumSchema('SessionKind', 'What a person is signed in to.', {
   BROWSER: 'The pages of this server, with a cookie.',
@@ -30,18 +29,6 @@ const sessionShape = defineDocument('Session', 'A browser or an app in which a p
     Type.Array(idSchema),
     'The sessions that were added from it, or from one of those. They end too if it is ended from elsewhere.',
   ),
-});
-
-/**
- * Returns who the viewer is. `isAboutViewer` lets people ask this, and so see their sessions, even when they have no
- * part in the association any more.
- */
-const viewerIdentity = defineQuery({
-  waitsFor: [],
-  isAboutViewer: () => true,
-  async answer({ association, person, sessionId }, _args: object, models) {
-    return { association, person, sessionId, state: await loadPerson(person, models) };
-  },
 });
 
 export const sessions = defineField('Query', 'sessions', {

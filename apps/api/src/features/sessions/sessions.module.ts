@@ -33,7 +33,7 @@ import { WrongCodes } from './wrong-codes.service';
     endSession,
     ...collectFields(sessionsFields),
   ],
-  exports: [BrowserSessions],
+  exports: [BrowserSessions, Sessions],
 })
 export class SessionsModule implements OnModuleInit {
   constructor(

@@ -2,6 +2,7 @@
 // meeting elects its officers. Enterprises that join later sign the statutes too.
 import { maySend } from '../../api/mutations';
 import { Input, LinkButton, MenuForm, Notice, Row, Steps } from '../../components';
+import { ShareRequest } from '../../parts/notifications/share';
 import type { Named } from '../../parts/pickers/parties';
 import { ownSteps, Waiting } from '../../parts/tasks/due';
 import { NextStepCard, NextSteps } from '../../parts/tasks/next-steps';
@@ -104,6 +105,9 @@ export function FoundingSteps({
         values={{ consortiumId: consortium.id }}
         fieldsOf={(step) => fields[step]}
       />
+      {isSigning(consortium.phase) && isCoordinator(visit) && (
+        <ShareRequest command="signStatutes" title={consortium.title} />
+      )}
       {maySend(consortium, 'correctFoundersPayee') && <CorrectPayee of={consortium} />}
       {mustCallMeeting && (
         <NextStepCard title={t('step.callMeeting.title')} note={t('consortium.callHelp', { phase: consortium.phase })}>

@@ -2,9 +2,10 @@
 import { Badge, LinkButton, MenuLink, Row } from '../../components';
 import type { Page } from '../../page';
 import { ProposalsToDecide } from '../../parts/approvals/decisions';
+import { ShareRequest } from '../../parts/notifications/share';
 import { withHeader } from '../../parts/page-content';
 import { mayEditTexts } from '../../parts/texts/editable';
-import type { MemberVisit } from '../../visit';
+import { useVisit, type MemberVisit } from '../../visit';
 import { AgendaItem } from './agenda-item';
 import { BallotPaper } from './ballot';
 import { addItems, AgendaRules, loadChoices, mayCallMeetings, mayChangeAgenda } from './change-agenda';
@@ -38,6 +39,7 @@ export const meeting: Page = async (visit, id, subpage, action) => {
     <>
       <ProposalsToDecide all={countsToConfirm} />
       <Steps meeting={shownMeeting} />
+      {mayCallMeetings(shownMeeting) && <ShareMeeting meeting={shownMeeting} />}
       <FreeSeats meeting={shownMeeting} />
       {firm && <Proxies meeting={shownMeeting} firm={firm} />}
       {mayStillEndEarly(shownMeeting) && <small>{t('meeting.canEndEarly')}</small>}
@@ -56,6 +58,14 @@ export const meeting: Page = async (visit, id, subpage, action) => {
     </>,
   );
 };
+
+/** Shares the invitation, and then the call to vote. */
+function ShareMeeting({ meeting: { title, startsAt, endsAt, isCancelled, items } }: { readonly meeting: Meeting }) {
+  const { now } = useVisit().format;
+  if (isCancelled || endsAt <= now || items.every(({ result }) => result)) return null;
+  if (now < startsAt) return <ShareRequest command="giveProxy" title={title} dueAt={startsAt} />;
+  return <ShareRequest command="castBallot" title={title} dueAt={endsAt} />;
+}
 
 const mayStillEndEarly = ({ canEndEarly, byTellers, items }: Meeting): boolean =>
   Boolean(canEndEarly) && !byTellers && items.some(({ result }) => !result);

@@ -5,6 +5,7 @@ import { graphql } from '../../api/graphql';
 import { LinkButton, Row } from '../../components';
 import type { PageContent } from '../../frame';
 import { followsClusters, type Firm, type MemberVisit } from '../../visit';
+import { HomeScreenCard, loadPushOffer } from '../../parts/notifications/offer';
 import { PayTo } from '../../parts/money/pay-to';
 import { loadToPay } from '../../parts/money/to-pay.query';
 import { worthFields, WorthInBrief } from '../../parts/results/worth';
@@ -88,6 +89,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm, forms: Suggeste
     <>
       {await loadStuckNotice(visit)}
       {taskCards.cards}
+      <HomeScreenCard offer={await loadPushOffer(visit)} />
       <FirstSteps steps={firstSteps} />
       {await loadStartButtons(visit)}
       {await loadSplits(visit)}

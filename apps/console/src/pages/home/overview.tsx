@@ -12,6 +12,7 @@ import { BackupWarning, loadBackup } from '../../parts/backup';
 import { balanceFields, BalanceStat, NegativeBalance } from '../../parts/money/balance';
 import { folders } from '../../parts/joint-actions/folders';
 import { renderImportOutcome } from '../../parts/members/import-outcome';
+import { HomeScreenCard, loadPushOffer } from '../../parts/notifications/offer';
 import { loadOwnTasks } from '../../parts/tasks/own';
 import { loadProvisionalResults } from '../../parts/results/provisional';
 import { loadNextRounds, NextRounds } from '../../parts/rounds/next-rounds';
@@ -89,6 +90,7 @@ export async function overview(visit: MemberVisit, forms: SuggestedForms): Promi
       <BackupWarning of={backup} />
       {unreached}
       {taskCards.cards}
+      <HomeScreenCard offer={await loadPushOffer(visit)} />
       {await loadSuggestions(visit, taskCards.invitationCount)}
       {await loadStartButtons(visit)}
       {await loadProvisionalResults(visit)}

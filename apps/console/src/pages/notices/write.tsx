@@ -5,7 +5,7 @@ import { readText } from '../../forms/form-text';
 import type { Page } from '../../page';
 import { findPathOfAction } from '../../parts/joint-actions/folders';
 import { formPage } from '../../parts/page-content';
-import { useVisit } from '../../visit';
+import { useVisit, type MemberVisit } from '../../visit';
 import { refusalFields } from '../../api/refusal.query';
 import { loadBoard } from './board';
 
@@ -14,7 +14,6 @@ const document = graphql(
     query NoticePreview($actionId: ID, $text: String!) {
       noticePreview(actionId: $actionId, text: $text) {
         memberCount
-        unreachedNames
         mailCount
         phoneCount
         textMessage
@@ -26,12 +25,24 @@ const document = graphql(
           path
         }
       }
+      reach(actionId: $actionId) {
+        notifiedCount
+        unreachedNames
+      }
     }
   `,
   [refusalFields],
 );
 
-type Messages = ResultField<typeof document, 'noticePreview'>;
+type Messages = ResultField<typeof document, 'noticePreview'> & ResultField<typeof document, 'reach'>;
+
+const waitsForMorning = (messages: Messages): boolean =>
+  messages.waitsForMorning && messages.mailCount + messages.phoneCount + messages.notifiedCount > 0;
+
+async function loadMessages({ query }: MemberVisit, actionId: string | null, text: string): Promise<Messages | null> {
+  const { noticePreview, reach } = await query(document, { actionId, text });
+  return noticePreview && reach && { ...noticePreview, ...reach };
+}
 
 function Preview({ text, messages }: { readonly text: string; readonly messages: Messages }) {
   const { t, format } = useVisit();
@@ -45,6 +56,7 @@ function Preview({ text, messages }: { readonly text: string; readonly messages:
       <Facts
         of={[
           [t('notices.members'), format.number(memberCount)],
+          [t('push.notifications'), format.number(messages.notifiedCount)],
           [t('notices.mails'), format.number(mailCount)],
           [t('notices.phones'), format.number(phoneCount)],
         ]}
@@ -52,7 +64,7 @@ function Preview({ text, messages }: { readonly text: string; readonly messages:
       />
       {textMessageCount > phoneCount && <small>{t('notices.segments', { count: segmentsPerPhone })}</small>}
       {memberCount === 0 && <Notice tone="wait">{t('notices.nobody')}</Notice>}
-      {messages.waitsForMorning && mailCount + phoneCount > 0 && <Notice tone="wait">{t('notices.night')}</Notice>}
+      {waitsForMorning(messages) && <Notice tone="wait">{t('notices.night')}</Notice>}
       {unreachedNames.length > 0 && (
         <details>
           <summary>{t('notices.unreached', { count: unreachedNames.length })}</summary>
@@ -92,14 +104,13 @@ function Draft({ text, refusal }: { readonly text: string; readonly refusal: Mes
 }
 
 export const noticePage: Page = async (visit, ...path) => {
-  const { t, linkTo, query } = visit;
+  const { t, linkTo } = visit;
   const [actionId] = path;
   if (!(await loadBoard(visit, actionId))?.mayWrite) return undefined;
   const form = visit.refused?.form ?? visit.form;
   const text = form ? readText(form, 'text') : '';
   const isWritten = form !== undefined && form.get('ask') !== 'change';
-  const messages = isWritten ? (await query(document, { actionId: actionId ?? null, text })).noticePreview : null;
-  const waitsForMorning = messages?.waitsForMorning && messages.mailCount + messages.phoneCount > 0;
+  const messages = isWritten ? await loadMessages(visit, actionId ?? null, text) : null;
   const back = linkTo(...(findPathOfAction(actionId ?? '') ?? []));
   return formPage(
     {
@@ -112,7 +123,7 @@ export const noticePage: Page = async (visit, ...path) => {
       mutation="sendNotice"
       values={{ actionId }}
       then={back}
-      done={t(waitsForMorning ? 'notices.sentAtNight' : 'done.sendNotice')}
+      done={t(messages && waitsForMorning(messages) ? 'notices.sentAtNight' : 'done.sendNotice')}
     >
       {messages && !messages.refusal ? (
         <Preview text={text} messages={messages} />

@@ -13,6 +13,8 @@ import { isCoordinator, isStaff, useMemberVisit, type Firm, type MemberVisit } f
 import { Bills, loadBills } from './bills';
 import { findOutlay, hasObjection, partColumns } from './figures';
 import { loadCorrected } from './form/correction';
+import { isUnconfirmed } from '../../parts/member-debts/debt';
+import { Share } from '../../parts/notifications/share';
 import { MemberDebts } from './member-debts';
 import { linkToCorrection, loadObjectionsCard, ObjectionFromPaper } from './objections';
 import { OwnPart } from './own-part';
@@ -70,6 +72,9 @@ async function describeRecord(visit: MemberVisit, record: ShownRecord, firm: Fir
   return (
     <>
       {record.proposals.length === 0 && !firm && <PaymentStep of={record} />}
+      {record.memberDebts?.some(isUnconfirmed) && (!firm || record.splitBy === firm.id) && (
+        <Share lines={[visit.t('share.split', { title: record.title })]} />
+      )}
       <MemberDebts debts={record.memberDebts ?? []} firm={firm} />
       {firm ? <ForMember record={record} firm={firm} /> : await forOfficers(visit, record)}
       <Bills of={bills} />

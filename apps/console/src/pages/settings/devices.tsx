@@ -1,9 +1,12 @@
-// The page that lists the browsers and apps in which the viewer is signed in, with forms to add one and to sign out.
+// The page that lists the browsers and apps in which the viewer is signed in, with forms to add one, to sign out,
+// and for notifications.
 import { orderBy } from 'es-toolkit';
 import { graphql, type ResultRow } from '../../api/graphql';
 import { Badge, Card, Form, MenuForm, Notice, QrCode, Table } from '../../components';
 import type { Page } from '../../page';
 import { useVisit, type Visit } from '../../visit';
+import { loadPushOffer, ThisDevice } from '../../parts/notifications/offer';
+import { joinWithDots } from '../../texts/join';
 import { withHeader } from '../../parts/page-content';
 
 const document = graphql(`
@@ -19,17 +22,29 @@ const document = graphql(`
       isCurrent
       endsWith
     }
+    pushSubscriptions {
+      sessionId
+      isFailing
+    }
   }
 `);
 
 export const devices: Page = async (visit) => {
   const { t, who, secret } = visit;
-  const sessions = (await visit.query(document)).sessions ?? [];
+  const data = await visit.query(document);
+  const sessions = data.sessions ?? [];
+  const offer = await loadPushOffer(visit);
+  const findSubscription = (id?: string) => data.pushSubscriptions?.find(({ sessionId }) => sessionId === id);
+  const describeNotifications = ({ id }: Session) => {
+    const subscription = findSubscription(id);
+    return subscription && t(subscription.isFailing ? 'push.failing' : 'push.on');
+  };
   const title = t('devices.title');
   return withHeader(
     { title, isNarrow: true },
     <>
       {secret ? <NewCode code={secret} /> : <AddDevice />}
+      <ThisDevice offer={offer} isSubscribed={findSubscription(offer?.sessionId) !== undefined} />
       <Table
         name={title}
         rows={orderBy(sessions, ['isCurrent'], ['desc'])}
@@ -37,7 +52,8 @@ export const devices: Page = async (visit) => {
           device: {
             label: t('devices.device'),
             value: (session) => nameDevice(visit, session),
-            note: (session) => (session.kind === 'APP' ? describeSoftware(visit, session) : undefined),
+            note: (session) =>
+              joinWithDots(session.kind === 'APP' && describeSoftware(visit, session), describeNotifications(session)),
           },
           since: { label: t('devices.since'), day: 'startedAt', place: 'wide-only' },
           used: { label: t('common.lastUsed'), day: 'lastUsedAt', place: 'brief' },
@@ -47,7 +63,14 @@ export const devices: Page = async (visit) => {
             cell: ({ isCurrent }) => isCurrent && <Badge tone="good">{t('devices.current')}</Badge>,
           },
         }}
-        menu={(session) => !session.isCurrent && <SignOut session={session} all={sessions} />}
+        menu={(session) => (
+          <>
+            {!session.isCurrent && findSubscription(session.id) && (
+              <MenuForm title={t('push.sendTest')} mutation="sendTestPush" values={{ sessionId: session.id }} />
+            )}
+            {!session.isCurrent && <SignOut session={session} all={sessions} />}
+          </>
+        )}
       />
       <Card title={t('devices.lost.title')}>
         <Form

@@ -38,5 +38,8 @@ export const settingsForms = [
   defineForm('resumeProgramKey', { unguarded: 'takesStep' }),
   defineForm('revokeProgramKey', { unguarded: 'takesStep' }),
   defineForm('revokeRole', { unguarded: 'takesStep' }),
+  defineForm('sendTestPush', { unguarded: 'takesStep' }),
   defineForm('signOutEverywhere', { unguarded: 'takesStep' }),
+  defineForm('subscribeToPush', { unguarded: 'takesStep' }),
+  defineForm('unsubscribeFromPush', { unguarded: 'takesStep' }),
 ];

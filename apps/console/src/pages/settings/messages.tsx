@@ -1,7 +1,8 @@
+import { sortBy } from 'es-toolkit';
 import { findLanguage } from '@jointly/languages';
 import { languageNames } from '../../language/chosen-language';
 import { graphql } from '../../api/graphql';
-import { Card, Form, Input, Notice, Table } from '../../components';
+import { Badge, Card, Form, Input, Notice, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { isCoordinator, useVisit, type MemberVisit } from '../../visit';
 import { joinWithCommas } from '../../texts/join';
@@ -13,11 +14,13 @@ const document = graphql(`
     association {
       locale
     }
+    notifiedPersonIds
     messages {
       obstacle
       hasFailedCode
       writtenAt
       person {
+        id
         name
         phone
       }
@@ -32,11 +35,17 @@ const document = graphql(`
 
 /**
  * The page that lists the newest message to each person. An `obstacle` is the reason why messages don't reach a person.
- * People with an obstacle or a failed sign-in code come first.
+ * Those whom no notification reaches either come first, with those whose sign-in code has failed.
  */
 export async function messages(visit: MemberVisit): Promise<PageContent> {
   const { t, format } = visit;
-  const { messages: newestMessages, association } = await visit.query(document);
+  const { messages: newestMessages, notifiedPersonIds, association } = await visit.query(document);
+  const notifiedIds = new Set(notifiedPersonIds);
+  const rows = (newestMessages ?? []).map((row) => {
+    const isNotified = notifiedIds.has(row.person?.id ?? '');
+    return { ...row, isNotified, isUnreached: !isNotified && row.obstacle !== null };
+  });
+  const unreachedCount = rows.filter(({ isUnreached }) => isUnreached).length;
   // An installation without a message service reaches nobody. The page says so once, and not for each person.
   const hasNoMessageService = newestMessages?.some(({ obstacle }) => obstacle === 'NO_SERVICE');
   const failedCount = newestMessages?.filter(({ hasFailedCode }) => hasFailedCode).length ?? 0;
@@ -44,6 +53,7 @@ export async function messages(visit: MemberVisit): Promise<PageContent> {
     { title: t('people.messages.title') },
     <>
       {hasNoMessageService && <Notice>{t('people.messages.obstacles.NO_SERVICE')}</Notice>}
+      {unreachedCount > 0 && <Notice tone="wait">{t('push.unreachedPeople', { count: unreachedCount })}</Notice>}
       {failedCount > 0 && (
         <Notice tone="bad">
           {t('people.messages.failedCodes', { count: failedCount })}{' '}
@@ -52,7 +62,7 @@ export async function messages(visit: MemberVisit): Promise<PageContent> {
       )}
       <Table
         name={t('people.messages.title')}
-        rows={newestMessages ?? []}
+        rows={sortBy(rows, [({ isUnreached, hasFailedCode }) => !isUnreached && !hasFailedCode])}
         hasSearch
         columns={{
           name: {
@@ -62,6 +72,16 @@ export async function messages(visit: MemberVisit): Promise<PageContent> {
               joinWithCommas(
                 hasFailedCode && t('people.messages.failedCode'),
                 !hasNoMessageService && obstacle && t(`people.messages.obstacles.${obstacle}`),
+              ),
+          },
+          reach: {
+            label: t('push.reach'),
+            place: 'end',
+            cell: ({ isNotified, isUnreached }) =>
+              isUnreached ? (
+                <Badge tone="wait">{t('push.unreached')}</Badge>
+              ) : (
+                isNotified && <Badge tone="good">{t('push.on')}</Badge>
               ),
           },
           last: {

@@ -142,6 +142,7 @@ export async function messageChoicePage(visit: Visit, messages: MessageServer, p
           value={String(hour)}
           options={Object.fromEntries(hours)}
         />
+        <small>{t('push.stopElsewhere')}</small>
       </form>
     ),
   });

@@ -75,7 +75,7 @@ function TellOthers({ suggestion, maySendNotice }: Props & { readonly maySendNot
   const question = writeQuestion(visit, suggestion);
   const text = t('suggestion.groupMessage', { question, link: address.origin + address.pathname });
   return (
-    <Card title={t('people.groupMessage.title')} note={t('suggestion.noMessages')}>
+    <Card title={t('share.title')} note={t('suggestion.noMessages')}>
       <TextToCopy label={t('people.groupMessage.textLabel')} text={text}>
         <Send to={null} text={text} subject={question} />
         {maySendNotice && (

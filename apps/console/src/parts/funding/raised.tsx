@@ -4,7 +4,8 @@ import { compact } from 'es-toolkit';
 import { Badge, Card, Figure, Meter, Row, RowMenu } from '../../components';
 import { countDecimals } from '../../texts/decimals';
 import type { Money } from '../../texts/formatter';
-import { useVisit } from '../../visit';
+import { isStaff, useMemberVisit, useVisit } from '../../visit';
+import { ShareRequest } from '../notifications/share';
 import { isAboveZero, subtract, sum } from '../money/amounts';
 import { CallOffFunding, CorrectTarget, MoveDeadline } from './funding-forms';
 import type { Funded, Funding, FundingProps } from './query';
@@ -43,14 +44,17 @@ export const waitsForWithdrawals = ({ viewerActions }: Funded): boolean =>
 const outcomeTones = { REACHED: 'good', SPENT: undefined, FAILED: 'bad', CANCELLED: 'bad' } as const;
 
 /** Shows the progress of the latest funding. A viewer who may not see the sum yet sees only the target. */
-export function Raised({ action }: { readonly action: Funded }) {
-  const { t, format } = useVisit();
+export function Raised({ action }: { readonly action: Funded & { readonly title: string } }) {
+  const visit = useMemberVisit();
+  const { t, format } = visit;
   const funding = action.fundings.at(-1);
   if (!funding) return null;
   const { target, outcome, closesAt } = funding;
   const raised = raisedBy(funding);
   // The target was reached, but the sum has fallen below it since.
   const hasFallenBelowTarget = outcome === 'REACHED' && raised !== undefined && isAboveZero(subtract(target, raised));
+  // A fair, which has a fixed pledge, is shared with its deal.
+  const mayShare = !outcome && !funding.fixedPledge && isStaff(visit);
   const status = !hasFallenBelowTarget && (
     <Badge tone={outcome ? outcomeTones[outcome] : 'wait'}>
       {outcome ? t(`funding.outcomes.${outcome}`) : t('common.closes', { day: format.lastDay(closesAt) })}
@@ -62,6 +66,7 @@ export function Raised({ action }: { readonly action: Funded }) {
       action={
         <Row>
           {status}
+          {mayShare && <ShareRequest command="pledge" title={action.title} dueAt={closesAt} />}
           <FundingMenu action={action} funding={funding} />
         </Row>
       }

@@ -8,15 +8,17 @@ export interface Task {
   readonly key: string;
   readonly dueAt: string | null;
   readonly isApproval?: boolean;
+  /** Set for an invitation to a member, on a channel that costs nothing. */
+  readonly isInvitation?: boolean;
 }
 
 /** The first and the last hour of the day in which messages are sent. */
 const firstHour = 7;
 const lastHour = 20;
 /** The hour of the daily message, for a person who has chosen none. */
-const defaultHour = 8;
+export const defaultMessageHour = 8;
 const millisecondsBetweenMessages = 3_600_000;
-/** The shorter pause before a message that asks for an approval, in milliseconds. */
+/** The shorter pause before a message that asks for an approval or invites a member, in milliseconds. */
 export const pauseBeforeApproval = 5 * 60_000;
 
 export const isHourForMessages = (hour: number): boolean => hour >= firstHour && hour <= lastHour;
@@ -43,15 +45,18 @@ export function isTimeForMessage(
  *
  * - Urgent tasks are announced once, immediately. A task is urgent if it is due within a day. A task without a deadline
  *   is urgent too, because other people wait for it.
+ * - A new invitation is announced immediately too.
  * - All other tasks are announced at the hour that the person chose, and again on the day before their deadline.
  */
 export function isMessageDue(state: MessagesState, tasks: readonly Task[], now: Instant, hour: number): boolean {
   const { last, choice } = state;
-  const pause = hasOnlyNewApprovals(state, tasks) ? pauseBeforeApproval : millisecondsBetweenMessages;
+  const isInvited = hasNewInvitation(state, tasks);
+  const pause = isInvited || hasOnlyNewApprovals(state, tasks) ? pauseBeforeApproval : millisecondsBetweenMessages;
   if (tasks.length === 0 || !isTimeForMessage(state, now, hour, pause)) return false;
   // The last message could not be sent yet.
   if (last && isStillToBeSent(last, now)) return true;
-  const isChosenHour = hour === (choice.hour ?? defaultHour);
+  if (isInvited) return true;
+  const isChosenHour = hour === (choice.hour ?? defaultMessageHour);
   return selectTasksToAnnounce(tasks, state, now).some((task) => isChosenHour || isUrgent(task, now));
 }
 
@@ -59,6 +64,11 @@ export function isMessageDue(state: MessagesState, tasks: readonly Task[], now: 
 function hasOnlyNewApprovals({ last }: MessagesState, tasks: readonly Task[]): boolean {
   const approvals = tasks.filter(({ isApproval }) => isApproval);
   return approvals.length > 0 && !approvals.some(({ key }) => last?.about.includes(key));
+}
+
+function hasNewInvitation(state: MessagesState, tasks: readonly Task[]): boolean {
+  const toldKeys = findLastDoneMessage(state)?.about ?? [];
+  return tasks.some(({ key, isInvitation }) => isInvitation && !toldKeys.includes(key));
 }
 
 const isUrgent = ({ dueAt }: Task, at: Instant): boolean => dueAt === null || dueAt < daysAfter(at, 1);

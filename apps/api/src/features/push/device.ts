@@ -1,0 +1,52 @@
+// A device is a browser that gets notifications. Its entry also has the server's record of what it was told, which is
+// separate from that of mails and text messages: a notification proves nothing, and replaces no message.
+import { later, type Instant, type PersonId } from '@jointly/kernel';
+import type { PushOutcome, Subscription } from '@jointly/messages';
+
+export interface Device extends Subscription {
+  readonly person: PersonId;
+  /** The subscription ends with this session. */
+  readonly session: { readonly id: string; readonly since: Instant };
+  /** The server's public address at the time of subscribing, or an empty text if it had none. */
+  readonly publicUrl: string;
+  /** The marks of the open topics that it was told of, or that were there when it subscribed. */
+  readonly told: readonly string[];
+  /** The newest notification that a push service took, with the marks of its topics. */
+  readonly last?: { readonly at: Instant; readonly marks: readonly string[] };
+  /** A random text that a server sets before it sends. If two servers try to, only the first one sends. */
+  readonly claim?: string;
+  /** Nothing is sent before this time, because a server is sending, or the newest notification has failed. */
+  readonly waitsUntil?: Instant;
+  /** The number of notifications that have failed in a row. */
+  readonly failures?: number;
+}
+
+const minute = 60_000;
+
+/** A push has its outcome within 75 seconds. If none is recorded by this time, its server has ended. */
+const claimLifetime = 2 * minute;
+
+/** A device is given up after this many failures in a row, which takes about a week. */
+const mostFailures = 100;
+
+export const withClaim = (device: Device, claim: string, now: Instant): Device => ({
+  ...device,
+  claim,
+  waitsUntil: later(now, claimLifetime),
+});
+
+/**
+ * Returns a list with the device after a push, or an empty list if it gets no more.
+ * @param record what the device knows if the push was sent
+ */
+export function afterPush(device: Device, outcome: PushOutcome, now: Instant, record?: Partial<Device>): Device[] {
+  const { waitsUntil: _, ...released } = device;
+  if (outcome.result === 'SENT') return [{ ...released, ...record, failures: 0 }];
+  if (outcome.result === 'NOT_TRIED') return [released];
+  const failures = (device.failures ?? 0) + 1;
+  if (outcome.result !== 'FAILED' || failures >= mostFailures) return [];
+  // The pause is 1, 4, 16 and then 60 minutes. The service can ask for a longer one, of up to a day.
+  const ownPause = Math.min(4 ** (failures - 1), 60) * minute;
+  const askedPause = Math.min((outcome.retryAfterSeconds ?? 0) * 1_000, 24 * 60 * minute);
+  return [{ ...device, failures, waitsUntil: later(now, Math.max(ownPause, askedPause)) }];
+}

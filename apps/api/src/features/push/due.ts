@@ -1,0 +1,90 @@
+// Decides what a device is told, and when. Each topic is told once, and once more on the day before its deadline.
+import { minBy } from 'es-toolkit';
+import { isHourForMessages } from '@jointly/domain';
+import { days, later, latest, millisecondsBetween, type Instant } from '@jointly/kernel';
+import type { Device } from './device';
+import type { PushTopic } from './topics';
+
+export interface Moment {
+  readonly now: Instant;
+  /** The hour by the association's clocks. */
+  readonly hour: number;
+  /** The hour that the person chose for messages. Reminders don't come earlier in the day. */
+  readonly chosenHour: number;
+  /** When the person last did something, if that was lately. */
+  readonly findLastAction?: () => Instant | undefined;
+}
+
+export interface Plan {
+  /** What to tell the device now. */
+  readonly due: readonly PushTopic[];
+  /** When something that waits for a pause to end can be sent. */
+  readonly nextAt?: Instant | undefined;
+}
+
+/** What happens within this time after a notification is gathered into the next one. */
+const usualPause = 3 * 60_000;
+/** Several deals in a row become one notification too, but each still arrives within a minute. */
+const pauseBetweenInvitations = 45_000;
+/** An officer who is at work finds the next step on the page. It is sent only if they leave it undone. */
+const pauseAfterOwnAction = 10 * 60_000;
+
+const reminderMark = ({ mark }: PushTopic): string => `${mark}!`;
+
+const isDueWithin = ({ dueAt }: PushTopic, time: number, now: Instant): boolean =>
+  dueAt !== null && millisecondsBetween(now, dueAt) < time;
+
+/** The marks to record once these topics are told. No reminder follows if it would come within half a day. */
+export const listMarks = (topics: readonly PushTopic[], now: Instant): string[] =>
+  topics.flatMap((topic) => (isDueWithin(topic, days(1.5), now) ? [topic.mark, reminderMark(topic)] : [topic.mark]));
+
+/** What a device knows after a notification. The marks of topics that have ended are dropped. */
+export function recordAsPushed({ told }: Device, open: readonly PushTopic[], due: readonly PushTopic[], at: Instant) {
+  const openMarks = new Set(open.flatMap((topic) => [topic.mark, reminderMark(topic)]));
+  const stillOpen = told.filter((mark) => openMarks.has(mark));
+  return {
+    told: [...new Set([...stillOpen, ...listMarks(due, at)])],
+    last: { at, marks: due.map(({ mark }) => mark) },
+  };
+}
+
+/** Whether the device can still get a notification about this topic, now or later. */
+export const isLeftToTell = ({ told }: Device, topic: PushTopic): boolean =>
+  !told.includes(topic.mark) || (topic.dueAt !== null && !told.includes(reminderMark(topic)));
+
+export function planPush(device: Device, open: readonly PushTopic[], moment: Moment): Plan {
+  const { now, hour, chosenHour } = moment;
+  if (!isHourForMessages(hour)) return { due: [] };
+  const needsReminder = (topic: PushTopic) =>
+    hour >= chosenHour && isDueWithin(topic, days(1), now) && !isDueWithin(topic, 0, now);
+  const untold = open
+    .filter((topic) => isLeftToTell(device, topic) && (!device.told.includes(topic.mark) || needsReminder(topic)))
+    .map((topic) => ({ topic, at: findEarliestTime(topic, device, open, moment) }));
+  const first = minBy(untold, ({ at }) => Date.parse(at));
+  if (!first || first.at > now) return { due: [], nextAt: first?.at };
+  // Once one topic is due, those that only wait for the usual pause go with it.
+  return { due: untold.filter(({ topic, at }) => at <= now || !isOfficersStep(topic)).map(({ topic }) => topic) };
+}
+
+const isOfficersStep = ({ task, isApproval }: PushTopic): boolean =>
+  task !== undefined && task.enterpriseId === undefined && !isApproval;
+
+function findEarliestTime(topic: PushTopic, device: Device, open: readonly PushTopic[], moment: Moment): Instant {
+  const { last, waitsUntil = moment.now } = device;
+  const stillOpen = open.filter(({ mark }) => last?.marks.includes(mark));
+  const afterPause = last ? latest(waitsUntil, later(last.at, choosePause(topic, stillOpen))) : waitsUntil;
+  const actedAt = isOfficersStep(topic) ? moment.findLastAction?.() : undefined;
+  return actedAt ? latest(afterPause, later(actedAt, pauseAfterOwnAction)) : afterPause;
+}
+
+/**
+ * Others wait for an approval or an answer, so these skip the pause. But somebody who has not yet reacted to the last
+ * one gains nothing by another.
+ * @param stillOpen what is left of the newest notification
+ */
+function choosePause(topic: PushTopic, stillOpen: readonly PushTopic[]): number {
+  if (topic.isApproval) return stillOpen.some(({ isApproval }) => isApproval) ? usualPause : 0;
+  if (topic.isInvitation) return stillOpen.some(({ isInvitation }) => isInvitation) ? pauseBetweenInvitations : 0;
+  const isWarning = Boolean(topic.lostPhone ?? topic.printedLinkId ?? topic.addedDeviceId);
+  return isWarning || topic.notice ? 0 : usualPause;
+}

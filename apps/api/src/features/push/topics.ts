@@ -1,0 +1,75 @@
+// What notifications tell a person: all that mails do, and also the members' suggestions.
+import { hash } from 'node:crypto';
+import { mapAsync, once } from 'es-toolkit';
+import type { ReadModels } from '@jointly/installation';
+import type { PersonId } from '@jointly/kernel';
+import { filterAsync } from '../../core/queries/filter-async';
+import { Viewer } from '../../core/rights/viewer';
+import { isRecent } from '../joint-actions/news';
+import type { TaskSearch } from '../joint-actions/tasks';
+import type { NotifiedTopic } from '../messages/letters.service';
+import { chooseNewsFinders } from '../messages/news/finders';
+import { loadDueNotices } from '../messages/notices';
+import { topicsFor } from '../messages/tasks';
+import { listParticipants } from '../notices/participants';
+import { seesSuggestions } from '../suggestions/sight';
+
+export interface PushTopic extends NotifiedTopic {
+  /** A short hash of the key. */
+  readonly mark: string;
+}
+
+/** Only the newest suggestions are looked at. */
+const mostSuggestions = 20;
+
+const withMark = (topic: NotifiedTopic): PushTopic => ({
+  ...topic,
+  mark: hash('sha256', topic.key, 'base64url').slice(0, 8),
+});
+
+/** Finds the topics of the people in one association. What is the same for all of them is read once. */
+export class TopicSearch {
+  private readonly chooseFinders = once(() => chooseNewsFinders(this.models));
+
+  private readonly loadNotices = once(async () =>
+    mapAsync(await loadDueNotices(this.models), async (notice) => ({
+      notice,
+      memberIds: new Set(await listParticipants(notice.actionId, this.models)),
+    })),
+  );
+
+  private readonly loadSuggestions = once(async () => {
+    const { entries } = await this.models.suggestions.open({ first: mostSuggestions }, this.models.clock.now());
+    return entries.filter(({ suggestedAt }) => isRecent(suggestedAt, this.models));
+  });
+
+  constructor(
+    private readonly models: ReadModels,
+    private readonly onRefused?: TaskSearch['onRefused'],
+  ) {}
+
+  async of(person: PersonId): Promise<PushTopic[]> {
+    const topics = await topicsFor(person, this.models, this.chooseFinders, this.onRefused);
+    const viewer = await Viewer.of(person, this.models);
+    return [...topics, ...(await this.findNotices(viewer)), ...(await this.findSuggestions(viewer))].map(withMark);
+  }
+
+  private async findNotices(viewer: Viewer) {
+    const ownIds = await viewer.ownEnterprises();
+    return (await this.loadNotices())
+      .filter(({ notice, memberIds }) => notice.authorId !== viewer.person && ownIds.some((id) => memberIds.has(id)))
+      .map(({ notice }) => ({ key: notice.noticeId, dueAt: null, notice }));
+  }
+
+  /** A person is not told of a suggestion that their firm has made or answered. */
+  private async findSuggestions(viewer: Viewer) {
+    const recent = await this.loadSuggestions();
+    if (recent.length === 0 || !(await seesSuggestions(viewer, this.models))) return [];
+    const ownIds = await viewer.ownEnterprises();
+    const unanswered = await filterAsync(recent, async ({ id, enterpriseId }) => {
+      const { entries: ownAnswers } = await this.models.suggestions.answers(id, { first: 1 }, ownIds);
+      return ownAnswers.length === 0 && !ownIds.includes(enterpriseId);
+    });
+    return unanswered.map(({ id }) => ({ key: id, dueAt: null, suggestionId: id }));
+  }
+}

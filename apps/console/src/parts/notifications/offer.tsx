@@ -1,0 +1,137 @@
+// Offers notifications and the home screen. Only the browser knows what it can do, so everything here is hidden until
+// the script `notifications` shows the parts whose `data-when` applies.
+import { graphql, type ResultField } from '../../api/graphql';
+import { Button, Card, Hidden, MutationForm, Notice, Row, Stack, type WithChildren } from '../../components';
+import { assets } from '../../look/assets';
+import { useMemberVisit, type MemberVisit } from '../../visit';
+
+const document = graphql(`
+  query PushOffer {
+    pushOffer {
+      publicKey
+      sessionId
+    }
+  }
+`);
+
+/** Null if this installation sends no notifications. */
+type Offer = ResultField<typeof document, 'pushOffer'> | null;
+
+export const loadPushOffer = async ({ query }: MemberVisit): Promise<Offer> => (await query(document)).pushOffer;
+
+/** The states that the script tells apart, and `installable`, which can apply beside any of them. */
+type Situation = 'off' | 'on' | 'blocked' | 'unable' | 'iphone' | 'web-view' | 'installable' | 'failed';
+
+const When = ({ is, children }: WithChildren & { readonly is: Situation }) => (
+  <div data-when={is} hidden>
+    {children}
+  </div>
+);
+
+interface RootProps extends WithChildren {
+  readonly offer: Offer;
+  /** On Home, the card is shown only if it has something to offer, and has not been dismissed. */
+  readonly isOptional?: boolean;
+  /** Set if the page knows that the server has no subscription for this session. */
+  readonly isMissing?: boolean;
+}
+
+function Root({ offer, isOptional, isMissing, children }: RootProps) {
+  const data = { 'data-key': offer?.publicKey, 'data-session': offer?.sessionId };
+  return (
+    <div id="notifications" {...data} data-optional={isOptional} data-missing={isMissing || undefined} hidden>
+      {children}
+      <script src={assets.notifications} defer />
+    </div>
+  );
+}
+
+/** The script asks the browser for a subscription, fills in the form's fields, and then sends it. */
+function TurnOn() {
+  const { t } = useMemberVisit();
+  return (
+    <MutationForm id="turn-on" mutation="subscribeToPush">
+      <Hidden values={{ endpoint: '', p256dh: '', auth: '' }} />
+      <Button>{t('push.turnOn')}</Button>
+    </MutationForm>
+  );
+}
+
+/** What to do in each browser in which notifications are not on. */
+function Ways({ offer, children }: WithChildren & { readonly offer: Offer }) {
+  const { t, linkTo, address } = useMemberVisit();
+  const toAddDevice = <a href={linkTo('devices')}>{t('push.getCode')}</a>;
+  return (
+    <>
+      <When is="off">{t('push.why')}</When>
+      <When is="iphone">
+        {t('push.iphone')} {toAddDevice}
+      </When>
+      <When is="web-view">
+        {t('push.webView', { address: address.host })} {toAddDevice}
+      </When>
+      <When is="failed">
+        <Notice tone="bad">{t('push.failed')}</Notice>
+      </When>
+      <Row>
+        <When is="off">{offer && <TurnOn />}</When>
+        <When is="installable">
+          <Button type="button" id="install">
+            {t('push.install')}
+          </Button>
+        </When>
+        {children}
+      </Row>
+    </>
+  );
+}
+
+/** The small card on Home. It never opens the browser's question by itself. */
+export function HomeScreenCard({ offer }: { readonly offer: Offer }) {
+  const { t } = useMemberVisit();
+  return (
+    <Root offer={offer} isOptional>
+      <Card title={t('push.offerTitle')}>
+        <Stack isTight>
+          <Ways offer={offer}>
+            <Button type="button" id="not-now" look="quiet">
+              {t('push.notNow')}
+            </Button>
+          </Ways>
+        </Stack>
+      </Card>
+    </Root>
+  );
+}
+
+/** The card on "Your devices", which also says why this browser gets no notifications. */
+export function ThisDevice({ offer, isSubscribed }: { readonly offer: Offer; readonly isSubscribed: boolean }) {
+  const { t } = useMemberVisit();
+  return (
+    <Root offer={offer} isMissing={!isSubscribed}>
+      <Card title={t('push.thisDevice')}>
+        <Stack isTight>
+          <When is="on">{t('push.isOn')}</When>
+          <When is="blocked">{t('push.blocked')}</When>
+          <When is="unable">{t(offer ? 'push.unable' : 'push.notOffered')}</When>
+          <Ways offer={offer}>
+            <When is="on">
+              {offer && (
+                <MutationForm mutation="sendTestPush" values={{ sessionId: offer.sessionId }}>
+                  <Button>{t('push.sendTest')}</Button>
+                </MutationForm>
+              )}
+            </When>
+            <When is="on">
+              {offer && (
+                <MutationForm id="turn-off" mutation="unsubscribeFromPush">
+                  <Button>{t('push.turnOff')}</Button>
+                </MutationForm>
+              )}
+            </When>
+          </Ways>
+        </Stack>
+      </Card>
+    </Root>
+  );
+}
