@@ -16,7 +16,7 @@
   const { userAgent } = navigator;
   const isInstalled = matchMedia('(display-mode: standalone)').matches;
   // An iPad calls itself a Macintosh.
-  const isIphone = /iPhone|iPad|Macintosh/.test(userAgent) && navigator.maxTouchPoints > 1;
+  const isIphone = /iPhone|iPad/.test(userAgent) || (userAgent.includes('Macintosh') && navigator.maxTouchPoints > 1);
   // Chat apps open links in a browser of their own, which can neither install nor notify.
   const isWebView =
     /; wv\)|FBA[NV]|Instagram|Line\/|MicroMessenger|Telegram/.test(userAgent) ||

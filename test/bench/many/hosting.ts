@@ -1,15 +1,19 @@
-// What a server with messages spends on one event and on single requests, among few and among many associations.
+// What a server with messages and notifications spends on one event and on single requests, among few and among many associations.
 import { readFileSync, rmSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { mapAsync, range } from 'es-toolkit';
 import { Receivers } from '../../api/messages/receivers';
+import { addDevice } from '../../api/push/device';
+import { PushService } from '../../api/push/push-service';
 import { Client, moveClock } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { isTiny, type Cost } from '../figures';
+import { settings } from '../pages/data';
 import { timeOfThreads } from '../pages/meter';
 import { associationId, copyData, memberCount, phoneOf, waitUntilPrepared } from './data';
 import { measureRequests, postToFirstPage } from './requests';
 
+const publicUrl = { JOINTLY_PUBLIC_URL: 'http://127.0.0.1:4310' };
 const few = 10;
 const minute = isTiny ? 0 : 60_000;
 
@@ -79,15 +83,29 @@ async function measureServer(server: SpawnedServer, receivers: Receivers, size: 
   return { times, ...codes, dailySearch, megabytes: readPeakMegabytes(server.pid) };
 }
 
+/** A quarter of each association's members turn notifications on. That is not measured, so it has a server of its own. */
+async function addDevices(directory: string, size: number, service: PushService): Promise<void> {
+  const server = await SpawnedServer.start(directory, { ...settings, ...service.settings, ...publicUrl });
+  await waitUntilPrepared(server);
+  for (const id of range(size).map(associationId))
+    await mapAsync(range(Math.ceil(memberCount / 4)), async (member) =>
+      addDevice(server, service, await Client.of(server, `delegate${member}@${id}`, id)),
+    );
+  await server.stop();
+}
+
 async function measureSize(size: number): Promise<Measured> {
   const directory = await copyData(size);
   const receivers = await Receivers.start();
-  const server = await SpawnedServer.start(directory, receivers.settings);
+  const service = await PushService.start();
+  await addDevices(directory, size, service);
+  const server = await SpawnedServer.start(directory, { ...receivers.settings, ...service.settings, ...publicUrl });
   try {
     return await measureServer(server, receivers, size);
   } finally {
     await server.stop();
     await receivers.stop();
+    await service.stop();
     rmSync(directory, { recursive: true });
   }
 }

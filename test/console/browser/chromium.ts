@@ -3,7 +3,11 @@ import { chromium, type Browser, type BrowserContextOptions, type Page } from 'p
 import { listBrowserPlaces } from './browser-places';
 
 /** Chromium, Chrome or Edge as this machine has it. */
-export const executablePath = [...listBrowserPlaces(process.env), chromium.executablePath()].find(existsSync);
+const installed = [...listBrowserPlaces(process.env), chromium.executablePath()].filter(existsSync);
+export const executablePath = installed[0];
+
+/** The headless shell shows no notifications, and calls every page installable. */
+export const wholeBrowserPath = installed.find((path) => !path.includes('headless'));
 
 /** No page needs a graphics card, and emulating one takes time. */
 const args = ['--disable-gpu', '--disable-software-rasterizer'];

@@ -130,7 +130,8 @@ export class PushSearch {
     for (const device of devices) {
       const plan = planPush(device, open, { now, hour, chosenHour, findLastAction });
       if (plan.nextAt) next.comeAt(plan.nextAt);
-      if (plan.due.length === 0) continue;
+      // The session may have ended since this search began.
+      if (plan.due.length === 0 || (await this.hasEnded(device))) continue;
       const push = await word(plan.due.map((topic) => markIfRepeated(topic, device.told.includes(topic.mark))));
       if (push) written.push({ device, push, record: recordAsPushed(device, open, plan.due, models.clock.now()) });
     }

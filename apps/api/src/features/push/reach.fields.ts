@@ -10,6 +10,7 @@ import { defineQuery } from '../../core/queries/query';
 import { readModelsOfKinds } from '../joint-actions/kinds';
 import { loadAudience } from '../notices/audience';
 import { mayWriteNotices, NoticeArgs } from '../notices/board.fields';
+import { viewerIdentity } from '../sessions/viewer-identity';
 import { Devices } from './devices.service';
 
 /** The people with a device whose newest notification has not failed. */
@@ -47,13 +48,14 @@ const reachShape = defineDocument('Reach', 'Which members hear from the associat
 
 const reachOfMembers = defineQuery({
   waitsFor: [directory, readModelsOfKinds()],
-  async answer(viewer, { actionId, devices }: { readonly actionId?: string | undefined; devices: Devices }, models) {
-    if (!(await mayWriteNotices(actionId, viewer, models))) throw forbidden('You can’t send a notice here.');
-    const { members, unreachedIds } = await loadAudience(actionId, models);
-    const notified = new Set(await listNotified(devices, viewer.association));
+  async answer(viewer, { actionId, notifiedIds }: NoticeArgs & { readonly notifiedIds: PersonId[] }, models) {
+    if (!(await mayWriteNotices(actionId ?? undefined, viewer, models)))
+      throw forbidden('You can’t send a notice here.');
+    const { members, unreachedIds } = await loadAudience(actionId ?? undefined, models);
+    const notified = new Set(notifiedIds);
     const notifiedMembers = members.filter(({ delegates }) => delegates.some((person) => notified.has(person)));
-    const notifiedIds = new Set(notifiedMembers.map(({ id }) => id));
-    const unreached = await models.directory.enterprisesById(unreachedIds.filter((id) => !notifiedIds.has(id)));
+    const reachedIds = new Set(notifiedMembers.map(({ id }) => id));
+    const unreached = await models.directory.enterprisesById(unreachedIds.filter((id) => !reachedIds.has(id)));
     const delegates = uniq(notifiedMembers.flatMap((member) => member.delegates));
     return {
       notifiedCount: delegates.filter((person) => notified.has(person) && person !== viewer.person).length,
@@ -70,6 +72,11 @@ export const reach = defineField('Query', 'reach', {
   args: NoticeArgs,
   cost: 5_000,
   inject: [Devices],
-  resolve: ({ actionId }: NoticeArgs, { ask }, devices) =>
-    ask(reachOfMembers, { actionId: actionId ?? undefined, devices }),
+  async resolve(args: NoticeArgs, { ask }, devices) {
+    const { association } = await ask(viewerIdentity, {});
+    return ask(reachOfMembers, {
+      actionId: args.actionId ?? null,
+      notifiedIds: await listNotified(devices, association),
+    });
+  },
 });
