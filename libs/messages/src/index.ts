@@ -2,7 +2,7 @@ export { AddressRefused, type Channel, type Letter, type Receipt, type Report } 
 export * from './channels';
 export { isHookSecret } from './hook';
 export { isMailServer } from './mail';
-export type { Push } from './push/request';
+export { loadPushLibrary, type Push } from './push/request';
 export { PushSender, type PushOutcome } from './push/sender';
 export * from './push/services';
 export { findFaultOfKeys, type Subscription } from './push/subscription';

@@ -4,7 +4,7 @@ import { lowerCase, upperFirst } from 'es-toolkit';
 /** Each lists modules of the API, categories of streams, or types. One that is not listed gets a page of its own. */
 const contents: Readonly<Record<string, string>> = {
   'Members, people and suppliers': 'parties association enterprise person supplier network lists queries node',
-  'Sign-in and messages': 'signIn sessions messages notices',
+  'Sign-in and messages': 'signIn sessions messages notices push',
   'Tasks and approvals': 'jointActions proposals proposal live',
   'Order rounds': 'orderRound supplyAgreement priceList',
   'Bulk purchases': 'bulkPurchase tender',

@@ -19,6 +19,9 @@ const encoding = 'aes128gcm';
 /** A token's subject must be an https or a mail address. A server that people reach without HTTPS has neither. */
 const subjectOfLaptop = 'mailto:nobody@jointly.invalid';
 
+/** The library is loaded at its first use, which takes a tenth of a second. */
+export const loadPushLibrary = (): unknown => encrypt;
+
 export class PushRequests {
   /** A browser needs it to subscribe. It is in base64url. */
   readonly publicKey: string;

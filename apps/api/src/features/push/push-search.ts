@@ -5,6 +5,8 @@ import type { Logger } from 'pino';
 import { defaultMessageHour, hasSessionEnded, isHourForMessages, localTime } from '@jointly/domain';
 import type { Installation } from '@jointly/installation';
 import { groupBy, readLeafBody, type Instant, type PersonId } from '@jointly/kernel';
+import { loadPushLibrary } from '@jointly/messages';
+import { openConsole } from '../../core/pages/console';
 import { loadMessages } from '../../core/queries/messages';
 import { filterAsync } from '../../core/queries/filter-async';
 import { loadPerson } from '../../core/queries/states';
@@ -35,6 +37,9 @@ const peopleInGroup = 100;
 /** A person's last action is looked for among this many of the newest events. */
 const newestEventCount = 50;
 
+/** Loading holds up all requests for a moment. So it happens after the start, and not while members open a deal. */
+const loadCodeOnce = once(() => [openConsole(), loadPushLibrary()]);
+
 export class PushSearch {
   private readonly now: Instant;
   private readonly hour: number;
@@ -64,6 +69,7 @@ export class PushSearch {
     const { id, next } = this.visit;
     const devices = (await this.removeEnded()).filter(this.parts.devices.isServed);
     if (devices.length === 0) return 0;
+    loadCodeOnce();
     if (!isHourForMessages(this.hour)) {
       next.comeWhen((_time, hour) => isHourForMessages(hour));
       return 0;
