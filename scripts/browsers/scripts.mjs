@@ -47,9 +47,24 @@ function isOptionalUse(program, { questionDotToken, expression }) {
   return listBrowsersWithout(findFeature(program, expression.name)).length > 0;
 }
 
+/** What a script may use if it tests for a class with `'PushManager' in window`, since browsers have it all or none of it. */
+const featuresByTestedClass = {
+  Notification: [mdn.api.Notification, ...Object.values(mdn.api.Notification)],
+  PushManager: [
+    mdn.api.ServiceWorkerRegistration.pushManager,
+    ...['PushManager', 'PushSubscription', 'PushSubscriptionOptions'].flatMap((name) => Object.values(mdn.api[name])),
+  ],
+};
+
+const isTestedFor = (feature, { text }) =>
+  Object.entries(featuresByTestedClass).some(
+    ([name, features]) => features.includes(feature) && text.includes(`'${name}' in window`),
+  );
+
 function findFaultsIn(program, node) {
   if (ts.isTypeNode(node) || isOptionalUse(program, node)) return [];
-  const browsers = listBrowsersWithout(findFeature(program, node));
+  const feature = findFeature(program, node);
+  const browsers = isTestedFor(feature, node.getSourceFile()) ? [] : listBrowsersWithout(feature);
   if (browsers.length === 0) return node.getChildren().flatMap((child) => findFaultsIn(program, child));
   const source = node.getSourceFile();
   const { line } = source.getLineAndCharacterOfPosition(node.getStart());

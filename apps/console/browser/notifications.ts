@@ -1,119 +1,132 @@
-// Shows the card for notifications and the home screen as it fits this browser, and subscribes when the person asks.
+// Shows the card for notifications and the home screen as it fits this browser, subscribes when the person asks, and
+// keeps the server's copy of the subscription up to date.
 {
   const association = location.pathname.split('/')[1];
 
   /**
    * What the browser remembers for this association:
    * - `wanted`: somebody turned notifications on here. They then come back after a new sign-in.
-   * - `known`: the day, the session and the endpoint that the server last took.
-   * - `dismissed`: the card on Home is not shown again.
+   * - `endpoint`: the one that the server last took.
+   * - `checked`: the day on which the subscription was last compared with the server's.
+   * - `dismissed`: the time until which the card on Home is not shown.
    */
-  type Memory = 'wanted' | 'known' | 'dismissed';
+  type Memory = 'wanted' | 'endpoint' | 'checked' | 'dismissed';
   const recall = (name: Memory): string | null => localStorage.getItem(`${association} notifications ${name}`);
   const remember = (name: Memory, value: string): void =>
     localStorage.setItem(`${association} notifications ${name}`, value);
 
+  const dismissedFor = 30 * 86_400_000;
+
   const { userAgent } = navigator;
-  const isInstalled = matchMedia('(display-mode: standalone)').matches;
-  // An iPad calls itself a Macintosh.
-  const isIphone = /iPhone|iPad/.test(userAgent) || (userAgent.includes('Macintosh') && navigator.maxTouchPoints > 1);
+  // An iPad calls itself a Macintosh. Only Apple's browsers have `standalone`, which is set on the home screen.
+  const isApple = /iPhone|iPad/.test(userAgent) || (userAgent.includes('Macintosh') && navigator.maxTouchPoints > 1);
+  const isIphoneBrowser = isApple && !(navigator as { standalone?: boolean }).standalone;
   // Chat apps open links in a browser of their own, which can neither install nor notify.
   const isWebView =
     /; wv\)|FBA[NV]|Instagram|Line\/|MicroMessenger|Telegram/.test(userAgent) ||
-    (isIphone && !isInstalled && !userAgent.includes('Safari/'));
+    (isIphoneBrowser && !userAgent.includes('Safari/'));
   const canPush = 'PushManager' in window && 'Notification' in window && 'serviceWorker' in navigator;
+  const isOn = (): boolean => canPush && Notification.permission === 'granted' && Boolean(recall('wanted'));
 
   let installPrompt: (Event & { prompt(): Promise<unknown> }) | undefined;
+  let hasAsked = false;
   let hasFailed = false;
-  /** The card that is on the page. A form's answer replaces it. */
-  let card: HTMLElement | null = null;
 
-  const findState = (key: string | undefined) => {
+  const findState = ({ dataset }: HTMLElement) => {
+    if (dataset['key'] && isOn()) return 'on';
     if (isWebView) return 'web-view';
-    if (isIphone && !isInstalled) return 'iphone';
-    if (!key || !canPush) return 'unable';
-    if (Notification.permission === 'denied') return 'blocked';
-    return Notification.permission === 'granted' && recall('wanted') ? 'on' : 'off';
+    if (isIphoneBrowser) return 'iphone';
+    if (!dataset['key'] || !canPush) return 'unable';
+    return Notification.permission === 'denied' ? 'blocked' : 'off';
   };
 
   const show = (): void => {
+    const card = document.getElementById('notifications');
     if (!card) return;
-    const state = findState(card.dataset['key']);
-    const situations = [state, installPrompt && 'installable', hasFailed && 'failed'];
+    const state = findState(card);
+    const needsAdvice = ['off', 'iphone', 'web-view'].includes(state) || (state === 'blocked' && hasAsked);
+    const install = installPrompt ? ['installable', !needsAdvice && 'only-installable'] : [];
+    const situations = [state, ...install, hasFailed && 'failed'];
     for (const part of card.querySelectorAll<HTMLElement>('[data-when]'))
-      part.hidden = !situations.includes(part.dataset['when']);
-    const hasOffer = Boolean(installPrompt) || ['off', 'iphone', 'web-view'].includes(state);
-    card.hidden = 'optional' in card.dataset && (!hasOffer || Boolean(recall('dismissed')));
+      part.hidden = !situations.includes(part.dataset['when'] ?? '');
+    const isDismissed = Date.now() < Number(recall('dismissed'));
+    card.hidden = 'optional' in card.dataset && (isDismissed || (!needsAdvice && !installPrompt));
   };
 
   /** A browser has one subscription for all associations on a server. It is replaced only if it has another key. */
-  const subscribe = async (key: string): Promise<PushSubscription> => {
+  const subscribe = async (key: string): Promise<PushSubscriptionJSON> => {
     const { pushManager } = await navigator.serviceWorker.ready;
     const bytes = Uint8Array.from(atob(key.replace(/-/g, '+').replace(/_/g, '/')), (letter) => letter.charCodeAt(0));
     const existing = await pushManager.getSubscription();
-    const existingKey = existing?.options?.applicationServerKey;
+    const existingKey = existing?.options.applicationServerKey;
     if (existingKey && new Uint8Array(existingKey).join() !== bytes.join()) await existing.unsubscribe();
-    return pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: bytes });
+    return (await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: bytes })).toJSON();
   };
 
-  /** Hands the subscription to the server, unless it has taken this one today. A browser can replace it any time. */
-  const tellServer = async ({ dataset }: HTMLElement, form: HTMLFormElement, isAsked: boolean): Promise<void> => {
-    const { endpoint = '', keys = {} } = (await subscribe(dataset['key'] ?? '')).toJSON();
-    const known = [new Date().toDateString(), dataset['session'], endpoint].join(' ');
-    if (recall('known') === known && !isAsked && !('missing' in dataset)) return;
-    const body = new FormData(form);
-    for (const [name, value] of Object.entries({ endpoint, ...keys })) body.set(name, value);
-    // The page after a form says what was done. If nobody asked, that page is loaded here, so that nobody sees it.
-    const answer = await fetch(form.action, { method: 'post', body, redirect: isAsked ? 'manual' : 'follow' });
-    if (answer.type !== 'opaqueredirect' && !answer.redirected) throw new Error(`The answer is ${answer.status}.`);
-    remember('known', known);
+  const devicesPath = `/${association}/devices`;
+
+  /**
+   * Hands the subscription to the server, unless the card says that it has this one.
+   * @param redirect `follow` loads the page after the form here, so that nobody sees its "Notifications are on"
+   */
+  const tellServer = async (card: HTMLElement, redirect: RequestRedirect): Promise<void> => {
+    const { endpoint = '', keys = {} } = await subscribe(card.dataset['key'] ?? '');
+    const isKnown = 'subscribed' in card.dataset && recall('endpoint') === endpoint;
+    if (!isKnown) {
+      const body = new FormData(card.querySelector<HTMLFormElement>('#turn-on') ?? undefined);
+      for (const [name, value] of Object.entries({ endpoint, ...keys })) body.set(name, value);
+      const { type, redirected, status } = await fetch(devicesPath, { method: 'post', body, redirect });
+      // If the server refuses this browser's push service, the person is offered notifications again.
+      if (status === 422) remember('wanted', '');
+      if (type !== 'opaqueredirect' && !redirected) throw new Error(`The server answered ${status}.`);
+    }
+    remember('endpoint', endpoint);
+    remember('checked', new Date().toDateString());
   };
 
-  const turnOn = async (shownCard: HTMLElement, form: HTMLFormElement): Promise<void> => {
+  const turnOn = async (card: HTMLElement): Promise<void> => {
     // Safari asks only if this is the first thing that happens after the tap.
     if ((await Notification.requestPermission()) !== 'granted') return;
-    await tellServer(shownCard, form, true);
+    await tellServer(card, 'manual');
     remember('wanted', 'yes');
     location.reload();
   };
 
-  const noteFailure = (): void => {
-    hasFailed = true;
+  /** Tells the server that the person has taken the permission back, so that officers don't count on notifications. */
+  const tellOfBlock = async (card: HTMLElement): Promise<void> => {
+    const body = new FormData(card.querySelector<HTMLFormElement>('#turn-off') ?? undefined);
+    if ((await fetch(devicesPath, { method: 'post', body })).redirected) remember('wanted', '');
   };
 
-  /** A subscription that can't be renewed is offered again, unless the phone is only offline. */
-  const noteFailedRenewal = (error: Error): void => {
-    const isOffline = error instanceof TypeError || !navigator.onLine;
-    if (!isOffline) remember('wanted', '');
-    show();
-  };
-
-  const findCard = (): void => {
-    const found = document.getElementById('notifications');
-    if (found === card) return;
-    card = found;
-    show();
-    const form = card?.querySelector<HTMLFormElement>('#turn-on');
-    if (card && form && findState(card.dataset['key']) === 'on') tellServer(card, form, false).catch(noteFailedRenewal);
+  /** A browser can replace its subscription, and a server can lose it. After a failure, the next page tries again. */
+  const renew = async (): Promise<void> => {
+    const shownCard = location.pathname === devicesPath ? document.getElementById('notifications') : null;
+    if (shownCard && 'subscribed' in shownCard.dataset) remember('wanted', 'yes');
+    const isUpToDate = !shownCard && isOn() && recall('checked') === new Date().toDateString();
+    if (!recall('wanted') || isUpToDate) return;
+    const loadPage = async () => new DOMParser().parseFromString(await (await fetch(devicesPath)).text(), 'text/html');
+    const card = shownCard ?? (await loadPage()).getElementById('notifications');
+    if (card && !card.dataset['key']) remember('checked', new Date().toDateString());
+    else if (card) await (isOn() ? tellServer(card, 'follow') : tellOfBlock(card));
   };
 
   // This listens while the event is captured, and so comes before the script that sends forms in the background.
-  document.addEventListener(
-    'submit',
-    (event) => {
-      const form = event.target as HTMLFormElement;
-      if (form.id === 'turn-off') remember('wanted', '');
-      if (form.id !== 'turn-on' || !card) return;
-      event.preventDefault();
-      hasFailed = false;
-      void turnOn(card, form).catch(noteFailure).then(show);
-    },
-    true,
-  );
+  const onSubmit = (event: Event): void => {
+    const form = event.target as HTMLFormElement;
+    const card = form.closest<HTMLElement>('#notifications');
+    if (form.matches('#turn-off')) remember('wanted', '');
+    if (!card || !form.matches('#turn-on')) return;
+    event.preventDefault();
+    hasAsked = true;
+    hasFailed = false;
+    const noteFailure = () => (hasFailed = true);
+    void turnOn(card).catch(noteFailure).then(show);
+  };
+  document.addEventListener('submit', onSubmit, true);
 
   document.addEventListener('click', ({ target }) => {
     const { id } = target as Element;
-    if (id === 'not-now') remember('dismissed', 'yes');
+    if (id === 'not-now') remember('dismissed', String(Date.now() + dismissedFor));
     if (id === 'install') {
       void installPrompt?.prompt();
       installPrompt = undefined;
@@ -128,6 +141,10 @@
     show();
   });
 
-  new MutationObserver(findCard).observe(document.body, { childList: true });
-  findCard();
+  // A form's answer replaces the middle of the page, and the card with it.
+  new MutationObserver(show).observe(document.body, { childList: true });
+  // A page without the manifest comes before a sign-in. The next session then takes the subscription over at once.
+  if (document.querySelector('[rel=manifest]')) void renew().then(show, show);
+  else for (const name of Object.keys(localStorage)) if (name.endsWith(' checked')) localStorage.removeItem(name);
+  show();
 }

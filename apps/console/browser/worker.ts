@@ -37,7 +37,7 @@
     }
   };
 
-  type Pushed = Partial<Record<'title' | 'body' | 'path' | 'language' | 'tag', string>>;
+  type Pushed = Partial<Record<'title' | 'body' | 'path' | 'language' | 'tag', string> & { isQuiet: boolean }>;
 
   /** Every push shows something, also one that can't be read. A browser ends the subscription of a site that stays silent. */
   const showPush = async ({ data }: PushEvent): Promise<void> => {
@@ -47,11 +47,11 @@
     } catch {}
     const { title = 'Jointly', body = '', path = '/my-day', language: lang = '', tag = 'jointly' } = pushed;
     // With `renotify`, the phone also rings for a notification that replaces an older one.
-    const look = { icon: '/look/icon-192.png', badge: '/look/badge.png', renotify: true };
+    const look = { icon: '/look/icon-192.png', badge: '/look/badge.png', renotify: !pushed.isQuiet };
     await worker.registration.showNotification(title, { body, lang, tag, data: path, ...look });
   };
 
-  /** Another window may have a form that is half filled in. So only one that shows this very page is used again. */
+  /** A window that shows this very page is loaded again. Others are left alone, since a form may be half filled in. */
   const openPage = async (path: string): Promise<unknown> => {
     const { href, origin } = new URL(path, worker.location.origin);
     if (origin !== worker.location.origin) return undefined;

@@ -67,6 +67,7 @@ export interface MessageInput extends MessageContent {
 export interface NotificationInput extends MessageContent {
   readonly notices: readonly Pick<NoticeInput, 'words' | 'actionId'>[];
   readonly suggestionIds: readonly string[];
+  readonly joinRequestCount: number;
 }
 
 /** What the service worker shows. `path` is the page that a tap opens. */

@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process';
+import { setTimeout } from 'node:timers/promises';
 import { whenHealthIs } from '../../storage/faults/health';
 import { eventually } from '../../support/harness/client';
 import type { SpawnedServer } from '../../support/harness/spawned-server';
@@ -59,7 +60,8 @@ test('What a push service refuses is sent again as it asks, and the operator is 
 });
 
 test('A silent push service holds up no request, no mail, no other service and no stop', async () => {
-  const [receivers, other] = [await Receivers.start(), await PushService.start()];
+  const receivers = await Receivers.start();
+  const other = await PushService.start();
   const silent = await PushService.start();
   afterTest(() => Promise.all([receivers.stop(), other.stop(), silent.stop()]));
   silent.beforeAnswering = () => new Promise(() => {});
@@ -90,4 +92,23 @@ test('A push replaces no message: an invitation also goes by e-mail at once, and
   expect(receivers.posts.filter(({ text }) => text.includes('Sugar'))).toEqual([]);
   await at(6, '08:00');
   await receivers.told('+251911000001', 'Sugar from Seed Union');
+});
+
+test('A test does not make the server send a notification again that is still on its way', async () => {
+  const { service, village, devices } = await foundTown(1);
+  const { inbox, sessionId } = devices[0]!;
+  let answer = () => {};
+  service.beforeAnswering = () => new Promise<void>((resolve) => (answer = resolve));
+  await village.by.coordinator.does('sendNotice', { text: 'Slow' });
+  await eventually(async () => service.requestCount, Boolean);
+  service.beforeAnswering = async () => undefined;
+  await village.members[0]!.by.does('sendTestPush', { sessionId });
+  await inbox.next();
+  await setTimeout(3_000);
+  answer();
+  await village.by.coordinator.does('sendNotice', { text: 'Last' });
+  expect([(await inbox.next()).body, (await inbox.next()).body]).toEqual([
+    'Almaz writes: Slow\nVillage',
+    'Almaz writes: Last\nVillage',
+  ]);
 });

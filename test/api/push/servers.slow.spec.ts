@@ -18,7 +18,9 @@ function findZoneAtNoon(): string {
 }
 
 test('Two servers send each notification once', async () => {
-  const [service, standIn, papers] = [await PushService.start(), await startStandIn(), freshDirectory()];
+  const service = await PushService.start();
+  const standIn = await startStandIn();
+  const papers = freshDirectory();
   const settings = {
     ...service.settings,
     JOINTLY_EVENT_STORE_URL: standIn.url,
@@ -51,7 +53,8 @@ test('Two servers send each notification once', async () => {
 test('Notifications go on after a kill, a restart and a restore, but not from a copy at another address', async () => {
   const service = await PushService.start();
   const settings = { ...service.settings, JOINTLY_PUBLIC_URL: 'https://jointly.example.org' };
-  const [directory, backups] = [freshDirectory(), freshDirectory()];
+  const directory = freshDirectory();
+  const backups = freshDirectory();
   let server = await SpawnedServer.start(directory, settings);
   afterTest(async () => {
     await server.discard();

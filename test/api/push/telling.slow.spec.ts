@@ -1,6 +1,7 @@
 import { verdict } from '../../support/harness/client';
 import { step } from '../../support/harness/story';
 import { birr, found, kg } from '../../support/scenes/village';
+import { Applicant, openLink } from '../../support/scenes/joining';
 import { pressInService, slot } from '../../support/scenes/workshop';
 import { offerDeal, proposeDeal } from './deal';
 import { addDevice } from './device';
@@ -26,8 +27,8 @@ test('Without any provider, the approver is told of a deal, and then the members
     await other!.by.does('chooseMessages', { stopped: [], language: 'fr' });
     await village.by.approver.does('decide', verdict(proposed));
     expect(await first!.next()).toMatchObject({
-      title: 'Check your price for “Sugar” by 15 January, 12:00',
-      body: 'Sugar from Seed Union: 8.00 ETB per kg. Shop price: 10.00. You save 20%.\nVillage',
+      title: 'New deal: “Sugar”',
+      body: 'Sugar from Seed Union: 8.00 ETB per kg. Shop price: 10.00. You save 20%. Order by 15 January, 12:00.\nVillage',
       path: `/village/purchases/${purchaseId}?for=${member!.enterpriseId}`,
       headers: { ttl: String(10 * 86_400 + 3_600), urgency: 'high', topic: expect.stringMatching(/^[\w-]{32}$/) },
     });
@@ -39,7 +40,7 @@ test('Without any provider, the approver is told of a deal, and then the members
     await other!.by.does('makeCommitment', { ...order, enterpriseId: other!.enterpriseId });
     await at(14, '12:10');
     const reminder = await first!.next();
-    expect(reminder.title).toMatch(/^Reminder: Check your price/);
+    expect(reminder.title).toMatch(/^Reminder: .*Sugar/);
     expect(reminder.tag).toBe(first!.received[0]!.tag);
     await village.by.coordinator.does('sendNotice', { text: 'Bring bags.' });
     expect(await second!.next()).toMatchObject({ title: 'Avis', body: expect.stringContaining('Bring bags.') });
@@ -139,4 +140,42 @@ test('The longest texts fit into a push', async () => {
   const { bytes, title } = await devices[0]!.inbox.next();
   expect(title).toContain('and 3 more');
   expect(bytes).toBeLessThan(2_700);
+});
+
+test('A coordinator is told of each request to join and each split, and what follows closely only updates that', async () => {
+  const { server, service, village, at } = await foundTown(2);
+  const { coordinator } = village.by;
+  await coordinator.doesApproved('changeRules', { membersMayStart: true });
+  const link = await openLink(coordinator);
+  const { inbox } = await addDevice(server, service, coordinator);
+  const rows = village.members.map(({ enterpriseId }) => ({ enterpriseId }));
+  const split = (title: string) =>
+    village.members[0]!.by.does('splitExpense', { ...rows[0], title, paid: birr(30), rows }, 'proposals { id }');
+
+  await step('a split that follows an approved one is told too', async () => {
+    const tape = await split('Tape');
+    await inbox.next();
+    await coordinator.does('decide', verdict(tape));
+    await village.members[0]!.by.does('suggestJointAction', {
+      ...rows[0],
+      kind: 'PURCHASE',
+      quantity: kg(5),
+      text: 'salt',
+    });
+    await at(5, '12:00');
+    await inbox.next();
+    const rope = await split('Rope');
+    expect((await inbox.next()).title).toContain('Presser 0 wants to split');
+    await coordinator.does('decide', verdict(rope));
+  });
+
+  await step('a request to join is told although the log has no event for it', async () => {
+    await at(5, '13:00');
+    await Applicant.asks(server, link, 'Dan Reed', 'Damson');
+    const first = await inbox.next();
+    expect(first).toMatchObject({ title: '1 person asks to join', path: '/village/members/requests', isQuiet: false });
+    await Applicant.asks(server, link, 'Eve Moss', 'Elder');
+    await at(5, '13:01');
+    expect(await inbox.next()).toMatchObject({ title: '2 people ask to join', tag: first.tag, isQuiet: true });
+  });
 });

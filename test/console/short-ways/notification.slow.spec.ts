@@ -110,6 +110,19 @@ describeInBrowser('A member’s phone', () => {
       await phone.getByRole('button', { name: 'Turn on notifications' }).waitFor();
       expect(await listSubscriptions(neighbour!)).toEqual([]);
     });
+
+    await step('the server learns from any page that the permission was taken back', async () => {
+      await phone.getByRole('button', { name: 'Turn on notifications' }).click();
+      await phone.getByText('Gets notifications').waitFor();
+      await phone.context().clearPermissions();
+      await phone.goto(`${home}/money`);
+      expect(
+        await eventually(
+          () => listSubscriptions(neighbour!),
+          ({ length }) => length === 0,
+        ),
+      ).toEqual([]);
+    });
   });
 
   test('gets the advice that fits its browser, until that is dismissed', async () => {
@@ -127,7 +140,7 @@ describeInBrowser('A member’s phone', () => {
     expect((await readCard({ javaScriptEnabled: false })).text).toBeUndefined();
     expect((await readCard({}, 'delete window.PushManager')).text).toBeUndefined();
 
-    const { userAgent } = knownPhones['iPhone 14']!;
+    const { userAgent } = knownPhones['iPhone 14'];
     const { phone, text } = await readCard({ userAgent, hasTouch: true });
     expect(text).toContain('“Add to Home Screen”');
     await phone.getByRole('button', { name: 'Not now' }).click();

@@ -10,8 +10,10 @@ export function checkPush({ pushServices, publicUrl }: Settings, server: FoundSe
   if (splitPushServices(pushServices).length === 0) return ok('They are turned off by JOINTLY_PUSH_SERVICES.');
   const { error, lastSentAt } = server?.report?.processes.find(({ name }) => name === 'notifications') ?? {};
   if (error) return warning(`The newest one failed. ${error}`);
-  if (lastSentAt) return ok(`They work. A push service took the newest one at ${lastSentAt}.`);
-  if (!publicUrl?.startsWith('https:'))
-    return ok('They reach only browsers on this computer. Phones need a JOINTLY_PUBLIC_URL with https.');
-  return ok(`They are turned on, but none was sent since the server started. ${howToTry}`);
+  const hasHttps = publicUrl?.startsWith('https:');
+  const limit = 'They reach only browsers on this computer. Phones need a JOINTLY_PUBLIC_URL with https.';
+  if (!lastSentAt)
+    return ok(hasHttps ? `They are turned on, but none was sent since the server started. ${howToTry}` : limit);
+  const success = `They work. A push service took the newest one at ${lastSentAt.slice(0, 16).replace('T', ' ')} UTC.`;
+  return ok(hasHttps ? success : `${success} ${limit}`);
 }

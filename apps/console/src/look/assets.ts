@@ -15,10 +15,13 @@ const inOwnScope = (name: string): string => `(()=>{${builtScript(name)}})();`;
 const ifSupported = (...names: string[]): string =>
   `if(document.documentElement.hasAttribute('data-scripted')){${names.map(inOwnScope).join('')}}`;
 
-/** `background` comes last, since it follows the links that the others change or handle. */
+/**
+ * `background` follows the links that the scripts before it change or handle. `notifications` comes last, since it fails
+ * in a browser that lets pages store nothing.
+ */
 const pageScript =
   inOwnScope('support') +
-  ifSupported('submitter', 'figures', 'menus', 'preview', 'rows', 'shortcuts', 'ticks', 'background');
+  ifSupported('submitter', 'figures', 'menus', 'preview', 'rows', 'shortcuts', 'ticks', 'background', 'notifications');
 
 const styleType = 'text/css; charset=utf-8';
 const scriptType = 'text/javascript; charset=utf-8';
@@ -40,7 +43,6 @@ export const assets = {
   icon: publish('icon', 'svg', 'image/svg+xml', icon),
   script: publish('script', 'js', scriptType, pageScript),
   download: publish('download', 'js', scriptType, ifSupported('download')),
-  notifications: publish('notifications', 'js', scriptType, ifSupported('notifications')),
 } as const;
 
 /**

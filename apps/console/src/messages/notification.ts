@@ -47,18 +47,33 @@ const listNotices = ({ t, linkTo }: MemberVisit, { notices }: NotificationInput)
     href: linkTo(...(findPathOfAction(actionId ?? '') ?? [])),
   }));
 
+/** What strangers have typed is left out. */
+function listJoinRequests({ t, linkTo }: MemberVisit, { joinRequestCount: count }: NotificationInput): Item[] {
+  const href = linkTo('members', 'requests');
+  return count > 0 ? [{ title: t('joinRequests.task', { count }), text: '', href, isApproval: true }] : [];
+}
+
 async function loadSuggestions(visit: MemberVisit, { suggestionIds }: NotificationInput): Promise<Item[]> {
   if (suggestionIds.length === 0) return [];
   const { suggestions } = await visit.query(document, { firm: null });
   return (suggestions?.nodes ?? [])
     .filter(({ id }) => suggestionIds.includes(id))
-    .map((one) => ({ title: writeQuestion(visit, one), text: '', href: visit.linkTo('suggestions', one.id) }));
+    .map((suggestion) => ({
+      title: writeQuestion(visit, suggestion),
+      text: '',
+      href: visit.linkTo('suggestions', suggestion.id),
+    }));
 }
 
 /** Returns undefined if there is nothing to tell the person any more. */
 export async function notificationOf(server: Asker, input: NotificationInput): Promise<Notification | undefined> {
   const { member, paragraphs } = await loadParagraphs(server, input);
-  const items = [...paragraphs.map(toItem), ...listNotices(member, input), ...(await loadSuggestions(member, input))];
+  const items = [
+    ...paragraphs.map(toItem),
+    ...listJoinRequests(member, input),
+    ...listNotices(member, input),
+    ...(await loadSuggestions(member, input)),
+  ];
   if (items.length === 0) return undefined;
   // What others wait for comes first, unless a warning about a sign-in does.
   const awaited = hasWarning(input) ? [] : items.filter(({ isApproval, isInvitation }) => isApproval || isInvitation);

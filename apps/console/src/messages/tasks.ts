@@ -35,7 +35,7 @@ export function tasksInWords(visit: MemberVisit, waitingTasks: readonly Waiting[
     const waitingTask = findWaiting(waitingTasks, task);
     if (!waitingTask) continue;
     const paragraph =
-      writeBill(visit, waitingTask, input) ??
+      writeBill(visit, waitingTask, input, task) ??
       writeRequest(visit, waitingTask, input) ??
       writeStep(visit, waitingTask) ??
       writeSplit(visit, waitingTask, task);
@@ -64,7 +64,12 @@ function classifyBill(dueAt: string | null, { format }: MemberVisit): 'open' | '
 }
 
 /** The paragraph about a bill to pay, with its amount and its due date. Undefined for any other task. */
-function writeBill(visit: MemberVisit, waitingTask: Waiting, { withAmounts }: MessageContent): Paragraph | undefined {
+function writeBill(
+  visit: MemberVisit,
+  waitingTask: Waiting,
+  { withAmounts }: MessageContent,
+  { isRepeated }: NamedTask,
+): Paragraph | undefined {
   const { t, format, linkAs } = visit;
   const { command, subject, dueAt, enterprise } = waitingTask;
   // A bill is an item on the member's account, whose task names no command.
@@ -74,13 +79,15 @@ function writeBill(visit: MemberVisit, waitingTask: Waiting, { withAmounts }: Me
   const values = { title, day: dueAt ? format.lastDay(dueAt) : '' };
   const billStatus = classifyBill(dueAt, visit);
   const amount = withAmounts && t('message.bill.amount', { amount: format.money(subject.open) });
+  const isNewBillOfAction = subject.action && billStatus !== 'overdue' && !isRepeated;
   const briefHeadline = t(`message.bill.${billStatus}.subject`, { ...values, title: shorten(title) });
   return {
     headline: t(`message.bill.${billStatus}.subject`, values),
     sentences: [t(`message.bill.${billStatus}.text`, values), amount],
     brief: [withFullStop(billStatus === 'overdue' ? `${briefHeadline} (${values.day})` : briefHeadline), amount],
     hasFigures: true,
-    onLockScreen: { title: t('push.bill', { title }) },
+    // Strangers must learn neither that a bill is still unpaid, nor what an officer wrote as its purpose.
+    onLockScreen: { title: isNewBillOfAction ? t('push.bill', { title }) : t('push.checkAccount') },
     debt: { bookId: subject.book?.id ?? null, amount: subject.open.amount },
     href: linkAs(enterprise?.id, 'money'),
     bill: billStatus === 'due' ? { title, afterInvoice: [t('message.bill.afterInvoice', values), amount] } : undefined,
@@ -104,10 +111,7 @@ function writeRequest(
   const day = deadline && format.deadline(deadline);
   const withDeadline = (words: string) => (day ? t('message.withDeadline', { headline: words, day }) : words);
   const briefHeadline = t.optional(`request.${command}.subject`, { ...values, title: shorten(values.title) });
-  // A deal is the offer of a purchase, a sale or a fair, with its prices. It replaces the general sentences.
-  const deal = findDeal(visit, waitingTask);
   const text = t.optional(`request.${command}.text`, values);
-  const shownToAll = { sentences: [deal ? dealInWords(visit, deal) : text] };
   const paragraph = {
     headline: withDeadline(headline),
     brief: [withFullStop(withDeadline(briefHeadline ?? headline))],
@@ -116,16 +120,27 @@ function writeRequest(
     details: [withAmounts && describeUnpriced(visit, waitingTask)],
     href: requireToDo(visit, waitingTask).href,
     isInvitation: true,
-    // That a check found problems concerns nobody but the member.
-    onLockScreen: command === 'answerMarkNotice' ? { title: t('push.news', values) } : shownToAll,
+    onLockScreen: showRequest(visit, waitingTask, text),
   };
-  if (!deal || !withAmounts) return paragraph;
+  // A deal is the offer of a purchase, a sale or a fair, with its prices. It replaces the general sentences.
+  const deal = withAmounts && findDeal(visit, waitingTask);
+  if (!deal) return paragraph;
   return {
     ...paragraph,
     sentences: [dealInWords(visit, deal), deal.note, deal.deadline],
     brief: [dealInWords(visit, { ...deal, offer: shorten(deal.offer, 50) }), deal.deadline],
     hasFigures: true,
   };
+}
+
+/** Says what a notification shows of a request. */
+function showRequest(visit: MemberVisit, waitingTask: Waiting, text: string | undefined): Paragraph['onLockScreen'] {
+  const title = nameSubject(waitingTask) ?? '';
+  // That a check found problems concerns nobody but the member.
+  if (waitingTask.command === 'answerMarkNotice') return { title: visit.t('push.news', { title }) };
+  const deal = findDeal(visit, waitingTask);
+  if (!deal) return { sentences: [text, describeUnpriced(visit, waitingTask)] };
+  return { title: visit.t('push.deal', { title }), sentences: [dealInWords(visit, deal), deal.deadline] };
 }
 
 const dueBy = ({ t }: MemberVisit, day: string): string => withFullStop(t('message.task.due', { day }));

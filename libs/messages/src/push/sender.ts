@@ -48,13 +48,14 @@ export class PushSender {
     return [...this.failures.values()].filter(({ at }) => Date.now() < at + faultLifetime).map(({ why }) => why);
   }
 
-  allows({ endpoint }: Pick<Subscription, 'endpoint'>): boolean {
-    return findPushService(endpoint, this.services) !== undefined;
+  /** Returns undefined if the subscription is at none of the allowed services. */
+  findService({ endpoint }: Subscription): string | undefined {
+    return findPushService(endpoint, this.services);
   }
 
   /** Never throws. The list of services is checked again, since it may have changed since the browser subscribed. */
   async send(subscription: Subscription, push: Push): Promise<PushOutcome> {
-    const service = findPushService(subscription.endpoint, this.services);
+    const service = this.findService(subscription);
     if (!service) return { result: 'NOT_TRIED' };
     const latestStart = Date.now() + longestWait;
     const places = this.placesAt(service);

@@ -1,6 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { Inject, Injectable } from '@nestjs/common';
 import { mapAsync } from 'es-toolkit';
+import { Subject } from 'rxjs';
 import { daysToJoin } from '@jointly/domain';
 import type { Installation } from '@jointly/installation';
 import { daysAfter, type AssociationId, type Instant } from '@jointly/kernel';
@@ -22,6 +23,8 @@ const mostDismissed = 2 * mostOpenRequests;
  */
 @Injectable()
 export class JoinRequests {
+  /** Emits the association after each new request. No event in the log tells of it. */
+  readonly asked = new Subject<AssociationId>();
   private readonly lists: EncryptedLists<StoredRequest>;
 
   constructor(@Inject(INSTALLATION) private readonly installation: Installation) {
@@ -55,6 +58,7 @@ export class JoinRequests {
       if (hasNoRoom(requests) || requests.some(({ id }) => id === request.id)) return requests;
       return [...requests, { ...request, askedAt, number: drawNumber(requests) }];
     });
+    this.asked.next(association);
   }
 
   /**

@@ -35,10 +35,11 @@ const newLinkCode = (): string =>
     .toString(36)
     .padStart(8, '0');
 
-/** Mails tell of a notice in a letter of its own, and of no suggestion. */
+/** Mails tell of a notice in a letter of its own, and of no suggestion or request to join. */
 export interface NotifiedTopic extends Topic {
   readonly notice?: DueNotice;
   readonly suggestionId?: string;
+  readonly asksToJoin?: boolean;
 }
 
 interface Addressee {
@@ -119,6 +120,7 @@ export class Letters {
       withAmounts: false,
       ...toContent(topics),
       notices: topics.flatMap(({ notice }) => notice ?? []),
+      joinRequestCount: topics.filter(({ asksToJoin }) => asksToJoin).length,
       suggestionIds: topics.flatMap(({ suggestionId }) => suggestionId ?? []),
     });
   }

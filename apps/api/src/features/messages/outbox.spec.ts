@@ -13,7 +13,7 @@ it.each([
   };
   const outbox = new Outbox('PHONE', { installation: { models } } as never);
   outbox.fault = 'Not delivered.';
-  outbox['schedule']['retrying'].add('village');
+  outbox['schedule']['retrying'].add('village' as never);
   await outbox.listDue(1n);
   await outbox.sendAll([]);
   expect(outbox.fault).toBe(fault);

@@ -3,19 +3,22 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { mapAsync } from 'es-toolkit';
 import type { Logger } from 'pino';
-import type { AssociationId, Clock } from '@jointly/kernel';
-import type { Push } from '@jointly/messages';
-import { afterPush, withClaim, type Device } from './device';
+import { groupBy, type AssociationId, type Clock } from '@jointly/kernel';
+import type { Push, PushOutcome } from '@jointly/messages';
+import { afterPush, afterTestPush, withClaim, type Device } from './device';
 import type { Devices } from './devices.service';
 
-/** A notification for one device. */
-export interface Written {
-  /** The device as it was when the notification was written. */
+/** What a search has decided for one device. */
+export interface Update {
+  /** The device as the search read it. */
   readonly device: Device;
-  readonly push: Push;
-  /** What the device knows once it is sent. */
-  readonly record?: Pick<Device, 'told' | 'last'>;
+  /** Absent if only the record changes. */
+  readonly push?: Push | undefined;
+  /** What the device knows once the push is sent. */
+  readonly record: Pick<Device, 'told' | 'last'>;
 }
+
+type Sending = Pick<Update, 'device'> & { readonly push: Push };
 
 /** A server that stops waits this many milliseconds for the push services. The rest is sent after the next start. */
 const patienceAtStop = 2_000;
@@ -23,37 +26,45 @@ const patienceAtStop = 2_000;
 export class Deliveries {
   private readonly underWay = new Set<Promise<void>>();
 
-  /** @param onRecorded is called after outcomes were recorded, so that a search can plan what follows */
+  /** @param searchAgain is called when devices have changed, so that a search can plan what follows */
   constructor(
     private readonly devices: Devices,
     private readonly clock: Pick<Clock, 'now'>,
     private readonly log: Logger,
-    private readonly onRecorded: (association: AssociationId) => void,
+    private readonly searchAgain: (association: AssociationId) => void,
   ) {}
 
   /**
-   * Resolves once the notifications are claimed. A device whose entry has changed since the notification was written is
-   * left out: another server has been faster, or the person has turned notifications off.
+   * Resolves once the notifications are claimed. A device whose entry has changed since the search read it is left out:
+   * another server has been faster, or the person has turned notifications off.
    */
-  async begin(association: AssociationId, written: readonly Written[]): Promise<void> {
+  async begin(association: AssociationId, updates: readonly Update[]): Promise<void> {
     const claim = randomUUID().slice(0, 8);
     const now = this.clock.now();
-    const byEndpoint = new Map(written.map((one) => [one.device.endpoint, one]));
-    const findWritten = (stored: Device): Written | undefined => {
-      const one = byEndpoint.get(stored.endpoint);
-      return one && JSON.stringify(one.device) === JSON.stringify(stored) ? one : undefined;
+    const byEndpoint = new Map(updates.map((update) => [update.device.endpoint, update]));
+    const findUpdate = (stored: Device): Update | undefined => {
+      const update = byEndpoint.get(stored.endpoint);
+      return update && JSON.stringify(update.device) === JSON.stringify(stored) ? update : undefined;
     };
-    const before = await this.devices.change(association, (stored) => [
-      findWritten(stored) ? withClaim(stored, claim, now) : stored,
-    ]);
-    const claimed = before.flatMap((stored) => findWritten(stored) ?? []);
-    if (claimed.length < written.length) this.onRecorded(association);
-    if (claimed.length > 0) this.sendInBackground(association, claimed, claim);
+    const before = await this.devices.change(association, (stored) => {
+      const update = findUpdate(stored);
+      return [update?.push ? withClaim(stored, claim, now) : { ...stored, ...update?.record }];
+    });
+    const won = before.flatMap((stored) => findUpdate(stored) ?? []);
+    if (won.length < updates.length) this.searchAgain(association);
+    const claimed = won.flatMap(({ device, push }) => (push ? { device, push } : []));
+    const record = (stored: Device, outcome: PushOutcome) =>
+      stored.claim === claim
+        ? afterPush(stored, outcome, this.clock.now(), byEndpoint.get(stored.endpoint)?.record)
+        : [stored];
+    // The outcomes of one service are recorded together, so a silent service keeps no other's devices claimed.
+    for (const sendings of groupBy(claimed, ({ device }) => this.devices.sender.findService(device) ?? '').values())
+      this.sendInBackground(association, sendings, record);
   }
 
-  /** Sends a notification that no other server could send too. */
+  /** A test needs no claim, since no other server knows of it. */
   sendTest(association: AssociationId, device: Device, push: Push): void {
-    this.sendInBackground(association, [{ device, push }], undefined);
+    this.sendInBackground(association, [{ device, push }], afterTestPush);
   }
 
   async stop(): Promise<void> {
@@ -62,28 +73,27 @@ export class Deliveries {
     await Promise.all(this.underWay);
   }
 
-  private sendInBackground(association: AssociationId, written: readonly Written[], claim: string | undefined): void {
-    const sending = this.send(association, written, claim)
+  private sendInBackground(association: AssociationId, sendings: readonly Sending[], record: typeof afterTestPush) {
+    const work = this.send(association, sendings, record)
       .catch((err: unknown) => this.log.error({ err }, 'the outcome of notifications could not be recorded'))
-      .finally(() => this.underWay.delete(sending));
-    this.underWay.add(sending);
+      .finally(() => this.underWay.delete(work));
+    this.underWay.add(work);
   }
 
-  private async send(association: AssociationId, written: readonly Written[], claim: string | undefined) {
-    const sent = await mapAsync(written, async (one) => ({
-      ...one,
-      outcome: await this.devices.sender.send(one.device, one.push),
-    }));
-    const failed = sent.flatMap(({ outcome }) => (outcome.result === 'FAILED' ? outcome.why : []));
-    if (failed.length > 0) this.log.warn({ count: failed.length, why: failed[0] }, 'notifications were not accepted');
-    const byEndpoint = new Map(sent.map((one) => [one.device.endpoint, one]));
-    const now = this.clock.now();
+  private async send(association: AssociationId, sendings: readonly Sending[], record: typeof afterTestPush) {
+    const outcomes = new Map(
+      await mapAsync(
+        sendings,
+        async ({ device, push }) => [device.endpoint, await this.devices.sender.send(device, push)] as const,
+      ),
+    );
+    const reasons = [...outcomes.values()].flatMap((outcome) => (outcome.result === 'FAILED' ? outcome.why : []));
+    if (reasons.length > 0)
+      this.log.warn({ count: reasons.length, why: reasons[0] }, 'notifications were not accepted');
     await this.devices.change(association, (stored) => {
-      const one = byEndpoint.get(stored.endpoint);
-      // A test has no claim of its own. It must not end that of a notification which began meanwhile.
-      const isOwn = one !== undefined && stored.claim === (claim ?? one.device.claim);
-      return isOwn ? afterPush(stored, one.outcome, now, one.record) : [stored];
+      const outcome = outcomes.get(stored.endpoint);
+      return outcome ? record(stored, outcome) : [stored];
     });
-    this.onRecorded(association);
+    this.searchAgain(association);
   }
 }

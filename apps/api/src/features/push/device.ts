@@ -50,3 +50,10 @@ export function afterPush(device: Device, outcome: PushOutcome, now: Instant, re
   const askedPause = Math.min((outcome.retryAfterSeconds ?? 0) * 1_000, 24 * 60 * minute);
   return [{ ...device, failures, waitsUntil: later(now, Math.max(ownPause, askedPause)) }];
 }
+
+/** A test only finds out whether the device fails. It neither ends nor begins a wait for the real notifications. */
+export function afterTestPush(device: Device, { result }: PushOutcome): Device[] {
+  if (result === 'GONE') return [];
+  if (result === 'NOT_TRIED') return [device];
+  return [{ ...device, failures: result === 'SENT' ? 0 : Math.max(device.failures ?? 0, 1) }];
+}

@@ -37,7 +37,8 @@ export class Devices {
   }
 
   /** A copy of the data that runs at another address, such as a practice restore, must not notify real members. */
-  readonly isServed = (device: Device): boolean => device.publicUrl === this.publicUrl && this.sender.allows(device);
+  readonly isServed = (device: Device): boolean =>
+    device.publicUrl === this.publicUrl && this.sender.findService(device) !== undefined;
 
   listAll(association: AssociationId): Promise<Device[]> {
     return this.lists.read(this.fileName(association));

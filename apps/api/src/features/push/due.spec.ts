@@ -32,7 +32,7 @@ function findDelay(device: Device, open: PushTopic[], moment: object = {}): numb
 it.each([
   ['news', 'news', 3],
   ['approval', 'news', 3],
-  ['approval', 'approval', 3],
+  ['approval', 'approval', 0.75],
   ['invitation', 'invitation', 0.75],
   ['news', 'approval', 0],
   ['approval', 'invitation', 0],

@@ -1,7 +1,8 @@
 // Decides what a device is told, and when. Each topic is told once, and once more on the day before its deadline.
-import { minBy } from 'es-toolkit';
+import { minBy, uniq } from 'es-toolkit';
 import { isHourForMessages } from '@jointly/domain';
 import { days, later, latest, millisecondsBetween, type Instant } from '@jointly/kernel';
+import { markIfRepeated } from '../messages/tasks';
 import type { Device } from './device';
 import type { PushTopic } from './topics';
 
@@ -20,12 +21,14 @@ export interface Plan {
   readonly due: readonly PushTopic[];
   /** When something that waits for a pause to end can be sent. */
   readonly nextAt?: Instant | undefined;
+  /** Set if it only updates a notification of a few minutes ago. If that is still shown, the phone does not ring again. */
+  readonly isQuiet?: boolean;
 }
 
 /** What happens within this time after a notification is gathered into the next one. */
 const usualPause = 3 * 60_000;
-/** Several deals in a row become one notification too, but each still arrives within a minute. */
-const pauseBetweenInvitations = 45_000;
+/** Several deals or approvals in a row become one notification too, but each still arrives within a minute. */
+const shortPause = 45_000;
 /** An officer who is at work finds the next step on the page. It is sent only if they leave it undone. */
 const pauseAfterOwnAction = 10 * 60_000;
 
@@ -38,15 +41,16 @@ const isDueWithin = ({ dueAt }: PushTopic, time: number, now: Instant): boolean 
 export const listMarks = (topics: readonly PushTopic[], now: Instant): string[] =>
   topics.flatMap((topic) => (isDueWithin(topic, days(1.5), now) ? [topic.mark, reminderMark(topic)] : [topic.mark]));
 
-/** What a device knows after a notification. The marks of topics that have ended are dropped. */
-export function recordAsPushed({ told }: Device, open: readonly PushTopic[], due: readonly PushTopic[], at: Instant) {
+/** The device's marks once it is told of `due`. A topic that has ended loses its mark, so it is told if it comes back. */
+export function updateMarks({ told }: Device, open: readonly PushTopic[], due: readonly PushTopic[], now: Instant) {
   const openMarks = new Set(open.flatMap((topic) => [topic.mark, reminderMark(topic)]));
-  const stillOpen = told.filter((mark) => openMarks.has(mark));
-  return {
-    told: [...new Set([...stillOpen, ...listMarks(due, at)])],
-    last: { at, marks: due.map(({ mark }) => mark) },
-  };
+  return uniq([...told.filter((mark) => openMarks.has(mark)), ...listMarks(due, now)]);
 }
+
+export const recordAsPushed = (device: Device, open: readonly PushTopic[], due: readonly PushTopic[], at: Instant) => ({
+  told: updateMarks(device, open, due, at),
+  last: { at, marks: due.map(({ mark }) => mark) },
+});
 
 /** Whether the device can still get a notification about this topic, now or later. */
 export const isLeftToTell = ({ told }: Device, topic: PushTopic): boolean =>
@@ -63,7 +67,17 @@ export function planPush(device: Device, open: readonly PushTopic[], moment: Mom
   const first = minBy(untold, ({ at }) => Date.parse(at));
   if (!first || first.at > now) return { due: [], nextAt: first?.at };
   // Once one topic is due, those that only wait for the usual pause go with it.
-  return { due: untold.filter(({ topic, at }) => at <= now || !isOfficersStep(topic)).map(({ topic }) => topic) };
+  const due = untold
+    .filter(({ topic, at }) => at <= now || !isOfficersStep(topic))
+    .map(({ topic }) => markIfRepeated(topic, device.told.includes(topic.mark)));
+  return due.some(({ isApproval }) => isApproval) ? withEarlierApprovals(device, open, due, now) : { due };
+}
+
+/** A notification about approvals replaces the one before it, so it also names those that still wait. */
+function withEarlierApprovals({ last }: Device, open: readonly PushTopic[], due: PushTopic[], now: Instant): Plan {
+  const earlier = open.filter(({ isApproval, mark }) => isApproval && !due.some((topic) => topic.mark === mark));
+  const followsClosely = last !== undefined && now < later(last.at, usualPause);
+  return { due: [...due, ...earlier], isQuiet: followsClosely && earlier.length > 0 };
 }
 
 const isOfficersStep = ({ task, isApproval }: PushTopic): boolean =>
@@ -79,12 +93,12 @@ function findEarliestTime(topic: PushTopic, device: Device, open: readonly PushT
 
 /**
  * Others wait for an approval or an answer, so these skip the pause. But somebody who has not yet reacted to the last
- * one gains nothing by another.
+ * one can wait a little for the next.
  * @param stillOpen what is left of the newest notification
  */
 function choosePause(topic: PushTopic, stillOpen: readonly PushTopic[]): number {
-  if (topic.isApproval) return stillOpen.some(({ isApproval }) => isApproval) ? usualPause : 0;
-  if (topic.isInvitation) return stillOpen.some(({ isInvitation }) => isInvitation) ? pauseBetweenInvitations : 0;
+  if (topic.isApproval) return stillOpen.some(({ isApproval }) => isApproval) ? shortPause : 0;
+  if (topic.isInvitation) return stillOpen.some(({ isInvitation }) => isInvitation) ? shortPause : 0;
   const isWarning = Boolean(topic.lostPhone ?? topic.printedLinkId ?? topic.addedDeviceId);
   return isWarning || topic.notice ? 0 : usualPause;
 }

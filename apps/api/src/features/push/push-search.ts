@@ -1,7 +1,6 @@
 // One search of an association for notifications to send.
 import { setImmediate as turn } from 'node:timers/promises';
-import { chunk, memoize, once } from 'es-toolkit';
-import type { Logger } from 'pino';
+import { chunk, isEqual, memoize, once } from 'es-toolkit';
 import { defaultMessageHour, hasSessionEnded, isHourForMessages, localTime } from '@jointly/domain';
 import type { Installation } from '@jointly/installation';
 import { groupBy, readLeafBody, type Instant, type PersonId } from '@jointly/kernel';
@@ -10,25 +9,26 @@ import { openConsole } from '../../core/pages/console';
 import { loadMessages } from '../../core/queries/messages';
 import { filterAsync } from '../../core/queries/filter-async';
 import { loadPerson } from '../../core/queries/states';
+import type { JoinRequests } from '../joining/join-requests.service';
 import type { Letters } from '../messages/letters.service';
 import type { Visit } from '../messages/search-schedule';
-import { markIfRepeated } from '../messages/tasks';
 import { idleUntil, type Sessions } from '../sessions/sessions.service';
-import type { Deliveries, Written } from './deliveries';
+import type { Deliveries, Update } from './deliveries';
 import type { Device } from './device';
 import type { Devices } from './devices.service';
-import { isLeftToTell, planPush, recordAsPushed, type Moment } from './due';
+import { isLeftToTell, planPush, recordAsPushed, updateMarks, type Moment, type Plan } from './due';
 import { TopicSearch, type PushTopic } from './topics';
 import { findLifetimeOfAll, hashSubjects, listSubjects, toPush } from './write-push';
 
 export interface SearchParts {
   readonly installation: Installation;
-  readonly log: Logger;
   readonly letters: Letters;
   readonly sessions: Sessions;
+  readonly requests: JoinRequests;
   readonly devices: Devices;
   readonly deliveries: Deliveries;
   readonly signal: AbortSignal;
+  readonly onFault: (visit: Visit, err: unknown) => void;
 }
 
 /** The notifications of this many people are claimed with one write of the file. */
@@ -60,8 +60,9 @@ export class PushSearch {
     const { models, next, timeZone } = visit;
     this.now = models.clock.now();
     this.hour = localTime(this.now, timeZone).hour;
-    this.topics = new TopicSearch(models, next.noteRefusedTask);
-    this.topicsInOneDay = new TopicSearch({ ...models, clock: { kind: models.clock.kind, now: () => next.inOneDay } });
+    this.topics = new TopicSearch(models, parts.requests.list, next.noteRefusedTask);
+    const clock = { kind: models.clock.kind, now: () => next.inOneDay };
+    this.topicsInOneDay = new TopicSearch({ ...models, clock }, parts.requests.list);
   }
 
   /** Returns the number of people whose topics were searched. It does not wait for any push service. */
@@ -76,12 +77,12 @@ export class PushSearch {
     }
     const people = [...groupBy(devices, ({ person }) => person)];
     for (const group of chunk(people, peopleInGroup)) {
-      const written: Written[] = [];
-      for (const [person, own] of group) written.push(...(await this.tryToWrite(person, own)));
-      if (written.length === 0 || this.parts.signal.aborted) continue;
+      const updates: Update[] = [];
+      for (const [person, own] of group) updates.push(...(await this.tryToWrite(person, own)));
+      if (updates.length === 0 || this.parts.signal.aborted) continue;
       // If this server ends before it has sent them, a later search finds that the claims have lapsed.
-      next.comeSoon();
-      await this.parts.deliveries.begin(id, written);
+      if (updates.some(({ push }) => push)) next.comeSoon();
+      await this.parts.deliveries.begin(id, updates);
     }
     return people.length;
   }
@@ -109,18 +110,17 @@ export class PushSearch {
   }
 
   /** A failure for one person stops nobody else. */
-  private async tryToWrite(person: PersonId, devices: readonly Device[]): Promise<Written[]> {
+  private async tryToWrite(person: PersonId, devices: readonly Device[]): Promise<Update[]> {
     // The server answers requests between two people.
     await turn();
     if (this.parts.signal.aborted) return [];
     return this.write(person, devices).catch((err: unknown) => {
-      this.parts.log.warn({ err, personId: person }, 'a notification could not be written');
-      this.visit.next.comeSoon();
+      this.parts.onFault(this.visit, err);
       return [];
     });
   }
 
-  private async write(person: PersonId, devices: readonly Device[]): Promise<Written[]> {
+  private async write(person: PersonId, devices: readonly Device[]): Promise<Update[]> {
     const { models, next, locale } = this.visit;
     const { now, hour } = this;
     const { hour: chosenHour = defaultMessageHour, language = locale ?? 'en' } = (await loadMessages(person, models))
@@ -129,28 +129,29 @@ export class PushSearch {
       this.readNewestEvents().findLast(({ metadata }) => metadata.actor === person)?.occurredAt;
     const open = await this.topics.of(person);
     // A person's devices mostly get the same notification, which is then worded once.
-    const getCacheKey = (due: readonly PushTopic[]) =>
-      due.map(({ mark, task }) => `${mark} ${task?.isRepeated}`).join();
-    const word = memoize((due: readonly PushTopic[]) => this.word(person, language, due), { getCacheKey });
-    const written: Written[] = [];
+    const word = memoize((plan: Plan) => this.word(person, language, plan), { getCacheKey: JSON.stringify });
+    const updates: Update[] = [];
     for (const device of devices) {
-      const plan = planPush(device, open, { now, hour, chosenHour, findLastAction });
-      if (plan.nextAt) next.comeAt(plan.nextAt);
+      const { nextAt, ...plan } = planPush(device, open, { now, hour, chosenHour, findLastAction });
+      const { due } = plan;
+      if (nextAt) next.comeAt(nextAt);
       // The session may have ended since this search began.
-      if (plan.due.length === 0 || (await this.hasEnded(device))) continue;
-      const push = await word(plan.due.map((topic) => markIfRepeated(topic, device.told.includes(topic.mark))));
-      if (push) written.push({ device, push, record: recordAsPushed(device, open, plan.due, models.clock.now()) });
+      const isDue = due.length > 0 && !(await this.hasEnded(device));
+      const push = isDue && (await word(plan));
+      const told = updateMarks(device, open, due, now);
+      if (push) updates.push({ device, push, record: recordAsPushed(device, open, due, models.clock.now()) });
+      else if (!isEqual(told, device.told)) updates.push({ device, record: { told } });
     }
     if (!next.isSoon) await this.lookAhead(person, devices, open, chosenHour);
-    return written;
+    return updates;
   }
 
   /** Returns undefined if nothing is left to say, since the tasks were done meanwhile. */
-  private async word(personId: PersonId, language: string, due: readonly PushTopic[]) {
+  private async word(personId: PersonId, language: string, { due, isQuiet }: Plan) {
     const { id: association } = this.visit;
     const notification = await this.parts.letters.notification(due, { association, personId, language });
     const topic = hashSubjects(this.parts.installation.keys.secrets, association, listSubjects(due));
-    return notification && toPush(notification, topic, findLifetimeOfAll(due, this.now));
+    return notification && toPush(notification, { topic, lifetimeSeconds: findLifetimeOfAll(due, this.now) }, isQuiet);
   }
 
   /** Asks for a search at the time at which one of the devices would get a notification without any further event. */

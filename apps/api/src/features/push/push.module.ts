@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { collectFields } from '../../core/fields/define-field';
+import { JoiningModule } from '../joining/joining.module';
 import { MessagesModule } from '../messages/messages.module';
 import { SessionsModule } from '../sessions/sessions.module';
 import { Devices } from './devices.service';
@@ -10,7 +11,7 @@ import * as reachFields from './reach.fields';
 
 /** Tells people what is new by notifications on their phones (Web Push), for which no provider is needed. */
 @Module({
-  imports: [MessagesModule, SessionsModule],
+  imports: [JoiningModule, MessagesModule, SessionsModule],
   providers: [
     Devices,
     Pusher,

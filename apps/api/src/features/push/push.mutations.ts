@@ -13,6 +13,7 @@ import { openConsole } from '../../core/pages/console';
 import { loadMessages } from '../../core/queries/messages';
 import { defineQuery } from '../../core/queries/query';
 import { requireAssociation } from '../../core/queries/states';
+import { JoinRequests } from '../joining/join-requests.service';
 import { toDo } from '../joint-actions/to-do.queries';
 import { Devices } from './devices.service';
 import { listMarks } from './due';
@@ -42,8 +43,8 @@ const marksOfOpenTopics = defineQuery({
   waitsFor: [...toDo.waitsFor, memberInvoices, suggestions],
   latest: true,
   isAboutViewer: () => true,
-  answer: async ({ person }, _args: object, models) =>
-    listMarks(await new TopicSearch(models).of(person), models.clock.now()),
+  answer: async ({ person }, { list }: Pick<JoinRequests, 'list'>, models) =>
+    listMarks(await new TopicSearch(models, list).of(person), models.clock.now()),
 });
 
 export const subscribeToPush = defineMutation(
@@ -55,18 +56,18 @@ export const subscribeToPush = defineMutation(
   },
   {
     cost,
-    inject: [Devices, Pusher],
-    resolve: (input: Envelope & Static<typeof subscriptionSchema>, { run }, devices, pusher) =>
+    inject: [Devices, Pusher, JoinRequests],
+    resolve: (input: Envelope & Static<typeof subscriptionSchema>, { run }, devices, pusher, { list }) =>
       run(input, {}, async (context) => {
         const session = requireSession(context);
         const subscription = { endpoint: input.endpoint, p256dh: input.p256dh, auth: input.auth };
         const [malformed] = inputRefusals(subscriptionSchema, subscription);
         if (malformed) throw refuse(malformed);
-        if (!devices.sender.allows(subscription))
+        if (!devices.sender.findService(subscription))
           throw refuse(inputRefusal('endpoint', 'must be at a push service that this server allows'));
         const wrongKey = findFaultOfKeys(subscription);
         if (wrongKey) throw refuse(inputRefusal(wrongKey, 'must be the key that the browser made'));
-        await devices.add(session, subscription, await context.ask(marksOfOpenTopics, {}));
+        await devices.add(session, subscription, await context.ask(marksOfOpenTopics, { list }));
         pusher.schedule.wake(context.association);
         return undefined;
       }),
@@ -124,7 +125,7 @@ export const sendTestPush = defineMutation(
         );
         if (!device) throw unknownId('session', 'sessionId');
         const topic = hashSubjects(keys.secrets, association, ['test']);
-        const push = toPush(await ask(testNotification, {}), topic, testLifetimeSeconds);
+        const push = toPush(await ask(testNotification, {}), { topic, lifetimeSeconds: testLifetimeSeconds });
         pusher.deliveries.sendTest(association, device, push);
         return undefined;
       }),

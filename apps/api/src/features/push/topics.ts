@@ -1,10 +1,13 @@
-// What notifications tell a person: all that mails do, and also the members' suggestions.
+// What notifications tell a person: all that mails do, and also members' suggestions and requests to join.
 import { hash } from 'node:crypto';
 import { mapAsync, once } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import type { PersonId } from '@jointly/kernel';
 import { filterAsync } from '../../core/queries/filter-async';
+import { loadLeaving } from '../../core/queries/states';
 import { Viewer } from '../../core/rights/viewer';
+import type { JoinRequests } from '../joining/join-requests.service';
+import { awaitsMatch } from '../joining/request';
 import { isRecent } from '../joint-actions/news';
 import type { TaskSearch } from '../joint-actions/tasks';
 import type { NotifiedTopic } from '../messages/letters.service';
@@ -45,13 +48,26 @@ export class TopicSearch {
 
   constructor(
     private readonly models: ReadModels,
+    private readonly listRequests: JoinRequests['list'],
     private readonly onRefused?: TaskSearch['onRefused'],
   ) {}
 
   async of(person: PersonId): Promise<PushTopic[]> {
     const topics = await topicsFor(person, this.models, this.chooseFinders, this.onRefused);
     const viewer = await Viewer.of(person, this.models);
-    return [...topics, ...(await this.findNotices(viewer)), ...(await this.findSuggestions(viewer))].map(withMark);
+    const further = [
+      await this.findRequests(viewer),
+      await this.findNotices(viewer),
+      await this.findSuggestions(viewer),
+    ];
+    return [...topics, ...further.flat()].map(withMark);
+  }
+
+  /** Whoever asks to join is looking at their phone, so a request is as pressing as an approval. */
+  private async findRequests(viewer: Viewer): Promise<NotifiedTopic[]> {
+    if (!viewer.holds('COORDINATOR') || (await loadLeaving(this.models)).closed) return [];
+    const unmatched = (await this.listRequests(viewer.association)).filter(awaitsMatch);
+    return unmatched.map(({ id }) => ({ key: id, dueAt: null, isApproval: true, asksToJoin: true }));
   }
 
   private async findNotices(viewer: Viewer) {

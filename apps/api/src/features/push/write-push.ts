@@ -23,15 +23,15 @@ function findLifetime({ dueAt }: PushTopic, now: Instant): number {
 export const hashSubjects = (secrets: Secrets, association: AssociationId, subjectIds: readonly string[]): string =>
   secrets.fingerprint(`push in ${association} about ${subjectIds.toSorted().join(' ')}`).slice(0, 32);
 
+/** A notification about approvals names all that wait, so these count as one subject. */
 export const listSubjects = (topics: readonly PushTopic[]): string[] =>
-  uniq(topics.map(({ key }) => parseSubjectId(key)));
+  uniq(topics.map(({ key, isApproval }) => (isApproval ? 'approvals' : parseSubjectId(key))));
 
 /** In seconds, until the last of the topics has lost its point. */
 export const findLifetimeOfAll = (topics: readonly PushTopic[], now: Instant): number =>
   Math.ceil(Math.max(...topics.map((topic) => findLifetime(topic, now))) / 1_000);
 
-export const toPush = (notification: Notification, topic: string, lifetimeSeconds: number): Push => ({
-  payload: JSON.stringify({ ...notification, tag: topic }),
-  topic,
-  lifetimeSeconds,
+export const toPush = (notification: Notification, header: Omit<Push, 'payload'>, isQuiet = false): Push => ({
+  ...header,
+  payload: JSON.stringify({ ...notification, tag: header.topic, isQuiet }),
 });

@@ -106,7 +106,9 @@ export function FoundingSteps({
         fieldsOf={(step) => fields[step]}
       />
       {isSigning(consortium.phase) && isCoordinator(visit) && (
-        <ShareRequest command="signStatutes" title={consortium.title} />
+        <Row>
+          <ShareRequest command="signStatutes" title={consortium.title} />
+        </Row>
       )}
       {maySend(consortium, 'correctFoundersPayee') && <CorrectPayee of={consortium} />}
       {mustCallMeeting && (

@@ -39,7 +39,6 @@ export const meeting: Page = async (visit, id, subpage, action) => {
     <>
       <ProposalsToDecide all={countsToConfirm} />
       <Steps meeting={shownMeeting} />
-      {mayCallMeetings(shownMeeting) && <ShareMeeting meeting={shownMeeting} />}
       <FreeSeats meeting={shownMeeting} />
       {firm && <Proxies meeting={shownMeeting} firm={firm} />}
       {mayStillEndEarly(shownMeeting) && <small>{t('meeting.canEndEarly')}</small>}
@@ -84,8 +83,9 @@ function showSubpage(visit: MemberVisit, shownMeeting: Meeting, subpage: string,
 function buildHeader(
   { t, format, linkTo }: MemberVisit,
   id: string,
-  { title, startsAt, endsAt, items, consortium, isSecondCall, isCancelled, minutes }: MeetingWithConsortium,
+  shownMeeting: MeetingWithConsortium,
 ): Parameters<typeof withHeader>[0] {
+  const { title, startsAt, endsAt, items, consortium, isSecondCall, isCancelled, minutes } = shownMeeting;
   // The large screen in the room starts with the first undecided item. If all are decided, it starts with item 1.
   const undecidedIndex = items.findIndex(({ result }) => !result);
   const firstItemNumber = undecidedIndex === -1 ? 1 : undecidedIndex + 1;
@@ -102,6 +102,7 @@ function buildHeader(
     ),
     actions: (
       <>
+        {mayCallMeetings(shownMeeting) && <ShareMeeting meeting={shownMeeting} />}
         <MenuLink href={linkTo('meetings', id, `${firstItemNumber}`)} label={t('meeting.showOnWall')} />
         <LinkButton href={linkTo('print', 'minutes', id)} icon="print">
           {t('meeting.minutes')}

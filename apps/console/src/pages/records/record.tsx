@@ -2,7 +2,7 @@
 // A record is a joint action that was entered after it happened. It is a split if a member (`splitBy`) entered it to
 // share an expense. `firm` is set only in a member's view. `toDecide` has the requests that the viewer may decide.
 import { maySend } from '../../api/mutations';
-import { Badge, Card, FinishedStage, MenuFormWithReason, MenuLink, Notice, Table } from '../../components';
+import { Badge, Card, FinishedStage, MenuFormWithReason, MenuLink, Notice, Row, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { withHeader } from '../../parts/page-content';
 import { mayRecord, nameParty, nameRecordKind } from '../../parts/records/listed';
@@ -73,7 +73,9 @@ async function describeRecord(visit: MemberVisit, record: ShownRecord, firm: Fir
     <>
       {record.proposals.length === 0 && !firm && <PaymentStep of={record} />}
       {record.memberDebts?.some(isUnconfirmed) && (!firm || record.splitBy === firm.id) && (
-        <Share lines={[visit.t('share.split', { title: record.title })]} />
+        <Row>
+          <Share lines={[visit.t('share.split', { title: record.title })]} />
+        </Row>
       )}
       <MemberDebts debts={record.memberDebts ?? []} firm={firm} />
       {firm ? <ForMember record={record} firm={firm} /> : await forOfficers(visit, record)}

@@ -79,7 +79,7 @@ export async function messages(visit: MemberVisit): Promise<PageContent> {
             place: 'end',
             cell: ({ isNotified, isUnreached }) =>
               isUnreached ? (
-                <Badge tone="wait">{t('push.unreached')}</Badge>
+                <Badge tone="bad">{t('push.unreached')}</Badge>
               ) : (
                 isNotified && <Badge tone="good">{t('push.on')}</Badge>
               ),

@@ -5,5 +5,5 @@ import { dealInWords } from './deal';
 
 /** The button that shares a deal in the members’ chat. */
 export function GroupMessage({ deal }: { readonly deal: Deal }) {
-  return <Share lines={[dealInWords(useVisit(), deal), deal.note, deal.deadline]} isButton />;
+  return <Share lines={[dealInWords(useVisit(), deal), deal.note, deal.deadline]} />;
 }

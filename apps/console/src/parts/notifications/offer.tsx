@@ -1,8 +1,8 @@
 // Offers notifications and the home screen. Only the browser knows what it can do, so everything here is hidden until
 // the script `notifications` shows the parts whose `data-when` applies.
+import type { ComponentChildren } from 'preact';
 import { graphql, type ResultField } from '../../api/graphql';
 import { Button, Card, Hidden, MutationForm, Notice, Row, Stack, type WithChildren } from '../../components';
-import { assets } from '../../look/assets';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 
 const document = graphql(`
@@ -19,8 +19,17 @@ type Offer = ResultField<typeof document, 'pushOffer'> | null;
 
 export const loadPushOffer = async ({ query }: MemberVisit): Promise<Offer> => (await query(document)).pushOffer;
 
-/** The states that the script tells apart, and `installable`, which can apply beside any of them. */
-type Situation = 'off' | 'on' | 'blocked' | 'unable' | 'iphone' | 'web-view' | 'installable' | 'failed';
+/** The states that the script tells apart. The last three can apply beside any of the others. */
+type Situation =
+  | 'off'
+  | 'on'
+  | 'blocked'
+  | 'unable'
+  | 'iphone'
+  | 'web-view'
+  | 'installable'
+  | 'only-installable'
+  | 'failed';
 
 const When = ({ is, children }: WithChildren & { readonly is: Situation }) => (
   <div data-when={is} hidden>
@@ -28,20 +37,31 @@ const When = ({ is, children }: WithChildren & { readonly is: Situation }) => (
   </div>
 );
 
+const Steps = ({ of }: { readonly of: readonly ComponentChildren[] }) =>
+  of.map((step, index) => (
+    <p>
+      {index + 1}. {step}
+    </p>
+  ));
+
 interface RootProps extends WithChildren {
   readonly offer: Offer;
   /** On Home, the card is shown only if it has something to offer, and has not been dismissed. */
   readonly isOptional?: boolean;
-  /** Set if the page knows that the server has no subscription for this session. */
-  readonly isMissing?: boolean;
+  /** Set if the page knows that the server has a subscription for this session. */
+  readonly isSubscribed?: boolean;
 }
 
-function Root({ offer, isOptional, isMissing, children }: RootProps) {
-  const data = { 'data-key': offer?.publicKey, 'data-session': offer?.sessionId };
+function Root({ offer, isOptional, isSubscribed, children }: RootProps) {
   return (
-    <div id="notifications" {...data} data-optional={isOptional} data-missing={isMissing || undefined} hidden>
+    <div
+      id="notifications"
+      data-key={offer?.publicKey}
+      data-optional={isOptional}
+      data-subscribed={isSubscribed || undefined}
+      hidden
+    >
       {children}
-      <script src={assets.notifications} defer />
     </div>
   );
 }
@@ -60,21 +80,30 @@ function TurnOn() {
 /** What to do in each browser in which notifications are not on. */
 function Ways({ offer, children }: WithChildren & { readonly offer: Offer }) {
   const { t, linkTo, address } = useMemberVisit();
-  const toAddDevice = <a href={linkTo('devices')}>{t('push.getCode')}</a>;
+  const getCode = <a href={linkTo('devices')}>{t('push.getCode')}</a>;
+  const signInAddress = `${address.origin}/enter`;
   return (
     <>
       <When is="off">{t('push.why')}</When>
+      <When is="only-installable">{t('push.whyInstall')}</When>
+      <When is="blocked">{t('push.blocked')}</When>
       <When is="iphone">
-        {t('push.iphone')} {toAddDevice}
+        <Steps of={[getCode, t('push.iphone'), t('push.turnOnThere')]} />
       </When>
       <When is="web-view">
-        {t('push.webView', { address: address.host })} {toAddDevice}
+        <p>{t('push.webView')}</p>
+        <Steps of={[getCode, t('push.openBrowser', { address: signInAddress }), t('push.turnOnThere')]} />
       </When>
       <When is="failed">
         <Notice tone="bad">{t('push.failed')}</Notice>
       </When>
       <Row>
         <When is="off">{offer && <TurnOn />}</When>
+        <When is="web-view">
+          <button type="button" data-copy={signInAddress}>
+            {t('push.copyAddress')}
+          </button>
+        </When>
         <When is="installable">
           <Button type="button" id="install">
             {t('push.install')}
@@ -108,11 +137,10 @@ export function HomeScreenCard({ offer }: { readonly offer: Offer }) {
 export function ThisDevice({ offer, isSubscribed }: { readonly offer: Offer; readonly isSubscribed: boolean }) {
   const { t } = useMemberVisit();
   return (
-    <Root offer={offer} isMissing={!isSubscribed}>
+    <Root offer={offer} isSubscribed={isSubscribed}>
       <Card title={t('push.thisDevice')}>
         <Stack isTight>
           <When is="on">{t('push.isOn')}</When>
-          <When is="blocked">{t('push.blocked')}</When>
           <When is="unable">{t(offer ? 'push.unable' : 'push.notOffered')}</When>
           <Ways offer={offer}>
             <When is="on">

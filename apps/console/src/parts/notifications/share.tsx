@@ -5,18 +5,37 @@ import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Card, isOpened, MenuStep, Notice, present, Stack } from '../../components';
 import type { Page } from '../../page';
-import { isCoordinator, useVisit } from '../../visit';
+import { keepsBooks, useVisit, type MemberVisit } from '../../visit';
 import { withOneStop } from '../deals/full-stop';
 import { Send } from '../members/send';
 import { TextToCopy } from '../members/text-to-copy';
 
 const document = graphql(`
-  query UnreachedMembers {
-    reach {
+  query UnreachedMembers($actionId: ID) {
+    reach(actionId: $actionId) {
       unreachedNames
     }
   }
 `);
+
+const meetingDocument = graphql(`
+  query ConsortiumOfMeeting($id: ID!) {
+    node(id: $id) {
+      ... on Meeting {
+        consortium {
+          id
+        }
+      }
+    }
+  }
+`);
+
+/** A split asks only those who share in it, and a meeting only its consortium. Null stands for all members. */
+async function findAudience({ query }: MemberVisit, id = ''): Promise<string | null> {
+  if (!id.startsWith('meeting_')) return id.startsWith('recorded_') ? id : null;
+  const { node } = await query(meetingDocument, { id });
+  return node && 'consortium' in node ? (node.consortium?.id ?? null) : null;
+}
 
 const stepName = 'tellGroup';
 
@@ -28,8 +47,8 @@ export const withUnreachedNames =
   (page: Page): Page =>
   async (visit, ...path) => {
     const content = await page(visit, ...path);
-    if (!content || !isOpened(visit, stepName) || !isCoordinator(visit)) return content;
-    const data = await visit.query(document);
+    if (!content || !isOpened(visit, stepName) || !keepsBooks(visit)) return content;
+    const data = await visit.query(document, { actionId: await findAudience(visit, path[0]) });
     const names = unlessWithheld(() => data.reach?.unreachedNames);
     return { ...content, body: <UnreachedNames.Provider value={names}>{content.body}</UnreachedNames.Provider> };
   };
@@ -52,16 +71,14 @@ interface ShareProps {
   readonly lines: readonly (string | false | null | undefined)[];
   /** The page on which members answer, if that is not this one. */
   readonly path?: string;
-  /** Without it, the step is an entry of the page's menu. */
-  readonly isButton?: boolean;
 }
 
 /** A text with a link, to copy or to send from the viewer’s own phone. It contains no codes. */
-export function Share({ lines, path, isButton }: ShareProps) {
+export function Share({ lines, path }: ShareProps) {
   const { t, address } = useVisit();
   const text = present([...lines, address.origin + (path ?? address.pathname)]).join('\n');
   return (
-    <MenuStep name={stepName} title={t('share.title')} {...(isButton && { button: 'plain' })}>
+    <MenuStep name={stepName} title={t('share.title')} button="plain">
       <Card>
         <Stack isTight>
           <Unreached />

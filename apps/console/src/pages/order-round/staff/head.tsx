@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { maySend, type Mutation } from '../../../api/mutations';
 import { LinkButton, Menu, present, Stat, Stats } from '../../../components';
+import { ShareRequest } from '../../../parts/notifications/share';
 import type { PageContent } from '../../../frame';
 import { isCalledOff, Progress } from '../progress';
 import { joinWithDots } from '../../../texts/join';
@@ -61,11 +62,17 @@ function Actions({ round }: StaffProps) {
       {phase === 'OPEN' &&
         maySend(round, 'changeRoundDeadline') &&
         button('meeting', t('round.meeting.title'), 'people')}
+      {phase === 'OPEN' && <ShareRound round={round} />}
       {phase === 'ORDERED' && order && button('order', t('round.purchaseOrder.title'), 'print')}
       {isOrdered && phase === 'RECEIVED' && button('sheet', t('round.sheet.title'))}
       {isOrdered && phase === 'RECEIVED' && button('slips', t('round.slips.title'), 'print')}
     </>
   );
+}
+
+function ShareRound({ round: { id, title, closesAt } }: StaffProps) {
+  const { linkAs } = useMemberVisit();
+  return <ShareRequest command="setBasket" title={title} dueAt={closesAt} path={linkAs(undefined, 'rounds', id)} />;
 }
 
 /** A page of a round for officers. `part` is the next part of the path. */

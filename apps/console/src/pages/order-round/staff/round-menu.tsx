@@ -1,7 +1,6 @@
 // The entries of a round's menu for officers. They are the same on all its tabs.
 import { maySend } from '../../../api/mutations';
 import { Input, MenuForm, MenuFormWithReason, MenuLink } from '../../../components';
-import { ShareRequest } from '../../../parts/notifications/share';
 import { useMemberVisit, keepsBooks } from '../../../visit';
 import { CollectionFields } from '../collection';
 import { actsAsCoordinator } from '../list';
@@ -39,11 +38,6 @@ function ChangeCollection({ round }: StaffProps) {
   );
 }
 
-function ShareRound({ round: { id, title, closesAt } }: StaffProps) {
-  const { linkAs } = useMemberVisit();
-  return <ShareRequest command="setBasket" title={title} dueAt={closesAt} path={linkAs(undefined, 'rounds', id)} />;
-}
-
 function CallOff({ round: { id } }: StaffProps) {
   const { t, linkTo } = useMemberVisit();
   return (
@@ -65,7 +59,6 @@ export function RoundMenu({ round }: StaffProps) {
   const placesLabel = t(places.length > 0 ? 'round.places.edit' : 'round.places.offer');
   return (
     <>
-      {round.phase === 'OPEN' && <ShareRound round={round} />}
       {round.orderedAt && handsOutGoods(visit) && (
         <MenuLink href={linkToPickup(visit, round)} label={t('pickup.title')} />
       )}
