@@ -141,10 +141,13 @@
     show();
   });
 
-  // A form's answer replaces the middle of the page, and the card with it.
-  new MutationObserver(show).observe(document.body, { childList: true });
-  // A page without the manifest comes before a sign-in. The next session then takes the subscription over at once.
-  if (document.querySelector('[rel=manifest]')) void renew().then(show, show);
-  else for (const name of Object.keys(localStorage)) if (name.endsWith(' checked')) localStorage.removeItem(name);
-  show();
+  if (document.querySelector('[rel=manifest]')) {
+    // A form's answer replaces the middle of the page, and the card with it.
+    new MutationObserver(show).observe(document.body, { childList: true });
+    void renew().then(show, show);
+    show();
+  } else {
+    // A page without the manifest comes before a sign-in. The next session then takes the subscription over at once.
+    for (const name of Object.keys(localStorage)) if (name.endsWith(' checked')) localStorage.removeItem(name);
+  }
 }

@@ -1,6 +1,7 @@
 import { verdict } from '../../support/harness/client';
+import { signedIn } from '../../support/harness/sign-in';
 import { step } from '../../support/harness/story';
-import { birr, found, kg } from '../../support/scenes/village';
+import { birr, evidence, found, kg } from '../../support/scenes/village';
 import { Applicant, openLink } from '../../support/scenes/joining';
 import { pressInService, slot } from '../../support/scenes/workshop';
 import { offerDeal, proposeDeal } from './deal';
@@ -72,7 +73,7 @@ test('Members are told of suggestions, splits, changed bookings and notices, but
     expect(await others!.next()).toMatchObject({
       title: 'Presser 0 asks: who else needs rope?, and 1 more',
       body: 'Presser 0 asks: who else needs sacks?\nVillage',
-      path: '/village',
+      path: expect.stringContaining('/village/suggestions/'),
     });
   });
 
@@ -178,4 +179,63 @@ test('A coordinator is told of each request to join and each split, and what fol
     await at(5, '13:01');
     expect(await inbox.next()).toMatchObject({ title: '2 people ask to join', tag: first.tag, isQuiet: true });
   });
+});
+
+test('A member is told what others do with its bookings, and not of its own changes', async () => {
+  const { village, devices, at } = await foundTown(1);
+  const { inbox } = devices[0]!;
+  const { by: member, enterpriseId } = village.members[0]!;
+  const { coordinator, treasurer } = village.by;
+  const assetId = await pressInService(village, { approval: 'REQUIRED' });
+  const book = (day: number) =>
+    member.does(
+      'requestBooking',
+      { assetId, enterpriseId, ...slot(day, '09:00', '11:00') },
+      'bookingId proposals { id }',
+    );
+  const told = async (time: string) => {
+    await at(5, time);
+    return (await inbox.next()).title;
+  };
+  const own = await book(8);
+  await member.does('releaseBooking', { bookingId: own['bookingId'] });
+  const requested = await book(9);
+  await coordinator.does('decide', verdict(requested));
+  expect(await told('12:00')).toBe('Your booking of “Filter press” on 9 January is confirmed');
+
+  const move = { bookingId: requested['bookingId'], evidence, ...slot(12, '09:00', '11:00') };
+  await treasurer.does('decide', verdict(await coordinator.does('changeBooking', move, 'proposals { id }')));
+  expect(await told('13:00')).toBe('Your booking of “Filter press” has a new time on 12 January');
+
+  const { myBookings } = await member.ask('{ myBookings(first: 10) { nodes { id status } } }');
+  const { id: bookingId } = myBookings.nodes.find(({ status }: { status: string }) => status === 'REQUESTED');
+  await coordinator.does('releaseBooking', { bookingId, evidence });
+  expect(await told('14:00')).toBe('Your booking of “Filter press” on 12 January was cancelled for you');
+});
+
+test('A lock screen shows that there is a bill, but not its amount, its purpose or that it is unpaid', async () => {
+  const { server, service, village, devices, at } = await foundTown(1);
+  const { treasurer } = village.by;
+  const period = { periodStartsAt: '2025-12-31T21:00:00Z', periodEndsAt: '2026-12-31T21:00:00Z' };
+  const dues = {
+    title: 'Fine for Presser 0',
+    ...period,
+    rates: [{ amount: birr(774) }],
+    dueAt: '2026-01-12T21:00:00Z',
+  };
+  await treasurer.doesApproved('proposeDues', dues);
+  const { inbox } = devices[0]!;
+  expect(await inbox.next()).toMatchObject({
+    title: 'You have a new bill',
+    body: 'The deadline is 12 January.\nVillage',
+  });
+  const officer = await addDevice(server, service, treasurer);
+  await at(12, '09:00');
+  expect(await inbox.next()).toMatchObject({ title: 'Reminder: Please check your account', body: 'Village' });
+  await at(13, '09:00');
+  expect(await inbox.next()).toMatchObject({ title: 'Please check your account', body: 'Village' });
+
+  const { title, path } = await officer.inbox.next();
+  const page = await (await signedIn(server, treasurer))(path);
+  expect([title, page.status]).toEqual([expect.stringContaining('Record payments'), 200]);
 });

@@ -27,7 +27,15 @@ function listPermitted(role: string) {
 }
 
 /** The table tries these for another person, or with a token, which can add no device. */
-const ownAffairs = ['addDevice', 'signOutEverywhere', 'revokeRole', 'eraseEntry'];
+const ownAffairs = [
+  'addDevice',
+  'sendTestPush',
+  'subscribeToPush',
+  'unsubscribeFromPush',
+  'signOutEverywhere',
+  'revokeRole',
+  'eraseEntry',
+];
 
 /** The upload of a list names no mutation until its preview. */
 const uploads: Record<string, string> = {

@@ -61,8 +61,14 @@ describe('the conventions of the API', () => {
     // So can a proposal's record, and some of those types are no entities.
     const exceptions = ['BookSummary.advances', 'EditableTexts.entry', 'EditableTexts.part', 'Proposal.recordId'];
     // `splitBy` marks a split in long lists. `payingMembers` has the member itself.
-    // `endsWith` marks other rows of `sessions`.
-    const marks = ['RecordedAction.splitBy', 'RecordedVersion.splitBy', 'Session.endsWith'];
+    // `endsWith` and `sessionId` mark rows of `sessions`.
+    const marks = [
+      'PushOffer.sessionId',
+      'PushSubscription.sessionId',
+      'RecordedAction.splitBy',
+      'RecordedVersion.splitBy',
+      'Session.endsWith',
+    ];
     expect(bare.filter((field) => !within.test(field))).toEqual([...exceptions, ...marks]);
   });
 

@@ -7,6 +7,7 @@ import { findPathOfAction, getIdPrefix } from '../parts/joint-actions/folders';
 import { padToCurrencyDigits } from '../parts/money/amounts';
 import type { MemberVisit } from '../visit';
 import { withFullStop, type Paragraph } from './letter';
+import { showNews } from './lock-screen';
 import { describePhoneOrder } from '../parts/phone-orders/words';
 
 /**
@@ -54,24 +55,11 @@ export function newsAndTasks(visit: MemberVisit, input: MessageContent, tasks: r
       brief: hasFigures(news) ? [...shortParagraph.sentences, ...figures, furtherGoods] : [briefHeadline],
       hasFigures: hasFigures(news),
       isBinding: news.became === 'PHONE_ORDER',
-      onLockScreen: privateNews.includes(news.became) ? { title: nameWithoutCause(visit, news) } : undefined,
+      onLockScreen: showNews(visit, news, sentences),
     };
   });
   return [...newsParagraphs, ...unjoinedTasks];
 }
-
-/** The headlines of these tell of a debt or a fault of the member. */
-const privateNews: readonly News['became'][] = [
-  'BOOKING_MISSED',
-  'CREDIT_WRITTEN_OFF',
-  'MARK_REVOKED',
-  'MARK_SUSPENDED',
-  'NOTICE_DISMISSED',
-  'REPAYMENT_UNDONE',
-];
-
-const nameWithoutCause = ({ t }: MemberVisit, { title }: News): string =>
-  title ? t('push.news', { title }) : t('push.accountNews');
 
 /** These have a time to keep, or a deadline in their words, although they have no `dueAt`. */
 const newsWithTime: readonly News['became'][] = ['MEETING_MOVED', 'COLLECTION_CHANGED', 'TARGET_CORRECTED'];

@@ -79,7 +79,6 @@ export async function notificationOf(server: Asker, input: NotificationInput): P
   const awaited = hasWarning(input) ? [] : items.filter(({ isApproval, isInvitation }) => isApproval || isInvitation);
   const [first, ...others] = uniq([...awaited, ...items]);
   const { title, text, href } = orThrow(first, 'the first item of a notification');
-  const pages = uniq((awaited.length > 0 ? awaited : items).map((item) => item.href));
   const lines = [
     text,
     ...others.slice(0, mostListed).map((item) => [item.title, item.text].filter(Boolean).join(' – ')),
@@ -87,7 +86,7 @@ export async function notificationOf(server: Asker, input: NotificationInput): P
   return {
     title: shorten(member.t('push.title', { headline: shorten(title, 80), more: others.length }), longestTitle),
     body: writeBody(lines, member.who.association?.name ?? ''),
-    path: pages.length === 1 || first?.isApproval ? href : member.linkTo(),
+    path: href,
     language: member.t.language,
   };
 }

@@ -11,6 +11,7 @@ import { listToDos, toToDo, type ToDo } from '../parts/tasks/to-do';
 import type { Waiting } from '../parts/tasks/to-do.query';
 import type { MemberVisit } from '../visit';
 import { withFullStop, withPrefix, type Paragraph } from './letter';
+import { showBill, showRequest } from './lock-screen';
 import { dealInWords, describeUnpriced, findDeal } from '../parts/deals/deal';
 
 /** A task that the message is about. */
@@ -79,15 +80,13 @@ function writeBill(
   const values = { title, day: dueAt ? format.lastDay(dueAt) : '' };
   const billStatus = classifyBill(dueAt, visit);
   const amount = withAmounts && t('message.bill.amount', { amount: format.money(subject.open) });
-  const isNewBillOfAction = subject.action && billStatus !== 'overdue' && !isRepeated;
   const briefHeadline = t(`message.bill.${billStatus}.subject`, { ...values, title: shorten(title) });
   return {
     headline: t(`message.bill.${billStatus}.subject`, values),
     sentences: [t(`message.bill.${billStatus}.text`, values), amount],
     brief: [withFullStop(billStatus === 'overdue' ? `${briefHeadline} (${values.day})` : briefHeadline), amount],
     hasFigures: true,
-    // Strangers must learn neither that a bill is still unpaid, nor what an officer wrote as its purpose.
-    onLockScreen: { title: isNewBillOfAction ? t('push.bill', { title }) : t('push.checkAccount') },
+    onLockScreen: showBill(visit, subject.action?.title, billStatus !== 'overdue' && !isRepeated, values.day),
     debt: { bookId: subject.book?.id ?? null, amount: subject.open.amount },
     href: linkAs(enterprise?.id, 'money'),
     bill: billStatus === 'due' ? { title, afterInvoice: [t('message.bill.afterInvoice', values), amount] } : undefined,
@@ -131,16 +130,6 @@ function writeRequest(
     brief: [dealInWords(visit, { ...deal, offer: shorten(deal.offer, 50) }), deal.deadline],
     hasFigures: true,
   };
-}
-
-/** Says what a notification shows of a request. */
-function showRequest(visit: MemberVisit, waitingTask: Waiting, text: string | undefined): Paragraph['onLockScreen'] {
-  const title = nameSubject(waitingTask) ?? '';
-  // That a check found problems concerns nobody but the member.
-  if (waitingTask.command === 'answerMarkNotice') return { title: visit.t('push.news', { title }) };
-  const deal = findDeal(visit, waitingTask);
-  if (!deal) return { sentences: [text, describeUnpriced(visit, waitingTask)] };
-  return { title: visit.t('push.deal', { title }), sentences: [dealInWords(visit, deal), deal.deadline] };
 }
 
 const dueBy = ({ t }: MemberVisit, day: string): string => withFullStop(t('message.task.due', { day }));
@@ -200,7 +189,6 @@ function writeAsOnPage(visit: MemberVisit, toDo: ToDo, { standsIn }: Pick<NamedT
     hasFigures: isAboutMoney || Boolean(due),
     href: approvalHref ?? href,
     isApproval: approvalHref !== undefined,
-    // Such a task can name a member that owes money.
-    onLockScreen: isAboutMoney && !approvalHref ? { title: t('push.moneyTask') } : undefined,
+    onLockScreen: toDo.namesDebtor && { title: t('push.memberAccount') },
   };
 }

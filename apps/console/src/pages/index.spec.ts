@@ -96,7 +96,7 @@ it('An installation that sends no messages says so once, and not beside each per
   const person = (name: string) => ({ obstacle: 'NO_SERVICE', person: { name }, subjects: [] });
   const answer = () => ({ messages: ['Sara', 'Hawi'].map(person) });
   const page = await shown(visitBy(['COORDINATOR'], answer), 'people', 'messages');
-  expect(page.match(/Sara|sends no messages|Hawi/g)).toEqual(['sends no messages', 'Sara', 'Hawi']);
+  expect(page.match(/Sara|sends no e-mails|Hawi/g)).toEqual(['sends no e-mails', 'Sara', 'Hawi']);
 });
 
 it('The lists of officers, suppliers and disputes can be downloaded', async () => {

@@ -131,6 +131,11 @@ export const bookingShape = defineDocument(
   },
 );
 
+interface Cause {
+  readonly actor: string;
+  readonly commandId: string | null;
+}
+
 /** A booking or a place on the waiting list, from its request to its bill. */
 export interface BookingDocument extends Omit<DocumentOf<typeof bookingShape>, 'bill'> {
   readonly of: 'BOOKING';
@@ -146,6 +151,9 @@ export interface BookingDocument extends Omit<DocumentOf<typeof bookingShape>, '
   readonly cutOffPassed: boolean;
   /** The command that displaced it; null if there was none. */
   readonly displacedBy: string | null;
+  /** Who requested it and who released it. A move releases one booking and requests another in the same command. */
+  readonly requestedIn?: Cause;
+  readonly releasedIn?: Cause;
   /** When its last change was recorded. */
   readonly changedAt: Instant;
   /** When the time that it occupies was last changed. */

@@ -33,7 +33,7 @@ const folds: FoldsInto<AssetTables, SharedAssetEvent> = {
 /** The read model of shared assets: their calendars, readings, bills and costs. */
 export const sharedAssets = defineProjection({
   name: 'shared-assets',
-  foldVersion: 12,
+  foldVersion: 13,
   categories: [sharedAsset.category, funding.category],
   aggregates: [sharedAsset],
   tables,

@@ -4,7 +4,7 @@ import { idSchema } from '@jointly/domain';
 import { described } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
-import { viewerIdentity } from '../sessions/viewer-identity';
+import { viewerIdentity } from '../sessions/viewer.queries';
 import { Devices } from './devices.service';
 
 const offerShape = defineDocument('PushOffer', 'What a browser needs for `subscribeToPush`.', {

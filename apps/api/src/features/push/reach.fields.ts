@@ -10,7 +10,7 @@ import { defineQuery } from '../../core/queries/query';
 import { readModelsOfKinds } from '../joint-actions/kinds';
 import { loadAudience } from '../notices/audience';
 import { mayWriteNotices, NoticeArgs } from '../notices/board.fields';
-import { viewerIdentity } from '../sessions/viewer-identity';
+import { viewerIdentity } from '../sessions/viewer.queries';
 import { Devices } from './devices.service';
 
 /** The people with a device whose newest notification has not failed. */

@@ -1,4 +1,4 @@
-// What notifications tell a person: all that mails do, and also members' suggestions and requests to join.
+// What notifications tell a person: all that mails do, and also suggestions, changed bookings and requests to join.
 import { hash } from 'node:crypto';
 import { mapAsync, once } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
@@ -16,6 +16,7 @@ import { loadDueNotices } from '../messages/notices';
 import { topicsFor } from '../messages/tasks';
 import { listParticipants } from '../notices/participants';
 import { seesSuggestions } from '../suggestions/sight';
+import { newsOfChangedBookings } from './changed-bookings';
 
 export interface PushTopic extends NotifiedTopic {
   /** A short hash of the key. */
@@ -32,7 +33,7 @@ const withMark = (topic: NotifiedTopic): PushTopic => ({
 
 /** Finds the topics of the people in one association. What is the same for all of them is read once. */
 export class TopicSearch {
-  private readonly chooseFinders = once(() => chooseNewsFinders(this.models));
+  private readonly chooseFinders = once(async () => [...(await chooseNewsFinders(this.models)), newsOfChangedBookings]);
 
   private readonly loadNotices = once(async () =>
     mapAsync(await loadDueNotices(this.models), async (notice) => ({

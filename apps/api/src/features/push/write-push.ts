@@ -23,9 +23,17 @@ function findLifetime({ dueAt }: PushTopic, now: Instant): number {
 export const hashSubjects = (secrets: Secrets, association: AssociationId, subjectIds: readonly string[]): string =>
   secrets.fingerprint(`push in ${association} about ${subjectIds.toSorted().join(' ')}`).slice(0, 32);
 
-/** A notification about approvals names all that wait, so these count as one subject. */
-export const listSubjects = (topics: readonly PushTopic[]): string[] =>
-  uniq(topics.map(({ key, isApproval }) => (isApproval ? 'approvals' : parseSubjectId(key))));
+/**
+ * A notification about approvals names all that wait, so these count as one subject. A reminder must not replace news
+ * of the same joint action, and news of one booking not that of another.
+ */
+function nameSubject({ key, isApproval, news }: PushTopic): string {
+  if (isApproval) return 'approvals';
+  if (!news) return parseSubjectId(key);
+  return news.became.startsWith('BOOKING_') ? `${news.subjectId} ${news.at}` : `${news.subjectId} news`;
+}
+
+export const listSubjects = (topics: readonly PushTopic[]): string[] => uniq(topics.map(nameSubject));
 
 /** In seconds, until the last of the topics has lost its point. */
 export const findLifetimeOfAll = (topics: readonly PushTopic[], now: Instant): number =>

@@ -5,7 +5,7 @@ import { described, enumSchema, nullable } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { idleUntil, Sessions } from './sessions.service';
-import { viewerIdentity } from './viewer-identity';
+import { viewerIdentity } from './viewer.queries';
 
 const kindSchema = enumSchema('SessionKind', 'What a person is signed in to.', {
   BROWSER: 'The pages of this server, with a cookie.',

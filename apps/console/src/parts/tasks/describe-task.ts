@@ -22,6 +22,8 @@ export interface TaskWords {
   readonly go?: string | undefined;
   /** The joint action that a member's bill is for, or whose debt an officer pays. Pages show it in place of `go`. */
   readonly about?: string | undefined;
+  /** Set if the title names a member that owes money. */
+  readonly namesDebtor?: true;
 }
 
 type Description = TaskWords & { readonly path: readonly string[]; readonly query?: Readonly<Record<string, string>> };
@@ -78,7 +80,8 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
   }
   if (command === 'enterPayments') {
     const debtorNote = task.isPayout ? nameDebtor(visit, task.book) : undefined;
-    const formOfAction = subject && { path: ['money', 'enter', subject.id] };
+    // Dues and opening lists have no such form, and no title.
+    const formOfAction = subject && 'title' in subject && { path: ['money', 'enter', subject.id] };
     return { ...words, ...describePayments(visit, task), ...formOfAction, about: debtorNote };
   }
   if (command === 'agreeToJoinRequest')
@@ -166,7 +169,7 @@ function describeItem(visit: MemberVisit, command: string | null, item: Item): D
     const title = t('task.takeBack', { charge: item.purpose ?? '', member: format.name(item.party) });
     const batch = orThrow(item.batch, 'the batch of a charge to take back');
     const member = orThrow(item.party, 'the member of a charge to take back');
-    return { title, path: ['money', 'batches', batch.id, member.id] };
+    return { title, path: ['money', 'batches', batch.id, member.id], namesDebtor: true };
   }
   const amount = format.money(item.open);
   const isMembersBill = command !== 'enterPayments';
@@ -179,7 +182,7 @@ function describeItem(visit: MemberVisit, command: string | null, item: Item): D
   const path = ['money', 'items', item.id];
   const party = item.party?.name;
   if (item.paymentNotice)
-    return { title: t('task.checkNotice', { member: party ?? '' }), path, groupId: item.party?.id };
+    return { title: t('task.checkNotice', { member: party ?? '' }), path, groupId: item.party?.id, namesDebtor: true };
   // A cost can be recorded without a supplier.
   const title = party ? t('task.paySupplier', { amount, supplier: party }) : t('task.payCost', { amount });
   // A dividend's joint action is the consortium that owes it, and that name should not be shown twice.

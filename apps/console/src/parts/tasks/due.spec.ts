@@ -32,6 +32,9 @@ it('Every step that a kind of joint action names has a title for its task', () =
   const namedBySubject = [
     'decide',
     'agreeToJoinRequest',
+    'registerDemand',
+    'makeCommitment',
+    'giveProxy',
     'promiseToSell',
     'castBallot',
     'setBasket',

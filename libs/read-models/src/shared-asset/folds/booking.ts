@@ -9,6 +9,8 @@ import { updateBooking, updateAssetDetails, type AssetFolds, type EventOfType } 
 const asHeld = ({ data }: EventOfType<'BookingHeld' | 'BookingPromoted'>, { end }: BookingDocument) =>
   ({ status: 'HELD', takenUntil: end, expiresAt: data.expiresAt }) as const;
 
+const findCause = ({ metadata: { actor, commandId } }: EventOfType) => ({ actor, commandId: commandId ?? null });
+
 export const bookingFolds = {
   BookingRequested: (event, tables) => {
     const expiresAt = event.data.decideBy ?? null;
@@ -18,7 +20,7 @@ export const bookingFolds = {
     addBooking(event, { status: 'WAITLISTED', takenUntil: null, expiresAt: null }, tables),
   BookingReleased: (event, tables) => {
     const ending = { late: event.data.late, reason: findReleaseReason(event, tables) };
-    updateBooking(event, tables, asEnded(event, 'RELEASED', ending));
+    updateBooking(event, tables, { ...asEnded(event, 'RELEASED', ending), releasedIn: findCause(event) });
   },
   BookingExtended: (event, tables) => {
     const { bookingId, end, expectedCharge, joins } = event.data;
@@ -97,6 +99,7 @@ function addBooking(
     ...withSealPlaces(requested, event),
     takenFrom: data.start,
     requestedAt,
+    requestedIn: findCause(event),
     changedAt,
     movedAt: changedAt,
     since,
