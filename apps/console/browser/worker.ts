@@ -39,12 +39,17 @@
 
   type Pushed = Partial<Record<'title' | 'body' | 'path' | 'language' | 'tag', string> & { isQuiet: boolean }>;
 
+  const readPush = (data: PushMessageData | null): Pushed => {
+    try {
+      return { ...(data?.json() as Pushed) };
+    } catch {
+      return {};
+    }
+  };
+
   /** Every push shows something, also one that can't be read. A browser ends the subscription of a site that stays silent. */
   const showPush = async ({ data }: PushEvent): Promise<void> => {
-    let pushed: Pushed = {};
-    try {
-      pushed = { ...(data?.json() as Pushed) };
-    } catch {}
+    const pushed = readPush(data);
     const { title = 'Jointly', body = '', path = '/my-day', language: lang = '', tag = 'jointly' } = pushed;
     // With `renotify`, the phone also rings for a notification that replaces an older one.
     const look = { icon: '/look/icon-192.png', badge: '/look/badge.png', renotify: !pushed.isQuiet };

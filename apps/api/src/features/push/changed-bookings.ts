@@ -11,16 +11,18 @@ const isMovedTo = ({ releasedIn }: BookingDocument, { requestedIn }: BookingDocu
 
 function chooseNews(
   booking: BookingDocument,
-  all: readonly BookingDocument[],
+  ownBookings: readonly BookingDocument[],
   reader: string,
 ): News['became'] | undefined {
   const { status, releasedIn, requestedIn, confirmedBy } = booking;
   if (status === 'RELEASED') {
     const isByOthers = releasedIn !== undefined && releasedIn.actor !== reader;
-    return isByOthers && !all.some((other) => isMovedTo(booking, other)) ? 'BOOKING_RELEASED' : undefined;
+    return isByOthers && !ownBookings.some((later) => isMovedTo(booking, later)) ? 'BOOKING_RELEASED' : undefined;
   }
   if (confirmedBy === 'APPROVAL') return 'BOOKING_CONFIRMED';
-  return requestedIn?.actor !== reader && all.some((other) => isMovedTo(other, booking)) ? 'BOOKING_MOVED' : undefined;
+  return requestedIn?.actor !== reader && ownBookings.some((former) => isMovedTo(former, booking))
+    ? 'BOOKING_MOVED'
+    : undefined;
 }
 
 export const newsOfChangedBookings: FindNews = async (enterprise, models, viewer) => {
