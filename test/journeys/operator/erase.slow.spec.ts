@@ -5,6 +5,8 @@ import { newSecret } from '@jointly/backup';
 import { openDatabase } from '@jointly/sqlite';
 import { approvedKey } from '../../api/live/follower';
 import { isReachedBy, Receivers } from '../../api/messages/receivers';
+import { addDevice } from '../../api/push/device';
+import { PushService } from '../../api/push/push-service';
 import { ask, exchange, ownCode, refresh } from '../../api/sessions/app';
 import { startStandIn } from '../../storage/eventstoredb/stand-in/stand-in';
 import { startBucket } from '../../storage/papers/bucket-stand-in';
@@ -92,7 +94,7 @@ const listFolder = (folder: string): string[] =>
     .map((file) => join(file.parentPath, file.name));
 
 const keepShared = (names: readonly string[]): string[] =>
-  names.filter((name) => /\/(evidence|bids|sign-in\/sessions)\//.test(name)).sort();
+  names.filter((name) => /\/(evidence|bids|sign-in\/sessions|sign-in\/push)\//.test(name)).sort();
 
 async function expectRestToWork(): Promise<void> {
   for (const command of ['store verify', `audit verify ${server.directory}`, 'projections rebuild directory']) {
@@ -143,14 +145,21 @@ async function prepareMessageLinks(receivers: Receivers) {
 
 test('The operator erases a closed association, and nothing of another one', async () => {
   const receivers = await Receivers.start();
-  afterTest(() => receivers.stop());
+  const pushService = await PushService.start();
+  afterTest(() => Promise.all([receivers.stop(), pushService.stop()]));
   const port = await freePort();
-  await start({ ...receivers.settings, JOINTLY_PORT: `${port}`, JOINTLY_PUBLIC_URL: `http://127.0.0.1:${port}` });
+  await start({
+    ...receivers.settings,
+    ...pushService.settings,
+    JOINTLY_PORT: `${port}`,
+    JOINTLY_PUBLIC_URL: `http://127.0.0.1:${port}`,
+  });
   const { directory } = server;
   const listFiles = () => keepShared(listFolder(directory));
   const { village, bidLink, filesOfNeighbour } = await foundBoth(listFiles);
   const { secret } = await approvedKey(village, ['MONEY']);
   await isReachedBy(village, village.members[0]!.personId, { phone: '+251911000001' });
+  await addDevice(server, pushService, village.members[0]!.by);
 
   await step('An open association is refused', async () => {
     expect(await run('association erase village')).toMatchObject({ code: 1, err: expect.stringContaining('Close') });

@@ -17,7 +17,7 @@ export function passDays({ world }: { readonly world: World }, dayCount: number)
 }
 
 /** The reliability by the facts and by the account alone, and the due dates of the commitments that count. */
-export function trustIn({ world }: { readonly world: World }) {
+export function trustIn({ world }: { readonly world: World }, formulaVersion?: number) {
   world.tick(stream);
   const { rules, timeZone } = world.state<ActiveAssociation>(associationStream(testAssociation));
   const facts = world
@@ -29,7 +29,13 @@ export function trustIn({ world }: { readonly world: World }) {
   );
   return {
     ...calculateReliability({ [member]: obligations }, member, world.now, reliabilityRules(rules)),
-    byAccount: computePaymentReliability(world.state(stream), member, world.now, rules, getCounting(timeZone)),
+    byAccount: computePaymentReliability(
+      world.state(stream),
+      member,
+      world.now,
+      rules,
+      getCounting(timeZone, formulaVersion),
+    ),
     dueDates: counted.map(({ dueAt }) => dueAt).sort(),
   };
 }

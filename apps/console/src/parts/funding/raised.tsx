@@ -5,6 +5,7 @@ import { Badge, Card, Figure, Meter, Row, RowMenu } from '../../components';
 import { countDecimals } from '../../texts/decimals';
 import type { Money } from '../../texts/formatter';
 import { isStaff, useMemberVisit, useVisit } from '../../visit';
+import { findPathOfAction } from '../joint-actions/folders';
 import { ShareRequest } from '../notifications/share';
 import { isAboveZero, subtract, sum } from '../money/amounts';
 import { CallOffFunding, CorrectTarget, MoveDeadline } from './funding-forms';
@@ -55,6 +56,7 @@ export function Raised({ action }: { readonly action: Funded & { readonly title:
   const hasFallenBelowTarget = outcome === 'REACHED' && raised !== undefined && isAboveZero(subtract(target, raised));
   // A fair, which has a fixed pledge, is shared with its deal.
   const mayShare = !outcome && !funding.fixedPledge && isStaff(visit);
+  const path = visit.linkAs(undefined, ...(findPathOfAction(action.id) ?? []));
   const status = !hasFallenBelowTarget && (
     <Badge tone={outcome ? outcomeTones[outcome] : 'wait'}>
       {outcome ? t(`funding.outcomes.${outcome}`) : t('common.closes', { day: format.lastDay(closesAt) })}
@@ -66,7 +68,7 @@ export function Raised({ action }: { readonly action: Funded & { readonly title:
       action={
         <Row>
           {status}
-          {mayShare && <ShareRequest command="pledge" title={action.title} dueAt={closesAt} />}
+          {mayShare && <ShareRequest command="pledge" title={action.title} dueAt={closesAt} path={path} />}
           <FundingMenu action={action} funding={funding} />
         </Row>
       }

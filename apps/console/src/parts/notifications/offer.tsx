@@ -37,12 +37,15 @@ const When = ({ is, children }: WithChildren & { readonly is: Situation }) => (
   </div>
 );
 
-const Steps = ({ of }: { readonly of: readonly ComponentChildren[] }) =>
-  of.map((step, index) => (
-    <p>
-      {index + 1}. {step}
-    </p>
-  ));
+const Steps = ({ of }: { readonly of: readonly ComponentChildren[] }) => (
+  <Stack isTight>
+    {of.map((step, index) => (
+      <p>
+        {index + 1}. {step}
+      </p>
+    ))}
+  </Stack>
+);
 
 interface RootProps extends WithChildren {
   readonly offer: Offer;

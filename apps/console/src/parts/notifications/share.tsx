@@ -82,8 +82,9 @@ export function Share({ lines, path }: ShareProps) {
       <Card>
         <Stack isTight>
           <Unreached />
-          <TextToCopy label={t('people.groupMessage.textLabel')} text={text} />
-          <Send to={null} text={text} subject="" />
+          <TextToCopy label={t('people.groupMessage.textLabel')} text={text}>
+            <Send to={null} text={text} subject="" />
+          </TextToCopy>
         </Stack>
       </Card>
     </MenuStep>

@@ -1,4 +1,6 @@
+import { systemActor } from '@jointly/kernel';
 import { ApproveRoundInvoice } from '.';
+import { PostObligation } from '../..';
 import { article, etb, idIn, RoundStory, secondTreasurer, supplierId } from '../../testing';
 
 /** The first round's invoice "May" is too high, and waits. The second round then gets an invoice with that number. */
@@ -35,4 +37,13 @@ describe('A waiting invoice whose number another round has taken', () => {
     const { story, approve } = enterTwice(first, second);
     expect([approve(), story.owes(supplierId)]).toEqual([undefined, -102_00]);
   });
+});
+
+it.each(['bulkPurchase', 'recordedAction'])('A waiting invoice is refused once a %s has taken its number', (kind) => {
+  const story = new RoundStory().agreed([article('RICE', '6')]);
+  story.opened().closedWith({ RICE: 5 }).ordered().received();
+  const invoiceId = idIn(story.invoice({ number: 'May', freight: etb(30), total: etb(60) }), 'invoiceId');
+  const owed = { itemId: 'other', action: { kind, id: 'other_1' }, amount: etb(-42), document: 'May' };
+  story.does(PostObligation, { party: { kind: 'SUPPLIER', id: supplierId }, ...owed }, systemActor);
+  expect(story.tries(ApproveRoundInvoice, { invoiceId }, secondTreasurer).refusal?.code).toBe('INVOICE_RECORDED');
 });
