@@ -17,9 +17,15 @@ const otherScenes: Readonly<Record<string, Scene>> = {
   quarterTotals: 'agency',
 };
 
+const needsPushService =
+  'It needs a session or a push service. test/api/push/subscribing.slow.spec.ts checks who gets what.';
+
 const reasonsForNoData: Readonly<Record<string, string>> = {
+  notifiedPersonIds: needsPushService,
   partyNames: 'It answers only a program’s key, and no person. test/api/live/keys-and-feed.slow.spec.ts asks it.',
   projections: 'It answers only the operator of the server, who is no reader of an association.',
+  pushOffer: needsPushService,
+  pushSubscriptions: needsPushService,
 };
 
 /** Says which queries lack the data that this scene has to give them, and which entries above are no longer needed. */

@@ -37,7 +37,16 @@ describe('An association’s data', () => {
   };
 
   /** What people without a part can do: look at themselves and their sessions, and get codes to sign in with. */
-  const nothing = ['addedDevices', 'joinRequestCount', 'me', 'myMessages', 'sessions', 'signInSheets'];
+  const nothing = [
+    'addedDevices',
+    'joinRequestCount',
+    'me',
+    'myMessages',
+    'pushOffer',
+    'pushSubscriptions',
+    'sessions',
+    'signInSheets',
+  ];
 
   it('can be read by a mediator only until the role is revoked', async () => {
     const mediator = cast.by['MEDIATOR']!;
@@ -53,6 +62,7 @@ describe('An association’s data', () => {
       'chooseMessages',
       'endSession',
       'giveOwnSignInCode',
+      'sendTestPush',
     ]);
     expect(await mediator.ask('{ me { roles person { name } toDo { command } associations { id } } }')).toEqual({
       me: { roles: [], person: { name: 'MEDIATOR' }, toDo: [], associations: [] },
