@@ -14,6 +14,7 @@ import { InvalidSettings, readSettings, type Settings } from './core/settings/se
 const fixableErrors = new Set([
   'SqliteDriverMissing',
   'UnusableDataDirectory',
+  'DataMoved',
   'BucketRefused',
   'LogLocked',
   'LogMissing',

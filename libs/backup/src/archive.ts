@@ -50,7 +50,22 @@ export async function* writeArchive(entries: AsyncIterable<Entry>, encrypter: En
   }
 }
 
-async function fill(tar: Pack, entries: AsyncIterable<Entry>): Promise<void> {
+/** The bytes of a plain tar file with these entries. */
+export async function* writeTar(entries: readonly Entry[]): Bytes {
+  const tar = pack();
+  const filling = fill(tar, entries).catch((error: unknown) => tar.destroy(error as Error));
+  yield* tar as Bytes;
+  await filling;
+}
+
+/** Gives each file of a plain tar file to `handleFile`, which has to read it to its end. */
+export async function readTar(bytes: Readable, handleFile: FileHandler): Promise<void> {
+  const tar = extract();
+  const results = await Promise.allSettled([handleEachFile(tar, handleFile), pipeline(bytes, asStream(tar))]);
+  for (const result of results) if (result.status === 'rejected') throw result.reason;
+}
+
+async function fill(tar: Pack, entries: AsyncIterable<Entry> | readonly Entry[]): Promise<void> {
   for await (const { name, size, content } of entries)
     await pipeline(Readable.from(content), asStream(tar.entry({ name, size, mode: 0o600 })));
   tar.finalize();

@@ -1,17 +1,19 @@
 // Whole backups of an installation: one encrypted file with the log, the keys, the papers and the sealed bids.
-export type { Bytes, Entry } from './archive';
+export { readTar, writeTar, type Bytes, type Entry } from './archive';
 export { createBackup } from './create';
 export { DailyBackup } from './daily';
+export { describeLog } from './describe-log';
 export { BackupFailed, BackupRuns } from './failure';
 export { findLostLog } from './lost-log';
 export { findLostPapers, findReferences, openAddress, stateOfPaper, type LostPaper } from './lost-papers';
 export type { Manifest } from './manifest';
 export { findBackup, openPlace } from './places/find';
-export { listStoredBackups } from './places/place';
+export { isBackupName, listStoredBackups } from './places/place';
 export { requireEmptyPlace, restoreBackup } from './restore';
-export { newSecret, readSecret, extractBackupSecret } from './secret';
+export { encrypterFor, extractBackupSecret, findPublicKey, newSecret, readSecret } from './secret';
 export * from './settings';
-export { backupState, type BackupState } from './state';
+export { backupState, overdueAfterMs, type BackupState } from './state';
 export { storedFiles } from './stored-files';
 export { verifyBackup } from './unpack';
 export * from './with-passphrase';
+export { inTemporaryFolder } from './work-folder';

@@ -4,8 +4,10 @@ import { BackupFailed } from './failure';
 
 export async function newSecret(): Promise<{ readonly secret: string; readonly publicKey: string }> {
   const secret = await generateX25519Identity();
-  return { secret, publicKey: await identityToRecipient(secret) };
+  return { secret, publicKey: await findPublicKey(secret) };
 }
+
+export const findPublicKey = (secret: string): Promise<string> => identityToRecipient(secret);
 
 /** Maps characters that never occur in the body of a secret to the similar ones that people must have meant. */
 const lookalikes: Readonly<Record<string, string>> = { O: '0', I: 'L', '1': 'L', B: '8' };
@@ -40,15 +42,15 @@ function whyNoSecret(text: string): string {
   return /age1/i.test(text) ? `That is the public key, which opens nothing. ${form}` : `No secret was given. ${form}`;
 }
 
-/** @throws BackupFailed */
-export function encrypterFor(publicKey: string | undefined): Encrypter {
+/** @param source where the key comes from, for the message @throws BackupFailed */
+export function encrypterFor(publicKey: string | undefined, source = 'JOINTLY_BACKUP_PUBLIC_KEY'): Encrypter {
   const advice = 'Set it to the public key that `jointly backup secret` prints, which begins with age1.';
-  if (!publicKey) throw new BackupFailed(`JOINTLY_BACKUP_PUBLIC_KEY is not set. ${advice}`);
+  if (!publicKey) throw new BackupFailed(`${source} is not set. ${advice}`);
   const encrypter = new Encrypter();
   try {
     encrypter.addRecipient(publicKey.trim());
   } catch {
-    throw new BackupFailed(`JOINTLY_BACKUP_PUBLIC_KEY is not a public key, or has a wrong character. ${advice}`);
+    throw new BackupFailed(`${source} is not a public key, or has a wrong character. ${advice}`);
   }
   return encrypter;
 }

@@ -36,7 +36,7 @@ export interface BackupRecord {
   readonly failure?: { readonly at: string; readonly cause: string } | undefined;
 }
 
-const overdueAfterMs = 30 * 3_600_000;
+export const overdueAfterMs = 30 * 3_600_000;
 
 /** The folder of the data directory in which backups are prepared and recorded. */
 export const backupFolder = (dataDir: string): string => join(dataDir, 'backup-state');

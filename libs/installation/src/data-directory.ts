@@ -1,4 +1,4 @@
-import { accessSync, chmodSync, constants, mkdirSync, readdirSync, statSync } from 'node:fs';
+import { accessSync, chmodSync, constants, existsSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { NamedError } from '@jointly/kernel';
 
@@ -12,6 +12,18 @@ export class UnusableDataDirectory extends NamedError {
   }
 }
 
+/** The file in which `npm run deploy` notes that the data has gone to a server. */
+export const movedNotePath = (directory: string): string => join(directory, 'moved.txt');
+
+/** If this copy went on as well, the association would have two sets of books. */
+class DataMoved extends NamedError {
+  constructor(note: string) {
+    super(
+      `${readFileSync(note, 'utf8').trim()} To start this copy anyway, delete ${note}. What you enter here does not reach the server.`,
+    );
+  }
+}
+
 /** The server's own files in the data directory. Backups beside them may belong to other users. */
 export const dataDirectoryParts = [
   ...['auth', 'bids', 'evidence', 'first-data', 'keys', 'log', 'log-copy'],
@@ -19,9 +31,11 @@ export const dataDirectoryParts = [
 ];
 
 /**
- * Creates the data directory if it is missing, and closes it to all users but its owner. @throws UnusableDataDirectory
+ * Creates the data directory if it is missing, and closes it to all users but its owner.
+ * @throws UnusableDataDirectory, DataMoved
  */
 export function makeDataDirectory(directory: string): void {
+  if (existsSync(movedNotePath(directory))) throw new DataMoved(movedNotePath(directory));
   try {
     mkdirSync(directory, { recursive: true, mode: 0o700 });
     // If the volume belongs to another user, that user decides about access.

@@ -1,6 +1,6 @@
 export * from './catalogue';
 export * from './command-line-answers';
-export { dataDirectoryParts, requireUsableDirectory } from './data-directory';
+export { dataDirectoryParts, movedNotePath, requireUsableDirectory } from './data-directory';
 export * from './log/first-data';
 export { trustClock } from './log/open-clock';
 export * from './sign-in/first-operator';

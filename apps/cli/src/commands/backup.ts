@@ -1,4 +1,5 @@
 import { Command, Option } from 'commander';
+import { makeConfirmedKey } from '../backup/confirm-secret';
 import { create, list, printSecret } from '../backup/create';
 import { restore, verify } from '../backup/restore';
 import { withAdvice } from '../backup/with-advice';
@@ -17,7 +18,10 @@ export const backupCommand = (): Command =>
     .addCommand(
       new Command('secret')
         .description('make the secret that opens backups, and the public key for the server')
-        .action(printSecret),
+        .option('--confirm', 'ask for the secret back, and then print only the public key on standard output')
+        .action(async ({ confirm }: { confirm?: true }) =>
+          confirm ? console.log(await makeConfirmedKey()) : printSecret(),
+        ),
     )
     .addCommand(
       new Command('create')

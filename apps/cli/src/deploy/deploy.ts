@@ -1,0 +1,97 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { encrypterFor, findPublicKey, inTemporaryFolder } from '@jointly/backup';
+import { Failure } from '@jointly/terminal';
+import { version } from '@jointly/version';
+import type { SecretOptions } from '../backup/ask-secret';
+import { makeConfirmedKey } from '../backup/confirm-secret';
+import { inMegabytes } from '../backup/in-words';
+import { Connection, type Login } from './connection';
+import { LocalInstallation, openBackup, type DataToBring } from './data-to-bring';
+import { runInstaller } from './installer';
+import { fileEntry, projectRoot } from './server-script';
+
+interface Options extends Omit<Login, 'server'>, SecretOptions {
+  readonly domain?: string;
+  readonly withData?: true;
+  readonly restore?: string;
+  readonly replace?: true;
+  readonly backupKey?: string;
+  readonly ownProxy?: true;
+  readonly address?: string;
+  readonly internalCertificate?: true;
+  readonly package?: string;
+}
+
+/** All checks and questions come before the long work, so that nobody has to wait for them. */
+export async function deploy(server: string, options: Options): Promise<void> {
+  checkOptions(options);
+  const local = options.withData && new LocalInstallation();
+  const backup = options.restore === undefined ? undefined : await openBackup(options.restore, options);
+  console.log(`Checking ${server}`);
+  const connection = await Connection.open({ ...options, server });
+  const args = listArguments(server, options, await connection.findAddresses(), (local ?? backup)?.id);
+  const { domain = '', backupKey } = await runInstaller(connection, { args: [...args, '--check'] });
+  if (!backupKey) args.push('--backup-key', await chooseBackupKey(options, backup));
+  else if (options.backupKey && options.backupKey !== backupKey)
+    console.log('The server keeps the key for backups that it has.');
+  await inTemporaryFolder(tmpdir(), async (folder) => {
+    const packageFile = options.package ?? buildPackage(folder);
+    await install(connection, args, packageFile, backup ?? (await local?.pack(folder, domain)));
+  });
+  local?.noteArrival(domain);
+}
+
+function checkOptions({ restore, replace, secretFile, backupKey, package: packageFile }: Options): void {
+  if (restore === undefined && (replace || secretFile))
+    throw new Failure('--replace and --secret-file belong to --restore. Add that option, or leave them out.');
+  if (packageFile && !existsSync(packageFile)) throw new Failure(`There is no ${packageFile}. Check its name.`);
+  // A key with a wrong character would be stored for good, and no backup could be made.
+  if (backupKey !== undefined) encrypterFor(backupKey, '--backup-key');
+}
+
+function listArguments(server: string, options: Options, addresses: string[], dataId: string | undefined): string[] {
+  const { port, identity } = options;
+  const values = {
+    '--domain': options.domain,
+    '--data-id': dataId,
+    '--version': options.package ? undefined : version,
+    '--login': [server, port && `--port ${port}`, identity && `--identity "${identity}"`].filter(Boolean).join(' '),
+  };
+  const flags = {
+    '--move': options.withData,
+    '--replace': options.replace,
+    '--own-proxy': options.ownProxy,
+    '--internal-certificate': options.internalCertificate,
+  };
+  return [
+    ...Object.entries(values).flatMap(([name, value]) => (value ? [name, value] : [])),
+    ...Object.entries(flags).flatMap(([name, isSet]) => (isSet ? [name] : [])),
+    ...[...addresses, options.address].flatMap((address) => (address ? ['--address', address] : [])),
+  ];
+}
+
+/** Whoever restores a backup has shown that they keep its secret, so that secret stays. */
+async function chooseBackupKey({ backupKey }: Options, backup: DataToBring | undefined): Promise<string> {
+  return backupKey ?? (backup ? findPublicKey(backup.secret) : makeConfirmedKey());
+}
+
+/** @returns the path of the package */
+function buildPackage(folder: string): string {
+  const npm = process.env['npm_execpath'];
+  if (!npm) throw new Failure('Start this with `npm run deploy`, or name a package with --package.');
+  console.log('Building the package. This takes about a minute.');
+  const args = [npm, 'pack', '--loglevel=error', '--pack-destination', folder];
+  const { status, stderr } = spawnSync(process.execPath, args, { cwd: projectRoot, encoding: 'utf8' });
+  if (status !== 0) throw new Failure(`The package could not be built. Run \`npm ci\`, and try again.\n${stderr}`);
+  return join(folder, `jointly-${version}.tgz`);
+}
+
+async function install(connection: Connection, args: string[], packageFile: string, data?: DataToBring): Promise<void> {
+  const files = [fileEntry('jointly.tgz', packageFile), ...(data ? [data.backup] : [])];
+  console.log(`Copying ${inMegabytes(files.reduce((sum, { size }) => sum + size, 0))} to the server.`);
+  const fileArguments = ['--package', 'jointly.tgz', ...(data ? ['--restore', data.backup.name] : [])];
+  await runInstaller(connection, { args: [...args, ...fileArguments], files, secret: data?.secret });
+}

@@ -1,0 +1,34 @@
+// Runs the installer on the server, and shows what it says.
+import { createInterface } from 'node:readline';
+import type { Readable } from 'node:stream';
+import { Failure } from '@jointly/terminal';
+import type { Connection } from './connection';
+import { explainTransferFailure } from './failures';
+import { runScript, type ScriptRun } from './server-script';
+
+/** The installer has stopped, and has said why. */
+export class InstallerStopped extends Error {}
+
+/** What the installer's check has found out about the server. */
+export interface Facts {
+  domain?: string;
+  /** The public key for backups. It is empty if the server has none yet. */
+  backupKey?: string;
+}
+
+/** @throws InstallerStopped, Failure */
+export async function runInstaller(connection: Connection, run: Omit<ScriptRun, 'script' | 'read'>): Promise<Facts> {
+  const facts: Record<string, string> = {};
+  async function read(output: Readable): Promise<void> {
+    for await (const line of createInterface({ input: output })) {
+      const [, name, value = ''] = /^fact: (\w+)=(.*)$/.exec(line) ?? [];
+      if (name) facts[name] = value;
+      else console.log(line);
+    }
+  }
+  const { status, errors } = await runScript(connection, { ...run, script: 'install.sh', read });
+  if (status === 0 && (facts['domain'] || !run.args.includes('--check'))) return facts;
+  if (status === 0)
+    throw new Failure('The server did not run the check. Make sure that this user can run commands with ssh.');
+  throw facts['stopped'] ? new InstallerStopped() : new Failure(explainTransferFailure(errors));
+}

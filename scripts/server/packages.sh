@@ -1,0 +1,43 @@
+# The server's user, and what Jointly needs from the system.
+
+create_user_and_folders() {
+  id jointly >/dev/null 2>&1 || useradd --system --user-group --home-dir "$home" --shell /usr/sbin/nologin jointly
+  install -d -o jointly -g jointly -m 700 "$home" "$backups"
+  install -d -m 700 "$config"
+}
+
+has_command() { command -v "$1" >/dev/null; }
+
+# From version 22 on, Node.js runs the SQLite driver that the package includes.
+has_node() { [[ $("$node" --version 2>/dev/null) =~ ^v(22\.(1[2-9]|[2-9][0-9])|2[4-6])\. ]]; }
+
+install_packages() {
+  local missing=()
+  has_command curl || missing+=(curl ca-certificates)
+  if uses_caddy && ! has_command caddy; then missing+=(caddy); fi
+  local unfinished
+  unfinished=$(dpkg --audit || true)
+  if has_node && [ "${#missing[@]}" = 0 ] && [ -z "$unfinished" ]; then return; fi
+  configure_apt
+  # This finishes what an interrupted run has left. If it can't, apt-get says why.
+  dpkg --force-confold --configure --pending >>"$log" 2>&1 </dev/null || true
+  quietly apt-get update
+  quietly apt-get install -y --fix-broken "${missing[@]}"
+  has_node || install_node
+}
+
+# A new server often installs updates by itself. So apt-get waits for its turn, also in the script of NodeSource.
+configure_apt() {
+  export DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=l APT_CONFIG=$here/files/apt.conf
+}
+
+# Debian's and Ubuntu's own Node.js is too old. That of NodeSource gets its updates with the rest of the system.
+install_node() {
+  local script=$config/nodesource.sh
+  quietly curl --fail --silent --show-error --location --max-time 120 --output "$script" https://deb.nodesource.com/setup_24.x ||
+    stop "Node.js could not be fetched from deb.nodesource.com. Check the server’s network, or install Node.js 24 as $node yourself. Then run this command again."
+  quietly bash "$script"
+  rm "$script"
+  quietly apt-get install -y nodejs
+  has_node || stop "$node is not Node.js 24. Install that version, and run this command again."
+}
