@@ -1,3 +1,4 @@
+import { isMember } from '@jointly/domain';
 import { aggregateOf, testAssociation } from '@jointly/domain/testing';
 import type { ReadModels } from '@jointly/installation';
 import { parseStreamId } from '@jointly/kernel';
@@ -16,9 +17,15 @@ export class FoldedModels {
   }
 
   at(now: Instant): ReadModels {
+    const listEnterprises = () =>
+      this.list('enterprise').map((enterprise) => ({
+        id: enterprise.id,
+        membership: isMember(enterprise as never) ? 'MEMBER' : 'FORMER',
+      }));
     const directory = {
       suppliers: async () => ({ entries: this.list('supplier') }),
-      enterprises: async () => ({ entries: this.list('enterprise') }),
+      enterprises: async () => ({ entries: listEnterprises() }),
+      enterprisesById: async (ids: string[]) => listEnterprises().filter(({ id }) => ids.includes(id)),
       mandatesOfPerson: async () => this.list('enterprise').map(({ id }) => ({ enterpriseId: id })),
     };
     return {

@@ -9,6 +9,7 @@ import { ownFirm } from './laws/own-firm';
 import { periodReplay } from './laws/period-replay';
 import { pocket } from './laws/pocket';
 import { recordedAgain } from './laws/recorded-again';
+import { wasOffered } from './laws/was-offered';
 import { replaySaved, type SavedHistory } from './saved';
 
 const histories: Record<string, SavedHistory> = {
@@ -185,6 +186,16 @@ const histories: Record<string, SavedHistory> = {
       ['sale', 'the buyer corrects its result', 0, 'plainly'],
       ['payments', 'a payment is corrected', 942153, 'without approval'],
       ['lateness', 'a purchase refunds a member, and then costs more', 10, 'plainly'],
+    ],
+  },
+  'the first two sellers are an officer’s own firm and a member that has left': {
+    law: wasOffered,
+    seed: 0,
+    steps: [
+      ['purchase of a consortium', 'it is opened again', 0, 'plainly'],
+      ['sale of a consortium', 'a member leaves the association', 956475, 'plainly'],
+      ['purchase of a consortium', 'a member leaves the association', 208749, 'plainly'],
+      ['sale of a consortium', 'runs its course', 0, 'plainly'],
     ],
   },
 };

@@ -1,5 +1,6 @@
 // The queries for joint sales. A member's "part" is its own share in a sale, such as the goods that it promised.
 // A lot is one shipment of the members' goods to the buyer.
+import { uniq } from 'es-toolkit';
 import { jointSaleStream, listShares, memberIdSchema, proceedsFields, type Sale } from '@jointly/domain';
 import { described, idsOf, moneySchema } from '@jointly/kernel';
 import {
@@ -118,16 +119,24 @@ export const saleShares = defineField(jointSaleShape, 'shares', {
   answer: async ({ seesMembers }, { id }, models) => (seesMembers ? listShares(await loadSale(id, models)) : []),
 });
 
+/** The members with which commands are tried are looked for among so many. */
+const membersSearched = 20;
+
 /**
- * Chooses the members with which commands are tried: two that have promised goods, and one that has not. Two with a
- * promise are needed, since one may be the viewer's own enterprise, whose goods the viewer may not weigh.
+ * Chooses the members with which commands are tried. The first two that have promised goods may have left since, or be
+ * the viewer's own enterprise, whose goods the viewer may not weigh. So two other present members are added: one with a
+ * promise, and one without.
  */
 async function listMembersToTry({ promises }: Sale, viewer: Viewer, models: ReadModels): Promise<string[]> {
   const own = await viewer.ownEnterprises();
-  const { entries } = await models.directory.enterprises({ first: 20 }, { membership: 'MEMBER' });
-  const membersWithoutPromise = entries.filter(({ id }) => !promises.has(id) && !own.includes(id));
-  const idsWithPromise = [...promises.keys()];
-  return [...idsWithPromise.slice(0, 2), ...idsOf(membersWithoutPromise.slice(0, 1))];
+  const idsWithPromise = [...promises.keys()].slice(0, membersSearched);
+  const withPromise = await models.directory.enterprisesById(idsWithPromise);
+  const { entries } = await models.directory.enterprises({ first: membersSearched }, { membership: 'MEMBER' });
+  const withoutPromise = entries.filter(({ id }) => !promises.has(id));
+  const others = [withPromise, withoutPromise].flatMap((enterprises) =>
+    enterprises.filter(({ id, membership }) => membership === 'MEMBER' && !own.includes(id)).slice(0, 1),
+  );
+  return uniq([...idsWithPromise.slice(0, 2), ...idsOf(others)]);
 }
 
 /**
