@@ -59,7 +59,7 @@ export async function checkBackupPlace(backupTo: string, settings: Settings): Pr
   if (isBucket(backupTo)) return ok(text);
   if (readDeviceId(backupTo) === readDeviceId(settings.dataDir))
     return warning(
-      `${text} It is on the disk of the data, and would be lost with it. Copy it elsewhere, or use a bucket.`,
+      `${text} It is on the disk of the data, and would be lost with it. Use a bucket, or copy it to your computer with: npm run fetch-backups`,
     );
   const room = checkRoom(measureFreeBytes(backupTo));
   return { ...room, text: `${text} ${room.text}` };

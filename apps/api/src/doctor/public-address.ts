@@ -60,6 +60,6 @@ export async function checkMetrics({ publicUrl: url }: Settings): Promise<Findin
   const page = await getPage(`${url}/metrics`).catch(() => undefined);
   if (!page || page.status >= 500) return warning('They could not be tried. Mend the public address first.');
   return page.status === 200 && page.body.includes('# TYPE ')
-    ? failure(`Anybody can read ${url}/metrics. Block the path in the proxy: see docs/operations/server.md.`)
+    ? failure(`Anybody can read ${url}/metrics. Block the path in the proxy: see docs/operations/other-systems.md.`)
     : ok('They are not public.');
 }
