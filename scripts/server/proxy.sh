@@ -4,7 +4,16 @@ own_proxy_note=$config/own-proxy
 
 # Whether Caddy's configuration passes this domain on to Jointly. It may have other sites too.
 has_site() {
-  grep -rqsiwF -- "$domain" /etc/caddy && grep -rqsE "reverse_proxy .*:$(local_port)\b" /etc/caddy
+  local lines
+  lines=$(read_caddy_configuration | grep -v '^[[:space:]]*#' || true)
+  grep -qiwF -- "$domain" <<<"$lines" && grep -qE "reverse_proxy .*:$(local_port)\b" <<<"$lines"
+}
+
+# Files such as Caddyfile.bak are not in use. Others are, if the Caddyfile imports files.
+read_caddy_configuration() {
+  [ -f "$caddyfile" ] || return 0
+  cat "$caddyfile"
+  if grep -q '^[[:space:]]*import ' "$caddyfile"; then find -L /etc/caddy/ -type f ! -name 'Caddyfile*' -exec cat {} +; fi
 }
 
 # An installation that has another proxy keeps it.
@@ -27,7 +36,7 @@ check_proxy() {
   for port in 80 443; do
     listener=$(find_listener $port)
     [ -z "$listener" ] || [ "$port $listener" = '80 caddy' ] ||
-      stop "Port $port is taken by $listener, and HTTPS needs it. Stop and disable that program. Or keep it, $remedy."
+      stop "Port $port is taken by $listener, and HTTPS needs it. Stop and disable that program. To keep it, $remedy."
   done
   check_domain_address
 }

@@ -55,13 +55,13 @@ end_run() {
 
 # Says how to undo an upgrade of the last 24 hours.
 say_way_back() {
-  [ -n "$(find "$program/backup-before" -mmin -1440 2>/dev/null)" ] || return 0
+  [ -d "$program.before" ] && [ -n "$(find "$program/backup-before" -mmin -1440 2>/dev/null)" ] || return 0
   cat <<TEXT
 
 To go back to the previous version, run this as root on the server. What was entered since the upgrade is set aside.
 
-  systemctl stop jointly && rm -rf $program && mv $program.before $program
-  jointly backup restore $(cat "$program/backup-before") --replace && systemctl start jointly
+  ls -d $program.before && systemctl stop jointly && rm -rf $program && mv $program.before $program &&
+    jointly backup restore $(cat "$program/backup-before") --replace && systemctl start jointly
 TEXT
 }
 

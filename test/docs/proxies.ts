@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { eventually } from '../support/harness/client';
 import { freePort } from '../support/harness/free-port';
 import { freshDirectory } from '../support/harness/spawned-server';
-import { fileOnPage, replaced } from './server-page';
+import { fileOnPage, installersFile, replaced } from './server-page';
 
 export interface Proxy {
   /** The certificate that it shows, if it speaks HTTPS. */
@@ -72,7 +72,8 @@ const localOnly = [
 export const startCaddy: StartProxy = async (port, serverPort) => {
   const folder = freshDirectory();
   const certificate = makeCertificate(folder);
-  const file = replaced(fileOnPage('/etc/caddy/Caddyfile', `localhost:${port}`), {
+  const file = replaced(installersFile('Caddyfile'), {
+    'jointly.example.org': `localhost:${port}`,
     'admin off': localOnly.join('\n'),
     'reverse_proxy 127.0.0.1:4000': `reverse_proxy 127.0.0.1:${serverPort}\n bind 127.0.0.1\n tls fullchain.pem privkey.pem`,
   });

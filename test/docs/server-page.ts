@@ -1,17 +1,18 @@
-// Reads the files of the page "Put it on a server", so that tests run what a reader pastes.
-import { execFileSync } from 'node:child_process';
+// Reads the installer's files and the manual's pages on servers, so that tests run what operators get or paste.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 export const serverPage = readFileSync(join(__dirname, '../../docs/operations/server.md'), 'utf8');
+export const otherSystemsPage = readFileSync(join(__dirname, '../../docs/operations/other-systems.md'), 'utf8');
 
-/** The file that the page writes to this path for a reader with this domain. */
-export function fileOnPage(path: string, domain = 'jointly.example.org'): string {
-  const [, hereDocument] = new RegExp(`^cat > ${path} (<<[^]+?\\nEOF)$`, 'm').exec(serverPage) ?? [];
-  if (hereDocument === undefined) throw new Error(`The page does not write ${path}.`);
-  const env = { PATH: process.env.PATH, DOMAIN: domain };
-  // Bash reads the user's own start files if its input is a socket.
-  return execFileSync('bash', ['--norc', '-c', `cat ${hereDocument}`], { env, encoding: 'utf8' });
+export const installersFile = (name: string): string =>
+  readFileSync(join(__dirname, '../../scripts/server/files', name), 'utf8');
+
+/** The file that the page "Other systems and proxies" writes to this path. */
+export function fileOnPage(path: string): string {
+  const [, file] = new RegExp(`^cat > ${path} <<'EOF'\\n([^]+?\\n)EOF$`, 'm').exec(otherSystemsPage) ?? [];
+  if (file === undefined) throw new Error(`The page does not write ${path}.`);
+  return file;
 }
 
 /** Replaces each text. @throws if one is missing, since the file would then point outside the test */

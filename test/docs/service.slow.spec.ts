@@ -1,4 +1,4 @@
-// Runs the service and the command `jointly` of the page "Put it on a server", with their paths in a folder of the test.
+// Runs the service and the command `jointly` that the installer sets up, with their paths in a folder of the test.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -10,11 +10,12 @@ import { eventually } from '../support/harness/client';
 import { freePort } from '../support/harness/free-port';
 import { freshDirectory } from '../support/harness/spawned-server';
 import { afterTest, step } from '../support/harness/story';
-import { fileOnPage, findPreparation, replaced, serverPage } from './server-page';
+import { findPreparation, installersFile, otherSystemsPage, replaced, serverPage } from './server-page';
 
 const programs = { '/usr/bin/node': process.execPath, '/opt/jointly': process.cwd() };
-const unit = replaced(fileOnPage('/etc/systemd/system/jointly.service'), programs);
+const unit = replaced(installersFile('jointly.service'), programs);
 const execStart = /(?<=^ExecStart=).+/m.exec(unit)?.[0].split(' ') ?? [];
+const [settingsOnPage = ''] = /^JOINTLY_PUBLIC_URL=.+\nJOINTLY_DATA_DIR=.+\n/m.exec(otherSystemsPage) ?? [];
 const env = { PATH: process.env.PATH };
 
 const variablesIn = (settings: string): Record<string, string> =>
@@ -29,7 +30,7 @@ function install(settingsFor: (home: string) => string, commandLine = 'dist/apps
   mkdirSync(home, 0o700);
   spawnSync('chown', ['nobody:', home]);
   writeFileSync(join(folder, 'settings.env'), settingsFor(home), { mode: 0o600 });
-  const wrapper = replaced(fileOnPage('/usr/local/bin/jointly'), {
+  const wrapper = replaced(installersFile('jointly'), {
     '/opt/jointly/dist/apps/cli/src/main.js': commandLine,
     '/usr/bin/node': process.execPath,
     '/etc/jointly': folder,
@@ -41,9 +42,9 @@ function install(settingsFor: (home: string) => string, commandLine = 'dist/apps
   return { home, command, jointly, variables: variablesIn(settingsFor(home)) };
 }
 
-describe('The page "Put it on a server"', () => {
+describe('The manual on servers', () => {
   it('names the package of this version', () => {
-    expect(new Set(serverPage.match(/jointly-[\d.]+tgz/g))).toEqual(new Set([`jointly-${version}.tgz`]));
+    expect(new Set(otherSystemsPage.match(/jointly-[\d.]+tgz/g))).toEqual(new Set([`jointly-${version}.tgz`]));
   });
 
   it('starts the server as `npm start` does', () => {
@@ -54,7 +55,7 @@ describe('The page "Put it on a server"', () => {
 
   it('shows only settings that the server accepts', () => {
     const mail = serverPage.match(/^JOINTLY_(SMTP_\w+|MAIL_FROM)=.*/gm) ?? [];
-    const settings = readSettings(variablesIn(fileOnPage('/etc/jointly/settings.env') + mail.join('\n')));
+    const settings = readSettings(variablesIn(settingsOnPage + mail.join('\n')));
     expect(settings).toMatchObject({
       publicUrl: 'https://jointly.example.org',
       mailFrom: 'Jointly <jointly@example.org>',
@@ -73,7 +74,7 @@ describe('The page "Put it on a server"', () => {
   });
 });
 
-describe('The `jointly` command that "Put it on a server" installs', () => {
+describe('The `jointly` command that the installer sets up', () => {
   itWith(['a second user'], 'reads the settings as text, as systemd does', async () => {
     const lines = [
       '# JOINTLY_A=no',
@@ -116,7 +117,7 @@ describe('The `jointly` command that "Put it on a server" installs', () => {
 itWith(['a second user'], 'The service runs as one process of a user without rights, and ends on SIGTERM', async () => {
   const port = await freePort();
   const settingsFor = (folder: string): string =>
-    replaced(fileOnPage('/etc/jointly/settings.env'), { '/var/lib/jointly': folder, '=4000': `=${port}` });
+    `${replaced(settingsOnPage, { '/var/lib/jointly': folder })}JOINTLY_PORT=${port}\n`;
   const { home, jointly, variables } = install(settingsFor);
   const service = spawn('setpriv', [...asNobody, '--no-new-privs', ...execStart], {
     cwd: '/',
@@ -133,9 +134,9 @@ itWith(['a second user'], 'The service runs as one process of a user without rig
   await eventually(isReady, Boolean);
   expect(readFileSync(`/proc/${service.pid}/task/${service.pid}/children`, 'utf8')).toBe('');
 
-  await step('the update block runs the new program with the settings of the installed command', () => {
+  await step('the block for an upgrade by hand runs the new program with the settings of the installed command', () => {
     const { command } = install(() => settingsFor(home), '/opt/jointly/dist/apps/cli/src/main.js');
-    const [preparation = ''] = /sed .+ projections prepare/.exec(serverPage) ?? [];
+    const [preparation = ''] = /sed .+ projections prepare/.exec(otherSystemsPage) ?? [];
     const script = replaced(preparation, { '/usr/local/bin/jointly': command, '/opt/jointly.new': process.cwd() });
     expect(spawnSync('sh', ['-c', script], { env, encoding: 'utf8' })).toMatchObject({
       status: 0,
