@@ -17,6 +17,7 @@ const fixableErrors = new Set([
   'BucketRefused',
   'LogLocked',
   'LogMissing',
+  'PapersOfEarlierLog',
   'LogOnNetworkDisk',
   'LogDamaged',
   'LogShortened',

@@ -12,6 +12,6 @@ export { requireEmptyPlace, restoreBackup } from './restore';
 export { newSecret, readSecret, extractBackupSecret } from './secret';
 export * from './settings';
 export { backupState, type BackupState } from './state';
-export { storedFiles } from './stored-files';
+export { sharedKinds, storedFiles } from './stored-files';
 export { verifyBackup } from './unpack';
 export * from './with-passphrase';

@@ -1,6 +1,7 @@
 export * from './catalogue';
 export * from './command-line-answers';
 export { dataDirectoryParts, requireUsableDirectory } from './data-directory';
+export { findPapersOfEarlierLog } from './log/earlier-papers';
 export * from './log/first-data';
 export { trustClock } from './log/open-clock';
 export * from './sign-in/first-operator';

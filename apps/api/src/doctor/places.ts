@@ -1,8 +1,8 @@
 // Checks where papers and backups are kept.
 import { existsSync, statSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { listStoredBackups, backupState, findLostLog, openPlace, type BackupState } from '@jointly/backup';
-import { embeddedLog } from '@jointly/installation';
+import { embeddedLog, findPapersOfEarlierLog } from '@jointly/installation';
 import { isBucket, openSharedFiles } from '@jointly/papers';
 import type { Settings } from '../core/settings/settings';
 import { checkRoom, measureFreeBytes, nearestExisting, requireWritable } from './disk';
@@ -12,6 +12,10 @@ import { failure, ok, warning, type Finding } from './finding';
 export async function checkPapers(settings: Settings): Promise<Finding> {
   const { papersDir } = settings;
   if (!papersDir) return ok('They are in the data directory.');
+  // `checkDatabase` does the same for a log on EventStoreDB. A place that can't be read is reported below.
+  const lacksLog = settings.eventStoreUrl === embeddedLog && !existsSync(join(settings.dataDir, 'log', 'log.db'));
+  const earlierPapers = lacksLog ? await findPapersOfEarlierLog(settings).catch(() => undefined) : undefined;
+  if (earlierPapers) return failure(earlierPapers.message);
   if (isBucket(papersDir)) return openSharedFiles(settings).then(() => ok('The bucket can be written and read.'));
   requireWritable(papersDir, 'JOINTLY_PAPERS_DIR');
   if (!existsSync(papersDir)) return warning(`${resolve(papersDir)} does not exist yet. If it is a mount, mount it.`);

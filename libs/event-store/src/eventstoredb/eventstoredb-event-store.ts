@@ -10,7 +10,7 @@ import {
   type StreamId,
 } from '@jointly/kernel';
 import type { Database } from '@jointly/sqlite';
-import { ClockMismatch, LogMissing, LogStopped, LogUnreachable } from '../errors';
+import { ClockMismatch, LogStopped, LogUnreachable } from '../errors';
 import { ChangeSignal, follow } from '../follow';
 import type {
   Append,
@@ -33,8 +33,9 @@ import { ClientThread } from './client-thread';
 import { checkConnectionString } from './client/connection-string';
 import { prepareCopy } from './copy/copy-directory';
 import { CallDenied, CallFailed, CopyStopped, LogRefused, missingRights, redactUrl } from './errors';
+import { findStoredLog } from './find-log';
 import { defaults, type EventStoreDbOptions } from './options';
-import { retryCall, whenAllowed, type Patience } from './retry-call';
+import { retryCall, type Patience } from './retry-call';
 import type { LogStatus } from '../status';
 
 const pageSize = 256;
@@ -253,7 +254,7 @@ const typesRecords = (client: ClientThread, patience: Patience): TypesRecords =>
  */
 export async function openEventStoreDb(requestedOptions: EventStoreDbOptions): Promise<EventStoreDbLog> {
   const options = { ...defaults, ...requestedOptions, url: checkConnectionString(requestedOptions.url) };
-  const { url, clock, mustExist, restored, directory, namespace, callTimeout, quiet } = options;
+  const { url, clock, restored, directory, namespace, callTimeout, quiet } = options;
   const eventTypes = options.eventTypes && [...options.eventTypes, compression];
   const client = new ClientThread({ url, namespace, callTimeout, quiet, eventTypes }, options);
   // If a clock is given, a missing log is created with it.
@@ -262,8 +263,7 @@ export async function openEventStoreDb(requestedOptions: EventStoreDbOptions): P
   let lock: Database | undefined;
   try {
     // Nothing is created on disk or on the server before it is certain that it will be used.
-    const storedIdentity = await whenAllowed(options.accessPatience, identify);
-    if (!storedIdentity && (!clock || mustExist)) throw new LogMissing(redactUrl(url));
+    const storedIdentity = await findStoredLog(options, identify);
     lock = holdLock(directory);
     const isNewLog = !storedIdentity;
     client.keys = await options.openKeys(keyRecords(client, options), isNewLog);

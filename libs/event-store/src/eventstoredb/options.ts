@@ -13,6 +13,8 @@ export interface EventStoreDbOptions {
   readonly clock?: ClockKind | undefined;
   /** Whether a log must exist, so that a missing one is not replaced by a new one. */
   readonly mustExist?: boolean;
+  /** Called before anything is written for a new log. It returns an error if there are signs of an earlier log. */
+  readonly objectToNewLog?: () => Promise<Error | undefined>;
   /** Whether opening fails if the copy differs from the server. Otherwise the copy is moved aside and made again. */
   readonly keepsCopy?: boolean;
   /**
@@ -79,6 +81,7 @@ export const defaults = {
   typesPatience: 10_000,
   restored: false,
   mustExist: false,
+  objectToNewLog: (): Promise<Error | undefined> => Promise.resolve(undefined),
   keepsCopy: false,
   openKeys: () => Promise.resolve({ take: () => undefined }),
   beforeCopy: () => Promise.resolve(),

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   openSqliteEventStore,
@@ -10,6 +11,7 @@ import { openKeys, type Keys } from '@jointly/privacy';
 import type { Logger } from 'pino';
 import { embeddedLog, type InstallationSettings } from '../settings';
 import { registry } from '../catalogue';
+import { findPapersOfEarlierLog } from './earlier-papers';
 import type { FirstData } from './first-data';
 import { listImpliedTypes } from './implied-types';
 import { openSharedLog } from './shared-log';
@@ -28,27 +30,36 @@ export interface OpenLog {
 }
 
 /**
- * Opens the event log that the settings name, and its encryption keys. If the keys have been used, the log must exist,
- * since creating an empty log would hide that the old one is lost.
+ * Opens the event log that the settings name, and its encryption keys. If the keys or the place of papers have been
+ * used, the log must exist, since creating an empty log would hide that the old one is lost.
  * @param log the logger of the server's output
  * @param firstData opens the copy of the log and its read models that another server may have shared. A new server
  * starts from that copy, and need not read the whole log.
  * @throws LogLocked, LogMissing, ClockMismatch, UnknownLogFormat, InvalidEventStoreUrl, LogUnreachable, LogRefused,
- * NotACopy, CopyStopped, and the errors of openKeys and openSharedKeys
+ * NotACopy, CopyStopped, PapersOfEarlierLog, and the errors of openKeys and openSharedKeys
  */
 export async function openLog(
-  { eventStoreUrl: url, dataDir, clock, masterKey: masterKeyText }: InstallationSettings,
+  settings: InstallationSettings,
   log: Logger,
   firstData: (keys: Keys) => FirstData | undefined,
 ): Promise<OpenLog> {
+  const { eventStoreUrl: url, dataDir, clock, masterKey: masterKeyText } = settings;
+  const objectToNewLog = () =>
+    findPapersOfEarlierLog(settings).catch((err: unknown) => {
+      log.warn({ err }, 'it is not known whether JOINTLY_PAPERS_DIR has the papers of an earlier log');
+      return undefined;
+    });
   const options = { clock, onStatus: statusLogger(log) };
   const keyPlace = {
     directory: join(dataDir, 'keys'),
     masterKey: masterKeyText ? Buffer.from(masterKeyText, 'base64') : undefined,
   };
   if (url === embeddedLog) {
-    const keys = openKeys(keyPlace.directory, keyPlace.masterKey);
     const directory = join(dataDir, 'log');
+    // This comes before the keys are created, which a restore would then have to replace.
+    const objection = existsSync(join(directory, 'log.db')) ? undefined : await objectToNewLog();
+    if (objection) throw objection;
+    const keys = openKeys(keyPlace.directory, keyPlace.masterKey);
     const store = await openSqliteEventStore({ directory, mustExist: !keys.unused, ...options });
     return { store, feed: openSqliteFeed(directory), directory, keys };
   }
@@ -66,7 +77,7 @@ export async function openLog(
     }
   };
   const sharedLog = await openSharedLog(
-    { url, directory, onMended, onDenied, eventTypes, listImpliedTypes, beforeCopy, ...options },
+    { url, directory, onMended, onDenied, eventTypes, listImpliedTypes, beforeCopy, objectToNewLog, ...options },
     keyPlace,
   );
   return { ...sharedLog, directory };
