@@ -1,5 +1,6 @@
 // Checks, proves and explains what a log says, without a server, a database or any trust in who runs them.
 export * from './proofs/checkpoint';
+export * from './proofs/erasure-record';
 export * from './checks';
 export * from './entry';
 export { describeBacking } from './figures/backing';

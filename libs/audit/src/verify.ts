@@ -4,6 +4,7 @@ import { pick } from 'es-toolkit';
 import type { AssociationId, Instant } from '@jointly/kernel';
 import { associationBook } from '@jointly/domain';
 import type { Check, Finding } from './checks/check';
+import { ErasureRecordCheck } from './checks/erasure';
 import { hasOtherId, readCheckpoint, type Kept } from './proofs/checkpoint';
 import type { Entry } from './entry';
 import type { ShownFigure } from './figures/figures';
@@ -69,6 +70,7 @@ export class Verification {
   private readonly otherLogIds = new Set<string>();
   private readonly period = new PeriodCheck();
   private readonly statements = new StatementCheck();
+  private readonly erasureRecords = new ErasureRecordCheck();
   private shownFigureCount = 0;
 
   /**
@@ -145,8 +147,10 @@ export class Verification {
   private takeEvent(entry: Entry, fault: string | undefined): void {
     this.roots.add(entry);
     this.count(entry);
-    if (fault === undefined) return checkEntry(this.checks, entry, this.findings);
     const { association, stream } = entry.place;
+    for (const remark of this.erasureRecords.check(entry, this.key))
+      this.findings.addRemark({ association, sequence: entry.sequence, stream }, remark, Infinity);
+    if (fault === undefined) return checkEntry(this.checks, entry, this.findings);
     this.findings.addFault({ association, sequence: entry.sequence, stream, says: fault });
     const firstChangedSoFar = this.firstChangedSequences.get(association) ?? Infinity;
     this.firstChangedSequences.set(association, Math.min(entry.sequence, firstChangedSoFar));

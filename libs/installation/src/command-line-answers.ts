@@ -27,8 +27,11 @@ export interface CommandLineAnswers {
   readonly withdraw: object;
   /** Whether the `sub` of a token belongs to a person. */
   readonly subject: { readonly isLinked: boolean };
-  /** The association's name, and how many of its uploaded papers and sealed bids are still stored. */
-  readonly erase: { readonly name: string; readonly papers: number; readonly bids: number };
+  /**
+   * The association's name, and how many of its uploaded papers and sealed bids are still stored. Once it is erased,
+   * the answer has the signed record of that.
+   */
+  readonly erase: { readonly name: string; readonly papers: number; readonly bids: number; readonly record?: string };
   readonly officers: readonly ListedOfficer[];
   readonly 'sign-in-links': readonly SignInLink[];
 }

@@ -23,7 +23,7 @@ const reasons: Readonly<Record<string, string>> = {
     'ApproveRecordOffer RejectRecordOffer',
   'They hand out a copy or destroy keys, and move no money and no figure.': `
     AllowArchive ApproveAllowArchive RejectAllowArchive TakeArchive WithdrawLeavingConsent
-    AllowErasure ApproveAllowErasure RejectAllowErasure EraseAssociation`,
+    AllowErasure ApproveAllowErasure RejectAllowErasure EraseAssociation RepeatErasure`,
   'They only limit what may be done later.': 'EndSupplyAgreement RecordRelation MoveRegistrationDate',
   'Their events are given. A firm counts from its admission, which is played.': 'CreateAssociation RegisterEnterprise',
   'They keep what a programme plans and what firms report to it. No law is about those figures.':

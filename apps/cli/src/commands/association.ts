@@ -3,6 +3,7 @@ import { orThrow } from '@jointly/kernel';
 import { Command } from 'commander';
 import { GraphQLClient } from '@jointly/terminal';
 import { eraseCommand } from '../association/erase';
+import { erasureRecordsCommand } from '../association/erasure-records';
 import { unpackCommand } from '../association/unpack';
 import { dataDirectory, forgetDefaultUrl, serverUrl } from '../options';
 import { reachServer, warnOfLocalLinks, type ReachedServer, type ServerOptions } from '../server';
@@ -60,6 +61,7 @@ export const associationCommand = (): Command =>
         .action(create),
     )
     .addCommand(eraseCommand())
+    .addCommand(erasureRecordsCommand())
     .addCommand(unpackCommand());
 
 async function create(associationId: string, founding: Founding): Promise<void> {

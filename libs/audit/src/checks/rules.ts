@@ -12,6 +12,7 @@ import { rejectsUnknownPaper } from '../exports/votes';
 import { History } from '../history';
 import { Causes } from './causes';
 import { fault, harmless, type Check, type Remark } from './check';
+import { erasureRemarks } from './erasure';
 import { invariants } from './invariants';
 import { suggestionRemarks } from './suggestions';
 import { lenderRecordRemarks } from './lender-records';
@@ -55,6 +56,7 @@ export function rules(hasServerFigures: boolean): Check {
       remarks.push(...readOrderFaults(currentEvent, history), ...causes.check(currentEvent));
       remarks.push(...lenderRecordRemarks(currentEvent, history), ...checkRecordedAction(currentEvent));
       remarks.push(...repaymentRemarks(currentEvent, history), ...suggestionRemarks(currentEvent, history));
+      remarks.push(...erasureRemarks(currentEvent, history));
       const { before, after } = history.add(currentEvent);
       if (hasServerFigures) {
         const associationFigures = getOrAdd(figures, association, () => new Figures());

@@ -9,7 +9,7 @@ import type { AccountTables } from './tables';
 /** Notes the association's time zone, and when it was closed. */
 export function noteCalendar(event: Recorded<AssociationEvent>, { timeZones }: AccountTables): void {
   if (event.type === 'AssociationFounded') timeZones.put(wholeAssociation, { timeZone: event.data.timeZone });
-  if (event.type === 'AssociationClosed' || event.type === 'AssociationReopened')
+  if (['AssociationClosed', 'AssociationReopened', 'ErasureRecordAccepted'].includes(event.type))
     timeZones.update(wholeAssociation, { time: advanceTime(timeZones.getOrThrow(wholeAssociation).time, event) });
 }
 

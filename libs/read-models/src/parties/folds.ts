@@ -78,6 +78,7 @@ const associationFolds: FoldsInto<DirectoryTables, AssociationEvent> = {
   AssociationReopened: documentsUnchanged,
   ErasureAllowed: documentsUnchanged,
   LeavingConsentWithdrawn: documentsUnchanged,
+  ErasureRecordAccepted: documentsUnchanged,
   AssociationErased: documentsUnchanged,
   TitleCorrected: (event, tables) => {
     const { stream, data } = event;

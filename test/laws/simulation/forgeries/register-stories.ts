@@ -51,6 +51,9 @@ function leaving() {
   return playLines(story, 'EraseAssociation');
 }
 
+const repeatedErasure = () =>
+  playLines(new Story(), ['RepeatErasure', { erasedAt: morning, signature: 'A'.repeat(86) }]);
+
 const correct = (fields: object): Line => ['CorrectEntry', { id: hawi, ...fields }];
 
 function people() {
@@ -193,6 +196,7 @@ function programKey() {
 export const registerStories = {
   officers,
   leaving,
+  repeatedErasure,
   people,
   joining,
   firms,

@@ -1,6 +1,8 @@
-import { daysAfter, systemActor, type AnyCommandDefinition, type PersonId } from '@jointly/kernel';
+import { daysAfter, endOfTime, systemActor, type AnyCommandDefinition, type PersonId } from '@jointly/kernel';
 import { lenderFiguresIn, member, trustIn } from '../../accounts/trust.fixture';
 import { allCommands } from '../../catalogue/catalogue';
+import { calculateEndOfPause } from '../../catalogue/closed';
+import { advanceTime, type FigureTime } from '../../party-states/association/closures';
 import { bills, coordinator, receipt, roleGranted, secondTreasurer, Story, treasurer } from '../../testing';
 import {
   AllowArchive,
@@ -8,6 +10,7 @@ import {
   CloseAssociation,
   EraseAssociation,
   ReopenAssociation,
+  RepeatErasure,
   TakeArchive,
   WithdrawLeavingConsent,
 } from './leaving';
@@ -65,6 +68,27 @@ describe('An erasure', () => {
     expect(erase(story).events).toMatchObject([{ type: 'AssociationErased' }]);
     expect(erase(story)).toEqual({ refusal: undefined, events: [] });
     expect(story.tries(ReopenAssociation, { debtors: [] }).refusal?.code).toBe('NOT_FOUND');
+  });
+
+  it.each([
+    ['open', withAuditors],
+    ['closed', closed],
+    ['allowed to be erased', () => closed(steps.consent)],
+  ])('is repeated with its record if a restore left the association %s, and time then stands still', (_, restore) => {
+    const story = restore();
+    const { world } = story;
+    const closedAt = world.now;
+    const record = { erasedAt: daysAfter(closedAt, 90), signature: 'A'.repeat(86) };
+    expect(story.tries(RepeatErasure, record).refusal).toBeDefined();
+    const { events } = story.tries(RepeatErasure, record, systemActor);
+    expect(events).toMatchObject([{ type: 'ErasureRecordAccepted', data: record }, { type: 'AssociationErased' }]);
+    expect(story.tries(RepeatErasure, record, systemActor)).toEqual({ refusal: undefined, events: [] });
+    expect(erase(story)).toEqual({ refusal: undefined, events: [] });
+    expect(story.tries(ReopenAssociation, { debtors: [] }).refusal?.code).toBe('NOT_FOUND');
+    expect(story.tries(AllowArchive, {}).refusal?.code).toBe('ASSOCIATION_CLOSED');
+    expect(calculateEndOfPause('account', world.state(story.stream))).toBe(endOfTime);
+    const time = world.log.reduce<FigureTime | undefined>(advanceTime, undefined);
+    expect(time?.closures).toEqual([{ from: closedAt, until: endOfTime }]);
   });
 
   const downloadByDeciders = (story: Story) =>

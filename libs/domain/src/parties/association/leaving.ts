@@ -7,7 +7,12 @@ import { withAssociation } from '../../framework/lookups';
 import { noSuch, refusal } from '../../framework/refusals';
 import { associationStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
-import { debtorsSchema, type Closing, type LeavingEvent } from '../../party-states/association/leaving';
+import {
+  debtorsSchema,
+  erasureRecordFields,
+  type Closing,
+  type LeavingEvent,
+} from '../../party-states/association/leaving';
 import { findAuditPermit, holdsRole } from '../../party-states/association/roles';
 import { grantsIn, type AssociationState } from '../../party-states/association/state';
 
@@ -142,7 +147,23 @@ export const EraseAssociation = command({
   },
 });
 
-function findStepBeforeErasure(closing: Closing, now: Instant): string | undefined {
+const exists: Rule = (_command, association) => (association.status === 'ABSENT' ? noSuch('association') : undefined);
+
+/** The server sends it for `jointly association erase --record`, once it has verified the record. */
+export const RepeatErasure = command({
+  type: 'RepeatErasure',
+  description: 'The system erases an association again that a restore brought back, whether it is open or closed.',
+  fields: erasureRecordFields,
+  rules: [systemOnly, exists],
+  decide({ data }, association) {
+    if (findClosing(association)?.erasedAt) return accept();
+    return accept({ type: 'ErasureRecordAccepted', data }, { type: 'AssociationErased', data: {} });
+  },
+});
+
+/** Says what has to happen before the association may be erased. Undefined if nothing is missing. */
+export function findStepBeforeErasure(closing: Closing, now: Instant): string | undefined {
+  if (closing.hasErasureRecord) return undefined;
   if (!closing.erasureAllowedBy) return 'Have two officers allow the erasure.';
   if (!isArchiveWithOthers(closing))
     return 'Have an auditor, or an officer who decided on neither closing nor erasure, download the archive.';

@@ -52,7 +52,9 @@ export const findJudgingTime = (at: Instant, { closures = [] }: Pick<FigureTime,
 export function advanceTime(time: FigureTime | undefined, { type, recordedAt }: RecordedEvent): FigureTime {
   const now = latest(recordedAt, time?.asOf ?? recordedAt);
   let closures = time?.closures;
-  if (type === 'AssociationClosed') closures = [...(closures ?? []), { from: now, until: endOfTime }];
+  const isClosed = closures?.at(-1)?.until === endOfTime;
+  const closes = type === 'AssociationClosed' || (type === 'ErasureRecordAccepted' && !isClosed);
+  if (closes) closures = [...(closures ?? []), { from: now, until: endOfTime }];
   if (type === 'AssociationReopened')
     closures = closures?.map((closure) => (closure.until === endOfTime ? { ...closure, until: now } : closure));
   const closuresField = ifSet({ closures });

@@ -44,17 +44,31 @@ export const AssociationErased = defineEvent(
   {},
 );
 
+/** What the log keeps of an erasure record. The rest of the signed text follows from the association's founding. */
+export const erasureRecordFields = {
+  erasedAt: described(instantSchema, 'When the association was erased before.'),
+  signature: Type.String({ pattern: '^[A-Za-z0-9_-]{86}$', description: 'The record’s signature by the log’s key.' }),
+};
+
+export const ErasureRecordAccepted = defineEvent(
+  'ErasureRecordAccepted',
+  'The operator showed the signed record of an erasure that a restore had undone. It closes the association, and replaces the conditions of the erasure that follows.',
+  erasureRecordFields,
+);
+
 export type LeavingEvent = EventOf<typeof import('./leaving')>;
 
 export interface Closing {
   readonly at: Instant;
-  /** The two officers who closed the association. */
+  /** The two officers who closed the association. It is empty if an erasure record closed it. */
   readonly by: readonly PersonId[];
   /** Who has downloaded the archive since. */
   readonly archiveHolders: readonly PersonId[];
   /** The two officers who allowed the erasure. */
   readonly erasureAllowedBy?: readonly PersonId[] | undefined;
   readonly erasureAllowedAt?: Instant;
+  /** Set if the operator showed the record of an earlier erasure. */
+  readonly hasErasureRecord?: true;
   readonly erasedAt?: Instant;
 }
 

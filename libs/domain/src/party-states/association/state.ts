@@ -69,6 +69,10 @@ const leavingFolds: FoldTable<AssociationState, LeavingEvent> = {
     association.closed
       ? withClosing(association, { erasureAllowedBy: undefined })
       : { ...association, archiveAllowedAt: undefined },
+  ErasureRecordAccepted: (association, { recordedAt: at }) => ({
+    ...association,
+    closed: { at, by: [], archiveHolders: [], ...association.closed, hasErasureRecord: true },
+  }),
   AssociationErased: (association, { recordedAt: erasedAt }) => withClosing(association, { erasedAt }),
 };
 
