@@ -42,8 +42,8 @@ export class Continuity {
   private loss: EventsLost | undefined;
 
   /**
-   * @param onLoss called with a loss before any call fails because of it, and with undefined when the server has the
-   * events again
+   * @param onLoss called with a loss before any call fails because of it, whenever the loss changes, and with
+   * undefined when the server has the events again
    */
   constructor(
     private readonly connection: Connection,
@@ -84,15 +84,14 @@ export class Continuity {
     else this.checkedInterruptions = interruptions;
   }
 
-  /** Makes `confirm` fail until the server has the events again. */
-  private async refuseWhileLost(loss: EventsLost): Promise<void> {
-    this.setLoss(loss);
-    let remainingLoss: EventsLost | undefined = loss;
-    while (remainingLoss) {
+  /** Makes `confirm` fail until the server has the events again. Another restore can change which events are lost. */
+  private async refuseWhileLost(firstLoss: EventsLost): Promise<void> {
+    this.setLoss(firstLoss);
+    while (this.loss) {
       await sleep(recheckLossEveryMs, undefined, { ref: false });
-      remainingLoss = await this.findLoss().catch(() => loss);
+      const loss: EventsLost | undefined = await this.findLoss().catch(() => this.loss);
+      if (loss?.message !== this.loss.message) this.setLoss(loss);
     }
-    this.setLoss(undefined);
   }
 
   private setLoss(loss: EventsLost | undefined): void {
