@@ -4,6 +4,7 @@ import { Failure } from '@jointly/terminal';
 import { version } from '@jointly/version';
 import { makeReadModels } from '../commands/projections';
 import type { LogOptions } from '../options';
+import { checklistAdvice } from '../store/after-restore';
 import { embedded } from '../store/places';
 import { askSecret, type SecretOptions } from './ask-secret';
 import { describeBackupContents, faultsInWords, inUtc, lostPapersInWords } from './in-words';
@@ -50,6 +51,7 @@ export async function restore(backupName: string, options: RestoreOptions): Prom
   console.log(
     'You can start the server now. What was entered after the backup has to be entered again, also erasures.',
   );
+  console.log(checklistAdvice);
   if (faults.length > 0) console.error(`The installation is restored, but impaired.\n${faultsInWords(faults)}`);
   if (lostPapers.length === 0) return;
   console.error(lostPapersInWords(lostPapers, 'in the backup'));

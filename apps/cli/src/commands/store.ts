@@ -2,12 +2,13 @@ import { Command } from 'commander';
 import { withAdvice } from '../backup/with-advice';
 import { dataDirectory, eventStoreUrl } from '../options';
 import { backup, restore, restored, verify } from '../store/backup';
+import { printLostEvents } from '../store/lost/print';
 import { migrate } from '../store/migrate';
 import { scavenge } from '../store/scavenge';
 
 const defaultUrlHelp = 'without it, JOINTLY_EVENT_STORE_URL';
 
-/** `jointly store backup|verify|restore|restored|scavenge|migrate` works on the event log as a whole. */
+/** `jointly store backup|verify|restore|restored|lost|scavenge|migrate` works on the event log as a whole. */
 export const storeCommand = (): Command =>
   new Command('store')
     .description('manage the event log')
@@ -44,6 +45,15 @@ export const storeCommand = (): Command =>
         .addOption(dataDirectory())
         .addOption(eventStoreUrl())
         .action(restored),
+    )
+    .addCommand(
+      new Command('lost')
+        .description('print the events that a restore has lost, in the words of the history')
+        .argument('[earlier]', 'the folder or log file that a restore set aside; without it, the command finds them')
+        .option('--association <id>', 'print only those of this association')
+        .addOption(dataDirectory())
+        .addOption(eventStoreUrl())
+        .action(printLostEvents),
     )
     .addCommand(
       new Command('scavenge')

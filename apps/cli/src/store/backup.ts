@@ -17,6 +17,7 @@ import { isInstallation } from '../audit/owner';
 import { lostPapersInWords } from '../backup/in-words';
 import { keyDirectory, logDirectory, masterKeySetting, type LogOptions } from '../options';
 import { withProgress } from '../with-progress';
+import { checklistAdvice } from './after-restore';
 import { catchUp } from './catch-up';
 import { embedded, requireEmbedded } from './places';
 
@@ -96,7 +97,7 @@ async function reportLostPapers(log: string, dataDir: string, place: string, whe
 }
 
 /** Opens the installation's keys. Returns undefined if they or the right master key are missing. */
-function keysIfAny(dataDir: string): Keys | undefined {
+export function keysIfAny(dataDir: string): Keys | undefined {
   try {
     return isInstallation(dataDir) ? openKeys(keyDirectory(dataDir), masterKeySetting()) : undefined;
   } catch (error) {
@@ -148,7 +149,8 @@ export async function restored({ dataDir, eventStoreUrl: url }: LogOptions): Pro
 
 const afterRestore =
   'Older consistency tokens are refused from now on. Run `jointly projections rebuild` before you start the server.\n' +
-  'If suppliers were invited to sealed bids, bids from after the backup may be lost, and replaced ones may be back. The pages of these tenders say so, and the suppliers are asked to bid again.';
+  'If suppliers were invited to sealed bids, bids from after the backup may be lost, and replaced ones may be back. The pages of these tenders say so, and the suppliers are asked to bid again.\n' +
+  checklistAdvice;
 
 const inWords = ({ events, recordedAt }: LogSummary): string =>
   recordedAt === undefined ? 'no events' : `${events} events, the last of ${recordedAt}`;

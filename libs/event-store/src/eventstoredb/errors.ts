@@ -78,7 +78,7 @@ export interface LostEvents {
 
 /** The server no longer has events that this process has seen. The copy may be the only place that still has them. */
 export class EventsLost extends NamedError {
-  constructor(lost: readonly LostEvents[]) {
+  constructor(readonly lost: readonly LostEvents[]) {
     const total = lost.reduce((sum, { count }) => sum + count, 0);
     const places = lost.map(({ association, from }) => `${association} from event ${from}`).join(', ');
     const eventsAre = total === 1 ? '1 event is' : `${total} events are`;

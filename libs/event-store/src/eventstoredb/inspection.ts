@@ -1,15 +1,16 @@
 import { existsSync } from 'node:fs';
 import { retry } from 'es-toolkit';
 import type { LogIdentity, Position } from '../port';
-import { logPath } from '../sqlite/log-file';
+import { logPath, openForReading } from '../sqlite/log-file';
 import { LogReader } from '../sqlite/log-reader';
 import { describe, isDenial, isFinal } from './client/client-errors';
 import { Connection } from './client/connection';
 import { checkConnectionString, readAddress } from './client/connection-string';
 import { NodeClient } from './client/node-client';
+import { CopiedEvents } from './copy/copied-events';
 import { HeadSearch } from './copy/heads';
-import { eventIdAt } from './copy/overlap';
-import { CopyDamaged, stillStarting } from './errors';
+import { eventIdAt, findLostEvents } from './copy/overlap';
+import { CopyDamaged, stillStarting, type LostEvents } from './errors';
 import { defaults } from './options';
 import { identityStream, readIdentity } from './own-streams/identity';
 
@@ -65,6 +66,22 @@ export class DatabaseInspection {
       throw new Error(`${directory} is from before a restore of the database. ${followManual}`);
     const eventId = await eventIdAt(this.connection, copy.head).catch(throwWithAdvice);
     if (eventId !== copy.lastEventId) throw new Error(`The database lacks events of ${directory}. ${followManual}`);
+  }
+
+  /**
+   * Finds the events of the copy in a directory that the database lacks. If it has no log, it lacks all of them.
+   * @throws Error if the database has another log
+   */
+  async findLostEvents(directory: string): Promise<readonly LostEvents[]> {
+    const log = await this.identity();
+    const { db, identity } = openForReading(directory);
+    try {
+      if (log && log.logId !== identity.logId)
+        throw new Error(`The database has another log than ${directory}. ${checkAddress}`);
+      return (await findLostEvents(this.connection, new CopiedEvents(db)).catch(throwWithAdvice))?.lost ?? [];
+    } finally {
+      db.close();
+    }
   }
 
   /** Returns each node that can't be read, with the reason. A cluster may know more nodes than the address names. */

@@ -61,7 +61,11 @@ const buildSchema = ({ isCopy }: { readonly isCopy: boolean }) => `
 `;
 
 /** The path of the log in a data directory. */
-export const logPath = (directory: string): string => join(directory, 'log.db');
+export const logPath = (directory: string): string =>
+  isSetAsideLog(directory) ? directory : join(directory, 'log.db');
+
+/** Whether the path is that of a log's file that a restore has replaced. It is read in place of a log's directory. */
+export const isSetAsideLog = (path: string): boolean => /(^|[\\/])log\.before-\d+\.db$/.test(path);
 
 /**
  * Locks the log's directory against all other processes, and returns the lock. The lock lasts until the caller closes

@@ -1,5 +1,5 @@
 export * from './documents';
-export { history } from './projection';
+export { findTitle, history } from './projection';
 export { HistoryQueries } from './queries';
 export { findCitedPapers } from './decisions';
 export type { EventFilter } from './event-queries';

@@ -1,5 +1,5 @@
 import { listDecisionSteps, actingCategories, associationStream, splitTitle, titledStream } from '@jointly/domain';
-import { parseStreamId, type JsonObject, type JsonValue } from '@jointly/kernel';
+import { parseStreamId, type JsonObject, type JsonValue, type RecordedEvent } from '@jointly/kernel';
 import {
   defineProjection,
   documents,
@@ -86,21 +86,26 @@ function countEvent({ type, topic, actor, isBookkeeping }: EventRow, counts: Doc
   counts.put(id, { type, topic, actor, isBookkeeping, count: (counts.get(id)?.count ?? 0) + 1 });
 }
 
-/** Stores the title of a joint action, a cluster or the like, from its first event or from a correction. */
-function noteTitle(event: Recorded, titled: Documents<TitledDocument>): void {
-  const { association, type, stream, revision, data, sequence: since, recordedAt: openedAt } = event;
+/** The title that a first event or a correction gives to the joint action, the cluster or the like of its stream. */
+export function findTitle({ association, type, stream, revision, data }: RecordedEvent): string | undefined {
   const isFirstEvent = revision === 0;
   const setsTitle = isFirstEvent || type === 'TitleCorrected' || type === 'JointActionRecorded';
-  if (!setsTitle) return;
+  if (!setsTitle) return undefined;
   // The stream of a recorded action begins with its proposal, which has the title in `said`. That of a split is sealed.
   const proposedTitle =
     data['command'] === 'SplitExpense' ? splitTitle : (data['said'] as JsonObject | undefined)?.['title'];
   const title = data['title'] ?? data['name'] ?? proposedTitle;
-  if (typeof title !== 'string') return;
-  const { id } = parseStreamId(stream);
+  if (typeof title !== 'string') return undefined;
   // `titledStream` returns a stream only for the kinds of thing that have titles. Names of people are not stored.
-  const isTitledThing = titledStream({ association, data: { id } }) === stream;
-  if (!isTitledThing) return;
+  const isTitledThing = titledStream({ association, data: { id: parseStreamId(stream).id } }) === stream;
+  return isTitledThing ? title : undefined;
+}
+
+function noteTitle(event: Recorded, titled: Documents<TitledDocument>): void {
+  const title = findTitle(event);
+  if (title === undefined) return;
+  const { stream, sequence: since, recordedAt: openedAt } = event;
+  const { id } = parseStreamId(stream);
   // A correction changes only the title, so the stored fields replace those of this event.
   titled.put(id, { id, stream, topic: topicOf(stream), since, openedAt, ...titled.get(id), title });
 }

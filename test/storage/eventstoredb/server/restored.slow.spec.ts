@@ -1,9 +1,11 @@
 import { execSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { readFileSync, symlinkSync } from 'node:fs';
+import { readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
+import { mapAsync } from 'es-toolkit';
 import { isTransient, LogStopped, noStream, OutcomeUnknown } from '@jointly/event-store';
 import { deliveredAfter, exampleAppend, linseed, sesame } from '../../contract/example-events';
+import { Client } from '../../../support/harness/client';
 import { jointly } from '../../../support/harness/command-line';
 import { SpawnedServer, startFails } from '../../../support/harness/spawned-server';
 import { found } from '../../../support/scenes/village';
@@ -85,6 +87,20 @@ describe('A running server whose EventStoreDB is restored from a backup', () => 
     expect((await deliveredAfter(log)).events).toHaveLength(4);
   });
 
+  it('keeps the count current while further restores change what is lost', async () => {
+    const { log, backup } = await withBackup();
+    for (const revision of [1, 2, 3]) await log.append(exampleAppend(sesame, revision));
+    await deliveredAfter(log);
+    const [firstLost] = standIn.log.records.slice(backup);
+    const reports = (count: string) => until(() => log.status().error?.includes(` ${count} only in `) === true);
+    await standIn.restore(backup + 2);
+    await reports('1 event is');
+    await standIn.restore(backup);
+    await reports('3 events are');
+    standIn.log.append(sesame, 1, [firstLost!]);
+    await reports('2 events are');
+  });
+
   it('throws OutcomeUnknown for an append that was under way, since its events may come back', async () => {
     const { log, backup } = await withBackup();
     await log.append(exampleAppend(sesame, 1));
@@ -112,14 +128,25 @@ describe('A running server whose EventStoreDB is restored from a backup', () => 
   });
 });
 
-/** The commands of the manual, as they stand there. */
-function stepsAfterARestore(): string[] {
+/** Runs the commands of the manual as they stand there, and returns what they printed. */
+async function followManual({ directory }: SpawnedServer, settings: object): Promise<string> {
   const [, section] = readFileSync('docs/operations/eventstoredb.md', 'utf8').split('## After a restore');
-  const blocks = [...section!.split('\n## ')[0]!.matchAll(/```sh\n(.*?)```/gs)];
-  return blocks.flatMap(([, lines]) => lines!.trim().split(/\s*\n\s*/));
+  const blocks = [...section!.split('\n## ')[0]!.matchAll(/```sh\n(.*?)```/gs)].map(([, lines]) => lines!.trim());
+  const cwd = nodes.newDirectory();
+  symlinkSync(directory, join(cwd, 'data'));
+  let printed = '';
+  for (const block of blocks) {
+    if (!block.startsWith('jointly ')) execSync(`set -e\n${block}`, { cwd });
+    for (const [, command] of block.matchAll(/^ *jointly (.*)/gm)) {
+      const ran = await jointly(directory, command!.split(' '), settings);
+      expect(ran).toMatchObject({ code: 0 });
+      printed += ran.out;
+    }
+  }
+  return printed;
 }
 
-it('Two servers refuse commands after an EventStoreDB restore, and the operator can save the lost events by following the manual', async () => {
+it('Two servers refuse commands after an EventStoreDB restore, and the manual saves the lost events, also a second time', async () => {
   const settings = {
     JOINTLY_EVENT_STORE_URL: standIn.url,
     JOINTLY_MASTER_KEY: randomBytes(32).toString('base64'),
@@ -130,41 +157,40 @@ it('Two servers refuse commands after an EventStoreDB restore, and the operator 
   const { directory } = servers[0]!;
   const { coordinator } = (await found(servers[0]!, 'village', 0)).by;
   const backup = standIn.log.records.length;
-  const { supplierId } = await coordinator.does('registerSupplier', { name: 'Union' }, 'supplierId');
+  await coordinator.does('registerSupplier', { name: 'Union' });
   for (const server of servers) await coordinator.on(server).ask('{ me { person { id } } }');
+  expect(await jointly(directory, ['store', 'lost'], settings)).toMatchObject({ code: 0, out: '' });
   await standIn.restore(backup);
 
   for (const server of servers) {
-    await expect(coordinator.on(server).does('registerSupplier', { name: 'Mill' }, 'supplierId')).rejects.toThrow(
-      'UNAVAILABLE',
-    );
+    await expect(coordinator.on(server).does('registerSupplier', { name: 'Mill' })).rejects.toThrow('UNAVAILABLE');
     const health = await fetch(`${server.url}/health/ready`);
     const error = expect.stringMatching(/may have been restored from a backup\. 1 event is only in /) as string;
     expect([health.status, await health.json()]).toMatchObject([503, { log: { state: 'stopped', error } }]);
     await server.stop();
   }
   const message = await startFails({ ...settings, JOINTLY_DATA_DIR: directory });
-  const [, association, from] = /1 event is only in .*: (\S+) from event (\d+)\. .*“After a restore”/.exec(message)!;
-
-  const cwd = nodes.newDirectory();
-  symlinkSync(directory, join(cwd, 'data'));
-  let printed = '';
-  for (const step of stepsAfterARestore()) {
-    const [, command] = /^jointly (.*)/.exec(step.replaceAll('<association>', association!)) ?? [];
-    if (!command) execSync(step, { cwd });
-    else {
-      const args = command.split(' ').map((word) => (word.endsWith('.jsonl') ? join(cwd, word) : word));
-      const ran = await jointly(directory, args, settings);
-      expect(ran).toMatchObject({ code: 0 });
-      printed += ran.out;
-    }
-  }
-  expect(printed).toContain(`${supplierId} "Union"`);
-  const exported = join(cwd, `${association}-before-restore.jsonl`);
-  expect(readFileSync(exported, 'utf8')).toContain(`"sequence":"${from}","type":"SupplierRegistered"`);
-  expect(await jointly(directory, ['audit', 'verify', exported])).toMatchObject({ code: 0 });
+  const [, from] = /1 event is only in .*: village from event (\d+)\. .*“After a restore”/.exec(message)!;
+  const printed = await followManual(servers[0]!, settings);
+  expect(printed).toMatch(new RegExp(`village has lost 1 event.*\n.*\n  ${from}  .*Almaz.*Union`));
+  expect(printed).toContain('“After a restore” in docs/operations/backup.md');
 
   const after = await SpawnedServer.here(directory, settings);
   await expect(coordinator.on(after).ask('{ me { person { id } } }')).rejects.toThrow('TOKEN_BEFORE_RESTORE');
-  for (const server of [after, servers[1]!]) await server.discard();
+  const secondBackup = standIn.log.records.length;
+  const coordinatorAfter = await Client.of(after, 'coordinator@village', 'village');
+  await coordinatorAfter.does('registerSupplier', { name: 'Mill' });
+  await coordinatorAfter.ask('{ me { person { id } } }');
+  await after.stop();
+  await standIn.restore(secondBackup);
+  expect((await followManual(after, settings)).match(/Union|Mill/g)).toEqual(['Mill']);
+
+  const folders = readdirSync(directory).filter((name) => name.startsWith('before-restore-'));
+  const lostInFolders = await mapAsync(
+    folders,
+    (name) => jointly(directory, ['store', 'lost', join(directory, name)], settings),
+    { concurrency: 1 },
+  );
+  expect(lostInFolders.map(({ out }) => out.match(/Union|Mill/g)?.join()).sort()).toEqual(['Mill', 'Union']);
+  for (const server of [await SpawnedServer.here(directory, settings), servers[1]!]) await server.discard();
 });

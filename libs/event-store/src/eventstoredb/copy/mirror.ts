@@ -1,12 +1,13 @@
 import type { StoredEvent } from '@jointly/kernel';
 import { leafBody, orThrow, type AssociationId, type EventId, type StreamId } from '@jointly/kernel/without-schemas';
 import { withLeaf, hashLeaf, type Frontier } from '@jointly/merkle';
-import type { Database, Statement } from '@jointly/sqlite';
+import type { Statement } from '@jointly/sqlite';
 import type { Position } from '../../port';
 import { openForWriting } from '../../sqlite/log-file';
 import { StoredTrees } from '../../sqlite/stored-trees';
 import type { ExpectedEvent } from './acknowledged';
-import { CopyDamaged, CopyNotWritten, FeedSkipped, type LostEvents } from '../errors';
+import { CopiedEvents } from './copied-events';
+import { CopyDamaged, CopyNotWritten, FeedSkipped } from '../errors';
 import type { WirePosition } from './feed';
 
 /** An event with its position in the server's log. */
@@ -23,11 +24,9 @@ type Trees = Map<AssociationId, Frontier>;
  * copy numbers the events of each association and builds the association's hash tree. Numbers and trees follow only
  * from the order of the server's log, so they are the same in every copy. A missing copy is made again from the server.
  */
-export class Mirror {
-  private readonly db: Database;
+export class Mirror extends CopiedEvents {
   private readonly insert: Statement<[Position, AssociationId, number, StreamId, number, EventId, Uint8Array, string]>;
   private readonly lastRevision: Statement<[StreamId], number>;
-  private readonly lastPosition: Statement<[], number>;
   private readonly idAt: Statement<[Position], EventId>;
   private readonly storedTrees: StoredTrees;
   private readonly loadCheckpoint: Statement<[], { commit: string; prepare: string }>;
@@ -36,7 +35,7 @@ export class Mirror {
 
   constructor(directory: string) {
     const db = openForWriting(directory);
-    this.db = db;
+    super(db);
     // A power cut may undo the last commits together with their checkpoint. This loses nothing, since the server holds
     // the events.
     db.pragma('synchronous = NORMAL');
@@ -50,17 +49,11 @@ export class Mirror {
     this.lastRevision = db
       .prepare<[StreamId], number>('SELECT coalesce(max(revision), -1) FROM events WHERE stream = ?')
       .pluck();
-    this.lastPosition = db.prepare<[], number>('SELECT coalesce(max(position), 0) FROM events').pluck();
     this.idAt = db.prepare<[Position], EventId>('SELECT event_id FROM events WHERE position = ?').pluck();
     this.storedTrees = new StoredTrees(db);
     this.loadCheckpoint = db.prepare('SELECT "commit", prepare FROM checkpoint');
     this.saveCheckpoint = db.prepare('INSERT OR REPLACE INTO checkpoint VALUES (1, ?, ?)');
     this.inTransaction = db.transaction((...write: Parameters<Mirror['write']>) => this.writeAll(...write));
-  }
-
-  /** The position of the last event. */
-  get head(): Position {
-    return BigInt(orThrow(this.lastPosition.get(), 'the end of the copy'));
   }
 
   /** The position up to which the server's log has been read. It is never before the head. */
@@ -76,28 +69,6 @@ export class Mirror {
       .raw()
       .all(position);
     return new Map(rows.map(([eventPosition, id]) => [BigInt(eventPosition), id]));
-  }
-
-  lastEventUpTo(position: Position): { readonly position: Position; readonly eventId: EventId } | undefined {
-    const row = this.db
-      .prepare<[Position], [number, EventId]>(
-        'SELECT position, event_id FROM events WHERE position <= ? ORDER BY position DESC LIMIT 1',
-      )
-      .raw()
-      .get(position);
-    if (!row) return undefined;
-    const [eventPosition, eventId] = row;
-    return { position: BigInt(eventPosition), eventId };
-  }
-
-  /** Counts each association's events after a position. These are the lost events if the server's log ends there. */
-  eventsAfter(position: Position): LostEvents[] {
-    return this.db
-      .prepare<[Position], LostEvents>(
-        `SELECT association, min(sequence) AS "from", count(*) AS count FROM events NOT INDEXED
-         WHERE position > ? GROUP BY association`,
-      )
-      .all(position);
   }
 
   /**

@@ -2,6 +2,7 @@ import type { EventId } from '@jointly/kernel';
 import type { Position } from '../../port';
 import type { Connection } from '../client/connection';
 import { EventsLost } from '../errors';
+import type { CopiedEvents } from './copied-events';
 import type { Mirror } from './mirror';
 import type { RecentEvents } from './recent-events';
 import { fromWire, isOurs, requirePosition, type Recorded } from '../client/wire-event';
@@ -51,7 +52,7 @@ async function findOverlap(recentEvents: RecentEvents, copy: Mirror): Promise<Ov
  * So the lost events are the copy's last ones, and bisection finds the first of them.
  * @returns undefined if the server has the copy's last event
  */
-export async function findLostEvents(connection: Connection, copy: Mirror): Promise<EventsLost | undefined> {
+export async function findLostEvents(connection: Connection, copy: CopiedEvents): Promise<EventsLost | undefined> {
   const hasAllUpTo = async (position: Position): Promise<boolean> => {
     const last = copy.lastEventUpTo(position);
     return !last || (await eventIdAt(connection, last.position)) === last.eventId;
