@@ -31,12 +31,12 @@ export const commandLine = (): Command => {
       .command('doctor', 'check the settings, disk, clock, public address, messages, papers and backups', {
         executableFile: '../../api/src/doctor/main.js',
       })
-      .addCommand(associationCommand())
+      .addCommand(withRequireCurrent(associationCommand(), (name) => name === 'erasure-records'))
       .addCommand(signInCommand())
       .addCommand(tokenCommand())
       .addCommand(withRequireCurrent(projectionsCommand(), (name) => name !== 'prepare'))
       .addCommand(backupCommand())
-      .addCommand(withRequireCurrent(storeCommand(), (name) => name === 'verify'))
+      .addCommand(withRequireCurrent(storeCommand(), (name) => name === 'verify' || name === 'lost'))
       .addCommand(withRequireCurrent(auditCommand(), (name) => name !== 'key'))
       .addCommand(keysCommand())
   );

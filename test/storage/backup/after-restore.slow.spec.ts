@@ -8,7 +8,7 @@ import { jointly } from '../../support/harness/command-line';
 import { freshDirectory, SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { demanded } from '../../support/scenes/tender';
-import { found, type Village } from '../../support/scenes/village';
+import { found, opening, type Village } from '../../support/scenes/village';
 import { backupKeys, enterWithPaper, filesIn, pathIn } from './scene';
 
 const checklist = '“After a restore” in docs/operations/backup.md';
@@ -80,9 +80,10 @@ async function expectErased(): Promise<void> {
 test('An erased association that a restore brings back is erased again only with its record', async () => {
   await start();
   const restoreEmpty = await backUp();
-  const village = await found(server, 'village', 2, ['coordinator', 'treasurer', 'cashier', 'approver', 'verifier']);
+  const village = await found(server, 'village', 2, ['coordinator', 'treasurer', 'cashier', 'approver']);
   await enterWithPaper(server, village);
-  await demanded(village);
+  // The deadlines of this purchase would pass in the restored association.
+  await village.by.coordinator.does('openBulkPurchase', opening(village));
   const restore = await backUp();
   const record = await eraseWithConsent(village);
   expect(await run('association erasure-records')).toEqual({ code: 0, out: record, err: '' });
@@ -94,7 +95,7 @@ test('An erased association that a restore brings back is erased again only with
     const setAside = readdirSync(at('data')).find((name) => name.startsWith('before-restore-'))!;
     expect((await run(`association erasure-records --data-dir ${at('data', setAside)}`)).out).toBe(record);
     expect((await run('association erasure-records')).out).toBe('');
-    expect((await run('store lost')).out).toContain('The association was erased.');
+    expect((await run('store lost')).out).toMatch(/:\d\d {2}The association was erased/);
   });
 
   await step('Without a whole record or without --confirm, nothing changes', async () => {

@@ -1,7 +1,7 @@
 // Writes lost events as lines for the officers who enter them again. No read model has these events, so names and
 // titles are taken from the earlier log itself.
 import { listPermitIds } from '@jointly/audit';
-import { allEvents, findTimeZone } from '@jointly/domain';
+import { allEvents, AssociationErased, ErasureRecordAccepted, findTimeZone } from '@jointly/domain';
 import type { LogRows } from '@jointly/event-store';
 import {
   EventRegistry,
@@ -19,6 +19,10 @@ import { describeEvent, findTitle, isBookkeeping } from '@jointly/read-models';
 const registry = new EventRegistry(allEvents);
 
 const isPartyId = (id: string): boolean => /^(enterprise|person|supplier)_/.test(id);
+
+/** The system records an erasure, but the operator has to repeat it. */
+const isAutomatic = (event: RecordedEvent): boolean =>
+  isBookkeeping(event) && event.type !== AssociationErased.type && event.type !== ErasureRecordAccepted.type;
 
 /** Describes the events of one association. */
 export class LostHistory {
@@ -59,7 +63,7 @@ export class LostHistory {
     const titles = listPermitIds(event).map((id) => (id === this.association ? undefined : this.titles.get(id)));
     const title = titles.findLast((candidate) => candidate !== undefined);
     const within = title && !sentence.includes(title) ? `${title}: ` : '';
-    return `${isBookkeeping(event) ? '(automatic) ' : ''}${within}${sentence}`;
+    return `${isAutomatic(event) ? '(automatic) ' : ''}${within}${sentence}`;
   }
 
   private noteNames(event: RecordedEvent): void {

@@ -15,8 +15,10 @@ export async function printLostEvents(named: string | undefined, options: Option
   const { earlier, log: logPath, lost: allLost } = await findLoss(named, options);
   const wanted = options.association;
   const lost = allLost.filter(({ association }) => wanted === undefined || association === wanted);
-  if (lost.length === 0)
-    return console.error(`The log lacks no event${wanted ? ` of ${wanted}` : ''} that ${earlier} has.`);
+  if (lost.length === 0) {
+    const advice = named === undefined ? ' To compare it with other data that was set aside, name that folder.' : '';
+    return console.error(`The log lacks no event${wanted ? ` of ${wanted}` : ''} that ${earlier} has.${advice}`);
+  }
   console.error(`These events are only in ${earlier}. Give each association’s officers their own part.`);
   // A folder that `backup restore` set aside has the keys of its time, also those of people who joined after the backup.
   const keys = keysIfAny(earlier) ?? keysIfAny(options.dataDir);
