@@ -26,7 +26,8 @@ describe('An erasure record', () => {
 
   it('is refused if any character is changed or missing, or if it is cut anywhere', () => {
     for (let index = 0; index < record.length; index++) {
-      const [before, after] = [record.slice(0, index), record.slice(index + 1)];
+      const before = record.slice(0, index);
+      const after = record.slice(index + 1);
       const otherCharacter = String.fromCharCode(record.charCodeAt(index) + 1);
       for (const text of [before, before + after, before + otherCharacter + after])
         expect(() => read(text)).toThrow(UnusableErasureRecord);

@@ -6,6 +6,7 @@
 // The line has no id of the log, and is signed with the key of checkpoints. So it stays valid when the log is moved or
 // the master key is changed. No checkpoint begins like it, so neither can pass for the other.
 import { sign, verify, type KeyObject } from 'node:crypto';
+import { uniq } from 'es-toolkit';
 import { associationStream } from '@jointly/domain';
 import { NamedError, type AssociationId, type Instant } from '@jointly/kernel';
 import { hashLeaf } from '@jointly/merkle';
@@ -94,7 +95,7 @@ function explainAbsence(text: string, association: AssociationId, records: reado
   if (joinLines(text).includes(`${erasureRecordStart}${association}/`))
     return `The record of ${association} was changed or cut. Copy the whole line again.`;
   const expected = `Give the whole line that begins with ${erasureRecordStart}${association}/.`;
-  const otherIds = [...new Set(records.map((record) => record.association))];
+  const otherIds = uniq(records.map((record) => record.association));
   if (otherIds.length === 0) return `This is no erasure record, or it was changed or cut. ${expected}`;
   return `This records the erasure of ${otherIds.join(', ')}, and not of ${association}. ${expected}`;
 }
