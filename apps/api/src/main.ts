@@ -18,6 +18,7 @@ const fixableErrors = new Set([
   'BucketRefused',
   'LogLocked',
   'LogMissing',
+  'PapersOfEarlierLog',
   'LogOnNetworkDisk',
   'LogDamaged',
   'LogShortened',

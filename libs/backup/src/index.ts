@@ -13,7 +13,7 @@ export { requireEmptyPlace, restoreBackup } from './restore';
 export { encrypterFor, extractBackupSecret, findPublicKey, newSecret, readSecret } from './secret';
 export * from './settings';
 export { backupState, overdueAfterMs, type BackupState } from './state';
-export { storedFiles } from './stored-files';
+export { sharedKinds, storedFiles } from './stored-files';
 export { verifyBackup } from './unpack';
 export * from './with-passphrase';
 export { inTemporaryFolder } from './work-folder';
