@@ -69,8 +69,10 @@ describe.each(Object.entries(tours))('The scripted tour of %s', (name, tour) => 
 describe('The verifier', () => {
   const stories = mapValues({ ...registerStories, ...actionStories }, (play) => once(play));
 
-  it.each(Object.entries(stories))('has no remark on the honest story "%s"', (_name, play) => {
-    expect(listRemarksOfAudit(play().log)).toEqual([]);
+  it.each(Object.entries(stories))('has no objection to the honest story "%s"', (name, play) => {
+    // An auditor is always told of an erasure that rests on a record.
+    const notes = name === 'repeatedErasure' ? [expect.stringContaining('rests on the operator’s record')] : [];
+    expect(listRemarksOfAudit(play().log)).toEqual(notes);
   });
 
   it('finds a fault in every type of command if its actor or its metadata is forged', () => {
