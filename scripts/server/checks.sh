@@ -121,7 +121,7 @@ check_backup_key() {
 
 # What `npm run deploy` needs to know before it asks its questions.
 print_facts() {
-  echo "The server can run Jointly at https://$domain."
+  if is_installed; then echo "The server has Jointly at https://$domain."; else echo "The server can run Jointly at https://$domain."; fi
   echo "fact: domain=$domain"
   echo "fact: backupKey=$(setting JOINTLY_BACKUP_PUBLIC_KEY)"
 }

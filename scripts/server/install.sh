@@ -15,6 +15,7 @@ source "$here/program.sh"
 source "$here/data.sh"
 source "$here/proxy.sh"
 source "$here/service.sh"
+source "$here/go-back.sh"
 
 # A run whose connection broke goes on by itself. The next one waits for its end.
 wait_for_other_run() {
@@ -24,7 +25,13 @@ wait_for_other_run() {
   flock 9
 }
 
+# A killed run leaves the files that `npm run deploy` sent.
+remove_earlier_uploads() {
+  find /var/tmp/ -maxdepth 1 -name 'jointly-install.*' ! -samefile "$here" -exec rm -rf {} +
+}
+
 install_jointly() {
+  remove_earlier_uploads
   begin_log
   step 'Installing Node.js and the system’s packages'
   create_user_and_folders
@@ -36,13 +43,13 @@ install_jointly() {
   step 'Setting up HTTPS'
   set_up_proxy
   step 'Getting the data ready'
+  restore_data
   prepare_upgrade
   switch_program
   install_service
-  restore_data
   step 'Starting Jointly'
   start_service
-  step 'Checking the installation'
+  step 'Checking the installation with `jointly doctor`. Warnings don’t keep Jointly from working.'
   finish
 }
 
@@ -51,8 +58,13 @@ main() {
   trap 'exit 130' INT TERM
   [ "$(id -u)" = 0 ] || stop 'Only root can install Jointly. Run this command with sudo.'
   wait_for_other_run
-  run_checks
-  if [ -n "$only_check" ]; then print_facts; else install_jointly; fi
+  if [ -n "$goes_back" ]; then
+    check_way_back
+    go_back
+  else
+    run_checks
+    if [ -n "$only_check" ]; then print_facts; else install_jointly; fi
+  fi
 }
 
 read_options "$@"

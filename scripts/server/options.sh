@@ -1,6 +1,6 @@
 # The installer's options.
 package='' domain='' backup_key='' backup_file='' data_id='' login='' version=''
-only_check='' is_move='' replaces_data='' has_own_proxy='' has_internal_certificate=''
+only_check='' goes_back='' is_move='' replaces_data='' has_own_proxy='' has_internal_certificate=''
 addresses=()
 
 usage() {
@@ -16,6 +16,7 @@ Installs Jointly on this server, or upgrades it.
   --replace                with --restore: set the server's present data aside
   --own-proxy              leave HTTPS to a proxy of your own, such as nginx
   --internal-certificate   for a trial: use a certificate of Caddy's own, which browsers don't trust
+  --go-back                undo the last upgrade; this needs no package, but the secret of the backups
   --check                  only check the server, and change nothing
 TEXT
 }
@@ -29,6 +30,7 @@ read_options() {
   while [ $# -gt 0 ]; do
     case $1 in
       --check) only_check=yes ;;
+      --go-back) goes_back=yes ;;
       --replace) replaces_data=yes ;;
       --own-proxy) has_own_proxy=yes ;;
       --internal-certificate) has_internal_certificate=yes ;;
@@ -39,7 +41,7 @@ read_options() {
     esac
     shift
   done
-  [ -n "$only_check" ] || require_files
+  [ -n "$only_check$goes_back" ] || require_files
 }
 
 read_value() {
@@ -56,7 +58,7 @@ read_value() {
     *) refuse_options "There is no option ${1%%=*}." ;;
   esac
   [ -n "${2:-}" ] || refuse_options "$1 needs a value."
-  [[ -z $backup_key || $backup_key =~ ^age1[a-z0-9]{58}$ ]] || refuse_options '--backup-key takes the public key, which begins with age1.'
+  [[ -z $backup_key || $backup_key =~ ^age1[02-9ac-hj-np-z]{58}$ ]] || refuse_options '--backup-key takes the public key, which begins with age1.'
 }
 
 require_files() {

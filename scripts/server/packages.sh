@@ -11,24 +11,32 @@ has_command() { command -v "$1" >/dev/null; }
 # From version 22 on, Node.js runs the SQLite driver that the package includes.
 has_node() { [[ $("$node" --version 2>/dev/null) =~ ^v(22\.(1[2-9]|[2-9][0-9])|2[4-6])\. ]]; }
 
+# Lists the packages whose files are incomplete, since a run was killed while it unpacked them.
+list_half_installed() {
+  dpkg-query --show --showformat '${db:Status-Abbrev} ${Package}\n' | awk '$1 ~ /^i(H|.R)/ { print $2 }'
+}
+
 install_packages() {
-  local missing=()
+  local missing
+  mapfile -t missing < <(list_half_installed)
   has_command curl || missing+=(curl ca-certificates)
   if uses_caddy && ! has_command caddy; then missing+=(caddy); fi
-  local unfinished
-  unfinished=$(dpkg --audit || true)
-  if has_node && [ "${#missing[@]}" = 0 ] && [ -z "$unfinished" ]; then return; fi
-  configure_apt
+  if has_node && [ "${#missing[@]}" = 0 ] && [ -z "$(dpkg --audit)" ]; then return; fi
+  export DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=l APT_CONFIG=$here/files/apt.conf
   # This finishes what an interrupted run has left. If it can't, apt-get says why.
   dpkg --force-confold --configure --pending >>"$log" 2>&1 </dev/null || true
-  quietly apt-get update
-  quietly apt-get install -y --fix-broken "${missing[@]}"
+  quietly when_apt_is_free apt-get update
+  quietly when_apt_is_free apt-get install -y --fix-broken --reinstall "${missing[@]}"
   has_node || install_node
 }
 
-# A new server often installs updates by itself. So apt-get waits for its turn, also in the script of NodeSource.
-configure_apt() {
-  export DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=l APT_CONFIG=$here/files/apt.conf
+# A new server often installs updates by itself, and locks apt meanwhile. This waits for up to 15 minutes.
+when_apt_is_free() {
+  local deadline=$((SECONDS + 900))
+  until "$@"; do
+    [[ $(tail -n 8 "$log") == *'Could not get lock'* && $SECONDS -lt $deadline ]] || return
+    sleep 10
+  done
 }
 
 # Debian's and Ubuntu's own Node.js is too old. That of NodeSource gets its updates with the rest of the system.
@@ -36,8 +44,8 @@ install_node() {
   local script=$config/nodesource.sh
   quietly curl --fail --silent --show-error --location --max-time 120 --output "$script" https://deb.nodesource.com/setup_24.x ||
     stop "Node.js could not be fetched from deb.nodesource.com. Check the server’s network, or install Node.js 24 as $node yourself. Then run this command again."
-  quietly bash "$script"
+  quietly when_apt_is_free bash "$script"
   rm "$script"
-  quietly apt-get install -y nodejs
+  quietly when_apt_is_free apt-get install -y nodejs
   has_node || stop "$node is not Node.js 24. Install that version, and run this command again."
 }

@@ -38,7 +38,16 @@ check_proxy() {
     [ -z "$listener" ] || [ "$port $listener" = '80 caddy' ] ||
       stop "Port $port is taken by $listener, and HTTPS needs it. Stop and disable that program. To keep it, $remedy."
   done
+  check_firewall
   check_domain_address
+}
+
+# Some companies deliver their servers with a firewall that lets only ssh in.
+check_firewall() {
+  local rules
+  rules=$(ufw status verbose 2>/dev/null || true)
+  [[ $rules =~ (deny|reject)\ \(incoming ]] && ! grep -qE '\b443\b.*ALLOW' <<<"$rules" || return 0
+  stop 'The server’s firewall closes the ports for HTTPS. Open them there with: ufw allow 80,443/tcp.'
 }
 
 look_up_domain() { { getent "$@" ahostsv4 "$domain" || true; getent "$@" hosts "$domain" || true; } | cut -d ' ' -f 1 | sort -u; }
@@ -65,11 +74,18 @@ set_up_proxy() {
     echo "      Your own proxy stays as it is. It must pass https://$domain on to port $(local_port)."
     return
   fi
-  if has_site && [ -n "$(find_listener 443)" ]; then return; fi
+  # Without a certificate, a restart makes Caddy ask for one again at once.
+  if has_site && has_certificate; then return; fi
   has_site || fill_in_caddyfile | write_file "$caddyfile" 644
   quietly systemctl enable caddy
   quietly systemctl restart caddy
 }
+
+has_certificate() {
+  curl --silent --insecure --noproxy '*' --output /dev/null --max-time 10 --resolve "$domain:443:127.0.0.1" "https://$domain/health/live"
+}
+
+uses_internal_certificate() { uses_caddy && grep -qs '^[[:space:]]*tls internal' "$caddyfile"; }
 
 fill_in_caddyfile() {
   sed -e "s/^jointly\.example\.org {/$domain {${has_internal_certificate:+\\n  tls internal}/" \
@@ -79,7 +95,7 @@ fill_in_caddyfile() {
 # In a trial, the checks trust Caddy's own certificate. The server's user can't read Caddy's folder.
 trust_internal_certificate() {
   local root=/var/lib/caddy/.local/share/caddy/pki/authorities/local/root.crt copy=/run/jointly-trial-root.crt
-  grep -qs 'tls internal' "$caddyfile" && [ -f "$root" ] || return 0
+  uses_internal_certificate && [ -f "$root" ] || return 0
   write_file "$copy" 644 <"$root"
   export NODE_EXTRA_CA_CERTS=$copy CURL_CA_BUNDLE=$copy
 }

@@ -49,32 +49,31 @@ end_run() {
   fi
   recover
   printf '\n%s\n' "$why_stopped"
-  if [ -z "$has_switched$has_finished" ] && systemctl is-active --quiet jointly; then echo 'Jointly still serves, and its data is unchanged.'; fi
+  if [ -z "$has_changed$has_finished" ] && systemctl is-active --quiet jointly; then echo 'Jointly runs as before, and its data is unchanged.'; fi
   [ -n "$has_finished" ] || say_way_back
 }
 
 # Says how to undo an upgrade of the last 24 hours.
 say_way_back() {
   [ -d "$program.before" ] && [ -n "$(find "$program/backup-before" -mmin -1440 2>/dev/null)" ] || return 0
-  cat <<TEXT
-
-To go back to the previous version, run this as root on the server. What was entered since the upgrade is set aside.
-
-  ls -d $program.before && systemctl stop jointly && rm -rf $program && mv $program.before $program &&
-    jointly backup restore $(cat "$program/backup-before") --replace && systemctl start jointly
-TEXT
+  local command="bash $program/scripts/server/install.sh"
+  [ -z "$login" ] || command="npm run deploy -- $login"
+  printf '\n%s\n\n  %s\n' 'To go back to the previous version, with the data as it was before the upgrade:' "$command --go-back"
 }
 
 say_how_to_sign_in() {
   local handle
   if ! has_association; then
     echo
-    "$jointly" setup </dev/null
+    "$jointly" setup </dev/null || true
   elif [ -n "$is_move" ]; then
     printf '\nOpen your own link, and give the other officer theirs. Each works once, within three days:\n'
     for handle in $("$jointly" sign-in </dev/null | sed -n 's/.*  jointly sign-in \([^ ]*\)$/\1/p'); do
       "$jointly" sign-in "$handle" </dev/null 2>&1 | sed -n -e 's/^This link signs \(.*\) in\. .*/\n  \1/p' -e 's/^http/  &/p'
     done
+    echo
+    echo 'Jointly tells all officers whenever the server makes such a link, as after a lost phone. So expect a notice for each.'
+    echo '"Your devices" also lists the browser that you used before the move. You can sign it out.'
   fi
 }
 

@@ -53,7 +53,7 @@ TEXT
 
 has_backup_key() { [ -n "$(setting JOINTLY_BACKUP_PUBLIC_KEY)" ]; }
 
-# The server starts only with both settings or none, so the place is added after the key. A key is never replaced.
+# The server does not start with a place but no key, so the key is added first. A key is never replaced.
 turn_on_backups() {
   if ! has_backup_key; then
     [ -n "$backup_key" ] || backup_key=$(run_newest backup secret --confirm) || stop 'No backup key was stored. Run this command again.'

@@ -1,12 +1,9 @@
 // What the installer decides on servers of all kinds. docs/tested.md says what was tried with the real programs.
 import { spawnSync } from 'node:child_process';
 import { hash } from 'node:crypto';
-import { readdirSync, rmSync, statSync } from 'node:fs';
-import { itWith, machineHas } from '../storage/faults/real-faults';
-import { domain, FakeServer, firstInstall, publicKey, serverInUse, settingsPath } from './fake-server';
-
-// oxlint-disable-next-line jointly/no-silenced-test -- a machine without the tools has just said so
-const describeOnLinux = machineHas(['the tools of Linux'], 'The installer') ? describe : describe.skip;
+import { rmSync, statSync } from 'node:fs';
+import { itWith } from '../storage/faults/real-faults';
+import { describeOnLinux, domain, FakeServer, firstInstall, publicKey, serverInUse, settingsPath } from './fake-server';
 
 itWith(['shellcheck'], 'ShellCheck finds no fault in the scripts for servers', async () => {
   const scripts = ['install.sh', 'send-backups.sh', 'files/jointly'].map((name) => `scripts/server/${name}`);
@@ -31,6 +28,7 @@ describeOnLinux('The installer, on an empty server', () => {
     ['has port 4000 taken', { 'state/port-4000': 'node",pid=5,' }, /Port 4000 is taken by node.*JOINTLY_PORT/],
     ['serves another site with Caddy', { 'etc/caddy/Caddyfile': 'shop.test {\n}' }, /another site.*--own-proxy/],
     ['serves another site at this domain', { 'etc/caddy/Caddyfile': `${domain} {\n file_server\n}` }, /another site/],
+    ['has a closed firewall', { 'state/firewall': 'Default: deny (incoming)\n22/tcp ALLOW IN' }, /ufw allow 80,443/],
     ['is not in the DNS', { 'state/dns': '' }, /has no address.*A record/],
     [
       'is not where the domain leads',
@@ -65,6 +63,8 @@ describeOnLinux('The installer, on an empty server', () => {
 
   const harmless: [string, Record<string, string>, string[]][] = [
     ['has only a disused copy of the site', { 'etc/caddy/Caddyfile.bak': `${domain} {\n reverse_proxy :4000\n}` }, []],
+    ['has an open firewall', { 'state/firewall': 'Default: deny (incoming)\n80,443/tcp ALLOW IN' }, []],
+    ['is installing its own updates', { 'state/apt-lock': '' }, []],
     ['is Debian 13', system('debian', '13'), []],
     ['is Ubuntu 26.04 on Arm', { ...system('ubuntu', '26.04'), 'state/processor': 'aarch64' }, []],
     ['has swap', { 'proc/meminfo': 'MemTotal: 480000 kB\nSwapTotal: 1000000 kB\n' }, []],
@@ -98,6 +98,13 @@ describeOnLinux('The installer, on an empty server', () => {
     expect(statSync(server.path(settingsPath)).mode & 0o777).toBe(0o600);
   });
 
+  it('installs again what was half unpacked when a run was killed', () => {
+    const server = new FakeServer();
+    server.write('state/packages', 'ii  curl\niHR nodejs\n');
+    server.install(firstInstall);
+    expect(server.takeChanges()).toContain('apt-get install -y --fix-broken --reinstall nodejs caddy');
+  });
+
   it('leaves the ports to an own proxy, also at the next run', () => {
     const server = new FakeServer();
     server.write('state/port-80', 'apache2",');
@@ -117,12 +124,8 @@ describeOnLinux('The installer, on a server in use', () => {
       'mv /opt/jointly /opt/jointly.before',
       'mv /opt/jointly.new /opt/jointly',
       'systemctl restart jointly',
-      'backup by second',
     ]);
-    expect([status, output]).toEqual([
-      0,
-      expect.stringContaining('restore jointly-2027-01-05T020000Z-3fa9c2d1.tar.gz.age'),
-    ]);
+    expect([status, output]).toEqual([0, expect.stringContaining('install.sh --go-back')]);
   });
 
   it('keeps what the operator has written, and never replaces the key', () => {
@@ -183,60 +186,51 @@ describeOnLinux('The installer, on a server in use', () => {
     expect([status, output]).toEqual([1, expect.stringMatching(/last words[^]+stopped right after[^]+To go back/)]);
   });
 
+  it('goes back to the last version that worked, and changes nothing after a wrong secret', () => {
+    const server = serverInUse();
+    for (const build of ['second', 'third']) {
+      server.pack(build, '0.9.0', { crashes: '' });
+      server.install([], { build });
+    }
+    const before = server.describe();
+    expect(server.install(['--go-back'], { input: 'wrong' }).output).toMatch(/does not open the backup/);
+    expect(server.describe()).toEqual(before);
+    expect(server.install(['--go-back'], { input: 'the secret' }).status).toBe(0);
+    expect(server.takeChanges().filter((change) => change.startsWith('backup'))).toEqual(['backup by first']);
+    expect(server.describe()).toMatchObject({
+      'state/serving': 'first',
+      'state/data': 'jointly-2027-01-05T020000Z-3fa9c2d1.tar.gz.age\n',
+      programs: ['jointly'],
+    });
+    expect(server.install(['--go-back']).output).toMatch(/no upgrade to undo/);
+  });
+
+  it('keeps program and data if a restore fails, and does not repeat one that succeeded', () => {
+    const server = serverInUse();
+    server.write('backup.age', 'a backup');
+    const restore = (input: string) =>
+      server.install(['--restore', server.path('backup.age'), '--replace'], { build: 'second', input });
+    const before = server.describe();
+    expect([restore('wrong').status, server.describe()]).toEqual([1, before]);
+    expect([restore('the secret').output, server.read('state/data')]).toEqual([
+      expect.stringContaining('After a restore'),
+      'a backup',
+    ]);
+    server.write('state/data', 'what was entered since');
+    expect([restore('the secret').status, server.read('state/data')]).toEqual([0, 'what was entered since']);
+  });
+
+  it('refuses a clone of the same version that lacks a type of event', () => {
+    const server = serverInUse();
+    server.write('opt/jointly/docs/reference/events.md', '### Known\n### Newer\n');
+    server.pack('second', '0.8.0', { 'docs/reference/events.md': '### Known\n' });
+    expect(server.install([], { build: 'second' }).output).toMatch(/events such as Newer[^]+runs as before/);
+    expect(server.describe()).toMatchObject({ 'state/serving': 'first', programs: ['jointly'] });
+  });
+
   it('fails if the doctor finds a fault', () => {
     const server = serverInUse();
     server.write('state/failure', 'failure  Mail');
     expect(server.install([])).toEqual({ status: 1, output: expect.stringContaining('a check has failed') });
-  });
-});
-
-describeOnLinux('The installer can be repeated after an interruption at any step of', () => {
-  function withBackup(server: FakeServer): string[] {
-    server.write('backup.age', 'a backup');
-    return ['--restore', server.path('backup.age')];
-  }
-  function emptyServerInUse(): FakeServer {
-    const server = serverInUse();
-    rmSync(server.path('state/data'));
-    return server;
-  }
-  const jobs: [string, () => FakeServer, (server: FakeServer) => string[]][] = [
-    [
-      'a first install with data',
-      () => new FakeServer(),
-      (server) => [...firstInstall, ...withBackup(server), '--move'],
-    ],
-    ['an upgrade', serverInUse, () => []],
-    ['a restore on a running server without data', emptyServerInUse, withBackup],
-  ];
-
-  it.each(jobs)('%s', (_title, createServer, listArguments) => {
-    const run = (server: FakeServer, fault = {}) =>
-      server.install(listArguments(server), { build: 'second', input: 'the secret', ...fault });
-    const undisturbed = createServer();
-    expect(run(undisturbed).status).toBe(0);
-    for (const [index, change] of undisturbed.takeChanges().entries()) {
-      const server = createServer();
-      expect([change, run(server, { KILL_AT: String(index + 1) }).status]).not.toEqual([change, 0]);
-      expect([change, run(server)]).toEqual([change, expect.objectContaining({ status: 0 })]);
-      expect([change, server.describe()]).toEqual([change, undisturbed.describe()]);
-    }
-  });
-
-  it('an upgrade on a disk that gets full, and Jointly serves meanwhile', () => {
-    const undisturbed = serverInUse();
-    undisturbed.install([], { build: 'second' });
-    // The last change is a backup, whose failure the doctor reports.
-    for (const [index, change] of undisturbed.takeChanges().slice(0, -1).entries()) {
-      const server = serverInUse();
-      const fault = { FAIL_AT: String(index + 1), FAILURE: 'No space left on device' };
-      const { status, output } = server.install([], { build: 'second', ...fault });
-      const programs = readdirSync(server.path('opt'));
-      expect([change, status, programs.includes('jointly.new')]).toEqual([change, 1, false]);
-      expect([change, output]).toEqual([change, expect.stringMatching(/No space left|disk is full/)]);
-      const hasSwitched = programs.includes('jointly.before');
-      expect([change, server.read('state/serving')]).toEqual([change, hasSwitched ? 'second' : 'first']);
-      expect(output.includes('To go back')).toBe(hasSwitched);
-    }
   });
 });

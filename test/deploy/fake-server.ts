@@ -3,8 +3,12 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { machineHas } from '../storage/faults/real-faults';
 import { freshDirectory } from '../support/harness/spawned-server';
 import { afterTest } from '../support/harness/story';
+
+// oxlint-disable-next-line jointly/no-silenced-test -- a machine without the tools has just said so
+export const describeOnLinux = machineHas(['the tools of Linux'], 'The installer') ? describe : describe.skip;
 
 export const domain = 'books.reop.test';
 export const publicKey = 'age1etwzspzlce7htjcysfvnq42dg0wj8z6tthcu88zne2f76ee9rdsqh5j3jc';
@@ -13,7 +17,7 @@ export const settingsPath = 'etc/jointly/settings.env';
 
 const standIns =
   `apt-get chgrp curl df dpkg dpkg-query getent hostname id install journalctl mv redirect redirected-bash
-  setpriv sleep ss ssh sudo sync systemctl uname useradd`.split(/\s+/);
+  setpriv sleep ss ssh sudo sync systemctl ufw uname useradd`.split(/\s+/);
 const folders = 'bin etc/caddy etc/systemd/system opt run/systemd/system state usr/bin usr/local/bin var/log var/tmp';
 
 export class FakeServer {
@@ -86,7 +90,7 @@ export class FakeServer {
 }
 
 const tools =
-  `awk basename bash cat chmod cmp cp cut dirname du echo find flock grep gzip head install ln md5sum mkdir mktemp mv
+  `awk basename bash cat chmod cmp comm cp cut dirname du echo find flock grep gzip head install ln md5sum mkdir mktemp mv
   rm sed setsid sh sha256sum sort tail tar tee test touch tr true wc xargs`.split(/\s+/);
 let toolPaths: string[] | undefined;
 

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { findBackup, newSecret, verifyBackup } from '@jointly/backup';
+import { describeLog, findBackup, newSecret, verifyBackup } from '@jointly/backup';
 import { version } from '@jointly/version';
 import { readDomain } from '../../apps/cli/src/deploy/arguments';
 import { itWith } from '../storage/faults/real-faults';
@@ -49,6 +49,7 @@ onLinux('A server that can’t be reached or used gives one message, and stays u
     ['root@reop', { 'ssh-error': 'ssh: connect to host reop port 22: Connection refused' }, /does not answer/],
     ['root@reop', { 'ssh-error': 'root@reop: Permission denied (publickey).' }, /--identity/],
     ['root@reop', { 'ssh-error': '@@@\nWARNING: REMOTE HOST IDENTIFICATION HAS CHANGED!\n@@@' }, /ssh-keygen -R/],
+    ['root@reop', { 'only-says': '' }, /such as ubuntu or admin/],
     ['ada@reop', { user: '1000', 'sudo-error': 'ada is not in the sudoers file.' }, /as in root@reop/],
     ['root@reop', { dns: '192.0.2.8 STREAM' }, /this server has 10.0.0.7 192.0.2.7/],
   ];
@@ -67,7 +68,7 @@ onLinux('Mistakes in the command are refused before any connection', async () =>
   const mistypedKey = realKey.replace(/.$/, (last) => (last === 'q' ? 'p' : 'q'));
   expect(deploy(server, ['root@203.0.113.7'])).toEqual(refusal(/only the manual’s example/));
   expect(deploy(server, ['root@reop', '--backup-key', mistypedKey])).toEqual(refusal(/wrong character/));
-  expect(deploy(server, ['root@reop', '--replace'])).toEqual(refusal(/belong to --restore/));
+  expect(deploy(server, ['root@reop', '--replace'])).toEqual(refusal(/belongs to --restore/));
   expect(deploy(server, ['root@reop'], { npm_config_with_data: 'true' })).toEqual(refusal(/did not pass --with-data/));
   const withoutData = { JOINTLY_DATA_DIR: server.path('none') };
   expect(deploy(server, ['root@reop', '--with-data'], withoutData)).toEqual(refusal(/no association/));
@@ -123,19 +124,28 @@ onLinux('The data of a laptop moves to a server, and a backup brings it back to 
 
   await step('a move whose end was not seen is finished, without a second restore', () => {
     server.write('state/failure', 'failure  Public address');
-    expect(move().status).toBe(1);
+    expect(move()).toEqual({ status: 1, output: expect.not.stringContaining('After a restore') });
     rmSync(server.path('state/failure'));
     server.takeChanges();
     expect(move()).toEqual({
       status: 0,
       output: expect.stringMatching(/code-of-reop\/1[^]+code-of-reop\/2[^]+-- ada@reop/),
     });
-    expect(server.takeChanges()).not.toContain('restore');
+    expect(server.takeChanges()).not.toContain('restore by first');
   });
 
   await step('the server got all of it, and no secret was in a command line', async () => {
     expect((await openBroughtData(server)).manifest.events).toBeGreaterThan(10);
     expect(server.read('state/command-lines')).not.toContain('AGE-SECRET');
+  });
+
+  await step('the log notes no restore, which would suspend programs and begin a new series of invoices', async () => {
+    const onServer = { JOINTLY_DATA_DIR: server.path('moved'), input: server.read('state/secret') };
+    const options = server.read('state/restore-options')!.trim().split(' ');
+    expect(run(server, 'main', ['backup', 'restore', server.path('state/data'), ...options], onServer).status).toBe(0);
+    const started = await SpawnedServer.start(server.path('moved'), { JOINTLY_CLOCK: 'wall' });
+    await started.stop();
+    expect(describeLog(server.path('moved'))).toEqual(describeLog(laptop.directory));
   });
 
   await step('the laptop’s copy neither starts nor moves again', () => {
@@ -150,6 +160,10 @@ onLinux('The data of a laptop moves to a server, and a backup brings it back to 
     const args = ['root@reop', '--domain', domain, '--restore', 'copies'];
     const restore = (input: string) => deploy(other, args, { input, INIT_CWD: other.root });
     expect(restore((await newSecret()).secret)).toEqual(refusal(/does not open the backup/));
+    const renamed = 'copies/jointly-2999-01-01T020000Z-3fa9c2d1.tar.gz (1).age';
+    other.write(renamed, '');
+    expect(restore(keys.secret)).toEqual(refusal(/seems to be the newest backup/));
+    rmSync(other.path(renamed));
     expect(other.read('state/command-lines')).toBeUndefined();
     expect(restore(keys.secret).status).toBe(0);
     expect(other.read(settingsPath)).toContain(keys.publicKey);

@@ -36,6 +36,7 @@ run_systemctl() {
 
 run_apt_get() {
   change "apt-get $*"
+  if rm "$state/apt-lock" 2>/dev/null; then echo 'E: Could not get lock' && exit 100; fi
   if [[ $* == *caddy* ]]; then ln -sf "$0" "$ROOT/bin/caddy"; fi
   if [[ $* == *nodejs* ]]; then echo v24.1.0 >"$state/node"; fi
 }
@@ -43,6 +44,7 @@ run_apt_get() {
 run_curl() {
   case $* in
     *nodesource*) change download && echo true >"${*: -2:1}" ;;
+    *--resolve*) [ -e "$state/port-443" ] ;;
     *) [ -e "$state/serving" ] ;;
   esac
 }
@@ -54,10 +56,12 @@ list_officers() {
 }
 
 restore() {
-  change restore
+  change "restore by $build"
   [ ! -e "$state/serving" ] || { echo 'jointly: The log is locked.' >&2 && exit 1; }
   cat >"$state/secret"
-  cp "$1" "$state/data"
+  [ "$(read_state secret)" != wrong ] || { echo 'jointly: This secret does not open the backup.' >&2 && exit 1; }
+  cp "$1" "$state/data" 2>/dev/null || echo "$1" >"$state/data"
+  echo 'Go through After a restore.'
   mkdir -p "$ROOT/var/lib/jointly/data/log" && touch "$ROOT/var/lib/jointly/data/log/log.db"
 }
 
@@ -69,7 +73,8 @@ run_jointly() {
   case $* in
     'projections prepare') change "prepare by $build" ;;
     'backup create') change "backup by $build" && echo "/backups/jointly-2027-01-05T020000Z-3fa9c2d1.tar.gz.age (1 MB)" ;;
-    'backup restore'*) restore "$3" ;;
+    'backup restore'*) echo "${*:4}" >"$state/restore-options" && restore "$3" ;;
+    'backup list') ;;
     sign-in) list_officers ;;
     sign-in*) echo "This link signs $2 in. It works once." >&2 && echo "$JOINTLY_PUBLIC_URL/enter/code-of-$2" ;;
     setup) echo "$JOINTLY_PUBLIC_URL/enter/setup/secret-link" ;;
@@ -93,6 +98,7 @@ run_ssh() {
   echo "$*" >>"$state/command-lines"
   [ "$1" != -G ] || { echo 'hostname 192.0.2.7' && exit; }
   if read_state ssh-error >&2; then exit 255; fi
+  if read_state only-says >/dev/null; then exit 142; fi
   local command=${*: -1}
   command=${command//mktemp -d \//mktemp -d $ROOT/}
   command=${command//| bash /| redirected-bash }
@@ -123,7 +129,8 @@ case $name in
   hostname) echo 10.0.0.7 ;;
   df) echo Avail && { read_state free || echo 20000; } ;;
   uname) read_state processor || echo x86_64 ;;
-  dpkg-query) read_state caddy-example ;;
+  dpkg-query) if [[ $* == *Conffiles* ]]; then read_state caddy-example; else read_state packages || true; fi ;;
+  ufw) read_state firewall ;;
   journalctl) echo 'Its last words.' ;;
   sudo) if read_state sudo-error >&2; then exit 1; fi; rm -f "$state/user"; while [[ $1 == -* ]]; do shift; done; PATH=$ROOT/bin:$PATH exec "$@" ;;
   ssh) run_ssh "$@" ;;

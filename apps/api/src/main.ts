@@ -19,6 +19,7 @@ const fixableErrors = new Set([
   'LogLocked',
   'LogMissing',
   'PapersOfEarlierLog',
+  'PapersUnreadable',
   'LogOnNetworkDisk',
   'LogDamaged',
   'LogShortened',

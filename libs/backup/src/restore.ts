@@ -16,6 +16,8 @@ import { inWorkFolder } from './work-folder';
 interface RestoreOptions extends InstallationPlaces {
   /** If true, an existing installation is moved into a folder. If false, it makes the restore fail. */
   readonly replace: boolean;
+  /** Whether nothing was recorded after the backup, and its installation stays off. The log then notes no restore. */
+  readonly isMove?: boolean;
   /** Makes the read models of the restored installation, which is in another directory until then. Returns their faults. */
   readonly prepare: (directory: string) => Promise<readonly Error[]>;
 }
@@ -73,7 +75,7 @@ async function restoreThrough(work: string, backup: BackupToOpen, options: Resto
   // own store.
   const foldersToUnpack = paperStore ? ownFolders : [...ownFolders, ...sharedKinds];
   const openedBackup = await unpack(backup, work, foldersToUnpack);
-  await beginEpoch(work);
+  if (!options.isMove) await beginEpoch(work);
   // This records the last backup that had all papers. The server never deletes that backup, since it may have the only
   // copy of a lost paper.
   const hasAllPapers = openedBackup.lostPapers.length === 0;

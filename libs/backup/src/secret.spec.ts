@@ -22,6 +22,7 @@ describe('the secret of backups', () => {
 
   it.each<[string, () => string, RegExp]>([
     ['nothing', () => '\n', /^No secret was given/],
+    ['a password', () => 'mypassword', /^That is not the secret/],
     ['the public key', () => publicKey, /^That is the public key/],
     ['a part of it', () => secret.slice(0, -3), /^A part of the secret is missing/],
     ['a wrong character', () => secret.slice(0, -1) + (secret.endsWith('Q') ? 'P' : 'Q'), /wrong or missing character/],

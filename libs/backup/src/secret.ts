@@ -39,7 +39,8 @@ export async function readSecret(text: string): Promise<string> {
 function whyNoSecret(text: string): string {
   const form = 'The secret begins with AGE-SECRET-KEY-1 and has 74 characters.';
   if (/secret.key/i.test(text)) return `A part of the secret is missing. ${form}`;
-  return /age1/i.test(text) ? `That is the public key, which opens nothing. ${form}` : `No secret was given. ${form}`;
+  if (/age1/i.test(text)) return `That is the public key, which opens nothing. ${form}`;
+  return text.trim() ? `That is not the secret. ${form}` : `No secret was given. ${form}`;
 }
 
 /** @param source where the key comes from, for the message @throws BackupFailed */

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
+import { approvedKey, book } from '../../api/live/follower';
 import { startStandIn } from '../eventstoredb/stand-in/stand-in';
 import { Client, eventually, moveClock } from '../../support/harness/client';
 import { jointly } from '../../support/harness/command-line';
@@ -175,4 +176,24 @@ test('`store lost` prints what each kind of restore has lost, in the words of th
   await server.stop();
   expect((await run(`store restore ${at('log-alone')} --replace`)).out).toContain(checklist);
   expect((await run('store lost')).out.match(/Late Union|Presser/g)).toEqual(['Late Union']);
+});
+
+test('`store lost` says what officers need in order to repeat an erasure, a revocation and a payment', async () => {
+  await start();
+  const village = await found(server, 'village', 0);
+  const { coordinator } = village.by;
+  const { programKeyId } = await approvedKey(village, ['MONEY']);
+  const { personId } = await coordinator.does('registerPerson', { name: 'Eyob Alemu' }, 'personId');
+  const restore = await backUp();
+  await coordinator.does('eraseEntry', { id: personId, reason: 'OBJECTION' });
+  await coordinator.does('revokeProgramKey', { programKeyId });
+  await book(village, -250);
+  await restore();
+
+  const { out } = await run('store lost');
+  expect(out).toMatch(
+    /erased.* It concerns Eyob Alemu\.\n.*evoked.* It concerns Books\.\n.*250.* It is dated 2026-01-05 10:00\./,
+  );
+  expect(out).not.toMatch(/\dZ/);
+  expect((await run('store lost --association vilage')).err).toContain('It lacks events of village, so check the id.');
 });

@@ -89,3 +89,11 @@ it('A log can be moved to an empty database and keep its papers, and a new serve
   expect(await jointly(directory, ['store', 'migrate', '--from', 'sqlite:'], moved)).toMatchObject({ code: 0 });
   await (await SpawnedServer.here(nodes.newDirectory(), moved)).stop();
 });
+
+test('No log is created while the place of papers can’t be listed', async () => {
+  const bucket = await startBucket();
+  await bucket.stop();
+  const directory = nodes.newDirectory();
+  const said = await startFails({ JOINTLY_DATA_DIR: directory, JOINTLY_PAPERS_DIR: bucket.setting });
+  expect([said, readdirSync(directory)]).toEqual([expect.stringContaining('No new log was created'), []]);
+});

@@ -29,6 +29,10 @@ async function erase(id: string, { confirm, record: source, ...options }: Option
       ? `${name} is erased. Earlier backups still have its keys and papers: see docs/operations/backup.md.`
       : `Nothing was changed. With --confirm, all keys and sessions of ${name} are destroyed for good, and its papers (${papers}) and sealed bids (${bids}).`,
   );
+  if (!confirm && source !== undefined)
+    console.error(
+      'The record stands in for the officers’ consent, even if the association is open. If it was brought back on purpose, don’t go on.',
+    );
   if (!confirm) return;
   // Scripts read the line above, so the record goes to stderr.
   console.error(

@@ -31,27 +31,26 @@ export async function verify(backupName: string, options: OpeningOptions): Promi
   throw new Failure('The rest of it can be restored. An earlier backup may have these papers.');
 }
 
-type RestoreOptions = LogOptions & SecretOptions & { readonly replace?: boolean };
+type RestoreOptions = LogOptions & SecretOptions & { readonly replace?: boolean; readonly moved?: boolean };
+
+const adviceOnLosses =
+  'You can start the server now. What was entered after the backup has to be entered again, also erasures.';
 
 export async function restore(backupName: string, options: RestoreOptions): Promise<void> {
-  const { dataDir, eventStoreUrl, replace = false } = options;
+  const { dataDir, eventStoreUrl, replace = false, moved: isMove = false } = options;
   if (eventStoreUrl !== embedded)
     throw new Failure(
       'A backup is restored to the embedded log. Run this without JOINTLY_EVENT_STORE_URL; `jointly store migrate` then moves the log to EventStoreDB.',
     );
-  const restoreOptions = { ...backupSettings(dataDir), replace, prepare: makeReadModels };
+  const restoreOptions = { ...backupSettings(dataDir), replace, isMove, prepare: makeReadModels };
   requireEmptyPlace(restoreOptions);
   const backup = await findBackupWithSecret(backupName, options);
   const { manifest, lostPapers, setAside, faults } = await restoreBackup(backup, restoreOptions);
-  console.log(
-    `${resolve(dataDir)} has the backup of ${inUtc(manifest.createdAt)}: ${describeBackupContents(manifest)}.`,
-  );
+  const origin = isMove ? 'the data that was moved here' : `the backup of ${inUtc(manifest.createdAt)}`;
+  console.log(`${resolve(dataDir)} has ${origin}: ${describeBackupContents(manifest)}.`);
   if (setAside) console.log(`The data that was there is kept in ${setAside}. Delete it when all is well.`);
   for (const note of notesOnSettings(manifest, dataDir)) console.log(note);
-  console.log(
-    'You can start the server now. What was entered after the backup has to be entered again, also erasures.',
-  );
-  console.log(checklistAdvice);
+  if (!isMove) console.log(`${adviceOnLosses}\n${checklistAdvice}`);
   if (faults.length > 0) console.error(`The installation is restored, but impaired.\n${faultsInWords(faults)}`);
   if (lostPapers.length === 0) return;
   console.error(lostPapersInWords(lostPapers, 'in the backup'));

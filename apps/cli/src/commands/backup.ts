@@ -51,6 +51,8 @@ export const backupCommand = (): Command =>
         .description('restore a backup with the secret, ready to start; the server has to be stopped')
         .argument('<backup>', backupHelp)
         .option('--replace', 'move the present data to a folder in the data directory, and replace it')
+        // Only `npm run deploy` knows that nothing was lost, since it locks the data before it makes the backup.
+        .addOption(new Option('--moved').hideHelp())
         .addOption(secretFile())
         .addOption(dataDirectory())
         .addOption(eventStoreUrl())

@@ -59,11 +59,11 @@ export class Connection {
     return this.run(`${this.sudo} sh -c ${quote(script)}`, afterPassword(), read);
   }
 
-  /** The addresses at which `ssh` reaches the server. A rented server often does not know its public one. */
+  /** The IPv4 addresses at which `ssh` reaches the server. A rented server often does not know its public one. */
   async findAddresses(): Promise<string[]> {
     const [, settings] = attempt(() => execFileSync('ssh', ['-G', ...this.listArguments()], { stdio: 'pipe' }));
     const [, host] = /^hostname (\S+)/m.exec(String(settings)) ?? [];
-    const found = host ? await lookup(host, { all: true }).catch(() => []) : [];
+    const found = host ? await lookup(host, { all: true, family: 4 }).catch(() => []) : [];
     return found.map(({ address }) => address);
   }
 
@@ -80,13 +80,13 @@ export class Connection {
   private async askForPassword(): Promise<void> {
     if (!process.stdin.isTTY) throw new Failure(missingSudo(this.login.server));
     const [password] = (await readUnseen(`password of ${this.login.server} for sudo`)).split('\n');
-    this.sudo = "sudo -k -S -p ''";
+    this.sudo = "env LC_ALL=C sudo -k -S -p ''";
     this.passwordLine = `${password}\n`;
     // The password is tried alone, since sudo would take the next lines of the input for further tries.
     const { status, errors } = await this.run(`${this.sudo} true`, [Buffer.from(this.passwordLine)], text);
     if (status === 0) return;
     throw new Failure(
-      /incorrect password/.test(errors)
+      /incorrect|authentication failed/i.test(errors)
         ? 'sudo did not accept the password. Run this command again. Nothing was changed.'
         : missingSudo(this.login.server),
     );

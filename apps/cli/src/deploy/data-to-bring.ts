@@ -79,6 +79,7 @@ export class LocalInstallation {
   noteArrival(domain: string): void {
     writeFileSync(this.note, `${finishedMove} https://${domain}. Work there from now on.\n`, { flush: true });
     this.lock.close();
+    console.log(`\nOnce you have fetched a backup, delete ${this.directory}. It has the same keys as the server.`);
   }
 
   /** The server has gone on since the move, so this copy would bring back an old state. */

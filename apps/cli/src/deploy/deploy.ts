@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { encrypterFor, findPublicKey, inTemporaryFolder } from '@jointly/backup';
 import { Failure } from '@jointly/terminal';
 import { version } from '@jointly/version';
-import type { SecretOptions } from '../backup/ask-secret';
+import { askSecret, type SecretOptions } from '../backup/ask-secret';
 import { makeConfirmedKey } from '../backup/confirm-secret';
 import { inMegabytes } from '../backup/in-words';
 import { Connection, type Login } from './connection';
@@ -18,6 +18,7 @@ interface Options extends Omit<Login, 'server'>, SecretOptions {
   readonly withData?: true;
   readonly restore?: string;
   readonly replace?: true;
+  readonly goBack?: true;
   readonly backupKey?: string;
   readonly ownProxy?: true;
   readonly address?: string;
@@ -28,6 +29,7 @@ interface Options extends Omit<Login, 'server'>, SecretOptions {
 /** All checks and questions come before the long work, so that nobody has to wait for them. */
 export async function deploy(server: string, options: Options): Promise<void> {
   checkOptions(options);
+  if (options.goBack) return goBack(server, options);
   const local = options.withData && new LocalInstallation();
   const backup = options.restore === undefined ? undefined : await openBackup(options.restore, options);
   console.log(`Checking ${server}`);
@@ -44,15 +46,22 @@ export async function deploy(server: string, options: Options): Promise<void> {
   local?.noteArrival(domain);
 }
 
-function checkOptions({ restore, replace, secretFile, backupKey, package: packageFile }: Options): void {
-  if (restore === undefined && (replace || secretFile))
-    throw new Failure('--replace and --secret-file belong to --restore. Add that option, or leave them out.');
+async function goBack(server: string, options: Options): Promise<void> {
+  const connection = await Connection.open({ ...options, server });
+  console.log('The backup from before the upgrade is restored. What was entered since is set aside.');
+  const secret = await askSecret(options);
+  await runInstaller(connection, { args: [...listArguments(server, options, []), '--go-back'], secret });
+}
+
+function checkOptions({ restore, replace, backupKey, package: packageFile }: Options): void {
+  if (restore === undefined && replace)
+    throw new Failure('--replace belongs to --restore. Add that option, or leave this one out.');
   if (packageFile && !existsSync(packageFile)) throw new Failure(`There is no ${packageFile}. Check its name.`);
   // A key with a wrong character would be stored for good, and no backup could be made.
   if (backupKey !== undefined) encrypterFor(backupKey, '--backup-key');
 }
 
-function listArguments(server: string, options: Options, addresses: string[], dataId: string | undefined): string[] {
+function listArguments(server: string, options: Options, addresses: string[], dataId?: string): string[] {
   const { port, identity } = options;
   const values = {
     '--domain': options.domain,
@@ -89,9 +98,13 @@ function buildPackage(folder: string): string {
   return join(folder, `jointly-${version}.tgz`);
 }
 
+const afterInterruption =
+  'Stopped here. If the server has all files, it goes on by itself. Run the same command again to finish.';
+
 async function install(connection: Connection, args: string[], packageFile: string, data?: DataToBring): Promise<void> {
   const files = [fileEntry('jointly.tgz', packageFile), ...(data ? [data.backup] : [])];
   console.log(`Copying ${inMegabytes(files.reduce((sum, { size }) => sum + size, 0))} to the server.`);
+  process.prependListener('SIGINT', () => console.error(`\n${afterInterruption}`));
   const fileArguments = ['--package', 'jointly.tgz', ...(data ? ['--restore', data.backup.name] : [])];
   await runInstaller(connection, { args: [...args, ...fileArguments], files, secret: data?.secret });
 }

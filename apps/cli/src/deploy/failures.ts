@@ -28,13 +28,16 @@ export function explainSshFailure(server: string, errors: string): string {
   const [, remedy] = remedies.find(([symptom]) => symptom.test(errors)) ?? [];
   if (remedy) return `${server} ${remedy}`;
   const cause = errors.trim() && ` (${lastLine(errors)})`;
-  return `The connection to ${server} broke${cause}. Nothing is lost. Run the same command again, and it finishes the work.`;
+  return `The connection to ${server} broke${cause}. Nothing is lost. Run the same command again.`;
 }
 
 /** Explains a failure outside of the installer, which explains its own. */
 export function explainTransferFailure(errors: string): string {
   if (/No space left|quota exceeded|Wrote only/.test(errors))
     return 'The server’s disk is full. Make room, or order a larger disk. Then run this command again. Nothing was changed.';
+  // Some companies let root's key only print the name of another user.
+  if (!errors.trim())
+    return 'The server ran no command for this user. If its company names another one, such as ubuntu or admin, sign in as that one.';
   return `The server could not do it (${lastLine(errors)}). Mend that, and run this command again.`;
 }
 

@@ -28,7 +28,6 @@ export async function runInstaller(connection: Connection, run: Omit<ScriptRun, 
   }
   const { status, errors } = await runScript(connection, { ...run, script: 'install.sh', read });
   if (status === 0 && (facts['domain'] || !run.args.includes('--check'))) return facts;
-  if (status === 0)
-    throw new Failure('The server did not run the check. Make sure that this user can run commands with ssh.');
+  if (status === 0) throw new Failure(explainTransferFailure(errors));
   throw facts['stopped'] ? new InstallerStopped() : new Failure(explainTransferFailure(errors));
 }

@@ -18,8 +18,14 @@ const command = commandForServer('deploy')
   .option('--replace', 'with --restore: set the server’s present data aside')
   .option(
     '--secret-file <file>',
-    'with --restore: a file with the secret; without it, the secret is asked for',
+    'a file with the secret of the backups; without it, the secret is asked for',
     readPath,
+  )
+  .addOption(
+    new Option('--go-back', 'undo the last upgrade, and set aside what was entered since').conflicts([
+      'restore',
+      'withData',
+    ]),
   )
   .option('--backup-key <age1…>', 'the public key for backups; without it, a secret is made and shown')
   .option('--own-proxy', 'leave HTTPS to a proxy of your own, such as nginx')

@@ -93,6 +93,7 @@ async function findNewest(place: Place, dataDir?: string): Promise<FoundBackup> 
     throw new BackupFailed(
       `${newest.name} is dated in the future. Check the clock, or name one of the backups that \`jointly backup list\` shows.`,
     );
+  await requireNoRenamedNewer(place, newest.name);
   if (backups.every(({ installation }) => installation === newest.installation)) return { place, name: newest.name };
   const record = dataDir ? readRecord(dataDir) : {};
   const [, log] = attempt(() => (dataDir ? describeLog(dataDir) : undefined));
@@ -106,5 +107,16 @@ async function findNewest(place: Place, dataDir?: string): Promise<FoundBackup> 
   });
   throw new BackupFailed(
     `${place.shown} has backups of several installations. Repeat the command with the name of a backup. The newest of each are ${choices.join('; ')}.`,
+  );
+}
+
+/** A browser renames a file that it downloads twice. Passing over such a backup would lose more than necessary. */
+async function requireNoRenamedNewer(place: Place, newestName: string): Promise<void> {
+  const readTime = (name: string) => /jointly-(\d{4}-\d\d-\d\dT\d{6})Z/.exec(name)?.[1] ?? '';
+  const files = await place.list();
+  const renamed = files.find(({ name }) => name.endsWith('.age') && readTime(name) > readTime(newestName));
+  if (!renamed) return;
+  throw new BackupFailed(
+    `${renamed.name} seems to be the newest backup in ${place.shown}, but it was renamed. Name the file that you want.`,
   );
 }

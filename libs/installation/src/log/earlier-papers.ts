@@ -19,6 +19,16 @@ class PapersOfEarlierLog extends NamedError {
   }
 }
 
+/** The check is made only before a log is created, so a failed one can't be made up for later. */
+export class PapersUnreadable extends NamedError {
+  constructor(cause: Error) {
+    super(
+      `No new log was created, since JOINTLY_PAPERS_DIR may have files of an earlier one and can't be listed. Mend that, and start again. ${cause.message}`,
+      { cause },
+    );
+  }
+}
+
 /** Call this if there is no log. It returns an error for the operator if the place of papers was in use. */
 export async function findPapersOfEarlierLog(places: Places): Promise<Error | undefined> {
   if (!places.papersDir) return undefined;

@@ -11,7 +11,7 @@ import { openKeys, type Keys } from '@jointly/privacy';
 import type { Logger } from 'pino';
 import { embeddedLog, type InstallationSettings } from '../settings';
 import { registry } from '../catalogue';
-import { findPapersOfEarlierLog } from './earlier-papers';
+import { findPapersOfEarlierLog, PapersUnreadable } from './earlier-papers';
 import type { FirstData } from './first-data';
 import { listImpliedTypes } from './implied-types';
 import { openSharedLog } from './shared-log';
@@ -44,11 +44,7 @@ export async function openLog(
   firstData: (keys: Keys) => FirstData | undefined,
 ): Promise<OpenLog> {
   const { eventStoreUrl: url, dataDir, clock, masterKey: masterKeyText } = settings;
-  const objectToNewLog = () =>
-    findPapersOfEarlierLog(settings).catch((err: unknown) => {
-      log.warn({ err }, 'it is not known whether JOINTLY_PAPERS_DIR has the papers of an earlier log');
-      return undefined;
-    });
+  const objectToNewLog = () => findPapersOfEarlierLog(settings).catch((error: Error) => new PapersUnreadable(error));
   const options = { clock, onStatus: statusLogger(log) };
   const keyPlace = {
     directory: join(dataDir, 'keys'),

@@ -1,5 +1,6 @@
 // Writes lost events as lines for the officers who enter them again. No read model has these events, so names and
 // titles are taken from the earlier log itself.
+import { compact } from 'es-toolkit';
 import { listPermitIds } from '@jointly/audit';
 import { allEvents, AssociationErased, ErasureRecordAccepted, findTimeZone } from '@jointly/domain';
 import type { LogRows } from '@jointly/event-store';
@@ -18,6 +19,8 @@ import { describeEvent, findTitle, isBookkeeping } from '@jointly/read-models';
 
 const registry = new EventRegistry(allEvents);
 
+const instantPattern = /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z/g;
+
 const isPartyId = (id: string): boolean => /^(enterprise|person|supplier)_/.test(id);
 
 /** The system records an erasure, but the operator has to repeat it. */
@@ -31,11 +34,11 @@ export class LostHistory {
   private readonly namingEvents = new Map<string, RecordedEvent>();
   private timeZone = 'UTC';
 
-  /** @param opener decrypts names; without it, ids are shown */
+  /** @param openers decrypt names; without any, ids are shown */
   constructor(
     private readonly log: LogRows,
     private readonly association: AssociationId,
-    private readonly opener: Opener | undefined,
+    private readonly openers: readonly Opener[],
   ) {
     // Most events have no name and no title, and need not be parsed.
     for (const { body } of log.rows(association))
@@ -47,10 +50,12 @@ export class LostHistory {
     const { timeZone } = this;
     // Swedish has dates such as 2026-12-31.
     const clock = new Intl.DateTimeFormat('sv-SE', { timeZone, dateStyle: 'short', timeStyle: 'short' });
+    const inLocalTime = (instant: string): string => clock.format(new Date(instant));
     yield `Times are those of ${oneLine(timeZone)}.`;
     for (const { sequence, body } of this.log.rows(this.association, firstSequence)) {
       const event = registry.upcast(readLeafBody(body));
-      yield `${sequence}  ${clock.format(new Date(event.recordedAt))}  ${oneLine(this.describe(event))}`;
+      const line = `${sequence}  ${event.recordedAt}  ${oneLine(this.describe(event))}`;
+      yield line.replaceAll(instantPattern, (text) => (Date.parse(text) ? inLocalTime(text) : text));
     }
   }
 
@@ -63,13 +68,28 @@ export class LostHistory {
     const titles = listPermitIds(event).map((id) => (id === this.association ? undefined : this.titles.get(id)));
     const title = titles.findLast((candidate) => candidate !== undefined);
     const within = title && !sentence.includes(title) ? `${title}: ` : '';
-    return `${isAutomatic(event) ? '(automatic) ' : ''}${within}${sentence}`;
+    const line = `${isAutomatic(event) ? '(automatic) ' : ''}${within}${sentence}`;
+    return [line, ...this.listDetails(event, line)].join(' ');
+  }
+
+  /** What the history's page shows beside a sentence, and what is needed to enter the event again. */
+  private listDetails({ stream, data, occurredAt, recordedAt }: RecordedEvent, line: string): string[] {
+    const { id } = parseStreamId(stream);
+    const subjectId = data['programKeyId'] ?? (isPartyId(id) ? id : undefined);
+    const subject = typeof subjectId === 'string' ? this.findName(subjectId) : undefined;
+    const date = data['paidAt'] ?? (occurredAt === recordedAt ? undefined : occurredAt);
+    return compact([
+      subject && !line.includes(subject) && `It concerns ${subject}.`,
+      typeof date === 'string' && !line.includes(date) && `It is dated ${date}.`,
+    ]);
   }
 
   private noteNames(event: RecordedEvent): void {
     const { id } = parseStreamId(event.stream);
     const title = findTitle(event);
     if (title !== undefined) this.titles.set(id, title);
+    const { programKeyId, name } = event.data;
+    if (typeof programKeyId === 'string' && typeof name === 'string') this.titles.set(programKeyId, name);
     if (isPartyId(id) && isSealed(event.data['name'])) this.namingEvents.set(id, event);
     this.timeZone = findTimeZone(event) ?? this.timeZone;
   }
@@ -78,11 +98,11 @@ export class LostHistory {
   private findName(id: string): string | null | undefined {
     if (!isPartyId(id)) return this.titles.get(id);
     const event = this.namingEvents.get(id);
-    return event && this.opener ? this.open(event.data['name'] as SealedField, event) : id;
+    return event && this.openers.length > 0 ? this.open(event.data['name'] as SealedField, event) : id;
   }
 
   private open(field: SealedField, event: RecordedEvent): string | null {
-    const text = this.opener?.open(field, event);
-    return typeof text === 'string' ? text : null;
+    const texts = this.openers.map((opener) => opener.open(field, event));
+    return texts.find((text) => typeof text === 'string') ?? null;
   }
 }

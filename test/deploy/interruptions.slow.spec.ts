@@ -1,0 +1,52 @@
+import { readdirSync, rmSync } from 'node:fs';
+import { describeOnLinux, FakeServer, firstInstall, serverInUse } from './fake-server';
+
+describeOnLinux('The installer can be repeated after an interruption at any step of', () => {
+  function withBackup(server: FakeServer): string[] {
+    server.write('backup.age', 'a backup');
+    return ['--restore', server.path('backup.age')];
+  }
+  function emptyServerInUse(): FakeServer {
+    const server = serverInUse();
+    rmSync(server.path('state/data'));
+    return server;
+  }
+  const jobs: [string, () => FakeServer, (server: FakeServer) => string[]][] = [
+    [
+      'a first install with data',
+      () => new FakeServer(),
+      (server) => [...firstInstall, ...withBackup(server), '--move'],
+    ],
+    ['an upgrade', serverInUse, () => []],
+    ['a restore on a running server without data', emptyServerInUse, withBackup],
+  ];
+
+  it.each(jobs)('%s', (_title, createServer, listArguments) => {
+    const run = (server: FakeServer, fault = {}) =>
+      server.install(listArguments(server), { build: 'second', input: 'the secret', ...fault });
+    const undisturbed = createServer();
+    expect(run(undisturbed).status).toBe(0);
+    for (const [index, change] of undisturbed.takeChanges().entries()) {
+      const server = createServer();
+      expect([change, run(server, { KILL_AT: String(index + 1) }).status]).not.toEqual([change, 0]);
+      expect([change, run(server)]).toEqual([change, expect.objectContaining({ status: 0 })]);
+      expect([change, server.describe()]).toEqual([change, undisturbed.describe()]);
+    }
+  });
+
+  it('an upgrade on a disk that gets full, and Jointly serves meanwhile', () => {
+    const undisturbed = serverInUse();
+    undisturbed.install([], { build: 'second' });
+    for (const [index, change] of undisturbed.takeChanges().entries()) {
+      const server = serverInUse();
+      const fault = { FAIL_AT: String(index + 1), FAILURE: 'No space left on device' };
+      const { status, output } = server.install([], { build: 'second', ...fault });
+      const programs = readdirSync(server.path('opt'));
+      expect([change, status, programs.includes('jointly.new')]).toEqual([change, 1, false]);
+      expect([change, output]).toEqual([change, expect.stringMatching(/No space left|disk is full/)]);
+      const hasSwitched = programs.includes('jointly.before');
+      expect([change, server.read('state/serving')]).toEqual([change, hasSwitched ? 'second' : 'first']);
+      expect(output.includes('To go back')).toBe(hasSwitched);
+    }
+  });
+});
