@@ -183,7 +183,7 @@ test('`store lost` says what officers need in order to repeat an erasure, a revo
   const village = await found(server, 'village', 0);
   const { coordinator } = village.by;
   const { programKeyId } = await approvedKey(village, ['MONEY']);
-  const { personId } = await coordinator.does('registerPerson', { name: 'Eyob Alemu' }, 'personId');
+  const { personId } = await coordinator.does('registerPerson', { person: { name: 'Eyob Alemu' } }, 'personId');
   const restore = await backUp();
   await coordinator.does('eraseEntry', { id: personId, reason: 'OBJECTION' });
   await coordinator.does('revokeProgramKey', { programKeyId });

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { readdirSync } from 'node:fs';
+import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { SharedFolder } from '@jointly/privacy';
 import { checkDatabase } from '../../../apps/api/src/doctor/database';
@@ -91,9 +91,9 @@ it('A log can be moved to an empty database and keep its papers, and a new serve
 });
 
 test('No log is created while the place of papers can’t be listed', async () => {
-  const bucket = await startBucket();
-  await bucket.stop();
+  const papers = nodes.newDirectory();
+  writeFileSync(join(papers, 'evidence'), 'a file in place of the folder');
   const directory = nodes.newDirectory();
-  const said = await startFails({ JOINTLY_DATA_DIR: directory, JOINTLY_PAPERS_DIR: bucket.setting });
-  expect([said, readdirSync(directory)]).toEqual([expect.stringContaining('No new log was created'), []]);
+  const said = await startFails({ JOINTLY_DATA_DIR: directory, JOINTLY_PAPERS_DIR: papers });
+  expect([said, readdirSync(directory)]).toEqual([expect.stringContaining("can't be listed"), []]);
 });
