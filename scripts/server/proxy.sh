@@ -36,7 +36,7 @@ check_proxy() {
   for port in 80 443; do
     listener=$(find_listener $port)
     [ -z "$listener" ] || [ "$port $listener" = '80 caddy' ] ||
-      stop "Port $port is taken by $listener, and HTTPS needs it. Stop and disable that program. To keep it, $remedy."
+      stop "Port $port is taken by $listener, and HTTPS needs it. Stop and disable that program. If you need it, $remedy."
   done
   check_firewall
   check_domain_address

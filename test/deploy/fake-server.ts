@@ -36,7 +36,7 @@ export class FakeServer {
     this.write('proc/meminfo', 'MemTotal: 980000 kB\nSwapTotal: 0 kB\n');
     this.write('state/dns', `10.0.0.7 STREAM ${domain}\n`);
     cpSync('scripts/server', this.path('installer'), { recursive: true });
-    execFileSync('redirect', [this.path('installer')], { env: this.env });
+    execFileSync(this.path('bin/redirect'), [this.path('installer')], { env: this.env });
   }
 
   path(name: string): string {

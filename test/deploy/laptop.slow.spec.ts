@@ -13,7 +13,12 @@ import { domain, FakeServer, firstInstall, serverInUse, settingsPath } from './f
 
 const onLinux = (title: string, test: () => Promise<void>) => itWith(['the tools of Linux'], title, test);
 
-function run(server: FakeServer, program: string, args: readonly string[], { input = '', ...settings } = {}) {
+function run(
+  server: FakeServer,
+  program: string,
+  args: readonly string[],
+  { input = '', ...settings }: Record<string, string | undefined> = {},
+) {
   const env = { ...server.env, HOME: server.path('home'), ...settings };
   const command = [resolve(`dist/apps/cli/src/${program}.js`), ...args];
   const { status, stdout, stderr } = spawnSync(process.execPath, command, { env, input, encoding: 'utf8' });

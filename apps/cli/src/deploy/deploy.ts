@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { sumBy } from 'es-toolkit';
 import { encrypterFor, findPublicKey, inTemporaryFolder } from '@jointly/backup';
 import { Failure } from '@jointly/terminal';
 import { version } from '@jointly/version';
@@ -103,7 +104,7 @@ const afterInterruption =
 
 async function install(connection: Connection, args: string[], packageFile: string, data?: DataToBring): Promise<void> {
   const files = [fileEntry('jointly.tgz', packageFile), ...(data ? [data.backup] : [])];
-  console.log(`Copying ${inMegabytes(files.reduce((sum, { size }) => sum + size, 0))} to the server.`);
+  console.log(`Copying ${inMegabytes(sumBy(files, ({ size }) => size))} to the server.`);
   process.prependListener('SIGINT', () => console.error(`\n${afterInterruption}`));
   const fileArguments = ['--package', 'jointly.tgz', ...(data ? ['--restore', data.backup.name] : [])];
   await runInstaller(connection, { args: [...args, ...fileArguments], files, secret: data?.secret });

@@ -2,6 +2,7 @@
 import { createReadStream, readdirSync, statSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import type { Readable } from 'node:stream';
+import { sumBy } from 'es-toolkit';
 import { writeTar, type Bytes, type Entry } from '@jointly/backup';
 import { terminalProgress } from '@jointly/terminal';
 import { quote, type Connection, type Ending } from './connection';
@@ -61,7 +62,7 @@ async function* withProgressBar(bytes: Bytes, files: readonly Entry[]): Bytes {
   let sent = 0;
   progress.begin(
     'Copying',
-    files.reduce((sum, { size }) => sum + size, 0),
+    sumBy(files, ({ size }) => size),
   );
   try {
     for await (const chunk of bytes) {
