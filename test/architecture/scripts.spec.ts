@@ -8,9 +8,10 @@ const scripts: Record<string, string> = JSON.parse(read('package.json')).scripts
 
 /** The scripts that no check calls by their name, with what runs their commands instead. */
 const checkedOtherwise: Readonly<Record<string, string>> = {
-  'Every run of Jest builds': 'build prestart predemo',
+  'Every run of Jest builds': 'build prestart predemo predeploy prefetch-backups',
   '`npm ci` runs it': 'postinstall install-sqlite prepare',
   'The specs start their servers and the demo in the same way': 'start demo',
+  'The specs in test/deploy run the same programs': 'deploy fetch-backups',
   'It runs a spec of CI': 'permissions',
   'It runs the tools of `npm run static` and specs of CI': 'format check test:all',
 };
