@@ -188,6 +188,17 @@ const histories: Record<string, SavedHistory> = {
       ['lateness', 'a purchase refunds a member, and then costs more', 10, 'plainly'],
     ],
   },
+  'a payout still waits after its credit was taken back, and a prepaid bill is entered again': {
+    law: enteredAgain,
+    seed: 0,
+    steps: [
+      ['payers', 'the wrong payer is refunded', 0, 'plainly'],
+      ['consortium', 'runs its course', 87744, 'plainly'],
+      ['payers', 'a payer is refunded', 0, 'without approval'],
+      ['record', 'it is billed after all, or no longer', 0, 'plainly'],
+      ['suggestion', 'an officer opens it', 50328, 'plainly'],
+    ],
+  },
   'the first two sellers are an officer’s own firm and a member that has left': {
     law: wasOffered,
     seed: 0,

@@ -17,7 +17,7 @@ import { billsForSameThing, originalsForSameThing } from '../state/same-thing';
 import type { Draft } from './draft';
 import { listPayableDebts } from './members-payments';
 import { falseFirst } from './sort-keys';
-import { spareAmount } from './taken-back';
+import { spareAmount } from './spare-credit';
 import { replaceWriteOffs } from './write-offs';
 
 /**

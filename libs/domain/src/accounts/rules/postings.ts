@@ -4,6 +4,7 @@ import { ifSet, money, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { AccountEvent, NewItem } from '../events';
 import { withPosting, reversibleAmount, type OpenAccount } from '../state/account';
+import { withLackingCredit } from '../state/lacking-credit';
 import { computePosting, type PostingOptions } from './effects';
 import { withRevisedItems } from './linked-items';
 
@@ -34,7 +35,7 @@ export class Postings {
     this.postLatest = ({ isFollowed }) => {
       const allOptions = { isFollowed, ...options };
       const posting = computePosting(before, { ...item, ...details }, this.now, settlesFirst, allOptions);
-      this.account = withPosting(before, posting);
+      this.account = withLackingCredit(withPosting(before, posting), before, posting);
       this.events[index] = { type: 'ItemPosted', data: withRevisedItems(this.account, posting, this.now) };
     };
     this.postLatest({ isFollowed: false });

@@ -10,7 +10,7 @@ import type { Item, Items, Match } from '../state/account';
 import { billsOfDebt, findDebtId } from '../state/debts';
 import { itemsOfAction } from '../state/items';
 import type { Draft } from './draft';
-import { spareAmount } from './taken-back';
+import { spareAmount } from './spare-credit';
 
 /** An amount of an item, such as a payment, that had settled a paper until its voiding. */
 interface Freed {

@@ -9,7 +9,7 @@
 // with all bills that charge its amount again ("continue" it).
 // A match says how much of a `debit` a `credit` settles, and `by` names the posting that made it. A correction can take
 // the place of a reduction from a dispute. `findSwappedDecision` then returns the id of that dispute's decision.
-import { clamp, maxBy, partition, sumBy } from 'es-toolkit';
+import { maxBy, partition, sumBy } from 'es-toolkit';
 import { sumMinor, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { isOfRecord, isOutlay } from '../chart';
@@ -22,7 +22,7 @@ import {
   type Match,
   type OpenAccount,
 } from '../state/account';
-import { freeCredit, getMatches } from '../state/balances';
+import { getMatches } from '../state/balances';
 import { billsOfChain, findChainId } from '../state/continued-bills';
 import { regainsPayments } from '../state/debt-of-bill';
 import { billsOfDebt } from '../state/debts';
@@ -32,6 +32,7 @@ import { isShareOfOutlay } from '../state/records';
 import { findSwappedDecision, isStandingDecision } from './dispute-reductions';
 import type { Draft } from './draft';
 import { sumRecovered } from './past-matches';
+import { spareAmount } from './spare-credit';
 
 /** Lists the corrections that lowered a bill's chain, without decisions on disputes and returns of prepayments. */
 function listCorrections({ items }: OpenAccount, bill: Item): Item[] {
@@ -102,21 +103,6 @@ function listMatchesSince(account: OpenAccount, creditId: string, correction: It
 }
 
 /**
- * The open part of a credit, unless a refund has reserved it. A refund reserves an amount of all credits together.
- * @param claimed what other credits are about to pay, which is then no longer there for the refund
- */
-export function spareAmount(account: OpenAccount, creditId: string, claimed: Claim['claimed'] = new Map()): number {
-  const { kind, bound, payer, open } = getOrThrow(account.items, creditId);
-  // A write-off and an advance (`bound`) are no free credit, so no refund can reserve them.
-  if (kind === 'WRITE_OFF' || bound) return open;
-  const claimedOfOthers = sumBy([...claimed], ([id, minor]) => {
-    const other = getOrThrow(account.items, id);
-    return id !== creditId && !other.bound && other.payer?.id === payer?.id ? Math.min(minor, other.open) : 0;
-  });
-  return clamp(freeCredit(account, payer) - claimedOfOthers, 0, open);
-}
-
-/**
  * Lists how much each correction took off the debt that no later bill has charged again, the latest correction first.
  * A later bill first charges what the latest correction before it took off.
  */
@@ -178,7 +164,7 @@ function claimOverdueOrSettled(account: OpenAccount, correction: Item, claim: Cl
     const spentOnOverdue = wasPastDue ? sumMovedWithinChain(account, credit, correction) : 0;
     const claimedBefore = claimed.get(credit) ?? 0;
     // What the credit has paid of other debts since the correction can be taken back from them.
-    const available = Math.max(0, spareAmount(account, credit, claimed) + spentElsewhere - claimedBefore);
+    const available = Math.max(0, spareAmount(account, credit, correction, claimed) + spentElsewhere - claimedBefore);
     const amount = Math.min(minor, limit - total, isOverdueAgain ? minor : available + spentOnOverdue);
     claimed.set(credit, claimedBefore + Math.max(0, amount - spentOnOverdue));
     total += amount;
@@ -252,7 +238,7 @@ function regainCredit(draft: Draft, { billId, credit, correction }: CreditToRega
   const usedUp = draft.item(credit).kind === 'WRITE_OFF' ? sumRecovered(draft, draft.item(credit), bills) : 0;
   let neededAmount = minor;
   for (const { itemId } of credits) {
-    const findSpare = () => Math.max(0, spareAmount(draft.account, itemId) - usedUp);
+    const findSpare = () => Math.max(0, spareAmount(draft.account, itemId, correction) - usedUp);
     const matchesWithOtherBills = listMatchesSince(draft.account, itemId, correction, now);
     for (const match of matchesWithOtherBills) draft.reduce(match, neededAmount - findSpare());
     neededAmount -= draft.match(billId, itemId, Math.min(neededAmount, findSpare()));

@@ -19,7 +19,7 @@ import { allItems } from '../state/items';
 import type { Draft } from './draft';
 import { findWriteOff } from './lines';
 import { listChanges, listCounterparts, sumRecovered } from './past-matches';
-import { spareAmount } from './taken-back';
+import { spareAmount } from './spare-credit';
 
 /**
  * Matches what was written off of an item with another item instead, such as a late payment.

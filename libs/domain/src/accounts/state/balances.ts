@@ -44,17 +44,17 @@ export const totalCredit = (account: OpenAccount): number => sumOpen(account, ({
  * @param payer somebody who paid for the party, such as a guarantor. If given, only this payer's credit counts.
  */
 export function freeCredit(account: OpenAccount, payer?: Party): number {
-  const hasSamePayer = (item: Pick<Item, 'payer'>): boolean => item.payer?.id === payer?.id;
+  const credit = sumOpen(account, (item) => item.minor < 0 && !item.bound && item.payer?.id === payer?.id);
+  return credit - reservedCredit(account, payer);
+}
+
+/** The sum of the payouts that wait for approval. */
+export function reservedCredit(account: OpenAccount, payer?: Party): number {
   const isWaitingPayout = ({ kind, amount, bound, undoes, ...item }: Entered): boolean =>
-    kind === 'PAYMENT' && amount.minor > 0 && !bound && undoes === undefined && hasSamePayer(item);
+    kind === 'PAYMENT' && amount.minor > 0 && !bound && undoes === undefined && item.payer?.id === payer?.id;
   const waitingPayouts = account.entered.filter(isWaitingPayout);
-  const credit = sumOpen(account, (item) => item.minor < 0 && !item.bound && hasSamePayer(item));
   // A payout in another currency has `settledAmount`, which is in the account's currency.
-  const reservedCredit = sumBy(
-    [...waitingPayouts.values()],
-    ({ amount, settledAmount = amount }) => settledAmount.minor,
-  );
-  return credit - reservedCredit;
+  return sumBy([...waitingPayouts.values()], ({ amount, settledAmount = amount }) => settledAmount.minor);
 }
 
 /** The party's credit and its advances for a joint action, less its debts. */

@@ -28,6 +28,7 @@ import { getAccountingDate } from './dates';
 import { billsOfDispute } from './disputed-bills';
 import { namesIncrease, reachesBeyondIncrease } from './increases';
 import { withItemDate } from './items';
+import { withLackingCredit } from './lacking-credit';
 import { billsForSameThing } from './same-thing';
 
 /** These fields of an entry are for people to read. No decision needs them, so the state leaves them out. */
@@ -63,7 +64,7 @@ function withRecordedPosting(
   const before = withUnnamedPayment(openAccount(state, data), data.itemId);
   const account = withPosting(before, { ...data, datedAt: getAccountingDate({ data, occurredAt }) });
   const settlesDebts = data.kind === 'PAYMENT' || data.kind === 'WRITE_OFF';
-  if (!data.bound && !settlesDebts) return account;
+  if (!data.bound && !settlesDebts) return withLackingCredit(account, before, data);
   const { hasEvidence, meantFor, coversDebt } = before.entered.get(data.itemId) ?? {};
   const writeOffFields = data.kind === 'WRITE_OFF' && ifSet({ meantFor, coversDebt });
   const settlingFields = settlesDebts && { postedAt: recordedAt, ...ifSet({ hasEvidence }) };

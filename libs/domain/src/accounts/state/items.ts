@@ -21,6 +21,8 @@ export interface Item extends Readonly<Omit<NewItem, 'amount' | 'dueAt' | 'count
   readonly countsFrom?: Instant | undefined;
   /** For a payment or a write-off: when it was posted. */
   readonly postedAt?: Instant;
+  /** For a correction: how much credit the waiting payouts lacked before it, since their own was taken back. */
+  readonly lackingCredit?: number;
   /** For a write-off: the bill that it names. */
   readonly meantFor?: string;
   /** Set if this write-off, or this bill's latest dispute, names an increase but covers its whole debt. */
