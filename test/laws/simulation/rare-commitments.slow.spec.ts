@@ -199,6 +199,21 @@ const histories: Record<string, SavedHistory> = {
       ['suggestion', 'an officer opens it', 50328, 'plainly'],
     ],
   },
+  'a waiting payout has reserved an older credit, and a prepaid bill is entered again beside an open debt': {
+    law: enteredAgain,
+    seed: 0,
+    steps: [
+      ['consortium', 'its officers withdraw their spending', 0, 'plainly'],
+      ['consortium', 'its guarantee for a member is called', 129101, 'plainly'],
+      ['payers', 'they are repaid in the other way', 963883, 'plainly'],
+      ['payers', 'the wrong payer is refunded', 956514, 'plainly'],
+      ['consortium', 'runs its course', 0, 'plainly'],
+      ['payers', 'a payer is refunded', 0, 'without approval'],
+      ['record', 'it is billed after all, or no longer', 0, 'plainly'],
+      ['suggestion', 'an officer opens it', 50328, 'plainly'],
+      ['record', 'a sale is recorded', 0, 'plainly'],
+    ],
+  },
   'the first two sellers are an officer’s own firm and a member that has left': {
     law: wasOffered,
     seed: 0,
