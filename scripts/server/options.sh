@@ -41,6 +41,7 @@ read_options() {
     esac
     shift
   done
+  [[ -z $only_check || -z $goes_back ]] || refuse_options 'Use either --check or --go-back.'
   [ -n "$only_check$goes_back" ] || require_files
 }
 

@@ -55,6 +55,7 @@ describeOnLinux('The installer, on an empty server', () => {
     [['--domain', domain], /only in a terminal/],
     [['--domain', domain, '--backup-key', 'AGE-SECRET-KEY-1'], /takes the public key/],
     [['--domain'], /needs a value/],
+    [['--go-back', '--check'], /either --check or --go-back/],
     [['--force'], /no option --force/],
   ])('refuses the options %j', (args, message) => {
     const server = new FakeServer();
