@@ -98,9 +98,11 @@ check_disk() {
     stop "The disk of $full_folder has $(free_megabytes "$full_folder") MB free, and this needs $needed MB. Make room, or order a larger disk."
 }
 
+list_sockets() { ss --no-header --listening --tcp --numeric --processes "sport = :$1"; }
+
 # Prints the name of a program that listens on a port, if there is one.
 find_listener() {
-  ss --no-header --listening --tcp --numeric --processes "sport = :$1" | sed -n -E '1{s/.*users:\(\("([^"]*)".*/\1/p;t;s/.*/another program/p}'
+  list_sockets "$1" | sed -n -E '1{s/.*users:\(\("([^"]*)".*/\1/p;t;s/.*/another program/p}'
 }
 
 check_local_port() {
@@ -111,7 +113,7 @@ check_local_port() {
 }
 
 is_port_of_service() {
-  [[ $(ss --no-header --listening --tcp --numeric --processes "sport = :$(local_port)") == *"pid=$(systemctl show jointly --property MainPID --value),"* ]]
+  [[ $(list_sockets "$(local_port)") == *"pid=$(systemctl show jointly --property MainPID --value),"* ]]
 }
 
 check_backup_key() {
