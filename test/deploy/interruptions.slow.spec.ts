@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { readdirSync, rmSync } from 'node:fs';
 import { describeOnLinux, FakeServer, firstInstall, serverInUse } from './fake-server';
 
@@ -48,5 +49,30 @@ describeOnLinux('The installer can be repeated after an interruption at any step
       expect([change, server.read('state/serving')]).toEqual([change, hasSwitched ? 'second' : 'first']);
       expect(output.includes('To go back')).toBe(hasSwitched);
     }
+  });
+});
+
+describeOnLinux('If the connection breaks', () => {
+  function runInShell(server: FakeServer, write: (installer: string) => string): string {
+    const installer = `bash ${server.path('installer/install.sh')} --package ${server.pack('second')}`;
+    return spawnSync('sh', ['-c', write(installer)], { env: server.env, encoding: 'utf8' }).stdout;
+  }
+
+  it('the installer finishes its work, although nobody reads its output', () => {
+    const server = serverInUse();
+    runInShell(server, (installer) => `${installer} | true`);
+    expect(server.read('state/serving')).toBe('second');
+  });
+
+  it('the next run waits for the one that goes on', () => {
+    const server = serverInUse();
+    // The shell holds the lock in place of the first run. It gives it up once the next run has said that it waits.
+    const lock = `exec 8>${server.path('run/jointly-install.lock')}; flock 8`;
+    const release = `read -r line; echo "$line"; cat ${server.path('state/serving')}; flock -u 8; cat >/dev/null`;
+    const output = runInShell(server, (installer) => `${lock}; ${installer} 8>&- | { ${release}; }`);
+    expect([output, server.read('state/serving')]).toEqual([
+      expect.stringMatching(/still running.*\nfirst$/),
+      'second',
+    ]);
   });
 });
