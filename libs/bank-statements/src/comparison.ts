@@ -1,17 +1,10 @@
 // Compares a bank's list with the association's bookkeeping ("the book"), so that a treasurer sees which payments are
 // recorded already, and why the two balances differ. The list has "rows", and the book has "entries".
-import { sumMinor } from '@jointly/kernel';
-import { difference as without, partition, uniq } from 'es-toolkit';
-import type { BankRow } from './list';
-import { findCodes, longestReference, type Movement } from './matching/fits';
+import { days, sumMinor } from '@jointly/kernel';
+import { difference as without, partition } from 'es-toolkit';
+import { findCodes, type Movement } from './matching/fits';
 import { daysApart, findPairs } from './matching/pairs';
-
-/**
- * Builds the reference with which a row is entered in the book. It is the bank's text, followed by the bank's number of
- * the booking. That number distinguishes equal payments.
- */
-export const referenceOf = ({ text, reference }: Pick<BankRow, 'text' | 'reference'>): string =>
-  uniq([text, reference]).filter(Boolean).join(' ').slice(0, longestReference);
+import { findParts } from './matching/parts';
 
 /**
  * An entry of the book that moves money. The caller sets `isExact` for an entry in another account than the list's,
@@ -31,9 +24,10 @@ interface ListedMovement extends Movement {
 
 /**
  * Pairs the rows of a list with the entries of the book, and explains why the closing balances differ. It returns:
- * - `recorded`: the entry for each row that has one
+ * - `recorded`: the entry for each row that has one, or the first of the parts that add up to it
+ * - `parts`: the entries of each row that is recorded in parts, even if a rest is missing
  * - `perhapsRecorded`: for other rows, an entry that has no row and may be theirs
- * - `onlyInList`: the rows that the book's balance does not contain
+ * - `onlyInList`: the rows that the book's balance does not contain, each with the amount that it lacks
  * - `onlyInBook`: the entries that the book's balance contains and the list lacks
  * - `earlier`: the amount by which bank and book differed before the list began
  *
@@ -50,17 +44,19 @@ export async function compare<Row extends ListedMovement, Entry extends BookedMo
   const opening = booked.find(({ isOpening }) => isOpening);
   const isAfterOpening = ({ day }: Movement) => day > (opening?.day ?? '');
   const [rows, rowsInOpeningBalance] = partition(listRows, isAfterOpening);
-  const entries = booked.filter(isAfterOpening).map((entry) => markIfImported(entry, firstDay, lastDay));
+  const marked = booked.filter(isAfterOpening).map((entry) => markIfImported(entry, firstDay, lastDay));
+  const [mistakes, entries] = partition(marked, ({ isMistake }) => isMistake);
   const [entriesBeforeList, entriesWithinList] = partition(entries, ({ day }) => day < firstDay);
 
   // First, the rows are paired with the entries from the list's first day on.
   const entryByRow = await findPairs(rows, entriesWithinList);
 
   // These are functions, since their results change when more rows are paired.
-  const findUnpairedRows = () => rows.filter((row) => !entryByRow.has(row));
-  const findUnpairedEntries = () => without(entriesWithinList, [...entryByRow.values()]);
+  const parts = new Map<Movement, Entry[]>();
+  const findUnpairedRows = () => rows.filter((row) => !entryByRow.has(row) && !parts.has(row));
+  const findUnpairedEntries = () => without(entriesWithinList, [...entryByRow.values(), ...[...parts.values()].flat()]);
   const findOnlyInBook = () => findUnpairedEntries().filter(({ isCounted }) => isCounted);
-  const findUncountedRows = () => rows.filter((row) => !entryByRow.get(row)?.isCounted);
+  const findUncountedRows = () => rows.flatMap((row) => toUncounted(row, parts.get(row) ?? entryByRow.get(row)));
   const calculateUnexplained = () => {
     if (difference === undefined) return undefined;
     return difference - sumMinor(findUncountedRows()) + sumMinor(findOnlyInBook());
@@ -75,21 +71,53 @@ export async function compare<Row extends ListedMovement, Entry extends BookedMo
   for (const [row, entry] of await findPairs(findUnpairedRows(), earlierEntries, maxDaysApart))
     entryByRow.set(row, entry);
 
+  // A row without an entry of its amount may be recorded in parts. Another row that loses its entry is paired anew.
+  const nearbyEntries = [...entriesWithinList, ...earlierEntries, ...mistakes].filter(isNear(firstDay, lastDay));
+  const [rowsCalledNew, otherRows] = partition(rows, ({ isCalledNew }) => isCalledNew === true);
+  for (const [row, rowParts] of findParts(otherRows, nearbyEntries, entryByRow)) parts.set(row, rowParts);
+  const losingRows = unpair([...parts.values()].flat(), entryByRow);
+  for (const [row, entry] of await findPairs(losingRows, findUnpairedEntries())) entryByRow.set(row, entry);
+
   // If the balances agree, the list has a row for each imported entry of its days, whatever its words are.
   const importedEntries = findUnpairedEntries().filter(({ isFromList, day }) => isFromList && day <= lastDay);
   const perhapsRecorded = await pairAsIfTyped(findUnpairedRows(), importedEntries);
   for (const [row, entry] of perhapsRecorded)
     if (doBalancesAgree && entry.isCounted) movePair(row, perhapsRecorded, entryByRow);
 
-  for (const row of rows) if (row.isCalledNew) movePair(row, entryByRow, perhapsRecorded);
+  for (const [row, [first, ...others]] of parts)
+    if (first) (sumMinor([first, ...others]) === row.minor ? entryByRow : perhapsRecorded).set(row, first);
+
+  for (const row of rowsCalledNew) movePair(row, entryByRow, perhapsRecorded);
   if (opening) for (const row of rowsInOpeningBalance) entryByRow.set(row, opening);
   return {
     recorded: entryByRow,
+    parts,
     perhapsRecorded,
     onlyInList: findUncountedRows(),
     onlyInBook: findOnlyInBook(),
     earlier: calculateUnexplained(),
   };
+}
+
+/** Returns the row with what the book's balance lacks of it, if anything. It `isWaiting` if all of it was entered. */
+function toUncounted<Row extends Movement>(row: Row, recording: BookedMovement | BookedMovement[] = []) {
+  const entries = [recording].flat();
+  const counted = entries.filter(({ isCounted }) => isCounted);
+  const minor = row.minor - sumMinor(counted);
+  const isWaiting = entries.length > 0 && sumMinor(entries) === row.minor;
+  return minor === 0 && counted.length > 0 ? [] : [{ ...row, minor, isWaiting }];
+}
+
+const isNear = (firstDay: string, lastDay: string) => (entry: Movement) =>
+  Date.parse(entry.day) > Date.parse(firstDay) - days(daysApart) &&
+  Date.parse(entry.day) < Date.parse(lastDay) + days(daysApart);
+
+/** Takes these entries from their rows, and returns those rows. */
+function unpair<Entry>(entries: readonly Entry[], entryByRow: Map<Movement, Entry>): Movement[] {
+  const taken = new Set(entries);
+  const rows = [...entryByRow].flatMap(([row, entry]) => (taken.has(entry) ? row : []));
+  for (const row of rows) entryByRow.delete(row);
+  return rows;
 }
 
 function movePair<Entry>(row: Movement, from: Map<Movement, Entry>, to: Map<Movement, Entry>): void {

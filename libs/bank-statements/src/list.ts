@@ -31,6 +31,8 @@ export interface BankRow {
   readonly ownNames?: readonly string[];
   /** The bank's own number of the booking. Two rows with the same number are the same booking. */
   readonly reference?: string | undefined;
+  /** What may be payment references in the booking's other fields. One counts only if a member or a bill has it. */
+  readonly otherReferences?: readonly string[];
   /** Set for the provider's fee for a payment. */
   readonly isFee?: true;
 }

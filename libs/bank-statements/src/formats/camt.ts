@@ -1,6 +1,7 @@
 import { sumBy } from 'es-toolkit';
 import { pickClosingBalance, type BankRow, type ClosingBalance, type UncheckedList } from '../list';
-import { elementsAt, elementsNamed, parsedXml, textAt, type Element } from './xml';
+import { readOtherReferences } from '../other-references';
+import { elementsAt, elementsNamed, parsedXml, textAt, textsIn, type Element } from './xml';
 
 /**
  * Reads bank statements in the formats CAMT.052, 053 and 054 of ISO 20022, in any version. Each entry is one booking,
@@ -77,8 +78,16 @@ function toRow(entry: Element, payments: readonly Element[], source: Element): B
     direction: isCredit(entry) ? 'IN' : 'OUT',
     text: describeEntry(entry, payments),
     ...(reference && { reference }),
+    ...readOtherReferences([
+      ...payments.flatMap((payment) => readTexts(payment, ['Refs', 'RmtInf', 'RltdRmtInf', 'Purp', 'AddtlTxInf'])),
+      // The ids of a batch say nothing about one of its payments.
+      ...(source === entry ? readTexts(entry, ['NtryRef', 'NtryDtls/Btch']) : []),
+    ]),
   };
 }
+
+const readTexts = (element: Element, paths: readonly string[]): string[] =>
+  paths.flatMap((path) => elementsAt(element, path)).flatMap(textsIn);
 
 const isCredit = (entry: Element): boolean => textAt(entry, 'CdtDbtInd') === 'CRDT';
 
@@ -90,6 +99,7 @@ function describeEntry(entry: Element, payments: readonly Element[]): string {
     textAt(payment, `RltdPties/${otherParty}/Nm`, `RltdPties/${otherParty}/Pty/Nm`),
     ...elementsAt(payment, 'RmtInf/Ustrd').map(String),
     ...elementsAt(payment, 'RmtInf/Strd').map((structured) => textAt(structured, 'CdtrRefInf/Ref')),
+    ...readTexts(payment, ['RmtInf/Strd/AddtlRmtInf']),
   ]);
   return [...texts, textAt(entry, 'AddtlNtryInf')].filter(Boolean).join(' ').replace(/\s+/g, ' ');
 }

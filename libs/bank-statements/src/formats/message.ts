@@ -4,6 +4,7 @@
 import { uniq } from 'es-toolkit';
 import { textIn } from '@jointly/tables';
 import type { Books, PlacedRow } from '../list';
+import { readOtherReferences } from '../other-references';
 import { directionInSentence } from '../table/sides';
 import { findAmounts, labels, markCurrency, sentenceEnd, simplify } from './message-amounts';
 
@@ -103,12 +104,18 @@ export function describePayment(
   text: string,
   payment: string,
   fee: string,
-): Pick<PlacedRow, 'text' | 'reference' | 'fee'> {
+): Pick<PlacedRow, 'text' | 'reference' | 'otherReferences' | 'fee'> {
   const reference = text
     .slice(0, 1_000)
     .match(codePattern)
     ?.find(({ length }) => length >= 8);
   const start = text.replace(/^dear \S+ /i, '').replace(balancesAndFees, '');
   const name = labels.FEE.exec(text)?.[0] ?? '';
-  return { text: payment && start.includes(payment) ? start : text, reference, fee: { amount: fee, name } };
+  return {
+    text: payment && start.includes(payment) ? start : text,
+    reference,
+    // The payer's message can stand after the balance.
+    ...readOtherReferences([text]),
+    fee: { amount: fee, name },
+  };
 }

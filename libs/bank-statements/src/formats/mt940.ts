@@ -6,6 +6,7 @@ import {
   type PlacedRow,
   type UncheckedList,
 } from '../list';
+import { readOtherReferences } from '../other-references';
 import { findCurrency } from '../table/currency';
 
 /**
@@ -13,7 +14,7 @@ import { findCurrency } from '../table/currency';
  * reference. The customer's reference may contain single slashes, and two slashes end it.
  */
 const bookingPattern =
-  /^(\d{2})(\d{2})\d{2}(\d{4})?(R?[CD])[A-Z]?(\d+)(?:,(\d*))?[A-Z][A-Z\d ]{3}(?:(?!\/\/).)*(?:\/\/(.*))?/;
+  /^(\d{2})(\d{2})\d{2}(\d{4})?(R?[CD])[A-Z]?(\d+)(?:,(\d*))?[A-Z][A-Z\d ]{3}((?:(?!\/\/).)*)(?:\/\/(.*))?/;
 
 /** A field such as ":61:2701180118C250,00NTRF", with the number of the line in which it begins. */
 interface Field {
@@ -72,11 +73,19 @@ function readRows(fields: readonly Field[], currency: string | undefined): Place
   for (const [index, { tag, value, line }] of fields.entries()) {
     if (tag !== '61') continue;
     const [next, afterNext] = fields.slice(index + 1, index + 3);
-    const description = next?.tag === '86' ? readDescription(withinMessage(next.value, afterNext?.tag)) : '';
+    const field86 = next?.tag === '86' ? withinMessage(next.value, afterNext?.tag) : '';
+    const description = readDescription(field86);
     const row = readBooking(value, description || readFurtherLines(value), currency);
-    rows.push(row ? { ...row, row: line } : { ...noBooking, text: `${value} ${description}`, row: line });
+    if (row) rows.push({ ...row, ...readOtherReferences(listFurtherFields(value, field86)), row: line });
+    else rows.push({ ...noBooking, text: `${value} ${description}`, row: line });
   }
   return rows;
+}
+
+/** Lists the customer's reference, the lines below the booking, and each numbered part of its description alone. */
+function listFurtherFields(booking: string, field86: string): string[] {
+  const customersReference = bookingPattern.exec(booking)?.[7] ?? '';
+  return [customersReference, readFurtherLines(booking), ...field86.replace(/\n/g, '').split(/\?\d\d/)];
 }
 
 function splitFields(text: string): Field[] {
@@ -126,7 +135,7 @@ function readBalances(fields: readonly Field[], tagStart: string): ClosingBalanc
 function readBooking(field: string, text: string, currency: string | undefined): BankRow | undefined {
   const match = bookingPattern.exec(field);
   if (!match) return undefined;
-  const [line, valueYear, valueMonth, bookingMonthAndDay, side, whole, cents, bankReference] = match;
+  const [line, valueYear, valueMonth, bookingMonthAndDay, side, whole, cents, , bankReference] = match;
   const valueMonthAndDay = line.slice(2, 6);
   const monthAndDay = bookingMonthAndDay ?? valueMonthAndDay;
   const month = monthAndDay.slice(0, 2);

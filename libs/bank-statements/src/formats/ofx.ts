@@ -1,4 +1,5 @@
 import { pickClosingBalance, type BankRow, type ClosingBalance, type UncheckedList } from '../list';
+import { readOtherReferences } from '../other-references';
 import { elementsNamed, parsedXml, textAt, type Element } from './xml';
 
 /** Turns OFX into XML. It drops the header, and adds the closing tags that fields lack in version 1. */
@@ -40,6 +41,8 @@ const readClosingBalances = (statement: Element): ClosingBalance[] =>
     account: readAccount(statement),
   }));
 
+const furtherFields = ['REFNUM', 'CHECKNUM', 'PAYEEID', 'SRVRTID', 'EXTDNAME'];
+
 function readBooking(booking: Element, currency: string): BankRow {
   const amount = textAt(booking, 'TRNAMT').replace(',', '.');
   const words = [textAt(booking, 'NAME', 'PAYEE/NAME'), textAt(booking, 'MEMO')];
@@ -50,5 +53,6 @@ function readBooking(booking: Element, currency: string): BankRow {
     direction: amount.startsWith('-') ? 'OUT' : 'IN',
     text: words.filter(Boolean).join(' '),
     reference: textAt(booking, 'FITID'),
+    ...readOtherReferences(furtherFields.map((name) => textAt(booking, name))),
   };
 }

@@ -44,3 +44,7 @@ export function elementsNamed(element: Element, name: string): Element[] {
     [inner].flat().flatMap((child) => (key === name ? [child] : elementsNamed(child, name))),
   );
 }
+
+/** All texts within an element, at any depth. */
+export const textsIn = (element: Element): string[] =>
+  typeof element === 'string' ? [element] : Object.values(element).flat().flatMap(textsIn);

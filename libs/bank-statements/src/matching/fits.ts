@@ -22,6 +22,12 @@ export interface Movement {
   readonly mayBeUnlisted?: boolean;
   /** Set for such an entry if this list may give its row another day, such as the value date. */
   readonly mayHaveOtherDay?: boolean;
+  /** Set for an entry that officers reversed or rejected, unless the bank returned its money. */
+  readonly isTakenBack?: boolean;
+  /** Set for such an entry if it never counted: it was rejected, or reversed with its own date. */
+  readonly isMistake?: boolean;
+  /** Set for the reversal of a payment that the bank returned. */
+  readonly isReturn?: boolean;
 }
 
 /** An entry keeps this many characters of a row's text. */
@@ -63,11 +69,12 @@ export type Fit = (row: Described, entry: Described) => boolean;
 
 const hasAll = (words: readonly string[], wanted: readonly string[]) => wanted.every((word) => words.includes(word));
 const hasParty = ({ partyIds }: Described): boolean => Boolean(partyIds[0]);
-const isSameParty: Fit = (row, entry) => row.partyIds.some((id) => entry.partyIds.includes(id));
+export const isSameParty: Fit = (row, entry) => row.partyIds.some((id) => entry.partyIds.includes(id));
 const isNoOtherParty: Fit = (row, entry) => !hasParty(row) || !hasParty(entry) || isSameParty(row, entry);
-const namesSameParty: Fit = (row, { namedIds = [] }) => row.partyIds.some((id) => namedIds.includes(id));
+export const namesSameParty: Fit = (row, { namedIds = [] }) => row.partyIds.some((id) => namedIds.includes(id));
 const hasWordsOfEntry: Fit = (row, { words }) => words.length > 0 && hasAll(row.words, words);
-const sharesNumber: Fit = (row, entry) => row.transactionNumbers.some((own) => entry.transactionNumbers.includes(own));
+export const sharesNumber: Fit = (row, entry) =>
+  row.transactionNumbers.some((own) => entry.transactionNumbers.includes(own));
 
 /** Whether each side has a number that the other lacks. They must be equally long, as each format has its own. */
 function differInNumber(left: readonly string[], right: readonly string[]): boolean {

@@ -13,7 +13,7 @@ export interface OpenItem {
   readonly isSetAside?: boolean;
 }
 
-/** A member or a supplier. A member is listed again with the name of each person who represents it. */
+/** A member or a supplier. It is listed once for each name: its own, those of its delegates, and former ones. */
 export interface KnownParty {
   readonly id: string;
   readonly name: string;

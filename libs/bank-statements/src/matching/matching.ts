@@ -2,9 +2,10 @@
 // an amount that a member or a supplier (a "party") still owes or is owed. `OpenItems` keeps track of what is left of
 // each item, since every sure match uses some of it up.
 import { isSubset, partition, union, uniq } from 'es-toolkit';
-import { findPaymentReferences, groupBy, idsOf, orThrow } from '@jointly/kernel';
+import { groupBy, idsOf, orThrow } from '@jointly/kernel';
 import type { Bill, Known, OpenItem } from './known-data';
 import type { BankRow } from '../list';
+import { findReferences } from '../other-references';
 import { OpenItems } from './open-items';
 import { partyFinderAmong } from './parties-named';
 import { findNumberOfPayer } from './payer';
@@ -20,6 +21,8 @@ export interface Match {
   readonly partyId?: string;
   /** Set if only an earlier entry with the same words speaks for the party. They may be a purpose, such as "Flour". */
   readonly isOnlyRemembered?: true;
+  /** Set if a member's reference makes it sure. Only the amount then speaks for the items. */
+  readonly isByMemberReference?: true;
 }
 
 /** The most open items that are returned to choose from. */
@@ -55,9 +58,9 @@ export function matchBankRows(rows: readonly BankRow[], known: Known, isRecorded
   return rows.map((row, index) => referredMatches[index] ?? matchByName(row));
 }
 
-/** The payment references in a row. The bank writes them in the text or in a column of their own, and may add zeros. */
-export const referencesIn = ({ text, reference = '' }: BankRow): string[] =>
-  findPaymentReferences(`${text} | ${reference}`.replace(/(?<!\d)0{2,}(?=[1-9]\d{7}(?!\d))/g, ' '));
+/** The payment references in a row, in whichever field the bank has put them. */
+export const referencesIn = ({ text, reference = '', otherReferences = [] }: BankRow): string[] =>
+  union(findReferences(`${text} | ${reference}`), otherReferences);
 
 function ownerFinder(references: NonNullable<Known['members']>): (row: BankRow) => string[] {
   const byReference = groupBy(references, ({ paymentReference }) => paymentReference);
@@ -77,11 +80,16 @@ function askWhose(row: BankRow, partyIds: readonly string[], openItems: OpenItem
 function matchMember(row: BankRow, [partyId]: readonly string[], openItems: OpenItems): Match | undefined {
   if (!partyId || row.direction !== 'IN') return undefined;
   const bills = openItems.of([partyId], 'IN').filter(({ isSetAside }) => !isSetAside);
-  const equalBills = bills.filter(({ id }) => openItems.leftOf(id) === Number(row.amount));
-  const paidBills = equalBills.length === 1 ? equalBills : openItems.addingUpTo(row, bills);
-  if (paidBills) return settleSeveral(paidBills, openItems);
+  const paidBills = openItems.fitting(row, bills);
+  if (paidBills) return { ...settleSeveral(paidBills, openItems), isByMemberReference: true };
   openItems.takeInOrder(row, bills);
-  return { certainty: 'SURE', itemIds: [], partyId };
+  return { certainty: 'SURE', itemIds: [], partyId, isByMemberReference: true };
+}
+
+/** Finds the bills of one party that a row's amount leaves no doubt about. */
+export function findFittingBills(row: BankRow, bills: readonly Pick<OpenItem, 'id' | 'open'>[]) {
+  const items = bills.map((bill) => ({ ...bill, partyId: '', direction: row.direction }));
+  return new OpenItems(items).fitting(row, items);
 }
 
 /** Returns a function that finds the parties whose payment a row may be, by its references and its payer. */

@@ -17,8 +17,8 @@ const mostItemsCombined = 6;
 const roundingTolerance = 0.0005;
 
 /** Lists all subsets of the items, including the empty one. */
-function listCombinations(items: readonly OpenItem[]): OpenItem[][] {
-  const combinations: OpenItem[][] = [[]];
+export function listCombinations<Item>(items: readonly Item[]): Item[][] {
+  const combinations: Item[][] = [[]];
   for (const item of items) {
     const withItem = combinations.map((combination) => [...combination, item]);
     combinations.push(...withItem);
@@ -67,6 +67,12 @@ export class OpenItems {
     const fittingCombinations = listCombinations(items).filter((combination) => this.isSumOf(payment, combination));
     if (fittingCombinations.length !== 1) return undefined;
     return fittingCombinations.find((combination) => combination.length >= 2);
+  }
+
+  /** Finds the only one of these items that has the payment's amount, or else several that add up to it. */
+  fitting(payment: Paid, items: readonly OpenItem[]): readonly OpenItem[] | undefined {
+    const equalItems = items.filter(({ id }) => this.leftOf(id) === Number(payment.amount));
+    return equalItems.length === 1 ? equalItems : this.addingUpTo(payment, items);
   }
 
   private isSumOf({ amount }: Paid, items: readonly OpenItem[]): boolean {

@@ -5,6 +5,7 @@ import { sortBy } from 'es-toolkit';
 import { groupBy, indexBy, orThrow } from '@jointly/kernel';
 import { dayReader, figureReader, wordsOf } from '@jointly/tables';
 import type { Booking, Books, ClosingBalance } from '../list';
+import { readOtherReferences } from '../other-references';
 import { findBreaks, findLastBalance } from './balance';
 import { findAccountCurrencies, findCurrency, isMoney } from './currency';
 import { setOtherSigns, setWrittenSigns } from './directions';
@@ -14,7 +15,7 @@ import { findLineCurrency, readBalance, readLine, joinTextCells, type TableForma
 import { doubtTotals } from './unnamed-totals';
 import { findHolderColumns, readOwnNames } from './party-columns';
 import { askAboutPlainAmounts } from './plain-amounts';
-import type { BankLine, BankTable } from './meanings';
+import { bankMeanings, type BankLine, type BankTable } from './meanings';
 import { askWhichAreNoPayments } from './same-texts';
 
 /** Analyses the whole table, and returns the function that gives the booking of each line. */
@@ -32,9 +33,12 @@ export function bookingReader(table: BankTable, books: Books): (line: BankLine) 
     entry.line.amount = entry.currency === books.currency ? calculateSignedGross(entry) / 10 ** books.decimals : NaN;
   const byLine = indexBy(entries, 'line');
   const holderColumns = findHolderColumns(table);
+  const usedColumns = table.columnsFor(...bankMeanings);
   return (line) => {
     const booking = toBooking(orThrow(byLine.get(line), 'the entry of a line'), books, closing);
-    return booking && { ...booking, ...readOwnNames(line, holderColumns, booking.direction) };
+    if (!booking) return undefined;
+    const otherCells = line.cells.flatMap((_cell, column) => (usedColumns.includes(column) ? [] : line.text(column)));
+    return { ...booking, ...readOwnNames(line, holderColumns, booking.direction), ...readOtherReferences(otherCells) };
   };
 }
 
