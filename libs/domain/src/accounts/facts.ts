@@ -5,12 +5,11 @@ import { getOrThrow } from '../framework/get-or-throw';
 import type { AccountEvent, RecordedAccountEvent } from './events';
 import { factsAboutBill } from './member-record/commitment';
 import { getCounting, type Counting } from './member-record/counting';
-import type { AccountState, OpenAccount } from './state/account';
-import { getMatches } from './state/balances';
+import { findItem, type AccountState, type OpenAccount } from './state/account';
 import { ownCharges } from './state/continued-bills';
 import { billsOfDebt } from './state/debts';
-import { differenceId } from './state/item-ids';
 import { itemsOfAction } from './state/items';
+import { listBillIdsOfPayment } from './state/shown';
 
 /**
  * The facts of an account, from which the indicators are computed: what a member had to pay, and how it paid. Every
@@ -28,7 +27,7 @@ export const accountFacts: FactTable<AccountState, AccountEvent> = {
   ReductionReplaced: noFacts,
   PaymentEvidenceAdded: noFacts,
   PaymentEvidenceConfirmed: (_before, { data: { itemId }, association }, account, ...formula) =>
-    factsAboutItems(account, debtsPaidBy(account, itemId), association, getCounting(...formula)),
+    factsAboutItems(account, listBillIdsOfPayment(account, itemId), association, getCounting(...formula)),
   PaymentEvidenceRejected: noFacts,
   WaiverChanged: noFacts,
   // The facts of the purchase say when a prepayment is billed.
@@ -49,12 +48,20 @@ export const accountFacts: FactTable<AccountState, AccountEvent> = {
  * `ownCharges` adds the charge for that use. `formula` is the time zone and the version of the reliability formula.
  */
 function factsAboutChangedItems(
-  _before: AccountState,
+  before: AccountState,
   event: RecordedAccountEvent<'ItemPosted' | 'ItemRejected' | 'AdvancesFreed' | 'ItemDisputed' | 'DebtsPostponed'>,
   account: OpenAccount,
   ...formula: Parameters<typeof getCounting>
 ) {
-  const ids = event.data.standing.flatMap(({ itemId }) => [itemId, ...ownCharges(account.items, itemId)]);
+  const ids = event.data.standing.flatMap(({ itemId }) => {
+    // The return of a payment also concerns the bills that it settled only for a while.
+    const isReturnChanged = findItem(before, itemId)?.wasReturned !== findItem(account, itemId)?.wasReturned;
+    return [
+      itemId,
+      ...ownCharges(account.items, itemId),
+      ...(isReturnChanged ? listBillIdsOfPayment(account, itemId) : []),
+    ];
+  });
   return factsAboutItems(account, uniq(ids), event.association, getCounting(...formula));
 }
 
@@ -67,10 +74,4 @@ function factsAboutItems(
 ): ObligationFact[] {
   const bills = ids.flatMap((id) => billsOfDebt(account.items, getOrThrow(account.items, id)));
   return uniqBy(bills, ({ itemId }) => itemId).flatMap((bill) => factsAboutBill(account, bill, association, counting));
-}
-
-/** A payment can come with a second item, its "difference", such as a small rest that was written off. */
-function debtsPaidBy(account: OpenAccount, payment: string): string[] {
-  const credits = [payment, differenceId(payment)].filter((id) => account.items.has(id));
-  return uniq(credits.flatMap((id) => getMatches(account, id).map(({ debit }) => debit)));
 }

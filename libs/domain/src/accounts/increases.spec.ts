@@ -1,6 +1,10 @@
 // A member's bill of 800 is raised by 100, and then by 200. Amounts are in birr.
 import { omit } from 'es-toolkit';
-import { article, delegateOf, Disputes, etb, memberId, RoundStory, treasurer, type Answer } from '../testing';
+import { systemActor } from '@jointly/kernel';
+import { article, delegateOf, Disputes, etb, memberId, RecordStory, RoundStory, treasurer } from '../testing';
+import type { Answer } from '../testing';
+import { WithdrawRecordedAction } from '../kinds/recorded-action';
+import { PostObligation } from '.';
 import { WriteOff } from './commands/correcting';
 import { memberParty } from './settlement/postings';
 import { currentDueDate } from './state/account';
@@ -99,6 +103,42 @@ describe('A write-off of a raised bill', () => {
       debt.billAgain(birr);
       expect(debt.story.owes(member) / 100).toBe(Math.min(birr, 900));
     }
+  });
+
+  it('stays when a later increase, which other credit has paid, goes away and comes back', () => {
+    const debt = new RaisedBill(2, [800]);
+    debt.story.confirm(debt.enterWriteOff(first));
+    debt.billAgain(900);
+    const proceeds = { itemId: 'proceeds', action: { kind: 'campaign', id: 'campaign_1' }, amount: etb(-500) };
+    debt.story.world.ask(PostObligation, { party: memberParty(member), ...proceeds }, systemActor);
+    expect(debt.story.owes(member)).toBe(-400_00);
+    for (const birr of [800, 900]) debt.billAgain(birr);
+    expect(debt.story.owes(member)).toBe(-400_00);
+  });
+});
+
+describe('A write-off of an increase in a record', () => {
+  const rows = [{ enterpriseId: member, quantity: '1' }];
+  const payer = memberId(2);
+  const withAmount = (birr: number) => {
+    const paidBy = [{ enterpriseId: payer, amount: etb(birr) }];
+    return { settlement: 'BILLED' as const, amount: etb(birr), costs: undefined, rows, paidBy };
+  };
+
+  it.each([
+    ['a share', member, 1],
+    ['an outlay', payer, -1],
+  ])('stays when %s goes down and up again, and covers no more', (_name, party, sign) => {
+    const story = new RecordStory().records(withAmount(100)).corrects(withAmount(120));
+    passDays(story, 60);
+    const { itemId } = openItems(story.account(party)).find(({ open }) => open === 20_00)!;
+    expect(story.writeOff(party, itemId).refusal).toBeUndefined();
+    const owed = [110, 100, 120, 150].map((birr) => (sign * story.corrects(withAmount(birr)).owes(party)) / 100);
+    expect(owed).toEqual([100, 100, 100, 130]);
+    story.does(WithdrawRecordedAction, { reason: 'Wrong.' });
+    story.approves();
+    const owedAgain = [110, 120, 105, 90].map((birr) => (sign * story.corrects(withAmount(birr)).owes(party)) / 100);
+    expect(owedAgain).toEqual([100, 100, 100, 90]);
   });
 });
 

@@ -89,6 +89,13 @@ function describeEntry(entry: Figures, bankNames: Entry['bankNames']) {
   };
 }
 
+/** The approver always sees whether the reversal of a member's payment gives new time, also if its sender did not say. */
+function describeCause({ party, undoes, isReturned = false }: Entry, state: AccountState) {
+  const reversed = findItem(state, undoes);
+  const isMembersPayment = party.kind === 'MEMBER' && reversed?.paidAt && reversed.minor < 0;
+  return { isReturned: isMembersPayment || isReturned ? isReturned : undefined };
+}
+
 /** The values of the wrong entry that a correction replaces. */
 function describeReplacedEntry(
   { party, replaces, movedFrom, amount, categoryName, bankNames }: Entry,
@@ -144,6 +151,7 @@ export const accountProposals: ProposalsOf<AccountEvent, AccountState> = {
     ItemEntered: {
       leftOut: ['partyId', 'counterpart', 'against', 'to', 'takesUp', 'movedFrom', 'bankNames'],
       adds: (entry) => ({ ...describeEntry(entry, entry.bankNames), ...exchangeResult(entry) }),
+      effects: describeCause,
       before: describeReplacedEntry,
     },
     PaymentEvidenceAdded: { leftOut: ['partyId'] },

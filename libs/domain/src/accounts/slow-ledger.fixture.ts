@@ -1,3 +1,5 @@
+import { sortBy } from 'es-toolkit';
+
 /**
  * A second, simple implementation of an account. Tests compare the account with it. It stores no sums: each value is
  * computed from the items whenever it is read.
@@ -22,6 +24,7 @@ export class SlowLedger {
     this.items.push(posted);
     if (posted.undoes) this.undo(posted, posted.undoes);
     if (meantFor) this.matchNamed(posted, this.find(meantFor));
+    if (posted.kind === 'PAYMENT' && posted.amount < 0 && !posted.undoes && !posted.bound) this.matchPayment(posted);
     this.matchFree(posted);
     for (const other of this.roots) this.date(other, posted, { settled, erred });
   }
@@ -62,6 +65,16 @@ export class SlowLedger {
       this.change(match, -Math.min(item.open, match.amount), item);
       this.match(item, namedItem);
     }
+  }
+
+  /** A member's payment settles its open debts, and then what was written off, the earliest first. */
+  private matchPayment(payment: SlowItem): void {
+    const debts = sortBy(
+      this.roots.filter(({ amount, bound }) => amount > 0 && !bound),
+      ['place'],
+    );
+    for (const debt of debts) this.match(debt, payment);
+    for (const debt of debts) this.matchNamed(payment, debt);
   }
 
   /**

@@ -29,7 +29,8 @@ export function proposeChange(
 ): Decision {
   const { said, personal } = splitInput(input, data, findSubject);
   const rejections = Object.entries(changes)
-    .filter(([, change]) => change.by === actor && change.command === command && replacesWaiting(change.said, said))
+    .filter(([, change]) => change.by === actor && change.command === command)
+    .filter(([changeId, change]) => replacesWaiting(change.said, said, changeId))
     .map(([changeId, change]) => ({ type: 'ChangeRejected', data: { changeId, said: change.said } }));
   return accept<DomainEvent>(...rejections, {
     type: 'ChangeProposed',

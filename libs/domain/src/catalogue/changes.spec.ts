@@ -62,6 +62,10 @@ const notListed = Object.values({
     ...['InvoiceRecorded', 'InvoiceApproved', 'SaleProceedsShared', 'CampaignCostRecorded', 'CampaignCostApproved'],
     ...['RunCostStated', 'RunCostApproved', 'RunCostShared'],
   ].map((event) => `${event}.tradedAt`),
+  'It follows from the campaign’s last day, and changes no bill': [
+    'CampaignCostRecorded.isHeld',
+    'CampaignCostApproved.isHeld',
+  ],
   'The statutes set it': [
     'VotesCounted.electorate',
     'VotesCounted.quorum',

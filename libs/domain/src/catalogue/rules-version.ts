@@ -1,7 +1,7 @@
 // A release can narrow who may do what. An audit must still accept what the server of an earlier release allowed, so
 // each server notes the version of its rules in its events, and a narrowed rule asks which version applies.
 // - Version 7 looks for interests on agreements, in enclosed costs and among a sale's sellers.
-// - Version 8 also looks for them in who paid for a party, and in the other account of a payment.
+// - Version 8 also looks for them in who paid for a party, in the other account of a payment, and in a run's first cost.
 //   And if an approval changes bills, those bills must show that the members share its gain.
 import type { Command } from '@jointly/kernel';
 

@@ -172,9 +172,11 @@ describe('A second proposal', () => {
     expect(listDistinguishingFields(commandNamed('RecordPastUse'), ['corrects'])).toEqual(['enterpriseId', 'startsAt']);
   });
 
-  it('of a late grant without an account waits beside the first, even with the same amount and letter', () => {
+  it('of a late grant without an account replaces the first only with the same grantor and letter', () => {
     const definition = commandNamed('AddLateGrant');
-    const grant = omit(sampleOf(definition.input) as JsonObject, ['grantorId']);
-    expect(replaces(definition, grant, { ...grant, grantor: 'The ministry' })).toBe(false);
+    const grant = omit(sampleOf(definition.input) as JsonObject, ['grantorId', 'sameGrantorAs']);
+    const ofSameGrantor = { ...grant, amount: 'different', sameGrantorAs: ['first'] };
+    const seconds = [grant, ofSameGrantor, { ...ofSameGrantor, evidence: { ...paper, sha256: 'another' } }];
+    expect(seconds.map((second) => replaces(definition, grant, second))).toEqual([false, true, false]);
   });
 });

@@ -140,7 +140,7 @@ export interface CommandDefinition<
    * For a command that may wait for a second person: whether it replaces a waiting command of the same type and sender.
    * If this is absent, it replaces only a command with the same input.
    */
-  readonly replacesWaiting?: ((waitingInput: JsonObject, input: JsonObject) => boolean) | undefined;
+  readonly replacesWaiting?: ((waitingInput: JsonObject, input: JsonObject, waitingId: string) => boolean) | undefined;
   /** For a command that rejects a proposal: returns who made the waiting proposal. That person may reject it too. */
   readonly findProposer?: ((state: State, data: Data) => PersonId | undefined) | undefined;
   /** For a command that rejects a proposal: the type of the command that approves it, if both are declared together. */

@@ -113,6 +113,8 @@ interface ActionFacts {
     lost: number;
     /** The tax in `spent`. Members pay it, and grants only what their contributions don't cover. */
     tax?: number;
+    /** The part of `spent` that the association bears. Releases up to 0.7 did not state it. */
+    uncovered?: number;
   };
   /** A grant towards what was spent. */
   granted: { id: string; minor: number };

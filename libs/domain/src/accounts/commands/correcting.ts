@@ -7,6 +7,7 @@ import {
   accept,
   described,
   ifSet,
+  inputRefusal,
   lastLocalDay,
   money,
   moneySchema,
@@ -131,6 +132,23 @@ export const WriteOff = accountCommand({
   },
 });
 
+const canBeReturned: AccountRule<OnItem & { readonly isReturned?: boolean; readonly dueAt?: Instant }> = (
+  { data },
+  state,
+) => {
+  if (!data.isReturned) return undefined;
+  const item = findItem(state, data.itemId);
+  if (item?.kind !== 'PAYMENT' || item.undoes)
+    return inputRefusal('isReturned', 'must be left out unless the item is a payment');
+  return data.dueAt ? inputRefusal('dueAt', 'must be left out if the bank returned the payment') : undefined;
+};
+
+/** Taking back the reversal of a reversal puts the first one in force again, with its answer. */
+function keptAnswerField(state: AccountState, reversedId: string) {
+  const firstReversal = findItem(state, findItem(state, reversedId)?.undoes);
+  return firstReversal?.isReturned ? { isReturned: true } : {};
+}
+
 export const ReverseItem = accountCommand({
   type: 'ReverseItem',
   description:
@@ -138,6 +156,10 @@ export const ReverseItem = accountCommand({
   fields: {
     itemId: described(idSchema, 'The item to reverse. A reversal can be reversed too.'),
     reason: described(reasonSchema, 'What happened.'),
+    isReturned: optional(
+      Type.Boolean(),
+      'True if the bank returned the payment. Its bills are then late from their own due dates. Otherwise it counts as a mistake of the officers, and a member gets a week for what looked paid. To change the answer, reverse the reversal, and then the payment again.',
+    ),
     dueAt: optional(
       instantSchema,
       'The new due date of what is open again, if the association made the mistake. Absent for the old due dates. A bill from a joint action gets no later date if it was overdue when a payment or write-off for it was confirmed.',
@@ -145,10 +167,10 @@ export const ReverseItem = accountCommand({
     ...dateField,
   },
   lookups: withPartyAndBanks,
-  rules: [({ data }, state) => refusalToReverse(state, data.itemId), isDatedAfterItem],
+  rules: [({ data }, state) => refusalToReverse(state, data.itemId), isDatedAfterItem, canBeReturned],
   decide: ({ id, now, data: { itemId: undoes, ...rest } }, state, known: PartyLookups & CategoryLookups) => {
     const datedAtField = correctionDateField(state, undoes, now, rest.datedAt);
-    const item = buildReversal(requireExisting(state), newItemId(id), undoes);
+    const item = { ...buildReversal(requireExisting(state), newItemId(id), undoes), ...keptAnswerField(state, undoes) };
     return accept({
       type: 'ItemEntered',
       data: { ...rest, partyId: rest.party.id, ...item, ...datedAtField, ...bankNamesField(known, item) },

@@ -1,16 +1,7 @@
 // Officers enter payments. Each has an effect once a second person confirms it.
-import { omit, uniq } from 'es-toolkit';
-import {
-  findPaymentReferences,
-  accept,
-  ifSet,
-  money,
-  moneySchema,
-  named,
-  optional,
-  described,
-  enumSchema,
-} from '@jointly/kernel';
+import { Type } from '@sinclair/typebox';
+import { omit } from 'es-toolkit';
+import { accept, ifSet, money, moneySchema, named, optional, described, enumSchema } from '@jointly/kernel';
 import { bookOfCommand } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, instantSchema, listSchema, nameSchema, objectSchema } from '../../framework/schemas';
@@ -19,10 +10,7 @@ import { evidenceSchema } from '../../parts/evidence';
 import { moneyPlaceSchema } from '../chart';
 import { ItemEntered } from '../events';
 import { fieldsFromNotices } from '../notices/taking-up';
-import { makePaymentReference } from '../rules/payment-reference';
-import { findItem, type AccountState, type Item } from '../state/account';
-import { billsOfDebt } from '../state/debts';
-import { allItems } from '../state/items';
+import { findItem, type Item } from '../state/account';
 import type { CategoryLookups } from '../years/categories';
 import {
   accountCommand,
@@ -37,6 +25,7 @@ import { isCovered } from './cover';
 import { isValidAmount, isPaidAlready, newItemId, statementFields, type PaymentInput } from './entries';
 import { fitsForeignBill, foreignFields, settledForeignAmount } from './foreign-payment';
 import { hasTermsOfLoan, loanFields } from './loan';
+import { listPaidBills, mostFurtherBills } from './paid-bills';
 import {
   accountOfReplaced,
   canReplacePayment,
@@ -111,26 +100,6 @@ const isForActionInSameBook: AccountRule<PaymentInput> = ({ data }, _state, { ad
   return isInThisBook ? undefined : noSuch('joint action in this book', 'advanceFor');
 };
 
-/**
- * Lists the bills that a payment is for: the chosen ones, and then those of written-off debts whose payment references
- * it has. Unless it named such a debt, it would be credit.
- */
-function listPaidBills(state: AccountState, payment: PaymentInput & { readonly reference: string }): string[] {
-  const { direction, advanceFor, payer, obligationId, furtherObligationIds = [] } = payment;
-  const chosenIds = obligationId === undefined ? [] : [obligationId, ...furtherObligationIds];
-  const references = findPaymentReferences(payment.reference);
-  if (state.status === 'ABSENT' || direction !== 'IN' || advanceFor || payer || references.length === 0)
-    return chosenIds;
-  const referredIds = allItems(state.items)
-    .filter(({ minor, lost }) => minor > 0 && lost > 0)
-    .map((bill) => billsOfDebt(state.items, bill).map(({ itemId }) => itemId))
-    .filter((billIds) => !billIds.some((id) => chosenIds.includes(id)))
-    .flatMap((billIds) => billIds.find((id) => references.includes(makePaymentReference(id))) ?? []);
-  return [...chosenIds, ...uniq(referredIds)].slice(0, 1 + mostFurtherBills);
-}
-
-const mostFurtherBills = 50;
-
 const paymentFields = {
   direction: paymentDirectionSchema,
   amount: described(moneySchema, 'The sum of money, with the decimals of its currency.'),
@@ -138,13 +107,17 @@ const paymentFields = {
   bankAccount: bankAccountFor('through'),
   paidAt: described(instantSchema, 'When the payment was made or ordered.'),
   reference: described(nameSchema, 'The payment’s reference, as on the bank statement.'),
+  isPartOfRow: optional(
+    Type.Boolean(),
+    'True for a part of a split row of a bank statement. Its `reference` may name other members, so only those who keep the book see it. The server sets it for the parts that it finds in `bankList`, and for the correction of a part.',
+  ),
   evidence: optional(
     evidenceSchema,
     'The bank statement or receipt. Without it, a member’s payment counts for its reliability as made 7 days before its entry at the earliest.',
   ),
   obligationId: optional(
     idSchema,
-    'Any bill of the debt that it pays. Absent for the written-off bills whose payment references are in `reference`, or else for the item that is due first.',
+    'Any bill of the debt that it pays. Absent for the bills whose payment references are in `reference`, or else for the item that is due first. A member’s payment goes on to the bills that were open on its day, then to written-off ones, and only then becomes credit.',
   ),
   furtherObligationIds: optional(
     listSchema(idSchema, mostFurtherBills),
@@ -187,7 +160,7 @@ export const EnterPayment = accountCommand<typeof paymentFields, PartyLookups & 
   decide: (command, state, known) => {
     const { id, now, data } = command;
     const isForOwnFirm = isNotOwnAccount(command, state, known) !== undefined;
-    const { advanceFor: action, ...paymentInput } = omit(data, ['obligationId', 'furtherObligationIds']);
+    const { advanceFor: action, isPartOfRow, ...paymentInput } = omit(data, ['obligationId', 'furtherObligationIds']);
     const { direction, amount, ...payment } = omit(paymentInput, ['formerParty', 'through', 'bankAccount']);
     const against = accountOfPlace(data);
     const [meantFor, ...alsoFor] = listPaidBills(withoutReplaced(state, data, now), data);
@@ -205,6 +178,7 @@ export const EnterPayment = accountCommand<typeof paymentFields, PartyLookups & 
       ...(against !== 'bank' && { against }),
       ...ifSet({ meantFor }),
       ...(alsoFor.length > 0 && { alsoFor }),
+      ...(isPartOfRow && { isPartOfRow: true as const }),
       ...ifSet({ settledAmount }),
       ...fieldsFromNotices(data, state, now, replacedItem),
       ...movedFromField(known, replacedItem),

@@ -42,14 +42,14 @@ export const PostObligation = systemCommand({
     const isPostedAlready = findItem(state, data.itemId) !== undefined || isDecisionPosted(state, data, cause);
     if (isPostedAlready) return accept();
 
-    const { document, formerDocuments, purpose, leaves } = data;
+    const { document, formerDocuments, purpose, leaves, earnedAt } = data;
     const namedItem = findItem(state, data.undoes);
     // A decision states what it `leaves` owed: 70 if mediators lower a bill from 100 to 70.
     const lowersDebtByDecision = isPostedByDecision(data.itemId) && leaves && namedItem && namedItem.minor > 0;
     const amount = lowersDebtByDecision ? leaves : (obligation.amount ?? findCancelledAmount(state, obligation));
     if (!amount) return accept(...replacedReductionEvents(state, data));
     const account = openAccount(state, { ...partyAndBook(data), amount });
-    const details = { ...dateObligation(command, account), ...ifSet({ document, formerDocuments, purpose }) };
+    const details = { ...dateObligation(command, account), ...ifSet({ document, formerDocuments, purpose, earnedAt }) };
     // Free credit is matched with open debts only after the last of these postings.
     const matchesOnce = true;
     const postings = new Postings(account, now, details, matchesOnce);

@@ -31,11 +31,12 @@ export const RedateItems = systemCommand({
     for (const item of itemsOfAction(before.items, action).filter(followsTrade)) {
       const source = sources.find(({ prefixes }) => prefixes.some((prefix) => item.itemId.startsWith(prefix)));
       if (!source) continue;
-      const day = toDay(requireItemDate(item));
+      // An item's income follows the trade (`earnedAt`) even if the item itself can't move.
+      const day = toDay(item.earnedAt ?? requireItemDate(item));
       const datedAt = postponeIfTooEarly(account, item, source.to);
       const wasOnWrongDay = day === toDay(source.from) || day === toDay(postponeIfTooEarly(before, item, source.from));
-      if (!wasOnWrongDay || day === toDay(datedAt)) continue;
-      events.push(...redatingEvents(account, item, item.action ?? action, datedAt));
+      if (!wasOnWrongDay || day === toDay(item.earnedAt ? source.to : datedAt)) continue;
+      events.push(...redatingEvents(account, item, item.action ?? action, { datedAt, earnedAt: source.to }));
       account = { ...account, items: withItemDate(account.items, item.itemId, datedAt) };
     }
     return accept(...events);
@@ -63,17 +64,27 @@ function postponeIfTooEarly(
   return [findItem(account, undoes), ...writeOffs].map((earlier) => earlier?.datedAt ?? day).reduce(latest, day);
 }
 
+type NewDates = Readonly<Record<'datedAt' | 'earnedAt', Instant>>;
+
 /** One event reverses the double entry on the wrong day, and another repeats it on the right day. */
-function redatingEvents(account: OpenAccount, item: Item, action: Action, datedAt: Instant): AccountEvent[] {
+function redatingEvents(
+  account: OpenAccount,
+  item: Item,
+  action: Action,
+  { datedAt, earnedAt }: NewDates,
+): AccountEvent[] {
   const { itemId, kind, minor, against, to } = item;
   const buildEntry = (sign: number) => {
     const posting = { itemId, kind, action, amount: money(sign * minor, account.currency), ...ifSet({ against, to }) };
     return { ...account.whose, itemId, action, lines: doubleEntryLines(new Draft(account, itemId), posting) };
   };
   const openField = kind !== 'TRANSFER' && describeOpenChange(account, item, datedAt);
+  const { currency } = account;
+  const earnedBefore = item.earnedAt && { earnedAt: item.earnedAt, currency };
+  const earnedNow = item.earnedAt && { earnedAt, currency };
   return [
-    { type: 'ItemRedated', data: { ...buildEntry(-1), step: 'OFF', datedAt: requireItemDate(item) } },
-    { type: 'ItemRedated', data: { ...buildEntry(1), step: 'ON', datedAt, ...openField } },
+    { type: 'ItemRedated', data: { ...buildEntry(-1), step: 'OFF', datedAt: requireItemDate(item), ...earnedBefore } },
+    { type: 'ItemRedated', data: { ...buildEntry(1), step: 'ON', datedAt, ...openField, ...earnedNow } },
   ];
 }
 

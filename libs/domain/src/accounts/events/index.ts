@@ -35,7 +35,7 @@ import {
   takingSchema,
 } from './schemas';
 import { bankAccountSchema } from '../chart';
-import { revisedItemsField } from './redating';
+import { earnedField, revisedItemsField } from './redating';
 
 export * from '../notices/events';
 export * from './record';
@@ -48,6 +48,10 @@ const item = {
   itemId: idSchema,
   kind: itemKindSchema,
   undoes: optional(idSchema, 'The item that this one reverses.'),
+  isReturned: optional(
+    Type.Boolean(),
+    'For the reversal of a payment: whether the bank returned it. Otherwise it counts as a mistake of the officers.',
+  ),
   amount: described(
     moneySchema,
     'Above zero if the party owes or received it, below zero if it is in the party’s favour.',
@@ -131,6 +135,10 @@ export const ItemEntered = defineEvent(
       personal(nameSchema, 'partyId'),
       'The reference on the bank statement, which often names the payer.',
     ),
+    isPartOfRow: optional(
+      Type.Literal(true),
+      'It is a part of a split row of the bank statement, so `reference` may name other members.',
+    ),
     reason: optional(personal(reasonSchema, 'partyId')),
     evidence: optional(evidenceAbout('partyId')),
     correctedFrom: optional(
@@ -186,6 +194,7 @@ export const ItemPosted = defineEvent(
     ),
     byDispute: optionalFlag('Set if a decision on a dispute changes a debt. Earlier versions left it out.'),
     ...revisedItemsField,
+    ...earnedField,
     lowersIncrease: optionalFlag('That dispute is only about an increase, so the increase’s rates of tax apply.'),
     ...effects,
     /** For example, a write-off has no lines if the debt was paid before the write-off was confirmed. */

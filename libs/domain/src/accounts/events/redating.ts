@@ -1,7 +1,7 @@
 // The event that moves an item to another accounting date, after the day of a delivery, weighing or use was corrected.
 // The move also changes what was open on past days; `years/past-settlements.ts` recalculates that.
 import { Type } from '@sinclair/typebox';
-import { defineEvent, described, optional } from '@jointly/kernel';
+import { defineEvent, described, moneySchema, optional } from '@jointly/kernel';
 import { idSchema, instantSchema, listSchema, objectSchema, oneOfSchema } from '../../framework/schemas';
 import { actionSchema, entryLineSchema, ofAccount } from './schemas';
 
@@ -14,6 +14,13 @@ export const dayMovesSchema = Type.Array(
     to: instantSchema,
   }),
 );
+
+export const earnedField = {
+  earnedAt: optional(
+    instantSchema,
+    'The last day of a campaign. If the accounting date is later, transfers move the change of income to this day.',
+  ),
+};
 
 export const mostRevisedItems = 100;
 
@@ -29,7 +36,7 @@ const openChangeSchema = objectSchema({ itemId: idSchema, minor: Type.Integer(),
 
 export const ItemRedated = defineEvent(
   'ItemRedated',
-  'An item moved to the corrected day of its trade. One such event takes it off the wrong day, and the next puts it on the right one. Its amount, due date and payments stay.',
+  'An item moved to the corrected day of its trade. One such event takes it off the wrong day, and the next puts it on the right one. Its amount, due date and payments stay. For a write-off, the two events move what a late payment recovered of it.',
   {
     ...ofAccount,
     itemId: idSchema,
@@ -39,5 +46,7 @@ export const ItemRedated = defineEvent(
     lines: described(listSchema(entryLineSchema, 2), 'A double entry. Those of the two steps cancel each other out.'),
     openChange: optional(openChangeSchema, 'What it opened or took back of an item. That moves with it.'),
     ...revisedItemsField,
+    ...earnedField,
+    currency: optional(moneySchema.properties.currency, 'The currency of the lines. It is set with `earnedAt`.'),
   },
 );

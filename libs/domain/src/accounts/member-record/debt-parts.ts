@@ -34,7 +34,7 @@ export interface DebtPart {
   readonly earnsUntil: Instant;
   /** Whether it bills a recorded action that the member has not confirmed. It then counts only after `countsAfter`. */
   readonly isUnconfirmed: boolean;
-  /** The end of the member's time to answer. Absent while it contests the bill, and in formulas before version 6. */
+  /** The end of the member's time to answer. Absent while it disputes the bill, and in formulas before version 6. */
   readonly countsAfter: Instant | undefined;
   readonly graceDays: number;
   /** Whether its grace period ended while something was open. A later due date gives the member time again. */
@@ -80,7 +80,10 @@ function toPart(account: OpenAccount, billsOfDate: readonly Item[], dueAt: Insta
     dueAt,
     earnsUntil: counting.lateAfter(counting.followsShown ? ownDates.reduce(earliest) : dueAt),
     isUnconfirmed: lacksConfirmation,
-    countsAfter: lacksConfirmation && counting.followsShown ? findStartOfCounting(account, bills) : undefined,
+    countsAfter:
+      lacksConfirmation && counting.followsShown
+        ? findStartOfCounting(account, bills, counting.formulaVersion)
+        : undefined,
     graceDays: bills[0]?.observed?.graceDays ?? 0,
     hasLapsed: bills.some(({ lapsed }) => lapsed === dueAt),
     minor: sumBy(bills, ({ left }) => left),

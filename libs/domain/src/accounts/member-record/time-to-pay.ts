@@ -3,6 +3,7 @@
 //
 // A bill's `shown` is the history of its open amount, and its `dues` the history of its due date. A bill is reopened
 // when its open amount rises, for example because a payment is reversed. Such a reversal can also name a new due date.
+// A payment that the bank returned is no part of `shown`, so it reopens nothing.
 // `counting.lateAfter` gives the end of a due day. `counting.followsShown` is false only in formulas before version 6.
 import { sortBy, sumBy } from 'es-toolkit';
 import {

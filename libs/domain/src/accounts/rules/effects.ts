@@ -1,6 +1,7 @@
 // Computes everything that a new item, a rejection, a dispute or the end of a joint action changes on an account.
 // A match records how much of a debit, such as a bill, a credit has settled. An item's `open` is its unmatched part. A
 // reversal names the item that it reverses in `undoes`. A `Draft` is a working copy of the account.
+import { compact } from 'es-toolkit';
 import { ifSet, latest, type Instant } from '@jointly/kernel';
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
 import { isOutlay } from '../chart';
@@ -22,14 +23,15 @@ import { getAccountingDate } from '../state/dates';
 import { itemsOfAction, type Item, type Items } from '../state/items';
 import { changedTakings } from '../state/takings';
 import { Draft } from './draft';
-import { releaseLaterSetOffs, setOffAgain, type FreedCredit } from './later-set-offs';
+import { makeRoom } from './later-credits';
 import { doubleEntryLines } from './lines';
 import { undoMatches, matchWith, cancelInstalments, matchOpenItems } from './matching';
-import { matchUnnamedPayment, releaseLaterPayments } from './members-payments';
+import { matchInOrderOfTime, releaseLaterPayments } from './members-payments';
 import { cancelWrongOutlays, settleOwnShare } from './own-bills';
+import { listDatesOfReturns } from './past-matches';
 import { settleLikeVoidedNote, settleLikeVoidedPaper } from './supplier-paper-again';
 import { returnUnneededCredit, settleAsBefore } from './taken-back';
-import { applyWriteOffs, recoverLostPayments, returnPaymentsToDebt } from './write-offs';
+import { applyWriteOffs, limitWriteOffs, recoverLostPayments, returnPaymentsToDebt } from './write-offs';
 
 export interface PostingOptions {
   /** Set for one of two reversals that cancel each other out. It undoes no match. */
@@ -68,7 +70,7 @@ export function computePosting(
   }
   if (newBill) returnUnneededCredit(draft, newBill);
   if (item.action && kind === 'OBLIGATION' && isOutlay(item) && !isSwap) settleOwnShare(draft, item.action);
-  matchAsMeant(before, draft, item, settlesFirst);
+  matchAsMeant(before, draft, item, settlesFirst, now);
   if (originalId !== undefined) cancelInstalments(draft, originalId);
   if (!isFollowed) matchWhatIsFree(draft, item);
 
@@ -81,7 +83,8 @@ export function computePosting(
   const dueAt = regains || raisesOutlay ? undefined : item.dueAt;
   const effects = collectEffects(before, draft, changedIds, { now, dueAt, isNamedByPerson, isLate });
   const writtenOffId = kind === 'WRITE_OFF' ? settlesFirst[0] : undefined;
-  const datedAtField = correctionDateField(before, item, now, undoes ?? writtenOffId);
+  const correctedDate = findItem(before, undoes ?? writtenOffId)?.datedAt;
+  const datedAtField = correctionDateField(item, now, [correctedDate, ...listDatesOfReturns(before, item, draft)]);
   return { ...item, ...datedAtField, ...before.whose, ...effects, lines: doubleEntryLines(draft, item) };
 }
 
@@ -90,6 +93,7 @@ function matchWhatIsFree(draft: Draft, { itemId, kind }: NewItem): void {
   cancelWrongOutlays(draft);
   applyWriteOffs(draft);
   if (kind === 'OBLIGATION') {
+    limitWriteOffs(draft, itemId);
     returnPaymentsToDebt(draft, itemId);
     recoverLostPayments(draft, itemId);
   }
@@ -97,30 +101,27 @@ function matchWhatIsFree(draft: Draft, { itemId, kind }: NewItem): void {
 }
 
 /**
- * Matches a new item with the items that it names. A member's payment with evidence settles what it would have settled
- * on its own day, so later payments and set-offs first make room for it.
+ * Matches a new item with the items that it names. A member's payment settles what it would have settled on its own
+ * day, so later credits make room for it. Without evidence, that day is the one from which it counts for reliability.
  */
-function matchAsMeant(before: OpenAccount, draft: Draft, item: NewItem, namedIds: readonly string[]): void {
-  const membersPayment = isMembersPayment(before, item) ? before.entered.get(item.itemId) : undefined;
-  const laterPaymentIds = membersPayment?.hasEvidence ? releaseLaterPayments(draft, membersPayment) : [];
-  const freedCredits: FreedCredit[] = [];
+function matchAsMeant(before: OpenAccount, draft: Draft, item: NewItem, namedIds: readonly string[], now: Instant) {
+  const { itemId, countsFrom, paidAt } = item;
+  const at = isMembersPayment(before, item) && before.entered.has(itemId) ? (countsFrom ?? paidAt) : undefined;
+  const credits = at ? [{ creditId: itemId, at }, ...releaseLaterPayments(draft, at)] : [];
   for (const id of namedIds) {
-    if (membersPayment?.hasEvidence) freedCredits.push(...releaseLaterSetOffs(draft, id, item.itemId));
+    if (at) credits.push(...makeRoom(draft, id, draft.item(itemId).open, at));
     matchWith(draft, item, id);
   }
-  if (membersPayment && namedIds.length === 0) matchUnnamedPayment(draft, item.itemId);
-  for (const id of laterPaymentIds) matchUnnamedPayment(draft, id);
-  for (const credit of freedCredits) setOffAgain(draft, credit);
+  matchInOrderOfTime(draft, credits, now);
 }
 
 /**
  * Gives a correction the date of the item that it corrects, if that date is later than its own. So reducing next year's
  * dues leaves this year alone.
  */
-function correctionDateField(account: OpenAccount, data: NewItem, now: Instant, correctedId?: string) {
-  const datedAt = findItem(account, correctedId)?.datedAt;
-  if (!datedAt) return {};
+function correctionDateField(data: NewItem, now: Instant, earliestDates: readonly (Instant | undefined)[]) {
   const ownDate = getAccountingDate({ data, occurredAt: now });
+  const datedAt = compact(earliestDates).reduce(latest, ownDate);
   return datedAt > ownDate ? { datedAt } : {};
 }
 

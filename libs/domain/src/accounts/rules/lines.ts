@@ -3,7 +3,7 @@ import { sum } from 'es-toolkit';
 import { addTo, orThrow } from '@jointly/kernel';
 import { accountsOfBook } from '../chart';
 import type { Action, EntryLine, MatchChange, NewItem } from '../events';
-import type { Item } from '../state/account';
+import type { Item, OpenAccount } from '../state/account';
 import type { Draft } from './draft';
 
 /** Accounts that a book has only once, such as its bank account. */
@@ -15,6 +15,8 @@ function fullName(account: string, action?: Action): string {
   const { kind, id } = orThrow(action, 'the joint action of a ledger account');
   return `${account}:${kind}:${id}`;
 }
+
+const nameLossAccount = ({ against = 'loss', action }: Item): string => fullName(against, action);
 
 /**
  * Builds the double entry of a posting, with debits above zero. One line is for the party's account or, in a transfer,
@@ -31,14 +33,19 @@ export function doubleEntryLines(draft: Draft, { kind, amount, action, against, 
   for (const change of draft.changes) {
     const writeOff = findWriteOff(draft, change);
     if (!writeOff) continue;
-    const lossAccount = fullName(writeOff.against ?? 'loss', writeOff.action);
-    addTo(oppositeAmounts, lossAccount, -Math.sign(writeOff.minor) * change.minor);
+    addTo(oppositeAmounts, nameLossAccount(writeOff), -Math.sign(writeOff.minor) * change.minor);
   }
   const ownAmount = -sum([...oppositeAmounts.values()]);
   const ownAccount = to === undefined ? `party:${draft.account.whose.party.id}` : fullName(to, action);
   const oppositeLines = [...oppositeAmounts].map(([account, minor]) => ({ account, minor }));
   return [{ account: ownAccount, minor: ownAmount }, ...oppositeLines].filter(({ minor }) => minor !== 0);
 }
+
+/** The double entry of this amount of a party's debt that a write-off covers. */
+export const lossLines = ({ whose }: OpenAccount, writeOff: Item, minor: number): EntryLine[] => [
+  { account: `party:${whose.party.id}`, minor: -minor },
+  { account: nameLossAccount(writeOff), minor },
+];
 
 /** The side of a match that is a write-off, if one is. */
 export const findWriteOff = (draft: Draft, { debit, credit }: MatchChange): Item | undefined =>

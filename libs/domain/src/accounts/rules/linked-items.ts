@@ -81,13 +81,17 @@ export function describeRevision(items: readonly Item[]): Pick<Posting, 'revised
   return revisedItems.length > 1 ? { revisedItems } : {};
 }
 
-/** Adds `revisedItems` to a backdated posting, if it is a reversal or is linked with a corrected item. */
+/**
+ * Adds `revisedItems` to a backdated posting, if it is a reversal, a payment that took the place of later credits, or
+ * linked with a corrected item.
+ */
 export function withRevisedItems(accountAfter: OpenAccount, posting: Posting, now: Instant): Posting {
   const date = getAccountingDate({ data: posting, occurredAt: now });
   if (date >= now) return posting;
   const changedIds = posting.standing.map(({ itemId }) => itemId);
   const items = listLinkedItems(accountAfter, changedIds, date);
-  return posting.undoes || items.some((item) => isCorrected(accountAfter, item))
+  const displacesCredits = posting.kind === 'PAYMENT' && posting.matches.some(({ minor }) => minor < 0);
+  return posting.undoes || displacesCredits || items.some((item) => isCorrected(accountAfter, item))
     ? { ...posting, ...describeRevision(items) }
     : posting;
 }

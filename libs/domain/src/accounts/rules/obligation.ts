@@ -12,6 +12,7 @@ import {
 import type { AssociationRules } from '../../party-states/association/rules';
 import { isJointAction, isOfRecord } from '../chart';
 import type { NewItem } from '../events';
+import { earnedField } from '../events/redating';
 import { ledgerAccountSchema, mostFormerDocuments, type Party, type Action } from '../events/schemas';
 import { dateField } from '../state/dates';
 
@@ -63,6 +64,7 @@ export const obligationFields = {
    */
   replacedBy: optional(listSchema(nameSchema, mostFormerDocuments)),
   ...dateField,
+  ...earnedField,
 };
 
 export type Obligation = FieldValues<typeof obligationFields> & {

@@ -1,7 +1,9 @@
 // Reads from a draft of an account what its items were matched with before, and what their postings changed of that.
 import { uniq } from 'es-toolkit';
-import { sumMinor } from '@jointly/kernel';
-import type { Item } from '../state/account';
+import { sumMinor, type Instant } from '@jointly/kernel';
+import type { NewItem } from '../events';
+import type { Item, OpenAccount } from '../state/account';
+import { allItems, requireItemDate } from '../state/items';
 import type { Draft } from './draft';
 
 /** The items that are or once were matched with any of these. */
@@ -21,4 +23,37 @@ export function sumRecovered(draft: Draft, { itemId }: Item, bills: readonly Ite
     .filter(({ kind, left }) => kind === 'PAYMENT' && left > 0)
     .flatMap((payment) => listChanges(draft, payment));
   return -sumMinor(changes.filter(({ debit, credit, minor }) => minor < 0 && [debit, credit].includes(itemId)));
+}
+
+/**
+ * A correction can move a credit from the amount that it takes off a debt to a part that was written off. If that amount
+ * is billed again, this frees up to `limit` of the credit, and the write-off covers its part again.
+ */
+export function undoRecovery(draft: Draft, creditId: string, correction: Item, limit: number): void {
+  const recoveries = correction.changed.filter(
+    ({ credit, minor }) => minor < 0 && draft.item(credit).kind === 'WRITE_OFF' && draft.item(credit).open > 0,
+  );
+  const recoveredIds = recoveries.map(({ debit }) => debit);
+  const match = draft
+    .getMatches(creditId)
+    .find(({ debit, credit, by }) => credit === creditId && by === correction.itemId && recoveredIds.includes(debit));
+  if (match) draft.reduce(match, limit);
+}
+
+/**
+ * A payment can recover a loss in December, and be returned in January. The books have no loss in between, so a
+ * correction of the write-off can't count before January. For such a correction, this lists the days of these returns.
+ */
+export function listDatesOfReturns({ items, entered }: OpenAccount, item: NewItem, draft: Draft): Instant[] {
+  const isCorrection = item.undoes !== undefined || entered.get(item.itemId)?.replaces !== undefined;
+  if (item.kind !== 'WRITE_OFF' || !isCorrection) return [];
+  const billIds = draft.changes.map(({ debit }) => debit);
+  const hasRestoredLoss = ({ changed }: Item) =>
+    changed.some(
+      ({ debit, credit, minor }) => minor > 0 && billIds.includes(debit) && draft.item(credit).kind === 'WRITE_OFF',
+    );
+  return allItems(items)
+    .filter((reversal) => reversal.kind === 'PAYMENT' && reversal.left > 0 && hasRestoredLoss(reversal))
+    .filter((reversal) => reversal.undoes && requireItemDate(reversal) > requireItemDate(draft.item(reversal.undoes)))
+    .map(requireItemDate);
 }

@@ -31,7 +31,7 @@ import { findIssueDate, findKnownDate, isPostedAfter, itemsOfAction, itemsOfDeci
 import { isShareOfOutlay } from '../state/records';
 import { findSwappedDecision, isStandingDecision } from './dispute-reductions';
 import type { Draft } from './draft';
-import { sumRecovered } from './past-matches';
+import { sumRecovered, undoRecovery } from './past-matches';
 import { spareAmount } from './spare-credit';
 
 /** Lists the corrections that lowered a bill's chain, without decisions on disputes and returns of prepayments. */
@@ -239,6 +239,7 @@ function regainCredit(draft: Draft, { billId, credit, correction }: CreditToRega
   let neededAmount = minor;
   for (const { itemId } of credits) {
     const findSpare = () => Math.max(0, spareAmount(draft.account, itemId, correction) - usedUp);
+    undoRecovery(draft, itemId, correction, neededAmount);
     const matchesWithOtherBills = listMatchesSince(draft.account, itemId, correction, now);
     for (const match of matchesWithOtherBills) draft.reduce(match, neededAmount - findSpare());
     neededAmount -= draft.match(billId, itemId, Math.min(neededAmount, findSpare()));

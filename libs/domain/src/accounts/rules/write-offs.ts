@@ -9,11 +9,12 @@
 // are its changes so far.
 // `draft.reduce` lowers a match, which opens both items again. `draft.matchPair` matches what is open of two items.
 // Both change the draft, by at most the given amount.
+import { union } from 'es-toolkit';
 import { sumMinor } from '@jointly/kernel';
 import { findOriginalItemId, type Item, type Match } from '../state/account';
 import { openItems } from '../state/balances';
 import { billsOfDebt } from '../state/debts';
-import { billsNamedBy } from '../state/increases';
+import { billsNamedBy, billsRestoringIncrease, sumAboveBase } from '../state/increases';
 import { isSmallDifference } from '../state/item-ids';
 import { allItems } from '../state/items';
 import type { Draft } from './draft';
@@ -36,13 +37,33 @@ export function replaceWriteOffs(draft: Draft, id: string, otherId: string, kept
 
 /**
  * Lists the bills that a write-off covers. If it is `meantFor` a later increase of a debt, it covers only that
- * increase, unless it has `coversDebt`. Release 0.6 could match it with another bill of the debt, and it then covers
- * them all.
+ * increase and what restores it, unless it has `coversDebt`. Release 0.6 could match it with another bill of the debt,
+ * and it then covers them all.
  */
 function listCoveredBills(draft: Draft, { meantFor, coversDebt }: Item, matchedBill: Item): Item[] {
   const { items } = draft.account;
-  const bills = billsNamedBy(items, draft.item(meantFor ?? matchedBill.itemId), coversDebt);
+  const namedBill = draft.item(meantFor ?? matchedBill.itemId);
+  const bills = union(billsNamedBy(items, namedBill, coversDebt), billsRestoringIncrease(items, namedBill));
   return bills.some(({ itemId }) => itemId === matchedBill.itemId) ? bills : billsOfDebt(items, matchedBill);
+}
+
+/**
+ * The most that a write-off may cover. If 800 were raised by 100 and are now billed as one amount of 850, a write-off of
+ * that increase covers 50.
+ */
+function findMostCovered({ account: { items } }: Draft, { meantFor = '', coversDebt, minor }: Item): number {
+  const bill = items.get(meantFor);
+  const isForIncrease = bill && !coversDebt && Math.abs(minor) <= Math.abs(bill.minor);
+  return isForIncrease && billsRestoringIncrease(items, bill).length > 0 ? sumAboveBase(items, bill) : Infinity;
+}
+
+/** After a correction of a debt, takes off its write-offs what they cover beyond their increases. */
+export function limitWriteOffs(draft: Draft, correctionId: string): void {
+  const lostBills = billsOfDebt(draft.account.items, draft.item(correctionId)).filter(({ lost }) => lost > 0);
+  for (const writeOff of listCounterparts(draft, lostBills).filter(({ kind }) => kind === 'WRITE_OFF')) {
+    const excess = () => writeOff.left - draft.item(writeOff.itemId).open - findMostCovered(draft, writeOff);
+    for (const match of draft.getMatches(writeOff.itemId).toReversed()) draft.reduce(match, excess());
+  }
 }
 
 /** Lets the unused part of each write-off cover what is open of its bills, as after a corrected credit note. */
@@ -52,9 +73,9 @@ export function applyWriteOffs(draft: Draft): void {
     const [writtenOffBill] = listCounterparts(draft, [writeOff]);
     if (!writtenOffBill) continue;
     const bills = listCoveredBills(draft, writeOff, writtenOffBill);
-    const recovered = sumRecovered(draft, writeOff, bills);
+    const keptOpen = Math.max(sumRecovered(draft, writeOff, bills), writeOff.left - findMostCovered(draft, writeOff));
     for (const { itemId } of bills)
-      draft.matchPair(itemId, writeOff.itemId, draft.item(writeOff.itemId).open - recovered);
+      draft.matchPair(itemId, writeOff.itemId, draft.item(writeOff.itemId).open - keptOpen);
   }
 }
 

@@ -36,7 +36,7 @@ const outlineFields = [
     'dues',
     'lapsed',
   ] as const),
-  ...(['paidAt', 'countsFrom', 'datedAt', 'postedAt', 'guaranteed', 'payer'] as const),
+  ...(['paidAt', 'countsFrom', 'datedAt', 'postedAt', 'guaranteed', 'payer', 'wasReturned'] as const),
 ];
 
 /** This stands in for an amount above zero that the auditor may not see. */

@@ -1,11 +1,12 @@
 // When a bill is taken back and issued again, the new bill "continues" the old one, and keeps its due date. Such bills
 // form a "chain" within their debt. The new bill names the old one in `continues`, and the old bill lists the new ones
 // in `continuedBy`.
+import { mapValues } from 'es-toolkit';
 import type { Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { findOriginalItemId } from './account';
 import { billPartId, chargeOfOwnersPart, redatingId, wholeBillId } from './item-ids';
-import type { Item, Items } from './items';
+import type { Item, Items, Shown } from './items';
 
 /** The ids of a bill's items. It has several if its parts have different due dates. */
 export function partsOfBill(items: Items, billId: string): string[] {
@@ -18,11 +19,17 @@ export function partsOfBill(items: Items, billId: string): string[] {
  * A bill can be divided later, to give its first part an earlier due date. For the other part, this lists the open
  * amounts that the member saw before: those of the whole bill, up to the amount of that part.
  */
-export function listShownAsWhole(items: Items, { itemId, minor, continues }: Item, dividedAt: Instant) {
+export function listShownAsWhole(items: Items, { itemId, minor, continues }: Item, dividedAt: Instant): Shown[] {
   const billId = wholeBillId(itemId);
   if (continues || !items.has(redatingId(billId))) return [];
   const shown = items.get(billId)?.shown ?? [];
-  return shown.filter(({ at }) => at < dividedAt).map(({ at, open }) => ({ at, open: Math.min(open, minor) }));
+  return shown
+    .filter(({ at }) => at < dividedAt)
+    .map(({ at, open, payments }) => {
+      const openOfPart = Math.min(open, minor);
+      const paymentsField = payments && { payments: mapValues(payments, (paid) => Math.min(paid, minor - openOfPart)) };
+      return { at, open: openOfPart, ...paymentsField };
+    });
 }
 
 /**

@@ -23,16 +23,24 @@ import {
   type Notice,
   type OpenAccount,
 } from './account';
-import { listShownAsWhole } from './continued-bills';
 import { getAccountingDate } from './dates';
 import { billsOfDispute } from './disputed-bills';
 import { namesIncrease, reachesBeyondIncrease } from './increases';
 import { withItemDate } from './items';
 import { withLackingCredit } from './lacking-credit';
 import { billsForSameThing } from './same-thing';
+import { withReturnNoted, withShownBills } from './shown';
 
 /** These fields of an entry are for people to read. No decision needs them, so the state leaves them out. */
-const textsOfEntry = ['reference', 'reason', 'correctedFrom', 'leftOutRows', 'categoryName', 'bankNames'] as const;
+const textsOfEntry = [
+  'reference',
+  'isPartOfRow',
+  'reason',
+  'correctedFrom',
+  'leftOutRows',
+  'categoryName',
+  'bankNames',
+] as const;
 
 const keepFieldsOfEntry = createOmitter(['party', 'book', 'partyId', 'takesUp', 'evidence', ...textsOfEntry]);
 
@@ -116,16 +124,10 @@ function withAnswer(before: OpenAccount, { data }: RecordedAccountEvent<'RecordA
 
 /** Applies an event, and notes what a member's account then shows of the debts that it touched. */
 export function evolveAccount(before: AccountState, event: RecordedEvent<AccountEvent>): OpenAccount {
-  let account = applyEvent(before, event);
+  const account = applyEvent(before, event);
   if (account.whose.party.kind !== 'MEMBER' || !('standing' in event.data)) return account;
-  for (const { itemId, open, dueAt } of event.data.standing) {
-    const item = getOrThrow(account.items, itemId);
-    if (item.minor <= 0 || !dueAt) continue;
-    // `shown` is the history of the open amount. A part that was split off a bill begins with that bill's history.
-    const shown = item.shown ?? listShownAsWhole(account.items, item, event.recordedAt);
-    account = withChangedItem(account, itemId, { shown: shown.concat({ at: event.recordedAt, open }) });
-  }
-  return account;
+  const notedAccount = event.type === 'ItemPosted' ? withReturnNoted(account, event.data) : account;
+  return withShownBills(notedAccount, event.data, event.recordedAt);
 }
 
 /** An event with `creates` can be the first of its stream, and then opens the account. */
@@ -145,8 +147,8 @@ const applyEvent = evolveByType<AccountState, AccountEvent>({
   ItemDisputed: withDispute,
   DebtsPostponed: ({ closures = [], ...account }, { data }) =>
     withEffects({ ...account, closures: unionWith(closures, [data.closure], isEqual) }, data),
-  ItemRedated: (account, { data: { itemId, step, datedAt } }) =>
-    step === 'ON' ? { ...account, items: withItemDate(account.items, itemId, datedAt) } : account,
+  ItemRedated: (account, { data: { itemId, step, datedAt, earnedAt } }) =>
+    step === 'ON' ? { ...account, items: withItemDate(account.items, itemId, datedAt, earnedAt) } : account,
   ReductionReplaced: (account, { data: { itemId } }) => withChangedItem(account, itemId, { replaced: true }),
   ObligationLapsed: (account, { data: { itemId } }) =>
     withChangedItem(account, itemId, { lapsed: currentDueDate(account.items, getOrThrow(account.items, itemId)) }),

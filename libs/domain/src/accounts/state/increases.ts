@@ -4,10 +4,10 @@
 //
 // An item's `left` is the part that was not reversed, and `nth` its place in the order of posting.
 import { sumBy } from 'es-toolkit';
-import type { Money } from '@jointly/kernel';
+import { sumMinor, type Money } from '@jointly/kernel';
 import { billsOfDebt, findDebtId } from './debts';
-import { deferralId } from './item-ids';
-import { itemsOfDecisions, type Item, type Items } from './items';
+import { deferralId, isChangeByDispute } from './item-ids';
+import { itemsOfAction, itemsOfDecisions, type Item, type Items } from './items';
 
 /** The bill that first asked for this amount, before it was issued again or deferred. */
 function findOrigin(items: Items, bill: Item): Item {
@@ -27,6 +27,24 @@ export function billsOfIncrease(items: Items, increase: Item): Item[] {
 /** The bills that raised the debt further after this increase. */
 export const billsAfterIncrease = (items: Items, increase: Item): Item[] =>
   billsOfDebt(items, increase).filter((bill) => findOrigin(items, bill).nth > findOrigin(items, increase).nth);
+
+/**
+ * The bills that came after a correction had lowered this increase. Some bills, such as those of a record, don't name the
+ * bill that they issue again, so only their order shows that they restore it.
+ */
+export function billsRestoringIncrease(items: Items, increase: Item): Item[] {
+  if (!increase.action || increase.continuedBy) return [];
+  const isLowering = (item: Item) => item.undoes === increase.itemId && item.left > 0 && !isChangeByDispute(item);
+  const lowering = itemsOfAction(items, increase.action).find(isLowering);
+  return lowering ? billsAfterIncrease(items, increase).filter(({ nth }) => nth > lowering.nth) : [];
+}
+
+/** By how much the debt is now above the amount that it had before this increase. */
+export function sumAboveBase(items: Items, increase: Item): number {
+  if (!increase.action) return increase.left;
+  const isSince = (item: Item) => item.nth >= increase.nth && findDebtId(items, item) === findDebtId(items, increase);
+  return Math.max(0, Math.sign(increase.minor) * sumMinor(itemsOfAction(items, increase.action).filter(isSince)));
+}
 
 /** Whether corrections took back all of a bill. A bill that mediators lowered to zero still stands. */
 export const isTakenBack = (items: Items, bill: Item): boolean =>

@@ -1,10 +1,20 @@
 // The items of an account, and the ways to find them. Old items may be packed (compressed); see `packing.ts`.
+import { range } from 'es-toolkit';
 import { orThrow, type Instant, type PersonId } from '@jointly/kernel';
 import { isOfRecord } from '../chart';
 import { allValues, valuesBy, type Index, type PackableMap } from '../../framework/packed-map';
 import type { Action, MatchChange, NewItem } from '../events';
 import { isPostedByDecision } from './item-ids';
 import { getOrThrow } from '../../framework/get-or-throw';
+
+/** A moment in the history of a member's bill. */
+export interface Shown {
+  readonly at: Instant;
+  /** What was open, or was settled only by payments that the bank has returned since. */
+  readonly open: number;
+  /** The payments whose part in the bill changed then, each with what it settles from then on. */
+  readonly payments?: Readonly<Record<string, number>>;
+}
 
 /**
  * An obligation, a payment, a write-off, a transfer, or the reversal of one, in either direction. It keeps most fields
@@ -40,7 +50,9 @@ export interface Item extends Readonly<Omit<NewItem, 'amount' | 'dueAt' | 'count
   /** Its due dates, each with the item that set it. Dates that were set by reversed items do not count. */
   readonly dues: readonly { readonly by: string; readonly dueAt: Instant }[];
   /** For a member's debt: what the account showed as open after each change. */
-  readonly shown?: readonly { readonly at: Instant; readonly open: number }[];
+  readonly shown?: readonly Shown[];
+  /** For a member's payment: whether its latest reversal says that the bank returned it. */
+  readonly wasReturned?: boolean;
   /** For the bill of a recorded action: whether the member has confirmed it, and not objected since. */
   readonly isConfirmed?: boolean;
   /** The due date whose grace period ended while a part of the item was open. */
@@ -93,6 +105,10 @@ const decisionsKey = 'outcome_';
 const reserveKey = 'reserve';
 const storeKey = 'store';
 const reversalsKey = 'reversals';
+const lossesKey = 'losses';
+
+// oxlint-disable-next-line jointly/no-utc-day -- the year is only a key for searching, so any time zone will do
+const toYear = (at: Instant): number => Number(at.slice(0, 4));
 
 /** Commands search items by these keys. The indexes let them unpack few old items, or none. */
 export const itemIndexes = {
@@ -102,6 +118,10 @@ export const itemIndexes = {
   reserve: ({ against, to }) => (against === 'reserve' || to === 'reserve' ? reserveKey : undefined),
   store: ({ against, to }) => (against === 'empties' || to === 'empties' || to === 'loss' ? storeKey : undefined),
   reversals: ({ kind, undoes }) => (kind === 'PAYMENT' && undoes ? reversalsKey : undefined),
+  losses: ({ lost }) => (lost > 0 ? lossesKey : undefined),
+  creditYear({ minor, paidAt, datedAt = paidAt, countsFrom = datedAt, postedAt = countsFrom }) {
+    return minor < 0 && postedAt ? String(toYear(postedAt)) : undefined;
+  },
 } satisfies Record<string, Index<Item>>;
 
 // oxlint-disable-next-line jointly/no-hand-written-idiom -- each posting sorts several times, and sortBy is much slower
@@ -130,6 +150,13 @@ export const itemsOfStore = (items: Items): Item[] => inPostingOrder(valuesBy(it
 export const reversalsOfPayments = (items: Items): Item[] =>
   inPostingOrder(valuesBy(items, itemIndexes.reversals, reversalsKey));
 
+/** The items of which something is written off. */
+export const itemsWithLoss = (items: Items): Item[] => inPostingOrder(valuesBy(items, itemIndexes.losses, lossesKey));
+
+/** The items in the party's favour that reached the account from the year of one time to the year of another. */
+export const creditsOfYears = (items: Items, from: Instant, until: Instant): Item[] =>
+  range(toYear(from), toYear(until) + 1).flatMap((year) => valuesBy(items, itemIndexes.creditYear, String(year)));
+
 /** The date of an item, as the member saw it. A bill or credit that is dated back was unknown until its entry. */
 export const findKnownDate = ({ kind, countsFrom, datedAt }: Item): Instant | undefined =>
   kind === 'OBLIGATION' ? (countsFrom ?? datedAt) : datedAt;
@@ -142,7 +169,7 @@ export const findIssueDate = (item: Item): Instant | undefined =>
 export const isPostedAfter = (item: Item, at: Instant): boolean => (item.postedAt ?? findKnownDate(item) ?? at) > at;
 
 /** Changes an item's accounting date. The party has known the item for as long as before. */
-export function withItemDate(items: Items, itemId: string, datedAt: Instant): Items {
+export function withItemDate(items: Items, itemId: string, datedAt: Instant, earnedAt?: Instant): Items {
   const item = getOrThrow(items, itemId);
-  return items.set(itemId, { ...item, datedAt, countsFrom: findKnownDate(item) });
+  return items.set(itemId, { ...item, datedAt, countsFrom: findKnownDate(item), ...(earnedAt && { earnedAt }) });
 }

@@ -12,5 +12,5 @@ it.each([
 ])('An unconfirmed bill whose 90 days end on %s counts only once the member could answer', (_day, enteredAt, start) => {
   const account = new PurchaseStory().charge().account(memberId(1));
   const bills = [...account.items.values()].map((bill) => ({ ...bill, countsFrom: instant(enteredAt) }));
-  expect(findStartOfCounting({ ...account, closures }, bills)).toBe(instant(start));
+  expect(findStartOfCounting({ ...account, closures }, bills, 7)).toBe(instant(start));
 });

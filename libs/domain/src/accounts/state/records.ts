@@ -26,20 +26,27 @@ export const wasBillConfirmed = ({ items }: OpenAccount, bill: Item): boolean =>
   billsOfDebt(items, bill).some(({ isConfirmed, countsFrom }) => isConfirmed && countsFrom === bill.countsFrom);
 
 const daysToAnswer = 90;
+/** Officers get as long again to answer an objection. */
+const daysWithObjection = 2 * daysToAnswer;
 
 /**
  * Finds the time from which unconfirmed bills count for the member's reliability. They count only once it has had time
  * to answer, since two officers could otherwise spoil its reliability at once. If a purchase of 5 January is entered on
- * 1 March, its bill counts from 30 May. Returns undefined while the member contests a bill.
+ * 1 March, its bill counts from 30 May. An objection adds 90 days. Returns undefined during a dispute, which ends by
+ * itself. Up to version 6 of reliability, it did so during an objection too.
  * @param bills at least one bill
  */
-export function findStartOfCounting(account: OpenAccount, bills: readonly Item[]): Instant | undefined {
-  const isContested = (bill: Item) => isOnHold(account.items, bill) || hasRecordOf(account.objectedRecords, bill);
-  if (bills.some(isContested)) return undefined;
+export function findStartOfCounting(
+  account: OpenAccount,
+  bills: readonly Item[],
+  formulaVersion: number,
+): Instant | undefined {
+  const isObjected = bills.some((bill) => hasRecordOf(account.objectedRecords, bill));
+  if (bills.some((bill) => isOnHold(account.items, bill)) || (isObjected && formulaVersion <= 6)) return undefined;
   const enteredAt = bills.map((bill) => bill.countsFrom ?? requireItemDate(bill)).reduce(latest);
   // An account's closure begins at the end of the closing day, but the member could not answer for a part of that day.
   const closures = account.closures?.map(({ from, until }) => ({ from: daysBefore(from, 1), until }));
-  return extendUnlessOver(daysAfter(enteredAt, daysToAnswer), closures);
+  return extendUnlessOver(daysAfter(enteredAt, isObjected ? daysWithObjection : daysToAnswer), closures);
 }
 
 /** Whether the credit is an outlay, and the bill is the payer's share in the same record. */

@@ -2,6 +2,7 @@ import { daysAfter, type PersonId } from '@jointly/kernel';
 import { markOf } from '../../authority/small-association.fixture';
 import { associationStream } from '../../framework/streams';
 import { StateSupplierInterest } from '../../kinds/order-round';
+import { ApproveRunCost, CompleteRun, JoinRun, ScheduleRun } from '../../kinds/shared-asset';
 import { RecordPartyInterest } from '../../parties/supplier/commands';
 import * as cast from '../../testing';
 import { coordinator, RecordStory, secondTreasurer, supplierId, treasurer } from '../../testing';
@@ -73,6 +74,20 @@ describe('An officer with an interest in a supplier', () => {
     ];
     const refusals = entries.map((entry) => decides(story, entry, secondTreasurer));
     expect(refusals).toEqual([...Array<string>(5).fill('CONFLICT_OF_INTEREST'), undefined]);
+  });
+
+  it('does not approve what it charges for a run', () => {
+    const story = new cast.AssetStory();
+    const quantity = { value: '100', unit: 'kg' };
+    const times = { joiningEndsAt: cast.monday('12:00'), start: cast.monday('14:00'), end: cast.monday('18:00') };
+    const terms = { title: 'Pressing', capacity: quantity, sharing: 'EQUAL', estimatedCost: cast.etb(100) } as const;
+    const runId = cast.idIn(story.does(ScheduleRun, { ...terms, ...times }), 'runId');
+    story.does(JoinRun, { runId, enterpriseId: member, quantity }, cast.delegateOf(member));
+    story.world.now = times.end;
+    story.does(CompleteRun, { runId, cost: cast.etb(100_000), supplierId, absent: [] });
+    states(story, treasurer);
+    const approves = (officer: PersonId) => story.tries(ApproveRunCost, { runId }, officer).refusal?.code;
+    expect([approves(treasurer), approves(secondTreasurer)]).toEqual(['CONFLICT_OF_INTEREST', undefined]);
   });
 
   it('is kept out everywhere if the interest was stated on an agreement', () => {

@@ -42,7 +42,10 @@ export function listOutsideParties(
     string,
     Fields | undefined
   >;
-  const namedPart = findPart(invoices, invoiceId) ?? findPart(costs, costId) ?? findPart(runs, runId)?.['bill'];
+  // A run has its cost in `bill`, and one that still waits for approval in `stated`.
+  const { bill, stated } = findPart(runs, runId) ?? {};
+  const runCost = bill ?? (hasRulesOf(8, command) ? stated : undefined);
+  const namedPart = findPart(invoices, invoiceId) ?? findPart(costs, costId) ?? runCost;
   const offer = findPart(offers, offerId ?? award?.['offerId']) ?? tender;
   // A command about one invoice or cost concerns only its supplier. Any other concerns the parties of the whole action.
   // `recorded` is the purchase of an asset, which has nothing to do with its bookings. `proposed` is a contract or

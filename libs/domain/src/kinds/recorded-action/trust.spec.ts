@@ -89,9 +89,9 @@ describe('A bill of 255 that the member has not confirmed', () => {
   it.each([billed, {}])('does not count during an objection to the version %j', (first) => {
     const story = new RecordStory().records(first);
     object(story);
-    passDays(story.corrects(billed), 200);
+    passDays(story.corrects(billed), 170);
     expectOverdue(story, 0);
-    expectOverdue(story.corrects({ ...billed, upholds: [member] }), 170);
+    expectOverdue(story.corrects({ ...billed, upholds: [member] }), 140);
   });
 
   it('does not count during a dispute', () => {
