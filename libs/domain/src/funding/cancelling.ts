@@ -31,9 +31,11 @@ import { returnEvents } from './closing-events';
 import type { FundingEvent, RecordedFundingEvent } from './events';
 import { calculateWornGrants, isForUpkeep, paidForAsset, upkeepSince, type FundedAsset } from './funded-asset';
 import { fundingCommand, type FundRule } from './funding-command';
+import { releaseHeldMoney } from './held';
 import { refusal } from './refusals';
 import { shareLoss, lossesAlreadyCovered, currentFunding, fundingIds } from './rules';
 import type { FundingHistory, Funding } from './state';
+import { moveReleases } from '../accounts/settlement/held-amounts';
 import { moveDays } from '../accounts/settlement/moved-days';
 
 interface NamesFunding {
@@ -144,10 +146,11 @@ export const CancelFunding = needsSecondPerson(
   (fund, { data }) => fund.status !== 'ABSENT' && namedFunding(fund, data)?.isRaised,
 );
 
-/** Moves what was returned or corrected on a campaign's last day, if that day changes. */
-function followLastDay({ action }: FundingHistory, { datedItems = [], tradedAt: from }: Funding, to?: Instant) {
+/** Moves what was released, returned or corrected on a campaign's last day, if that day changes. */
+function followLastDay({ action }: FundingHistory, funding: Funding, to?: Instant) {
+  const { fundingId, isHeld, datedItems = [], tradedAt: from } = funding;
   const moves = datedItems.map(({ party, itemId }) => ({ parties: [party], sourceIds: [itemId], from, to }));
-  return moveDays(action, moves);
+  return moveDays(action, isHeld ? [...moves, moveReleases(action, fundingId, { from, to })] : moves);
 }
 
 /** This is for money that was raised to be spent, as in a campaign. The sender says how much of it was spent. */
@@ -169,6 +172,7 @@ export const ReturnUnspent = fundingCommand({
       lost: lostAmount,
       isSpent: true,
       ...pick(command.data, ['tradedAt']),
+      ...releaseHeldMoney(funding),
       ...followLastDay(fund, funding, command.data.tradedAt),
     };
     return accept(...endingEvents(command, fund, funding, ending, lossByGiver));

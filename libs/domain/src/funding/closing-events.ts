@@ -1,12 +1,13 @@
 // The events by which a funding closes, and by which its money goes back. The "givers" of a funding are the members
 // who pledged and the grantors. `history.words` has the pledges and withdrawals that were recorded from signed papers,
 // and that still wait for a second person to confirm them.
-import { daysAfter, ifSet, partId, money, subtractMoney, type Instant, type Money } from '@jointly/kernel';
+import { daysAfter, ifSet, partId, money, subtractMoney, sumMinor, type Instant, type Money } from '@jointly/kernel';
 import type { TradeDay } from '../accounts/settlement/trade-day';
 import { isWithdrawal, toConfirmedConsent, rejectLapsedPapers, type PaperEvent } from '../authority';
 import type { UnconfirmedCommand } from '../authority/unconfirmed-commands';
 import type { ByEnterprise } from '../framework/lookups';
 import type { FundingEvent } from './events';
+import { markIfHeld } from './held';
 import { currentFunding, isReached, calculateAmountsToCall, fundingIds, totalPledged, totalGranted } from './rules';
 import type { Funding, FundingHistory } from './state';
 
@@ -33,15 +34,18 @@ export function closingEvents(
   const isTargetReached = isReached(funding);
   const dueAt = daysAfter(at, funding.paymentDueDays);
   const ids = fundingIds(history, funding);
+  const called = money(sumMinor([...calculateAmountsToCall(funding).values()]), history.currency);
+  const totals = {
+    pledged: totalPledged(funding),
+    granted: totalGranted(funding),
+    ...(funding.isHeld && { held: called }),
+  };
   return [
     ...withdrawals.map(({ enterpriseId, ...record }): FundingEvent => ({
       type: 'PledgeWithdrawn',
       data: { ...ids, enterpriseId, consent: toConfirmedConsent(record) },
     })),
-    {
-      type: 'FundingClosed',
-      data: { ...ids, by, reached: isTargetReached, pledged: totalPledged(funding), granted: totalGranted(funding) },
-    },
+    { type: 'FundingClosed', data: { ...ids, by, reached: isTargetReached, ...totals } },
     ...(isTargetReached
       ? callEvents(history, funding, dueAt)
       : returnEvents(history, funding, { returnId: funding.fundingId, dueAt })),
@@ -85,7 +89,13 @@ export function returnEvents(
   const changeOfDebt = (id: string, owedBefore: Money | undefined) => {
     const borne = lossByGiver?.get(id) ?? money(0, history.currency);
     if (!owedBefore || owedBefore.minor === borne.minor) return undefined;
-    return { itemId: partId('return', returnId, id), borne, difference: subtractMoney(borne, owedBefore), ...dates };
+    return {
+      itemId: partId('return', returnId, id),
+      borne,
+      difference: subtractMoney(borne, owedBefore),
+      ...dates,
+      ...markIfHeld(funding),
+    };
   };
   const grantEvents = [...funding.grants].flatMap(([grantId, { goesBack, party, owed }]): FundingEvent[] => {
     // A grant that is never repaid stays owed in full, unless the target was missed.

@@ -9,6 +9,7 @@ import { isFundedByMotion } from '../parts/kinds';
 import { FundingOpened, GrantCorrected, type FundingEvent } from './events';
 import { fundingCommand, isAnAmount, isNoOpenFair, type FundRule } from './funding-command';
 import { findGrant, getGrant } from './grants';
+import { markIfHeld } from './held';
 import { finalContributionsRefusal, wasMoneyReturned, recalculationEvents, afterReturnField } from './recalculation';
 import { refusal } from './refusals';
 import { currentFunding, fundingIds, withChangedGrant } from './rules';
@@ -108,7 +109,13 @@ export const CorrectGrant = needsSecondPerson(
       return accept<FundingEvent>(
         {
           type: 'GrantCorrected',
-          data: { ...fundingIds(fund, funding), ...correctionFields, ...posting, ...afterReturnField(funding) },
+          data: {
+            ...fundingIds(fund, funding),
+            ...correctionFields,
+            ...posting,
+            ...afterReturnField(funding),
+            ...markIfHeld(funding),
+          },
         },
         ...recalculationEvents(
           command,

@@ -11,6 +11,7 @@ import {
   type EventOf,
   type RecordedEventOfType,
 } from '@jointly/kernel';
+import { heldField } from '../accounts/settlement/held-amounts';
 import { tradeDayField } from '../accounts/settlement/trade-day';
 import { partySchema, wholeActionSchema } from '../accounts/events';
 import { consentSchema, evidenceAbout } from '../parts/evidence';
@@ -52,6 +53,7 @@ export const FundingOpened = defineEvent(
     /** The days from the close of the funding to the due date, by the association's rules at this time. */
     paymentDueDays: dayCountSchema,
     roundsAlike: optionalFlag('A pledge’s id has no effect on which member bears an odd cent.'),
+    ...heldField,
     fixedPledge: optional(amountSchema, 'For a fair: the only amount that members can pledge.'),
     minimumMembers: optional(Type.Integer({ minimum: 2 }), 'For a fair: how many have to join.'),
   },
@@ -99,6 +101,7 @@ export const GrantRecorded = defineEvent(
     /** The account on which the grant is owed, if the grantor has one. */
     party: optional(partySchema),
     dueAt: optional(instantSchema),
+    ...heldField,
     ...afterReturnFields,
     evidence: evidenceAbout('fundingId'),
   },
@@ -153,6 +156,7 @@ const returnFields = {
   difference: moneySchema,
   dueAt: instantSchema,
   ...tradeDayField,
+  ...heldField,
 };
 
 export const GrantReturned = defineEvent('GrantReturned', 'What is left of a grant is repaid, or no longer owed.', {
@@ -171,6 +175,7 @@ export const FundingClosed = defineEvent(
     reached: Type.Boolean(),
     pledged: amountSchema,
     granted: amountSchema,
+    held: optional(amountSchema, 'The called contributions, if they are advances until a campaign’s last day.'),
   },
 );
 
@@ -195,6 +200,10 @@ export const FundingCancelled = defineEvent(
     wornGrants: optional(amountSchema, 'The grants that went into a retired asset. Their loss is not among its costs.'),
     /** Set if the money was spent for its purpose, and not lost. */
     isSpent: optionalFlag(),
+    released: optional(
+      objectSchema({ contributions: amountSchema, grants: amountSchema }),
+      'What was an advance until now.',
+    ),
     ...tradeDayField,
     ...movedDaysField,
     reason: optional(personal(reasonSchema, 'fundingId')),
@@ -213,6 +222,7 @@ const postingFields = {
   itemId: described(idSchema, 'The item on its account.'),
   difference: described(moneySchema, 'The change of what it owes. If negative, it owes less.'),
   dueAt: instantSchema,
+  ...heldField,
 };
 
 export const FundingDeadlineMoved = defineEvent(

@@ -1,5 +1,6 @@
 // Officers record and withdraw grants from outside. A member or supplier can "bridge" a grant: it advances the money
 // until the grantor pays. A `fund` has all fundings of one joint action. A funding has an `outcome` once it has closed.
+import { Type } from '@sinclair/typebox';
 import { omit } from 'es-toolkit';
 import {
   accept,
@@ -14,6 +15,7 @@ import {
   orThrow,
   subtractMoney,
   type Command,
+  type JsonObject,
   type StreamState,
 } from '@jointly/kernel';
 import type { Party } from '../accounts/events';
@@ -38,6 +40,7 @@ import { mandateFor, type EnterpriseState } from '../party-states/enterprise/sta
 import { evidenceSchema } from '../parts/evidence';
 import { grantFields, type FundingEvent } from './events';
 import { isAnAmount, fundingCommand, type FundRule } from './funding-command';
+import { markIfHeld } from './held';
 import { finalContributionsRefusal, recalculationEvents, afterReturnField } from './recalculation';
 import { refusal } from './refusals';
 import { currentFunding, maxContributions, fundingIds } from './rules';
@@ -72,18 +75,22 @@ const fields = {
   goesBack: grantFields.goesBack,
   evidence: described(evidenceSchema, 'The letter or contract.'),
 };
-type NewGrant = FieldValues<typeof fields> & { readonly actionId: string };
+const lateFields = {
+  ...fields,
+  sameGrantorAs: optional(Type.Array(idSchema), 'The sender’s waiting changes whose grantor has the same name.'),
+};
+type NewGrant = FieldValues<typeof lateFields> & { readonly actionId: string };
 
 /** Builds a new grant's event. The days to pay count from the funding's deadline, or from now if it has closed. */
 function buildGrantEvent({ id, now, data }: Command<NewGrant>, fund: FundingHistory) {
-  const { grantorId, ...grant } = omit(data, ['actionId']);
+  const { grantorId, ...grant } = omit(data, ['actionId', 'sameGrantorAs']);
   const funding = currentFunding(fund);
   const dueAt = daysAfter(funding.outcome ? now : funding.closesAt, funding.paymentDueDays);
   const debtorField = grantorId !== undefined && { party: supplierParty(grantorId) };
   const ids = { ...fundingIds(fund, funding), grantId: newGrantId(id) };
   return {
     type: 'GrantRecorded',
-    data: { ...grant, ...ids, ...debtorField, dueAt, ...afterReturnField(funding) },
+    data: { ...grant, ...ids, ...debtorField, dueAt, ...afterReturnField(funding), ...markIfHeld(funding) },
   } as const;
 }
 
@@ -103,18 +110,26 @@ const pledgesWereCalled: FundRule = (fund) => {
   return funding.outcome ? finalContributionsRefusal(fund, funding) : refusal('GRANT_NOT_LATE');
 };
 
+/** Two grants are the same if one account owes them, or if they have the same grantor's name and the same paper. */
+function isSameGrant(waitingInput: JsonObject, input: JsonObject, waitingId: string): boolean {
+  const waiting = waitingInput as NewGrant;
+  const grant = input as NewGrant;
+  if (waiting.grantorId && grant.grantorId) return waiting.grantorId === grant.grantorId;
+  return grant.sameGrantorAs?.includes(waitingId) === true && waiting.evidence.sha256 === grant.evidence.sha256;
+}
+
 export const AddLateGrant = needsSecondPerson(
   fundingCommand({
     type: 'AddLateGrant',
     description:
-      'A coordinator or treasurer adds a grant to the latest funding after its pledges were called. Members’ contributions are calculated again. It replaces the sender’s grant of the same grantor’s account that still waits. It takes two people.',
-    fields,
+      'A coordinator or treasurer adds a grant to the latest funding after its pledges were called. Members’ contributions are calculated again. It replaces the sender’s waiting grant that has the same grantor and paper, or the same grantor’s account. It takes two people.',
+    fields: lateFields,
+    foundByServer: ['sameGrantorAs'],
     lookups: (command) => withGrantor(command, command.data.grantorId),
     allowed: coordinatorsAndTreasurers,
     rules: [pledgesWereCalled, isAnAmount('amount'), hasRoomForGrant, isKnownGrantor],
     allowedWhenClosed: true,
-    // Names are encrypted, so only an account shows that two grants have the same grantor.
-    replacesWaiting: (waiting, { grantorId }) => grantorId !== undefined && waiting['grantorId'] === grantorId,
+    replacesWaiting: isSameGrant,
     decide: (command, fund) => {
       const grantEvent = buildGrantEvent(command, fund);
       const funding = withNewGrant(currentFunding(fund), grantEvent.data);
@@ -176,7 +191,13 @@ const withdrawGrant = fundingCommand({
     const ids = { ...fundingIds(fund, funding), grantId };
     // The grantor no longer owes anything. `GrantReturned` corrects its account by the difference.
     const borne = money(0, fund.currency);
-    const correction = { itemId: newId('return', id), borne, difference: subtractMoney(borne, owed), dueAt };
+    const correction = {
+      itemId: newId('return', id),
+      borne,
+      difference: subtractMoney(borne, owed),
+      dueAt,
+      ...markIfHeld(funding),
+    };
     return accept<FundingEvent>(
       { type: 'GrantReturned', data: { ...ids, ...ifSet({ party, tradedAt: funding.tradedAt }), ...correction } },
       { type: 'GrantWithdrawn', data: { ...ids, ...ifSet({ bridge }), ...afterReturnField(funding), reason } },

@@ -95,8 +95,9 @@ export const OpenFunding = defineCommand<Static<typeof input>, FundingState, Ope
     if (!canBeFunded(known)) return accept();
     const { paymentDueDays } = getRules(known.association);
     const ids = { action: requireActionReference(known, actionId), fundingId: newFundingId(commandId) };
+    const held = 'holdsAmounts' in known.campaign.state && { isHeld: true as const };
     // `roundsAlike` selects the present rule for odd cents, which fundings of earlier releases lack.
-    return accept({ type: 'FundingOpened', data: { ...ids, ...terms, paymentDueDays, roundsAlike: true } });
+    return accept({ type: 'FundingOpened', data: { ...ids, ...terms, paymentDueDays, roundsAlike: true, ...held } });
   },
 });
 

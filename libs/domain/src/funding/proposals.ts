@@ -5,6 +5,7 @@ import { ifSet, money, sumMoney, type EnterpriseId, type JsonObject, type Money 
 import type { Values } from '../framework/changes';
 import type { ByEnterprise } from '../framework/lookups';
 import type { ProposalsOf } from '../framework/proposals';
+import { associationBook, bookOf } from '../framework/streams';
 import { findFundingOfCorrectedPledge, findTookPart, type CorrectedPledge } from './called-pledges';
 import { namedFunding } from './cancelling';
 import type { FundingEvent } from './events';
@@ -66,15 +67,44 @@ const changesOfPledge = {
   before: (input: JsonObject, fund: FundingHistory) => pledgeChanges(fund, input).before,
 };
 
+/** Returns the funding as it will be once a grant is corrected. An input without an amount withdraws the grant. */
+export function predictGrantChange(fund: FundingHistory, input: JsonObject): Funding | undefined {
+  const { grantId, amount, goesBack } = input as unknown as Partial<Grant> & { readonly grantId: string };
+  const funding = findGrant(fund, grantId)?.funding;
+  if (!funding) return undefined;
+  // A withdrawal bills no member.
+  if (!amount) return { ...funding, grants: funding.grants.delete(grantId) };
+  const corrected = withChangedGrant(funding, grantId, { amount, ...ifSet({ goesBack }) });
+  const amounts = calculateCorrectedContributions(corrected);
+  const contributions = corrected.contributions.map((contribution, enterpriseId) => ({
+    ...contribution,
+    called: amounts.get(enterpriseId) ?? money(0, fund.currency),
+  }));
+  return { ...corrected, contributions };
+}
+
+/** What members are billed after the change of a grant, and what is then missing while the money can still be spent. */
+function describeGrantChange(fund: FundingHistory, input: JsonObject): Values {
+  const funding = predictGrantChange(fund, input);
+  if (!funding) return {};
+  const missing = funding.outcome === 'REACHED' ? funding.target.minor - totalRaised(funding) : 0;
+  const field = bookOf(fund.action.id) === associationBook ? 'missingForAssociation' : 'missingForConsortium';
+  return {
+    allContributions: sumContributions(calledAmounts(funding), fund),
+    ...(missing > 0 && { [field]: money(missing, fund.currency) }),
+    ...returnNote(funding),
+  };
+}
+
 export const fundingProposals: ProposalsOf<FundingEvent, FundingHistory> = {
   opened: {},
   approved: {},
   changesOfPapers: {
     CorrectFundingTarget: { before: (_, fund) => ({ target: currentFunding(fund).target }) },
     WithdrawGrant: {
-      effects: ({ grantId }, fund) => {
-        const { amount, party } = findGrant(fund, grantId as string)?.grant ?? {};
-        return { grantId: undefined, amount, party };
+      effects: (input, fund) => {
+        const { amount, party } = findGrant(fund, input['grantId'] as string)?.grant ?? {};
+        return { grantId: undefined, amount, party, ...describeGrantChange(fund, input) };
       },
     },
     AddLateGrant: {
@@ -82,6 +112,7 @@ export const fundingProposals: ProposalsOf<FundingEvent, FundingHistory> = {
         const grant = { ...(input as unknown as Pick<Grant, 'amount' | 'goesBack'>), grantId: 'new' };
         const funding = withNewGrant(currentFunding(fund), grant);
         return {
+          sameGrantorAs: undefined,
           allContributions: sumContributions(calculateCorrectedContributions(funding), fund),
           ...returnNote(funding),
         };
@@ -89,16 +120,7 @@ export const fundingProposals: ProposalsOf<FundingEvent, FundingHistory> = {
       before: (_, fund) => ({ allContributions: sumContributions(calledAmounts(currentFunding(fund)), fund) }),
     },
     CorrectGrant: {
-      effects: (input, fund) => {
-        const { grantId, amount } = input as unknown as { grantId: string; amount: Money };
-        const funding = findGrant(fund, grantId)?.funding;
-        const amounts = funding && calculateCorrectedContributions(withChangedGrant(funding, grantId, { amount }));
-        return {
-          grantId: undefined,
-          allContributions: amounts && sumContributions(amounts, fund),
-          ...returnNote(funding),
-        };
-      },
+      effects: (input, fund) => ({ grantId: undefined, ...describeGrantChange(fund, input) }),
       before: ({ grantId }, fund) => {
         const { funding, grant } = findGrant(fund, grantId as string) ?? {};
         const allContributions = funding && sumContributions(calledAmounts(funding), fund);

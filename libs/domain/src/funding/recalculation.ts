@@ -5,6 +5,7 @@ import { daysAfter, ifSet, money, newId, partId, subtractMoney, type Command, ty
 import type { Consent } from '../parts/evidence';
 import { returnEvents } from './closing-events';
 import type { FundingEvent } from './events';
+import { markIfHeld } from './held';
 import { refusal } from './refusals';
 import { calculateCorrectedContributions, fundingIds, shareLoss } from './rules';
 import { withCorrectedPledge, type Funding, type FundingHistory, type PledgeCorrection } from './state';
@@ -54,7 +55,9 @@ export function recalculationEvents(
     const undoes = difference.minor < 0 ? chargeId : undefined;
     const posting = { itemId: partId('charge', command.id, enterpriseId), difference, dueAt, ...ifSet({ undoes }) };
     const ids = { ...fundingIds(fund, correctedFunding), pledgeId, enterpriseId };
-    return [{ type: 'ContributionRecalculated', data: { ...ids, amount, ...posting } }];
+    return [
+      { type: 'ContributionRecalculated', data: { ...ids, amount, ...posting, ...markIfHeld(correctedFunding) } },
+    ];
   });
   return [...events, ...lossSharedAgainEvents(command, fund, correctedFunding)];
 }

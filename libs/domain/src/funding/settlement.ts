@@ -1,6 +1,7 @@
-import type { RecordedEvent } from '@jointly/kernel';
-import { defineSettlement, onlyMovesDays } from '../accounts/settlement/trade-day';
-import type { AccountEvent } from '../accounts/events';
+import type { Money, RecordedEvent } from '@jointly/kernel';
+import { moveIncomeToItsDay, postHold, postRelease, type HeldAmount } from '../accounts/settlement/held-amounts';
+import { defineSettlement, type TradeDay } from '../accounts/settlement/trade-day';
+import type { AccountEvent, Party } from '../accounts/events';
 import { creditor, memberParty, itemsWithNewStatus, postDebt, postCancellation } from '../accounts/settlement/postings';
 import { cancellationId } from '../accounts/state/item-ids';
 import type { Reaction } from '../framework/process-manager';
@@ -20,17 +21,14 @@ export const fundingSettlementProcess = defineSettlement<FundingEvent | AccountE
   {
     // If the grantor has no account, the book itself owes the grant.
     GrantRecorded: ({ data: { party, grantId: itemId, amount, dueAt, ...ids } }) => [
-      ...postDebt(party ?? creditor(ids.action), {
-        itemId,
-        action: partOfAction(ids),
-        amount,
-        dueAt,
-        against: 'grant',
-      }),
+      ...postGift(party ?? creditor(ids.action), ids, { itemId, amount, dueAt, against: 'grant' }),
       ...recountCampaign(ids),
     ],
-    // This posts nothing. But for each event listed here, `defineSettlement` redates the items in its `movedDays`.
-    FundingCancelled: onlyMovesDays,
+    // One transfer holds all contributions that are called together.
+    FundingClosed: ({ data: { action, fundingId: id, held: amount } }) =>
+      amount ? postHold({ id, action, amount, against: 'capital' }) : [],
+    // For each event listed here, `defineSettlement` also redates the items in its `movedDays`.
+    FundingCancelled: releaseMoney,
     GrantReturned: postGrantDifference,
     FundingTargetCorrected: ({ data }) => recountCampaign(data),
     GrantCorrected: (event) => [...postGrantDifference(event), ...recountCampaign(event.data)],
@@ -54,29 +52,14 @@ export const fundingSettlementProcess = defineSettlement<FundingEvent | AccountE
     ContributionCalled: ({ data: { enterpriseId, chargeId: itemId, amount, dueAt, ...ids } }) =>
       postDebt(memberParty(enterpriseId), { itemId, action: partOfAction(ids), amount, dueAt, against: 'capital' }),
     ContributionRecalculated: ({ data: { enterpriseId, itemId, difference: amount, dueAt, undoes, ...ids } }) =>
-      postDebt(memberParty(enterpriseId), {
-        itemId,
-        action: partOfAction(ids),
-        against: 'capital',
-        corrects: true,
-        amount,
-        dueAt,
-        undoes,
-      }),
+      postGift(memberParty(enterpriseId), ids, { itemId, against: 'capital', corrects: true, amount, dueAt, undoes }),
     ContributionReturned: ({ data: { enterpriseId, itemId, difference: amount, dueAt, ...ids } }) =>
-      postDebt(memberParty(enterpriseId), {
-        itemId,
-        action: partOfAction(ids),
-        against: 'capital',
-        corrects: true,
-        amount,
-        dueAt,
-      }),
+      postGift(memberParty(enterpriseId), ids, { itemId, against: 'capital', corrects: true, amount, dueAt }),
   },
-  // Tells the funding which contributions and grants were paid, or are open again.
-  reportPayments,
+  (event) => [...reportPayments(event), ...moveIncomeToItsDay(event)],
 );
 
+/** Tells the funding which contributions and grants were paid, or are open again. */
 function reportPayments(event: RecordedEvent): Reaction[] {
   return itemsWithNewStatus(event).flatMap(({ party, action, itemId: chargeId, open }) => {
     const { id: actionId, part: fundingId } = action;
@@ -98,15 +81,26 @@ const recountCampaign = ({ action, isAfterReturn }: OfFunding & { readonly isAft
 
 function postGrantDifference({ data }: RecordedFundingEvent<'GrantReturned' | 'GrantCorrected'>) {
   const { party = creditor(data.action), grantId: undoes, itemId, difference: amount, dueAt } = data;
-  return postDebt(party, {
-    itemId,
-    action: partOfAction(data),
-    against: 'grant',
-    corrects: true,
-    amount,
-    dueAt,
-    undoes,
-  });
+  return postGift(party, data, { itemId, against: 'grant', corrects: true, amount, dueAt, undoes });
+}
+
+type Gift = Omit<Parameters<typeof postDebt>[1], 'action'> & Pick<HeldAmount, 'against'>;
+
+/** Posts a grant, or a change of a grant or a contribution. A campaign holds it until its last day is known. */
+function postGift(party: Party, funding: OfFunding & TradeDay & { readonly isHeld?: true }, gift: Gift): Reaction[] {
+  const { action, isHeld, tradedAt } = funding;
+  const debt = { ...gift, action: partOfAction(funding) };
+  if (!isHeld) return postDebt(party, debt);
+  if (tradedAt) return postDebt(party, { ...debt, earnedAt: tradedAt });
+  const { itemId: id, against, amount } = gift;
+  return [...postDebt(party, debt), ...postHold({ id, action, against, amount })];
+}
+
+function releaseMoney({ data: { action, fundingId, released, tradedAt } }: RecordedFundingEvent<'FundingCancelled'>) {
+  if (!released || !tradedAt) return [];
+  const release = (against: HeldAmount['against'], amount: Money) =>
+    postRelease({ id: `${fundingId}_${against}`, action, against, amount }, tradedAt);
+  return [...release('capital', released.contributions), ...release('grant', released.grants)];
 }
 
 const cancelBridge = (data: OfFunding, { party, itemId }: NonNullable<Grant['bridge']>) =>

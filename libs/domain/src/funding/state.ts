@@ -67,6 +67,8 @@ export interface Funding {
   readonly paymentDueDays: number;
   /** Set if a pledge's id has no effect on which member bears an odd cent. Earlier releases did not set it. */
   readonly roundsAlike?: true;
+  /** Set if contributions and grants are advances until the campaign's last day. */
+  readonly isHeld?: true;
   /** For a trade fair: the only amount that members can pledge. */
   readonly fixedPledge?: Money;
   readonly minimumMembers?: number;

@@ -51,6 +51,7 @@ import { recountEvents, withCampaignFunding } from './savings';
 import { fitsSuggestion } from '../../suggestion/opening';
 import { isEverRaised } from '../../funding/rules';
 import { fairRefusal } from './fair-terms';
+import { followFairDay } from './last-day';
 
 export type CampaignRule<Data = unknown, Lookups = unknown> = ActionRule<Campaign, Data, Lookups>;
 
@@ -76,7 +77,8 @@ export const OpenCampaign = defineCommand<
   decide: ({ id, data: { book, ...data } }, { status }, { association }) => {
     const { currency } = requireExisting(association.state);
     const campaignId = newCampaignId(id, book);
-    return status === 'ABSENT' ? accept({ type: 'CampaignOpened', data: { campaignId, currency, ...data } }) : accept();
+    if (status !== 'ABSENT') return accept();
+    return accept({ type: 'CampaignOpened', data: { campaignId, currency, ...data, holdsAmounts: true } });
   },
 });
 
@@ -240,7 +242,7 @@ export const [ApproveCampaignBudget, RejectCampaignBudget] = campaignApproval({
         fairCanBeJoined(campaign, { ...command, data: requireProposedBudget(campaign) }, known),
     ],
     lookups: withCampaignFunding,
-    decide: ({ data }, campaign, known: AssociationLookups & FundingLookups) => {
+    decide: ({ data, now }, campaign, known: AssociationLookups & FundingLookups) => {
       const { lines, assetIds, correctedAfterSpending, renamed, fair } = requireProposedBudget(campaign);
       return accept<CampaignEvent>(
         {
@@ -248,7 +250,12 @@ export const [ApproveCampaignBudget, RejectCampaignBudget] = campaignApproval({
           data: { ...data, lines, assetIds, ...ifSet({ correctedAfterSpending, renamed, fair }) },
         },
         // If the campaign has ended and its figures change, this repeats its end with the new savings.
-        ...recountEvents(campaign, { ...withRenamedLines(campaign, renamed), lines }, known),
+        ...recountEvents(
+          campaign,
+          { ...withRenamedLines(campaign, renamed), lines },
+          known,
+          followFairDay(campaign, fair, now),
+        ),
       );
     },
   },

@@ -5,7 +5,6 @@ import { Type } from '@sinclair/typebox';
 import { sumBy, uniq } from 'es-toolkit';
 import {
   accept,
-  earliest,
   ifSet,
   inputRefusal,
   money,
@@ -17,24 +16,22 @@ import {
   type StreamState,
 } from '@jointly/kernel';
 import { dateRefusal } from '../../accounts/state/dates';
-import { dateTrade } from '../../accounts/settlement/trade-day';
 import { noSuch } from '../../framework/refusals';
 import { coordinatorsAndTreasurers, needsSecondPerson, type AssociationLookups } from '../../authority';
 import { listRaisedFundings, openOrRaisedFundings, maxContributions, totalCalled } from '../../funding/rules';
 import type { FundingLookups } from '../../funding/state';
 import { enterpriseIdSchema, instantSchema, reasonSchema } from '../../framework/schemas';
-import { unsharedSurplus, type PoolTotalsState } from '../../accounts/pool';
+import type { PoolTotalsState } from '../../accounts/pool';
 import { sharingOutStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
 import { withAnyInput } from '../../framework/replacing';
 import { campaignCommand, type CampaignRule } from './budget';
 import type { CampaignData, CampaignEvent } from './events';
 import { refusal } from './refusals';
-import { computeSavings, endedAgainEvent, totalSpent, withCampaignFunding } from './savings';
+import { calculateSpent, endedAgainEvent, shareSpending, totalSpent, withCampaignFunding } from './savings';
 import type { Campaign } from './state';
 import { findOpenFunding } from '../../funding/holds';
-import { moveDays } from '../../accounts/settlement/moved-days';
-import { creditor } from '../../accounts/settlement/postings';
+import { findUsualDay, moveCosts, releaseHeldCosts } from './last-day';
 import { listPledgers } from '../../funding/facts';
 import { areValidCosts, finalCostsSchema, listOverspentCosts, recordFinalCosts, withFinalCosts } from './final-costs';
 
@@ -114,30 +111,6 @@ function givesUpRaisedMoney(campaign: Campaign, { data }: Command<EndInput>, { f
   return hasSpentLessThanHalf;
 }
 
-/** Costs that were recorded after the end, and state no day, follow a corrected last day. */
-function moveLaterCosts({ campaignId: id, costs, ended }: Campaign, to: Instant) {
-  const action = { kind: 'campaign', id };
-  const laterCosts = costs.filter(({ incurredAt, tradedAt }) => !incurredAt && tradedAt === ended?.tradedAt);
-  return moveDays(
-    action,
-    [...laterCosts].map(([costId, { supplierId, awaitsApproval, tradedAt: from }]) => {
-      const parties = awaitsApproval ? [] : [creditor(action, supplierId)];
-      return { parties, sourceIds: [costId], from, to };
-    }),
-  );
-}
-
-/**
- * The larger of two totals counts as spent. The total in the accounts (`pool`) also includes losses, such as a lost
- * advance. But a new cost reaches the accounts later than the campaign's own total.
- */
-function calculateSpent(campaign: Campaign, pool: PoolTotalsState): number {
-  // In the accounts, the cost is a negative surplus.
-  const withoutFundersMoney = 0;
-  const postedCosts = pool.status === 'ABSENT' ? 0 : -unsharedSurplus(pool, withoutFundersMoney);
-  return Math.max(totalSpent(campaign), postedCosts);
-}
-
 export const EndCampaign = needsSecondPerson(
   campaignCommand<MoneyLookups, typeof fields>({
     type: 'EndCampaign',
@@ -158,23 +131,18 @@ export const EndCampaign = needsSecondPerson(
       const fundings = openOrRaisedFundings(funding.state);
       const isCancellation = isCancelled(data);
       const { enterpriseIds = listUsualExhibitors(campaign, isCancellation, known) } = data;
-      const parts = isCancellation
-        ? []
-        : computeSavings(withFinalCosts(campaign, { costs }), { spent, enterpriseIds }, fundings);
-      const fundingIds = fundings.map(({ fundingId }) => fundingId);
+      const shares = shareSpending(withFinalCosts(campaign, { costs }), { ...data, spent, enterpriseIds }, fundings);
       const cancellationFields =
         isCancellation &&
         ifSet({
           openFundingId: findOpenFunding(funding.state)?.fundingId,
           lapsedBudgetId: campaign.proposed?.budgetId,
         });
-      const usualDay = earliest(command.now, campaign.fair?.heldAt ?? command.now);
-      // `dateTrade` keeps the day of an earlier end, and takes `usualDay` for a first end.
-      const date = happenedAt ? { tradedAt: happenedAt } : dateTrade([usualDay], campaign.ended);
-      const moves = happenedAt && moveLaterCosts(campaign, happenedAt);
+      const date = happenedAt ? { tradedAt: happenedAt } : findUsualDay(campaign, command.now, isCancellation);
+      const postings = { ...(date.tradedAt && moveCosts(campaign, date.tradedAt)), ...releaseHeldCosts(campaign) };
       return accept<CampaignEvent>(...recordFinalCosts(command, campaign, date, known), {
         type: 'CampaignEnded',
-        data: { ...data, ...date, ...moves, spent, fundingIds, enterpriseIds, parts, ...cancellationFields },
+        data: { ...data, ...date, ...postings, spent, enterpriseIds, ...shares, ...cancellationFields },
       });
     },
   }),

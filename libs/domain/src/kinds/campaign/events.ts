@@ -11,6 +11,7 @@ import {
   type DataOfType,
   type EventOf,
 } from '@jointly/kernel';
+import { heldField } from '../../accounts/settlement/held-amounts';
 import { tradeDayField } from '../../accounts/settlement/trade-day';
 import { consentSchema, evidenceAbout } from '../../parts/evidence';
 import type { ActionEditEvent } from '../../party-states/entry/events';
@@ -64,7 +65,14 @@ export type FairTerms = Static<typeof fairSchema>;
 export const CampaignOpened = defineEvent(
   'CampaignOpened',
   'A coordinator opened a campaign, such as a fair or a town’s brand.',
-  { ...campaignIdField, ...campaignFields, ...suggestionField, currency: currencySchema, fair: optional(fairSchema) },
+  {
+    ...campaignIdField,
+    ...campaignFields,
+    ...suggestionField,
+    currency: currencySchema,
+    fair: optional(fairSchema),
+    holdsAmounts: optionalFlag('Its contributions, grants and costs are advances until its last day.'),
+  },
 );
 
 export const budgetFields = {
@@ -161,6 +169,8 @@ const cost = {
   dueAt: optional(instantSchema),
   incurredAt: optional(instantSchema, 'The day that was stated for it.'),
   ...tradeDayField,
+  ...heldField,
+  releasedAt: optional(instantSchema, 'For a held cost: the campaign’s last day, if it has ended.'),
 };
 
 export const CampaignCostRecorded = defineEvent(
@@ -225,6 +235,8 @@ export const CampaignEnded = defineEvent(
     /** Why it was cancelled; absent if it took place. */
     reason: optional(personal(reasonSchema, 'campaignId')),
     spent: amountSchema,
+    uncovered: optional(amountSchema, 'The part of `spent` that no member or grantor bears.'),
+    releasedCosts: optional(amountSchema, 'The costs that were advances until now.'),
     ...tradeDayField,
     ...movedDaysField,
     isRecount: optionalFlag('Set if a later change of the costs, the budget, a pledge or a grant led to it.'),

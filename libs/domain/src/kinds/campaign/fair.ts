@@ -57,7 +57,7 @@ export const OpenFair = defineCommand<Input, CampaignState, AssociationLookups &
     const campaign = { campaignId: newCampaignId(id, book), fair: { place, heldAt, minimumMembers, closesAt } };
     const budget = { budgetId: newId('budget', id), lines, assetIds: [], total: money(sumAmounts(lines), currency) };
     return accept<CampaignEvent>(
-      { type: 'CampaignOpened', data: { ...campaign, ...presets, ...opening, currency } },
+      { type: 'CampaignOpened', data: { ...campaign, ...presets, ...opening, currency, holdsAmounts: true } },
       { type: 'CampaignBudgetProposed', data: { ...campaign, ...budget, evidence } },
     );
   },

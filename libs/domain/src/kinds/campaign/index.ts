@@ -8,6 +8,7 @@ import * as sales from './sales';
 import * as spending from './spending';
 import { evolveCampaign, type CampaignState } from './state';
 
+export * from './bearers';
 export { OpenCampaign, ProposeCampaignBudget, ApproveCampaignBudget } from './budget';
 export { EndCampaign } from './ending';
 export * from './events';

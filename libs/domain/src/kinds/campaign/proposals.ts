@@ -5,6 +5,7 @@ import { ifSet, money, partId, sumAmounts, type Money } from '@jointly/kernel';
 import type { ProposalsOf } from '../../framework/proposals';
 import { calculateFixedPledge } from '../../funding/fair';
 import { withFinalCosts, type FinalCosts } from './final-costs';
+import { followFairDay } from './last-day';
 import { omit } from 'es-toolkit';
 
 /**
@@ -68,13 +69,18 @@ export const campaignProposals: ProposalsOf<CampaignEvent, Campaign> = {
     CampaignBudgetProposed: {
       leftOut: ['replaces', 'fair'],
       adds: ({ fair, total }) => describeFair(fair, total),
-      before: (_, { lines, fair, currency }) => ({
-        lines,
-        ...(lines.length > 0 && describeFair(fair, money(sumAmounts(lines), currency))),
-      }),
+      effects: ({ fair }, campaign, now) => ({ countsInBooksAt: followFairDay(campaign, fair, now)?.tradedAt }),
+      before: (proposal, campaign, now) => {
+        const { lines, fair, currency, ended } = campaign;
+        return {
+          lines,
+          ...(lines.length > 0 && describeFair(fair, money(sumAmounts(lines), currency))),
+          ...(followFairDay(campaign, proposal.fair, now) && { countsInBooksAt: ended?.tradedAt }),
+        };
+      },
     },
     CampaignCostRecorded: {
-      leftOut: ['corrects'],
+      leftOut: ['corrects', 'isHeld'],
       before: ({ corrects = '' }, { costs }) => {
         const { line, amount, taxRate, supplierId } = costs.get(corrects) ?? {};
         return { line, amount, taxRate, supplierId };

@@ -1,7 +1,7 @@
 // Translates a campaign's events into facts for the members' results, which compare joint costs with acting alone. The
 // fact `pooled` states what the campaign spent, how much of that is `compared` with a price alone, and which members
 // (`users`) had the benefit, such as a stand. Who contributed, and how much, follows from the accounts.
-import { campaignSales, type Instant, type ResultFact } from '@jointly/kernel';
+import { campaignSales, ifSet, type Instant, type ResultFact } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import type { ResultTable } from '../../framework/fact-table';
 import type { CampaignData, CampaignEvent } from './events';
@@ -23,7 +23,13 @@ export const campaignResults: ResultTable<CampaignState, CampaignEvent> = {
     // All that a cancelled campaign spent is lost. Otherwise only what exceeds its recorded costs is, such as an
     // advance that was written off.
     const lost = isCancelled ? spent.minor : Math.max(0, spent.minor - totalSpent(campaign));
-    const amounts = { spent: spent.minor, compared, lost, ...(tax > 0 && !isCancelled && { tax }) };
+    const amounts = {
+      spent: spent.minor,
+      compared,
+      lost,
+      ...ifSet({ uncovered: data.uncovered?.minor }),
+      ...(tax > 0 && !isCancelled && { tax }),
+    };
     const pooled: ResultFact = { fact: 'pooled', action, ...amounts, baselines, users };
     // A campaign can be ended again to correct it. Its last day (`tradedAt`) is then stated only if it has changed.
     const { ended } = requireExisting(before);

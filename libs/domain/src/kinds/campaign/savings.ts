@@ -2,7 +2,18 @@
 // figure changes after the end. Only the "compared" budget lines count. These are the lines with a "price alone": what
 // one member would pay by itself, such as for its own stand at a fair.
 import { sum, sumBy, isEqual, pick } from 'es-toolkit';
-import { addTo, Decimal, money, type Command, type EnterpriseId } from '@jointly/kernel';
+import { takeOutOverrun } from '@jointly/indicators';
+import {
+  addTo,
+  Decimal,
+  money,
+  subtractMoney,
+  sumMoney,
+  type Command,
+  type EnterpriseId,
+  type Money,
+} from '@jointly/kernel';
+import { unsharedSurplus, type PoolTotalsState } from '../../accounts/pool';
 import { withAssociation } from '../../framework/lookups';
 import { fundingStream } from '../../framework/streams';
 import { listRaisedFundings, shareLoss } from '../../funding/rules';
@@ -24,6 +35,25 @@ export const withCampaignFunding = ({
 /** The total of the costs that count, in minor units. */
 export const totalSpent = (campaign: Campaign): number => sumBy(campaign.lines, ({ name }) => spentOn(campaign, name));
 
+/**
+ * The larger of two totals counts as spent. The total in the accounts (`pool`) also includes losses, such as a lost
+ * advance. But a new cost reaches the accounts later than the campaign's own total.
+ */
+export function calculateSpent(campaign: Campaign, pool: PoolTotalsState): number {
+  // In the accounts, the cost is a negative surplus.
+  const withoutFundersMoney = 0;
+  const postedCosts = pool.status === 'ABSENT' ? 0 : -unsharedSurplus(pool, withoutFundersMoney);
+  return Math.max(totalSpent(campaign), postedCosts);
+}
+
+/** What is spent once the costs have changed. What the accounts had added, such as a lost advance, still counts. */
+export const adjustSpent = (spent: number, before: Campaign, after: Campaign): number =>
+  Math.max(totalSpent(after), spent + totalSpent(after) - totalSpent(before));
+
+/** What the book bears of the spent money, because it exceeds all contributions and grants. */
+export const calculateUncovered = (fundings: readonly Funding[], spent: Money): Money =>
+  subtractMoney(spent, sumMoney([...shareLoss(fundings, spent, { isSpent: true }).values()], spent.currency));
+
 /** What each member bears of the spent money, in minor units. */
 function borneByMembers(fundings: readonly Funding[], spent: Ending['spent']): Map<EnterpriseId, number> {
   const byPledge = shareLoss(fundings, spent, { isSpent: true });
@@ -38,15 +68,19 @@ function borneByMembers(fundings: readonly Funding[], spent: Ending['spent']): M
  * equal part of what no member paid, since a subsidy is no saving. Example: a price alone of 900, own money of 300 and
  * a subsidy of 400 give a saving of 200. `enterpriseIds` are the members that had a stand; the others only have a cost.
  */
-export function computeSavings(
+function computeSavings(
   campaign: Campaign,
   { spent, enterpriseIds }: Pick<Ending, 'spent' | 'enterpriseIds'>,
   fundings: readonly Funding[],
 ): Ending['parts'] {
-  const { alone, compared, tax } = comparedSpending(campaign);
+  const { alone, compared, tax: wholeTax } = comparedSpending(campaign);
   if (compared === 0 || enterpriseIds.length === 0) return [];
+  const { spent: shared, tax } = takeOutOverrun(
+    { spent: spent.minor, tax: wholeTax, uncovered: calculateUncovered(fundings, spent).minor },
+    totalSpent(campaign) - compared,
+  );
   const toMoney = (minor: number) => money(minor, campaign.currency);
-  const net = spent.minor - tax;
+  const net = shared - tax;
   // Money pays for all budget lines in proportion to their costs. This gives the part of an amount that paid for the
   // compared lines, divided among `memberCount` members.
   const comparedPart = (minor: number, memberCount = 1) =>
@@ -68,30 +102,46 @@ export function computeSavings(
   });
 }
 
+/** The fields of an end that say who bears the costs, and what members saved. A cancelled campaign saves nothing. */
+export function shareSpending(
+  campaign: Campaign,
+  end: Pick<Ending, 'spent' | 'enterpriseIds'> & { readonly reason?: unknown },
+  fundings: readonly Funding[],
+) {
+  const uncovered = calculateUncovered(fundings, end.spent);
+  return {
+    fundingIds: fundings.map(({ fundingId }) => fundingId),
+    parts: end.reason === undefined ? computeSavings(campaign, end, fundings) : [],
+    ...(uncovered.minor > 0 && { uncovered }),
+  };
+}
+
+type CorrectedDay = Pick<Ending, 'tradedAt' | 'movedDays'>;
+
 /**
- * Returns the event that ends a campaign again with new figures, if its costs or prices alone have changed. Returns no
+ * Returns the event that ends a campaign again with new figures, if its costs, prices alone or day have changed. Returns no
  * event if the campaign has not ended yet.
  */
-export function recountEvents(before: Campaign, after: Campaign, known: FundingLookups): CampaignEvent[] {
+export function recountEvents(
+  before: Campaign,
+  after: Campaign,
+  known: FundingLookups,
+  day?: CorrectedDay,
+): CampaignEvent[] {
   const { currency, ended } = before;
   const change = totalSpent(after) - totalSpent(before);
   if (!ended) return [];
   const areFiguresUnchanged = change === 0 && isEqual(comparedSpending(before), comparedSpending(after));
-  if (areFiguresUnchanged) return [];
-  // What the accounts added to the costs at the end, such as a lost advance, still counts.
-  const spent = money(Math.max(totalSpent(after), ended.spent.minor + change), currency);
-  return [endedAgainEvent(after, { ...ended, spent }, known)];
+  if (areFiguresUnchanged && !day) return [];
+  const spent = money(adjustSpent(ended.spent.minor, before, after), currency);
+  return [endedAgainEvent(after, { ...ended, spent, ...day }, known)];
 }
 
 /** Builds the event that repeats a campaign's end, with each member's part by the present costs, pledges and grants. */
 export function endedAgainEvent(campaign: Campaign, ended: Ending, { funding }: FundingLookups): CampaignEvent {
-  const fundings = listRaisedFundings(funding.state);
-  const kept = pick(ended, ['campaignId', 'spent', 'enterpriseIds', 'tradedAt']);
+  const shares = shareSpending(campaign, ended, listRaisedFundings(funding.state));
+  const kept = pick(ended, ['campaignId', 'spent', 'enterpriseIds', 'tradedAt', 'movedDays']);
   // The reason for a cancellation is stored encrypted, and can't be read here. A fixed text takes its place.
-  const wasCancelled = ended.reason !== undefined;
-  const outcome = wasCancelled
-    ? { parts: [], reason: 'It was cancelled before.' }
-    : { parts: computeSavings(campaign, ended, fundings) };
-  const fundingIds = fundings.map(({ fundingId }) => fundingId);
-  return { type: 'CampaignEnded', data: { ...kept, fundingIds, ...outcome, isRecount: true } };
+  const cancellation = ended.reason !== undefined && { reason: 'It was cancelled before.' };
+  return { type: 'CampaignEnded', data: { ...kept, ...shares, ...cancellation, isRecount: true } };
 }

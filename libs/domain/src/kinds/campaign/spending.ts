@@ -33,6 +33,7 @@ import { evidenceSchema } from '../../parts/evidence';
 import { higherCostsRefusal } from '../../joint-action/higher-costs';
 import { campaignCommand, type CampaignRule } from './budget';
 import { campaignCostFields, type CampaignData, type CampaignEvent } from './events';
+import { markIfHeld, releaseIfEnded } from './last-day';
 import { refusal } from './refusals';
 import { recountEvents, totalSpent, withCampaignFunding } from './savings';
 import { spentOn, type Campaign, type CampaignCost } from './state';
@@ -48,17 +49,21 @@ export const namesBudgetLine: CampaignRule<{ readonly line: string; readonly amo
   return data.amount.minor > 0 ? undefined : refusal('AMOUNT_NOT_POSITIVE');
 };
 
-const costData = ({ campaignId, costs }: Campaign, costId: string) => ({
-  campaignId,
-  costId,
-  ...omit(getOrThrow(costs, costId), ['by', 'awaitsApproval', 'isApproved', 'voided', 'corrects']),
-});
+function costData(campaign: Campaign, costId: string) {
+  const cost = omit(getOrThrow(campaign.costs, costId), ['by', 'awaitsApproval', 'isApproved', 'voided', 'corrects']);
+  return { campaignId: campaign.campaignId, costId, ...cost, ...releaseIfEnded(campaign, cost) };
+}
 
-const voidedEvent = (
+function voidedEvent(
   campaign: Campaign,
   costId: string,
   explanation: Pick<CampaignData<'CampaignCostVoided'>, 'reason' | 'replacedBy'>,
-): CampaignEvent => ({ type: 'CampaignCostVoided', data: { ...costData(campaign, costId), ...explanation } });
+): CampaignEvent {
+  const data = { ...costData(campaign, costId), ...explanation };
+  // A cost that still waits was never posted, so nothing of it is held.
+  const isWaiting = campaign.costs.get(costId)?.awaitsApproval;
+  return { type: 'CampaignCostVoided', data: isWaiting ? omit(data, ['isHeld', 'releasedAt']) : data };
+}
 
 const withoutCost = (campaign: Campaign, costId: string | undefined): Campaign =>
   costId === undefined ? campaign : { ...campaign, costs: campaign.costs.delete(costId) };
@@ -76,7 +81,7 @@ export const isOverBudget = (campaign: Campaign, line: string): boolean =>
 const costRefusal = (before: Campaign, after: Campaign, known: AssociationLookups) =>
   higherCostsRefusal(known, { actionId: before.campaignId, before: totalSpent(before), after: totalSpent(after) });
 
-const withApproved = (campaign: Campaign, costId: string): Campaign =>
+export const withApproved = (campaign: Campaign, costId: string): Campaign =>
   withCounted(campaign, costId, getOrThrow(campaign.costs, costId));
 
 const ownerMaySpend: CampaignRule<{ readonly costId: string }, AssociationLookups> = (campaign, { data }, known) =>
@@ -111,7 +116,7 @@ export const RecordCampaignCost = campaignCommand<CreditorLookups & FundingLooku
     const incurredAt = data.incurredAt ?? correctedCost?.incurredAt;
     const usualDate = dateTrade([campaign.ended?.tradedAt ?? now], correctedCost);
     const date = incurredAt ? { incurredAt, tradedAt: incurredAt } : usualDate;
-    const cost = { ...data, ...debt, ...date, ...ifSet({ corrects: countingId }) };
+    const cost = { ...data, ...debt, ...date, ...markIfHeld(campaign, date), ...ifSet({ corrects: countingId }) };
     const after = withCounted(campaign, costId, { ...cost, by });
     const overspendingRefusal = costRefusal(campaign, after, known);
     if (overspendingRefusal) return refuse(overspendingRefusal);
@@ -123,7 +128,11 @@ export const RecordCampaignCost = campaignCommand<CreditorLookups & FundingLooku
       ...voidedIds.map((wrongId) => voidedEvent(campaign, wrongId, voidedFor(costId))),
       {
         type: 'CampaignCostRecorded',
-        data: { ...cost, costId, ...(needsApproval && { awaitsApproval: true as const }) },
+        data: {
+          ...cost,
+          costId,
+          ...(needsApproval ? { awaitsApproval: true as const } : releaseIfEnded(campaign, cost)),
+        },
       },
       ...(needsApproval ? [] : recountEvents(campaign, after, known)),
     );

@@ -47,6 +47,8 @@ export interface Campaign {
   readonly title: string;
   readonly currency: Currency;
   readonly fair?: FairTerms;
+  /** Whether its income and costs are advances until its last day. Releases up to 0.7 did not set it. */
+  readonly holdsAmounts?: true;
   /** The budget that waits for another person. */
   readonly proposed?: Proposal & { readonly proposedBy: PersonId };
   /** The approved budget lines; empty before the approval. */
@@ -63,13 +65,13 @@ export type CampaignState = Absent | Campaign;
 /** How each event type changes a campaign. */
 const evolveCampaignEvents = evolveByType<CampaignState, CampaignEvent>({
   CampaignOpened: {
-    creates: ({ data: { campaignId, clusterId, title, currency, fair } }) => ({
+    creates: ({ data: { campaignId, clusterId, title, currency, fair, holdsAmounts } }) => ({
       status: 'UNDERWAY',
       campaignId,
       clusterId,
       title,
       currency,
-      ...ifSet({ fair }),
+      ...ifSet({ fair, holdsAmounts }),
       lines: [],
       costs: Map(),
       sales: Map(),
@@ -90,7 +92,7 @@ const evolveCampaignEvents = evolveByType<CampaignState, CampaignEvent>({
   }),
   CampaignBudgetRejected: ({ proposed: _, ...campaign }) => campaign,
   CampaignCostRecorded: (campaign, { data, metadata: { actor: by } }) => {
-    const { costId, ...cost } = omit(data, ['campaignId', 'evidence']);
+    const { costId, ...cost } = omit(data, ['campaignId', 'evidence', 'releasedAt']);
     return { ...campaign, costs: campaign.costs.set(costId, { ...cost, by }) };
   },
   CampaignCostApproved: (campaign, { data: { costId } }) => {
@@ -119,7 +121,7 @@ const evolveCampaignEvents = evolveByType<CampaignState, CampaignEvent>({
     ...campaign,
     sales: updateOrThrow(campaign.sales, enterpriseId, { verifiedIn, corrects: undefined }),
   }),
-  CampaignEnded: (campaign, { data: { movedDays, ...ended } }) => ({
+  CampaignEnded: (campaign, { data: { movedDays, releasedCosts: _, ...ended } }) => ({
     ...(ended.lapsedBudgetId ? omit(campaign, ['proposed']) : campaign),
     ...(movedDays && { costs: campaign.costs.map((cost, costId) => withMovedDay(cost, costId, movedDays)) }),
     status: 'ENDED',
