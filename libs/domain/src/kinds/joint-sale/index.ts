@@ -3,7 +3,7 @@ export * from './commands';
 export * from './events';
 export { salePhase, salePhases, type JointSalePhase } from './phase';
 export { isUnweighed, poolValue, totalGradedQuantity } from './rules';
-export { listShares } from './sharing';
+export { listAwaitedShares, listShares } from './sharing';
 export { listSaleSteps } from './steps';
 export { creditedTo, dateStandings, type JointSaleState, type Sale } from './state';
 export { changesWhatMembersRelyOn } from './corrected-terms';

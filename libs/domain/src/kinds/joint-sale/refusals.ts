@@ -14,7 +14,7 @@ export const saleRefusals = {
   ],
   NOTHING_PROMISED: ['No member has promised anything at this buyer’s prices yet. Wait for promises.', 'WAIT'],
   NO_GATE_PRICE: [
-    'The gate price is missing, against which the gain is measured. Ask a verifier to record it first.',
+    'The gate price is missing, against which the saving is measured. Ask a verifier to record it first.',
     'ASK_SOMEBODY',
   ],
   CONTRACT_PENDING: [
@@ -73,7 +73,7 @@ export const saleRefusals = {
     'partPayments',
   ],
   GAIN_OUTDATED: [
-    'The sale has changed since this gain was calculated. Ask a treasurer or coordinator to share the proceeds again, and then check the new gain.',
+    'The sale has changed since this saving was calculated. Ask a treasurer or coordinator to share the proceeds again, and then check the new saving.',
     'shareId',
     'ASK_SOMEBODY',
   ],

@@ -193,6 +193,10 @@ export const listShares = (sale: Sale, partPayments?: readonly PartPayment[]) =>
     amount: subtractMoney(part.due, creditedTo(sale, enterpriseId).inAll),
   }));
 
+/** What members will still be credited once the buyer has paid its present bills. Negative if one must pay back. */
+export const listAwaitedShares = (sale: Sale) =>
+  listShares({ ...sale, open: sale.open.clear() }).filter(({ amount }) => amount.minor !== 0);
+
 /** Whether gate prices that were recorded after the last sharing change what any member would have earned alone. */
 export const isGainOutdated = (sale: Sale): boolean =>
   isComplete(sale) &&

@@ -45,6 +45,7 @@ export { calculateBillDifferences, calculateAssociationCost } from './rules/bill
 export type { BasketCorrection } from './rules/corrected-basket';
 export { calculateEmptiesRefund, readEmptiesEntry, type EmptiesInput } from './rules/empties-entry';
 export { cutToLimit } from './rules/article-limits';
+export { uninvoicedWithFreeDeposits } from './rules/expected-invoice';
 export * from './rules/invoice';
 export { calculateMostToPay } from './rules/most-to-pay';
 export * from './rules/order';

@@ -113,3 +113,67 @@ it('Free goods of a round can go back with those that were paid for', () => {
   giveBack(story, 44, 320, { enterpriseId: ben });
   expect(bill(story)).toEqual([0, 0, 0]);
 });
+
+describe.each([
+  ['without tax', {}, {}, 1],
+  ['with tax', { taxRate: '0.5', depositTaxRate: '0.5' }, {}, 1.5],
+  ['with tax that comes back', { taxRate: '0.5', depositTaxRate: '0.5' }, { salesTax: '0.5' }, 1.5],
+])('110 crates for the price of 100, %s', (_name, rates, rules, withTax) => {
+  function received(): RoundStory {
+    const story = ordered({ deposit: price('3'), ...rates }, 0, rules);
+    const rice = (quantity: string) => [{ article: 'RICE', quantity }];
+    story.does(RecordRoundReceipt, { lines: rice('110'), freeGoods: rice('10') });
+    return story;
+  }
+  const paper = (story: RoundStory, net: number, more = {}) =>
+    story.invoice({ number: `N-${story.events.length}`, total: etb(net * withTax), ...more });
+  const creditNote = (story: RoundStory, net: number, more = {}) =>
+    paper(story, net, { credits: story.round.invoices[0]!.owed.invoiceId, ...more });
+  /** What the members owe, what the association bears, and its claim for deposits. */
+  const outcome = (story: RoundStory) => [...bill(story.billed()), story.balance('empties') / 100];
+  const owed = [678 * withTax, 452 * withTax];
+  const heldDeposits = 'salesTax' in rules ? -30 : -30 * withTax;
+
+  it('are invoiced with a deposit on all, without a second person or a loss', () => {
+    const story = received();
+    expect(paper(story, 1130).events.at(-1)?.data).toMatchObject({ grounds: [], agreed: etb(1130) });
+    expect(outcome(story)).toEqual([...owed, 0, 0]);
+  });
+
+  it('are invoiced with a deposit on the paid ones, and later on the others', () => {
+    const story = received();
+    expect(paper(story, 1100).events.at(-1)?.data).toMatchObject({ grounds: [], agreed: etb(1100) });
+    expect(outcome(story)).toEqual([...owed, 0, heldDeposits]);
+    expect(paper(story, 30).events.at(-1)?.data).toMatchObject({ grounds: [] });
+    expect(outcome(story)).toEqual([...owed, 0, 0]);
+    expect(paper(story, 30).refusal?.code).toBe('ROUND_INVOICED');
+  });
+
+  it('lose that deposit again with a credit note', () => {
+    const story = received();
+    paper(story, 1130);
+    creditNote(story, 30);
+    expect(outcome(story)).toEqual([...owed, 0, heldDeposits]);
+  });
+
+  it('keep it if a credit note lowers the price', () => {
+    const story = received();
+    paper(story, 1130);
+    creditNote(story, 100, { lines: [{ article: 'RICE', unitPrice: price('7') }] });
+    expect(outcome(story)).toEqual([618 * withTax, 412 * withTax, 0, 0]);
+  });
+
+  it('take it along when they go back', () => {
+    const story = received();
+    paper(story, 1130);
+    giveBack(story, 66, 678 * withTax);
+    expect(outcome(story)).toEqual([0, 452 * withTax, 0, 0]);
+  });
+
+  it('are refused with another total, which names the nearest sum', () => {
+    expect(paper(received(), 1140).refusal).toMatchObject({
+      code: 'WRONG_TOTAL',
+      values: { sum: etb(1130 * withTax) },
+    });
+  });
+});

@@ -20,12 +20,13 @@ import type { AgreementLookups } from '../agreement/state';
 import { freeLineSchema } from '../events/billing';
 import { articleCodeSchema } from '../price-list/article';
 import { articleLimits, type Articles } from '../price-list/price-list';
+import { expectedOfCreditNote, expectedOfSupplier } from '../rules/expected-invoice';
 import {
-  expectedOfSupplier,
   calculateInvoiceGross,
   nothingInvoiced,
   applyStatedFigures,
   standingPapers,
+  type Invoiced,
 } from '../rules/invoice';
 import { withoutPaper, type Round } from '../state';
 import { findInvoice } from './deciding-invoices';
@@ -85,14 +86,18 @@ export const findCredited = (round: Round, { credits }: Pick<InvoiceInput, 'cred
 export const findSender = (round: Round, data: Pick<InvoiceInput, 'credits' | 'supplierId'>): string =>
   findCredited(round, data)?.owed.supplierId ?? data.supplierId ?? round.supplierId;
 
+function findExpected(round: Round, articles: Articles, data: InvoiceInput): Invoiced {
+  const credited = findCredited(round, data);
+  if (credited) return expectedOfCreditNote(round, articles, credited, data);
+  return findSender(round, data) === round.supplierId ? expectedOfSupplier(round, articles, data) : nothingInvoiced;
+}
+
 /** Calculates the invoice before and after this paper, and by how much the paper raises it with tax (`grossChange`). */
 export function readPaper(round: Round, articles: Articles, data: InvoiceInput) {
   const credited = findCredited(round, data);
-  const isFromRoundSupplier = findSender(round, data) === round.supplierId;
-  const expectedInvoice = isFromRoundSupplier ? expectedOfSupplier(round, articles, data) : nothingInvoiced;
   const before = credited ?? nothingInvoiced;
   const returns = data.returned && withFreeParts(round, before, data.returned);
-  const expected = returns ? withoutReturned(before, returns) : (credited ?? expectedInvoice);
+  const expected = returns ? withoutReturned(before, returns) : findExpected(round, articles, data);
   const after = applyStatedFigures(round, articles, expected, data);
   const grossChange = calculateInvoiceGross(round, after) - calculateInvoiceGross(round, before);
   const returned =

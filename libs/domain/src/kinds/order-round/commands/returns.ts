@@ -1,5 +1,6 @@
 // Reads and checks a credit note for goods that went back. Its lines follow from the returned quantities. If its total
 // is not their value, those who gave the goods back share the difference by value.
+import { omit } from 'es-toolkit';
 import { allocate, Decimal, inputRefusal, money, orThrow, type Money, type Refusal } from '@jointly/kernel';
 import { findFirstRefusal } from '../../../framework/first-refusal';
 import { getOrThrow } from '../../../framework/get-or-throw';
@@ -7,6 +8,7 @@ import { noSuch } from '../../../framework/refusals';
 import type { CreditedReturn, ReturnedArticle } from '../events/returns';
 import type { Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
+import { withFreeQuantity } from '../rules/free-deposits';
 import { calculateInvoiceGross, linesByArticle, standingPapers, type Invoiced } from '../rules/invoice';
 import {
   getChargedQuantity,
@@ -16,6 +18,7 @@ import {
   getTakenQuantity,
 } from '../rules/quantities';
 import {
+  countFreeReturned,
   countPaidReturned,
   countReturned,
   listReturns,
@@ -52,7 +55,7 @@ export function withFreeParts(round: Round, invoice: Invoiced, returns: Returns)
 export const withoutReturned = (invoice: Invoiced, returns: Returns): Invoiced => ({
   ...invoice,
   lines: invoice.lines.map((line) => ({
-    ...line,
+    ...withFreeQuantity(line, Decimal.sub(line.freeQuantity ?? 0, countFreeReturned(returns, line.article))),
     quantity: Decimal.sub(line.quantity, countPaidReturned(returns, line.article)).toFixed(),
   })),
 });
@@ -74,7 +77,7 @@ export function valueReturnedArticles(
 export function creditReturns(round: Round, invoice: Invoiced, returns: Returns, withheld: Money): CreditedReturn[] {
   const lines = linesByArticle(invoice);
   const shares = returns.map((goods, index) => {
-    const line = { ...getOrThrow(lines, goods.article), quantity: goods.quantity };
+    const line = { ...omit(getOrThrow(lines, goods.article), ['freeQuantity']), quantity: goods.quantity };
     const weight = Decimal.max(1, calculateInvoiceGross(round, { lines: [line], freight: 0 }));
     return { id: String(index), weight, goods, taxRate: line.taxRate };
   });

@@ -100,6 +100,8 @@ const invoicedLineSchema = objectSchema({
   taxRate: shareSchema,
   deposit: optional(unitPriceSchema),
   depositTaxRate: optional(shareSchema),
+  /** Free goods beyond `quantity`, on which the deposit is charged too. */
+  freeQuantity: optional(quantityValueSchema),
 });
 export type InvoicedLine = Static<typeof invoicedLineSchema>;
 

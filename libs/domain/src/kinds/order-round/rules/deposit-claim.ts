@@ -19,8 +19,8 @@ import type { FreeLine } from '../events/billing';
 import type { BilledDeposits } from '../events/store';
 import type { Articles } from '../price-list/price-list';
 import type { Round } from '../state';
+import { listLineDeposits } from './free-deposits';
 import { combineRecordedInvoices, standingInvoice } from './invoice';
-import { depositAmounts } from './order';
 import { isForEmpties, limitToPartOf, sumInBooks, type Bills } from './stock';
 
 /** Lists members' lines of these kinds. DEPOSIT charges a deposit, and EMPTIES refunds one with a negative amount. */
@@ -32,7 +32,7 @@ function listBilled(articles: Articles, bills: Bills, ...kinds: string[]) {
 
 /** The deposits that suppliers invoice and that members get back, less those that members pay. */
 function sumDepositsPaid(round: Round, articles: Articles, bills: Bills): number {
-  const invoiced = standingInvoice(round, articles).lines.flatMap((line) => depositAmounts(line, line.quantity));
+  const invoiced = standingInvoice(round, articles).lines.flatMap(listLineDeposits);
   const billed = listBilled(articles, bills, 'DEPOSIT', 'EMPTIES');
   return sumInBooks(round, [...invoiced, ...billed.map((line) => ({ ...line, minor: -line.minor }))]);
 }

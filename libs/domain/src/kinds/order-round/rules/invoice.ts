@@ -11,7 +11,6 @@ import {
   orThrow,
   sumDecimalsBy,
   sumMinor,
-  type Money,
 } from '@jointly/kernel';
 import { isAtMost } from '../../../framework/decimal-texts';
 import { getOrThrow } from '../../../framework/get-or-throw';
@@ -23,7 +22,7 @@ import type { Articles } from '../price-list/price-list';
 import { requireOrder } from '../required-parts';
 import { isForGoods, type Round, type SupplierInvoice } from '../state';
 import { deliveredArticles, getPayableQuantity } from './quantities';
-import { depositAmounts } from './order';
+import { countChargedFree, countKeptFree, listLineDeposits, withFreeQuantity } from './free-deposits';
 import { countPaidReturned, listReturns } from './returns';
 
 /** What one invoice charges, or several together. */
@@ -47,7 +46,8 @@ export const agreedLine = (round: Round, article: Article): InvoicedLine => ({
   ...ifSet({ deposit: article.deposit, depositTaxRate: article.depositTaxRate }),
 });
 
-const hasQuantity = ({ quantity }: InvoicedLine): boolean => Number(quantity) > 0;
+export const hasQuantity = (line: InvoicedLine): boolean =>
+  Number(line.quantity) > 0 || line.freeQuantity !== undefined;
 
 /** What all invoices together should state. */
 export const agreedInvoice = (round: Round, articles: Articles): Invoiced => ({
@@ -96,7 +96,7 @@ const sumQuantities = (lines: readonly InvoicedLine[] = []): Decimal =>
 const hasInvoiceForGoods = (round: Round): boolean => round.invoices.some((paper) => isForGoods(round, paper));
 
 /** The agreed freight that no invoice states. It is expected on the supplier's first invoice only. */
-function unstatedFreight(round: Round): number {
+export function unstatedFreight(round: Round): number {
   if (hasInvoiceForGoods(round)) return 0;
   const agreedFreight = round.order?.freight.minor ?? 0;
   return Math.max(0, agreedFreight - combineRecordedInvoices(round).freight);
@@ -178,37 +178,26 @@ export function applyStatedFigures(
 
 const listTaxableAmounts = ({ lines, freight, freeLines = [] }: Invoiced, freightTaxRate = '0') => [
   ...lines.map(({ unitPrice, quantity, taxRate }) => ({ minor: minorAt(unitPrice, quantity), taxRate })),
-  ...lines.flatMap((line) => depositAmounts(line, line.quantity)),
+  ...lines.flatMap(listLineDeposits),
   ...freeLines.map(({ amount, taxRate }) => ({ minor: amount.minor, taxRate })),
   { minor: freight, taxRate: freightTaxRate },
 ];
 
 export const calculateInvoiceNet = (invoice: Invoiced): number => sumMinor(listTaxableAmounts(invoice));
 
-/** What all invoices together should ask for, without tax. */
-export const agreedAmount = oncePerState((round: Round, articles: Articles): number =>
-  calculateInvoiceNet(agreedInvoice(round, articles)),
-);
+/** What all invoices together should ask for, without tax. Deposits on free goods count as far as they are invoiced. */
+export const agreedAmount = oncePerState((round: Round, articles: Articles): number => {
+  const chargedLines = combineRecordedInvoices(round).lines.filter(({ freeQuantity }) => freeQuantity);
+  const lines = deliveredArticles(round, articles).map((article) => {
+    const line = agreedLine(round, article);
+    const charged = countChargedFree(chargedLines, article.code);
+    return charged.isZero() ? line : withFreeQuantity(line, Decimal.min(charged, countKeptFree(round, article.code)));
+  });
+  return calculateInvoiceNet({ lines, freight: requireOrder(round).freight.minor });
+});
 
 export const calculateInvoiceGross = ({ terms }: Round, invoice: Invoiced): number =>
   sumWithTax(listTaxableAmounts(invoice, terms.freightTaxRate));
-
-/**
- * What a new invoice of the round's supplier is expected to charge. If a bill without goods came first, such as a
- * driver's, it is unclear whether the supplier still charges the freight. The reading nearer to the printed total wins.
- */
-export function expectedOfSupplier(
-  round: Round,
-  articles: Articles,
-  paper: StatedInvoiceFigures & { readonly total: Money },
-): Invoiced {
-  const expected = uninvoiced(round, articles);
-  const withFreight = { ...expected, freight: unstatedFreight(round) };
-  if (withFreight.freight === expected.freight) return expected;
-  const distanceFromTotal = (before: Invoiced) =>
-    Math.abs(calculateInvoiceGross(round, applyStatedFigures(round, articles, before, paper)) - paper.total.minor);
-  return distanceFromTotal(withFreight) < distanceFromTotal(expected) ? withFreight : expected;
-}
 
 /**
  * Counts the lines that bear tax. The printed total may be off by a minor unit for each, since suppliers round
@@ -224,7 +213,7 @@ function mergeAtAveragePrice(lines: readonly InvoicedLine[]): InvoicedLine {
   if (lines.length === 1) return first;
   const quantity = sumQuantities(lines);
   const value = Decimal.sum(...lines.map((line) => new Decimal(line.unitPrice.amount).times(line.quantity)));
-  const amount = value.div(quantity).toDecimalPlaces(6).toFixed();
+  const amount = quantity.isZero() ? first.unitPrice.amount : value.div(quantity).toDecimalPlaces(6).toFixed();
   return { ...first, quantity: quantity.toFixed(), unitPrice: { ...first.unitPrice, amount } };
 }
 

@@ -24,6 +24,9 @@ export const countPaidReturned = (returns: readonly ReturnWithFreePart[], code: 
     article === code ? Decimal.sub(quantity, freeQuantity) : 0,
   );
 
+export const countFreeReturned = (returns: readonly ReturnWithFreePart[], code: string): Decimal =>
+  countReturned(returns, code).minus(countPaidReturned(returns, code));
+
 /** What the supplier did not credit of the goods' value, in minor units without tax. */
 export const sumWithheld = (returns: readonly CreditedReturn[] = []): number =>
   sumBy(returns, ({ withheld }) => withheld?.minor ?? 0);
