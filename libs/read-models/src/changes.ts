@@ -75,6 +75,7 @@ const searchedItemFields = [
   'since',
   'undoesId',
   'reference',
+  'isPartOfRow',
   'reason',
   'purpose',
   'invoiceNumber',

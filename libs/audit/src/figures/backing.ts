@@ -14,7 +14,12 @@ export interface BackingSource {
   readonly directory: { mandates(): Promise<readonly object[]> };
   readonly results: {
     backing(
-      request: { lines: readonly ResultLine[]; currency: Currency; mandates: readonly object[] },
+      request: {
+        lines: readonly ResultLine[];
+        currency: Currency;
+        mandates: readonly object[];
+        version?: number | undefined;
+      },
       asOf: Instant,
       lateSequences?: readonly number[],
     ): Promise<Backing>;

@@ -58,7 +58,7 @@ async function addBacking({ results, directory }: PeriodSource, statement: Shown
   const { book, year, currency, closedAt, sequence: upTo, resultsVersion: version } = statement;
   if (!statement.showsResults) return statement;
   const lines = selectLines(await results.lines({}, { upTo, version }), book, year);
-  const request = { lines, currency, mandates: await directory.mandates() };
+  const request = { lines, currency, version, mandates: await directory.mandates() };
   const asOf = scope.end ? earliest(closedAt, later(scope.end, -1)) : closedAt;
   // A permit can also show late entries, which were made after its period. Those before the closing count too.
   const lateSequences = [...(scope.lateEvents?.values() ?? [])].flatMap(({ sequence }) =>

@@ -38,7 +38,7 @@ const kindSchema = enumSchema('CommitmentKind', 'What a member had to do.', {
   OTHER_DEBT: 'Pay dues or another debt that is in no figure. It is listed only if it is overdue or was written off.',
 });
 
-const entryShape = named(
+export const entryShape = named(
   'RecordEntry',
   'One commitment of a member, and what came of it.',
   Type.Object({

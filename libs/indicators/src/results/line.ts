@@ -1,4 +1,5 @@
-import type { AccountHeading, ActionRef, AmountAlone, EnterpriseId, Instant } from '@jointly/kernel';
+import type { AccountHeading, ActionRef, AmountAlone, EnterpriseId, Instant, Money } from '@jointly/kernel';
+import type { Counted } from '../reliability/results';
 
 /**
  * The amounts that a line can have. Most are money in minor units, which `row-shape.ts` describes. Three are counts:
@@ -40,4 +41,6 @@ export interface ResultLine {
    * baseline, and this field lists all of them. `together` is what the things cost or earned in the joint action.
    */
   readonly comparison?: { readonly baselines: readonly AmountAlone[]; readonly together: number };
+  /** Set only for a commitment that is `due`. */
+  readonly commitment?: Counted & { readonly value: Money | null };
 }

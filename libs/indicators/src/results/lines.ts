@@ -154,6 +154,7 @@ export function commitmentLines(state: ReliabilityState, now: Instant): ResultLi
         enterprise: obligation.enterprise,
         at: earliest(commitment.dueAt, now),
         amounts,
+        commitment: { ...commitment, value: obligation.value },
       });
     }
   return lines;

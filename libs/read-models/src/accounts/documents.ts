@@ -84,6 +84,10 @@ export const statementLineShape = defineDocument('StatementLine', 'A line of an 
   itemId: described(idSchema, 'The debt, payment or correction that was posted here.'),
   actionId,
   amount: described(moneySchema, 'The amount. A charge raises what a member owes, a payment lowers it.'),
+  recovered: optional(
+    moneySchema,
+    'For a payment of written-off bills: that part, which is not in `amount`. It has the opposite sign of the payment. Null for other lines.',
+  ),
   balance: described(moneySchema, 'What the party owes after it. Negative if it has credit.'),
 });
 export interface StatementLine extends DocumentOf<typeof statementLineShape> {
@@ -169,6 +173,8 @@ export const itemShape = defineDocument(
     status: described(itemStatusSchema, 'Whether it counts.'),
     disputeId: nullable(idSchema, 'The open dispute about it. Until the dispute is over, the item is not overdue.'),
     undoesId: nullable(idSchema, 'The item that it takes back.'),
+    isReturned: optional(Type.Boolean(), 'For a reversal: true if it says that the bank returned the payment.'),
+    wasReturned: optional(Type.Boolean(), 'For a payment: true while it is reversed because the bank returned it.'),
     correctionId: optional(idSchema, 'The latest entry that was made to replace it. Its status says whether it did.'),
     settlesId: nullable(
       idSchema,
@@ -203,13 +209,16 @@ export const itemShape = defineDocument(
     ),
     paymentReference: nullable(
       Type.String(),
-      'For an amount that the party owes: 8 digits that the payment should name, so that it is found on the bank statement. Blanks do not matter.',
+      'For an amount that the party owes: 8 digits that the message of the transfer should have, so that it is found on the bank statement. Blanks do not matter.',
     ),
     isPrepayment: described(
       Type.Boolean(),
       'Whether it asks the member for money before a purchase is ordered, or reduces what was asked.',
     ),
-    reference: nullable(sealedText, 'For a payment: the reference on the bank statement. Null if it was erased.'),
+    reference: nullable(
+      sealedText,
+      'For a payment: the reference on the bank statement. Null if it was erased. For a part of a split row, also null unless the viewer keeps the book.',
+    ),
     enteredById: nullable(idSchema, 'The person who entered it. Null if it follows from a joint action.'),
     decidedById: nullable(idSchema, 'The person who confirmed or rejected it.'),
     reason: nullable(sealedText, 'Why it was entered, or rejected.'),
@@ -238,6 +247,8 @@ export interface ItemDocument extends Omit<
   readonly takesUp?: readonly string[];
   /** The original content of its row in an imported bank statement, if somebody corrected that row. */
   readonly correctedFrom?: SealedAt;
+  /** Set for a part of a split row of a bank statement. Its `reference` may name other members. */
+  readonly isPartOfRow?: boolean;
   /** The latest accounting date on which its open amount rose. Nothing can settle that amount earlier. */
   readonly openedAt: Instant;
   /** When a correction that is dated back last raised its open amount. A refund is owed only from then. */

@@ -71,7 +71,7 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: Accou
     // The other parts of joint actions, such as joint runs, are not shown.
     ...(action?.part?.startsWith('booking_') && { bookingId: action.part }),
     ...(isOutlay(event.data) && { isOutlay: true }),
-    ...ifSet({ payerId: payer?.id, aboveLimit }),
+    ...ifSet({ payerId: payer?.id, aboveLimit, isReturned: event.data.isReturned }),
     ...(payer?.kind === 'BOOK' && { payingBook: payer.id }),
     ...(foreignAmount && { foreignAmount, worth: Math.abs(amount.minor) }),
   };
@@ -80,7 +80,7 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: Accou
 /** Stores an item that one person has entered. It has no effect until it is posted. */
 export function enterItem(event: EventOfType<'ItemEntered'>, tables: AccountTables): void {
   const { itemId, meantFor = null, alsoFor = [], takesUp, countsFrom, replaces } = event.data;
-  const { reference = null, reason = null, evidence, correctedFrom } = event.data;
+  const { reference = null, reason = null, evidence, correctedFrom, isPartOfRow } = event.data;
   // A correction inherits the evidence of the entry that it replaces, unless that entry was another party's.
   const replacesOtherPartysEntry = event.data.movedFrom !== undefined;
   const inheritedEvidence =
@@ -94,6 +94,7 @@ export function enterItem(event: EventOfType<'ItemEntered'>, tables: AccountTabl
     reason: withSealPlaces(reason, event),
     ...ifSet({
       takesUp,
+      isPartOfRow,
       countedAt: countsFrom,
       replacesId: replaces,
       evidence: withSealPlaces(evidence, event) ?? inheritedEvidence,
@@ -118,7 +119,7 @@ export function postItem(event: EventOfType<'ItemPosted'>, tables: AccountTables
   tables.items.put(itemId, Object.assign(item, dates));
   // If the item evens out a small difference or an exchange difference, this is the payment that it came with.
   const paymentId = paymentOfDifference(itemId);
-  if (undoes !== undefined) reduceAmount(undoes, Math.abs(amount.minor), tables);
+  if (undoes !== undefined) reduceAmount(undoes, Math.abs(amount.minor), event.data.isReturned === true, tables);
   else if (paymentId) tables.items.update(paymentId, { differenceId: itemId });
 }
 
@@ -130,10 +131,11 @@ export function redateItem(event: EventOfType<'ItemRedated'>, tables: AccountTab
 }
 
 /** Takes back a part of an item. If the item is itself a reversal, what it had taken back is restored. */
-function reduceAmount(id: string, minor: number, tables: AccountTables): void {
-  const { amount, undoesId } = tables.items.getOrThrow(id);
+function reduceAmount(id: string, minor: number, isReturned: boolean, tables: AccountTables): void {
+  const { amount, undoesId, wasReturned } = tables.items.getOrThrow(id);
   tables.items.update(id, { amount: money(amount.minor - minor, amount.currency) });
-  if (undoesId !== null) reduceAmount(undoesId, -minor, tables);
+  if (undoesId !== null) reduceAmount(undoesId, -minor, isReturned, tables);
+  else if (isReturned || wasReturned) tables.items.update(id, { wasReturned: isReturned && minor > 0 });
 }
 
 export function rejectItem(event: EventOfType<'ItemRejected'>, tables: AccountTables): void {

@@ -1,5 +1,5 @@
 // The statement of one party's account.
-import { money } from '@jointly/kernel';
+import { ifSet, money } from '@jointly/kernel';
 import { sql } from 'kysely';
 import { mapPage, readPage, reversed, type Page, type PageRequest } from '../paging';
 import type { Reader } from '../reader';
@@ -16,7 +16,23 @@ export interface StatementRequest extends InBook {
    * accounting dates implies it.
    */
   readonly byDate?: boolean;
+  /** Whether to list payments that only recovered what was written off, and so left the balance as it was. */
+  readonly withRecoveries?: boolean;
 }
+
+const lineColumns = [
+  'sequence',
+  'at',
+  'datedAt',
+  'belongsAt',
+  'day',
+  'kind',
+  'itemId',
+  'actionId',
+  'minor',
+  'currency',
+  'correctsDay',
+] as const;
 
 /** Reads a page of a party's statement. Each line has the balance after it, including the lines before the period. */
 export async function readStatement(
@@ -29,19 +45,27 @@ export async function readStatement(
   const hasPeriodOfDates = (datedFrom ?? datedUntil) !== undefined;
   const isByDate = byDate === true || hasPeriodOfDates;
   const lineOrder = isByDate ? sql`day, sequence` : sql`sequence`;
-  const entries = reader.from('entries', { book, account: `party:${party}` });
-  const withBalances = entries
-    .select(['sequence', 'at', 'datedAt', 'belongsAt', 'day', 'kind', 'itemId', 'actionId', 'minor', 'currency'])
-    .select('correctsDay')
+  const ofParty = { book, account: `party:${party}` };
+  const recoveries = reader.from('recoveries', ofParty);
+  const entries = reader.from('entries', ofParty).select(lineColumns);
+  const lines = request.withRecoveries
+    ? entries.unionAll(recoveries.select(lineColumns).where('minor', '=', 0))
+    : entries;
+  const withBalances = reader
+    .fromResult(lines.as('posted'))
+    .selectAll()
     .select(sql<number>`sum(minor) over (order by ${lineOrder})`.as('balance'));
   const inPeriod = reader.fromResult(withBalances.as('lines')).selectAll().where(isWithin(request));
   // The cursor is an event's number. `readPage` looks up that event's day in `rows`, to know where the page begins.
-  const sorted = { by: isByDate ? ['day'] : [], rows: entries.selectAll() };
+  const sorted = { by: isByDate ? ['day'] : [], rows: lines };
   const rows = await readPage(inPeriod, latestFirst ? reversed(page) : page, { by: 'sequence', sorted });
+  const recoveryRows = await recoveries.select(['sequence', 'recovered', 'currency']).execute();
+  const recoveredByEvent = new Map(recoveryRows.map((row) => [row.sequence, money(row.recovered, row.currency)]));
   return mapPage(rows, ({ minor, balance, currency, sequence: since, day: _, ...line }) => ({
     ...line,
     correctsDay: line.correctsDay === 1,
     amount: money(minor, currency),
+    ...ifSet({ recovered: recoveredByEvent.get(since) }),
     balance: money(balance, currency),
     since,
   }));

@@ -183,10 +183,10 @@ export class AccountQueries {
       .execute();
   }
 
-  /** The entered or posted items that move money in a book: opening balances, and items from `datedFrom` on. */
-  movements(datedFrom: Instant, book?: string): Promise<MovingItem[]> {
+  /** The items that move money in a book, by default without rejected ones: opening balances, and items from `datedFrom` on. */
+  movements(datedFrom: Instant, book?: string, status = ['ENTERED', 'POSTED']): Promise<MovingItem[]> {
     const items = this.reader
-      .from('items', { book: book ?? null, status: ['ENTERED', 'POSTED'] })
+      .from('items', { book: book ?? null, status })
       .where(itemField('moved'), '!=', nothingMoved)
       .where(sql<boolean>`(${itemField('datedAt')} >= ${datedFrom} OR ${itemField('kind')} = 'OPENING')`)
       .orderBy('since');

@@ -32,6 +32,12 @@ export interface EntryRow extends DatedRow {
   readonly correctsDay: 0 | 1;
 }
 
+/** A payment's line on its party's account, if it changes what is written off. Its `minor` can be zero. */
+export interface RecoveryRow extends Omit<EntryRow, 'originalId' | 'fee'> {
+  /** The part of the payment that is not in `minor`. It is below zero if the payment is reversed. */
+  readonly recovered: number;
+}
+
 /** The sum and the number of an account's entries in a month of their accounting days, such as "2026-12". */
 export interface MonthTotal extends Pick<EntryRow, 'book' | 'account' | 'currency' | 'minor' | 'fee'> {
   readonly month: string;

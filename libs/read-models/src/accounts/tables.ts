@@ -3,7 +3,7 @@ import { documents, rows, type RecordedOfType, type Writers } from '@jointly/pro
 import type { AccountEvent, FigureTime } from '@jointly/domain';
 import { latest } from '@jointly/kernel';
 import type { ItemDocument } from './documents';
-import type { EntryRow, MonthTotal, OpenChangeRow } from './rows';
+import type { EntryRow, MonthTotal, OpenChangeRow, RecoveryRow } from './rows';
 import type { Outflow } from './outflows/documents';
 import type { BookYears } from './years/documents';
 
@@ -43,6 +43,25 @@ export const tables = {
       ['association', 'book', 'belongsAt'],
       ['association', 'book', 'originalId'],
     ],
+  }),
+  /** A payment of a written-off bill lowers the loss, and not the party's balance. Statements show it all the same. */
+  recoveries: rows<RecoveryRow>({
+    columns: [
+      'book',
+      'account',
+      'at',
+      'datedAt',
+      'belongsAt',
+      'day',
+      'kind',
+      'itemId',
+      'actionId',
+      'minor',
+      'currency',
+      'correctsDay',
+      'recovered',
+    ],
+    indexes: [['association', 'book', 'account']],
   }),
   monthTotals: documents<MonthTotal, keyof MonthTotal>({
     columns: {

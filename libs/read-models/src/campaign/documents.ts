@@ -50,6 +50,7 @@ export const campaignShape = defineDocument('Campaign', 'A campaign, such as a f
   ...campaignFields,
   fair: optional(fairSchema, 'Null unless it was opened with `openFair`.'),
   phase: described(phases, 'The step that it has reached, in the words of its own kind.'),
+  isCancelled: described(Type.Boolean(), 'Whether it was called off. Its phase is SETTLING until everything is paid.'),
   currency,
   openedAt,
   budget: nullable(budget, 'The approved budget. Null before there is one.'),

@@ -87,6 +87,7 @@ const changesByEvent: {
   }),
   CampaignEnded: ({ data: { reason, lapsedBudgetId, enterpriseIds } }) => ({
     participants: enterpriseIds.map((enterpriseId) => ({ enterpriseId })),
+    isCancelled: reason !== undefined,
     ended: reason === undefined ? 'CLOSED' : 'CANCELLED',
     ...(lapsedBudgetId && { proposedBudget: null }),
   }),
@@ -110,6 +111,7 @@ function newCampaign({
     bookId: bookIdOf(id),
     ...terms,
     phase: 'PLANNED',
+    isCancelled: false,
     openedAt,
     since,
     budget: null,
@@ -132,7 +134,7 @@ function derivePhase({ ended, open, isFunding, budget }: CampaignDocument): Camp
 /** The read model of campaigns. Their phase follows from the budget, the funding and the open items on accounts. */
 export const campaigns = defineProjection({
   name: 'campaigns',
-  foldVersion: 7,
+  foldVersion: 8,
   categories: [campaign.category, funding.category, account.category],
   tables: {
     campaigns: listed<CampaignDocument>(),

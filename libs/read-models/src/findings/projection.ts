@@ -33,7 +33,7 @@ import { listObservedIds, tables, type Tables } from './tables';
  */
 export const findings = defineProjection({
   name: 'findings',
-  foldVersion: 19,
+  foldVersion: 20,
   categories: actingCategories,
   aggregates: [account, association, bulkPurchase],
   tables,

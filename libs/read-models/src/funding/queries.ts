@@ -19,6 +19,11 @@ export class FundingQueries {
     return this.reader.find('fundings', {}, sql`AND document ->> 'outcome' ISNULL ORDER BY since DESC`);
   }
 
+  /** The fundings that reached their target, and whose joint action is not over. */
+  reached(): Promise<FundingDocument[]> {
+    return this.reader.find('fundings', {}, sql`AND document ->> 'outcome' = 'REACHED'`);
+  }
+
   /** The fundings that were reached, failed or were cancelled after this time, unless their money is spent. */
   endedSince(at: Instant): Promise<FundingDocument[]> {
     return this.reader.find(

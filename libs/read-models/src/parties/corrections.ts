@@ -4,4 +4,6 @@ import type { SealedAt } from '@jointly/kernel';
 export interface WithCorrections {
   /** New values that wait for a second person. The API shows them in their proposals. */
   readonly corrections?: { readonly [Field in 'name' | 'phone' | 'email' | 'registrationNumber']?: SealedAt };
+  /** The names that it had before, the oldest first. A bank may print one of them for years. The API doesn't show them. */
+  readonly formerNames?: readonly SealedAt[];
 }

@@ -133,7 +133,7 @@ export const plotShape = defineDocument('Plot', 'A plot where an enterprise’s 
 });
 export type PlotDocument = DocumentOf<typeof plotShape>;
 
-export interface EnterpriseDocument extends ListedDocumentOf<typeof enterpriseShape> {
+export interface EnterpriseDocument extends ListedDocumentOf<typeof enterpriseShape>, WithCorrections {
   /** Set if a person chose the member number, and not Jointly. */
   readonly hasOwnNumber?: boolean;
   /** Absent if no plot was ever located. */

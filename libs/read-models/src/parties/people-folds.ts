@@ -10,7 +10,7 @@ import {
   type PersonEvent,
   type SupplierEvent,
 } from '@jointly/domain';
-import { ifSet, parseStreamId } from '@jointly/kernel';
+import { ifSet, parseStreamId, type SealedAt } from '@jointly/kernel';
 import { wholeAssociation, type Recorded, type Change } from '@jointly/projections';
 import { compact, omit, union, uniq, without } from 'es-toolkit';
 import { changeFolds, dataWithSealPlaces, documentsUnchanged, type FoldsInto } from '../documents';
@@ -19,19 +19,23 @@ import type { PersonDocument } from './documents';
 import { joinFolds } from './join-folds';
 import type { DirectoryTables } from './tables';
 
+type StoredEntry = WithCorrections & { readonly name: SealedAt | null };
+
 /** Corrects the entry of a person, an enterprise or a supplier, depending on the category of the event's stream. */
 function updateEntry(
   event: Recorded<EntryEvent | CorrectionEvent>,
   tables: DirectoryTables,
-  change: (storedEntry: WithCorrections) => object,
+  change: (storedEntry: StoredEntry) => object,
 ): void {
   const { subjectId } = event.data;
   const { category } = parseStreamId(event.stream);
   if (category === 'person') tables.persons.update(subjectId, change);
-  else if (category === 'enterprise')
-    tables.enterprises.update(subjectId, (storedEntry) => change(storedEntry as WithCorrections));
+  else if (category === 'enterprise') tables.enterprises.update(subjectId, change);
   else tables.suppliers.update(subjectId, change);
 }
+
+/** The change that keeps the present name of an entry that gets a new one. */
+const keepName = ({ name, formerNames = [] }: StoredEntry) => name && { formerNames: [...formerNames, name] };
 
 const emptyPersonFields: Omit<PersonDocument, 'id' | 'name'> = {
   confirmedContacts: [],
@@ -74,7 +78,8 @@ const endCorrection = (event: Recorded<CorrectionEvent>, tables: DirectoryTables
   updateEntry(event, tables, (storedEntry) => {
     const field = fieldOfDetail[event.data.detail];
     const { [field]: value, ...corrections } = storedEntry.corrections ?? {};
-    return { corrections, ...(event.type === 'CorrectionConfirmed' && { [field]: value }) };
+    if (event.type !== 'CorrectionConfirmed') return { corrections };
+    return { corrections, [field]: value, ...(field === 'name' && keepName(storedEntry)) };
   });
 
 const correctionFolds: FoldsInto<DirectoryTables, CorrectionEvent> = {
@@ -102,12 +107,16 @@ export const peopleFolds: FoldsInto<DirectoryTables, PersonEvent | SupplierEvent
   ...correctionFolds,
   EntryCorrected: (event, tables) => {
     const entry = omit(dataWithSealPlaces(event), ['subjectId', 'identity']);
-    updateEntry(event, tables, () => ({ ...entry, ...(entry.memberNumber && { hasOwnNumber: true }) }));
+    updateEntry(event, tables, (storedEntry) => ({
+      ...entry,
+      ...(entry.name && keepName(storedEntry)),
+      ...(entry.memberNumber && { hasOwnNumber: true }),
+    }));
   },
   EntryErased: (event, tables) => {
     const isPerson = parseStreamId(event.stream).category === 'person';
     const erasedFields = isPerson ? { ...emptyPersonFields, erasedAt: event.occurredAt } : { village: null };
-    updateEntry(event, tables, () => ({ name: null, corrections: undefined, ...erasedFields }));
+    updateEntry(event, tables, () => ({ name: null, formerNames: undefined, corrections: undefined, ...erasedFields }));
   },
   PersonRegistered: (event, { persons }) => {
     const { personId: id, identity: _, ...enteredFields } = dataWithSealPlaces(event);

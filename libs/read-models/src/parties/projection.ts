@@ -11,7 +11,7 @@ import { tables } from './tables';
  */
 export const directory = defineProjection({
   name: 'directory',
-  foldVersion: 13,
+  foldVersion: 14,
   categories: [
     'association',
     'cluster',

@@ -56,7 +56,10 @@ export const proposalShape = defineDocument(
     networkId: optional(idSchema, 'The network, where it is about one.'),
     amount: nullable(moneySchema, 'Its amount. Null if it has none, or if it is a total that the viewer may not see.'),
     paidAt: optional(instantSchema, 'For a payment: when it was made.'),
-    reference: optional(sealedText, 'For a payment: the reference on the bank statement. Null if it was erased.'),
+    reference: optional(
+      sealedText,
+      'For a payment: the reference on the bank statement. Null if it was erased. For a part of a split row, also null unless the viewer keeps the book.',
+    ),
     contact: nullable(
       sealedText,
       'The new telephone number or e-mail address, while it waits. Only for people with a role who may confirm it.',
@@ -87,6 +90,8 @@ export interface ProposalDocument extends ListedDocumentOf<typeof proposalShape>
   readonly commandId: CommandId | null;
   /** The person whose decision ended it. */
   readonly decidedBy?: string;
+  /** Set for a part of a split row of a bank statement. Its `reference` may name other members. */
+  readonly isPartOfRow?: boolean;
   /** For an order by phone: when it was decided, or lapsed. */
   readonly endedAt?: string;
   /** The commands that approve, reject and withdraw it, and the data that they need besides a reason. */

@@ -4,11 +4,14 @@ import { clamp, sumBy } from 'es-toolkit';
 import { groupBy, sumMinor, type ResultFact } from '@jointly/kernel';
 import { placeKey, type FactNamed, type StandingFacts } from '../standing-facts';
 import { scale } from './comparisons';
+import { restateOverrun } from './overrun';
 
 export function restateBills(recorded: StandingFacts, version: number): StandingFacts {
   const facts = recorded.with([
     ...takeOutTax(recorded),
-    ...(version >= 7 ? [...markEmptyShares(recorded), ...takeBackUnbilledTax(recorded)] : []),
+    ...(version >= 7
+      ? [...markEmptyShares(recorded), ...takeBackUnbilledTax(recorded), ...restateOverrun(recorded)]
+      : []),
     ...writeOffDisowned(recorded),
     ...chargeForgoneCredits(recorded),
   ]);

@@ -10,6 +10,7 @@ import type { StandingFacts } from '../standing-facts';
 import { buildAssociationLines, buildGrantLines } from './association';
 import { compareBills } from './comparisons';
 import { buildFunderLines } from './funders';
+import { buildOverrunLines } from './overrun';
 import { buildRestLines, buildSurplusLines } from './rest-of-bills';
 import { restateBills } from './restated-bills';
 import { withholdMargin, type StockUse } from './stock';
@@ -19,7 +20,7 @@ import { withholdGain, withholdUnsharedCharges } from './withheld-gain';
  * Builds the result lines for the savings of one joint action.
  * @param stockUse for an order round: how its margin is set against the leftovers of other rounds
  * @param version the version of the formula. From 6 on, a campaign's grants are shared to the last cent.
- *   From 7 on, `restateBills` corrects some rare cases of disputes and write-offs.
+ *   From 7 on, `restateBills` corrects some rare cases of disputes and write-offs, and a campaign's overrun.
  */
 export function buildSavings(recorded: StandingFacts, stockUse: StockUse | undefined, version: number): ResultLine[] {
   if (!hasSavings(recorded)) return [];
@@ -29,6 +30,7 @@ export function buildSavings(recorded: StandingFacts, stockUse: StockUse | undef
     ...comparisons,
     ...buildRestLines(facts, comparisons),
     ...buildAssociationLines(facts),
+    ...(version >= 7 ? buildOverrunLines(recorded) : []),
     ...buildGrantLines(facts, comparisons, version),
     ...withholdUnsharedCharges(facts),
   ];

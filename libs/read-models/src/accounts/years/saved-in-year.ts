@@ -2,7 +2,7 @@
 // separately.
 import { partition } from 'es-toolkit';
 import { associationBook, bookOf } from '@jointly/domain';
-import { addUpResults, addUpAfterTax, findFormerClass } from '@jointly/indicators';
+import { addUpResults, addUpAfterTax, findFormerClass, type Period } from '@jointly/indicators';
 import { campaignSales, idsOf, later, money, type Currency, type Instant } from '@jointly/kernel';
 import type { PeriodQueries, ResultQueries } from '../../facts';
 import type { Closing } from './documents';
@@ -43,16 +43,17 @@ export async function readSavedInYear(book: Book, years: TwoYears, models: Savin
   return { ...figures, membersSaved };
 }
 
-/** Adds up the savings of `results`. A closed year keeps the events and the formula that it had at its closing. */
-async function readResults(book: Book, years: TwoYears, { results }: SavingQueries): Promise<SavedInYear> {
+/** Reads a book's result lines. A closed year keeps the events and the formula that it had at its closing. */
+export async function readLinesOfBook(book: Book, period: Period, closing: Closing | null, results: ResultQueries) {
   const listActionsInBook = async () => idsOf(await results.actions()).filter((id) => bookOf(id) === book.id);
   const scope = book.id === associationBook ? {} : { action: await listActionsInBook() };
+  return results.lines(scope, { period, upTo: closing?.sequence, version: closing?.resultsVersion });
+}
+
+/** Adds up the savings of `results`. */
+async function readResults(book: Book, years: TwoYears, { results }: SavingQueries): Promise<SavedInYear> {
   const period = { from: years.previousStartsAt, until: years.endsAt };
-  const lines = await results.lines(scope, {
-    period,
-    upTo: years.closing?.sequence,
-    version: years.closing?.resultsVersion,
-  });
+  const lines = await readLinesOfBook(book, period, years.closing, results);
   const [ofThisYear, ofPreviousYear] = partition(lines, ({ at }) => at >= years.startsAt);
   const thisYear = addUpResults(ofThisYear, book.currency);
   const previousYear = addUpResults(ofPreviousYear, book.currency);

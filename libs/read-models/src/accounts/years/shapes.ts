@@ -212,6 +212,7 @@ export const unfinishedShape = defineDocument('UnfinishedWork', 'Something to lo
   ),
   count: described(Type.Integer(), 'The number of entries, joint actions or accounts.'),
   amount: nullable(moneySchema, 'Their amounts together, each without its sign. Null if they are not known yet.'),
+  actionIds: described(Type.Array(idSchema), 'For `UNSHARED_COSTS`: the joint actions. Empty for other kinds.'),
 });
 export type UnfinishedWork = DocumentOf<typeof unfinishedShape>;
 

@@ -3,12 +3,22 @@
 import { sumPayments, type OpenAccount, type RecordedAction } from '@jointly/domain';
 import { orThrow, type Instant, type ResultFact } from '@jointly/kernel';
 
-/** A note about a bill or a member. A later note with the same id replaces it. Amounts are in minor units. */
+/** A note about a bill or a member. A later note with the same id replaces its fields. Amounts are in minor units. */
 export interface BackingNote {
-  /** The key of a bill, or the id of a member. */
+  /** The key of a bill or of a report, or the id of a member. */
   readonly id: string;
   /** For a bill: what was paid with money. */
   readonly paid?: number;
+  /** For a bill: the part of `paid` that has no evidence. */
+  readonly unproven?: number;
+  /** For a bill that its member has reported as paid: what each payment settles of it. */
+  readonly payments?: readonly { readonly id: string; readonly minor: number; readonly isProven: boolean }[];
+  /** What a member itself said that it had paid for a bill, in the report that officers entered as a payment. */
+  readonly report?: { readonly minor: number; readonly reportedAt: Instant };
+  /** For what the book owes for the joint action, such as a supplier's invoice: its amount. */
+  readonly cost?: number;
+  /** The part of `cost` that was settled without evidence. */
+  readonly unprovenCost?: number;
   /** For a buyer's bill: what was paid or set off. */
   readonly settled?: number;
   /** For a member: when it confirmed its part. Null while that is not confirmed. */
@@ -19,6 +29,8 @@ export interface BackingNote {
 export const toBackingSubject = (actionId: string): string => `backing ${actionId}`;
 
 export const toBillKey = (party: string, itemId: string): string => `${party}/${itemId}`;
+
+export const toReportKey = (billKey: string, paymentId: string): string => `${billKey}/${paymentId}`;
 
 const hasConfirmed = ({ current }: RecordedAction, member: string) =>
   current?.parts.some(({ enterpriseId, answer }) => enterpriseId === member && answer === 'CONFIRMED');

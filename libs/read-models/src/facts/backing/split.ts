@@ -1,22 +1,24 @@
-// Splits a saving by the evidence that its trades took place. Payments in the books are the best evidence, then a
-// member's confirmation, and then the officers' word. Each amount counts once, under its best evidence.
+// Splits a saving by the evidence that its trades took place. Payments with a receipt or a bank statement are the best,
+// then a member's confirmation, and then the officers' word. Each amount counts once, under its best evidence.
 // If a member saved 100 and has paid 60 % of its bill, 60 are in the books. The other 40 are confirmed if it has
 // confirmed its part and is no officer's firm. Otherwise they rest on the officers' word.
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { clamp, memoize, sumBy } from 'es-toolkit';
+import { clamp, pick, sumBy } from 'es-toolkit';
 import { bookOf } from '@jointly/domain';
 import { addUpResults, kindOfAction, locateBill, StandingFacts, type ResultLine } from '@jointly/indicators';
-import { groupBy, indexBy, money, type Currency } from '@jointly/kernel';
+import { groupBy, indexBy, money, type Currency, type Instant } from '@jointly/kernel';
 import type { MandateDocument } from '../../parties/documents';
 import type { KnownRows } from '../comparisons/known-rows';
 import { subjects, type Noted, type Offices } from '../comparisons/notes/note';
 import { createOfficerTest, type OfficerTest } from '../comparisons/officer-prices';
-import { toBackingSubject, toBillKey, type BackingNote } from './notes';
+import { toBackingSubject, toBillKey, toReportKey, type BackingNote } from './notes';
 
 export interface BackingRequest {
   readonly lines: readonly ResultLine[];
   readonly currency: Currency;
   readonly mandates: readonly MandateDocument[];
+  /** The version of the results, if it is an earlier one. */
+  readonly version?: number | undefined;
 }
 
 /** Two shares of a saving, each from 0 to 1. The rest has only the officers' word. */
@@ -38,6 +40,26 @@ function listItemsOfUse(facts: StandingFacts, use: Parameters<typeof locateBill>
   return [locateBill(facts, use), ...places].flatMap((place) => facts.about(place, 'item'));
 }
 
+const sumProven = (notes: readonly BackingNote[]): number =>
+  sumBy(notes, ({ paid = 0, unproven = 0 }) => paid - unproven);
+
+/**
+ * Calculates the share of a joint action's turnover that did not leave the books without evidence. If members pay 600
+ * by bank, and the supplier gets 150 of its 600 in cash without a receipt, it is 0.75.
+ */
+function calculateTraceableShare(notes: readonly BackingNote[]): number {
+  const sum = (field: 'paid' | 'cost' | 'unprovenCost') => sumBy(notes, (note) => note[field] ?? 0);
+  return 1 - toShare(sum('unprovenCost'), Math.max(sum('cost'), sum('paid')));
+}
+
+/** Lists the payments of a bill that the member reported itself. None counts for more than the member said. */
+function listReported({ id: billKey, payments = [] }: BackingNote, notesById: ReadonlyMap<string, BackingNote>) {
+  return payments.flatMap(({ id, minor, isProven }) => {
+    const report = notesById.get(toReportKey(billKey, id))?.report;
+    return report ? { ...report, minor: Math.min(minor, report.minor), isProven } : [];
+  });
+}
+
 /** Returns a function that says which shares of a line's saving are paid and confirmed, in one joint action. */
 function createShareFinder(facts: StandingFacts, notes: Noted<BackingNote>[], isOfOfficer: OfficerTest): FindShares {
   // A note under a bill's key says what was `paid` in money. One under a member's id says when the member confirmed.
@@ -45,21 +67,33 @@ function createShareFinder(facts: StandingFacts, notes: Noted<BackingNote>[], is
   const itemsByMember = groupBy(facts.named('item'), ({ enterprise }) => enterprise);
   const firstInvoices = new Set(facts.named('invoiced').map(({ invoice }) => invoice));
   // A sale's gain leaves out what the buyer still owes. So its paid share is the money among all that is settled.
-  const sumNotes = memoize((field: 'paid' | 'settled') => sumBy(notes, (note) => note[field] ?? 0));
+  const buyersBills = notes.filter(({ settled }) => settled !== undefined);
+  const paidByBuyer = toShare(
+    sumProven(buyersBills),
+    sumBy(buyersBills, ({ settled = 0 }) => settled),
+  );
+  const traceable = calculateTraceableShare(notes);
   return ({ action, enterprise, at }) => {
     if (!enterprise) return { paid: 0, confirmed: 0 };
     const items = action.part
       ? listItemsOfUse(facts, { action, enterprise }, firstInvoices)
       : itemsByMember.get(enterprise);
     const bills = items?.filter(({ heading }) => heading === 'billed') ?? [];
-    const payments = sumBy(bills, ({ id }) => notesById.get(toBillKey(enterprise, id))?.paid ?? 0);
+    const billNotes = bills.flatMap(({ id }) => notesById.get(toBillKey(enterprise, id)) ?? []);
     const billed = sumBy(bills, ({ minor, lost }) => minor - lost);
     const isSale = kindOfAction(action) === 'JOINT_SALE';
-    const paid = isSale ? toShare(sumNotes('paid'), sumNotes('settled')) : toShare(payments, billed);
+    const paid = traceable * (isSale ? paidByBuyer : toShare(sumProven(billNotes), billed));
     const { confirmedAt, enteredAt = at } = notesById.get(enterprise) ?? {};
     const dealing = { enterprise, book: bookOf(action.id), actionId: action.id, at, enteredAt };
-    const isConfirmed = confirmedAt && !isOfOfficer(dealing) && !isOfOfficer({ ...dealing, at: confirmedAt });
-    return { paid, confirmed: isConfirmed ? 1 - paid : 0 };
+    const isMembersWord = (saidAt?: Instant | null) =>
+      saidAt && !isOfOfficer(dealing) && !isOfOfficer({ ...dealing, at: saidAt });
+    if (isMembersWord(confirmedAt)) return { paid, confirmed: 1 - paid };
+    const reports = billNotes
+      .flatMap((note) => listReported(note, notesById))
+      .filter(({ reportedAt }) => isMembersWord(reportedAt));
+    // The traceable share of a proven payment is in `paid` already.
+    const reported = sumBy(reports, ({ minor, isProven }) => (isProven ? minor * (1 - traceable) : minor));
+    return { paid, confirmed: Math.min(1 - paid, toShare(reported, billed)) };
   };
 }
 
@@ -91,8 +125,12 @@ async function readEvidence(rows: KnownRows, actionId: string) {
   };
 }
 
+/** Up to version 6 of the results, every payment counted, with or without evidence. */
+const selectNotesOfVersion = (notes: Noted<BackingNote>[], version = Infinity): Noted<BackingNote>[] =>
+  version > 6 ? notes : notes.map((note) => pick(note, ['id', 'enteredAt', 'paid', 'settled', 'confirmedAt']));
+
 /** Returns three amounts that add up to the saving of the lines. Null if too many rows would have to be read. */
-export async function splitByBacking({ lines, currency, mandates }: BackingRequest, rows: KnownRows) {
+export async function splitByBacking({ lines, currency, mandates, version }: BackingRequest, rows: KnownRows) {
   const isOfOfficer = createOfficerTest(await rows.notes<Offices>(subjects.offices), mandates);
   const sums = { paid: 0, backed: 0 };
   for (const [id, ownLines] of groupBy(lines, ({ action }) => action.id)) {
@@ -101,7 +139,8 @@ export async function splitByBacking({ lines, currency, mandates }: BackingReque
       : { facts: new StandingFacts([]), notes: [] };
     if (rows.isExhausted) return null;
     await nextTurn();
-    const { paid, backed } = splitAction(ownLines, createShareFinder(facts, notes, isOfOfficer), currency);
+    const findShares = createShareFinder(facts, selectNotesOfVersion(notes, version), isOfOfficer);
+    const { paid, backed } = splitAction(ownLines, findShares, currency);
     sums.paid += paid;
     sums.backed += backed;
   }

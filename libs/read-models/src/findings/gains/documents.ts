@@ -19,8 +19,10 @@ interface Settlement {
   readonly datedAt: Instant;
   readonly minor: number;
   readonly isLost: boolean;
-  /** As for savings, only money backs a gain. A member's set-off is neither money nor a loss. */
+  /** As for savings, only money with evidence backs a gain. A member's set-off is neither money nor a loss. */
   readonly isMoney: boolean;
+  /** The posting that settled it. */
+  readonly coverId?: string;
 }
 
 /** A posting on any party's account, with all that is needed to judge it if it turns out to be a gain. */
@@ -57,6 +59,8 @@ export interface FollowedPosting {
   /** It is a supplier's bill with a paper, or pays only such bills. */
   readonly hasInvoice: boolean;
   readonly settlements: readonly Settlement[];
+  /** For a payment without evidence: the bills that it has settled. */
+  readonly unprovenBillIds?: readonly string[];
 }
 
 /** What a posting adds to its line in the review. Both have the number of their event in `since`. */

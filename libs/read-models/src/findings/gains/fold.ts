@@ -44,7 +44,7 @@ export function noteEmpties({ type, data }: Recorded<RoundEvent>, { empties }: T
 
 export function followPostings(event: Recorded<AccountEvent>, tables: Tables): void {
   const { postings } = tables;
-  if (event.type === 'PaymentEvidenceConfirmed') postings.update(event.data.itemId, { hasPaper: true });
+  if (event.type === 'PaymentEvidenceConfirmed') noteEvidence(event.data.itemId, tables);
   if (event.type === 'ItemRedated') postings.update(event.data.itemId, { datedAt: event.data.datedAt });
   if (event.type !== 'ItemPosted') return;
   const posting = describePosting(event, tables);
@@ -127,8 +127,22 @@ function noteSettlements({ data }: Posted, { since, datedAt }: FollowedPosting, 
     // A payout to the supplier of a recorded action is noted, so that a member who later claims that outlay is marked.
     if (paidActionId && claims.get(paidActionId)) claims.update(paidActionId, { wasSupplierPaid: true });
     if (!bill?.actionId || !cover || cover.undoes) continue;
-    const isMoney = movesMoney(cover);
-    const isLost = !isMoney && (data.party.kind !== 'MEMBER' || cover.accounts.includes('loss'));
-    postings.update(debit, { settlements: [...bill.settlements, { since, datedAt, minor, isLost, isMoney }] });
+    const isPayment = movesMoney(cover);
+    const isLost = !isPayment && (data.party.kind !== 'MEMBER' || cover.accounts.includes('loss'));
+    const settlement = { since, datedAt, minor, isLost, isMoney: isPayment && cover.hasPaper, coverId: credit };
+    postings.update(debit, { settlements: [...bill.settlements, settlement] });
+    if (isPayment && !cover.hasPaper)
+      postings.update(credit, { unprovenBillIds: union(cover.unprovenBillIds ?? [], [debit]) });
+  }
+}
+
+/** Once a payment has evidence, it counts as money for the bills that it has settled. */
+function noteEvidence(paymentId: string, { postings }: Tables): void {
+  postings.update(paymentId, { hasPaper: true });
+  for (const billId of postings.get(paymentId)?.unprovenBillIds ?? []) {
+    const settlements = postings.get(billId)?.settlements ?? [];
+    postings.update(billId, {
+      settlements: settlements.map((part) => (part.coverId === paymentId ? { ...part, isMoney: true } : part)),
+    });
   }
 }

@@ -12,6 +12,7 @@ import { subjects, type Note, type Offices, type Supply } from './note';
 import { noteDues, noteProceeds, noteRecordPart } from './shares';
 import { noteUses } from './uses';
 import { noteBacking, toBackingSubject } from '../../backing/notes';
+import { noteUnproven } from '../../backing/unproven';
 
 export const noteTables = {
   /**
@@ -72,6 +73,9 @@ export function storeNotes(event: Recorded, folded: Folded, { supplyNotes }: Wri
     const notes = facts.flatMap((fact) => noteBacking(fact, folded.before, after, asOf));
     store(toBackingSubject(actionId), notes);
   }
+  if (category === 'account')
+    for (const { actionId, note } of noteUnproven(event as never, folded.before as never, after as never))
+      store(toBackingSubject(actionId), [note]);
   const offices = findChangedOffices(category, id, folded);
   if (offices) store(subjects.offices, [{ id: event.eventId, ...offices }]);
 }
