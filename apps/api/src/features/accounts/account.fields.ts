@@ -49,6 +49,9 @@ class StatementArgs extends BookPageArgs {
 
   @OptionalArg(Boolean, 'True to begin with the latest line.')
   latestFirst?: boolean | null;
+
+  @OptionalArg(Boolean, 'True to list also payments that only recovered what was written off. Their `amount` is zero.')
+  withRecoveries?: boolean | null;
 }
 
 /**
@@ -65,7 +68,7 @@ export const memberStatement = defineField('Query', 'memberStatement', {
     const args = await withinPermit(viewer, requestedArgs);
     const byDate = args.orderBy ? args.orderBy === 'DATE' : args.byDate === true;
     const latestFirst = (args.descending ?? args.latestFirst) === true;
-    const request = { ...inBook(args), latestFirst, byDate };
+    const request = { ...inBook(args), latestFirst, byDate, withRecoveries: args.withRecoveries === true };
     return pageToConnection(await models.accounts.statement(args.partyId, pageRequest(args), request));
   },
 });

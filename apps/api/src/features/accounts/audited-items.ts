@@ -48,11 +48,13 @@ export async function cutOffAt(
   );
   const openItem = openItems.get(item.id);
   const ifEarlier = (at: Instant | null | undefined) => (at && at < end ? at : null);
-  const { paymentNotice, ...fields } = openItem ?? item;
+  const { paymentNotice, wasReturned, ...fields } = openItem ?? item;
+  const amounts = await readAmountsAt(end, item, models);
   const [dispute] = item.disputeId ? await models.disputes.byIds([item.disputeId]) : [];
   return {
     ...fields,
-    ...(await readAmountsAt(end, item, models)),
+    ...amounts,
+    ...(wasReturned && amounts.amount.minor === 0 && { wasReturned }),
     ...(paymentNotice && paymentNotice.reportedAt < end && { paymentNotice }),
     open: openItem?.open ?? money(0, item.open.currency),
     settledAt: openItem ? null : ifEarlier(item.settledAt),

@@ -12,7 +12,10 @@ const amountSchema = described(moneySchema, 'Above zero if money came in, below 
 
 const rowShape = defineDocument('UnbookedBankRow', 'A row of a bank statement that the cash book lacks.', {
   day: daySchema('The day of booking'),
-  amount: amountSchema,
+  amount: described(
+    moneySchema,
+    'Above zero if money came in, below zero if it went out. Without its parts that the cash book has.',
+  ),
   text: described(Type.String(), 'What the statement says about the payer and the purpose.'),
   isWaiting: described(
     Type.Boolean(),
@@ -62,8 +65,7 @@ export const bankComparison = defineField('Query', 'bankComparison', {
   waitsFor: [accounts, directory],
   async answer(viewer, args, models) {
     const comparison = await compareList(viewer, args, models);
-    const { list, period, listBalance, bookBalance, difference, recorded, onlyInList, onlyInBook, earlier } =
-      comparison;
+    const { list, period, listBalance, bookBalance, difference, onlyInList, onlyInBook, earlier } = comparison;
     if (!comparison.isComparable) return null;
     const toMoney = (minor: number | undefined) => (minor === undefined ? null : money(minor, list.currency));
 
@@ -72,9 +74,7 @@ export const bankComparison = defineField('Query', 'bankComparison', {
       listBalance: toMoney(listBalance),
       bookBalance: toMoney(bookBalance),
       difference: toMoney(difference),
-      onlyInList: onlyInList
-        .slice(0, maxListed)
-        .map((row) => ({ ...row, amount: toMoney(row.minor), isWaiting: recorded.has(row) })),
+      onlyInList: onlyInList.slice(0, maxListed).map((row) => ({ ...row, amount: toMoney(row.minor) })),
       onlyInListTotal: toMoney(sumMinor(onlyInList)),
       onlyInBook: onlyInBook.slice(0, maxListed).map((line) => ({ ...line, amount: toMoney(line.minor) })),
       onlyInBookTotal: toMoney(sumMinor(onlyInBook)),

@@ -4,15 +4,20 @@ import { idSchema, paymentDirectionSchema } from '@jointly/domain';
 import { described, enumSchema, moneySchema, nullable, orThrow, parseMoney } from '@jointly/kernel';
 import { accounts, directory, itemShape, defineDocument } from '@jointly/read-models';
 import { textIn, type Reading } from '@jointly/tables';
-import { bank, matchBankRows } from '@jointly/bank-statements';
+import { bank } from '@jointly/bank-statements';
 import { compareList } from './compare-list';
 import { listColumnShape } from '../../core/fields/list-choices';
 import { badInput, Fault } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { readBankList } from './read-bank-list';
 import { BankListArgs, BankRowsArgs } from './bank-list.args';
+import { inBook } from './book.args';
 import { categoryFinder } from './known-for-rows';
 import { itemAt } from './item.queries';
+import { findReturnedRows } from './returned-rows';
+import { matchRowsOnOwnDays } from './match-rows';
+import { paymentEffectShape } from './payment-effects';
+import { rowPartShape } from './row-parts';
 import { findInOtherBank } from './wrong-account';
 
 const unreadRowShape = defineDocument('UnreadBankRow', 'A row of a bank statement that was not read as a payment.', {
@@ -62,11 +67,24 @@ const bankRowShape = defineDocument('BankRow', 'A line of a bank statement, and 
   ),
   items: described(
     Type.Array(itemShape),
-    'The open items that it may pay, 4 at most. If it is sure, all that it pays. A reference also finds a bill that was written off.',
+    'The open items that it may pay, 4 at most. If it is sure, all that it pays. A reference also finds a bill that was written off. For a member, they are the bills of the row’s own day, even if they were settled since.',
   ),
+  rest: described(
+    moneySchema,
+    'What is left to enter: `amount` less the parts that are recorded. A row with such parts has the doubt PARTLY_ENTERED, and is never SURE.',
+  ),
+  parts: described(
+    Type.Array(rowPartShape),
+    'If it names several parties and is not SURE: those that have no part yet. To split any row, enter a payment with its `reference`, its `day` and `isPartOfRow` for each part.',
+  ),
+  recordedPartIds: described(Type.Array(idSchema), 'The entries that record it in parts. Empty if it was not split.'),
   paysAccount: described(
     Type.Boolean(),
     'Whether it has the reference of `party`, but fits no bills. It is UNKNOWN, and can be entered without an item.',
+  ),
+  effect: nullable(
+    paymentEffectShape,
+    'What it will do, if it is SURE or `paysAccount`, and a member with an account paid it.',
   ),
   partyId: nullable(idSchema, 'The party that the text names, or whose payment the last one with this text was.'),
   categoryAccount: nullable(Type.String(), 'The category in which a row with the same words was entered last.'),
@@ -74,6 +92,11 @@ const bankRowShape = defineDocument('BankRow', 'A line of a bank statement, and 
     idSchema,
     'For ENTERED: the entry or the opening balance that records it. Otherwise an entry with the same party, amount and day, a similar imported entry that the list lacks, or its entry in another bank account that has most of the rows.',
   ),
+  mayBeReturn: described(
+    Type.Boolean(),
+    'Whether the bank may have returned a payment with it. If so, send `reverseItem` with `isReturned`, and enter no payment.',
+  ),
+  returnsId: nullable(idSchema, 'The payment that it may return. Null if that is not entered yet.'),
   notRead: described(
     Type.Array(unreadRowShape),
     'The rows that were not read. They are listed in the first entry only.',
@@ -123,9 +146,9 @@ export const readBankRows = defineField('Query', 'bankRows', {
   waitsFor: [accounts, directory],
   async answer(viewer, args, models): Promise<object[]> {
     // `rows` are the statement's payments, and `lines` are the book's entries. `recorded` maps a row to the line that
-    // already records it. `known` has the open items and the parties against which the rows are matched.
+    // already records it.
     const comparison = await compareList(viewer, args, models);
-    const { account, list, payments, rows, lines, entries, known, items, recorded, perhapsRecorded } = comparison;
+    const { account, list, rows, lines, entries, parts, recorded, perhapsRecorded } = comparison;
     const unread = listUnread(list);
     const notes = list.notes.filter(({ code }) => !harmlessNotes.test(code)).slice(0, maxNotes);
     const [firstUnread] = unread;
@@ -138,18 +161,19 @@ export const readBankRows = defineField('Query', 'bankRows', {
     const linesWithParty = lines.filter(({ partyIds }) => partyIds[0]);
     const lookalikes = new Map(linesWithParty.map((line) => [toLookalikeKey(line), line]));
     const idsInOtherBank = findInOtherBank(rows, entries, account);
+    const returnedIds = findReturnedRows(comparison);
     const findCategory = categoryFinder(entries, models);
     const itemAsOfNow = await itemAt(models.clock.now(), models);
-    // `payments`, `rows` and `matches` have the same order.
-    const requireRow = (index: number) => orThrow(rows[index], 'the row of a payment');
-    const matches = matchBankRows(payments, known, (index) => recorded.has(requireRow(index)));
-    return matches.map(({ certainty, itemIds, partyId = null, isOnlyRemembered }, index) => {
-      const row = requireRow(index);
+    const { matches, items } = await matchRowsOnOwnDays(comparison, inBook(args).book ?? null, models);
+    const requireItem = (id: string) => itemAsOfNow(orThrow(items.get(id), 'the open item that a row matches'));
+    return matches.map((match, index) => {
+      const { row, rest, openParts, certainty, itemIds, partyId = null, isOnlyRemembered, effect = null } = match;
       const repeatedLine = recorded.get(row) ?? perhapsRecorded.get(row) ?? lookalikes.get(toLookalikeKey(row));
       const { day, direction, text, reference } = row;
       // Programs know an unused column of figures as UNUSED_AMOUNTS.
       const doubts = [...row.remarks, ...notes].map(({ code }) => code.replace(/^UNUSED_FIGURES:.*/, 'UNUSED_AMOUNTS'));
       if (isOnlyRemembered && certainty === 'SURE') doubts.push('REMEMBERED_PAYER');
+      if (parts.has(row) && certainty !== 'ENTERED') doubts.push('PARTLY_ENTERED');
       // Programs rely on a sure match having an item.
       const paysAccount = certainty === 'SURE' && itemIds.length === 0;
       return {
@@ -161,12 +185,18 @@ export const readBankRows = defineField('Query', 'bankRows', {
         doubts,
         certainty: paysAccount ? 'UNKNOWN' : certainty,
         paysAccount,
+        effect,
         partyId,
         categoryAccount: findCategory(row),
         amount: parseMoney(row.amount, row.currency ?? list.currency),
         reference,
         repeatsId: repeatedLine?.itemId ?? idsInOtherBank.get(row) ?? null,
-        items: itemIds.map((id) => itemAsOfNow(orThrow(items.get(id), 'the open item that a row matches'))),
+        items: itemIds.map(requireItem),
+        mayBeReturn: certainty !== 'SURE' && returnedIds.has(row),
+        returnsId: (certainty !== 'SURE' && returnedIds.get(row)) || null,
+        rest,
+        parts: openParts.map((part) => ({ ...part, items: part.itemIds.map(requireItem) })),
+        recordedPartIds: (parts.get(row) ?? []).map(({ itemId }) => itemId),
         notRead: index === 0 ? unread : [],
       };
     });

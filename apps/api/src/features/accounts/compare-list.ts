@@ -1,9 +1,10 @@
 // Reads a bank statement and compares it with the book. The queries `bankRows` and `bankComparison` both answer from
 // this comparison. The statement is called the "list" and has "rows". The book's entries become "lines".
-import { compare, partyFinderAmong, referenceOf, rowPartyFinder } from '@jointly/bank-statements';
+import { difference as without } from 'es-toolkit';
+import { compare, partyFinderAmong, referenceOf, referencesIn, rowPartyFinder } from '@jointly/bank-statements';
 import { associationBook, startOfDate } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { localDay, orThrow, parseMoney, type Instant } from '@jointly/kernel';
+import { groupBy, indexBy, localDay, orThrow, parseMoney, type Instant } from '@jointly/kernel';
 import type { Viewer } from '../../core/rights/viewer';
 import type { BankRowsArgs } from './bank-list.args';
 import { inBook } from './book.args';
@@ -20,21 +21,18 @@ const rememberedDays = 400;
 
 /**
  * Leaves out each entry that was reversed with the entry's own date, and its reversal too. Such an entry was a mistake,
- * which no bank statement has.
+ * which no bank statement has. A payment that the bank returned on the same day is in the statement, so it stays.
  */
 function withoutMistakes(items: readonly MovingItem[]): MovingItem[] {
   // `belongsAt` is the real date of an entry that was booked later, because its year was already closed.
   const ownDate = ({ belongsAt, datedAt }: MovingItem) => belongsAt ?? datedAt;
-  // The reversal of a reversal restores an entry, so only original entries can be mistakes.
-  const originals = items.filter(({ undoesId }) => !undoesId);
-  const originalDates = new Map(originals.map((item) => [item.id, ownDate(item)]));
+  const itemsById = indexBy(items, 'id');
   const mistakeIds = new Set<string>();
   for (const item of items) {
-    const { id, undoesId, status, amount } = item;
-    const isPostedReversal = undoesId && status === 'POSTED' && amount.minor > 0;
-    if (!isPostedReversal) continue;
-    const hasDateOfOriginal = originalDates.get(undoesId) === ownDate(item);
-    if (hasDateOfOriginal) mistakeIds.add(id).add(undoesId);
+    const reversed = itemsById.get(item.undoesId ?? '');
+    if (!reversed || item.status !== 'POSTED' || item.amount.minor <= 0) continue;
+    const returnsPayment = item.isReturned && !reversed.undoesId;
+    if (!returnsPayment && ownDate(reversed) === ownDate(item)) mistakeIds.add(item.id).add(reversed.id);
   }
   return items.filter(({ id }) => !mistakeIds.has(id));
 }
@@ -90,6 +88,7 @@ function toBookLine(item: MovingItem, { account, datedUntil }: ComparedAccount, 
     // The entry is counted if the book's balance on the list's last day contains it.
     isCounted: isInAccount && status === 'POSTED' && item.datedAt < datedUntil,
     isFromList: kind !== 'TRANSFER' && toEntry(item, models).isFromList,
+    isReturn: item.isReturned === true,
     isOpening: isInAccount && kind === 'OPENING' && item.amount.minor > 0,
   };
 }
@@ -110,27 +109,40 @@ export async function compareList(viewer: Viewer, args: BankRowsArgs, models: Re
   const datedUntil = startOfDate(period.lastDay, list.timeZone, 1);
   const rememberedSince = startOfDate(period.firstDay, list.timeZone, -rememberedDays);
 
-  const entries = withoutMistakes(await models.accounts.movements(rememberedSince, book));
-  const { known, items } = await readKnownForRows(models, payments, entries, book);
+  const movements = await models.accounts.movements(rememberedSince, book);
+  const entries = withoutMistakes(movements);
+  const known = await readKnownForRows(models, payments, entries, book);
   const findParties = rowPartyFinder(known);
   const findNamedParties = partyFinderAmong({ ...known, payments: [] });
   // The book's own account is no payer or payee.
   const withoutBook = (partyIds: string[]) => partyIds.filter((id) => id !== (book ?? associationBook));
+  const ownersByReference = groupBy([...known.bills, ...(known.members ?? [])], (owner) => owner.paymentReference);
+  const findKnownReferences = (row: Payment) => referencesIn(row).filter((code) => ownersByReference.has(code));
   const rows = payments.map((row) => ({
     ...row,
-    reference: referenceOf(row),
+    reference: referenceOf(row, findKnownReferences(row)),
+    // The members and the bills whose payment references the row has.
+    referred: referencesIn(row).flatMap((code) => ownersByReference.get(code) ?? []),
     minor: parseSignedAmount(row, list.currency),
     partyIds: withoutBook(findParties(row)),
     // The person has answered that this row is a new payment, although an entry of the book fits it.
     isCalledNew: list.affirmed.has(`NEW_PAYMENT:${row.place}`),
   }));
-  const comparedEntries = entries.filter((item) => !isOwnEntryOfOtherBank(item, [account]));
-  const lines = comparedEntries.map((item) => {
+  const returnedIds = new Set(entries.filter(({ isReturned }) => isReturned).map(({ undoesId }) => undoesId));
+  const toLine = (item: MovingItem) => {
     const line = toBookLine(item, { account, datedUntil }, models);
     // The entry's reference may name other parties than its own, since one member can pay for another.
     const namedIds = line.day < period.firstDay ? [] : findNamedParties(line.reference);
-    return { ...line, partyIds: withoutBook([item.partyId]), namedIds };
-  });
+    // The amount of a reversed entry is zero. If the bank returned it, such as one cheque of a deposit, it had arrived.
+    const isTakenBack = item.amount.minor === 0 && !returnedIds.has(item.id);
+    return { ...line, partyIds: withoutBook([item.partyId]), namedIds, isTakenBack };
+  };
+  const lines = entries.filter((item) => !isOwnEntryOfOtherBank(item, [account])).map(toLine);
+  // A part that was taken back shows that the other parts of its row are not the whole.
+  const rejected = await models.accounts.movements(rememberedSince, book, ['REJECTED']);
+  const mistakes = [...without(movements, entries), ...rejected]
+    .filter(({ undoesId }) => !undoesId)
+    .map((item) => ({ ...toLine(item), isTakenBack: true, isMistake: true, isOpening: false }));
 
   const ledgers = await models.accounts.balances({ ...bookFilter, datedUntil });
   const bookBalance = ledgers.find((ledger) => ledger.account === account)?.balance.minor ?? 0;
@@ -147,12 +159,13 @@ export async function compareList(viewer: Viewer, args: BankRowsArgs, models: Re
     lines,
     entries,
     known,
-    items,
     period,
     isComparable,
     listBalance,
     bookBalance,
     difference,
-    ...(await compare(rows, lines, period, difference)),
+    ...(await compare(rows, [...lines, ...mistakes], period, difference)),
   };
 }
+
+export type ComparedList = Awaited<ReturnType<typeof compareList>>;

@@ -43,7 +43,7 @@ import type { FieldRequest } from '../../core/fields/resolver';
 import { EvidenceFiles } from '../papers/evidence-files.service';
 import { evidenceAccess } from '../papers/evidence.fields';
 import { withFormerParty } from './former-party';
-import { areListed, type ListedPayment } from './listed-payments.queries';
+import { findInList, type ListedPayment } from './listed-payments.queries';
 import { otherBook, type Paid } from './other-book.queries';
 import { partyOfBill } from './party-of-bill.queries';
 
@@ -108,7 +108,7 @@ const enterRow: MutationHandler = (context, row) => {
   const { incomeCategory, expenseCategory, transferWith, transferBankAccount, ...data } = row;
   if (transferBankAccount && !transferWith)
     throw new MalformedCommand([inputRefusal('transferWith', 'must be BANK with `transferBankAccount`')]);
-  const { party, direction, ...entry } = data;
+  const { party, direction, ...entry } = omit(data, ['isPartOfRow']);
   const { account, reference, paidAt: datedAt, through = 'BANK', bankAccount, ...transferFields } = entry;
   const isPaymentOfParty = !(incomeCategory ?? expenseCategory ?? account ?? transferWith);
   if (isPaymentOfParty) return enterPayment(context, data);
@@ -167,7 +167,7 @@ const input = Type.Object({
   ),
   bankList: optional(
     Type.String({ minLength: 1 }),
-    'The text of the bank’s list that the payments are from, as `bankRows` read it. Without `evidence`, it is stored as the evidence of each payment for which it has a row: with that day, amount and direction, and no other member’s name. A payment with `correctedFrom` has none.',
+    'The text of the bank’s list that the payments are from, as `bankRows` read it. Without `evidence`, it is stored as the evidence of each payment for which it has a row: with that day, amount and direction, and no other member’s name. A row is also the evidence of smaller payments with its `reference`, up to its amount. A payment with `correctedFrom` has none.',
   ),
   bankFile: optional(Type.String({ minLength: 1 }), 'In place of `bankList`: the bank’s file, as Base64.'),
   choices: optional(listChoicesSchema, 'The choices with which `bankRows` read the list. Corrected cells are ignored.'),
@@ -183,15 +183,16 @@ export const enterPayments = defineMutation(
       const evidence = await storeCommonEvidence(sources, request, papers);
       // A bank's list is evidence only of the payments that it has. The photo of a cash sheet serves all payments.
       const isBankList = evidence && !sources.evidence;
-      const isListedByIndex = isBankList ? await request.ask(areListed, toListQuery(sources, payments)) : undefined;
+      const listings = isBankList ? await request.ask(findInList, toListQuery(sources, payments)) : undefined;
       const getsCommonEvidence = (payment: PaymentInput, index: number) => {
         if (payment.evidence) return false;
-        if (!isListedByIndex) return true;
-        return isListedByIndex[index] && !payment.correctedFrom;
+        if (!listings) return true;
+        return listings[index] !== 'UNLISTED' && !payment.correctedFrom;
       };
       const items = payments.map((payment, index) => ({
         ...payment,
         ...(evidence && getsCommonEvidence(payment, index) && { evidence }),
+        ...(listings?.[index] === 'PART' && { isPartOfRow: true }),
         // Each payment names the left-out rows, since any payment can be refused, or be hidden from an approver.
         ...(leftOutRows && { leftOutRows }),
       }));
@@ -232,7 +233,7 @@ function listKeptOfRow({ direction }: PaymentInput, isKept: (field: string) => b
 
 type EvidenceSources = Pick<Input, 'evidence' | 'bankList' | 'bankFile' | 'choices'>;
 
-/** Builds the arguments of `areListed`. Corrected cells and a typed day are left out, since the stored list lacks them. */
+/** Builds the arguments of `findInList`. Corrected cells and a typed day are left out, since the stored list lacks them. */
 function toListQuery(sources: EvidenceSources, payments: readonly PaymentInput[]) {
   const { bankFile: file = null, bankList = null } = sources;
   const choices: ListChoices = sources.choices ?? {};

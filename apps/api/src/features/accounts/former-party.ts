@@ -26,13 +26,15 @@ const partiesOfReplaced = defineQuery({
     const [correction] = replaced.correctionId ? await models.accounts.itemsById([replaced.correctionId]) : [];
     return {
       formerId: replaced.partyId,
+      isPartOfRow: replaced.isPartOfRow,
       waitingForId: correction?.status === 'ENTERED' ? correction.partyId : undefined,
     };
   },
 });
 
 /**
- * Adds `formerParty` to a correction that moves a payment to another party.
+ * Adds `formerParty` to a correction that moves a payment to another party. The correction of a split row's part is
+ * such a part too, unless it says otherwise.
  * @throws MalformedCommand if another correction waits and more than one account is involved. Approving both
  * corrections at once would count the payment twice.
  */
@@ -40,8 +42,9 @@ export async function withFormerParty(context: MutationContext, payment: JsonObj
   const { replaces } = payment;
   const parties = typeof replaces === 'string' && (await context.ask(partiesOfReplaced, { replaces }));
   if (!parties) return payment;
-  const { formerId, waitingForId } = parties;
+  const { formerId, waitingForId, isPartOfRow } = parties;
   const completedPayment = {
+    ...ifSet({ isPartOfRow }),
     ...payment,
     ...ifSet({ formerParty: formerId === partyId ? undefined : toParty(formerId) }),
   };

@@ -60,8 +60,18 @@ export async function itemAt(now: Instant, models: ReadModels): Promise<(item: I
   });
 }
 
+/** The text of a split bank row names the other payers, who may be the member's competitors. */
+export const withoutSharedText = (item: ItemDocument): ItemDocument =>
+  item.isPartOfRow ? { ...item, reference: null } : item;
+
+const hideSharedTexts = (viewer: Viewer, items: readonly ItemDocument[]): Promise<ItemDocument[]> =>
+  mapAsync(items, async (item) =>
+    item.isPartOfRow && (await findPeriod(viewer, { book: item.bookId })) ? item : withoutSharedText(item),
+  );
+
 /** Returns the items as they are now or, for an auditor, as they were at the end of the permit's period. */
-export async function showItems(viewer: Viewer, items: readonly ItemDocument[], models: ReadModels): Promise<Item[]> {
+export async function showItems(viewer: Viewer, stored: readonly ItemDocument[], models: ReadModels): Promise<Item[]> {
+  const items = await hideSharedTexts(viewer, stored);
   const showNow = await itemAt(models.clock.now(), models);
   if (!viewer.auditedUntil) return items.map(showNow);
   const showThen = await itemAt(momentBefore(viewer.auditedUntil), models);
@@ -88,8 +98,8 @@ const maxChangedItems = 1000;
 /** Everything that a mutation changed on its account. A person who may change an account may see it. */
 export const changedItems = defineQuery({
   waitsFor: [accounts],
-  async answer(_viewer, { changedBy }: { readonly changedBy: CommandId }, models): Promise<Item[]> {
+  async answer(viewer, { changedBy }: { readonly changedBy: CommandId }, models): Promise<Item[]> {
     const { entries } = await models.accounts.items({ first: maxChangedItems }, { changedBy });
-    return entries.map(await itemAt(models.clock.now(), models));
+    return (await hideSharedTexts(viewer, entries)).map(await itemAt(models.clock.now(), models));
   },
 });

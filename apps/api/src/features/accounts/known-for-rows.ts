@@ -5,14 +5,14 @@ import { addMoney, formatMoney, idsOf, ifSet, indexBy } from '@jointly/kernel';
 import { wholeList, type ItemDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { recurringWords, referencesIn, type BankRow, type Known } from '@jointly/bank-statements';
-import { loadDelegateNames } from '../parties/delegates';
+import { loadKnownParties } from './known-parties';
 import { isLaterInstalment } from './later-instalments';
 
 /** Debts of the association to a supplier or a member. Other items in a party's favour are payments and corrections. */
 const owedKinds: readonly ItemDocument['kind'][] = ['INVOICE', 'CREDIT', 'ADVANCED', 'OPENING'];
 
 /**
- * Loads what the statement's rows are matched against (`known`), and the open items by their ids.
+ * Loads what the statement's rows are matched against.
  * @param earlierEntries the book's earlier entries, from which payers are remembered
  */
 export async function readKnownForRows(
@@ -20,7 +20,7 @@ export async function readKnownForRows(
   rows: readonly BankRow[],
   earlierEntries: readonly ItemDocument[],
   book?: string,
-) {
+): Promise<Known> {
   // `book: null` is the association's own book.
   const { entries } = await models.accounts.items(wholeList, { open: true, book: book ?? null });
   const owedItems = entries.filter(({ inFavourOf, kind }) => inFavourOf === 'ASSOCIATION' || owedKinds.includes(kind));
@@ -38,7 +38,7 @@ export async function readKnownForRows(
     waiting.entries.flatMap(({ settlesId, furtherBillIds }) => [settlesId, ...furtherBillIds]),
   );
   const laterInstalmentIds = new Set(idsOf(payableItems.filter((item) => isLaterInstalment(item, models.clock.now()))));
-  const known: Known = {
+  return {
     items: payableItems.map(({ id, partyId, inFavourOf, open, writtenOff, disputeId }) => ({
       id,
       partyId,
@@ -55,7 +55,6 @@ export async function readKnownForRows(
       ...ifSet({ debtBillIds: billsOfNamedDebts.get(bill.id)?.debtBillIds }),
     })),
   };
-  return { known, items: indexBy(payableItems, 'id') };
 }
 
 /** The references of all enterprises in a book. That of a duplicate passes to the entry that it was joined to. */
@@ -64,18 +63,6 @@ export async function loadMemberReferences({ directory }: ReadModels, book?: str
   return entries.flatMap(({ id: partyId, duplicateIds = [] }) =>
     [partyId, ...duplicateIds].map((id) => ({ partyId, paymentReference: makeMemberReference(id, book) })),
   );
-}
-
-/** All members and suppliers. A member is listed again with the name of each person who represents it. */
-export async function loadKnownParties(models: ReadModels): Promise<Known['parties']> {
-  const { entries: members } = await models.directory.enterprises(wholeList);
-  const { entries: suppliers } = await models.directory.suppliers(wholeList);
-  const delegates = await loadDelegateNames(models);
-  return [
-    ...members.map(({ id, name, memberNumber }) => ({ id, name: models.name(name) ?? '', memberNumber })),
-    ...suppliers.map(({ id, name }) => ({ id, name: models.name(name) ?? '' })),
-    ...[...delegates].flatMap(([id, names]) => names.map((name) => ({ id, name: name ?? '' }))),
-  ];
 }
 
 /** Returns a function that finds the category that was used last for a row's text, for money in the same direction. */

@@ -9,5 +9,7 @@ const daysAhead = 27;
  * Whether the bill is an instalment that is not due soon. An instalment's book and joint action are both the
  * consortium.
  */
-export const isLaterInstalment = ({ bookId, actionId, dueAt }: ItemDocument, now: Instant): boolean =>
-  bookId !== null && actionId === bookId && dueAt !== null && dueAt > daysAfter(now, daysAhead);
+export const isLaterInstalment = (
+  { bookId, actionId, dueAt }: Pick<ItemDocument, 'bookId' | 'actionId' | 'dueAt'>,
+  now: Instant,
+): boolean => bookId !== null && actionId === bookId && dueAt !== null && dueAt > daysAfter(now, daysAhead);

@@ -17,7 +17,7 @@ import { requireAssociation } from '../../core/queries/states';
 import { association } from '../parties/association.fields';
 import { BookStateArgs, toStoredBook } from './book.args';
 import { requireBookkeeper } from './book-rights';
-import { itemAt, type Item } from './item.queries';
+import { itemAt, withoutSharedText, type Item } from './item.queries';
 
 /** The items that were open at a time, for people who keep the accounts. @throws Fault FORBIDDEN */
 export const openItems = defineField('Query', 'openItems', {
@@ -47,7 +47,7 @@ export async function listOpenBills(parties: readonly string[], models: ReadMode
 }
 
 export const loadBills = async (parties: readonly string[], models: ReadModels): Promise<Item[]> =>
-  (await listOpenBills(parties, models)).map(await itemAt(models.clock.now(), models));
+  (await listOpenBills(parties, models)).map(withoutSharedText).map(await itemAt(models.clock.now(), models));
 
 export const myObligations = defineField('Query', 'myObligations', {
   description: 'What the viewer’s enterprises owe, the earliest due date first.',

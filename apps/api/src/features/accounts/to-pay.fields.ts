@@ -31,7 +31,10 @@ const toPayShape = defineDocument('AmountToPay', 'One payment for all of a membe
   owed: described(owedShape, 'The totals of the open bills.'),
   entered: described(moneySchema, 'What entries that await approval will settle of the undisputed bills.'),
   dueAt: nullable(instantSchema, 'When the first part of `amount` is due.'),
-  reference: described(Type.String(), 'Identifies the member and the book on a bank statement. It never changes.'),
+  reference: described(
+    Type.String(),
+    'Identifies the member and the book on a bank statement. It never changes. It goes into the message of a transfer.',
+  ),
   account: associationShape.properties.paymentAccount,
   iban: nullable(Type.String(), 'The account’s number without spaces, if it is a valid IBAN.'),
   epcCode: nullable(

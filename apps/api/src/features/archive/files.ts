@@ -23,6 +23,7 @@ log.key             The public key that checks the signatures.
 papers/             The photos, PDFs and lists that events name, each under its SHA-256.
 missing-papers.txt  The papers that events name and that are not here. It exists only if there are any.
 lists/              Members, opening balances, debts and past actions, in the formats that Jointly imports.
+                    A consortium's shareholders have a list of their own.
 
 To verify it, you need Jointly but no server. In a clone of Jointly's repository, run "npm ci",
 and then this command. Replace FOLDER with the path of the folder that has this file.

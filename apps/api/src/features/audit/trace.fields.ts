@@ -36,7 +36,7 @@ import { loadLogEntries, requireEvent, type VisibleLog } from './log-entries';
 import { logEntryShape, subjectShape, underPermit } from './log-entry-shapes';
 import { waitsFor } from './log.fields';
 import { isJointAction, loadNames } from './names';
-import { backingField } from '../indicators/saving-backing';
+import { backingField } from '../accounts/saving-backing';
 import { tracedResultFields, traceResults } from './traced-results';
 import { isLasting } from '../../core/rights/sight';
 import { listLateSequences, loadPermittedScope } from '../../core/rights/late-entries';

@@ -5,7 +5,7 @@ import { addUpLists, resultRowShape, type ResultLine } from '@jointly/indicators
 import { described, groupBy, idsOf } from '@jointly/kernel';
 import { defineDocument, type Scope } from '@jointly/read-models';
 import { requireAssociation } from '../../core/queries/states';
-import { readBacking } from '../indicators/saving-backing';
+import { readBacking } from '../accounts/saving-backing';
 import type { VisibleLog } from './log-entries';
 import { subjectShape } from './log-entry-shapes';
 import { loadNames } from './names';

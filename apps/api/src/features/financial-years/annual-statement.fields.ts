@@ -2,7 +2,7 @@
 // "cut" selects the entries whose accounting date is before the cut's `until`. The figures of a year are computed from
 // two cuts, one at its start (`opening`) and one at its end (`closing`). For a closed year, a cut also leaves out the
 // entries that were recorded after the year was closed. Apart from cuts, a "closing" is the record that closed a year.
-import { momentBefore, buildSections } from '@jointly/domain';
+import { momentBefore, buildSections, type FinancialYear } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { type Instant, money } from '@jointly/kernel';
 import {
@@ -13,6 +13,7 @@ import {
   facts,
   history,
   loadBalancesBetween,
+  readLinesOfBook,
   readStatementFigures,
   separateDebtsFromCredits,
   type AnnualStatement,
@@ -23,6 +24,7 @@ import {
 import { forbidden, notFound } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import type { Viewer } from '../../core/rights/viewer';
+import { backingField, readBacking } from '../accounts/saving-backing';
 import { openBook, isYearWithin, describeAccount, describeYear, waitsFor, yearEndingAt, type Book } from './book-years';
 import { readSigners, withNames, nameBankBalances } from './statement-names';
 import { AnnualStatementArgs } from './year.args';
@@ -60,6 +62,25 @@ export async function requireYear(viewer: Viewer, args: AnnualStatementArgs, mod
   return { period, book, closing, year };
 }
 
+/** Statements that were closed with an earlier version of the results were signed without the backing of savings. */
+const firstVersionWithBacking = 7;
+
+async function readBackingOfYear(book: Book, year: FinancialYear, closing: Closing | null, models: ReadModels) {
+  if (closing && (closing.resultsVersion ?? 0) < firstVersionWithBacking) return null;
+  const lines = await readLinesOfBook(book, { from: year.startsAt, until: year.endsAt }, closing, models.results);
+  return readBacking(lines, models, closing?.closedAt);
+}
+
+interface WithBacking {
+  readonly loadBacking: () => ReturnType<typeof readBackingOfYear>;
+}
+
+export const backingOfYear = defineField(annualStatementShape, 'savingBacking', {
+  ...backingField,
+  description: `${backingField.description} For a closed year, it is as of the closing, and null if Jointly 0.7 or earlier closed it. It is not among the signed figures.`,
+  resolve: (statement: WithBacking) => statement.loadBacking(),
+});
+
 /** @throws Fault FORBIDDEN, BAD_USER_INPUT, NOT_FOUND */
 export const annualStatement = defineField('Query', 'annualStatement', {
   description: 'The statement of a financial year, with the year before beside it.',
@@ -67,7 +88,7 @@ export const annualStatement = defineField('Query', 'annualStatement', {
   args: AnnualStatementArgs,
   cost: 2_000,
   waitsFor: [...waitsFor, facts, history],
-  async answer(viewer, args, models): Promise<AnnualStatement> {
+  async answer(viewer, args, models): Promise<AnnualStatement & WithBacking> {
     const { period, book, closing, year } = await requireYear(viewer, args, models);
     const cuts = closing ? cutsOfClosing(closing) : cutsOfYear(year, book.years);
     const previousCuts = choosePreviousCuts(book, cuts, period.periodStartsAt);
@@ -88,6 +109,7 @@ export const annualStatement = defineField('Query', 'annualStatement', {
       lateEntryCount: await book.queries.countLate(cuts),
       accounts,
       bankBalances: await nameBankBalances(accounts, book.id, closing, models),
+      loadBacking: () => readBackingOfYear(book, year, closing, models),
     };
   },
 });

@@ -5,6 +5,7 @@ import { money, type Instant } from '@jointly/kernel';
 import {
   wholeList,
   bulkPurchases,
+  campaigns,
   cutsOfYear,
   orderRounds,
   unfinishedShape,
@@ -36,6 +37,16 @@ async function countUnbilled({ id, queries }: Book, endsAt: Instant, models: Rea
   return orderedActions.filter((action) => bookOf(action.id) === id && !invoicedActionIds.has(action.id)).length;
 }
 
+/** The account of a joint action has a balance until its costs are shared out. Next year's fair rightly has one. */
+async function listUnshared(balances: readonly [string, number][], endsAt: Instant, models: ReadModels) {
+  const { entries } = await models.campaigns.campaigns(wholeList);
+  const laterFairs = entries.filter(({ fair }) => fair && fair.heldAt >= endsAt);
+  const accountsOfLaterFairs = new Set(laterFairs.map(({ id }) => `action:campaign:${id}`));
+  return balances
+    .filter(([account]) => account.startsWith('action:') && !accountsOfLaterFairs.has(account))
+    .map(([account, minor]) => ({ actionId: account.replace(/.*:/, ''), minor: Math.abs(minor) }));
+}
+
 const orderOfKinds = Object.keys(unfinishedShape.properties.kind.words);
 
 /** @throws Fault FORBIDDEN, BAD_USER_INPUT */
@@ -44,7 +55,7 @@ export const unfinishedWork = defineField('Query', 'unfinishedWork', {
   type: [unfinishedShape],
   args: FinancialYearArgs,
   cost: 500,
-  waitsFor: [...waitsFor, bulkPurchases, orderRounds],
+  waitsFor: [...waitsFor, bulkPurchases, campaigns, orderRounds],
   async answer(viewer, args, models): Promise<UnfinishedWork[]> {
     const book = await requireBook(viewer, args, models);
     const year = yearEndingAt(book, args.yearEndsAt);
@@ -52,12 +63,9 @@ export const unfinishedWork = defineField('Query', 'unfinishedWork', {
       kind,
       count,
       amount: money(sum(amounts), book.currency),
+      actionIds: [],
     });
     const balances = [...(await book.queries.posted(cutsOfYear(year, book.years).closing))];
-    // The account of a joint action has a balance until its costs are shared out.
-    const unsharedAmounts = balances
-      .filter(([account]) => account.startsWith('action:'))
-      .map(([, minor]) => Math.abs(minor));
     const overdrawnAmounts = balances
       .filter(([account, minor]) => isMoneyAccount(account) && minor < 0)
       .map(([, minor]) => -minor);
@@ -66,13 +74,15 @@ export const unfinishedWork = defineField('Query', 'unfinishedWork', {
       .filter(([account, minor]) => account === 'empties' && minor > 0)
       .map(([, minor]) => minor);
     const items = await book.queries.unfinishedItems(year.endsAt);
+    const unshared = await listUnshared(balances, year.endsAt, models);
+    const unsharedAmounts = unshared.map(({ minor }) => minor);
     const unfinishedEntries: UnfinishedWork[] = [
       ...items.map(({ kind, count, minor }) => summarize(kind, [minor], count)),
       summarize('UNAPPROVED_INVOICES', await listWaitingInvoiceAmounts(book, models)),
-      summarize('UNSHARED_COSTS', unsharedAmounts),
+      { ...summarize('UNSHARED_COSTS', unsharedAmounts), actionIds: unshared.map(({ actionId }) => actionId) },
       summarize('NEGATIVE_MONEY', overdrawnAmounts),
       summarize('UNCREDITED_EMPTIES', deposits),
-      { kind: 'UNINVOICED_ORDERS', count: await countUnbilled(book, year.endsAt, models), amount: null },
+      { kind: 'UNINVOICED_ORDERS', count: await countUnbilled(book, year.endsAt, models), amount: null, actionIds: [] },
     ];
     return sortBy(unfinishedEntries, [({ kind }) => orderOfKinds.indexOf(kind)]).filter(({ count }) => count > 0);
   },

@@ -7,7 +7,8 @@ import { makePaymentReference } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { findPaymentReferences, groupBy } from '@jointly/kernel';
 import type { CheckedPayment } from '@jointly/read-models';
-import { loadKnownParties, loadMemberReferences } from '../accounts/known-for-rows';
+import { loadMemberReferences } from '../accounts/known-for-rows';
+import { loadKnownParties } from '../accounts/known-parties';
 
 /** A payment with its text from the bank statement. If somebody corrected the text, the bank's original is used. */
 interface Payment {

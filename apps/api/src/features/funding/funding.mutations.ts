@@ -15,6 +15,7 @@ import { mutation } from '../../core/commands/mutation';
 import type { PayloadField } from '../../core/commands/payload';
 import type { Part } from '../../core/commands/parts';
 import { latestFunding } from './funding.queries';
+import { addLateGrant } from './waiting-grants';
 
 const fundingField: PayloadField = {
   field: 'funding',
@@ -32,7 +33,7 @@ export const fundingMutations = [
   mutation(OpenFunding, { returns, creates: ['fundingId', newFundingId] }),
   mutation(Pledge, { returns, creates: ['pledgeId', newPledgeId] }),
   mutation(RecordGrant, { returns, creates: ['grantId', newGrantId] }),
-  mutation(AddLateGrant, { returns, creates: ['grantId', newGrantId] }),
+  mutation(AddLateGrant, { returns, creates: ['grantId', newGrantId], handle: addLateGrant }),
   mutation(CorrectGrant, { returns, part: grantPart }),
   mutation(BridgeGrant, { returns, part: grantPart }),
   mutation(WithdrawGrant, { returns, part: grantPart }),

@@ -175,7 +175,7 @@ class ClusterArgs {
 
 export const hasIncompleteSums = defineField('Query', 'hasIncompleteSums', {
   description:
-    'Whether the viewer’s sums leave out joint actions of one or two members. They do for an officer who sees only totals and acts for an enterprise. This affects `savings`, also by month, `programmeStrategy`, and a cluster’s `targets`, `months` and `results`.',
+    'Whether the viewer’s sums leave out joint actions of one or two members. They do for an officer who sees only totals and acts for an enterprise. A saving can then be too low or too high. This affects `savings`, also by month, `programmeStrategy`, and a cluster’s `targets`, `months` and `results`.',
   type: Type.Boolean(),
   args: ClusterArgs,
   cost: 400,

@@ -2,6 +2,7 @@ import { Module } from '@nestjs/common';
 import { collectFields } from '../../core/fields/define-field';
 import * as associationRecordFields from './association-record.fields';
 import * as billsFields from './bills.fields';
+import * as commitmentsFields from './commitments.fields';
 import * as enterpriseFiguresFields from './enterprise-figures.fields';
 import * as forecastsFields from './forecasts.fields';
 import * as indicatorsFields from './indicators.fields';
@@ -14,6 +15,7 @@ import * as unpaidBillsFields from './unpaid-bills.fields';
   providers: collectFields(
     associationRecordFields,
     billsFields,
+    commitmentsFields,
     enterpriseFiguresFields,
     forecastsFields,
     indicatorsFields,

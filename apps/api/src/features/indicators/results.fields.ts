@@ -53,12 +53,12 @@ import { permittedMoment, requireScope } from './permitted-scope';
 import { listEnterprises, permitQuestion, readSheet } from './result-sheet';
 import { ResultsArgs } from './results.args';
 import { readRunningCosts } from './running-costs';
-import { backingField, readBacking } from './saving-backing';
+import { backingField, readBacking } from '../accounts/saving-backing';
 import type { Viewer } from '../../core/rights/viewer';
 
 const waitsFor = [...participation.waitsFor, consortia];
 
-const resultsShape = defineDocument(
+export const resultsShape = defineDocument(
   'PeriodResults',
   'What joint actions achieved in a period. Begin with `total`, and break it down with the fields that begin with "by".',
   {
@@ -71,8 +71,9 @@ const resultsShape = defineDocument(
 type Grouping = (sheet: ResultSheet) => ResultRow | ResultRow[];
 
 /** What `results` passes to its fields. Each figure is computed once, and only if a client asks for it. */
-interface Answer {
+export interface Answer {
   readonly addUp: (grouping: Grouping) => Promise<ReturnType<Grouping>>;
+  readonly loadLines: () => Promise<ResultSheet['lines']>;
   readonly details: () => Promise<PeriodResults>;
   readonly loadRunningCosts: () => Promise<Money | null>;
   readonly loadBacking: () => ReturnType<typeof readBacking>;
@@ -113,6 +114,7 @@ export const results = defineField('Query', 'results', {
       periodEndsAt: period.until,
       formulaVersion: version ?? resultsFormulaVersion,
       addUp: memoize(addUpInTurns(loadSheet)),
+      loadLines: async () => (await loadSheet()).lines,
       details: once(() => models.periods.results(scope, period, { ...detailOptions, monthEnds: listMonthEnds() })),
       loadBacking: once(async () => readBacking((await loadSheet()).lines, models, asOf)),
       loadRunningCosts: once(() => readRunningCosts(viewer, args, question, models)),

@@ -6,11 +6,20 @@ import { isLapsedNotice, refusal } from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
 import type { ReadModels } from '@jointly/installation';
 import { enumSchema, type AnyCommandDefinition, type JsonObject } from '@jointly/kernel';
-import { accounts, disputes, jointSales, sharedAssets, wholeList, type ItemDocument } from '@jointly/read-models';
+import {
+  accounts,
+  disputes,
+  fundings,
+  jointSales,
+  sharedAssets,
+  wholeList,
+  type ItemDocument,
+} from '@jointly/read-models';
 import type { MutationContext } from '../../core/commands/handler';
 import { eventAt } from '../../core/queries/event-at';
 import { defineQuery } from '../../core/queries/query';
-import { loadAsset, loadLeaving, loadSale } from '../../core/queries/states';
+import { loadAsset, loadLeaving } from '../../core/queries/states';
+import { listUnsharedSales } from '../archive/lists/proceeds';
 
 /** Lists members' open debts or their credit, in all books. */
 export async function listOpenOfMembers(inFavourOf: ItemDocument['inFavourOf'], models: ReadModels) {
@@ -18,10 +27,10 @@ export async function listOpenOfMembers(inFavourOf: ItemDocument['inFavourOf'], 
   return entries.filter(({ partyId }) => partyId.startsWith('enterprise_'));
 }
 
-/** Whether members have credit, and no archive was downloaded since the last posting. */
+/** Whether members have credit or await the proceeds of a sale, and no archive was downloaded since the last posting. */
 async function hasCreditOutsideArchive(models: ReadModels): Promise<boolean> {
   const credit = await listOpenOfMembers('PARTY', models);
-  if (credit.length === 0) return false;
+  if (credit.length === 0 && (await listUnsharedSales(models)).length === 0) return false;
   const { archiveTakenAt = '' } = await loadLeaving(models);
   const { sequence } = await models.accounts.books();
   const lastPosting = sequence > 0 ? [eventAt(sequence, models).event] : [];
@@ -42,11 +51,18 @@ async function hasWaitingEntries(models: ReadModels): Promise<boolean> {
   return bills.some(({ paymentNotice }) => paymentNotice && !isLapsedNotice(paymentNotice, models.clock.now()));
 }
 
+/** Until the buyer has accepted or rejected all goods, the books don't say what the sellers are owed. */
 async function awaitsDeliveries(models: ReadModels): Promise<boolean> {
   const { entries } = await models.jointSales.sales(wholeList);
-  const underContract = entries.filter(({ phase }) => phase === 'CONTRACTED' || phase === 'COLLECTING');
-  const sales = await mapAsync(underContract, ({ id }) => loadSale(id, models));
-  return sales.some(({ ended }) => !ended);
+  return entries.some(({ phase }) => phase === 'CONTRACTED' || phase === 'COLLECTING');
+}
+
+/** What members gave for a fair that is not settled, or a machine that is not bought, would go to the reserve in a move. */
+async function holdsContributions(models: ReadModels): Promise<boolean> {
+  const actions = (await models.fundings.reached()).map(({ action }) => action);
+  if (actions.some(({ kind }) => kind === 'campaign')) return true;
+  const assets = await models.sharedAssets.assetsById(actions.map(({ id }) => id));
+  return assets.some(({ phase }) => phase === 'PROPOSED' || phase === 'FUNDING');
 }
 
 /** A use that is not billed yet would be in no archive, and its monthly invoice could be overdue when it is issued. */
@@ -63,13 +79,14 @@ export const obstacleSchema = enumSchema('ClosingObstacle', 'What has to be done
   ENTRIES: 'Check the reported payments, and have waiting entries decided.',
   BOOKINGS: 'Have the equipment returned, and its bookings cancelled.',
   USES: 'Wait until the uses of equipment are billed.',
-  DELIVERIES: 'Finish or cancel the sales to which members still have to deliver.',
-  CREDIT: 'Pay out the members’ credit, or download an archive that has it.',
+  DELIVERIES: 'Finish or cancel the sales that still wait for deliveries, or for the buyer’s result.',
+  CREDIT: 'Pay out the members’ credit and proceeds, or download an archive that has them.',
+  CONTRIBUTIONS: 'Finish or cancel the fairs and the purchases of equipment for which members have given money.',
 });
 type Obstacle = Static<typeof obstacleSchema>;
 
 export const closingObstacles = defineQuery({
-  waitsFor: [accounts, disputes, sharedAssets, jointSales],
+  waitsFor: [accounts, disputes, sharedAssets, jointSales, fundings],
   latest: true,
   async answer(_viewer, _args: object, models): Promise<Obstacle[]> {
     const booked = await models.bookings.bookings({ first: 1 }, { statuses: ['CONFIRMED', 'IN_USE'] });
@@ -79,6 +96,7 @@ export const closingObstacles = defineQuery({
       booked.entries.length > 0 && 'BOOKINGS',
       (await hasUnbilledUses(models)) && 'USES',
       (await awaitsDeliveries(models)) && 'DELIVERIES',
+      (await holdsContributions(models)) && 'CONTRIBUTIONS',
       (await hasCreditOutsideArchive(models)) && 'CREDIT',
     ]);
   },

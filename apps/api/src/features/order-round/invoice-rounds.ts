@@ -1,16 +1,20 @@
 // One invoice for several rounds is recorded as a part in each of them. Each other round gets the amount that was
 // agreed for it, and the round that the mutation names gets the rest. If an invoice of 1,000 also covers a round that
 // awaits 400, the named round is invoiced 600.
-import { mapAsync, omit, sumBy, uniq } from 'es-toolkit';
+import { mapAsync, minBy, omit, sumBy, uniq } from 'es-toolkit';
 import {
+  applyStatedFigures,
   calculateInvoiceGross,
   idSchema,
   listSchema,
   RecordRoundInvoice,
   roundRefusal,
   uninvoiced,
+  uninvoicedWithFreeDeposits,
+  type StatedInvoiceFigures,
 } from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
+import type { ReadModels } from '@jointly/installation';
 import { money, optional, orThrow, type Money } from '@jointly/kernel';
 import { orderRounds } from '@jointly/read-models';
 import { allOrNothing, CommandRefused, unknownId, type MutationHandler } from '../../core/commands/handler';
@@ -25,26 +29,47 @@ export const otherRoundsField = {
   ),
 };
 
-type Input = { roundId: string; number: string; total: Money; otherRoundIds: string[]; isPart?: boolean };
+type Input = Pick<StatedInvoiceFigures, 'lines' | 'freight' | 'freeLines'> & {
+  roundId: string;
+  number: string;
+  total: Money;
+  otherRoundIds: string[];
+  isPart?: boolean;
+};
+
+/** The invoice with this number is ignored, so that the amounts are the same if the mutation is sent again. */
+async function loadWithoutInvoice(id: string, number: string, models: ReadModels) {
+  const { round, articles } = await loadRound(id, models);
+  return { round: { ...round, invoices: round.invoices.filter(({ owed }) => owed.number !== number) }, articles };
+}
 
 /**
- * Finds the amount that each other round still expects to be invoiced. The invoice with this number is ignored, so that
- * the amounts are the same if the mutation is sent again.
+ * Finds the amount that each other round still expects to be invoiced. That includes the deposits on free goods, if the
+ * invoice then comes nearer to its total.
  */
 const findParts = defineQuery({
   waitsFor: [orderRounds],
-  async answer(_viewer, { roundId, number, otherRoundIds }: Input, models) {
+  async answer(_viewer, input: Input, models) {
+    const { roundId, number, otherRoundIds, total } = input;
     const [mainRound] = await models.orderRounds.roundsById([roundId]);
     const namedRounds = await models.orderRounds.roundsById(otherRoundIds);
     const otherRounds = namedRounds.filter(
       ({ id, agreementId, receivedAt }) => id !== roundId && agreementId === mainRound?.agreementId && receivedAt,
     );
-    return mapAsync(otherRounds, async ({ id }) => {
-      const { round, articles } = await loadRound(id, models);
-      const withoutThisInvoice = { ...round, invoices: round.invoices.filter(({ owed }) => owed.number !== number) };
-      const awaitedAmount = calculateInvoiceGross(round, uninvoiced(withoutThisInvoice, articles));
-      return { roundId: id, total: money(awaitedAmount, round.currency) };
-    });
+    const others = await mapAsync(otherRounds, ({ id }) => loadWithoutInvoice(id, number, models));
+    const listParts = (read: typeof uninvoiced) =>
+      others.map(({ round, articles }) => ({
+        roundId: round.roundId,
+        total: money(calculateInvoiceGross(round, read(round, articles)), round.currency),
+      }));
+    if (!mainRound?.receivedAt || others.every(({ round }) => !round.receipt?.free?.size)) return listParts(uninvoiced);
+    const { round, articles } = await loadWithoutInvoice(roundId, number, models);
+    const stated = { ...input, lines: input.lines.filter(({ article }) => articles.has(article)) };
+    const distance = (read: typeof uninvoiced) => {
+      const ownPart = calculateInvoiceGross(round, applyStatedFigures(round, articles, read(round, articles), stated));
+      return Math.abs(ownPart + sumBy(listParts(read), (part) => part.total.minor) - total.minor);
+    };
+    return listParts(minBy([uninvoiced, uninvoicedWithFreeDeposits], distance) ?? uninvoiced);
   },
 });
 

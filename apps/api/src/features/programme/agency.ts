@@ -7,12 +7,16 @@ import { Decimal, moneyToDecimal, type Instant, type Money } from '@jointly/kern
 import { isFew } from '../../core/rights/small-groups';
 import type { Viewer } from '../../core/rights/viewer';
 import { findKept, findSaved, readQuarters } from './cluster-quarters';
-import { figuresAt, type ClusterFigures, type FindFigure } from './figures';
+import { figuresAt, type ClusterFigures, type Figure, type FindFigure } from './figures';
+import type { SumArgs } from './period.args';
 import { lastQuarterEnd, seesOnlyQuarters } from './quarters';
+import { readWholeSum } from './recorded-savings';
 
 interface ShownQuarter {
   readonly until: Instant;
   readonly saved: Money | null;
+  /** The saving in minor units, if it is withheld. */
+  readonly leftOut: number;
   readonly kept: Ratio | null;
 }
 
@@ -20,7 +24,8 @@ async function listShownQuarters(viewer: Viewer, clusterId: string, models: Read
   const shownQuarters: ShownQuarter[] = [];
   for (const quarter of await readQuarters(viewer, clusterId, models)) {
     const saved = await findSaved(viewer, quarter, models);
-    shownQuarters.push({ until: quarter.until, saved, kept: await findKept(viewer, quarter, models) });
+    const leftOut = saved ? 0 : await readWholeSum(quarter, clusterId, models);
+    shownQuarters.push({ until: quarter.until, saved, leftOut, kept: await findKept(viewer, quarter, models) });
   }
   return shownQuarters;
 }
@@ -38,40 +43,54 @@ function addUpKept(quarters: readonly ShownQuarter[]): string | null {
   return inPercent(ratio(addUp('k'), addUp('n')))?.toFixed() ?? null;
 }
 
-type Limit = (indicator: ClusterIndicator | undefined, quarterEnd: Instant, value: string | null) => string | null;
+/** Quarters with a withheld saving are left out of a sum, unless that would raise it or the reader wants no such sum. */
+function isSumWithheld(quarters: readonly ShownQuarter[], { onlyWholeSums }: SumArgs): boolean {
+  if (onlyWholeSums) return quarters.some(({ saved }) => !saved);
+  return sumBy(quarters, ({ leftOut }) => leftOut) < 0;
+}
+
+type Limit = (indicator: ClusterIndicator | undefined, quarterEnd: Instant, value: string | null) => Figure;
 
 /**
  * Returns a function that turns a figure at a quarter's end into what the viewer may see. The agency's running totals
  * add up only the quarters that it may see. Otherwise the difference of two totals would reveal a withheld quarter.
  */
-export async function limitFigures(viewer: Viewer, clusterId: string, models: ReadModels): Promise<Limit> {
-  if (!seesOnlyQuarters(viewer)) return (_indicator, _quarterEnd, value) => value;
+export async function limitFigures(
+  viewer: Viewer,
+  clusterId: string,
+  args: SumArgs,
+  models: ReadModels,
+): Promise<Limit> {
+  if (!seesOnlyQuarters(viewer)) return (_indicator, _quarterEnd, value) => ({ value });
   const quarters = await readShownQuarters(viewer, clusterId, models);
   return (indicator, quarterEnd, value) => {
     const quartersSoFar = quarters.filter(({ until }) => until <= quarterEnd);
-    if (indicator === 'SAVED') return addUpSaved(quartersSoFar) ?? (value === '0' ? value : null);
-    if (indicator === 'KEPT') return addUpKept(quartersSoFar);
+    if (indicator === 'SAVED' && isSumWithheld(quartersSoFar, args)) return { value: null, isWithheld: true };
+    if (indicator === 'SAVED') return { value: addUpSaved(quartersSoFar) ?? (value === '0' ? value : null) };
+    if (indicator === 'KEPT') return { value: addUpKept(quartersSoFar) };
     const countsMembers = indicator === 'TAKING_PART' || indicator === 'TRADED';
-    return countsMembers && isFew(Number(value)) ? null : value;
+    return { value: countsMembers && isFew(Number(value)) ? null : value };
   };
 }
 
 /** Like `figuresAt`, but the agency gets the figures of the last finished quarter, within its limits. */
 export async function visibleFiguresAt(
   viewer: Viewer,
+  args: SumArgs,
   ...[cluster, scope, models, period]: Parameters<typeof figuresAt>
 ): Promise<ClusterFigures> {
   if (!seesOnlyQuarters(viewer)) return figuresAt(cluster, scope, models, period);
   const end = await lastQuarterEnd(models, period.end);
   const { achieved } = await figuresAt(cluster, scope, models, { end });
-  const limit = await limitFigures(viewer, cluster.id, models);
+  const limit = await limitFigures(viewer, cluster.id, args, models);
   const quarters = await readShownQuarters(viewer, cluster.id, models);
   // Two equal shares would tell what the withheld members did, so the shares are not compared.
   const lacksCommitments = quarters.some(({ until, kept }) => until <= end && !kept);
   const findFigure: FindFigure = (target) => {
     const figure = achieved(target);
-    const value = limit(target.indicator, end, figure.value);
-    return { ...figure, value, isIncomplete: target.indicator === 'KEPT' ? lacksCommitments : value !== figure.value };
+    const shown = limit(target.indicator, end, figure.value);
+    const isIncomplete = target.indicator === 'KEPT' ? lacksCommitments : shown.value !== figure.value;
+    return { ...figure, ...shown, isIncomplete };
   };
   // Two ways of counting would differ by single entries.
   return { reached: findFigure, achieved: findFigure };

@@ -16,6 +16,7 @@ import {
   type Instant,
 } from '@jointly/kernel';
 import { clusterShape, defineDocument, type ClusterDocument, type Scope } from '@jointly/read-models';
+import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { listMonthEnds } from '../../core/lists/period';
 import { requireAssociation } from '../../core/queries/states';
@@ -24,7 +25,7 @@ import { limitFigures } from './agency';
 import { findClusterScope, requireCluster } from './cluster-actions';
 import { countOwnRecords, countTraders, findEnteredFigure, findReportedYear, pickFigure } from './figures';
 import { sumFirmReports } from './firm-totals';
-import { daysInTenYears } from './period.args';
+import { daysInTenYears, onlyWholeSumsDescription } from './period.args';
 import { findPlan, lastCountedAt, PlanArgs } from './plan.args';
 import { basisFields, targetResults } from './programme.fields';
 import { followsCluster, lastQuarterEnd, seesOnlyQuarters } from './quarters';
@@ -45,6 +46,11 @@ const courseShape = defineDocument('TargetCourse', 'How a target’s figure has 
   expectedAtStart: described(quantityValueSchema, 'Where the straight line to the goal begins.'),
   points: described(Type.Array(pointShape), 'Its figures, the earliest first.'),
 });
+
+class CourseArgs extends PlanArgs {
+  @OptionalArg(Boolean, onlyWholeSumsDescription)
+  onlyWholeSums?: boolean | null;
+}
 
 const mostMonths = 24;
 
@@ -95,10 +101,10 @@ export const targetCourses = defineField(clusterShape, 'targetCourses', {
     'The course of its targets, in the order of `targets`, for ten years at most. It goes by month, or by quarter after two years and for the role PROGRAMME. Null for others who may not see totals.',
   type: [courseShape],
   nullable: true,
-  args: PlanArgs,
+  args: CourseArgs,
   cost: 3_000,
   waitsFor: targetResults.waitsFor,
-  async answer(viewer, { id, version, periodEndsAt }, models) {
+  async answer(viewer, { id, version, periodEndsAt, onlyWholeSums }, models) {
     if (!followsCluster(viewer)) return null;
     const cluster = await requireCluster(id, models);
     const plan = findPlan(cluster, version, periodEndsAt);
@@ -107,7 +113,7 @@ export const targetCourses = defineField(clusterShape, 'targetCourses', {
     const moments = await listMoments(viewer, plan, end, models);
     const scope = await withoutWithheld(viewer, await findClusterScope(viewer, id, models), models);
     const figures = await loadFigures(cluster, plan, scope, moments, models);
-    const limit = await limitFigures(viewer, id, models);
+    const limit = await limitFigures(viewer, id, { onlyWholeSums }, models);
     // The agency's first moment is the quarter's start. A reported baseline still is that of the plan's first day.
     const countedUntil = (asOf: Instant) =>
       lastCountedAt(moments.length > 1 ? latest(asOf, plan.startsAt) : asOf, plan);
@@ -116,7 +122,7 @@ export const targetCourses = defineField(clusterShape, 'targetCourses', {
       const points = figures.map(({ asOf, totals, calculated }) => {
         if (!indicator) return { asOf, achieved: findEnteredFigure(cluster, name, countedUntil(asOf)) };
         const { value, ...basis } = pickFigure(indicator, totals, calculated);
-        return { asOf, ...basis, achieved: limit(indicator, asOf, value) };
+        return { asOf, ...basis, achieved: limit(indicator, asOf, value).value };
       });
       const baseline = points[0]?.achieved ?? findLateBaseline(cluster, target, countedUntil(moments.reduce(latest)));
       return { name, points, expectedAtStart: findStartOfLine({ ...target, baseline }).toFixed() };

@@ -24,8 +24,10 @@ const firmFigures = {
 export const isReportedByFirms = (indicator = ''): boolean =>
   indicator in firmFigures || indicator in practiceSchema.words;
 
-interface Figure {
+export interface Figure {
   readonly value: string | null;
+  /** Set if there is a value that the viewer may not see. No sum may do without it. */
+  readonly isWithheld?: boolean;
   /** Whether the value leaves out something that the agency may not see. */
   readonly isIncomplete?: boolean;
   /** For a total of firms' reports: the number of firms that the total rests on. */

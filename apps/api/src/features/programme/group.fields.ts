@@ -1,21 +1,27 @@
 // The query `groupResults`, which tells members what the group saved, how many took part, and how reliable they were.
+import { Type } from '@sinclair/typebox';
 import { mapAsync, sumBy, union, uniq } from 'es-toolkit';
 import { ratio, ratioShape } from '@jointly/indicators';
-import { described, instantSchema, money, moneySchema, nullable } from '@jointly/kernel';
+import { described, instantSchema, moneySchema, nullable } from '@jointly/kernel';
 import { defineDocument, directory, facts, history, wholeList } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { listMembersDuring } from '../../core/queries/members-during';
 import { requireAssociation } from '../../core/queries/states';
-import { readGroupQuarter } from './group-quarter';
+import { addUpShown, readGroupQuarter } from './group-quarter';
 import { followsCluster, lastQuarterEnd, listQuartersSince } from './quarters';
 
 const nullIfNone = 'Null if there is nothing to show.';
+const nullIfFlattering = 'Null if it is zero, or if what is left out adds up to a loss.';
 
 const groupShape = defineDocument('GroupResults', 'What members achieved together in up to four finished quarters.', {
   startsAt: described(instantSchema, 'The first moment of the first quarter.'),
   endsAt: described(instantSchema, 'The first moment after the last quarter.'),
-  saved: nullable(moneySchema, `The savings and gains that were recorded in these quarters. ${nullIfNone}`),
-  softSaved: nullable(moneySchema, `The estimates, which \`saved\` leaves out. ${nullIfNone}`),
+  saved: nullable(moneySchema, `The savings and gains that were recorded in these quarters. ${nullIfFlattering}`),
+  softSaved: nullable(moneySchema, `The estimates, which \`saved\` leaves out. ${nullIfFlattering}`),
+  hasEarlierActions: described(
+    Type.Boolean(),
+    'Whether a part of these amounts dates from before `startsAt`, and was only recorded later.',
+  ),
   participants: nullable(ratioShape, `The members that did something, of all members. ${nullIfNone}`),
   kept: nullable(ratioShape, `The commitments that were met in full and on time, of those due. ${nullIfNone}`),
 });
@@ -37,20 +43,26 @@ export const groupResults = defineField('Query', 'groupResults', {
     if (!periods[0] || !(isMember || followsCluster(viewer))) return null;
 
     const period = { from: periods[0].from, until: await lastQuarterEnd(models) };
-    const quarters = await mapAsync(periods, (quarter) => readGroupQuarter(quarter, own, models));
+    const quarters = await mapAsync(periods, (quarter) =>
+      readGroupQuarter({ quarter, startsAt: period.from, own }, models),
+    );
     const members = listMembersDuring((await models.directory.enterprises(wholeList)).entries, period);
     const participants = uniq(quarters.flatMap((quarter) => quarter.participants));
     // A ratio has the form "`k` out of `n`".
     const sumKept = (part: 'k' | 'n') => sumBy(quarters, ({ kept }) => kept[part]);
-    const sumMoney = (figure: 'saved' | 'softSaved') => {
-      const minor = sumBy(quarters, (quarter) => quarter[figure]);
-      return minor === 0 ? null : money(minor, currency);
-    };
+    function addUp(measure: 'saved' | 'softSaved') {
+      const sums = quarters.flatMap((quarter) => quarter[measure].sums);
+      const amount = addUpShown(sums, currency);
+      return amount && { amount, hasEarlierActions: quarters.some((quarter) => quarter[measure].hasEarlierActions) };
+    }
+    const saved = addUp('saved');
+    const softSaved = addUp('softSaved');
     return {
       startsAt: period.from,
       endsAt: period.until,
-      saved: sumMoney('saved'),
-      softSaved: sumMoney('softSaved'),
+      saved: saved?.amount ?? null,
+      softSaved: softSaved?.amount ?? null,
+      hasEarlierActions: [saved, softSaved].some((sum) => sum?.hasEarlierActions),
       participants: participants.length > 0 ? ratio(participants.length, union(participants, members).length) : null,
       kept: sumKept('n') > 0 ? ratio(sumKept('k'), sumKept('n')) : null,
     };

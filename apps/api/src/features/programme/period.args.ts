@@ -28,6 +28,13 @@ export const daysInTenYears = 3_660;
 
 export const byQuarterDescription = 'The role PROGRAMME sends true to get its figures, which cover finished quarters.';
 
+export const onlyWholeSumsDescription =
+  'The role PROGRAMME sends true to get null for a saving that lacks a withheld quarter. Otherwise it gets the sum of the other quarters, or null if that would be too high.';
+
+export interface SumArgs {
+  readonly onlyWholeSums?: boolean | null | undefined;
+}
+
 export class ByQuarterArgs {
   @OptionalArg(Boolean, byQuarterDescription)
   byQuarter?: boolean | null;

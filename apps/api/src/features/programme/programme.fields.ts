@@ -8,7 +8,7 @@ import { IsInt, Min } from 'class-validator';
 import { orderBy } from 'es-toolkit';
 import { declineCountShape, type Participation } from '@jointly/indicators';
 import { targetSchema } from '@jointly/domain';
-import { Decimal, described, earliest, nullable, optional, quantityValueSchema, type Instant } from '@jointly/kernel';
+import { described, earliest, nullable, optional, quantityValueSchema, type Instant } from '@jointly/kernel';
 import {
   clusterFigureShape,
   clusterShape,
@@ -26,10 +26,9 @@ import { stuck } from '../joint-actions/stuck.queries';
 import { toDoShape } from '../joint-actions/to-do.queries';
 import { visibleFiguresAt } from './agency';
 import { lastQuarterEnd, seesOnlyQuarters } from './quarters';
-import { figuresAt, findEnteredFigure } from './figures';
-import { countMembersBehind } from './recorded-actions';
-import { smallestGroup } from './training.fields';
-import { nullIfHidden, ReportPeriodArgs, byQuarterDescription } from './period.args';
+import { findEnteredFigure } from './figures';
+import { coarseFiguresAt } from './member-targets';
+import { nullIfHidden, ReportPeriodArgs, byQuarterDescription, onlyWholeSumsDescription } from './period.args';
 import { findPlan, lastCountedAt } from './plan.args';
 import { chooseReportPeriod } from './report-period';
 import { requireCluster, findClusterScope } from './cluster-actions';
@@ -83,39 +82,12 @@ class TargetsArgs extends ReportPeriodArgs {
 
   @OptionalArg(Boolean, byQuarterDescription)
   byQuarter?: boolean | null;
+
+  @OptionalArg(Boolean, onlyWholeSumsDescription)
+  onlyWholeSums?: boolean | null;
 }
 
-/**
- * Returns a figure as members may see it. Exact savings or kept obligations could reveal the figures of one competitor.
- * So these two are hidden unless they rest on at least three members. Savings are also rounded down to a multiple
- * of a tenth of the target, and kept obligations to a multiple of five percent.
- */
-function coarsenForMembers(
-  value: string | null,
-  target: Static<typeof targetSchema>,
-  membersBehind: Record<'SAVED' | 'KEPT', number>,
-): string | null {
-  const { indicator } = target;
-  const couldRevealMember = indicator === 'SAVED' || indicator === 'KEPT';
-  if (!value || !couldRevealMember) return value;
-  if (membersBehind[indicator] < smallestGroup) return null;
-  const step = target.indicator === 'SAVED' ? new Decimal(target.value).div(10) : 5;
-  return new Decimal(value).toNearest(step, Decimal.ROUND_FLOOR).toFixed();
-}
-
-async function loadCoarseFigures(...[cluster, scope, models, period]: Parameters<typeof figuresAt>) {
-  const figures = await figuresAt(cluster, scope, models, period);
-  async function coarsen(counting: keyof typeof figures) {
-    const membersBehind = await countMembersBehind(scope, { ...period, isAsRecorded: counting === 'reached' }, models);
-    return (target: Static<typeof targetSchema>) => {
-      const figure = figures[counting](target);
-      return { ...figure, value: coarsenForMembers(figure.value, target, membersBehind) };
-    };
-  }
-  return { reached: await coarsen('reached'), achieved: await coarsen('achieved') };
-}
-
-type TargetFigures = Awaited<ReturnType<typeof loadCoarseFigures>>;
+type TargetFigures = Awaited<ReturnType<typeof coarseFiguresAt>>;
 
 /** Takes the figures that people report from those that were counted by another moment. */
 const withEnteredFigures = (figures: TargetFigures, cluster: ClusterDocument, asOf: Instant): TargetFigures => ({
@@ -147,14 +119,14 @@ function measureTarget(
 }
 
 export const targetResults = defineField(clusterShape, 'targets', {
-  description: `The targets of its plan with the figures so far, most of them computed from the log. Members can’t choose a period, and get savings and obligations kept rounded down. With \`byQuarter\`, the role PROGRAMME gets the figures at the end of finished quarters, with the savings and commitments of its \`quarters\`. Null for others who may not see totals.`,
+  description: `The targets of its plan with the figures so far, most of them computed from the log. Members can’t choose a period, and get savings and obligations kept rounded down. Their saving has the finished quarters, and is left out or withheld as in \`groupResults\`. With \`byQuarter\`, the role PROGRAMME gets the figures at the end of finished quarters, with the savings and commitments of its \`quarters\`. Null for others who may not see totals.`,
   type: [targetResultShape],
   nullable: true,
   args: TargetsArgs,
   cost: 2_000,
   // `facts` holds what `indicators` and `ties` read. `history` says when a joint action changed its cluster.
   waitsFor: [facts, directory, history, ...jointActions.waitsFor],
-  async answer(viewer, { id, version, byQuarter, ...period }, models): Promise<TargetResult[] | null> {
+  async answer(viewer, { id, version, byQuarter, onlyWholeSums, ...period }, models): Promise<TargetResult[] | null> {
     const isMember = !viewer.seesTotals && (await viewer.ownEnterprises()).length > 0;
     const isAgency = seesOnlyQuarters(viewer) && byQuarter === true;
     const isFollower = viewer.seesTotals || isAgency;
@@ -165,7 +137,9 @@ export const targetResults = defineField(clusterShape, 'targets', {
     const plan = findPlan(cluster, version, end);
     if (!plan) return [];
     const scope = await withoutWithheld(viewer, await findClusterScope(viewer, id, models), models);
-    const loadFigures = isFollower ? visibleFiguresAt.bind(undefined, viewer) : loadCoarseFigures;
+    const loadFigures = isFollower
+      ? visibleFiguresAt.bind(undefined, viewer, { onlyWholeSums })
+      : coarseFiguresAt.bind(undefined, viewer);
     const loadAt = (at: Instant | undefined) => loadFigures(cluster, scope, models, { end: at, isAsRecorded });
     // Without an end and without a later plan, the figures are those of now.
     const until = end ?? findPlan(cluster, plan.version + 1)?.adoptedAt;

@@ -5,7 +5,7 @@ import { flatMapAsync, sortBy } from 'es-toolkit';
 import { maxClusters } from '@jointly/domain';
 import type { Period } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
-import { groupBy, idsOf, type Instant } from '@jointly/kernel';
+import { groupBy, idsOf, sumMinor, type Instant } from '@jointly/kernel';
 import { facts, history } from '@jointly/read-models';
 import { eventAt } from '../../core/queries/event-at';
 import { requireAssociation } from '../../core/queries/states';
@@ -14,8 +14,14 @@ import { chooseShownSums, listSavers, listSavings, type ActionSaving, type Measu
 /**
  * Lists the savings that were recorded by the quarter's end and, negated, those recorded by its start. So the list adds
  * up to what the quarter brought: a saving that was corrected from 500 to 800 is listed as 800 and -500.
+ * @param happenedBefore leaves out what happened from this time on
  */
-export function readRecordedSavings({ from, until }: Period, models: ReadModels, measure: Measure = 'saved') {
+export function readRecordedSavings(
+  { from, until }: Period,
+  models: ReadModels,
+  measure: Measure = 'saved',
+  happenedBefore?: Instant,
+) {
   const versionAt = (end: Instant) => models.results.versionOfQuarter({ from, until: end }, models.clock.now());
   async function readKnownAt(asOf: Instant, sign: number) {
     await nextTurn();
@@ -25,10 +31,11 @@ export function readRecordedSavings({ from, until }: Period, models: ReadModels,
     // are read. The quarter then has the new formula's effect on earlier actions, and no saving counts twice.
     const period = (await versionAt(from)) === (await versionAt(until)) ? { from, until } : undefined;
     const lines = (await models.results.linesByAction(undefined, { asOf, period, version })).flat();
-    return listSavings(lines, currency, measure).map((saving) => ({ ...saving, minor: sign * saving.minor }));
+    const wantedLines = happenedBefore ? lines.filter(({ at }) => at < happenedBefore) : lines;
+    return listSavings(wantedLines, currency, measure).map((saving) => ({ ...saving, minor: sign * saving.minor }));
   }
   const read = async () => [...(await readKnownAt(until, 1)), ...(await readKnownAt(from, -1))];
-  return models.cache.answer(facts.name, `recordedSavings ${measure} ${from}`, read);
+  return models.cache.answer(facts.name, `recordedSavings ${measure} ${from} ${happenedBefore}`, read);
 }
 
 /** Reads when each joint action was opened in a cluster or moved to one, the earliest first. */
@@ -49,7 +56,8 @@ async function readPlacements(models: ReadModels) {
  */
 export async function readClusterFinder(end: Instant, models: ReadModels) {
   const placements = await models.cache.answer(history.name, 'placements', () => readPlacements(models));
-  return ({ actionId }: ActionSaving) => placements.get(actionId)?.findLast(({ at }) => at <= end)?.clusterId ?? '';
+  return ({ actionId }: Pick<ActionSaving, 'actionId'>) =>
+    placements.get(actionId)?.findLast(({ at }) => at <= end)?.clusterId ?? '';
 }
 
 /**
@@ -62,6 +70,12 @@ async function calculateShownSavings(quarter: Period, own: readonly string[], mo
   const shownSums = chooseShownSums(savingsByCluster, own);
   const withSavings = [...savingsByCluster].filter(([, savings]) => listSavers(savings).length > 0);
   return new Map(withSavings.map(([clusterId]) => [clusterId, shownSums.get(clusterId) ?? null]));
+}
+
+/** A cluster's sum for the quarter, even if it would reveal a member. It must not be shown. */
+export async function readWholeSum(quarter: Period, clusterId: string, models: ReadModels): Promise<number> {
+  const findCluster = await readClusterFinder(quarter.until, models);
+  return sumMinor((await readRecordedSavings(quarter, models)).filter((saving) => findCluster(saving) === clusterId));
 }
 
 /** Each cluster needs the savings of all the others, so they share one calculation. */

@@ -17,11 +17,12 @@ import type { ReadModels } from '@jointly/installation';
 import { sumBy } from 'es-toolkit';
 import { Decimal, described, nullable, optional, quantityValueSchema } from '@jointly/kernel';
 import { defineDocument, evidence, sealedText, withSealPlaces } from '@jointly/read-models';
+import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { withoutWithheld } from './withheld-actions';
 import { visibleFiguresAt } from './agency';
-import type { ClusterFigures, FindFigure } from './figures';
-import { ByQuarterArgs } from './period.args';
+import type { ClusterFigures, Figure, FindFigure } from './figures';
+import { ByQuarterArgs, onlyWholeSumsDescription } from './period.args';
 import { followsCluster } from './quarters';
 import { basisFields, targetResults } from './programme.fields';
 import { findClusterScope } from './cluster-actions';
@@ -68,7 +69,7 @@ const strategyShape = defineDocument('ProgrammeStrategy', 'What several clusters
         ...basisFields,
         achieved: nullable(
           quantityValueSchema,
-          'The sum of what its clusters have `achieved`, now or at the end of the strategy. Null if none has a figure.',
+          'The sum of what its clusters have `achieved`, now or at the end of the strategy. Null if none has a figure, or if the saving of one is withheld.',
         ),
         reached: nullable(quantityValueSchema, 'The same sum of what its clusters have `reached`.'),
       }),
@@ -97,7 +98,8 @@ export const selection = defineField('Query', 'clusterSelection', {
   },
 });
 
-function sumFigures(figures: readonly { readonly value: string | null }[]): string | null {
+function sumFigures(figures: readonly Figure[]): string | null {
+  if (figures.some(({ isWithheld }) => isWithheld)) return null;
   const values = figures.flatMap(({ value }) => value ?? []);
   return values.length > 0 ? Decimal.sum(...values).toFixed() : null;
 }
@@ -116,14 +118,19 @@ function sumOverClusters(target: Parameters<FindFigure>[0], clusters: readonly C
   };
 }
 
+class StrategyArgs extends ByQuarterArgs {
+  @OptionalArg(Boolean, onlyWholeSumsDescription)
+  onlyWholeSums?: boolean | null;
+}
+
 export const strategy = defineField('Query', 'programmeStrategy', {
   description:
     'The strategy for several clusters. Null if there is none, or if the viewer may not see totals of all clusters. With `byQuarter`, the role PROGRAMME gets the sums of its `Cluster.targets`.',
   type: strategyShape,
-  args: ByQuarterArgs,
+  args: StrategyArgs,
   cost: 10_000,
   waitsFor: targetResults.waitsFor,
-  async answer(viewer, { byQuarter }, models): Promise<Static<typeof strategyShape> | null> {
+  async answer(viewer, { byQuarter, onlyWholeSums }, models): Promise<Static<typeof strategyShape> | null> {
     const { strategy: adoptedStrategy } = await loadProgramme(models);
     const isVisible = byQuarter ? followsCluster(viewer) : viewer.seesTotals;
     if (!adoptedStrategy || !isVisible) return null;
@@ -135,7 +142,7 @@ export const strategy = defineField('Query', 'programmeStrategy', {
     const figures: ClusterFigures[] = [];
     for (const cluster of coveredClusters) {
       const scope = await withoutWithheld(viewer, await findClusterScope(viewer, cluster.id, models), models);
-      figures.push(await visibleFiguresAt(viewer, cluster, scope, models, { end }));
+      figures.push(await visibleFiguresAt(viewer, { onlyWholeSums }, cluster, scope, models, { end }));
     }
     const targets = adoptedStrategy.targets.map((target) => ({ ...target, ...sumOverClusters(target, figures) }));
     return { ...adoptedStrategy, targets };

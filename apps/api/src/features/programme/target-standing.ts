@@ -12,7 +12,7 @@ export const standingSchema = enumSchema('TargetStanding', 'How a target stands 
   ON_TRACK: 'The goal is not reached yet, and the figure is not behind.',
   BEHIND: 'The figure misses `expected` by more than a tenth of the way to the goal, or the plan ended below the goal.',
   INCOMPLETE:
-    'The figure looks behind, but fewer firms reported than for `baseline`. For the role PROGRAMME, a part may also be withheld or recorded later.',
+    'The figure looks behind, but fewer firms reported than for `baseline`. For the role PROGRAMME, and in a member’s saving, a part may also be withheld or recorded later.',
   UNKNOWN: 'There is no figure, or the viewer may not see it.',
 });
 

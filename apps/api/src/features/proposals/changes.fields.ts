@@ -28,6 +28,7 @@ import { nodesShownTo } from '../../core/entities/node.fields';
 import { defineQuery } from '../../core/queries/query';
 import { loadPurchaseTax } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
+import { bearersOfCampaignCosts } from '../campaign/bearers';
 import { withArticleNames } from '../order-round/proposed-articles';
 import { closingFigures } from '../financial-years/closing-figures';
 import { refundOfEmpties } from '../order-round/record-empties';
@@ -48,6 +49,9 @@ import { findInterestedFirms } from './who-may-decide.fields';
 
 const registry = new EventRegistry(allEvents);
 
+/** The text of a split bank row names other members, and takes no effect. */
+const isNoTextOfRow = ({ field }: FieldChange): boolean => field !== 'reference' && field !== 'correctedFrom';
+
 /** The changes of a proposal that the viewer may see. Null if they may not see what it changes. */
 const changesShown = defineQuery({
   waitsFor: [...waitsFor, orderRounds, accounts, qualityMarks, sharedAssets, recordedActions, trades],
@@ -56,10 +60,11 @@ const changesShown = defineQuery({
     if (!(await seesChanges(viewer, proposal, models))) return null;
     // `since` is the number of the event that made the proposal. `upcast` converts the event to its current version.
     const event = registry.upcast(eventAt(proposal.since, models).event);
-    const changes =
+    const allChanges =
       proposal.status === 'OPEN'
         ? await listOpenChanges(proposal, event, models)
         : await listDecidedChanges(proposal, event, models);
+    const changes = proposal.isPartOfRow && !viewer.seesMembers ? allChanges.filter(isNoTextOfRow) : allChanges;
     const visibleChanges = proposal.recordedActionId
       ? await showRecordChanges(await withReplacedTexts(changes, proposal, models), proposal, viewer, models)
       : await hideOthersDetails(changes, viewer, () => findInterestedFirms(proposal, viewer, models));
@@ -87,6 +92,7 @@ async function listOpenChanges(
     ...(await reachOfCorrectedPrice(event, models)),
     ...(await refundOfEmpties(event, models)),
     ...(await effectOfRetirement(event, models)),
+    ...(await bearersOfCampaignCosts(event, present.state, models)),
     ...(await proposedPrices(event, models)),
     ...(await auditorInterests(event, models)),
     ...(await partyInterests(proposal, present.state, models)),

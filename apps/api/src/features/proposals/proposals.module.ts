@@ -10,6 +10,7 @@ import * as changesFields from './changes.fields';
 import { decide } from './decide.mutations';
 import * as dueStepsFields from './due-steps.fields';
 import { mayReject, mayWithdraw, obstacle } from './own-steps.fields';
+import { paymentEffect } from './payment-effect.fields';
 import * as proposalListFields from './proposal-list.fields';
 import * as proposalFields from './proposal.fields';
 import { proposalsShownTo } from './rights';
@@ -27,7 +28,7 @@ import * as withdrawnFields from './withdrawn.fields';
     ...collectFields(
       changesFields,
       dueStepsFields,
-      { mayReject, mayWithdraw, obstacle, recordApproval },
+      { mayReject, mayWithdraw, obstacle, paymentEffect, recordApproval },
       proposalListFields,
       proposalFields,
       samePaperFields,

@@ -76,7 +76,7 @@ export async function maySee(viewer: Viewer, proposal: ProposalDocument, models:
 /**
  * Prepares proposals for a viewer. Each gets the viewer's involvement (see `addInvolvement`). Its contact is removed
  * unless the viewer may see contacts and the proposal is open. A paper that several proposals share is a list that
- * names other members, and is removed unless the viewer may see such lists.
+ * names other members, and is removed unless the viewer may see such lists. So is the text of a split bank row.
  */
 export async function withOwnInvolvement(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
   // A paper is an uploaded photo or PDF. A proposal names it by its hash, in `evidence`.
@@ -85,7 +85,7 @@ export async function withOwnInvolvement(proposals: readonly ProposalDocument[],
     .flatMap((paper) => paper?.sha256 ?? []);
   const sharedPapers = await models.proposals.sharedPapers(paperHashes);
   return mapAsync(proposals, async (stored) => {
-    const { comparisonEvidence, costEvidence, ...proposal } = await addInvolvement(viewer, stored, models);
+    const { comparisonEvidence, costEvidence, reference, ...proposal } = await addInvolvement(viewer, stored, models);
     const { contact, evidence, status, recordedActionId } = proposal;
     const hasContactOrPaper = Boolean(contact ?? evidence ?? comparisonEvidence ?? costEvidence);
     const seesLists = hasContactOrPaper && (await seesContactsAndLists(proposal, viewer, models));
@@ -94,12 +94,14 @@ export async function withOwnInvolvement(proposals: readonly ProposalDocument[],
       paper && (seesLists || !sharedPapers.has(paper.sha256)) ? { ...paper, seesLists } : undefined;
     const isOwnSplit = proposal.mutation === 'splitExpense' && proposal.proposedById === viewer.person;
     const seesAmount = !recordedActionId || isOwnSplit || (await withRightsFor(proposal, viewer)).seesTotals;
+    const seesReference = !proposal.isPartOfRow || (await withRightsFor(proposal, viewer)).seesMembers;
     return {
       ...proposal,
       amount: seesAmount ? proposal.amount : null,
       contact: seesContact ? contact : null,
       evidence: showPaper(evidence) ?? null,
       ...ifSet({
+        reference: seesReference ? reference : undefined,
         comparisonEvidence: showPaper(comparisonEvidence),
         costEvidence: costEvidence?.flatMap((paper) => showPaper(paper) ?? []),
       }),

@@ -72,12 +72,12 @@ export async function findMoney(viewer: Viewer, terms: readonly Term[], parties:
     const [firstMatch] = matchesInPlace;
     if (!firstMatch) return [];
     const period = await findVisiblePeriod(viewer, firstMatch.entry);
-    return matchesInPlace.flatMap(({ entry: { id, group, partyId, datedAt, since }, rank }): Hit[] => {
+    return matchesInPlace.flatMap(({ entry: { id, group, partyId, datedAt, since, isPartOfRow }, rank }): Hit[] => {
       // Account items go by their accounting dates alone, as in the books.
       const isLateInvoice = group === 'MEMBER_INVOICES' && lateSequences.has(since);
       const isInVisiblePeriod = period !== undefined && (isWithin(period, datedAt) || isLateInvoice);
-      const isOwn = ownEnterprises.has(partyId);
-      if (!isInVisiblePeriod && !isOwn) return [];
+      const isOwnText = ownEnterprises.has(partyId) && !isPartOfRow;
+      if (!isInVisiblePeriod && !isOwnText) return [];
       return [{ group, subjectId: id, isSeenAsMember: !isInVisiblePeriod, rank, since }];
     });
   });

@@ -28,6 +28,8 @@ export interface MoneyEntry extends Findable {
   readonly placeId: string | null;
   readonly datedAt: Instant;
   readonly since: number;
+  /** Set if its text may name other members. Its own member must not find it by that text. */
+  readonly isPartOfRow?: boolean;
 }
 
 function fromItem(item: SearchedItem, models: ReadModels): MoneyEntry {
@@ -38,7 +40,8 @@ function fromItem(item: SearchedItem, models: ReadModels): MoneyEntry {
     codes: [paymentReference],
     amounts: [item.amount.minor === 0 ? null : item.amount, item.originalAmount, item.foreignAmount],
   });
-  return { id, group: groupOfItem(item), partyId, placeId: bookId, datedAt, since, texts, keys };
+  const isPartOfRow = Boolean(item.isPartOfRow);
+  return { id, group: groupOfItem(item), partyId, placeId: bookId, datedAt, since, isPartOfRow, texts, keys };
 }
 
 /**

@@ -15,7 +15,12 @@ it('An opening list keeps the time to pay that a closure or a reopened bill gave
     { minor: 40_00, dueAt: '2026-04-25T23:59:59.999Z' },
   ];
   const items = (_page: unknown, { open = false }) => ({ entries: open ? [bill, { ...bill, openAmounts }] : [] });
-  const models = { consortia: { consortia: () => ({ entries: [] }) }, accounts: { items, balances: () => [] } };
+  const none = () => ({ entries: [] });
+  const models = {
+    consortia: { consortia: none },
+    jointSales: { sales: none },
+    accounts: { items, balances: () => [] },
+  };
   const association = { currency: 'EUR', timeZone: 'UTC' } as AssociationDocument;
   const lists = new ArchiveLists(association, new Map([['cedar', ['Cedar', '2']]]));
   await addOpeningLists(lists, models as unknown as ReadModels);

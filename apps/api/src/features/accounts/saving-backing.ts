@@ -10,8 +10,14 @@ const backingShape = defineDocument(
   'SavingBacking',
   'What shows that trades took place. The parts add up to `saved`.',
   {
-    inBooks: described(moneySchema, 'Members or buyers paid their bills into these books. A set-off is no payment.'),
-    confirmedByMembers: described(moneySchema, 'Not paid here, but confirmed by a member that is no officer’s firm.'),
+    inBooks: described(
+      moneySchema,
+      'Members or buyers paid their bills into these books, and no cost was settled without evidence. A payment counts only with evidence, and a set-off is none.',
+    ),
+    confirmedByMembers: described(
+      moneySchema,
+      'Not proven by payments, but a member that is no officer’s firm confirmed its part or reported its payment.',
+    ),
     officersWord: described(moneySchema, 'The rest, which has only the officers’ entries and papers.'),
   },
 );

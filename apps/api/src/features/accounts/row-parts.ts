@@ -1,0 +1,68 @@
+// Suggests how a row of a bank statement is split, such as one transfer with the references of two members.
+import { Type } from '@sinclair/typebox';
+import { difference, sumBy, uniq, uniqBy } from 'es-toolkit';
+import { idSchema } from '@jointly/domain';
+import { described, currencyDigits, groupBy, idsOf, money, moneySchema, nullable } from '@jointly/kernel';
+import { defineDocument, itemShape } from '@jointly/read-models';
+import type { ComparedList } from './compare-list';
+import { listBillsOnDay, type Book } from './members-rows';
+
+export const rowPartShape = defineDocument('BankRowPart', 'What a row of a bank statement may pay for one party.', {
+  partyId: described(idSchema, 'The member or supplier.'),
+  amount: nullable(moneySchema, 'Its share of `rest`. Null if the open bills do not show it.'),
+  items: described(Type.Array(itemShape), 'Its open bills whose payment references the row has.'),
+});
+
+type Row = ComparedList['rows'][number];
+
+/** What one party of a row is asked to pay, in minor units. */
+interface Payable {
+  readonly partyId: string;
+  readonly amounts: readonly number[];
+}
+
+/** Gives each party all that it is asked to pay, or else an equal share if each has a bill of that amount. */
+function findShares(rest: number, payables: readonly Payable[]): number[] {
+  if (payables.length === 1) return [rest];
+  const totals = payables.map(({ amounts }) => sumBy(amounts, (minor) => minor));
+  if (!totals.includes(0) && sumBy(totals, (minor) => minor) === rest) return totals;
+  const share = rest / payables.length;
+  return payables.every(({ amounts }) => amounts.includes(share)) ? payables.map(() => share) : [];
+}
+
+/** The references in a row say whose money it is. Without several, the names in its text count too. */
+function listParties({ referred, partyIds }: Row): readonly string[] {
+  const referredIds = uniq(referred.map(({ partyId }) => partyId));
+  return referredIds.length > 1 ? referredIds : partyIds;
+}
+
+/** Returns a function that lists the parts of a row that are still to enter. A row of one party has none. */
+export function partSuggester({ known, parts, list: { currency } }: ComparedList, book: Book) {
+  const itemsByParty = groupBy(known.items, ({ partyId }) => partyId);
+  const billsByReference = groupBy(known.bills, ({ paymentReference }) => paymentReference);
+  return (row: Row, rest: number) => {
+    const partyIds = listParties(row);
+    if (partyIds.length < 2 || rest === 0) return [];
+    const recordedIds = (parts.get(row) ?? []).flatMap((part) => part.partyIds);
+    const namedIds = row.referred
+      .flatMap(({ paymentReference }) => billsByReference.get(paymentReference) ?? [])
+      .flatMap(({ id, debtBillIds = [id] }) => debtBillIds);
+    const payables = difference(partyIds, recordedIds).map((partyId) => {
+      const openItems = (itemsByParty.get(partyId) ?? []).filter(({ direction }) => direction === row.direction);
+      const billsOnDay = listBillsOnDay(row, partyId, book);
+      const namedBills = uniqBy([...billsOnDay, ...openItems], ({ id }) => id).filter(({ id }) =>
+        namedIds.includes(id),
+      );
+      // A party that owed nothing on the row's day may have paid in advance.
+      const askedBills = billsOnDay.length > 0 ? billsOnDay : openItems.filter(({ isSetAside }) => !isSetAside);
+      const bills = namedBills.length > 0 ? namedBills : askedBills;
+      const amounts = bills.map(({ open }) => Math.round(Number(open) * 10 ** currencyDigits(currency)));
+      return { partyId, amounts, itemIds: idsOf(namedBills) };
+    });
+    const shares = findShares(rest, payables);
+    return payables.map(({ partyId, itemIds }, index) => {
+      const share = shares[index];
+      return { partyId, itemIds, amount: share ? money(share, currency) : null };
+    });
+  };
+}

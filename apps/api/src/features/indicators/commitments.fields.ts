@@ -1,0 +1,26 @@
+// The commitments behind a figure such as "15 of 16 kept".
+import { Type } from '@sinclair/typebox';
+import { countedCommitmentShape, listCommitments } from '@jointly/indicators';
+import type { EnterpriseId } from '@jointly/kernel';
+import { enterpriseShape, facts } from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+import { resultsShape, type Answer } from './results.fields';
+
+const order = 'Those that were not kept come first, and then the latest.';
+
+export const commitmentsOfPeriod = defineField(resultsShape, 'commitments', {
+  description: `The commitments that \`total.kept\` counts. ${order}`,
+  type: Type.Array(countedCommitmentShape),
+  cost: 300,
+  resolve: async (answer: Answer) => listCommitments(await answer.loadLines()),
+});
+
+export const commitmentsOfEnterprise = defineField(enterpriseShape, 'commitments', {
+  description: `The commitments that \`record.kept\` counts. ${order} Null if the viewer may not see its record.`,
+  type: [countedCommitmentShape],
+  nullable: true,
+  cost: 300,
+  waitsFor: [facts],
+  answer: async (viewer, { id }, { results }) =>
+    (await viewer.sees(id)) ? listCommitments(await results.lines({ enterprise: id as EnterpriseId })) : null,
+});
