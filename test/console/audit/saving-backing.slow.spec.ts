@@ -50,9 +50,10 @@ test('A group without turnover records a purchase that saves 54,000', async () =
     await moveClock(server, '2026-07-02T08:00:00Z');
     const [page] = await signIn(server, village, [member]);
     await shows(page, home, /Your group, Q1 2026 – Q2 2026\s+54,000\.00\sETB saved\s+plus 150\.00 estimated · 3 of 4/);
+    await shows(page, home, 'only recorded in this period');
     await lookAt(page, async (shown) => {
       const box = await shown.locator('.stat', { hasText: 'Your group' }).boundingBox();
-      expect(box?.height).toBeLessThanOrEqual(170);
+      expect(box?.height).toBeLessThanOrEqual(210);
     });
   });
 });

@@ -195,7 +195,8 @@ it('Every import saves a list in which a cell was emptied in the preview', async
     await page.getByRole('button', { name: 'Preview' }).click();
     await answerAsUsual(page);
     await confirmColumns(page);
-    for (const folded of await page.locator('details.edit:not([open]) > summary').all()) await folded.click();
+    const folded = page.locator('details.edit:not([open]) > summary');
+    while ((await folded.count()) > 0) await folded.first().click();
     await page.getByLabel('Cell B2').fill('');
     await updatePreview(page);
     if (path === 'money/bank') await page.getByLabel('Or record as income').selectOption('Other income');

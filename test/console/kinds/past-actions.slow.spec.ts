@@ -33,7 +33,7 @@ test('A record is approved, objected to, upheld, corrected and withdrawn on its 
     expect(await read(member, '/recorded')).not.toContain('Flour');
     expect(await read(treasurer, '/tasks')).toMatch(/Did “Flour” happen like this.*Presser 0.*255.00.*330.00.*75.00/);
     await approve(treasurer, home + path);
-    expect(await read(coordinator, path)).toMatch(/Recorded afterwards.*150.00.*Proven.*Almaz.*treasurer/);
+    expect(await read(coordinator, path)).toMatch(/Recorded afterwards.*150.00.*Counts as saved.*Almaz.*treasurer/);
   });
 
   await step('the list of purchases, the search and the replay have it', async () => {
@@ -63,7 +63,7 @@ test('A record is approved, objected to, upheld, corrected and withdrawn on its 
     expect(tasks).toContain('Presser 0 objects. We took less.');
     expect(tasks).not.toContain('Answer an objection');
     await approve(treasurer, home + path);
-    expect(await read(coordinator, path)).toMatch(/Saved 150.00.*Proven/);
+    expect(await read(coordinator, path)).toMatch(/Saved 150.00.*Counts as saved/);
     expect(await read(member, path)).toContain('upheld the record');
     await send(member, 'Confirm');
     expect(await read(member, path)).toContain('You have confirmed your part.');

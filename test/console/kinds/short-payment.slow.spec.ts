@@ -28,8 +28,8 @@ test('Officers share what a buyer has paid of a lot, take that back, and give up
     await shows(cashier, address, /W-1[^]*295.00[^]*Credited now[^]*Presser 0[^]*145.00/);
     await approve(cashier, address);
     expect(await readSale()).toEqual(['DELIVERED', 295]);
-    for (const page of [treasurer, member]) await shows(page, address, /[Gg]ain[^]*\s95\.00/);
-    await shows(treasurer, `${server.url}/village/results`, 'The gain is not final');
+    for (const page of [treasurer, member]) await shows(page, address, /[Ss]aved by selling together[^]*\s95\.00/);
+    await shows(treasurer, `${server.url}/village/results`, 'The saving is not final');
   });
 
   await step('the sharing is taken back, and the advance stays', async () => {

@@ -56,14 +56,19 @@ function prefixesIn(node: ts.Node): RegExp[] {
   return patternsWithPrefix(node.initializer!, '\\.(\\w+\\.)?(title|submit|help)$');
 }
 
-const literals = new Set(nodes.filter(ts.isStringLiteralLike).map(({ text }) => text));
-const patterns = [...nodes.filter(ts.isTemplateExpression).flatMap(patternsOf), ...nodes.flatMap(prefixesIn)];
-
-/** A key "inConsortium.x" has the wording of "x" for a consortium's book. It counts as used wherever "x" is. */
-export function isUsed(fullKey: string): boolean {
-  const key = fullKey.replace(/^inConsortium\./, '');
-  return literals.has(key) || patterns.some((pattern) => pattern.test(key));
+/** Returns a test of whether a key is used in one of the files that `isWanted` accepts. */
+export function createUsageTest(isWanted: (file: string) => boolean) {
+  const wanted = nodes.filter((node) => isWanted(node.getSourceFile().fileName));
+  const literals = new Set(wanted.filter(ts.isStringLiteralLike).map(({ text }) => text));
+  const patterns = [...wanted.filter(ts.isTemplateExpression).flatMap(patternsOf), ...wanted.flatMap(prefixesIn)];
+  return (fullKey: string): boolean => {
+    // A key "inConsortium.x" has the wording of "x" for a consortium's book. It counts as used wherever "x" is.
+    const key = fullKey.replace(/^inConsortium\./, '');
+    return literals.has(key) || patterns.some((pattern) => pattern.test(key));
+  };
 }
+
+export const isUsed = createUsageTest(() => true);
 
 export const calls: readonly Call[] = nodes.flatMap((node) => {
   if (!isCallOf(node, /\bt(\.rich)?$/)) return [];

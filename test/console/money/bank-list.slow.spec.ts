@@ -31,7 +31,7 @@ test('A treasurer uploads a bank statement, previews its rows, and enters them a
     expect(await treasurer.getByRole('button', { name: /^Enter/ }).count()).toBe(0);
     await treasurer.getByRole('button', { name: 'Leave out this row' }).click();
     expect(await payments(treasurer).locator('tbody tr').allInnerTexts()).toEqual([
-      expect.stringMatching(/PRESSER 1[^]*250[^]*Presser 1\s+advance payment/),
+      expect.stringMatching(/PRESSER 1[^]*250[^]*Presser 1\s+Pays open bills/),
       expect.stringMatching(/CHARGE[^]*−3\.50/),
     ]);
     expect(await flawsOf(treasurer)).toEqual([]);

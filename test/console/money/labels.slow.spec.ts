@@ -47,7 +47,7 @@ test.each([
     await by.does('signStatutes', { consortiumId, enterpriseId, shares: 1, statutesVersion: 1 });
   await coordinator.does('foundConsortium', { consortiumId, isPaidDirectly });
   if (!isPaidDirectly) await paysShares(village, birr(7_000));
-  expect(await read(member.by, 'benefits')).toMatch(/No gain or loss so far.*Not paid yet/);
+  expect(await read(member.by, 'benefits')).toMatch(/Neither better nor worse off so far.*Not paid yet/);
 });
 
 test('"You pay at most" is the bill for weighed goods that come as heavy as they may', async () => {

@@ -27,7 +27,7 @@ test('A raised bill is written off as a whole, and later payments leave nothing 
   await record(100);
   await caughtUp(server);
   const [bill, increase] = (await delegate.ask('{ myObligations { id } }')).myObligations;
-  const [treasurer] = await signIn(server, village, [by.treasurer]);
+  const [treasurer, member] = await signIn(server, village, [by.treasurer, delegate]);
   const open = (path: string) => treasurer.goto(`${server.url}/village/money/${path}`);
 
   async function approveAndReadLoss(): Promise<string> {
@@ -69,5 +69,23 @@ test('A raised bill is written off as a whole, and later payments leave nothing 
     await open(`items/${bill.id}`);
     await send(treasurer, 'Record payment', { Reference: 'Receipt 7', 'Paid on': '2026-06-21' });
     expect(await approveAndReadLoss()).toBe('0.00');
+  });
+
+  await step('shows the member both payments, although they left its balance as it was', async () => {
+    const read = async (path: string) => {
+      await member.goto(`${server.url}/village/${path}`);
+      return (await member.getByRole('main').innerText()).replaceAll(/\s+/g, ' ');
+    };
+    for (const path of ['money', `print/statement/${enterpriseId}`]) {
+      const text = await read(path);
+      for (const paid of [30, 20]) {
+        expect(text).toMatch(new RegExp(`You paid[^.]* -${paid}.00 0.00`));
+        expect(text).toMatch(new RegExp(`Written-off amount recovered[^.]* ${paid}.00 ${paid}.00`));
+      }
+    }
+    const { memberStatement } = await delegate.ask(
+      `{ memberStatement(partyId: "${enterpriseId}", first: 20) { nodes { kind } } }`,
+    );
+    expect(memberStatement.nodes).not.toContainEqual({ kind: 'PAYMENT_IN' });
   });
 });

@@ -61,8 +61,10 @@ test('A member with the role programme gets the agency’s figures in the pages,
   expect(await askCluster(village.members[2]!.by, byQuarter)).toEqual(rounded);
   expect(await askCluster(member, byQuarter)).toEqual(await askCluster(agency, byQuarter));
   expect(await askCluster(agency, `${plain} attendance { members }`)).toEqual({ targets: null, attendance: null });
-  for (const path of ['all', village.clusterId, `${village.clusterId}/cycle`])
-    expect(await read(member, `/clusters/${path}`)).toContain('260 ETB');
+  // The course has the first quarter. Later ones are withheld, so there is no present sum, not even a rounded one.
+  expect(await read(member, `/clusters/${village.clusterId}/cycle`)).toContain('260 ETB');
+  for (const path of ['all', village.clusterId])
+    expect(await read(member, `/clusters/${path}`)).not.toMatch(/260 ETB|rounded down/);
 });
 
 test('An agent with a firm gets all pages without the savings of lone buyers', async () => {

@@ -46,7 +46,7 @@ test('Two officers who own firms get last year’s results without a third perso
       );
     expect(await read(treasurer, home)).toContain('once you approve');
     const results = await read(coordinator, `${home}/results`);
-    expect(results).toMatch(/Provisional savings.*Seed.*400\.00.*Food fair.*Oil.*Press.*Total.*910\.00/);
+    expect(results).toMatch(/Saved once approved.*Seed.*400\.00.*Food fair.*Oil.*Press.*Total.*910\.00/);
     expect(results).not.toMatch(/ 0\.00|took part|No savings/);
     const open = await signedIn(server, village.by.coordinator);
     for (const search of ['download=csv', 'members.download=csv'])

@@ -79,7 +79,7 @@ test('A group shows its results at a meeting', async () => {
     expect(text).not.toMatch(/Presser|Not counted|unpaid/);
     expect(await officer.locator('.table thead th').count()).toBe(5);
     expect(await officer.locator('.table tbody tr').count()).toBe(12);
-    expect(await officer.content()).toMatch(/class="estimate"[^]*· Proven[^]*· Estimated/);
+    expect(await officer.content()).toMatch(/class="estimate"[^]*Saved \(ETB\)[^]*· Estimated/);
     await lookAt(officer, async (shown) => {
       await shown.setViewportSize({ width: 360, height: 800 });
       expect(await shown.locator('html').evaluate(({ scrollHeight }) => scrollHeight)).toBeLessThan(greatestHeight);

@@ -44,15 +44,15 @@ test('A joint action’s page, its list and its replay show the saving of the re
   await step('a sale’s gain includes the commission', async () => {
     const read = await startReading(coordinator);
     for (const path of [`sales/${saleId}`, `audit/replay?of=${saleId}`])
-      expect(await read(path)).toMatch(/Gained by selling together 100\.00.*Members saved 85\.00/);
+      expect(await read(path)).toMatch(/Saved by selling together 100\.00.*Members saved 85\.00/);
   });
 
   await step('a recorded sale gains by what its buyer has paid', async () => {
     const id = await record('SALE', 1200, 500);
     const read = await startReading(coordinator);
-    expect(await read(`recorded/${id}`)).toContain('Gained 0.00');
+    expect(await read(`recorded/${id}`)).toContain('Saved 0.00');
     await buyerPays(server, village, 1190);
-    expect(await read(`recorded/${id}`)).toMatch(/Gained 190\.00.*Gained 95\.00.*Gained 95\.00/);
+    expect(await read(`recorded/${id}`)).toMatch(/Saved 190\.00.*Saved 95\.00.*Saved 95\.00/);
     await coordinator.doesApproved('withdrawRecordedAction', { recordId: id, reason: 'A mistake.' });
   });
 

@@ -154,7 +154,7 @@ test('Estimated rows do not make the proven saving of two members visible in the
   const happenedAt = '2025-11-14T09:00:00Z';
   const proof = { ...papers, comparedAt: happenedAt };
 
-  async function savedAfter(input: object) {
+  async function savedAfter(input: object, readAt: string) {
     await by.coordinator.doesApproved('recordJointAction', {
       kind: 'PURCHASE',
       settlement: 'OUTSIDE',
@@ -162,15 +162,19 @@ test('Estimated rows do not make the proven saving of two members visible in the
       rows,
       ...input,
     });
+    await moveClock(server, readAt);
     await caughtUp(server);
     const { cluster } = await members[0]!.by.ask(`{ cluster(id: "${clusterId}") { targets { reached achieved } } }`);
     return cluster.targets[2];
   }
 
-  await savedAfter({ title: 'Salt' });
-  expect(await savedAfter({ title: 'Tea', rows: rows.slice(0, 2), ...proof })).toEqual({
+  await savedAfter({ title: 'Salt' }, '2026-01-20T08:00:00Z');
+  expect(await savedAfter({ title: 'Tea', rows: rows.slice(0, 2), ...proof }, '2026-04-02T08:00:00Z')).toEqual({
     reached: null,
     achieved: null,
   });
-  expect(await savedAfter({ title: 'Oil', ...proof })).toEqual({ reached: '500', achieved: '500' });
+  expect(await savedAfter({ title: 'Oil', ...proof }, '2026-07-02T08:00:00Z')).toEqual({
+    reached: '300',
+    achieved: '300',
+  });
 });

@@ -113,6 +113,7 @@ describeInBrowser('A member with several bills', () => {
     await step('Home with four bills is short, and says nothing twice', async () => {
       const home = await read(await open(phone));
       for (const words of ['351.00', 'Sugar', reference, 'DE89 3704']) expect(home.split(words)).toHaveLength(2);
+      expect(home).toContain('Put it in the message of your transfer');
       expect(home).toMatch(/split it.*You saved.*Your group/);
       expect(phone.viewportSize()?.width).toBe(360);
       expect(await phone.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(1_300);
@@ -131,7 +132,7 @@ describeInBrowser('A member with several bills', () => {
         await receivers.until(() => find(quoted) !== undefined, 'the bills');
         const { text } = find(quoted)!;
         expect(text).toMatch(/351\.00\sEUR.*Account: DE89 3704 0044 0532 0130 00\./);
-        expect(text.match(/Reference/g)).toHaveLength(1);
+        expect(text.match(/Reference.*?:/g)).toEqual(['Reference (as message):']);
       }
     });
 

@@ -36,7 +36,7 @@ test('A purchase at a known price, with two officers who are members', async () 
     expect(await read(coordinator, address)).toContain('The offer says 7.50.');
     await coordinator.getByRole('link', { name: 'Correct the purchase' }).click();
     await send(coordinator, 'Send for approval', { 'Price per unit': '7.50' });
-    expect(await read(treasurer, address)).toMatch(/7\.50[^]*proven\s*yes[^]*Paper with the price alone/i);
+    expect(await read(treasurer, address)).toMatch(/7\.50[^]*not as estimated\s*yes[^]*Paper with the price alone/i);
     await send(treasurer, 'Approve');
   });
 

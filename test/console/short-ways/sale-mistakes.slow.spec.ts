@@ -78,7 +78,7 @@ test('Officers mend each step of a sale to a known buyer, and do the sale again'
     await village.by.treasurer.does('decide', {
       decisions: [{ proposalId: waiting.id, verdict: 'AGAINST', reason: 'Too much.' }],
     });
-    expect(await read(treasurer)).toMatch(/less than the target[^]*the gain will be an estimate/);
+    expect(await read(treasurer)).toMatch(/less than the target[^]*the saving will be an estimate/);
     await send(treasurer, 'Reject request', { Why: 'Ask the buyer first.' });
     for (const label of ['Correct the buyer’s prices', 'Correct the traders’ prices']) {
       await openTask(coordinator, 'Correct the prices');

@@ -129,7 +129,9 @@ describeInBrowser('Six members sell cocoa to a known buyer', () => {
     await sell();
     await approvePayments(await visit('delegate'));
     expect(await loadOutcome()).toEqual({ phase: 'CLOSED', hard: '0.00', soft: '900.00' });
-    expect(await (await visit('members')).getByRole('main').innerText()).toMatch(/150\.00[^]*The gain is an estimate/);
+    expect(await (await visit('members')).getByRole('main').innerText()).toMatch(
+      /150\.00[^]*The saving is an estimate/,
+    );
     expect(await (await visit('delegate')).locator('a.paper').count()).toBe(2);
     await submit(phones.delegate, 'Approve');
     expect(await loadOutcome()).toEqual({ phase: 'CLOSED', hard: '900.00', soft: '0.00' });

@@ -350,6 +350,7 @@ const PaymentInput: Fields = [
   { name: 'furtherObligationIds', type: 'ID', isList: true },
   { name: 'incomeCategory', type: 'IncomeCategory', codes: IncomeCategory },
   { name: 'instalments', type: 'Int' },
+  { name: 'isPartOfRow', type: 'Boolean' },
   { name: 'leftOutRows', type: 'String' },
   { name: 'obligationId', type: 'ID' },
   { name: 'paidAt', type: 'DateTime', isRequired: true },
@@ -2412,6 +2413,7 @@ export const forms = {
   reverseItem: [
     { name: 'datedAt', type: 'DateTime' },
     { name: 'dueAt', type: 'DateTime' },
+    { name: 'isReturned', type: 'Boolean' },
     { name: 'itemId', type: 'ID', isRequired: true },
     { name: 'reason', type: 'String', isRequired: true },
   ] as Fields,

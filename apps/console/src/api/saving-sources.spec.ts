@@ -14,7 +14,7 @@ const ofResults =
 const otherFigures = {
   forecasts: ['Basket', 'BasketDraft', 'RoundBilling', 'RoundOrder', 'StageSaving'],
   asEntered: ['ListedAction', 'RecordShare', 'RecordedAction', 'RecordedPart', 'RecordedVersion'],
-  byBaseline: ['BaselineCheck', 'MemberSavings', 'SavingPart', 'SavingTotal'],
+  byBaseline: ['BaselineCheck', 'MemberSavings', 'SavingPart'],
 };
 
 function listTypesWithSaving(document: string): string[] {

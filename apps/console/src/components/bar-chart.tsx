@@ -54,7 +54,7 @@ function WithEstimates({ estimates = [], ...chart }: BarChartProps) {
   const spans = estimates.map((estimate, index) => stackEstimate(values[index] ?? 0, estimate));
   const hasProven = values.some(Boolean);
   const columns = {
-    ...(hasProven && { [`${label} · ${t('chart.proven')}`]: values }),
+    ...(hasProven && { [label]: values }),
     [`${label} · ${t('chart.estimated')}`]: estimates,
   };
   const draw = (scale: Scale) => (
@@ -70,7 +70,7 @@ function WithEstimates({ estimates = [], ...chart }: BarChartProps) {
   );
   const legend = (
     <ul class="legend">
-      {hasProven && <li class="gold">{t('chart.proven')}</li>}
+      {hasProven && <li class="gold">{t('saving.saved')}</li>}
       <li class="hatched">{t('chart.estimated')}</li>
     </ul>
   );

@@ -96,6 +96,8 @@ it.each([
       direction: 'IN',
       certainty: 'SURE',
       doubts: [],
+      parts: [],
+      recordedParts: [],
     };
     const none = { nodes: [], pageInfo: noMore };
     const bankRows = [{ ...row, amount: etb('500.00'), items }];

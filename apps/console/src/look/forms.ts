@@ -52,9 +52,12 @@ textarea { inline-size: 100%; padding-block: .5rem }
 
 /* Two short fields side by side, also on a phone. */
 .pair { display: grid; grid-template-columns: 1fr 1fr; gap: .75rem .5rem; align-items: flex-end }
+.pair.parts { grid-template-columns: minmax(0, 1fr) 6rem }
+@media (min-width: 64rem) { .pair.parts { min-inline-size: 21rem } }
 .as.pair { display: grid; align-items: stretch }
 @supports selector(:has(a)) {
   form:has([name$=isAlreadyOwned][value=plan]:checked) .unless-planned, form:not(:has([name$=isAlreadyOwned][value=false]:checked)) .if-bought { display: none }
+  form:has([name=cause][value=RETURNED]:checked) .field:has([name^=dueAt]):not(:has(.error)) { display: none }
   .pair > :has(.error) { grid-column: 1 / -1 }
 }
 :is(.pair, .share) .field > input[name] { inline-size: 100% }

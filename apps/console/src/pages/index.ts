@@ -36,6 +36,7 @@ import { recordedActions } from './records';
 import { splits } from './splits';
 import { results } from './results';
 import { associationPage } from './results/association-record';
+import { commitmentsOfMember, commitmentsOfPeriod } from './results/commitments';
 import { why } from './results/why';
 import { search } from './search';
 import { people } from './settings';
@@ -99,6 +100,12 @@ const consortia: Page = (visit, ...path) => {
   return withEdit(withCutOffNotice(consortium))(visit, ...path);
 };
 
+/** With an id, this is a member's record for lenders, or its commitments. Without one, it is the association's record. */
+const records: Page = (visit, id, part) => {
+  if (!id) return associationPage(visit);
+  return part === 'commitments' ? commitmentsOfMember(visit, id) : lenderRecord(visit, id, part);
+};
+
 /** All pages of an association, by the first part of their path. `withEdit` adds "Edit" and the list of edits. */
 export const pages: Readonly<Record<string, Page>> = {
   home: (visit) => (isOnlyAuditor(visit) ? audit(visit) : home(visit, suggestedForms)),
@@ -131,9 +138,8 @@ export const pages: Readonly<Record<string, Page>> = {
     statements: needsId(statements),
     minutes: needsId(minutes),
   }),
-  // With an id, this is a member's record for lenders. Without one, it is the association's record.
-  records: (visit, id, part) => (id ? lenderRecord(visit, id, part) : associationPage(visit)),
-  results,
+  records,
+  results: route({ commitments: commitmentsOfPeriod }, results),
   benefits, // whether membership was worth it
   members,
   search,

@@ -4,6 +4,8 @@
 import { graphql, type ResultField } from '../../api/graphql';
 import { Facts, Card, LinkButton, Notice, Row } from '../../components';
 import { PeriodForm, readPeriod } from '../../parts/pickers/period';
+import { linkToCommitments } from '../../parts/results/commitment-links';
+import type { Period } from '../../parts/results/months';
 import { describeRatio } from '../../parts/results/headline';
 import { useMemberVisit } from '../../visit';
 import { inAuditFrame, isOpenTo, linkWith, type Access, type AuditPage, type AuditVisit } from './frame';
@@ -38,7 +40,7 @@ const reportDocument = graphql(`
   }
 `);
 
-type ReportTotals = ResultField<typeof reportDocument, 'results'>['total'];
+type ReportTotals = ResultField<typeof reportDocument, 'results'>['total'] & Period;
 
 export const recompute: AuditPage = async (visit) => {
   if (!isOpenTo(visit.access, 'recompute')) return undefined;
@@ -75,7 +77,8 @@ async function loadComparison(visit: AuditVisit, start: string, end: string) {
 /** Loads the totals that the results report shows. Returns undefined if the period is too long for a report. */
 async function loadReportTotals(visit: AuditVisit, start: string, end: string): Promise<ReportTotals | undefined> {
   try {
-    return (await visit.query(reportDocument, { start, end })).results?.total;
+    const { results } = await visit.query(reportDocument, { start, end });
+    return results ? { ...results.total, start, end } : undefined;
   } catch (error) {
     if (isArgumentRefused(error, 'periodEndsAt')) return undefined;
     throw error;
@@ -147,7 +150,7 @@ function LaterResults({ period, reported }: { readonly period: ReplayedPeriod; r
         of={[
           [t('recompute.figure.saved'), saved],
           [t('recompute.figure.participants'), describeRatio(visit, participants)],
-          [t('results.trust.kept'), describeRatio(visit, kept)],
+          [t('results.trust.kept'), <a href={linkToCommitments(visit, reported)}>{describeRatio(visit, kept)}</a>],
         ]}
       />
     </Card>

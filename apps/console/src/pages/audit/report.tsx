@@ -25,6 +25,7 @@ import { ReviewGains } from './review-gains';
 import { loadTotals, ReviewTotals, type Totals } from './review-totals';
 import { unlessZero } from '../../parts/money/amounts';
 import { listAssociationLines } from '../../parts/results/associations-part';
+import { linkToCommitments } from '../../parts/results/commitment-links';
 import { backingFields, listBackingLines, type Backing } from './saving-backing';
 
 const document = graphql(
@@ -188,7 +189,10 @@ async function loadMoneySection(visit: AuditVisit, start: string, end: string) {
         of={[
           ...listSavingLines(visit, total, savingBacking),
           runningCosts && [t('results.runningCosts'), unlessZero(runningCosts)],
-          [t('results.trust.kept'), describeRatio(visit, total.kept)],
+          [
+            t('results.trust.kept'),
+            <a href={linkToCommitments(visit, { start, end })}>{describeRatio(visit, total.kept)}</a>,
+          ],
           [t('money.cashBook.received'), moneyIn],
           [t('money.cashBook.paid'), moneyOut],
           ...balances,

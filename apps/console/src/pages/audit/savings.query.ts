@@ -20,6 +20,10 @@ export const traceDocument = graphql(
             amount
             currency
           }
+          membersSaved {
+            amount
+            currency
+          }
           borneByAssociation {
             amount
             currency
@@ -58,10 +62,6 @@ export const traceDocument = graphql(
         totals {
           basis
           isHard
-          saving {
-            amount
-            currency
-          }
           parts {
             of {
               id

@@ -19,10 +19,9 @@ import { inAuditFrame, linkWith, type AuditPage, type AuditVisit } from './frame
 import { listBackingLines } from './saving-backing';
 import { traceDocument, type Trace } from './savings.query';
 import { couldBeId, loadSubjects } from './subjects';
-import { savingColumns } from '../../parts/results/saving-columns';
 import { Unproven } from '../../parts/results/calculation';
-import { joinWithDots } from '../../texts/join';
-import { associationColumns, listAssociationLines } from '../../parts/results/associations-part';
+import { associationColumns } from '../../parts/results/associations-part';
+import { listSavingParts } from '../../parts/results/action-savings';
 import { isAnyUnknown } from '../../address/unknown-ids';
 
 /** The three levels are at `/savings`, `/savings/<joint action>` and `/savings/<joint action>/<member>`. */
@@ -49,6 +48,7 @@ export const savings: AuditPage = async (visit, ...path) => {
         </Card>
       )}
       <Total trace={trace} path={path} />
+      <Sum trace={trace} />
       <Backing trace={trace} />
       <Unproven of={trace.total} />
       {trace.totals.length > 0 && <ByBasis trace={trace} path={path} />}
@@ -117,23 +117,34 @@ function partColumn(
 /** Shows the saving as other pages state it, with the joint actions or the members that it consists of. */
 function Total({ trace: { total, parts }, path }: TraceProps) {
   const visit = useMemberVisit();
-  const { t, format } = visit;
-  const notes = listAssociationLines(t, total).map(([label, amount]) => `${label} ${format.money(amount)}`);
+  const { t } = visit;
   return (
     <Table<Trace['parts'][number]>
       id="total"
       title={t('results.saved')}
-      note={joinWithDots(path.length === 0 && t('results.periods.all'), ...notes)}
+      note={path.length === 0 && t('results.periods.all')}
       action={<Figure value={total.saved} />}
       rows={parts}
       hasSearch={parts.length > 10}
       columns={{
         name: partColumn(visit, path),
         ...associationColumns(t, parts),
-        saving: { label: t('audit.savings.saving'), value: 'saved', place: 'key' },
+        saving: { label: t(path.length === 1 ? 'saving.membersSaved' : 'saving.saved'), value: 'saved', place: 'key' },
       }}
       empty={false}
     />
+  );
+}
+
+/** Leads from what members saved to the saving, if the association has a part in it. */
+function Sum({ trace: { total } }: Pick<TraceProps, 'trace'>) {
+  const visit = useMemberVisit();
+  const parts = listSavingParts(visit, total);
+  if (parts.length === 0) return null;
+  return (
+    <Card title={visit.t('results.calculation')}>
+      <Facts of={parts} total={[visit.t('results.saved'), total.saved]} />
+    </Card>
   );
 }
 
@@ -148,7 +159,7 @@ function Backing({ trace }: Pick<TraceProps, 'trace'>) {
   );
 }
 
-/** Shows a table for each basis on which savings were calculated. The tables are folded away at first. */
+/** Shows the prices on each basis, folded away at first. Their differences are not the saving, so they are left out. */
 function ByBasis({ trace, path }: TraceProps) {
   const { t, address } = useMemberVisit();
   const isOfMember = path.length > 1;
@@ -189,14 +200,15 @@ function Parts({ total, id, path }: PartsProps) {
       id={id}
       title={describeBasis(visit, total)}
       note={t(total.isHard ? 'audit.savings.hard' : 'audit.savings.soft')}
-      action={<Figure value={total.saving} />}
       rows={total.parts}
       pageSize={10}
       hasSearch={total.parts.length > 10}
       download={listsActions ? 'auditSavings' : 'auditSavings.members'}
+      fileCells={{ saving: ({ saving }) => saving }}
       columns={{
         name: partColumn(visit, path),
-        ...savingColumns(t.labels('audit.savings', ['alone', 'together', 'saving'])),
+        alone: { label: t('audit.savings.alone'), value: 'baselineCost', total: true },
+        together: { label: t('audit.savings.together'), value: 'jointCost', total: true, place: 'key' },
       }}
     />
   );

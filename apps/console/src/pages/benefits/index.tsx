@@ -162,7 +162,7 @@ function Savings({ enterprise, byAction }: Benefits) {
   return (
     <Table<(typeof rows)[number]>
       id="savings"
-      title={t('audit.savings.saving')}
+      title={t('saving.saved')}
       note={t('benefits.savingsHelp')}
       rows={sortByEstimate(rows)}
       sort={chooseSort(rows)}

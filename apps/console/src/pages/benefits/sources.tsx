@@ -49,7 +49,7 @@ export async function actionPage(visit: MemberVisit, benefits: Benefits, id: str
     <>
       {isCompared(row) && (
         <Card title={t('results.calculation')}>
-          <Calculation of={row} label={t('audit.savings.saving')} />
+          <Calculation of={row} label={t('saving.saved')} />
           {row.kind === 'SHARED_ASSET' && <small>{t('benefits.equipmentHelp')}</small>}
           {isAboveZero(row.account?.writtenOff) && <small>{t('benefits.writtenOffHelp')}</small>}
         </Card>

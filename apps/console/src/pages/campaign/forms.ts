@@ -11,6 +11,7 @@ import { askAboutBudgetLines, askAboutCostPerMember } from '../../parts/prices-a
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { askAboutWaitingCorrection } from '../../parts/corrections/waiting-correction';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
+import { askAboutOwnWaiting } from '../../parts/corrections/own-waiting';
 import { askAboutYear } from '../../parts/money/long-ago';
 import { noteRenamedLines } from './budget';
 import { askAboutSecondCost } from './questions';
@@ -42,7 +43,13 @@ export const campaignForms = [
     pathInAction: [],
     unguarded: 'addsEntry',
     checks: [citeEarlierPaper],
-    questions: [askAboutWaitingCorrection, askAboutSecondCost, askAboutYear('incurredAt'), showCorrection],
+    questions: [
+      askAboutWaitingCorrection,
+      askAboutSecondCost,
+      askAboutOwnWaiting('campaignId', 'supplierId'),
+      askAboutYear('incurredAt'),
+      showCorrection,
+    ],
   }),
   defineForm('reportCampaignSales', { pathInAction: [], questions: [showCorrection] }),
   defineForm('voidCampaignCost', { unguarded: 'takesStep' }),

@@ -39,6 +39,7 @@ import { isAboveZero, subtract, sum } from '../../parts/money/amounts';
 import { listAssociationLines } from '../../parts/results/associations-part';
 import { describeFair } from '../../parts/deals/fair';
 import { GroupMessage } from '../../parts/deals/group-message';
+import { findShownStage } from '../../parts/joint-actions/shown-stage';
 import { FairOffer, listOwnPledges } from './fair';
 
 /** `/campaigns/…`: what the member pays, how the money is spent, who contributes, and what was saved. */
@@ -63,7 +64,7 @@ async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent 
   // `isFunded` is false if every attempt to raise the money failed or was cancelled. Such a fair is shown as still
   // raising money.
   const hasTooFewMembers = fair && campaign.phase === 'UNDERWAY' && !isFunded(campaign);
-  const phase = needsMoney(campaign) || hasTooFewMembers ? 'FUNDING' : campaign.phase;
+  const phase = needsMoney(campaign) || hasTooFewMembers ? 'FUNDING' : findShownStage(campaign, campaign.phase);
   const { stages, current } = campaignProgress(phase, visit);
   const ownPledges = firm ? listOwnPledges(campaign.fundings, firm) : [];
   const takesPart = firm && fair && phase === 'UNDERWAY' && ownPledges.length > 0;

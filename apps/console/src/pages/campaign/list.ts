@@ -1,5 +1,6 @@
 import { graphql } from '../../api/graphql';
 import { jointActionList, toListRow } from '../../parts/joint-actions/list';
+import { findShownStage } from '../../parts/joint-actions/shown-stage';
 import { campaignProgress } from './stage';
 
 const document = graphql(`
@@ -13,17 +14,28 @@ const document = graphql(`
         id
         title
         phase
+        isCancelled
         openedAt
         costs {
           id
+        }
+        fundings {
+          outcome
         }
       }
     }
   }
 `);
 
-/** The page with all campaigns. A campaign that was cancelled before it had costs is listed only for officers. */
+/** The page with all campaigns. A campaign that was cancelled before it had costs or billed anybody is listed only for officers. */
 export const campaignList = jointActionList('campaigns', 'campaign', document, (campaign, visit) => ({
-  ...toListRow(visit, campaign, campaignProgress(campaign.phase, visit)),
-  isCalledOff: campaign.phase === 'CANCELLED' && campaign.costs.length === 0,
+  ...toListRow(
+    visit,
+    { ...campaign, phase: findShownStage(campaign, campaign.phase) },
+    campaignProgress(findShownStage(campaign, campaign.phase), visit),
+  ),
+  isCalledOff:
+    campaign.isCancelled &&
+    campaign.costs.length === 0 &&
+    campaign.fundings.every(({ outcome }) => outcome !== 'SPENT'),
 }));

@@ -49,6 +49,7 @@ export const campaignDocument = graphql(
         id
         ...FairDealFields
         phase
+        isCancelled
         purpose
         salesRule
         currency

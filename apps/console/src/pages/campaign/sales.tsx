@@ -3,6 +3,7 @@ import { maySend } from '../../api/mutations';
 import { Card, Form, MenuForm, SignedPaperInput, Table } from '../../components';
 import { isCoordinator, useMemberVisit, useVisit, type Firm } from '../../visit';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
+import { isAboveZero } from '../../parts/money/amounts';
 import { sumAmounts } from './budget';
 import type { CampaignProps } from './query';
 import { nameColumn } from '../../parts/members/member-column';
@@ -57,6 +58,8 @@ export function SalesReport({ firm, campaign }: CampaignProps & { readonly firm:
   if (phase === 'PLANNED' || phase === 'FUNDING' || !maySend(campaign, 'reportCampaignSales')) return null;
   if (campaign.fair && campaign.fair.heldAt > format.now && !isOver(campaign)) return null;
   const reported = sales.find(({ enterprise }) => enterprise?.id === firm.id)?.amount;
+  // After a cancellation, the form stays only for correcting or withdrawing an earlier report.
+  if (campaign.isCancelled && !(reported && isAboveZero(reported))) return null;
   return (
     <Card title={t('campaign.reportedSales')} note={salesRule}>
       <Form

@@ -3,6 +3,7 @@ import { contributorList, fundingFigures, fundingSummaryFields } from '../../par
 import { defineSummaryList, moneyFields, stageName, type LoadSummary } from '../../parts/joint-actions/summary';
 import { nameColumn } from '../../parts/members/member-column';
 import { actionSavingFields } from '../../parts/results/action-savings';
+import { findShownStage } from '../../parts/joint-actions/shown-stage';
 import { listBudgetFigures, calculateSpent } from './budget';
 import { campaignProgress } from './stage';
 
@@ -11,6 +12,7 @@ const document = graphql(
     query CampaignSummary($id: ID!) {
       campaign(id: $id) {
         phase
+        isCancelled
         currency
         budget {
           lines {
@@ -63,7 +65,7 @@ export const campaignSummary: LoadSummary = async (visit, id) => {
   if (!campaign) return undefined;
   const amount = { label: t('common.amount'), value: 'amount', place: 'key' } as const;
   return {
-    stage: stageName(visit, campaignProgress(campaign.phase, visit)),
+    stage: stageName(visit, campaignProgress(findShownStage(campaign, campaign.phase), visit)),
     saving: { label: t('campaign.saved'), of: campaign.results, isTotal: true },
     figures: [...listBudgetFigures(visit, campaign), ...fundingFigures(visit, campaign.fundings)],
     lists: [

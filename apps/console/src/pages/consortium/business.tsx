@@ -4,34 +4,39 @@ import { graphql } from '../../api/graphql';
 import { Badge, EmptyState, Menu, Task, TaskCard } from '../../components';
 import { mayStartIn, starts } from '../../parts/joint-actions/books';
 import { folders } from '../../parts/joint-actions/folders';
+import { findShownStage, stageFields } from '../../parts/joint-actions/shown-stage';
 import type { MemberVisit } from '../../visit';
 
 /** The page shows 50 joint actions. The query asks for 51, because the consortium itself is listed in its book too. */
-const document = graphql(`
-  query BusinessOfConsortium($id: ID!) {
-    consortium(id: $id) {
-      phase
-      viewerRoles
-    }
-    jointActions(book: $id, first: 51) {
-      pageInfo {
-        hasNextPage
+const document = graphql(
+  `
+    query BusinessOfConsortium($id: ID!) {
+      consortium(id: $id) {
+        phase
+        viewerRoles
       }
-      nodes {
-        __typename
-        id
-        title
-        stage
+      jointActions(book: $id, first: 51) {
+        pageInfo {
+          hasNextPage
+        }
+        nodes {
+          __typename
+          id
+          title
+          ...StageFields
+        }
       }
     }
-  }
-`);
+  `,
+  [stageFields],
+);
 
 /** Renders this section of a consortium's page. Returns null if there is nothing to list and nothing to start. */
 export async function loadBusinessSection(visit: MemberVisit, consortiumId: string, mostRows = Infinity) {
   const { t, linkTo, linkAs } = visit;
   const { consortium, jointActions } = await visit.query(document, { id: consortiumId });
-  const actions = jointActions?.nodes.filter(({ id }) => id !== consortiumId) ?? [];
+  const ownActions = jointActions?.nodes.filter(({ id }) => id !== consortiumId) ?? [];
+  const actions = ownActions.map((action) => ({ ...action, stage: findShownStage(action, action.stage) }));
   // The first argument of `linkAs` is the enterprise to act for. Officers start a joint action for none.
   const noFirm = undefined;
   const startMenu = consortium && mayStartIn(consortium) && (

@@ -2,6 +2,7 @@
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { hasResults, Headline, headlineFields } from '../../parts/results/headline';
+import { lastTwelveMonths } from '../../parts/results/months';
 import { loadUsualPeriod } from '../../parts/results/usual-period';
 import type { MemberVisit } from '../../visit';
 
@@ -22,5 +23,6 @@ export async function loadAchievements(visit: MemberVisit) {
   const data = await visit.query(document, { start });
   const results = unlessWithheld(() => data.results);
   if (!results || !hasResults(results.total)) return null;
-  return <Headline of={results} periodName={name} href={visit.linkTo('results')} isUnfinished />;
+  const counted = { start, end: lastTwelveMonths(visit).end };
+  return <Headline of={results} counted={counted} periodName={name} href={visit.linkTo('results')} isUnfinished />;
 }

@@ -13,6 +13,7 @@ const document = graphql(`
     groupResults {
       startsAt
       endsAt
+      hasEarlierActions
       saved {
         amount
         currency
@@ -45,7 +46,7 @@ export async function loadGroupFigures(visit: MemberVisit) {
   const { t, format, query } = visit;
   const { groupResults } = await query(document, {});
   if (!groupResults) return announceFigures(visit);
-  const { startsAt, endsAt, saved, softSaved, participants, kept } = groupResults;
+  const { startsAt, endsAt, hasEarlierActions, saved, softSaved, participants, kept } = groupResults;
   const saving = saved ?? softSaved;
   if (!(saving ?? participants ?? kept)) return announceFigures(visit);
   const quarters = uniq([startsAt, lastMomentBefore(endsAt)].map((at) => nameQuarter(visit, at)));
@@ -65,7 +66,9 @@ export async function loadGroupFigures(visit: MemberVisit) {
           kept && t('home.group.kept', kept),
         )}
       >
-        <small>{t('home.group.leftOut')}</small>
+        <small>
+          {hasEarlierActions && t('home.group.recordedLater')} {t('home.group.leftOut')}
+        </small>
       </Stat>
     </Stats>
   );

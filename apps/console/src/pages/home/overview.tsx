@@ -11,6 +11,7 @@ import { followsClusters, isClosed, isCoordinator, keepsBooks, useMemberVisit, t
 import { BackupWarning, loadBackup } from '../../parts/backup';
 import { balanceFields, BalanceStat, NegativeBalance } from '../../parts/money/balance';
 import { folders } from '../../parts/joint-actions/folders';
+import { findShownStage, stageFields } from '../../parts/joint-actions/shown-stage';
 import { renderImportOutcome } from '../../parts/members/import-outcome';
 import { HomeScreenCard, loadPushOffer } from '../../parts/notifications/offer';
 import { loadOwnTasks } from '../../parts/tasks/own';
@@ -43,13 +44,13 @@ const document = graphql(
           __typename
           id
           title
-          stage
+          ...StageFields
           dueAt
         }
       }
     }
   `,
-  [balanceFields],
+  [balanceFields, stageFields],
 );
 
 type RunningAction = ResultRow<typeof document, 'running'>;
@@ -137,13 +138,15 @@ async function agentsOverview(visit: MemberVisit): Promise<PageContent> {
 /** Lists the joint actions that are under way, each with its stage and its next deadline. */
 function RunningNow({ actions }: { readonly actions: readonly RunningAction[] }) {
   const { t, format, linkTo } = useMemberVisit();
-  const renderAction = ({ __typename: kind, id, title, stage, dueAt }: RunningAction) => {
+  const renderAction = (action: RunningAction) => {
+    const { __typename: kind, id, title, dueAt } = action;
+    const stage = findShownStage(action, action.stage);
     const page = folders[kind];
     const deadline = dueAt && dueAt > format.now && t('home.nextDeadline', { day: format.lastDay(dueAt) });
     return (
       <Task title={title} href={linkTo(page, id)} note={joinWithDots(t(`navigation.to.${page}`), deadline)}>
         <Badge tone={stage === 'GATHERING' || stage === 'RUNNING' ? 'good' : 'wait'}>
-          {t(`home.stages.${stage as 'RUNNING'}`)}
+          {t.optional(`home.stages.${stage}`) ?? t('purchase.ended.CANCELLED')}
         </Badge>
       </Task>
     );

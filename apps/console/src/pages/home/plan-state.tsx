@@ -13,7 +13,7 @@ export const planStateFields = graphql(`
     plans(first: 1) {
       startsAt
     }
-    targets(byQuarter: true) {
+    targets(byQuarter: true, onlyWholeSums: true) {
       name
       indicator
       value

@@ -209,13 +209,14 @@ function contactColumns(visit: MemberVisit): Columns {
 
 type FigureColumns = Readonly<Record<'tookPart' | 'record' | 'saved' | 'owed', Column<Member>>>;
 
-const figureColumns = ({ t, format }: MemberVisit, period = ''): FigureColumns => ({
+const figureColumns = ({ t, format, linkTo }: MemberVisit, period = ''): FigureColumns => ({
   tookPart: {
     label: t('people.members.tookPart'),
     cell: ({ results }) => (results?.actions ? t('people.members.actionCount', { count: results.actions }) : '–'),
   },
   record: {
     label: t('people.members.record'),
+    href: ({ id, record }) => (record?.kept.n ? linkTo('records', id, 'commitments') : undefined),
     cell: ({ record }) =>
       record ? (
         <>

@@ -9,13 +9,15 @@
 // - `reword` fits a refusal of the API to the form.
 import { defineForm } from '../../forms/define-form';
 import { askAboutDueDate } from '../../forms/due-date';
+import { rewordByField } from '../../forms/reword';
 import { requireTicked } from '../../parts/lists/require-ticked';
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { requireShown } from '../../parts/lists/load-list';
 import { requireChosenPayment, resolveTypedParties } from './bank/payments';
+import { splitRows } from './bank/split-form';
 import { fitPaymentToParty, keepRecordedMoment, keepRecordedPaper } from './correct/checks';
 import { nameRefusedLine } from './dues-and-opening-lists/opening-lines';
-import { dateMistakeLikeItsEntry } from './items/item-forms';
+import { applyCauseOfReversal } from './items/reverse-form';
 import { askAboutIncomeOrExpense, askAboutPayment, askAboutTransfer } from './payments/doubts';
 import { askAboutDate } from './payments/late-entry';
 import { askAboutYear } from '../../parts/money/long-ago';
@@ -45,6 +47,7 @@ export const moneyForms = [
       requireTickedPayment,
       requireTickedDays,
       resolveTypedParties,
+      splitRows,
       requireChosenPayment,
       ...keepRecorded,
       fitPaymentToParty,
@@ -82,7 +85,8 @@ export const moneyForms = [
   defineForm('correctBatch', { questions: [showCorrection] }),
   defineForm('reverseItem', {
     unguarded: 'takesStep',
-    checks: [dateMistakeLikeItsEntry],
+    checks: [applyCauseOfReversal],
+    reword: rewordByField({ dueAt: 'NO_TIME_AFTER_RETURN' }),
     questions: [askAboutYear('datedAt'), askAboutDueDate],
   }),
   defineForm('setBuyerDetails'),

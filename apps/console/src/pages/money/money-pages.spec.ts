@@ -57,7 +57,18 @@ describe('The money pages', () => {
     const form = new FormData();
     form.set('text', '2026-02-01;X;100.00\n2026-02-01;X;-30.00\n2026-02-01;X;7.00 USD');
     const row = (value: string, direction: string, certainty: string, currency = 'ETB') => ({
-      ...{ day: '2026-02-01', text: 'X', reference: 'X', direction, certainty, notRead: [], doubts: [], party: null },
+      ...{
+        day: '2026-02-01',
+        text: 'X',
+        reference: 'X',
+        direction,
+        certainty,
+        notRead: [],
+        doubts: [],
+        parts: [],
+        recordedParts: [],
+        party: null,
+      },
       amount: { amount: value, currency },
       items: certainty === 'SURE' ? [{ id: 'item_1', party: { name: 'Mill' }, open: amount }] : [],
     });

@@ -1,5 +1,6 @@
 import { Badge, Card, Checks, Row, Task, TaskCard } from '../../components';
 import { folders } from '../../parts/joint-actions/folders';
+import { findShownStage } from '../../parts/joint-actions/shown-stage';
 import { writeActionDay } from '../../parts/programme/action-day';
 import { ActivityBadge, ActivityForms } from './activity-status';
 import type { Action, Activity, Cluster, Plan } from './query';
@@ -32,7 +33,11 @@ export function Activities({ cluster, isPlanner, plan, actions }: ActivitiesProp
       href={linkTo(folders[action.__typename], action.id)}
     >
       <Badge>
-        {t(action.__typename === 'RecordedAction' ? 'recorded.badge' : `programme.actionStages.${action.stage}`)}
+        {t(
+          action.__typename === 'RecordedAction'
+            ? 'recorded.badge'
+            : `programme.actionStages.${findShownStage(action, action.stage)}`,
+        )}
       </Badge>
     </Task>
   );

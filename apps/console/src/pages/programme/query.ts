@@ -1,6 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { earlierPaperFields } from '../../parts/corrections/earlier-paper';
+import { stageFields } from '../../parts/joint-actions/shown-stage';
 import { datedActionFields } from '../../parts/programme/action-day';
 
 /** The clusters of the association, to find the one that a page is about. */
@@ -40,7 +41,7 @@ const planFields = graphql(
         dueAt
         actions {
           ...DatedActionFields
-          stage
+          ...StageFields
         }
       }
       targets {
@@ -58,7 +59,7 @@ const planFields = graphql(
       }
     }
   `,
-  [datedActionFields],
+  [datedActionFields, stageFields],
 );
 
 export const activityFields = graphql(`
@@ -195,7 +196,7 @@ export const programmeDocument = graphql(
         activities {
           ...ActivityFields
         }
-        targets(version: $version, byQuarter: true) {
+        targets(version: $version, byQuarter: true, onlyWholeSums: true) {
           first: baseline
           firmsAtStart
           membersAtStart
@@ -239,18 +240,18 @@ export const programmeDocument = graphql(
         }
         nodes {
           ...DatedActionFields
-          stage
+          ...StageFields
         }
       }
       jointActions(first: 100, clusterId: $id, withoutRecords: true) {
         nodes {
           ...DatedActionFields
-          stage
+          ...StageFields
         }
       }
     }
   `,
-  [activityFields, datedActionFields, earlierPaperFields, planFields, trainingFields],
+  [activityFields, datedActionFields, earlierPaperFields, planFields, stageFields, trainingFields],
 );
 
 export type Programme = ResultOf<typeof programmeDocument>;

@@ -67,7 +67,6 @@ function TargetProgress({ target, isRounded }: TargetProgressProps) {
   const { t } = visit;
   const { indicator, first, reached, forWhom, reporter, every } = target;
   const withUnit = (value: string) => formatFigure(visit, target, value);
-  const hasRoundingNote = isRounded && (indicator === 'SAVED' || indicator === 'KEPT');
   const basisAtStart = describeBasis(visit, {
     firms: target.firmsAtStart ?? null,
     members: target.membersAtStart ?? null,
@@ -103,7 +102,8 @@ function TargetProgress({ target, isRounded }: TargetProgressProps) {
         {joinWithDots(
           describeBasis(visit, target),
           first && joinWithCommas(t('programme.startValue', { figure: withUnit(first) }), basisAtStart),
-          hasRoundingNote && t(reached ? 'programme.roundedDown' : 'programme.fromThree'),
+          isRounded && indicator === 'KEPT' && t(reached ? 'programme.roundedDown' : 'programme.fromThree'),
+          isRounded && indicator === 'SAVED' && t('programme.savingForMembers'),
         )}
       </small>
     </div>

@@ -84,9 +84,9 @@ export const getQuantity = ({ unit }: Version, quantity: string | null) =>
 type AnyVersion = Version & Partial<Pick<ShownRecord, 'phase' | 'resultsByMember'>>;
 
 /** Only an approved record has results. Any other version shows the saving that was entered. */
-export function nameSaving({ t }: Visit, { kind, phase, isHard }: AnyVersion): string {
-  if (phase !== 'RECORDED') return t('recorded.page.savedAsEntered', { kind });
-  return isHard ? t('recorded.page.saved', { kind }) : t('results.estimated');
+export function nameSaving({ t }: Visit, { phase, isHard }: AnyVersion): string {
+  if (phase !== 'RECORDED') return t('recorded.page.savedAsEntered');
+  return isHard ? t('saving.saved') : t('results.estimated');
 }
 
 /** A part to which its member objects saves nothing, until officers have answered. */

@@ -23,13 +23,13 @@ export const recordSummary: LoadSummary = async (visit, id) => {
   const { t } = visit;
   const { recordedAction: record } = await visit.query(document, { id });
   if (!record) return undefined;
-  const { phase, kind, results } = record;
+  const { phase, results } = record;
   // With an id, a part is compared with the same member's earlier one.
   const parts = record.parts.map((part) => ({ ...part, id: part.enterprise?.id }));
   return {
     stage: t(`recorded.status.${phase}`),
     figures: listRecordFigures(visit, record),
-    saving: { label: t('recorded.page.saved', { kind }), of: results, isTotal: true },
+    saving: { label: t('saving.saved'), of: results, isTotal: true },
     lists: [defineSummaryList<Part>(t('common.members'), parts, partColumns(visit, record))],
   };
 };

@@ -2,7 +2,7 @@
 import { withQuery } from '../../address/with-query';
 import { Tabs } from '../../components';
 import { useMemberVisit, type MemberVisit } from '../../visit';
-import { ByAction, ByKind, ByMember, ByMonth, type BreakdownProps } from './tables';
+import { AssociationsPart, ByAction, ByKind, ByMember, ByMonth, type BreakdownProps } from './tables';
 import { noFirm } from '../../address/no-firm';
 
 const tables = { actions: ByAction, members: ByMember, kinds: ByKind, months: ByMonth };
@@ -33,6 +33,7 @@ export function Breakdown({ part, ...props }: BreakdownProps & { readonly part: 
         <Tabs label={t('results.tabs.label')} tabs={tabs} />
       </div>
       <ChosenTable {...props} />
+      {chosen === 'members' && <AssociationsPart {...props} />}
     </>
   );
 }

@@ -5,6 +5,7 @@ import { unlessWithheld } from '../../api/withheld';
 import { Card, Columns, Facts, Stack, Table } from '../../components';
 import { memberColumn } from '../../parts/members/member-column';
 import { actionSavingFields } from '../../parts/results/action-savings';
+import { linkToCommitments } from '../../parts/results/commitment-links';
 import { hasEstimate } from '../../parts/results/estimate';
 import { Calculation, EstimateCard, isCompared, savingFields } from '../../parts/results/calculation';
 import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
@@ -82,7 +83,7 @@ export async function loadDetails(visit: MemberVisit, selection: Selection) {
         <Stack>
           <Savings of={details} />
           <EstimateCard of={details.total} />
-          <Trust of={details} />
+          <Trust of={details} counted={selection} />
         </Stack>
         <Stack>
           <InactiveMembers of={details} />
@@ -115,12 +116,18 @@ function Savings({ of: { total, hardShare } }: Props) {
   );
 }
 
-function Trust({ of: { total, keptByKind } }: Props) {
-  const { t, linkAs } = useMemberVisit();
+function Trust({ of: { total, keptByKind }, counted }: Props & { readonly counted: Selection }) {
+  const visit = useMemberVisit();
+  const { t, linkAs } = visit;
   if (total.kept.n === 0) return null;
+  const listLink = <a href={linkToCommitments(visit, counted)}>{t('commitments.see')}</a>;
   const memberRecordsLink = <a href={`${linkAs(noFirm, 'members')}?sort=record`}>{t('results.trust.records')}</a>;
   return (
-    <Card title={t('results.trust.title', total.kept)} note={t('results.trust.help')} footer={memberRecordsLink}>
+    <Card
+      title={t('results.trust.title', total.kept)}
+      note={t('results.trust.help')}
+      footer={[listLink, memberRecordsLink]}
+    >
       <Facts of={keptByKind.map(({ kind, kept }) => [t(`memberRecord.kinds.${kind}`), t('results.share', kept)])} />
     </Card>
   );

@@ -5,15 +5,25 @@ import { DownloadMenu, LinkButton, Notice, PrintButton, Report } from '../../com
 import type { Page } from '../../page';
 import { withHeader } from '../../parts/page-content';
 import { hasResults, Headline } from '../../parts/results/headline';
-import { findStartOfResults, lastTwelveMonths, periodBefore, type Period } from '../../parts/results/months';
+import { findStartOfResults, lastTwelveMonths, periodBefore } from '../../parts/results/months';
+import { OfficersWord } from '../../parts/results/officers-word';
 import { loadWaitingResults, ProvisionalResults } from '../../parts/results/provisional';
 import { joinWithDots } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
-import { followsClusters, keepsBooks, useMemberVisit, type MemberVisit, type Visit } from '../../visit';
+import { followsClusters, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { resultsByQuarter } from './by-quarter';
 import { loadDetails } from './details';
 import { loadDownloads } from './downloads';
-import { asksForFile, Choice, chosenPeriod, findNamedPeriods, kinds, loadDefaultStart, type Starts } from './period';
+import {
+  asksForFile,
+  Choice,
+  chosenPeriod,
+  describeDays,
+  findNamedPeriods,
+  kinds,
+  loadDefaultStart,
+  type Starts,
+} from './period';
 import { choicesDocument, resultsDocument, totalDocument, type Clusters, type Selection } from './query';
 import { Breakdown, linkToPart } from './breakdown';
 import { hasNoResultsSince, loadWaitingActions } from './waiting';
@@ -81,12 +91,6 @@ async function loadPeriodPage(visit: MemberVisit, { part, startOfResults, cluste
   );
 }
 
-function describeDays({ t, format }: Visit, { start, end }: Period): string {
-  const from = format.dayAndYear(start);
-  const until = format.dayAndYear(lastMomentBefore(end));
-  return from === until ? from : t('print.period', { from, until });
-}
-
 function Actions({ selection: { start, end, clusterId, kind } }: { readonly selection: Selection }) {
   const visit = useMemberVisit();
   const { t, format, address } = visit;
@@ -125,9 +129,16 @@ async function loadReport(
   const periodName = findNamedPeriods(visit, starts).shown?.label ?? describeDays(visit, selection);
   return (
     <Report>
-      <Headline of={figures} periodName={periodName} before={before} isUnfinished={isUnfinished} />
+      <Headline
+        of={figures}
+        counted={selection}
+        periodName={periodName}
+        before={before}
+        isUnfinished={isUnfinished}
+        aboutSavings={<OfficersWord of={figures.savingBacking} />}
+      />
       {before && <small>{t('results.before', { figure: describeDays(visit, previousPeriod) })}</small>}
-      <Breakdown of={figures} periodName={periodName} part={part} />
+      <Breakdown of={figures} counted={selection} periodName={periodName} part={part} />
       {await loadDownloads(visit, selection)}
     </Report>
   );

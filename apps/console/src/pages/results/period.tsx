@@ -1,6 +1,7 @@
 // The viewer chooses the period, the cluster and the kind of joint action whose results are shown. The page's address
 // holds these choices.
-import { useMemberVisit, type MemberVisit } from '../../visit';
+import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
+import { lastMomentBefore } from '../../texts/moments';
 import { readPeriod, PeriodForm } from '../../parts/pickers/period';
 import { getStartOfDay, lastTwelveMonths, type Period } from '../../parts/results/months';
 import { loadUsualPeriod } from '../../parts/results/usual-period';
@@ -43,6 +44,12 @@ export function chosenPeriod(visit: MemberVisit, { startOfResults, defaultStart 
   const hasDays = start < end;
   if (!hasDays) return undefined;
   return { start: new Date(start).toISOString(), end: new Date(end).toISOString() };
+}
+
+export function describeDays({ t, format }: Visit, { start, end }: Period): string {
+  const from = format.dayAndYear(start);
+  const until = format.dayAndYear(lastMomentBefore(end));
+  return from === until ? from : t('print.period', { from, until });
 }
 
 /** Lists the periods that have a name, and finds the one that is shown. */

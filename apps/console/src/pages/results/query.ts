@@ -28,6 +28,12 @@ export const resultsDocument = graphql(
     query Results($start: DateTime!, $end: DateTime!, $clusterId: ID, $kind: JointActionKind) {
       results(periodStartsAt: $start, periodEndsAt: $end, clusterId: $clusterId, kind: $kind) {
         ...HeadlineFields
+        savingBacking {
+          officersWord {
+            amount
+            currency
+          }
+        }
         unproven: total {
           reportedSales {
             amount

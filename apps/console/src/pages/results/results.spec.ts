@@ -135,7 +135,9 @@ describe('The results page', () => {
     expect(await textOf()).toMatch(/Cocoa .* Export company .* Not compared .* Glue .* Total -70.00/);
     expect(await textOf(visitAt(), 'details')).toContain('Total 130.00 -200.00 -70.00');
     const text = await textOf(visitAt(), 'members');
-    expect(text).toContain('Total 130.00');
+    expect(text).toMatch(
+      /Total 130.00 .*Members saved 130.00 ETB Association’s gain or loss -200.00 ETB Saved by acting together -70.00/,
+    );
     expect(text.match(/Mill \d+/g)).toHaveLength(65);
   });
 

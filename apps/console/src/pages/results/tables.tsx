@@ -1,6 +1,7 @@
 // The tables of the results page: by joint action, by member, by kind and by month.
-import { EmptyState, Table, type TableColumns } from '../../components';
+import { Card, EmptyState, Facts, Table, type TableColumns } from '../../components';
 import { isCompared } from '../../parts/results/calculation';
+import { linkToCommitments, type Counted } from '../../parts/results/commitment-links';
 import { chooseSort, estimatedAndProvenColumns, hasEstimate, sortByEstimate } from '../../parts/results/estimate';
 import { lastMomentBefore } from '../../texts/moments';
 import { describeRatio, hasResults } from '../../parts/results/headline';
@@ -8,12 +9,14 @@ import { noteOpenSale } from '../../parts/results/open-sale';
 import { joinWithDots } from '../../texts/join';
 import { folders } from '../../parts/joint-actions/folders';
 import { memberColumn } from '../../parts/members/member-column';
-import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
+import { sum } from '../../parts/money/amounts';
+import { useMemberVisit, type MemberVisit } from '../../visit';
 import type { Results } from './query';
-import { associationColumns } from '../../parts/results/associations-part';
+import { associationColumns, listAssociationLines } from '../../parts/results/associations-part';
 
 export interface BreakdownProps {
   readonly of: Results;
+  readonly counted: Counted;
   readonly periodName: string;
 }
 
@@ -25,11 +28,16 @@ const mostRowsWithoutSearch = 20;
 type WithKept = Pick<Results['total'], 'kept'>;
 
 /** The column of commitments, of which `k` out of `n` were kept. It appears if any were due. */
-const keptColumn = (visit: Visit, rows: readonly WithKept[]) =>
+const keptColumn = <Row extends WithKept>(
+  visit: MemberVisit,
+  rows: readonly Row[],
+  findCounted: (row: Row) => Counted,
+) =>
   rows.some(({ kept }) => kept.n > 0) && {
     label: visit.t('results.trust.kept'),
     value: ({ kept }: WithKept) => (kept.n ? kept.k / kept.n : null),
     cell: ({ kept }: WithKept) => describeRatio(visit, kept),
+    href: (row: Row) => (row.kept.n ? linkToCommitments(visit, findCounted(row)) : undefined),
     place: 'brief' as const,
   };
 
@@ -49,9 +57,9 @@ export const actionColumn = ({ t, format, linkTo }: MemberVisit) => ({
 });
 
 /** A phone shows only the name and the saving of each joint action. */
-function actionColumns(visit: MemberVisit, rows: readonly ActionRow[]): TableColumns<ActionRow> {
+function actionColumns(visit: MemberVisit, rows: readonly ActionRow[], counted: Counted): TableColumns<ActionRow> {
   const { t } = visit;
-  const kept = keptColumn(visit, rows);
+  const kept = keptColumn(visit, rows, ({ action }) => ({ ...counted, actionId: action?.id }));
   const { estimated, saving } = estimatedAndProvenColumns(visit, rows);
   return {
     action: actionColumn(visit),
@@ -62,10 +70,10 @@ function actionColumns(visit: MemberVisit, rows: readonly ActionRow[]): TableCol
   };
 }
 
-export function ByAction({ of: { byAction }, periodName }: BreakdownProps) {
+export function ByAction({ of: { byAction }, counted, periodName }: BreakdownProps) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const columns = actionColumns(visit, byAction);
+  const columns = actionColumns(visit, byAction, counted);
   return (
     <Table
       id="actions"
@@ -86,7 +94,7 @@ export function ByAction({ of: { byAction }, periodName }: BreakdownProps) {
   );
 }
 
-export function ByMember({ of: { byMember, byAction }, periodName }: BreakdownProps) {
+export function ByMember({ of: { byMember, byAction }, counted, periodName }: BreakdownProps) {
   const visit = useMemberVisit();
   const { t, linkTo, address } = visit;
   // A member's name leads to the page with all its benefits. A viewer whose role is limited to a cluster may not see
@@ -115,7 +123,7 @@ export function ByMember({ of: { byMember, byAction }, periodName }: BreakdownPr
       columns={{
         member: { ...memberColumn(visit), href: ({ enterprise }) => enterprise && linkTo(page, enterprise.id) },
         actions: { label: t('common.jointActions'), value: 'actions', place: 'brief' },
-        kept: keptColumn(visit, byMember),
+        kept: keptColumn(visit, byMember, ({ enterprise }) => ({ ...counted, enterpriseId: enterprise?.id })),
         estimated,
         saving: saving && membersSaved ? { ...saving, label: membersSaved.label } : saving,
       }}
@@ -123,10 +131,30 @@ export function ByMember({ of: { byMember, byAction }, periodName }: BreakdownPr
   );
 }
 
+/** Leads from the total of the members' table to the saving at the top of the page, if the two differ. */
+export function AssociationsPart({ of: { total, byAction } }: BreakdownProps) {
+  const { t } = useMemberVisit();
+  const borneByAssociation = sum(byAction.map((row) => row.borneByAssociation));
+  const uncounted = sum(byAction.map((row) => row.uncounted));
+  const lines = borneByAssociation && uncounted ? listAssociationLines(t, { borneByAssociation, uncounted }) : [];
+  if (lines.length === 0) return null;
+  return (
+    <Card>
+      <Facts
+        of={[[t('saving.membersSaved'), total.membersSaved], ...lines]}
+        total={[t('results.saved'), total.saved]}
+      />
+    </Card>
+  );
+}
+
 interface GroupsProps extends Pick<BreakdownProps, 'periodName'> {
   readonly id: 'kinds' | 'months';
   readonly label: string;
-  readonly rows: readonly (Omit<Results['byKind'][number], 'kind'> & { readonly name: string | null })[];
+  readonly rows: readonly (Omit<Results['byKind'][number], 'kind'> & {
+    readonly name: string | null;
+    readonly counted: Counted;
+  })[];
 }
 
 function Groups({ id, label, rows, periodName }: GroupsProps) {
@@ -142,23 +170,28 @@ function Groups({ id, label, rows, periodName }: GroupsProps) {
       columns={{
         name: { label, value: 'name' },
         members: { label: t('common.members'), value: ({ participants }) => participants.k, place: 'brief' },
-        kept: keptColumn(visit, rows),
+        kept: keptColumn(visit, rows, (row) => row.counted),
         ...estimatedAndProvenColumns(visit, rows),
       }}
     />
   );
 }
 
-export function ByKind({ of: { byKind }, periodName }: BreakdownProps) {
+export function ByKind({ of: { byKind }, counted, periodName }: BreakdownProps) {
   const { t } = useMemberVisit();
-  const rows = byKind.map((row) => ({ ...row, name: row.kind && t(`results.kinds.${row.kind}`) }));
+  const rows = byKind.map((row) => ({
+    ...row,
+    name: row.kind && t(`results.kinds.${row.kind}`),
+    counted: { ...counted, kind: row.kind },
+  }));
   return <Groups id="kinds" label={t('common.type')} rows={rows} periodName={periodName} />;
 }
 
-export function ByMonth({ of: { byMonth }, periodName }: BreakdownProps) {
+export function ByMonth({ of: { byMonth }, counted, periodName }: BreakdownProps) {
   const { t, format } = useMemberVisit();
-  const rows = byMonth.map((row) => ({
+  const rows = byMonth.map((row, index) => ({
     ...row,
+    counted: { ...counted, start: byMonth[index - 1]?.endsAt ?? counted.start, end: row.endsAt ?? counted.end },
     name: row.endsAt && format.monthAndYear(lastMomentBefore(row.endsAt)),
   }));
   return <Groups id="months" label={t('results.month')} rows={rows} periodName={periodName} />;

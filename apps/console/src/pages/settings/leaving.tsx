@@ -75,6 +75,7 @@ const pathsByObstacle = {
   BOOKINGS: ['equipment'],
   USES: ['equipment'],
   DELIVERIES: ['sales'],
+  CONTRIBUTIONS: ['campaigns'],
   CREDIT: ['money', 'pay'],
 };
 

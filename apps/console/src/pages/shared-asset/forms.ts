@@ -6,6 +6,7 @@
 // disappeared from its page, so that the API can say why it is too late.
 import { defineForm } from '../../forms/define-form';
 import { requireTicked } from '../../parts/lists/require-ticked';
+import { askAboutOwnWaiting } from '../../parts/corrections/own-waiting';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { askAboutHirePrice } from '../../parts/prices-alone/questions';
 import { askAboutPriceOvernight } from './booking-price';
@@ -49,7 +50,7 @@ export const sharedAssetForms = [
   defineForm('endDowntime', { unguarded: 'takesStep' }),
   defineForm('excuseBooking', { unguarded: 'takesStep' }),
   defineForm('extendBooking', { unguarded: 'takesStep', questions: [askAboutPriceOvernight] }),
-  defineForm('issueShare', { unguarded: 'addsEntry' }),
+  defineForm('issueShare', { unguarded: 'addsEntry', questions: [askAboutOwnWaiting('assetId', 'enterpriseId')] }),
   defineForm('joinRun', { isOfferedWhileAllowed: true, questions: [showCorrection] }),
   defineForm('leaveRun', { unguarded: 'takesStep' }),
   defineForm('nameCustodians', { checks: [requireTicked('custodians')] }),
@@ -62,7 +63,7 @@ export const sharedAssetForms = [
     pathInAction: ['finances'],
     unguarded: 'addsEntry',
     checks: [leaveOutUnchangedDay],
-    questions: [askAboutWaitingCorrection, showCorrection],
+    questions: [askAboutWaitingCorrection, askAboutOwnWaiting('assetId', 'supplierId'), showCorrection],
   }),
   defineForm('recordHandOver', { unguarded: 'takesStep' }),
   defineForm('recordMeterReading', { unguarded: 'addsEntry' }),

@@ -4,7 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { Approval, Checks, Notice, PaperLink } from '../../components';
 import { isStaff, takesPart, useVisit, type Visit } from '../../visit';
 import { Warnings } from './warnings';
-import { valuesInWords, type Change } from './change-words';
+import { valuesInWords, withCallOffNamed, type Change } from './change-words';
 import { InvoiceEffects } from './invoice-effects';
 import { Changes } from './changes';
 import { isMachineSetUp, MachineSetUp } from './machine-set-up';
@@ -58,7 +58,7 @@ const isDearer = (changes: readonly Change[]): boolean =>
 /** Returns the card's title, and as `stated` the fields whose values appear in the title and need no repeating. */
 function buildTitle(visit: Visit, proposal: Proposal): { title: string; stated: readonly string[] } {
   const question = getQuestion(proposal);
-  const changes = proposal.changes ?? [];
+  const changes = withCallOffNamed(visit, proposal.changes ?? []);
   const machine = isMachineSetUp(changes) && proposal.asset?.title;
   if (machine) return { title: visit.t('approval.openMachine', { title: machine }), stated: [] };
   const fieldsByTitleName = titlesByQuestion[question] ?? {};

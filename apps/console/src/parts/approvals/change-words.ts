@@ -186,12 +186,22 @@ function withTimeInOrder(changes: readonly Change[]): readonly Change[] {
   return changesWithoutEnd.flatMap((change) => (change === start ? [renamedStart, end] : change));
 }
 
+/** A campaign that is ended with a reason is called off. This gives the command that name. */
+export function withCallOffNamed({ t }: Visit, changes: readonly Change[]): readonly Change[] {
+  if (!changes.some(({ field, after }) => field === 'reason' && after.length > 0)) return changes;
+  const rename = (value: Value): Value =>
+    value.text === 'EndCampaign' ? { ...value, type: 'TEXT', text: t('campaign.callOff') } : value;
+  return changes.map((change) =>
+    change.field === 'command' ? { ...change, after: change.after.map(rename) } : change,
+  );
+}
+
 /** Whether a change is the address or the hash of an attached paper. These are hidden, as the page links the paper. */
 const isPartOfPaper = ({ field }: Change): boolean => /\b(evidence|comparisonEvidence)\.(sha256|uri)$/.test(field);
 
 /** Combines values that people read as one: the name of an entry, and an article with its code and unit. */
 export function combineChanges(visit: Visit, changes: readonly Change[]): Change[] {
-  const readableChanges = withTimeInOrder(changes.filter((change) => !isPartOfPaper(change)));
+  const readableChanges = withTimeInOrder(withCallOffNamed(visit, changes).filter((change) => !isPartOfPaper(change)));
   return withEntryName(visit, readableChanges).map((change) => ({
     ...change,
     before: withArticle(visit, change.before),

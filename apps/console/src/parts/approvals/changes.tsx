@@ -1,7 +1,7 @@
 // Shows what a proposal changes. Every page on which somebody decides shows all changes.
 // A change has a field's values `before` and `after`. A list, such as the lines of an invoice, has one change for each
 // row, whose values are the row's cells.
-import { compact } from 'es-toolkit';
+import { compact, partition } from 'es-toolkit';
 import type { ResultOf } from 'gql.tada';
 import { Badge, BeforeAndAfter, Checks, Facts, Notice, Table, type Column } from '../../components';
 import { useVisit, type Visit } from '../../visit';
@@ -11,6 +11,7 @@ import {
   groupByField,
   valueInWords,
   valuesInWords,
+  withCallOffNamed,
   type Change,
   type changeFields,
   type FieldGroup,
@@ -99,7 +100,9 @@ function speaksForItself(visit: Visit, change: Change): boolean {
 
 /** The sentence that says what an officer's request does, if the changes have one. */
 export function nameCommand(visit: Visit, changes: readonly Change[] | null): string | undefined {
-  const command = changes?.find((change) => change.field === 'command' && speaksForItself(visit, change));
+  const command = withCallOffNamed(visit, changes ?? []).find(
+    (change) => change.field === 'command' && speaksForItself(visit, change),
+  );
   return command && inWords(visit, command);
 }
 
@@ -215,8 +218,14 @@ function Rows({ rows, oldLabel }: { readonly rows: FieldGroup<Change>; readonly 
   const noListField = '';
   const hasText = (values: readonly Value[]) => valuesInWords(visit, noListField, values) !== '';
   const filledColumns = groupByField(cells).filter(hasText);
+  // On a phone, the first column is the row's heading and has no label. So a name goes before an amount.
+  const beginsWithAmount = Boolean(filledColumns[0]?.[0].money);
+  const orderedColumns = partition(
+    filledColumns,
+    ([{ field }]) => beginsWithAmount && ['name', 'line'].includes(field),
+  ).flat();
   const columns = Object.fromEntries(
-    filledColumns.map(([firstCell], index) => [firstCell.field, buildColumn(firstCell, { isFirst: index === 0 })]),
+    orderedColumns.map(([firstCell], index) => [firstCell.field, buildColumn(firstCell, { isFirst: index === 0 })]),
   );
   const [firstRow] = rows;
   return (

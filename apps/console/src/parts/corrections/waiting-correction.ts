@@ -51,7 +51,7 @@ function isAboutSameRecord(form: FormData, proposal: ResultRow<typeof waitingDoc
 const mostChanges = 10;
 
 /** Puts the proposed values into words. Those that replace another value come first. */
-function describeChanges(visit: Visit, changes: readonly Change[]): string {
+export function describeChanges(visit: Visit, changes: readonly Change[]): string {
   const described = combineChanges(visit, changes).map((change) => ({
     label: getLabel(visit, change),
     before: valuesInWords(visit, change.field, change.before),

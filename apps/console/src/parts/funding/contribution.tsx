@@ -3,6 +3,7 @@ import { maySend } from '../../api/mutations';
 import { Card, Facts, Figure, Form, LinkButton, MenuForm, Row, RowMenu } from '../../components';
 import { useMemberVisit, useVisit, type Firm, type Visit } from '../../visit';
 import {
+  findRefund,
   isCountedPledge,
   isWrittenOff,
   latestAmount,
@@ -34,6 +35,7 @@ export function Contribution({ firm, action }: { readonly firm: Firm; readonly a
         <small>{t('funding.payLess')}</small>
       </Card>
     );
+  const refund = findRefund(ownPledge);
   const menu = (
     <RowMenu about={t('funding.yourPledge')} facts={<Facts of={[[firm.name, ownPledge.amount]]} />}>
       {maySend(action, 'pledge') && (
@@ -49,6 +51,7 @@ export function Contribution({ firm, action }: { readonly firm: Firm; readonly a
   return (
     <Card title={statusInWords(visit, ownPledge, funding)} note={firm.name} action={menu}>
       <Figure value={latestAmount(ownPledge)} />
+      {refund && <p>{t('funding.yourRefund', { amount: visit.format.money(refund) })}</p>}
       {ownPledge.called && (
         <Row>
           <LinkButton href={visit.linkTo('money')}>

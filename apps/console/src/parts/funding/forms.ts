@@ -6,13 +6,16 @@
 import { defineForm } from '../../forms/define-form';
 import { askAboveTarget, showCorrection } from '../corrections/compared-figures';
 import { askAboutWaitingCorrection } from '../corrections/waiting-correction';
-import { askAboutSecondGrant } from './questions';
+import { askAboutSecondGrant, askAboutWaitingGrant } from './questions';
 import { rewordByField } from '../../forms/reword';
 
 const reword = rewordByField({ amount: 'PLEDGE_AMOUNT' });
 
 export const fundingForms = [
-  defineForm('addLateGrant', { unguarded: 'addsEntry', questions: [askAboutSecondGrant, askAboveTarget] }),
+  defineForm('addLateGrant', {
+    unguarded: 'addsEntry',
+    questions: [askAboutWaitingGrant, askAboutSecondGrant, askAboveTarget],
+  }),
   defineForm('bridgeGrant', { unguarded: 'takesStep' }),
   defineForm('cancelFunding', { unguarded: 'takesStep' }),
   defineForm('closeFunding', { unguarded: 'takesStep' }),

@@ -78,6 +78,7 @@ export function MendGrant({ action, funding, grant }: GrantProps) {
   const { id: grantId, grantor, amount, goesBack } = grant;
   if (!managesGrants(visit, action)) return null;
   const entry = { row: grantId, values: { grantId } };
+  const canBillAgain = funding.outcome && funding.id === action.fundings.at(-1)?.id && canChange(action, funding);
   const consequenceText = t(funding.outcome ? 'funding.follows.calledGrant' : 'funding.follows.grant');
   return (
     <>
@@ -92,7 +93,7 @@ export function MendGrant({ action, funding, grant }: GrantProps) {
         <MenuFormWithReason
           {...entry}
           title={t('mend.withdraw')}
-          note={t('funding.withdrawGrantHelp')}
+          note={t(canBillAgain ? 'funding.withdrawCalledGrantHelp' : 'funding.withdrawGrantHelp')}
           mutation="withdrawGrant"
           isDangerous
         />

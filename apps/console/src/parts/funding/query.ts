@@ -1,6 +1,6 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { isAboveZero } from '../money/amounts';
+import { isAboveZero, subtract } from '../money/amounts';
 import type { WithViewerActions } from './rights';
 
 /**
@@ -107,6 +107,12 @@ export const isWrittenOff = ({ charge }: Pledge): boolean => isAboveZero(charge?
 
 /** What a member bore in the end; before that, what it was asked to pay, or what it pledged. */
 export const latestAmount = ({ borne, called, amount }: Pledge) => borne ?? called ?? amount;
+
+/** By how much a member's bill was lowered, because its final share is less than it was asked to pay. */
+export function findRefund({ called, borne }: Pledge) {
+  const refund = called && borne ? subtract(called, borne) : undefined;
+  return isAboveZero(refund) ? refund : undefined;
+}
 
 /** Whether members were asked to pay, even if the money has gone back since. */
 export const wasCalled = ({ outcome, pledges }: Funding): boolean =>

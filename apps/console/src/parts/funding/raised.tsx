@@ -9,7 +9,7 @@ import { findPathOfAction } from '../joint-actions/folders';
 import { ShareRequest } from '../notifications/share';
 import { isAboveZero, subtract, sum } from '../money/amounts';
 import { CallOffFunding, CorrectTarget, MoveDeadline } from './funding-forms';
-import type { Funded, Funding, FundingProps } from './query';
+import { findRefund, type Funded, type Funding, type FundingProps } from './query';
 
 /** What pledges and grants come to. Undefined if the viewer may not see the sum of the pledges. */
 export function raisedBy({
@@ -57,6 +57,7 @@ export function Raised({ action }: { readonly action: Funded & { readonly title:
   // A fair, which has a fixed pledge, is shared with its deal.
   const mayShare = !outcome && !funding.fixedPledge && isStaff(visit);
   const path = visit.linkAs(undefined, ...(findPathOfAction(action.id) ?? []));
+  const refunds = isStaff(visit) && sum(compact(funding.pledges.map(findRefund)));
   const status = !hasFallenBelowTarget && (
     <Badge tone={outcome ? outcomeTones[outcome] : 'wait'}>
       {outcome ? t(`funding.outcomes.${outcome}`) : t('common.closes', { day: format.lastDay(closesAt) })}
@@ -86,6 +87,7 @@ export function Raised({ action }: { readonly action: Funded & { readonly title:
       {!raised && <small>{t('funding.totalHidden')}</small>}
       {waitsForWithdrawals(action) && <p>{t('funding.waitsForWithdrawals')}</p>}
       {outcome === 'FAILED' && <p>{t(funding.fixedPledge ? 'fair.failed' : 'funding.failed')}</p>}
+      {refunds && <p>{t('funding.refunds', { amount: format.money(refunds) })}</p>}
       {hasFallenBelowTarget && <p>{t('funding.lowered')}</p>}
     </Card>
   );

@@ -90,7 +90,7 @@ export async function loadRecord(visit: MemberVisit, id: string) {
   const figures = unlessWithheld(() => data.enterprise && { ...data.enterprise });
   if (!figures?.record || !figures.reliability) return undefined;
   const { record, reliability, unpaidBills, results } = figures;
-  return { ...record, reliability, overdueBills: unpaidBills?.overdue, actions: results?.actions ?? 0 };
+  return { ...record, id, reliability, overdueBills: unpaidBills?.overdue, actions: results?.actions ?? 0 };
 }
 
 type MemberRecord = NonNullable<Awaited<ReturnType<typeof loadRecord>>>;
@@ -123,6 +123,8 @@ export function RecordCard({ of: record, isFolded, children }: RecordProps & { r
           reliability.expected && [t('memberRecord.reliability'), reliabilityInWords(visit, reliability.expected)],
         ]}
       />
+      {Boolean(overdueBills) && <small>{t('memberRecord.overdueLeftOut')}</small>}
+      <a href={visit.linkTo('records', record.id, 'commitments')}>{t('commitments.see')}</a>
       <Explanation of={record} />
     </>
   );
@@ -195,7 +197,7 @@ function listAdvice(visit: Visit, { outlook, reliability, kept, notKept }: Membe
 }
 
 /** The table shows no value for these kinds. Their value is the price of the booked time, which nobody owes. */
-const timeCommitmentKinds = new Set(['BOOKING', 'RETURN', 'CONTRIBUTION']);
+export const timeCommitmentKinds = new Set(['BOOKING', 'RETURN', 'CONTRIBUTION']);
 
 /** Chooses a commitment's amount: what is still owed, or else what was written off, or else the commitment's value. */
 function chooseAmount(entry: MemberRecord['notKept'][number]) {

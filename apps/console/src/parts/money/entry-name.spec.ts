@@ -1,12 +1,24 @@
 import { translatorFor } from '@jointly/languages';
-import { entryName, withJoinedSteps } from './entry-name';
+import { entryName, withJoinedSteps, withRecoveriesApart } from './entry-name';
 
 const entry = (id: string, amount: string, kind: 'CORRECTION' | 'CHARGE' = 'CORRECTION', at = 'noon') => ({
   ...{ at, kind, item: { id, isPrepayment: false } },
   amount: { amount, currency: 'ETB' },
 });
 
+const birr = (amount: string) => ({ amount, currency: 'ETB' });
+
 describe('The history of an account', () => {
+  it.each([
+    ['PAYMENT_IN', ['-120', '50', '0'], ['Written-off amount recovered 50 170', 'You paid -170 0']],
+    ['REVERSAL', ['120', '-50', '120'], ['Entry cancelled 170 170', 'Written off again -50 120']],
+  ] as const)('has the whole amount of a %s of a written-off bill', (kind, [amount, recovered, balance], rows) => {
+    const line = { ...entry('payment', amount), kind, recovered: birr(recovered), balance: birr(balance) };
+    const describeRow = (row: typeof line) =>
+      `${entryName(translatorFor('en'), row, { isOwn: true })} ${row.amount.amount} ${row.balance.amount}`;
+    expect(withRecoveriesApart([line]).map(describeRow)).toEqual(rows);
+  });
+
   it('says that a bill was lowered by a dispute', () => {
     const names = ['outcome_1', 'outcome_1_7', 'charge_a'].map((id) =>
       entryName(translatorFor('en'), entry(id, '-20.00')),

@@ -2,7 +2,7 @@
 import type { NameIn, Translate } from '@jointly/languages';
 import { joinWithCommas } from '../../texts/join';
 import type { MemberVisit } from '../../visit';
-import { plus } from './amounts';
+import { isAboveZero, plus, subtract } from './amounts';
 import type { Money } from '../../texts/formatter';
 
 interface Entry {
@@ -10,8 +10,15 @@ interface Entry {
   readonly datedAt?: string;
   readonly correctsDay?: boolean;
   readonly kind: NameIn<'money.entryKinds'>;
-  readonly item: { readonly id: string; readonly isPrepayment: boolean; readonly isOutlay?: boolean | null } | null;
+  readonly item: {
+    readonly id: string;
+    readonly isPrepayment: boolean;
+    readonly isOutlay?: boolean | null;
+    readonly isReturned?: boolean | null;
+  } | null;
   readonly amount: Money;
+  /** The part of a payment that had been written off. After `withRecoveriesApart`, it marks the entry of that part. */
+  readonly recovered?: Money | null;
 }
 
 /**
@@ -21,10 +28,12 @@ interface Entry {
  */
 export function entryName(
   t: Translate,
-  { kind, item, correctsDay }: Pick<Entry, 'kind' | 'item' | 'correctsDay'>,
+  { kind, item, correctsDay, recovered }: Omit<Entry, 'at' | 'amount'>,
   { isOwn = false } = {},
 ): string {
   if (correctsDay) return t('money.dateCorrected');
+  if (recovered) return t(isAboveZero(recovered) ? 'money.recovered' : 'money.writtenOffAgain');
+  if (isOwn && item?.isReturned) return t('money.returnedByBank');
   if (item?.isOutlay && kind === 'CREDIT') return t('money.outlay');
   if (item?.isOutlay && (kind === 'CHARGE' || kind === 'CORRECTION')) return t('money.outlayCorrected');
   if (item?.isPrepayment && (kind === 'CHARGE' || kind === 'CREDIT')) return t(`money.beforeOrder.${kind}`);
@@ -63,6 +72,24 @@ export const countedFrom = (
   { t, format }: Pick<MemberVisit, 't' | 'format'>,
   item: { readonly countedAt: string | null } | null,
 ) => item?.countedAt && t('money.evidence.countedFrom', { day: format.day(item.countedAt) });
+
+/**
+ * Shows a payment in full, and what it recovered as an entry of its own. A payment of 170 that lowered the balance by
+ * 120 becomes +50 and -170. The entry that raises the balance comes first, so that no credit appears in between.
+ * @param entries the earliest first
+ */
+export function withRecoveriesApart<Line extends Entry & { readonly balance: Money }>(
+  entries: readonly Line[],
+): Line[] {
+  return entries.flatMap((entry): Line[] => {
+    const { recovered, amount, balance } = entry;
+    if (!recovered) return [entry];
+    const payment = { ...entry, amount: subtract(amount, recovered), recovered: null };
+    const recovery = { ...entry, amount: recovered, item: null };
+    const [first, second] = isAboveZero(recovered) ? [recovery, payment] : [payment, recovery];
+    return [{ ...first, balance: subtract(balance, second.amount) }, second];
+  });
+}
 
 /** The ids of a correction's steps differ only in an ending such as "_2". */
 const getCorrectionId = ({ item }: Entry) => item?.id.replace(/_\d+$/, '');

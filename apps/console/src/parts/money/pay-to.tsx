@@ -53,6 +53,7 @@ export function PayTo({ of: payment, isCodeOpen, children }: Props) {
         {isPayable && reportNote && <b>{reportNote}</b>}
         {isPayable && <Account of={payment} />}
         {isPayable && <Detail label={t('money.reference')} text={payment.reference} />}
+        {isPayable && <small>{t('money.referenceHint')}</small>}
         {isClosed(visit) && <p>{t('money.pay.closed')}</p>}
         {!isClosed(visit) && epcCode && (
           <details open={isCodeOpen}>
@@ -107,5 +108,17 @@ function Copy({ label, text }: CopyProps) {
     >
       {word}
     </button>
+  );
+}
+
+/** A bill's reference, with where it goes. Some banks check their own field "Reference", and refuse this number there. */
+export function ReferenceToPayWith({ reference }: { readonly reference: string }) {
+  const { t } = useVisit();
+  return (
+    <>
+      <b>{reference}</b>
+      <br />
+      <small>{t('money.referenceHint')}</small>
+    </>
   );
 }

@@ -1,5 +1,5 @@
-// Names the quarters that the agency's sum of savings lacks. Their amounts can't be carried into a later quarter, since
-// subtracting that quarter's `quarterTotals` would reveal them.
+// Names the quarters because of which the agency gets no sum of savings. Their amounts can't be in any sum, since
+// subtracting the other quarters' `quarterTotals` would reveal them.
 import { graphql } from '../../api/graphql';
 import { nameQuarter } from '../../components';
 import type { Money } from '../../texts/formatter';

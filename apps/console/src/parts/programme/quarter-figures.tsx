@@ -89,9 +89,9 @@ function Saved({ quarters, ...stat }: StatProps) {
   const values = quarters.map(({ saved }) => saved && Number(saved.amount));
   const estimates = quarters.map((quarter) => Number(quarter.softSaved?.amount ?? 0));
   const hasBars = [...values, ...estimates].some(Boolean);
-  // A total of zero would mislead if a quarter is withheld, so a dash is shown instead.
-  const isUnknown = !total || (!hasBars && values.includes(null));
-  const label = t('quarters.saved');
+  // A withheld quarter may have a loss, so the others are not added up.
+  const isUnknown = !total || values.includes(null);
+  const label = t('results.saved');
   const figure = savings ? chooseLeadingSaving(visit, savings, label) : { label, value: isUnknown ? '–' : total };
   return (
     <Stat {...stat} {...figure} isSaved>
@@ -137,7 +137,7 @@ function Kept({ quarters, ...stat }: StatProps) {
   return (
     <Stat {...stat} label={label} value={due ? met : '–'} unit={due > 0 && t('home.commitmentsKept', { all: due })}>
       {due > 0 && values.length > 1 && <LineChart {...{ label, values, texts }} {...buildAxis(quarters)} isShare />}
-      <small>{t('results.trust.help')}</small>
+      <small>{t('commitments.inBrief')}</small>
     </Stat>
   );
 }

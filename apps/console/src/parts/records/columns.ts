@@ -47,7 +47,7 @@ export function recordColumns(visit: MemberVisit, records: readonly ListedRecord
     party: { label: t('recorded.page.party'), value: (record) => nameParty(visit, record), place: 'wide-only' },
     total: { label: t(isStaff(visit) ? 'recorded.page.total' : 'recorded.page.yourPart'), value: 'total' },
     saved: records.some(findSaving) && {
-      label: t('recorded.page.saved', { kind: 'ANY' }),
+      label: t('saving.saved'),
       value: findSaving,
       note: ({ total, results }) => total && results && isOnlyEstimated(results) && t('recorded.page.estimated'),
     },

@@ -71,7 +71,7 @@ export function estimatedAndProvenColumns({ t, format }: Visit, rows: readonly S
   return {
     estimated: rows.some(hasEstimate) && {
       // On a phone, the main figure and its label have to fit beside the row's name.
-      label: t(isAnyProven ? 'results.estimated' : 'results.estimatedInShort'),
+      label: t(isAnyProven ? 'results.estimated' : 'chart.estimated'),
       value: ({ softSaved }: Savings) => unlessZero(softSaved),
       total,
       place: isAnyProven ? ('brief' as const) : ('key' as const),

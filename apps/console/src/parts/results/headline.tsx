@@ -1,10 +1,12 @@
 // The three figures at the top of the officers' home page and of the results: savings, participation and trust.
 // A ratio is `k` out of `n`: the members who took part out of all members, or the kept commitments out of those due.
 import type { ResultOf } from 'gql.tada';
+import type { ComponentChildren } from 'preact';
 import { graphql } from '../../api/graphql';
 import { LineChart, Stat, Stats } from '../../components';
-import { useVisit, type Visit } from '../../visit';
+import { useMemberVisit, useVisit, type Visit } from '../../visit';
 import { isZero } from '../money/amounts';
+import { linkToCommitments, type Counted } from './commitment-links';
 import { chooseLeadingSaving, describeSaving, Estimate, hasEstimate } from './estimate';
 import { SavingsChart } from './savings-chart';
 
@@ -53,14 +55,17 @@ export const hasResults = (row: ResultOf<typeof figureFields>): boolean =>
 
 interface Props {
   readonly of: ResultOf<typeof headlineFields>;
+  readonly counted: Counted;
   /** Such as "Last 12 months". It stands at each figure. */
   readonly periodName: string;
   /** The figures of the period before. */
   readonly before?: ResultOf<typeof figureFields> | undefined;
   /** The last month is not over. */
   readonly isUnfinished: boolean;
-  /** The page to which the figures lead. */
+  /** The page to which savings and participation lead. */
   readonly href?: string;
+  /** It stands at the end of the card of savings. */
+  readonly aboutSavings?: ComponentChildren;
 }
 
 export const Headline = (props: Props) => (
@@ -78,7 +83,7 @@ const Before = ({ figure }: { readonly figure: string }) => (
   <p class="trend">{useVisit().t('results.before', { figure })}</p>
 );
 
-function SavingsStat({ of: results, periodName, before, isUnfinished, href }: Props) {
+function SavingsStat({ of: results, periodName, before, isUnfinished, href, aboutSavings }: Props) {
   const visit = useVisit();
   const { t } = visit;
   const { total } = results;
@@ -87,6 +92,7 @@ function SavingsStat({ of: results, periodName, before, isUnfinished, href }: Pr
       <Estimate of={total} />
       {before && <Before figure={describeSaving(visit, before)} />}
       <SavingsChart months={listMonths(results)} currency={total.saved.currency} isUnfinished={isUnfinished} />
+      {aboutSavings}
     </Stat>
   );
 }
@@ -118,8 +124,8 @@ function ParticipationStat({ of: results, periodName, before, isUnfinished, href
   );
 }
 
-function KeptCommitmentsStat({ of: results, periodName, before, href }: Props) {
-  const visit = useVisit();
+function KeptCommitmentsStat({ of: results, counted, periodName, before }: Props) {
+  const visit = useMemberVisit();
   const { t } = visit;
   const { k, n } = results.total.kept;
   if (n === 0 && !before?.kept.n) return null;
@@ -129,7 +135,7 @@ function KeptCommitmentsStat({ of: results, periodName, before, href }: Props) {
   return (
     <Stat
       label={label}
-      href={href}
+      href={linkToCommitments(visit, counted)}
       value={n ? k : '–'}
       unit={n > 0 && t('home.commitmentsKept', { all: n })}
       note={periodName}

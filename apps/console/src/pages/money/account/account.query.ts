@@ -69,7 +69,14 @@ export const accountDocument = graphql(
           }
         }
       }
-      memberStatement(partyId: $firm, first: $first, after: $after, orderBy: DATE, descending: true) {
+      memberStatement(
+        partyId: $firm
+        first: $first
+        after: $after
+        orderBy: DATE
+        descending: true
+        withRecoveries: true
+      ) {
         pageInfo {
           hasNextPage
           endCursor
@@ -79,6 +86,10 @@ export const accountDocument = graphql(
           datedAt
           belongsAt
           correctsDay
+          recovered {
+            amount
+            currency
+          }
           kind
           item {
             id
@@ -86,6 +97,7 @@ export const accountDocument = graphql(
             dueAt
             countedAt
             isPrepayment
+            isReturned
             isOutlay
             amount {
               amount

@@ -6,7 +6,13 @@ import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
 import { isClosed, useMemberVisit, type Firm, type MemberVisit } from '../../../visit';
 import { billFor } from '../../../parts/money/bill';
-import { countedFrom, describeDays, entryName, withJoinedSteps } from '../../../parts/money/entry-name';
+import {
+  countedFrom,
+  describeDays,
+  entryName,
+  withJoinedSteps,
+  withRecoveriesApart,
+} from '../../../parts/money/entry-name';
 import { DueBadge } from '../items/item-words';
 import { loadConsortiumAccountCard, linksToBooks } from './consortia';
 import { accountDocument, type Bill, type Entry } from './account.query';
@@ -30,7 +36,7 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
   // A correction can be booked in several steps, which `withJoinedSteps` joins into one entry. That function needs the
   // earliest entry first, but the API and the table have the latest entry first.
   const earliestFirst = (memberStatement?.nodes ?? []).toReversed();
-  const nodes = withJoinedSteps(earliestFirst).toReversed();
+  const nodes = withRecoveriesApart(withJoinedSteps(earliestFirst)).toReversed();
   const consortiumList = consortia?.nodes ?? [];
   const memberDebts = await loadMemberDebts(visit, firm);
   const headerButtons = (

@@ -4,7 +4,7 @@ import { orThrow } from '@jointly/kernel';
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import { isDownload, type MemberVisit } from '../../../visit';
-import { entryName, withJoinedSteps } from '../../../parts/money/entry-name';
+import { entryName, withJoinedSteps, withRecoveriesApart } from '../../../parts/money/entry-name';
 import { readPeriod } from '../../../parts/pickers/period';
 import { sealFields } from '../../../parts/print/seal';
 import { subtract } from '../../../parts/money/amounts';
@@ -20,6 +20,10 @@ const pageFields = graphql(`
       datedAt
       belongsAt
       correctsDay
+      recovered {
+        amount
+        currency
+      }
       kind
       item {
         id
@@ -29,6 +33,7 @@ const pageFields = graphql(`
           amount
         }
         isPrepayment
+        isReturned
         isOutlay
         purpose
         invoiceNumber
@@ -73,7 +78,15 @@ const pageFields = graphql(`
  */
 const startDocument = graphql(
   `
-    query StatementStart($id: ID!, $book: ID, $start: DateTime, $end: DateTime, $after: String, $hasStart: Boolean!) {
+    query StatementStart(
+      $id: ID!
+      $book: ID
+      $start: DateTime
+      $end: DateTime
+      $after: String
+      $hasStart: Boolean!
+      $withRecoveries: Boolean!
+    ) {
       node(id: $id) {
         ... on Enterprise {
           name
@@ -86,6 +99,7 @@ const startDocument = graphql(
         partyId: $id
         book: $book
         first: 20
+        withRecoveries: $withRecoveries
         orderBy: DATE
         periodStartsAt: $start
         periodEndsAt: $end
@@ -109,11 +123,19 @@ const startDocument = graphql(
 
 const continuationDocument = graphql(
   `
-    query StatementContinued($id: ID!, $book: ID, $start: DateTime, $end: DateTime, $after: String) {
+    query StatementContinued(
+      $id: ID!
+      $book: ID
+      $start: DateTime
+      $end: DateTime
+      $after: String
+      $withRecoveries: Boolean!
+    ) {
       memberStatement(
         partyId: $id
         book: $book
         first: 80
+        withRecoveries: $withRecoveries
         orderBy: DATE
         periodStartsAt: $start
         periodEndsAt: $end
@@ -170,7 +192,9 @@ export type Statement = NonNullable<Awaited<ReturnType<typeof loadStatement>>>;
 export async function loadStatement(visit: MemberVisit, id: string, page?: { readonly after: string | null }) {
   const { t, format, who } = visit;
   const { start, end } = readPeriod(visit);
-  const variables = { id, book: readBookId(visit), start, end };
+  // Programs read the downloads, which have one row for each change of the balance.
+  const withRecoveries = !isDownload(visit);
+  const variables = { id, book: readBookId(visit), start, end, withRecoveries };
   const {
     node,
     memberStatement,
@@ -191,7 +215,10 @@ export async function loadStatement(visit: MemberVisit, id: string, page?: { rea
     pages.push(nextPage);
     pageInfo = nextPage.pageInfo;
   }
-  const lines = withJoinedSteps(pages.flatMap(({ nodes }) => nodes));
+  const postedLines = withJoinedSteps(pages.flatMap(({ nodes }) => nodes));
+  const lines = withRecoveries
+    ? withRecoveriesApart(postedLines)
+    : postedLines.map((line) => ({ ...line, recovered: null }));
   const [firstLine] = lines;
   const zero = { amount: '0', currency: who.association?.currency ?? '' };
   const balanceBeforePeriod = linesBeforePeriod?.nodes[0]?.balance ?? zero;

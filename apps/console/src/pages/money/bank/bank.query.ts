@@ -5,6 +5,7 @@ import type { ListRow } from '@jointly/tables';
 import { graphql, type ResultRow } from '../../../api/graphql';
 import type { MemberVisit } from '../../../visit';
 import { entryFields, unlessUnreadable } from '../payments/doubts';
+import { effectFields } from '../payments/effect';
 import { loadMembers, loadSuppliers, type Named } from '../../../parts/pickers/parties';
 
 const document = graphql(
@@ -34,13 +35,49 @@ const document = graphql(
             name
           }
         }
+        recordedParts {
+          ...EntryFields
+          party {
+            id
+            name
+          }
+        }
+        rest {
+          amount
+          currency
+        }
+        parts {
+          party {
+            __typename
+            id
+            name
+          }
+          amount {
+            amount
+            currency
+          }
+          items {
+            id
+          }
+        }
         day
         text
         direction
         reference
         isFee
+        mayBeReturn
+        returns {
+          ...EntryFields
+          party {
+            id
+            name
+          }
+        }
         certainty
         paysAccount
+        effect {
+          ...EffectFields
+        }
         doubts
         categoryAccount
         amount {
@@ -90,7 +127,7 @@ const document = graphql(
       }
     }
   `,
-  [entryFields],
+  [entryFields, effectFields],
 );
 
 /** A payment with the party and the bills that match it. `index` is its position among all payments of the list. */

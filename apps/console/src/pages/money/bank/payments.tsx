@@ -18,6 +18,7 @@ import { TillField } from '../till';
 import type { Match } from './bank.query';
 import { isOnlyRemembered } from './recorded';
 import { isReady, paymentColumns } from './row';
+import { countLines } from './split';
 
 /**
  * The groups of rows, in the order in which the preview shows them:
@@ -34,6 +35,7 @@ function classifyMatch(match: Match): (typeof groups)[number] {
   const { certainty, direction, isFee } = match;
   // Such a match rests only on an earlier payment with the same text, which any member could have written.
   if (isOnlyRemembered(match)) return 'CHOOSE';
+  if (match.mayBeReturn) return 'CHOOSE';
   const isUnmatchedPayout = certainty === 'UNKNOWN' && direction !== 'IN';
   if (!isUnmatchedPayout) return certainty;
   return isFee ? 'FEE' : 'OUT';
@@ -124,7 +126,7 @@ export function Payments({ book, till, balance, list, parties }: Props) {
   const readyRows = isOnePage ? rowsToImport.filter((row) => isReady(visit, row)) : [];
   const hasRowsToChoose = rowsToImport.length > readyRows.length + (countByGroup.ENTERED ?? 0);
   const unmatched = rowsToImport.filter((row) => classifyMatch(row.value) === 'OUT' && !isReady(visit, row));
-  const openCount = rowsToImport.filter(({ value }) => needsChoice(value)).length;
+  const openCount = rowsToImport.filter((row) => needsChoice(row.value) && countLines(row, list.said) === 0).length;
   const total = calculateNetTotal(readyRows);
   const buttonKeyEnding = chooseButtonText(readyRows.length, hasRowsToChoose);
   // A row without a payment is sorted into the first group.
@@ -145,7 +147,7 @@ export function Payments({ book, till, balance, list, parties }: Props) {
         // A field `same.x` names another field, whose value the server copies into `x`. So the list is sent only once.
         ...('file' in list.content ? { 'same.bankFile': 'file' } : { 'same.bankList': 'text' }),
       }}
-      columns={paymentColumns(visit, book)}
+      columns={paymentColumns(visit, book, list.said)}
       pageSize={pageSize}
       asksInRows
       rowQuestions={openCount > 0 ? [<a href="#rows-TAKEN">{t('money.bank.toChoose', { count: openCount })}</a>] : []}

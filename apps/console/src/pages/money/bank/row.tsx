@@ -4,26 +4,27 @@
 // - `each.payments.3.` has the chosen party and the items that are paid, as a query string.
 // - `each.payments.3.who` has the name of another party, if somebody typed one.
 // - `same.each.payments.3.through` makes the server copy the form's field `through` into the row.
-// A row without a party is not entered.
+// A row without a party is not entered. A row that is split has the fields that split-form.ts lists.
 // A "match" is a payment with the party and the open bills ("items") that the API found for it. Its `certainty` is
 // SURE, CHOOSE if the person has to choose, UNKNOWN if nothing fits, or ENTERED if the payment is recorded already.
 // A match `isOnlyRemembered` if it rests only on an earlier payment with the same text. The person has to confirm it.
-import { ifSet } from '@jointly/kernel';
-import { rowText, type ListRow } from '@jointly/tables';
+import { compact } from 'es-toolkit';
+import type { ListRow } from '@jointly/tables';
 import type { TableColumns } from '../../../components';
 import type { TakenRow } from '../../../parts/lists/list-preview';
+import type { Said } from '../../../parts/lists/said';
 import { isAboveZero } from '../../../parts/money/amounts';
 import { billFor } from '../../../parts/money/bill';
 import { joinWithCommas } from '../../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
-import { listCategories } from '../categories';
 import { Related } from '../payments/doubts';
-import { toPartyFields } from '../payments/pay';
+import { describeEffect } from '../payments/effect';
 import type { Match } from './bank.query';
-import { isOnlyRemembered, Recorded } from './recorded';
-import { isAddedTill, listTills } from '../till';
-import { noReference } from '../../../parts/money/reference';
+import { encodePartyAndItems, encodePayment } from './encode';
+import { encodeOwnEntry, listCategoryOptions } from './own-entries';
+import { isOnlyRemembered, isPartlyEntered, PossibleReturn, Recorded } from './recorded';
+import { countLines, listSplitOptions, SplitButton, SplitFields } from './split';
 
 type Row = TakenRow<Match>;
 
@@ -48,10 +49,11 @@ export function isReady(visit: MemberVisit, row: Row): boolean {
   return canBeEntered(visit, match) && !isInDoubt(row) && needsNoChoice;
 }
 
-/** Whether reading the list gave a remark about the row, or the payment looks like a recorded one. */
-const isInDoubt = ({ value: match, remarks }: Row): boolean => remarks.length > 0 || Boolean(match.repeats);
+/** Whether reading the list gave a remark about the row, or it looks like a recorded payment or its return. */
+const isInDoubt = ({ value: match, remarks }: Row): boolean =>
+  remarks.length > 0 || Boolean(match.repeats) || match.mayBeReturn;
 
-export function paymentColumns(visit: MemberVisit, book: Book): TableColumns<Row> {
+export function paymentColumns(visit: MemberVisit, book: Book, said: Said): TableColumns<Row> {
   const { t, format, who } = visit;
   const formatWithSign = ({ direction, amount }: Match) => {
     const sign = direction === 'OUT' ? '−' : '';
@@ -72,16 +74,41 @@ export function paymentColumns(visit: MemberVisit, book: Book): TableColumns<Row
       cell: ({ value }) => formatWithSign(value),
       place: 'key',
     },
-    party: { label: t('money.bank.choosePayer'), cell: (row) => <Party book={book} row={row} />, place: 'full' },
+    party: {
+      label: t('money.bank.choosePayer'),
+      cell: (row) => <Party book={book} row={row} said={said} />,
+      place: 'full',
+    },
   };
 }
 
-/** The cell in which the person chooses the party and the items of a payment, or a category. */
-function Party({ book, row }: { readonly book: Book; readonly row: Row }) {
+interface RowProps {
+  readonly book: Book;
+  readonly row: Row;
+}
+
+/** The cell in which the person says whose payment a row is, or splits it. */
+function Party({ book, row, said }: RowProps & { readonly said: Said }) {
+  const visit = useMemberVisit();
+  const { value: match } = row;
+  if (match.certainty === 'ENTERED') return <Recorded row={row} />;
+  const name = `each.payments.${match.index}.`;
+  const lineCount = countLines(row, said);
+  return (
+    <>
+      <input type="hidden" name={`${name}with`} value={encodePayment(row, visit, book)} />
+      <input type="hidden" name={`same.${name}through`} value="through" />
+      {isPartlyEntered(match) ? <Recorded row={row} /> : <Related as="repeats" to={match.repeats} />}
+      {lineCount > 0 ? <SplitFields book={book} row={row} lineCount={lineCount} /> : <Choices book={book} row={row} />}
+    </>
+  );
+}
+
+/** The choice of the party and the items of a payment, or of a category. */
+function Choices({ book, row }: RowProps) {
   const visit = useMemberVisit();
   const { t, form } = visit;
   const { value: match } = row;
-  if (match.certainty === 'ENTERED') return <Recorded row={row} />;
   const name = `each.payments.${match.index}.`;
   const payment = encodePayment(row, visit, book);
   const asksForName = (match.certainty !== 'SURE' || isOnlyRemembered(match)) && !match.isFee;
@@ -89,16 +116,16 @@ function Party({ book, row }: { readonly book: Book; readonly row: Row }) {
   const isUnchanged = form?.get(`${name}with`) === payment && form.has(`${name}who`) === asksForName;
   const readEarlierValues = (field: string) => (isUnchanged ? (form.getAll(field) as string[]) : undefined);
   const chosenValues = readEarlierValues(name) ?? [proposeChoice(visit, book, row)];
-  const options = listPartyOptions(visit, book, match);
+  const splitOptions = listSplitOptions(visit, book, match);
+  const isRestKnown = isPartlyEntered(match) && splitOptions.length > 0;
+  const options = isRestKnown ? splitOptions : [...splitOptions, ...listPartyOptions(visit, book, match)];
   const offersOnlyLastCategory = Boolean(match.categoryAccount) && options.length === 1;
   const isYesOrNo = match.certainty === 'SURE' || offersOnlyLastCategory;
   // A category that is also among the options is ticked there, and not selected again in the list of categories.
   const chosenCategories = chosenValues.filter((value) => !options.some((option) => option.value === value));
   return (
     <>
-      <input type="hidden" name={`${name}with`} value={payment} />
-      <input type="hidden" name={`same.${name}through`} value="through" />
-      <Related as="repeats" to={match.repeats} />
+      <PossibleReturn match={match} />
       {isOnlyRemembered(match) && <p>{t('money.bank.onlyRemembered')}</p>}
       <fieldset>
         <legend class="hide">{t('money.bank.choosePayer')}</legend>
@@ -123,6 +150,7 @@ function Party({ book, row }: { readonly book: Book; readonly row: Row }) {
           <CategorySelect name={name} book={book} match={match} chosenValues={chosenCategories} />
         )}
       </fieldset>
+      <SplitButton row={row} />
     </>
   );
 }
@@ -181,25 +209,11 @@ function proposeChoice(visit: MemberVisit, book: Book, row: Row): string | undef
   const lastCategory = findLastCategory(book, match);
   if (isReady(visit, row)) {
     if (match.isFee) return encodeOwnEntry(book, lastCategory ?? 'expense:bank_fees');
-    return encodePartyAndItems(book, match, match.items);
+    return encodeChoice(book, match, match.items);
   }
   const hasAmountOfOpenItem = match.items.some(({ open }) => open.amount === match.amount.amount);
   if (!lastCategory || isInDoubt(row) || hasAmountOfOpenItem) return undefined;
   return encodeOwnEntry(book, lastCategory);
-}
-
-/** The fields of the payment, without its party. */
-function encodePayment({ value, original }: Row, { format }: MemberVisit, book: Book): string {
-  const { day, amount, direction, reference } = value;
-  return new URLSearchParams({
-    ...(book.consortium && { book: book.consortium }),
-    ...(original && { correctedFrom: rowText(original).slice(0, 1_000) || '–' }),
-    direction,
-    reference: reference || noReference,
-    'paidAt.start': day,
-    'amount.amount': format.typed(amount.amount),
-    'amount.currency': amount.currency,
-  }).toString();
 }
 
 type Item = Match['items'][number];
@@ -209,9 +223,9 @@ type Item = Match['items'][number];
  * item on the association's own account has no party, so its choice is named after its joint action.
  */
 function listPartyOptions({ t, format }: MemberVisit, book: Book, match: Match) {
-  const { items, party, certainty } = match;
+  const { items, party, certainty, effect } = match;
   const toOption = (item: Item, furtherItems: readonly Item[] = []) => ({
-    value: encodePartyAndItems(book, match, [item, ...furtherItems]),
+    value: encodeChoice(book, match, [item, ...furtherItems]),
     party: item.party ?? item.action?.title ?? item.reason,
     note:
       furtherItems.length > 0
@@ -222,13 +236,20 @@ function listPartyOptions({ t, format }: MemberVisit, book: Book, match: Match) 
             billFor({ t, format }, item),
           ),
   });
-  const withoutItem = (note: string) => ({ value: encodePartyAndItems(book, match, []), party, note });
+  const withoutItem = (note: string) => ({ value: encodeChoice(book, match, []), party, note });
   // A sure match has one choice, which pays all its items.
-  if (certainty === 'SURE')
-    return [items[0] ? toOption(items[0], items.slice(1)) : withoutItem(t('money.bank.paysAccount'))];
+  if (certainty === 'SURE') {
+    const option = items[0] ? toOption(items[0], items.slice(1)) : withoutItem(t('money.bank.paysAccount'));
+    if (!effect) return [option];
+    // The note of a single bill names it already.
+    const isOneBill = items.length === 1 && effect.items.length === 1;
+    const sentences = describeEffect({ t, format }, isOneBill ? { ...effect, itemCount: 0 } : effect);
+    return [{ ...option, note: compact([isOneBill && option.note, sentences]).join('. ') }];
+  }
   // Money to a supplier or from a member is paid in advance. Money that goes the other way is a refund.
   const isAdvance = match.direction === (party?.__typename === 'Supplier' ? 'OUT' : 'IN');
-  const advanceOptions = party ? [withoutItem(t(isAdvance ? 'money.bank.advancePayment' : 'money.bank.refund'))] : [];
+  const advanceText = party?.__typename === 'Supplier' ? 'money.bank.advancePayment' : 'money.bank.paysAccount';
+  const advanceOptions = party ? [withoutItem(t(isAdvance ? advanceText : 'money.bank.refund'))] : [];
   const account = findLastCategory(book, match);
   const lastCategoryOptions = account
     ? [{ value: encodeOwnEntry(book, account), party: book.nameCategory(account), note: t('money.bank.lastUsed') }]
@@ -236,53 +257,6 @@ function listPartyOptions({ t, format }: MemberVisit, book: Book, match: Match) 
   return [...items.map((item) => toOption(item)), ...advanceOptions, ...lastCategoryOptions];
 }
 
-/** Encodes the party and the items that the payment settles as a query string. Without an item, it is an advance. */
-function encodePartyAndItems(book: Book, match: Match, items: readonly Item[]): string {
-  const [item, ...furtherItems] = items;
-  return new URLSearchParams({
-    ...toPartyFields(book, item ? item.party : match.party, match.direction),
-    ...ifSet({ obligationId: item?.id }),
-    ...Object.fromEntries(furtherItems.map(({ id }, index) => [`furtherObligationIds.${index}`, id])),
-  }).toString();
-}
-
-/**
- * Encodes a row as an entry of the book itself, which has no other party. By default, `account` is a category of income
- * or expenses. If `field` is "transferWith", the row is a transfer and `account` is its other account.
- */
-const encodeOwnEntry = (book: Book, account: string, field = 'account'): string =>
-  new URLSearchParams({ 'party.kind': 'BOOK', 'party.id': book.id, [field]: account }).toString();
-
-/**
- * Lists the choices for a row that is no party's payment, such as a fee of the bank. The row can be an income or an
- * expense of the book, a transfer, or the refund of an income or an expense.
- */
-function listCategoryOptions(visit: MemberVisit, book: Book, { direction }: Match) {
-  const { t } = visit;
-  const usualSide = direction === 'IN' ? 'revenue' : 'expense';
-  const refundedSide = direction === 'IN' ? 'expense' : 'revenue';
-  const listSide = (side: string) =>
-    Object.entries(listCategories(visit, book, side)).map(([account, name]) => ({
-      value: encodeOwnEntry(book, account),
-      label: side === usualSide ? name : t('money.categories.refund', { name }),
-    }));
-  return [...listSide(usualSide), ...listTransferOptions(visit, book), ...listSide(refundedSide)];
-}
-
-/** Lists the accounts with which a row can be a transfer. The account that was chosen for the list is left out. */
-function listTransferOptions(visit: MemberVisit, book: Book) {
-  const { t, form } = visit;
-  const toOption = (account: string) => ({
-    value: encodeOwnEntry(book, account, 'transferWith'),
-    label: t('money.bank.asTransfer', { account }),
-  });
-  if (!book.hasSeveralBanks) return ['CASH', 'MOBILE', 'BANK', 'LOAN', 'TAX'].map(toOption);
-  // A till holds the book's money: BANK, CASH, MOBILE, or an added bank account ("bank:…").
-  const tillOptions = Object.entries(listTills(visit, book))
-    .filter(([till]) => till !== form?.get('through'))
-    .map(([till, name]) => ({
-      value: isAddedTill(till) ? `${toOption('BANK').value}&transferBankAccount=${till}` : toOption(till).value,
-      label: t('money.banks.asTransfer', { name }),
-    }));
-  return [...tillOptions, toOption('LOAN'), toOption('TAX')];
-}
+/** An item on the book's own account has no party. Without an item, the party is the one that the row names. */
+const encodeChoice = (book: Book, match: Match, items: readonly Item[]): string =>
+  encodePartyAndItems(book, { ...match, ...(items[0] && { party: items[0].party }) }, items);

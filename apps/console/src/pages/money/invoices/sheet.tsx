@@ -9,6 +9,7 @@ import { useVisit, type Visit } from '../../../visit';
 import { isBelowZero, padToCurrencyDigits } from '../../../parts/money/amounts';
 import { Party } from '../../../parts/print/party';
 import { nameEmpties } from '../../../parts/rounds/empties-name';
+import { ReferenceToPayWith } from '../../../parts/money/pay-to';
 
 export const invoiceFields = graphql(`
   fragment MemberInvoiceFields on MemberInvoice {
@@ -259,7 +260,7 @@ export function InvoiceSheet({ invoice }: { readonly invoice: Invoice }) {
           of={[
             account && [t('invoices.payTo'), `${account.provider}, ${account.number}`],
             account && [t('money.accountFields.holder'), account.holder],
-            [t('money.reference'), <b>{paymentReference}</b>],
+            [t('money.reference'), <ReferenceToPayWith reference={paymentReference} />],
           ]}
         />
       )}

@@ -30,6 +30,8 @@ describe('The purpose of a bill', () => {
       direction: 'IN',
       certainty: 'CHOOSE',
       doubts: [],
+      parts: [],
+      recordedParts: [],
       notRead: [],
     };
     const bankRows = [{ ...row, party: null, amount, items }];

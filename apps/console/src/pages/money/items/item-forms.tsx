@@ -1,9 +1,7 @@
 // The forms on the page of an item, such as a bill or a payment. Their entries count once a second person approves
 // them.
-import { Card, Field, Form, Input, MenuForm, type WithChildren } from '../../../components';
+import { Card, Form, Input, MenuForm, type WithChildren } from '../../../components';
 import { findDeadline } from '../../../parts/money/days-overdue';
-import type { Check } from '../../../forms/define-form';
-import { readText } from '../../../forms/form-text';
 import { isAboveZero } from '../../../parts/money/amounts';
 import { joinWithCommas } from '../../../texts/join';
 import type { Book } from '../book';
@@ -96,53 +94,6 @@ export function WriteOffForm({ book, item, debt, then }: ItemProps & { readonly 
       </p>
       <Input name="reason" />
       <AccountingDate />
-    </MenuForm>
-  );
-}
-
-/**
- * Gives the reversal of a mistake the date of the wrong entry, as if that entry had never been made. The form's field
- * `cause` has the entry's date for a mistake. It has `LATER` if the entry was right and a later event undoes it.
- */
-export const dateMistakeLikeItsEntry: Check = (form) => {
-  const cause = readText(form, 'cause');
-  if (cause && cause !== 'LATER') {
-    form.delete('datedAt.start');
-    form.set('datedAt', cause);
-  }
-  return form;
-};
-
-/** Whether the item has settled debts of a party, which are open again once the item is reversed. */
-const reopensDebts = ({ party, inFavourOf }: Item): boolean => party !== null && inFavourOf === 'PARTY';
-
-export function ReverseForm({ book, item }: ItemProps) {
-  const { t, format } = useVisit();
-  const amount = format.money(item.amount);
-  const entryDate = item.belongsAt ?? item.datedAt;
-  const values = { day: format.day(entryDate), money: item.paidAt ? 'yes' : 'no' };
-  const causes = { [entryDate]: t('money.reversal.mistake', values), LATER: t('money.reversal.later', values) };
-  return (
-    <MenuForm
-      mutation="reverseItem"
-      note={<AboutItem book={book} item={item} />}
-      title={t(item.paidAt ? 'money.reversal.title' : 'money.reversal.ofEntry')}
-      isDangerous
-      values={{ itemId: item.id }}
-      then={book.linkTo()}
-      done={t('money.reversal.done', { amount })}
-    >
-      {item.kind.startsWith('PAYMENT') && <p>{t('money.reversal.help')}</p>}
-      {entryDate <= format.now && (
-        <>
-          <Field name="cause" type="radio" label={t('money.reversal.cause', values)} options={causes} required />
-          <Input name="datedAt" day="start" label={t('money.reversal.day')} hint={t('money.datedAtHelp')} />
-        </>
-      )}
-      {reopensDebts(item) && (
-        <Input name="dueAt" day="end" label={t('money.reversal.dueAt')} hint={t('money.reversal.dueAtHelp')} />
-      )}
-      <Input name="reason" />
     </MenuForm>
   );
 }

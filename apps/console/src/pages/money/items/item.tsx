@@ -22,11 +22,12 @@ import { isAboveZero } from '../../../parts/money/amounts';
 import { debtFields, OtherParts } from './debt';
 import { loadReversalReasons } from './reversal-reasons';
 import { withCostNotes } from './unnamed-costs';
-import { waitingFor, loadWaiting } from './waiting';
+import { waitingFor, loadWaiting, withPaidBills } from './waiting';
 import { withHeader } from '../../../parts/page-content';
 import { nameTill, toTill } from '../till';
 import { getReference } from '../../../parts/money/reference';
 import { WaitingEntries } from '../../../parts/money/waiting-entries';
+import { ReferenceToPayWith } from '../../../parts/money/pay-to';
 
 const document = graphql(
   `
@@ -61,10 +62,14 @@ const document = graphql(
             currency
           }
           countedAt
+          isReturned
           fromAccount
           toAccount
           notice: paymentNotice {
             ...NoticeFields
+          }
+          evidence {
+            sha256
           }
           addedEvidence {
             sha256
@@ -102,11 +107,14 @@ const document = graphql(
  *   write-off of this item covers.
  * - `notice` is the member's report that it has paid this bill.
  * - `countedAt` is set for a payment that was entered late and without a receipt. For the member's reliability, the
- *   payment counts from that later day, so the page offers to add a receipt.
+ *   payment counts from that later day.
  */
 type ItemDetails = Extract<ResultField<typeof document, 'node'>, { __typename: 'AccountItem' }>;
 
 const isReduced = ({ amount, originalAmount }: ItemDetails): boolean => amount.amount !== originalAmount.amount;
+
+/** A correction shows the paper of the entry that it replaces, and may still count from a later day. */
+const lacksReceipt = (item: ItemDetails): boolean => hasReceipt(item) && (!item.evidence || Boolean(item.countedAt));
 
 export async function itemPage(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t } = visit;
@@ -119,7 +127,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
   const item = itemsWithNotes[0] ?? node;
   const waitingEntries = waitingFor(
     item,
-    await loadWaiting(visit, book.id, item.party?.id ?? book.id),
+    await withPaidBills(visit, await loadWaiting(visit, book.id, item.party?.id ?? book.id)),
     idsOf(node.debt.bills),
   );
   const reversalReasons = isReduced(node) ? await loadReversalReasons(visit, book.id, item) : [];
@@ -155,8 +163,8 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
       {showFacts(visit, book, node, reversalReasons)}
       <OtherParts debt={node.debt} namedDebt={node.namedDebt} itemId={id} />
       {isOpen && node.notice?.status === 'OPEN' && (await loadNoticeCheck(visit, { ...props, notice: node.notice }))}
-      {isChangeable && node.countedAt && item.status === 'POSTED' && (
-        <EvidenceForm {...props} isWaiting={node.addedEvidence !== null} />
+      {isChangeable && lacksReceipt(node) && (
+        <EvidenceForm {...props} isWaiting={node.addedEvidence !== null} isLate={Boolean(node.countedAt)} />
       )}
       {isChangeable && !hasWaitingCorrection && (
         <OfferedForms
@@ -192,8 +200,13 @@ function showFacts(visit: MemberVisit, book: Book, item: ItemDetails, reversalRe
           [t('money.transfer.account'), !item.fromAccount && nameBanksOfItem(visit, book, item)],
           [t('money.transfer.from'), nameAccount(item.fromAccount)],
           [t('money.transfer.to'), nameAccount(item.toAccount)],
-          [t('money.reference'), getReference(item) ?? (isOpen && item.paymentReference)],
+          [
+            t('money.reference'),
+            getReference(item) ??
+              (isOpen && item.paymentReference && <ReferenceToPayWith reference={item.paymentReference} />),
+          ],
           [t('money.reason'), item.reason !== item.reference && item.reason],
+          [t('change.field.isReturned'), item.isReturned && t('code.isReturned.true')],
           [t('money.item.enteredBy'), namePerson(item.enteredBy)],
           [decisionLabel, !item.isWithdrawn && namePerson(item.decidedBy)],
           [t('money.item.originalAmount'), isReduced(item) && item.originalAmount],

@@ -8,9 +8,10 @@ import { useMemberVisit } from '../../../visit';
 import { mayChangeAccount, mayCorrect } from '../correct/offer';
 import type { Debt } from './debt';
 import { CurrencyOfPayment, ForeignPayForm } from './foreign-payment';
-import { PayForm, ReverseForm, WithdrawLineForm, WriteOffForm, type ItemProps } from './item-forms';
+import { PayForm, WithdrawLineForm, WriteOffForm, type ItemProps } from './item-forms';
 import { isCredit } from './item-words';
 import type { Item } from './items.query';
+import { ReverseForm } from './reverse-form';
 import type { Waiting } from './waiting';
 
 interface OfferedFormsProps extends ItemProps {

@@ -12,6 +12,7 @@ const document = graphql(`
         endCursor
       }
       nodes {
+        id
         kind
         inFavourOf
         fromAccount
@@ -41,7 +42,23 @@ const document = graphql(`
   }
 `);
 
-export type Waiting = ResultRow<typeof document, 'waiting'>;
+const effectsDocument = graphql(`
+  query WaitingPaymentEffects {
+    proposals(kinds: [PAYMENT], statuses: [OPEN]) {
+      id
+      paymentEffect {
+        items {
+          id
+        }
+      }
+    }
+  }
+`);
+
+export type Waiting = ResultRow<typeof document, 'waiting'> & {
+  /** For a member's payment that names no bill: the bills that it will pay. */
+  readonly paidBills?: readonly { readonly id: string }[] | undefined;
+};
 
 /** An imported bank statement can leave thousands of entries waiting. Lists load at most this many pages of them. */
 const mostPages = 10;
@@ -56,9 +73,18 @@ export function loadWaiting({ query }: MemberVisit, book: string, partyId: strin
   });
 }
 
+/** Adds the bills to members' payments that name none, such as the parts of a split transfer. */
+export async function withPaidBills({ query }: MemberVisit, entries: readonly Waiting[]): Promise<readonly Waiting[]> {
+  if (!entries.some(({ kind, settles }) => kind === 'PAYMENT_IN' && !settles)) return entries;
+  const { proposals } = await query(effectsDocument);
+  const billsByProposal = new Map(proposals?.map(({ id, paymentEffect }) => [id, paymentEffect?.items] as const));
+  return entries.map((entry) => ({ ...entry, paidBills: billsByProposal.get(`proposal_${entry.id}`) }));
+}
+
 /**
  * Returns the waiting entries that would settle or reverse this item. Most entries name their item. A payment that
- * names none is included if it has the item's party, the opposite direction, and exactly the item's open amount.
+ * names none is included if it will pay the item. If that is unknown, it has to have the item's party, the opposite
+ * direction, and exactly the item's open amount.
  * @param debtBillIds the ids of all bills of the item's debt
  */
 export const waitingFor = (
@@ -66,9 +92,10 @@ export const waitingFor = (
   waitingEntries: readonly Waiting[],
   debtBillIds: readonly string[] = [item.id],
 ): Waiting[] =>
-  waitingEntries.filter(({ undoes, settles, furtherBills, kind, party, amount, inFavourOf }) => {
+  waitingEntries.filter(({ undoes, settles, furtherBills, paidBills, kind, party, amount, inFavourOf }) => {
     const namedItem = undoes ?? settles;
     if (namedItem) return [namedItem, ...furtherBills].some(({ id }) => debtBillIds.includes(id));
+    if (paidBills) return paidBills.some(({ id }) => debtBillIds.includes(id));
     const isPayment = kind.startsWith('PAYMENT');
     const hasSameParty = party?.id === item.party?.id;
     const hasOppositeDirection = inFavourOf !== item.inFavourOf;

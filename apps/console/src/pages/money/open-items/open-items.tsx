@@ -23,7 +23,7 @@ import { BookHeader, type Book } from '../book';
 import { DueBadge, dueInWords, isCredit, getPartyName, getItemWords } from '../items/item-words';
 import { mayChangeAccount, offerCorrection } from '../correct/offer';
 import { loadItems, type Item, type Selection } from '../items/items.query';
-import { waitingFor, loadWaiting } from '../items/waiting';
+import { waitingFor, loadWaiting, withPaidBills } from '../items/waiting';
 import { TaxStat } from '../payments/tax';
 import { balanceFields, BalanceStat, includesTax } from '../../../parts/money/balance';
 import { linkToAgeing, sides, type Side } from './ageing';
@@ -132,7 +132,7 @@ async function loadRows(visit: MemberVisit, book: Book, side: Side) {
       orderBy: chosenOrder ?? 'DUE',
       descending: Boolean(chosenOrder) && sort.startsWith('-'),
     }),
-    loadWaiting(visit, book.id),
+    loadWaiting(visit, book.id).then((entries) => withPaidBills(visit, entries)),
     visit.query(summaryDocument, { book: book.id }),
   ]);
   const advanceIds = new Set(summary?.advances);

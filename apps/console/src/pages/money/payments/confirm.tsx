@@ -13,6 +13,7 @@ import { changeFields, ChangesInBrief } from '../../../parts/approvals/changes';
 import { recordFields, RecordInBrief } from '../../../parts/members/record-in-brief';
 import { withHeader } from '../../../parts/page-content';
 import { doubtFields, Related } from './doubts';
+import { describeEffect, effectFields } from './effect';
 import { RejectForm } from '../../../parts/approvals/decisions';
 import { getTransferSign, nameChangedAccount } from './transfer';
 import { nameTaxTransfer } from '../till';
@@ -57,11 +58,14 @@ const document = graphql(
         doubts {
           ...DoubtFields
         }
+        paymentEffect {
+          ...EffectFields
+        }
         ...ChangeFields
       }
     }
   `,
-  [changeFields, doubtFields, recordFields],
+  [changeFields, doubtFields, effectFields, recordFields],
 );
 
 type Entry = ResultRow<typeof document, 'proposals'>;
@@ -195,6 +199,7 @@ function buildColumns(visit: MemberVisit, shared: SharedOrigin): TableColumns<En
       <div>{joinWithCommas(describeKind(visit, entry), describeTransfer(visit, entry))}</div>
       <OriginOfRow entry={entry} shared={shared} />
       <Owed entry={entry} />
+      {entry.paymentEffect && <div>{describeEffect(visit, entry.paymentEffect)}</div>}
       {givesCredit(entry) && <RecordInBrief of={entry.enterprise} />}
     </>
   );
@@ -243,7 +248,7 @@ function Details({ entry, isDayStated }: { readonly entry: Entry; readonly isDay
 
 /**
  * Compares a member's payment with what the member owes the association, so that a mistyped amount is noticed.
- * `overpaid` is the payment less the debt. Returns undefined if the entry can't be compared.
+ * `overpaid` is the payment less the debt, and less what it recovers of a write-off. Returns undefined if the entry can't be compared.
  */
 function compareWithOwed(entry: Entry) {
   const open = unlessWithheld(() => entry.enterprise?.owed?.open);
@@ -251,7 +256,8 @@ function compareWithOwed(entry: Entry) {
   if (!open || !entry.amount || !isToAssociation) return undefined;
   // A correction opens again what the wrong entry had paid, so it can't be compared with what is open.
   if (entry.doubts?.replaces) return undefined;
-  return { open, overpaid: subtract(entry.amount, open) };
+  const excess = subtract(entry.amount, open);
+  return { open, overpaid: entry.paymentEffect ? subtract(excess, entry.paymentEffect.recovered) : excess };
 }
 
 /** Whether the entry is ticked for approval at first. An entry with a warning, a write-off and a reversal are not. */

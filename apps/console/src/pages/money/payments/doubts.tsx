@@ -8,6 +8,7 @@ import { Notice } from '../../../components';
 import { readText } from '../../../forms/form-text';
 import type { Ask } from '../../../forms/define-form';
 import { question, type Question } from '../../../forms/questions';
+import { isZero } from '../../../parts/money/amounts';
 import { joinWithCommas } from '../../../texts/join';
 import { QueryFailed, useMemberVisit, type MemberVisit, type Visit } from '../../../visit';
 import { tills, isAddedTill, nameTaxTransfer } from '../till';
@@ -23,7 +24,12 @@ export const entryFields = graphql(`
     reason
     fromAccount
     toAccount
+    wasReturned
     amount {
+      amount
+      currency
+    }
+    originalAmount {
       amount
       currency
     }
@@ -95,13 +101,15 @@ export const unlessUnreadable = (error: unknown): undefined => {
 
 type Entry = ResultOf<typeof entryFields> & { readonly party?: { readonly name: string | null } | null };
 
-const nameEntry = (visit: Visit, { kind, amount, datedAt, belongsAt, ...entry }: Entry) =>
+/** Nothing is left of an entry that was reversed, so it is named by its original amount. */
+export const nameEntry = (visit: Visit, { kind, amount, datedAt, belongsAt, ...entry }: Entry) =>
   joinWithCommas(
     nameTaxTransfer(visit, entry) ?? visit.t(`money.entryKinds.${kind}`),
-    visit.format.money(amount),
+    visit.format.money(isZero(amount) ? entry.originalAmount : amount),
     visit.format.day(belongsAt ?? datedAt),
     ...getTexts(entry),
     entry.party?.name,
+    isZero(amount) && visit.t(entry.wasReturned ? 'money.related.returned' : 'money.related.withdrawn'),
   );
 
 /** A link to an entry, in a sentence that says how it is related. */

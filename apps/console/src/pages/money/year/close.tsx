@@ -1,6 +1,6 @@
 // The page that closes a financial year. It lists unfinished work, and has the form in which an officer confirms the
 // bank's balance and enters the counted cash. A second person approves the closing, or a reopening, on the same page.
-import { findKey } from 'es-toolkit';
+import { findKey, uniq } from 'es-toolkit';
 import type { ResultOf } from 'gql.tada';
 import { withQuery } from '../../../address/with-query';
 import { graphql } from '../../../api/graphql';
@@ -16,6 +16,7 @@ import { ApprovalCard } from '../../../parts/approvals/approval-card';
 import { Changes } from '../../../parts/approvals/changes';
 import { proposalFields } from '../../../parts/approvals/decisions';
 import { WithdrawOrReject } from '../../../parts/approvals/withdraw-or-reject';
+import { findPathOfAction } from '../../../parts/joint-actions/folders';
 import type { Book, InBook } from '../book';
 import { linkToYear, loadYears, type Year } from './years';
 import { nameOfYear } from '../../../parts/money/year-name';
@@ -28,6 +29,9 @@ const document = graphql(`
     unfinishedWork(book: $book, yearEndsAt: $endsAt) {
       kind
       count
+      actions(first: 20) {
+        id
+      }
       amount {
         amount
         currency
@@ -109,6 +113,14 @@ export async function closeYear(visit: MemberVisit, book: Book): Promise<PageCon
   );
 }
 
+/** One joint action has its page, and several of one kind have their list. Those of several kinds meet in the tasks. */
+function findPathOfActions(actions: readonly { readonly id: string }[]): string[] {
+  const paths = actions.map(({ id }) => findPathOfAction(id) ?? ['tasks']);
+  if (paths.length === 1) return paths.flat();
+  const lists = uniq(paths.flatMap((path) => path.slice(0, 1)));
+  return lists.length === 1 ? lists : ['tasks'];
+}
+
 function Unfinished({ book, work }: InBook & { readonly work: NonNullable<Figures['unfinishedWork']> }) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
@@ -116,7 +128,7 @@ function Unfinished({ book, work }: InBook & { readonly work: NonNullable<Figure
     UNCONFIRMED_ENTRIES: linkTo('money', 'confirm'),
     UNAPPROVED_INVOICES: linkTo('tasks'),
     UNINVOICED_ORDERS: linkTo('purchases'),
-    UNSHARED_COSTS: linkTo('purchases'),
+    UNSHARED_COSTS: linkTo(...findPathOfActions(work.flatMap(({ actions }) => actions))),
     UNNAMED_ITEMS: book.linkTo('pay'),
     DISPUTED_ITEMS: linkTo('disputes'),
     OVERDUE_DEBTS: withQuery(book.linkTo('receive'), { show: 'overdue' }),

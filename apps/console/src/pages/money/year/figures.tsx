@@ -6,6 +6,7 @@ import { buildParts, type Line, type Part } from './statement-parts';
 import type { Statement } from './statement.query';
 import { nameOfYear } from '../../../parts/money/year-name';
 import { isZero } from '../../../parts/money/amounts';
+import { OfficersWord } from '../../../parts/results/officers-word';
 
 /** The names of the year and of the one before. */
 export function yearNames(visit: Visit, { year }: Statement): [string, string] {
@@ -87,6 +88,7 @@ export function PartTables({
       <>
         <PartTable part={allParts[name]} statement={statement} />
         {name === 'liabilities' && <BankBalances statement={statement} />}
+        {name === 'saved' && <OfficersWord of={statement.savingBacking} />}
       </>
     ));
 }

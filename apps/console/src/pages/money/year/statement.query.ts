@@ -134,6 +134,11 @@ const document = graphql(
             ...YearMoney
           }
         }
+        savingBacking {
+          officersWord {
+            ...YearMoney
+          }
+        }
         lateEntryCount
       }
     }

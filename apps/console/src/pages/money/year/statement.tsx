@@ -108,6 +108,7 @@ function Figures({ book, statement }: { readonly book: Book; readonly statement:
       <Columns>
         <Card title={t('year.incomeAndExpenses')}>
           <PartTables of={statement} parts={['income', 'expenses', 'saved']} />
+          {statement.closing && statement.membersSaved.length > 0 && <small>{t('year.savedAtClosing')}</small>}
         </Card>
         <Card
           title={t('year.balanceOn', { day: format.dayAndYear(day) })}

@@ -23,7 +23,7 @@ const document = graphql(`
         weight
       }
     }
-    programmeStrategy(byQuarter: true) {
+    programmeStrategy(byQuarter: true, onlyWholeSums: true) {
       title
       endsAt
       clusters {
@@ -57,7 +57,7 @@ const document = graphql(`
 const targetsDocument = graphql(`
   query TargetsOfCluster($id: ID!) {
     cluster(id: $id) {
-      targets(byQuarter: true) {
+      targets(byQuarter: true, onlyWholeSums: true) {
         standing
         name
         indicator

@@ -26,7 +26,7 @@ const document = graphql(
   `
     query ClusterProgress($id: ID!, $version: Int, $start: DateTime, $end: DateTime, $chartStart: DateTime) {
       cluster(id: $id) {
-        targets(version: $version, periodStartsAt: $start, periodEndsAt: $end, byQuarter: true) {
+        targets(version: $version, periodStartsAt: $start, periodEndsAt: $end, byQuarter: true, onlyWholeSums: true) {
           name
           indicator
           level
@@ -40,7 +40,7 @@ const document = graphql(
           firmsAtStart
           membersAtStart
         }
-        targetCourses(version: $version, periodEndsAt: $end) {
+        targetCourses(version: $version, periodEndsAt: $end, onlyWholeSums: true) {
           expectedAtStart
           points {
             endsAt: asOf

@@ -38,7 +38,7 @@ export async function reportPage(visit: MemberVisit, cluster: ChosenCluster): Pr
       {!isAgency && <PeriodForm />}
       <TightSheets>
         <PrintSheet from={from} title={title} details={days}>
-          <TargetsSheet {...report} isAgency={isAgency} />
+          <TargetsSheet {...report} clusterId={cluster.id} isAgency={isAgency} />
           {cluster.hasIncompleteSums && <small class="print-only">{t('programme.incompleteSums')}</small>}
           {isAgency && (await loadMissingQuarters(visit, cluster.id, period.end))}
         </PrintSheet>

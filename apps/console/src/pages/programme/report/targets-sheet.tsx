@@ -2,14 +2,16 @@
 import { sortBy } from 'es-toolkit';
 import { Stat, Stats, Table } from '../../../components';
 import { describeBases, formatFigure, getTargetName } from '../../../parts/programme/target-texts';
+import { linkToCommitments } from '../../../parts/results/commitment-links';
 import { Estimate, isOnlyEstimated } from '../../../parts/results/estimate';
 import { joinWithDots } from '../../../texts/join';
-import { useMemberVisit, useVisit } from '../../../visit';
+import { keepsBooks, useMemberVisit, useVisit } from '../../../visit';
 import type { ChartedTarget } from '../progress/query';
 import { Standing, TargetCharts } from '../progress/target-charts';
 import type { ClusterReport } from './query';
 
 interface Reader {
+  readonly clusterId: string;
   /** The agency's savings count by when they were recorded, so they have another label. */
   readonly isAgency: boolean;
 }
@@ -20,7 +22,7 @@ function countCharts(targets: number): number {
   return targets <= 18 ? 6 : 3;
 }
 
-export function TargetsSheet({ plan, plans, targets, quarter, isAgency }: ClusterReport & Reader) {
+export function TargetsSheet({ plan, plans, targets, quarter, clusterId, isAgency }: ClusterReport & Reader) {
   const { t } = useVisit();
   const byUrgency = sortBy(targets, [
     ({ standing }) => standing !== 'BEHIND',
@@ -35,7 +37,7 @@ export function TargetsSheet({ plan, plans, targets, quarter, isAgency }: Cluste
         </p>
       )}
       <PlanDates plan={plan} plans={plans} />
-      {quarter && <QuarterFigures {...quarter} isAgency={isAgency} />}
+      {quarter && <QuarterFigures {...quarter} clusterId={clusterId} isAgency={isAgency} />}
       {quarter?.participants === null && targets.some(({ indicator }) => indicator === 'TAKING_PART') && (
         <small>{t('programme.report.takingPartSoFar')}</small>
       )}
@@ -69,8 +71,11 @@ function QuarterFigures({
   saved,
   softSaved,
   isAgency,
+  ...counted
 }: NonNullable<ClusterReport['quarter']> & Reader) {
-  const { t } = useVisit();
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const linkToKept = keepsBooks(visit) ? linkToCommitments(visit, counted) : undefined;
   const savings = saved && softSaved && { saved, softSaved };
   const savedLabel = t(isAgency ? 'programme.report.savingsRecorded' : 'programme.report.savedInQuarter');
   const withheld = { value: '–', note: t('quarters.withheldHelp') };
@@ -80,7 +85,7 @@ function QuarterFigures({
     <Stats>
       <Stat label={t('programme.report.actionsInQuarter')} value={actions} />
       <Stat label={t('programme.report.tookPartInQuarter')} {...showShare(participants)} />
-      <Stat label={t('programme.report.keptInQuarter')} {...showShare(kept)} />
+      <Stat label={t('programme.report.keptInQuarter')} href={linkToKept} {...showShare(kept)} />
       {savings && isOnlyEstimated(savings) ? (
         <Stat label={t('programme.report.estimatedInQuarter')} value={savings.softSaved} />
       ) : (

@@ -1,6 +1,9 @@
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import { visitBy } from '../../../shown-pages.fixture';
 import { formatterFor } from '../../../texts/formatter.fixture';
-import type { Visit } from '../../../visit';
-import { chooseDay } from './totals';
+import { VisitContext, type Visit } from '../../../visit';
+import { chooseDay, Totals } from './totals';
 
 const visitOf = (day: string, timeZone: string, now = '2026-08-20T08:00:00.000Z') =>
   ({
@@ -25,5 +28,24 @@ describe('chooseDay, which picks the day whose quarter a page of totals shows,',
 
   it('returns a day of the last quarter if the URL has no day', () => {
     expect(chooseDay(visitOf('', 'UTC'))).toBe('2026-05-15');
+  });
+});
+
+describe('The savings of several associations', () => {
+  function render(...amounts: (string | null)[]): string {
+    const member = visitBy([], () => ({}));
+    const groups = amounts.map((amount) => ({
+      member,
+      totals: { participants: { k: 3, n: 4 }, achieved: null, saved: amount ? { amount, currency: 'ETB' } : null },
+    }));
+    return renderToString(h(VisitContext.Provider, { value: member }, h(Totals, { groups, day: '2026-02-15' })));
+  }
+
+  it('are added up, and say why they can differ from the officers’ figures', () => {
+    expect(render('600.00', '45.00')).toMatch(/As recorded in the quarter.*645/);
+  });
+
+  it('have no total while one of them is withheld', () => {
+    expect(render('600.00', '45.00', null)).not.toContain('645');
   });
 });

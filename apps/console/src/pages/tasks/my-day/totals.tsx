@@ -36,6 +36,7 @@ function buildRows(groups: readonly Group[]) {
       members: totals.participants.n,
       takingPart: totals.participants.k,
       saved: unlessWithheld(() => totals.achieved) ?? totals.saved,
+      isAsRecorded: !unlessWithheld(() => totals.achieved),
       name: member.who.association?.name,
     };
   });
@@ -86,14 +87,10 @@ export function Totals({ groups, day }: { readonly groups: readonly Group[]; rea
   // Amounts in other currencies are converted to the first one.
   const [commonCurrency = '', ...otherCurrencies] = distinctCurrencies;
   const totalSaved = sumBy(savings, (saved) => convert(visit, saved, commonCurrency));
+  const isAnyWithheld = savings.length < rows.length;
   const form = <SettingsForm day={day} commonCurrency={commonCurrency} otherCurrencies={otherCurrencies} />;
   return (
-    <Card
-      title={t('totals.title')}
-      note={savings.length < rows.length && t('totals.missingSavings')}
-      isFlush
-      footer={form}
-    >
+    <Card title={t('totals.title')} note={isAnyWithheld && t('totals.missingSavings')} isFlush footer={form}>
       <Table
         name={t('totals.title')}
         isBare
@@ -107,8 +104,9 @@ export function Totals({ groups, day }: { readonly groups: readonly Group[]; rea
             label: t('saving.saved'),
             value: 'saved',
             cell: ({ saved }) => (saved ? format.money(saved) : '–'),
+            note: ({ saved, isAsRecorded }) => saved && isAsRecorded && t('totals.asRecorded'),
             total:
-              savings.length === 0 || Number.isNaN(totalSaved)
+              savings.length === 0 || isAnyWithheld || Number.isNaN(totalSaved)
                 ? '–'
                 : `${format.number(totalSaved, { maximumFractionDigits: 0 })} ${commonCurrency}`,
           },

@@ -1,0 +1,85 @@
+// Turns each split row of a bank's list into one row for each part. A row is split by its choice, which then lists the
+// parts, or by these fields, shown for the row with the number 3:
+// - `split.3.name` and `split.3.amount` are typed, once for each line.
+// - `split.3.suggested` has a party that the row names, with its named bills.
+import { uniq } from 'es-toolkit';
+import type { Check } from '../../../forms/define-form';
+import { parsedField, readText } from '../../../forms/form-text';
+import { withoutFields } from '../../../forms/requests';
+import { isAboveZero, isZero, less } from '../../../parts/money/amounts';
+import { unclear } from '../../../texts/typed';
+import type { MemberVisit } from '../../../visit';
+
+interface Part {
+  /** The party and its bills, as a query string. Empty if no party has the typed name. */
+  readonly choice: string;
+  /** As it was typed. */
+  readonly amount: string;
+}
+
+export const encodeParts = (parts: readonly Part[]): string =>
+  new URLSearchParams({ parts: JSON.stringify(parts.map(({ choice, amount }) => ({ choice, amount }))) }).toString();
+
+const readAll = (form: FormData, name: string): string[] =>
+  form.getAll(name).filter((value) => typeof value === 'string');
+
+/** The last choice of a row counts. */
+function readChosenParts(form: FormData, row: string): Part[] {
+  const choice = readAll(form, `each.payments.${row}.`).findLast(Boolean);
+  return Object.values(parsedField(new URLSearchParams(choice).get('parts') ?? '[]')) as Part[];
+}
+
+function readTypedParts(form: FormData, row: string, parties: Readonly<Record<string, unknown>>): Part[] {
+  const amounts = readAll(form, `split.${row}.amount`);
+  const suggested = readAll(form, `split.${row}.suggested`);
+  return readAll(form, `split.${row}.name`).flatMap((name, line) => {
+    const amount = amounts[line]?.trim() ?? '';
+    if (!name.trim() && !amount) return [];
+    const party = parties[name.trim()];
+    if (typeof party !== 'string') return { choice: '', amount };
+    return { choice: suggested.find((choice) => choice.startsWith(`${party}&`)) ?? party, amount };
+  });
+}
+
+/** Whether each part has a party and an amount, and the amounts add up to the payment's. */
+function areComplete(parts: readonly Part[], payment: URLSearchParams, { format }: MemberVisit): boolean {
+  const read = (text: string | null) => format.read(text ?? '', { currency: payment.get('amount.currency') ?? '' });
+  const amounts = parts.map(({ choice, amount }) => choice && read(amount));
+  const whole = read(payment.get('amount.amount'));
+  const isAmount = (amount: unknown): amount is string => typeof amount === 'string' && isAboveZero({ amount });
+  if (!isAmount(whole) || !amounts.every(isAmount)) return false;
+  return isZero({ amount: amounts.reduce((rest, amount) => less(rest, amount), whole) });
+}
+
+/** The rows of the parts get numbers that no list reaches. */
+const numberPart = (row: string, index: number): number => (index + 1) * 1_000_000 + Number(row);
+
+function replaceByParts(form: FormData, row: string, parts: readonly Part[]): FormData {
+  const splitForm = withoutFields(form, new RegExp(`^(same\\.)?each\\.payments\\.${row}\\.`));
+  for (const [index, { choice, amount }] of parts.entries()) {
+    const name = `each.payments.${numberPart(row, index)}.`;
+    const payment = new URLSearchParams(readText(form, `each.payments.${row}.with`));
+    payment.set('amount.amount', amount);
+    if (parts.length > 1) payment.set('isPartOfRow', 'true');
+    splitForm.set(`${name}with`, payment.toString());
+    splitForm.set(`same.${name}through`, 'through');
+    splitForm.set(name, choice);
+  }
+  return splitForm;
+}
+
+export const splitRows: Check = (form, visit) => {
+  if (!form.has('parties')) return form;
+  const parties = parsedField(readText(form, 'parties')) as Readonly<Record<string, unknown>>;
+  const rows = uniq([...form.keys()].flatMap((name) => /^each\.payments\.(\d+)\.with$/.exec(name)?.[1] ?? []));
+  let splitForm = withoutFields(form, /^split\./);
+  for (const row of rows) {
+    const parts = [...readChosenParts(form, row), ...readTypedParts(form, row, parties)];
+    if (parts.length === 0) continue;
+    const payment = new URLSearchParams(readText(form, `each.payments.${row}.with`));
+    const values = { text: payment.get('reference') ?? '', amount: payment.get('amount.amount') ?? '' };
+    if (!areComplete(parts, payment, visit)) return unclear('SPLIT_INCOMPLETE', values);
+    splitForm = replaceByParts(splitForm, row, parts);
+  }
+  return splitForm;
+};
