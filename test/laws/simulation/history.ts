@@ -20,11 +20,13 @@ import { purchase } from './moves/purchase';
 import { knownPriceMoves } from './moves/purchase-known-price';
 import { afterInvoice } from './moves/purchase-settling';
 import { record } from './moves/record';
+import { returnedPaymentMoves } from './moves/returned-payments';
 import { round } from './moves/round';
 import { afterBilling } from './moves/round-settling';
 import { knownBuyerMoves, sale } from './moves/sale';
 import { splitMoves } from './moves/split';
 import { suggestionMoves } from './moves/suggestion';
+import { unansweredMoves } from './moves/unanswered';
 import { Play, type Manner } from './play';
 import { fairMoves } from './moves/fair';
 
@@ -48,7 +50,7 @@ const subjects: Readonly<Record<string, Moves>> = {
   ...memberMoves,
   record: movesOf(record),
   interests: interestMoves,
-  lateness: latenessMoves,
+  lateness: { ...latenessMoves, ...returnedPaymentMoves, ...unansweredMoves },
   closure: closureMoves,
   // Each step takes six hours. A saved history may need those alone.
   clock: { 'six hours pass': () => undefined },

@@ -32,6 +32,12 @@ const pastBreaches: Record<string, readonly [move: string, seed: number]> = {
   'a deadline at midnight ends the day before': ['a payment is dated the day after its deadline', 0],
   'a punctual member keeps its record after a refund': ['a purchase refunds a member, and then costs more', 0],
   'a lowered bill earns no trust': ['a friend lowers a fair’s bill over its due day', 0],
+  'a bounced payment gives no time': ['a payment bounces three times', 0],
+  'the mended cause of a reversal counts': ['a reversal gives the wrong cause, and is mended', 0],
+  'a correction does not hide a payment that bounces': ['a corrected payment bounces', 0],
+  'only the part that a slip hid gets time': ['a payment bounces, and another was the wrong member’s', 0],
+  'an objection holds a bill for a limited time': ['nobody answers an objection for a year', 0],
+  'a dispute holds a bill for a limited time': ['nobody answers a dispute or a notice of payment for a year', 0],
 };
 
 it.each(Object.entries(pastBreaches))('Late means late: %s', async (_title, [move, seed]) => {

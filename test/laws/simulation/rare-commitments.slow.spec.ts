@@ -214,6 +214,15 @@ const histories: Record<string, SavedHistory> = {
       ['record', 'a sale is recorded', 0, 'plainly'],
     ],
   },
+  'a refunded outlay is raised, and that increase is written off': {
+    law: recordedAgain,
+    seed: 0,
+    steps: [
+      ['payers', 'a payer is refunded', 447442, 'plainly'],
+      ['record', 'its amount is corrected', 0, 'plainly'],
+      ['record', 'one of its debts is written off', 0, 'plainly'],
+    ],
+  },
   'the first two sellers are an officer’s own firm and a member that has left': {
     law: wasOffered,
     seed: 0,

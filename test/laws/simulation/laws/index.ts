@@ -2,11 +2,13 @@ import { difference } from 'es-toolkit';
 import { accountExcerpts } from './account-excerpts';
 import { allIsListed } from './all-is-listed';
 import { anyDay } from './any-day';
+import { lateImport } from './any-day/bank-import';
 import { anyWay, anyWayInHledger } from './any-way';
 import { besideThePoint } from './beside-the-point';
 import { deedsAndDebts } from './deeds-and-debts';
 import { enteredAgain } from './entered-again';
 import { everyReader } from './every-reader';
+import { hidingFlattersNobody } from './hiding';
 import { lateMeansLate } from './late';
 import { requireSame, type Law } from './law';
 import { membersWord } from './members-word';
@@ -59,14 +61,16 @@ export const laws: readonly Law[] = [
   anyWayInHledger,
   wasOffered,
   anyDay,
+  lateImport,
   whoPaid,
   membersWord,
   lateMeansLate,
+  hidingFlattersNobody,
 ];
 export const quickLaws = laws.filter(({ isSlow }) => !isSlow);
 
 /** These laws play a history again in other ways, which takes most of the time. */
-const replayingLaws = [...besideThePoint, deedsAndDebts, anyWay, anyDay];
+const replayingLaws = [...besideThePoint, deedsAndDebts, anyWay, anyDay, lateImport];
 
 /** The laws that CI can afford for every tour. */
 export const cheapLaws = difference(quickLaws, replayingLaws);

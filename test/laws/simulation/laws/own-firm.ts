@@ -170,7 +170,8 @@ export function checkInterests(play: Play): void {
   for (const chain of start < 0 ? [] : groupByCause(log.slice(start))) {
     const { actor, command = '' } = chain[0]!.metadata;
     if (!approvingCommands.has(command)) continue;
-    const effects = JSON.stringify(chain.map(({ data }) => data));
+    // A record lists every account that it has ever posted to, also if this version changes nothing there.
+    const effects = JSON.stringify(chain.map(({ data }) => ({ ...data, accountsToUpdate: undefined })));
     for (const { personId, supplierId } of listInterests(log.slice(start, log.indexOf(chain[0]!))))
       if (personId === actor && effects.includes(`"${supplierId}"`))
         throw new Breach(`By ${command}, ${actor} approved a dealing with ${supplierId} despite an interest.`, play);

@@ -8,6 +8,7 @@ import { anyCase, type Case, type Player } from './cases';
 import { requireHledgerAgrees } from './journal';
 import { requireNoTrust } from './no-trust';
 import { readOutcome, type Outcome } from './outcome';
+import { anyOverrun, requireSameWhoeverBears } from './overrun';
 import { beginCase, finishCase, listWays, playCase } from './playing';
 import { withoutRounding } from './rounding';
 
@@ -30,6 +31,7 @@ export const anyWay: Law = {
     const papers = chooseCase(played);
     await requireSameByEachWay(papers);
     if (!papers.bills.endsWith('written off')) await requireNoTrust(papers);
+    if (papers.kind === 'CAMPAIGN') await requireSameWhoeverBears(papers, anyOverrun(new Dice(played.history.seed)));
   },
 };
 

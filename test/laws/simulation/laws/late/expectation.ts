@@ -10,6 +10,8 @@ import type { Item, Page } from './diary';
 import type { Deadline, ShownDebt } from './shown-debt';
 
 const daysToAnswer = 90;
+/** After an objection, officers get as long again. */
+const daysWithObjection = 180;
 
 export type Bounds = readonly [least: number, most: number];
 
@@ -53,13 +55,13 @@ export function isUnconfirmed({ diary, today }: ShownDebt, bill: Item): boolean 
 
 const findTellingDate = ({ countsFrom, datedAt }: Item): Instant => countsFrom ?? datedAt!;
 
-/** Whether the member has contradicted the officers' word, or still has time for that. */
+/** Whether the member still has time to contradict the officers' word, or they to answer its objection or dispute. */
 function isOnlyOfficersWord(debt: ShownDebt, bill: Item): boolean {
   const { today } = debt;
   if (!isUnconfirmed(debt, bill)) return false;
-  if (findAnswer(today, bill) === 'OBJECTED' || findOpenDispute(today.account.items, bill)) return true;
+  if (findOpenDispute(today.account.items, bill)) return true;
   const endOfDay = (at: Instant) => findLastMoment(later(at, 1), debt.timeZone);
-  let end = daysAfter(findTellingDate(bill), daysToAnswer);
+  let end = daysAfter(findTellingDate(bill), findAnswer(today, bill) === 'OBJECTED' ? daysWithObjection : daysToAnswer);
   for (const { closedAt, reopenedAt } of today.closures)
     if (daysAfter(end, 1) >= endOfDay(closedAt)) end = latest(end, daysAfter(endOfDay(reopenedAt), 7));
   return today.to <= end;

@@ -4,6 +4,7 @@ import { sumBy } from 'es-toolkit';
 import {
   computeAccountFigures,
   findMidday,
+  findOpenDispute,
   getCounting,
   isPrepayment,
   listOpenAmounts,
@@ -11,7 +12,7 @@ import {
 } from '@jointly/domain';
 import { buildMemberRecord, calculateReliability, isHighEnough, reliabilityRules } from '@jointly/indicators';
 import type { MemberRecord, ReliabilityRules } from '@jointly/indicators';
-import { sumMinor, type EnterpriseId } from '@jointly/kernel';
+import { daysBefore, sumMinor, type EnterpriseId } from '@jointly/kernel';
 import { findLastMoment } from '../../deeds/due-days';
 import { requireThat, type Law } from '../law';
 import { listBeginnings, listDiaries, type Page } from './diary';
@@ -19,6 +20,7 @@ import { checkOverdueOnAccounts } from './disputed-amounts';
 import { expectOf, isUnconfirmed, type Bounds, type Expectation } from './expectation';
 import { expectHighestBalance } from './highest-balance';
 import { mustBeKept, neededMoreTime } from './kept';
+import { withoutReturnedPayments } from './returned-payments';
 import { listShownDebts, type ShownDebt } from './shown-debt';
 
 export const lateMeansLate: Law = {
@@ -27,7 +29,7 @@ export const lateMeansLate: Law = {
     const rules = reliabilityRules((await figures.indicators.time()).rules);
     const diaries = listDiaries(world);
     if (diaries.length === 0) return onNothingToCheck?.();
-    for (const diary of diaries.flatMap(listBeginnings)) {
+    for (const diary of diaries.flatMap(listBeginnings).map(withoutReturnedPayments)) {
       const today = diary.at(-1)!;
       const expectations = listShownDebts(diary, world.timeZone).map(expectOf);
       const record = buildMemberRecord(today.obligations, today.to, rules, findMidday(today.to, world.timeZone));
@@ -35,11 +37,12 @@ export const lateMeansLate: Law = {
         checkDebt(expectation, record);
         checkDaysLate(expectation, record);
         checkOpenAmounts(expectation);
+        checkExemptionsEnd(expectation, record);
       }
       checkGoodRecord(today, expectations, rules);
       checkLendersRecord(today, expectations, world.timeZone);
     }
-    await checkOverdueOnAccounts(world, diaries);
+    await checkOverdueOnAccounts(world, diaries.map(withoutReturnedPayments));
   },
 };
 
@@ -100,6 +103,21 @@ function checkOpenAmounts({ debt, overdue }: Expectation): void {
   const unconfirmed = sumBy(bills, (bill) => (bill.open > 0 && isUnconfirmed(debt, bill) ? bill.open : 0));
   const subject = `${locate(today)}, ${bills[0]!.itemId}, the overdue amount on the account`;
   requireWithin(subject, pastDue, [overdue[0], overdue[1] + unconfirmed]);
+}
+
+/** Whatever waited for an answer: 200 days after its due day and the last change, an agreed bill is overdue. */
+function checkExemptionsEnd({ debt }: Expectation, record: MemberRecord): void {
+  const { today } = debt;
+  const longAgo = daysBefore(today.to, 200);
+  if (today.from > longAgo) return;
+  const bills = debt.listDueBy(today, longAgo);
+  const subject = `${locate(today)}, ${debt.bills[0]!.itemId}`;
+  requireThat(!bills.some((bill) => findOpenDispute(today.account.items, bill)), `${subject} is still disputed.`);
+  const agreed = sumBy(bills, ({ open, observed }) => open - (observed?.unsigned ?? 0));
+  requireWithin(`${subject}, the amount overdue for long`, debt.findEntry(record)?.unpaid?.minor ?? 0, [
+    agreed,
+    Infinity,
+  ]);
 }
 
 function checkGoodRecord(today: Page, expectations: readonly Expectation[], rules: ReliabilityRules): void {

@@ -155,20 +155,28 @@ function sumTaxOn({ costs }: domain.Campaign, line: string): number {
   return sumBy(counting, ({ amount, taxRate = '0' }) => amount.minor - amount.minor / (1 + Number(taxRate)));
 }
 
+/** What members and grantors share. The association's money pays first for things without a price alone, then for tax. */
+function divideSpending(campaign: domain.Campaign, { spent, uncovered, parts }: NonNullable<domain.Campaign['ended']>) {
+  const costs = sumBy(campaign.lines, (line) => domain.spentOn(campaign, line.name));
+  const tax = sumBy(campaign.lines, (line) => sumTaxOn(campaign, line.name));
+  const compared = parts.length === 0 ? 0 : domain.spentOn(campaign, 'Stands') - sumTaxOn(campaign, 'Stands');
+  const rest = Math.max(0, costs - compared - (uncovered?.minor ?? 0));
+  const wasted = spent.minor - costs;
+  return { spent: compared + rest + wasted, tax: Math.min(tax, rest), compared, wasted };
+}
+
 function checkCampaign(pocket: MemberPocket, whole: Pocket): void {
   const { play, name, action, member, lines, debts } = pocket;
   const campaign = play.world.state<domain.Campaign>(domain.campaignStream(testAssociation, action.id));
   if (!campaign.ended) return;
-  const { reason, spent, enterpriseIds, parts } = campaign.ended;
-  const tax = sumBy(campaign.lines, (line) => sumTaxOn(campaign, line.name));
-  const compared = domain.spentOn(campaign, 'Stands') - sumTaxOn(campaign, 'Stands');
-  const net = spent.minor - tax;
-  const comparedShare = parts.length === 0 ? 0 : compared / net;
+  const { reason, enterpriseIds, parts } = campaign.ended;
+  const { spent, tax, compared, wasted } = divideSpending(campaign, campaign.ended);
+  const net = spent - tax;
+  const comparedShare = compared === 0 ? 0 : compared / net;
   // Members pay the tax, and grants pay for the things themselves.
   const netGrants = Math.min(sumPayable(whole.grants), net);
-  const netShare = tax === 0 ? 1 : (net - netGrants) / (spent.minor - netGrants);
-  const lostShare =
-    spent.minor === 0 ? 0 : 1 - sumBy(campaign.lines, (line) => domain.spentOn(campaign, line.name)) / spent.minor;
+  const netShare = tax === 0 ? 1 : (net - netGrants) / (spent - netGrants);
+  const lostShare = spent === 0 ? 0 : wasted / spent;
   const paid = sumPayable(debts);
   const { lost } = readChanges(pocket);
   const goodsShare = lost <= 0 ? 1 : paid / (paid + lost);
