@@ -184,16 +184,18 @@ test('A campaign is funded by members and a grant, and refunds what is left over
   await step('refunds all contributions if it is cancelled', async () => {
     const { coordinator } = village.by;
     const { campaignId } = await raised();
-    for (const { enterpriseId } of village.members) await pays('MEMBER', enterpriseId, 'IN', 300);
+    // A payment from before these bills would recover the debt that was written off.
+    const today = '2026-06-01T00:00:00Z';
+    for (const { enterpriseId } of village.members) await pays('MEMBER', enterpriseId, 'IN', 300, today);
     await coordinator.doesApproved('endCampaign', { campaignId, reason: 'The fair was cancelled.' });
-    for (const { enterpriseId } of village.members) await pays('MEMBER', enterpriseId, 'OUT', 300);
+    for (const { enterpriseId } of village.members) await pays('MEMBER', enterpriseId, 'OUT', 300, today);
     await isAt(campaignId, 'CANCELLED');
     const lines = '{ account balance { amount } }';
     const both = `{ trialBalance ${lines} named: trialBalance(book: "association") ${lines} }`;
     const { trialBalance, named } = await coordinator.ask(both);
     expect(named).toEqual(trialBalance);
     const its = (trialBalance as { account: string }[]).filter(({ account }) => account.endsWith(campaignId));
-    expect(its).toMatchObject(Array(2).fill({ balance: { amount: '0.00' } }));
+    expect(its).toMatchObject(Array(3).fill({ balance: { amount: '0.00' } }));
   });
 
   await step('is ended in the console by a person who says which members had a stand', async () => {

@@ -11,7 +11,7 @@ interface Story {
 
 /** Checks what the programme of a cluster shows of a purchase that was closed. */
 export async function checkClusterFigures({ server, village, purchaseId }: Story): Promise<void> {
-  await step('moves the targets of its cluster, of which members see savings rounded down', async () => {
+  await step('moves the targets of its cluster, whose saving members only see after the quarter', async () => {
     const query = '{ clusters(first: 1) { nodes { targets { name first reached } } } }';
     const seenBy = async (client: Client): Promise<Record<string, string>[] | null> =>
       (await client.ask(query, {}, village.by.cashier.token)).clusters.nodes[0].targets;
@@ -28,7 +28,7 @@ export async function checkClusterFigures({ server, village, purchaseId }: Story
     ];
     expect(visible).toEqual(figures);
     const ofMember = (await seenBy(village.members[0]!.by))!.map(({ reached }) => reached);
-    expect(ofMember).toEqual(['3', '1', '7600', '100', '0', '0']);
+    expect(ofMember).toEqual(['3', '1', null, '100', '0', '0']);
   });
 
   await step('is in the report of the cluster for the period in which it took place', async () => {
@@ -114,6 +114,10 @@ export async function checkClusterFigures({ server, village, purchaseId }: Story
     const saved = { members: 3, takingPart: 3, saved: { amount: '7670.00' } };
     expect(await totals(ministry)).toEqual({ start: '2025-12-31T21:00:00.000Z', ...saved });
     expect(await totals(village.members[0]!.by)).toBeNull();
+    const { cluster } = await village.members[0]!.by.ask(
+      `{ cluster(id: "${village.clusterId}") { targets { reached } } }`,
+    );
+    expect(cluster.targets[2]).toEqual({ reached: '7600' });
     const hidden = '{ clusters(first: 1) { nodes { targets { name } ties { linked } } } stuck { command } }';
     const seen = await ministry.ask(hidden);
     expect(seen).toEqual({ clusters: { nodes: [{ targets: null, ties: null }] }, stuck: [] });

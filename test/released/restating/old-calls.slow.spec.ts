@@ -80,7 +80,7 @@ it.each([
   expect(await showCorrection(null)).not.toContain('Savings');
 });
 
-it('Late grants without a grantor’s account wait side by side, also two instalments of one letter', async () => {
+it('Late grants without a grantor’s account wait side by side, unless they have the same grantor and letter', async () => {
   const { coordinator, approver } = village.by;
   const { by: member, enterpriseId } = village.members[0]!;
   const fair = { clusterId: village.clusterId, title: 'Fair', purpose: 'Find buyers', salesRule: 'Ordered there' };
@@ -92,12 +92,12 @@ it('Late grants without a grantor’s account wait side by side, also two instal
   await coordinator.does('closeFunding', { actionId });
 
   const grant = { actionId, grantor: 'Ministry', evidence };
-  const firstInstalment = { ...grant, amount: birr(300) };
+  const mistyped = { ...grant, amount: birr(300) };
   const ofOtherGrantor = { ...grant, grantor: 'Chamber', amount: birr(10) };
   const ofOtherLetter = { ...grant, evidence: { ...evidence, sha256: 'b'.repeat(64) }, amount: birr(20) };
   const ids: string[] = [];
-  for (const input of [firstInstalment, ofOtherGrantor, ofOtherLetter, { ...grant, amount: birr(30) }])
+  for (const input of [mistyped, ofOtherGrantor, ofOtherLetter, { ...grant, amount: birr(30) }])
     ids.push((await coordinator.does('addLateGrant', input, proposals))['proposals'][0].id);
   const waiting = JSON.stringify(await coordinator.ask(`{ campaign(id: "${actionId}") { ${proposals} } }`));
-  expect(ids.map((id) => waiting.includes(id))).toEqual([true, true, true, true]);
+  expect(ids.map((id) => waiting.includes(id))).toEqual([false, true, true, true]);
 });

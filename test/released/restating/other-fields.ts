@@ -21,6 +21,7 @@ const keptByOwnRule = {
   changeAccessRules: 'rules.canBeKeptOvernight rules.pauseMinutes',
   draftStatutes: 'exchange rulePackId',
   endCampaign: 'happenedAt',
+  enterPayments: 'payments.isPartOfRow',
   proposeCampaignBudget: 'fair',
   proposePriceChange: 'article.aliases article.limit',
   proposeSupplyTerms: 'terms.fee',

@@ -55,7 +55,9 @@ test('The agency and a development agent follow their clusters', async () => {
     expect(await savedByQuarter(agency, weaversId)).toEqual(['45.00', '0.00', null]);
     const { cluster } = await agency.ask(`{ cluster(id: "${clusterId}") { quarters { participants { k } } } }`);
     expect(cluster.quarters).toEqual([{ k: 4 }, null, { k: 3 }].map((participants) => ({ participants })));
-    expect(await readPages(agency, ['/clusters/all'])).toMatch(/305 ETB[^]*260 ETB \/ 1,000 ETB/);
+    const { programmeStrategy } = await agency.ask('{ programmeStrategy(byQuarter: true) { targets { achieved } } }');
+    expect(programmeStrategy.targets).toEqual([{ achieved: '305' }]);
+    expect(await readPages(agency, ['/clusters/all'])).toMatch(/– \/ 5,000 ETB[^]*– \/ 1,000 ETB/);
   });
 
   await step('where no answer or pair of answers gives the agency one member’s saving', async () => {
@@ -71,11 +73,13 @@ test('The agency and a development agent follow their clusters', async () => {
     expect(listFaultsInData('agency', reading)).toEqual([]);
   });
 
-  await step('nor do its pages, which name the quarters that a sum lacks', async () => {
+  await step('nor do its pages, which add up no savings while a quarter is withheld', async () => {
     for (const path of ['', '/results', `/clusters/${clusterId}/cycle`, `/clusters/${clusterId}/report`])
-      expect(await readPages(agency, [path])).toContain('savings leaves out Q2 2026 and Q3 2026');
+      expect(await readPages(agency, [path])).toContain('no sum of savings without Q2 2026 and Q3 2026');
     expect(findLoneSavings(await readPages(agency))).toEqual([]);
-    expect(await readPages(agency, [`/clusters/${clusterId}/report?until=2026-03-31`])).not.toContain('leaves out');
+    expect(await readPages(agency, [`/clusters/${clusterId}/report?until=2026-03-31`])).not.toContain(
+      'no sum of savings',
+    );
   });
 
   await step('while the agent’s Home and Results agree with the plan’s target', async () => {

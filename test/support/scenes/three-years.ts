@@ -98,7 +98,9 @@ class Years {
     const party = { kind: 'MEMBER', id: this.village.members[place]?.enterpriseId };
     const reference = `${this.now} ${place}`;
     return this.enter('enterPayments', {
-      payments: [{ party, direction: 'IN', amount: birr(amount), paidAt: this.now, reference }],
+      payments: [
+        { party, direction: 'IN', amount: birr(amount), paidAt: this.now, reference, evidence: paperOf(reference) },
+      ],
     });
   }
 

@@ -6,7 +6,7 @@ import { flour, recordRows } from '../../../support/scenes/flour';
 import { birr, giveRole } from '../../../support/scenes/village';
 import { personOf } from '../../../support/scenes/workshop';
 import { agreeOnPrices } from './joint-actions';
-import { day, Officers, paper } from './officers';
+import { day, Officers, paper, withSlip } from './officers';
 import { readLines } from './review-lines';
 
 let server: SpawnedServer;
@@ -51,10 +51,12 @@ test('The review shows what officers’ firms gain, also if a third officer appr
   await record('Salt', 820, { rows, paidBy: [{ ...officers.firm(0), amount: birr(820) }] });
   await record('Oil', 830, { rows: [{ ...officers.firm(1), quantity: '1' }] });
 
-  await step('proceeds have only a paper until the buyer pays', async () => {
+  await step('proceeds have only a paper until the buyer’s payment has evidence', async () => {
     const buyer = await sell('Maize', 700);
     expect(await linesOf(700)).toEqual(['CREDIT PAPER']);
     await officers.pay(buyer, 700, today, {});
+    expect(await linesOf(700)).toEqual(['CREDIT PAPER']);
+    await officers.addEvidence(buyer.id);
     expect(await linesOf(700)).toEqual(['CREDIT MONEY']);
   });
 
@@ -146,7 +148,7 @@ test('The review shows what officers’ firms gain, also if a third officer appr
     const [page] = await signIn(server, village, [await giveRole(server, village, 'year@audit', permit)]);
     const text = async () => (await page.getByRole('main').innerText()).replace(/\s+/g, ' ');
     await page.goto(`${server.url}/village/audit/review`);
-    expect(await text()).toMatch(/Officers’ firms and interests.*Presser 0.*Officer: .*2,100\.00.*4,090\.00/);
+    expect(await text()).toMatch(/Officers’ firms and interests.*Presser 0.*Officer: .*700\.00 1,400\.00 4,090\.00/);
     expect(await flawsOf(page)).toEqual([]);
     await page.getByRole('link', { name: 'Presser 0' }).first().click();
     expect(await text()).toMatch(/In favour of Presser 0.*Beans.*Approved by.*800\.00.*have not been paid/);
@@ -169,7 +171,7 @@ const equalRows = (...places: number[]) => places.map((place) => ({ ...officers.
 
 async function payAll(...places: number[]): Promise<void> {
   for (const party of places.map((place) => officers.party(place)))
-    for (const { open } of await officers.openItems(party.id)) await officers.pay(party, open, today, {});
+    for (const { open } of await officers.openItems(party.id)) await officers.pay(party, open, today, withSlip);
 }
 
 test('The review follows records with tax, payers and corrections', async () => {
@@ -189,7 +191,9 @@ test('The review follows records with tax, payers and corrections', async () => 
     await record('Tea', 100, { rows, tax: birr(19), salesTax: '0.07', purchaseFee: '0', paidBy: [outlay(0, 119)] });
     expect(await linesOf(1071)).toEqual(['CREDIT PAPER']);
     await payAll(2, 3);
-    await officers.pay(await sell('Figs', 1000, { tax: birr(190), commission: birr(100) }), 1190, today, {});
+    await officers.pay(await sell('Figs', 1000, { tax: birr(190), commission: birr(100) }), 1190, today, {
+      evidence: paper('Figs paid'),
+    });
     await officers.goTo(4, 1);
     for (const amount of [1071, 119, 900]) expect(await linesOf(amount)).toEqual(['CREDIT MONEY']);
   });
@@ -272,7 +276,7 @@ test('The review lists what a record gives without a posting', async () => {
   await step('each firm’s part of a grant rests on a word until the grant comes', async () => {
     const fair = { kind: 'CAMPAIGN', unit: undefined, rows: equalRows(0, 1, 3) };
     await record('Show', 630, { ...fair, grant: birr(600) });
-    await officers.pay({ kind: 'BOOK', id: 'association' }, 600, today, {});
+    await officers.pay({ kind: 'BOOK', id: 'association' }, 600, today, withSlip);
     await record('Expo', 930, { ...fair, grant: birr(900), paidBy: [outlay(3, 930)] });
     expect([await gainsOf(0, 300), await gainsOf(1, 300)]).toEqual([['OTHER WORD'], ['OTHER WORD']]);
     await officers.goTo(4, 1);

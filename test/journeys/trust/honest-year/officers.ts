@@ -12,6 +12,8 @@ export const paper = (name: string) => ({ uri: `file:${hash('md5', name)}.pdf`, 
 /** A day of 2026. The thirteenth month is January 2027. */
 export const day = (month: number, date: number): string => new Date(Date.UTC(2026, month - 1, date, 8)).toISOString();
 
+export const withSlip = { evidence: paper('Bank slip') };
+
 export class Officers {
   private constructor(
     readonly server: SpawnedServer,
@@ -79,6 +81,13 @@ export class Officers {
     const payment = { party, direction: amount > 0 ? 'IN' : 'OUT', amount: birr(Math.abs(amount).toFixed(2)), paidAt };
     const by = party.id === this.firm(1).enterpriseId ? coordinator : treasurer;
     return this.do('enterPayments', { payments: [{ ...payment, reference: 'Transfer', ...paymentFields }] }, by);
+  }
+
+  /** Adds a bank statement to the party's only payment. */
+  async addEvidence(partyId: string): Promise<Payload> {
+    const query = `{ accountItems(first: 1, partyId: "${partyId}", kinds: [PAYMENT_IN]) { nodes { id } } }`;
+    const { accountItems } = await this.village.by.treasurer.ask(query);
+    return this.do('addPaymentEvidence', { itemId: accountItems.nodes[0].id, evidence: paper('Statement') });
   }
 
   spend(category: string, amount: number, paidAt: string, reason: string, paperName: string): Promise<Payload> {
