@@ -21,7 +21,7 @@ export function OpenBill({ bill }: { bill: Bill }) {
       </p>
       {payTo && (
         <p>
-          To {payTo.holder}, {payTo.provider} {payTo.number}, with the reference {paymentReference}.
+          To {payTo.holder}, {payTo.provider} {payTo.number}, with the reference {paymentReference} as the message.
         </p>
       )}
       {paymentNotice?.status === 'DISMISSED' && <p role="alert">The treasurer did not find your payment.</p>}
