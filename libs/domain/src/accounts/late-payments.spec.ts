@@ -206,6 +206,41 @@ describe('The loss on a bill of 500', () => {
     expect([15, 25, 35].map((until) => sumLossUntil(story, until))).toEqual([500, 0, minor]);
   });
 
+  describe.each([500, 200])('if a payment of %i has recovered it,', (paid) => {
+    const party = { kind: 'MEMBER', id: member } as const;
+    const asMistake = { party, reason: 'Wrong.', datedAt: daysAfter(morning, 10) };
+    const readLosses = (story: Story) => [15, 25].map((until) => sumLossUntil(story, until));
+    const findLastWriteOff = (story: Story) =>
+      story.world.log.findLast(({ data }) => data['kind'] === 'WRITE_OFF')!.data['itemId'] as string;
+    const reverseLast = (story: Story, datedAt = asMistake.datedAt) =>
+      story.confirm(story.does(ReverseItem, { ...asMistake, datedAt, itemId: findLastWriteOff(story) }, treasurer));
+
+    function recoverOnDay20() {
+      const story = writeOffOnDay10();
+      story.pay(member, paid, { ...onFirstDay, paidAt: daysAfter(morning, 20) });
+      return story;
+    }
+
+    it('leaves no trace if the write-off is withdrawn as a mistake, and comes back with the write-off', () => {
+      const story = recoverOnDay20();
+      const losses = [1, 2, 3].map(() => {
+        reverseLast(story);
+        return readLosses(story);
+      });
+      expect(losses).toEqual([
+        [0, 0],
+        [500, 500 - paid],
+        [0, 0],
+      ]);
+    });
+
+    it('stays in the past if the write-off is withdrawn from today', () => {
+      const story = recoverOnDay20();
+      reverseLast(story, story.world.now);
+      expect([...readLosses(story), story.balance('loss')]).toEqual([500, 500 - paid, 0]);
+    });
+  });
+
   it('is never below zero if a payment from before the write-off is entered, and then lowered to 300', () => {
     expect(payAndCorrect(writeOffOnDay10(), 0)).toEqual({
       afterPayment: [0, 0, 0, 0],

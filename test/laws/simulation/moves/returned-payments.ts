@@ -1,4 +1,4 @@
-// The bank returns a member's payment.
+// The bank returns a member's payment, or a payment shows that a write-off was a mistake.
 import * as domain from '@jointly/domain';
 import { money } from '@jointly/kernel';
 import type { AccountItem } from '../books';
@@ -60,9 +60,21 @@ function bounceBesideSlip(play: Play, bill: AccountItem): void {
   }
 }
 
+function withdrawPaidWriteOff(play: Play, bill: AccountItem): void {
+  const { whose, itemId: billId } = bill;
+  const writeOff = play.officer(domain.WriteOff, { ...whose, itemId: billId, reason, beforeDue: true });
+  const asMistake = { ...whose, reason, datedAt: play.now };
+  play.wait(play.dice.pick([90, 3]));
+  payShare(play, bill, play.dice.pick([1, 0.4]));
+  play.wait(5);
+  const withdrawal = play.officer(domain.ReverseItem, { ...asMistake, itemId: created(writeOff, 'itemId') });
+  if (play.dice.oneIn(3)) play.officer(domain.ReverseItem, { ...asMistake, itemId: created(withdrawal, 'itemId') });
+}
+
 export const returnedPaymentMoves: Moves = {
   'a payment bounces three times': aroundDueDay(bounceOften),
   'a reversal gives the wrong cause, and is mended': aroundDueDay(mendAnswer),
   'a corrected payment bounces': aroundDueDay(bounceAfterCorrection),
   'a payment bounces, and another was the wrong member’s': aroundDueDay(bounceBesideSlip),
+  'a write-off is paid, and then withdrawn as a mistake': aroundDueDay(withdrawPaidWriteOff),
 };

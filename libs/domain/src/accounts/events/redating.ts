@@ -36,7 +36,7 @@ const openChangeSchema = objectSchema({ itemId: idSchema, minor: Type.Integer(),
 
 export const ItemRedated = defineEvent(
   'ItemRedated',
-  'An item moved to the corrected day of its trade. One such event takes it off the wrong day, and the next puts it on the right one. Its amount, due date and payments stay. For a write-off, the two events move what a late payment recovered of it.',
+  'An item moved to the corrected day of its trade. One such event takes it off the wrong day, and the next puts it on the right one. Its amount, due date and payments stay. For a write-off or its reversal, the two events move what a payment recovered of it.',
   {
     ...ofAccount,
     itemId: idSchema,

@@ -41,10 +41,10 @@ export function doubleEntryLines(draft: Draft, { kind, amount, action, against, 
   return [{ account: ownAccount, minor: ownAmount }, ...oppositeLines].filter(({ minor }) => minor !== 0);
 }
 
-/** The double entry of this amount of a party's debt that a write-off covers. */
+/** The double entry of this amount that a write-off covers. It is a gain if the association owed it. */
 export const lossLines = ({ whose }: OpenAccount, writeOff: Item, minor: number): EntryLine[] => [
-  { account: `party:${whose.party.id}`, minor: -minor },
-  { account: nameLossAccount(writeOff), minor },
+  { account: `party:${whose.party.id}`, minor: Math.sign(writeOff.minor) * minor },
+  { account: nameLossAccount(writeOff), minor: -Math.sign(writeOff.minor) * minor },
 ];
 
 /** The side of a match that is a write-off, if one is. */

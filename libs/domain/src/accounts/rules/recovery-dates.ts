@@ -3,13 +3,15 @@
 // - A payment of 28 December is entered after its bill was written off on 10 January. Neither year has a loss or a gain.
 // - It takes a written-off bill over from a payment of 10 January. The recovery moves to the old year.
 // If the payment is reversed with its own date, the lines move back.
-import { uniq } from 'es-toolkit';
+// Likewise, a write-off of December that is withdrawn as a mistake takes January's recovery with it.
+import { sortBy, sumBy, uniq } from 'es-toolkit';
 import { earliest, latest, sumMinor, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { AccountEvent, Posting } from '../events';
-import type { Item, Match, OpenAccount } from '../state/account';
+import { findOriginalItemId, type Item, type Match, type OpenAccount } from '../state/account';
 import { getMatches } from '../state/balances';
 import { getAccountingDate } from '../state/dates';
+import { isSmallDifference } from '../state/item-ids';
 import { requireItemDate } from '../state/items';
 import { lossLines } from './lines';
 import { describeRevision, listLinkedItems } from './linked-items';
@@ -21,25 +23,60 @@ interface Move {
   readonly minor: number;
 }
 
-/** Returns the events of the postings, and those that date what a member's payments among them recover. */
+/** Returns the events of the postings, and those that date what is recovered of a loss. */
 export function withRecoveryDates({ account, events }: Postings, now: Instant): AccountEvent[] {
-  const payments = events.filter(({ data }) => data.kind === 'PAYMENT' && data.party.kind === 'MEMBER');
-  const redatings = payments.flatMap(({ data }) => {
-    const paidAt = getAccountingDate({ data, occurredAt: now });
-    return uniq(data.matches.map(({ debit }) => debit)).flatMap((billId) =>
-      listCredits(account, billId, 'WRITE_OFF').flatMap((writeOff) =>
-        listMoves(account, data, paidAt, billId, writeOff).flatMap((move) => redate(account, billId, writeOff, move)),
-      ),
-    );
+  const redatings = events.flatMap(({ data }) => {
+    const datedAt = getAccountingDate({ data, occurredAt: now });
+    if (data.kind === 'PAYMENT' && data.party.kind === 'MEMBER') return followPayment(account, data, datedAt);
+    const isReversedWriteOff = data.kind === 'WRITE_OFF' && data.undoes !== undefined && !isSmallDifference(data);
+    return isReversedWriteOff ? followReversal(account, data, datedAt) : [];
   });
   return [...events, ...redatings];
 }
 
+/** The items that are matched with an item, or once were. */
+const listMatched = (account: OpenAccount, id: string): Item[] =>
+  uniq(getMatches(account, id).map(({ debit, credit }) => getOrThrow(account.items, debit === id ? credit : debit)));
+
 /** The items of one kind that settle a bill, or did so once. Those of the present command have no date yet. */
-const listCredits = (account: OpenAccount, billId: string, kind: Item['kind']): Item[] =>
-  uniq(getMatches(account, billId).map(({ credit }) => getOrThrow(account.items, credit))).filter(
-    (credit) => credit.kind === kind && credit.postedAt !== undefined,
+const listSettling = (account: OpenAccount, billId: string, kind: Item['kind']): Item[] =>
+  listMatched(account, billId).filter((item) => item.kind === kind && item.postedAt !== undefined);
+
+const sumBetween = (changes: readonly Match[], billId: string, { itemId }: Item): number =>
+  sumMinor(changes.filter(({ debit, credit }) => [billId, itemId].every((id) => id === debit || id === credit)));
+
+const followPayment = (account: OpenAccount, payment: Posting, paidAt: Instant): AccountEvent[] =>
+  uniq(payment.matches.map(({ debit }) => debit)).flatMap((billId) =>
+    listSettling(account, billId, 'WRITE_OFF').flatMap((writeOff) =>
+      listMoves(account, payment, paidAt, billId, writeOff).flatMap((move) => redate(account, billId, writeOff, move)),
+    ),
   );
+
+/** Moves what later payments recovered to the date on which a write-off is withdrawn, or back if it is restored. */
+function followReversal(account: OpenAccount, { itemId }: Posting, datedAt: Instant): AccountEvent[] {
+  const writeOff = getOrThrow(account.items, findOriginalItemId(account.items, itemId));
+  const sign = writeOff.left > 0 ? 1 : -1;
+  return listMatched(account, writeOff.itemId).flatMap(({ itemId: billId }) =>
+    listRecoveries(account, billId, writeOff, datedAt).flatMap(({ from, minor }) =>
+      redate(account, billId, { ...writeOff, itemId, datedAt }, { from, minor: sign * minor }),
+    ),
+  );
+}
+
+/** What the payments after a date have recovered of a bill. The latest ones did so, since the others found it open. */
+function listRecoveries(account: OpenAccount, billId: string, writeOff: Item, after: Instant): Move[] {
+  const payments = listSettling(account, billId, 'PAYMENT').filter(
+    (item) => item.left > 0 && requireItemDate(item) > after && item.changed.some(({ minor }) => minor < 0),
+  );
+  let rest = -sumBy(payments, ({ changed }) => sumBetween(changed, billId, writeOff));
+  const recoveries: Move[] = [];
+  for (const payment of sortBy(payments, [requireItemDate]).toReversed()) {
+    const minor = Math.min(rest, sumBetween(getMatches(account, billId), billId, payment));
+    if (minor > 0) recoveries.push({ from: requireItemDate(payment), minor });
+    rest -= minor;
+  }
+  return recoveries;
+}
 
 function listMoves(
   account: OpenAccount,
@@ -48,11 +85,10 @@ function listMoves(
   billId: string,
   writeOff: Item,
 ): Move[] {
-  const sumSettled = (changes: readonly Match[], { itemId }: Item) =>
-    sumMinor(changes.filter(({ debit, credit }) => debit === billId && credit === itemId));
+  const sumSettled = (changes: readonly Match[], credit: Item) => sumBetween(changes, billId, credit);
   const writtenOffAt = requireItemDate(writeOff);
   const recoveredAt = latest(paidAt, writtenOffAt);
-  const laterPayments = listCredits(account, billId, 'PAYMENT').filter((item) => requireItemDate(item) > recoveredAt);
+  const laterPayments = listSettling(account, billId, 'PAYMENT').filter((item) => requireItemDate(item) > recoveredAt);
   const takenOver = laterPayments.map((payment): Move => {
     const settled = sumSettled(getMatches(account, billId), payment);
     // No payment has recovered more than the unused part of the write-off.
