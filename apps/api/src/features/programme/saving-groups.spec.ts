@@ -45,6 +45,8 @@ it('The group’s figures reveal no one or two members, also beside the totals o
         ofCluster.filter(({ actionId }) => actionId === id),
         ofCluster.filter((saving) => shown.includes(saving)),
         ofCluster.filter((saving) => !shown.includes(saving)),
+        shown,
+        savings.filter((saving) => !shown.includes(saving)),
       ];
       for (const savers of parts.map(listSavers).filter(({ length }) => length > 0)) {
         expect(savers.filter(Boolean).length).toBeGreaterThan(2);

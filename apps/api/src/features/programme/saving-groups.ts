@@ -74,21 +74,37 @@ export function chooseShownSums(savingsByCluster: ReadonlyMap<string, readonly S
 }
 
 /**
- * Leaves out the joint actions of one or two members, and as many others as it takes to hide them. Some readers know
- * the totals of clusters, so each cluster has to hide its own. Of three actions with 2, 3 and 8 members, only the last
- * is kept: with the second one too, subtraction from the total would reveal the first.
+ * Leaves out the joint actions of one or two members, and as many others as it takes to hide them. Of three actions with
+ * 2, 3 and 8 members, only the last is kept: with the second one too, subtraction from the total would reveal the first.
+ * Some readers know the total of each cluster and that of all clusters, so each of these has to hide its rest.
  */
-export const keepShownActions = (
+export function keepShownActions(
   savings: readonly ActionSaving[],
   findCluster: (saving: ActionSaving) => string,
   own: readonly string[],
-) =>
-  [...groupBy(savings, findCluster).values()].flatMap((ofCluster) => {
-    // The choice is the same for all readers. Otherwise two answers could differ by one small part.
-    const shownSums = chooseShownSums(groupByAction(ofCluster), []);
-    const [shown, rest] = partition(ofCluster, ({ actionId }) => shownSums.has(actionId));
-    return [shown, rest, ...groupByAction(shown).values()].every((part) => isSafe(part, own)) ? shown : [];
-  });
+): ActionSaving[] {
+  const clusters = [...groupBy(savings, findCluster).values()];
+  // The choice is the same for all readers. Otherwise two answers could differ by one small part.
+  const candidates = new Set(
+    clusters.flatMap((ofCluster) => [...chooseShownSums(groupByAction(ofCluster), []).keys()]),
+  );
+  const byCandidate = groupBy(savings, ({ actionId }) => (candidates.has(actionId) ? actionId : ''));
+  const shownSums = chooseShownSums(byCandidate, []);
+  const isChosen = ({ actionId }: ActionSaving) => shownSums.has(actionId);
+  const shown = clusters.flatMap((ofCluster) => keepIfSafe(ofCluster, isChosen, own));
+  const shownIds = new Set(shown.map(({ actionId }) => actionId));
+  return keepIfSafe(savings, ({ actionId }) => shownIds.has(actionId), own);
+}
+
+/** Returns the chosen savings, or none if the reader could learn too much from them or from the rest. */
+function keepIfSafe(
+  savings: readonly ActionSaving[],
+  isChosen: (saving: ActionSaving) => boolean,
+  own: readonly string[],
+): ActionSaving[] {
+  const [shown, rest] = partition(savings, isChosen);
+  return [shown, rest, ...groupByAction(shown).values()].every((part) => isSafe(part, own)) ? shown : [];
+}
 
 /** Lists the members with deeds in a joint action of at least three. */
 export const listParticipants = (deeds: readonly ActionSaving[]): string[] =>
