@@ -4,7 +4,7 @@ import { signedIn } from '../../support/harness/sign-in';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { flour, recordRows } from '../../support/scenes/flour';
-import { birr, found, plan, type Village } from '../../support/scenes/village';
+import { birr, found, giveRole, plan, type Village } from '../../support/scenes/village';
 
 async function foundVillage(memberCount: number) {
   const server = await SpawnedServer.here();
@@ -89,6 +89,36 @@ test('A target has only the savings of its own cluster, and is not behind for la
   await moveClock(server, '2026-06-20T08:00:00Z');
   expect(await readTarget(member)).toEqual({ reached: '500', achieved: '500', standing: 'INCOMPLETE' });
   expect(await readTarget(member, clusterId)).toEqual(noFigure);
+});
+
+test('The agency gets no sum for a cluster whose saving has moved to another, where it is written off', async () => {
+  const { server, village, readPage, coordinator } = await foundVillage(3);
+  const agency = await giveRole(server, village, 'agency', { role: 'PROGRAMME' });
+  async function readSums() {
+    await caughtUp(server);
+    const { cluster } = await agency.ask(`{ cluster(id: "${village.clusterId}") {
+      targets(byQuarter: true) { achieved } quarters { saved { amount } savedSoFar { amount } }
+    } }`);
+    return [cluster.targets[0].achieved, ...cluster.quarters];
+  }
+  const saved = { amount: '600.00' };
+  await buy(village, 3);
+  await moveClock(server, '2026-04-02T08:00:00Z');
+  const weavers = { name: 'Weavers', sector: 'Cloth', territory: 'Adama', stage: 'PRE_CLUSTER' };
+  const { clusterId } = await coordinator.does('createCluster', weavers, 'clusterId');
+  const [{ id: corrects }] = (await coordinator.ask('{ recordedActions(first: 1) { nodes { id } } }')).recordedActions
+    .nodes;
+  await buy(village, 3, { clusterId, corrects });
+  await writeOffLastMembersBill(village);
+  expect(await readSums()).toEqual(['600', { saved, savedSoFar: saved }]);
+  await moveClock(server, '2026-07-02T08:00:00Z');
+  expect(await readSums()).toEqual([
+    null,
+    { saved, savedSoFar: saved },
+    { saved: { amount: '0.00' }, savedSoFar: null },
+  ]);
+  for (const path of [`/results?cluster=${village.clusterId}`, `/clusters/${village.clusterId}/report`])
+    expect(await readPage(agency, path)).toContain('has since moved to another cluster');
 });
 
 test('An agent with a firm is told that a sum can be too high, as it is without a lone buyer’s loss', async () => {

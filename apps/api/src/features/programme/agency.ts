@@ -10,22 +10,27 @@ import { findKept, findSaved, readQuarters } from './cluster-quarters';
 import { figuresAt, type ClusterFigures, type Figure, type FindFigure } from './figures';
 import type { SumArgs } from './period.args';
 import { lastQuarterEnd, seesOnlyQuarters } from './quarters';
-import { readWholeSum } from './recorded-savings';
+import { readRunningTotals } from './recorded-savings';
 
-interface ShownQuarter {
-  readonly until: Instant;
+interface QuarterSaving {
   readonly saved: Money | null;
-  /** The saving in minor units, if it is withheld. */
-  readonly leftOut: number;
+  /** The true running total in minor units. It must not be shown. */
+  readonly wholeSoFar: number;
+}
+
+interface ShownQuarter extends QuarterSaving {
+  readonly until: Instant;
   readonly kept: Ratio | null;
 }
 
 async function listShownQuarters(viewer: Viewer, clusterId: string, models: ReadModels): Promise<ShownQuarter[]> {
   const shownQuarters: ShownQuarter[] = [];
-  for (const quarter of await readQuarters(viewer, clusterId, models)) {
+  const quarters = await readQuarters(viewer, clusterId, models);
+  const wholeSums = await readRunningTotals(quarters, clusterId, models);
+  for (const [index, quarter] of quarters.entries()) {
     const saved = await findSaved(viewer, quarter, models);
-    const leftOut = saved ? 0 : await readWholeSum(quarter, clusterId, models);
-    shownQuarters.push({ until: quarter.until, saved, leftOut, kept: await findKept(viewer, quarter, models) });
+    const kept = await findKept(viewer, quarter, models);
+    shownQuarters.push({ until: quarter.until, saved, wholeSoFar: wholeSums[index] ?? 0, kept });
   }
   return shownQuarters;
 }
@@ -43,10 +48,13 @@ function addUpKept(quarters: readonly ShownQuarter[]): string | null {
   return inPercent(ratio(addUp('k'), addUp('n')))?.toFixed() ?? null;
 }
 
-/** Quarters with a withheld saving are left out of a sum, unless that would raise it or the reader wants no such sum. */
-function isSumWithheld(quarters: readonly ShownQuarter[], { onlyWholeSums }: SumArgs): boolean {
-  if (onlyWholeSums) return quarters.some(({ saved }) => !saved);
-  return sumBy(quarters, ({ leftOut }) => leftOut) < 0;
+/**
+ * A sum is withheld if it would be too high: a withheld quarter can have a loss, and a joint action can have moved to
+ * another cluster. Otherwise it leaves withheld quarters out, unless the reader wants no such sum.
+ */
+export function isSumWithheld(quarters: readonly QuarterSaving[], { onlyWholeSums }: SumArgs): boolean {
+  if (onlyWholeSums && quarters.some(({ saved }) => !saved)) return true;
+  return sumBy(quarters, ({ saved }) => saved?.minor ?? 0) > (quarters.at(-1)?.wholeSoFar ?? 0);
 }
 
 type Limit = (indicator: ClusterIndicator | undefined, quarterEnd: Instant, value: string | null) => Figure;

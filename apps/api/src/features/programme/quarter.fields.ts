@@ -2,18 +2,23 @@
 import { Int } from '@nestjs/graphql';
 import { Type, type Static } from '@sinclair/typebox';
 import { Max, Min } from 'class-validator';
+import { mapAsync, sumBy } from 'es-toolkit';
 import { instantSchema } from '@jointly/domain';
 import { ratioShape, ResultSums, type Ratio } from '@jointly/indicators';
-import { described, moneySchema, nullable } from '@jointly/kernel';
+import type { ReadModels } from '@jointly/installation';
+import { described, moneySchema, nullable, orThrow } from '@jointly/kernel';
 import { clusterShape, defineDocument, wholeList } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { listMembersDuring, withEarlierAdmissions } from '../../core/queries/members-during';
 import { requireAssociation } from '../../core/queries/states';
 import { isFew } from '../../core/rights/small-groups';
-import { findKept, findSaved, readQuarters } from './cluster-quarters';
+import type { Viewer } from '../../core/rights/viewer';
+import { isSumWithheld } from './agency';
+import { findKept, findSaved, readQuarters, type Quarter } from './cluster-quarters';
 import { targetResults } from './programme.fields';
 import { followsCluster, lastQuarterEnd, seesOnlyQuarters } from './quarters';
+import { readRunningTotals } from './recorded-savings';
 
 const nullIfFew = 'For the role PROGRAMME, null if it is about one or two members.';
 
@@ -30,8 +35,23 @@ const quarterShape = defineDocument('ClusterQuarter', 'What a cluster’s member
     moneySchema,
     'The quarter’s `saved` in `results`. The role PROGRAMME gets what was recorded in the quarter. It gets null if that is about one or two members, or if subtracting it from `quarterTotals` would leave so few.',
   ),
+  savedSoFar: nullable(
+    moneySchema,
+    'The sum of `saved` since the first quarter of the list. For the role PROGRAMME, null once a quarter is withheld, or if a joint action’s change of cluster would make it too high.',
+  ),
   softSaved: nullable(moneySchema, 'The estimated savings, which `saved` leaves out. Null for the role PROGRAMME.'),
 });
+
+async function readSavings(viewer: Viewer, listed: readonly Quarter[], clusterId: string, models: ReadModels) {
+  const amounts = await mapAsync(listed, (quarter) => findSaved(viewer, quarter, models));
+  const wholeSums = viewer.seesTotals ? [] : await readRunningTotals(listed, clusterId, models);
+  const savings = amounts.map((saved, index) => ({ saved, wholeSoFar: wholeSums[index] ?? Infinity }));
+  return amounts.map((saved, index) => {
+    const soFar = savings.slice(0, index + 1);
+    const minor = sumBy(soFar, (quarter) => quarter.saved?.minor ?? 0);
+    return { saved, savedSoFar: saved && !isSumWithheld(soFar, { onlyWholeSums: true }) ? { ...saved, minor } : null };
+  });
+}
 
 class QuartersArgs {
   @OptionalArg(Int, 'How many quarters, 40 at most. Absent for 8.')
@@ -56,7 +76,9 @@ export const quarters = defineField(clusterShape, 'quarters', {
     const unlessFew = (members: Ratio) => (seesOnlyQuarters(viewer) && isFew(members.k) ? null : members);
     const sumsSoFar = new ResultSums();
     const rows: Static<typeof quarterShape>[] = [];
-    for (const quarter of (await readQuarters(viewer, id, models)).slice(-(last ?? 8))) {
+    const listed = (await readQuarters(viewer, id, models)).slice(-(last ?? 8));
+    const savings = await readSavings(viewer, listed, id, models);
+    for (const [index, quarter] of listed.entries()) {
       const { from, until, isOver, formulaVersion, lines } = quarter;
       const sums = new ResultSums().add(lines);
       const { actions, participants, softSaved } = sums.row(currency, listMembersDuring(enterprises, quarter));
@@ -70,7 +92,7 @@ export const quarters = defineField(clusterShape, 'quarters', {
         participants: unlessFew(participants),
         participantsSoFar: unlessFew(sumsSoFar.include(sums).row(currency, membersSoFar).participants),
         kept: await findKept(viewer, quarter, models),
-        saved: await findSaved(viewer, quarter, models),
+        ...orThrow(savings[index], 'the saving of a quarter'),
         softSaved: viewer.seesTotals ? softSaved : null,
       });
     }

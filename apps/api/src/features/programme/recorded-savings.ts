@@ -1,11 +1,11 @@
 // The savings that were recorded in a finished quarter. They never change, so asking twice reveals nothing: a
 // correction counts in the quarter in which it is made, and the quarter keeps the formula of its time.
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { flatMapAsync, sortBy } from 'es-toolkit';
+import { flatMapAsync, sortBy, sumBy } from 'es-toolkit';
 import { maxClusters } from '@jointly/domain';
 import type { Period } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
-import { groupBy, idsOf, sumMinor, type Instant } from '@jointly/kernel';
+import { addTo, groupBy, idsOf, type Instant } from '@jointly/kernel';
 import { facts, history } from '@jointly/read-models';
 import { eventAt } from '../../core/queries/event-at';
 import { requireAssociation } from '../../core/queries/states';
@@ -72,10 +72,21 @@ async function calculateShownSavings(quarter: Period, own: readonly string[], mo
   return new Map(withSavings.map(([clusterId]) => [clusterId, shownSums.get(clusterId) ?? null]));
 }
 
-/** A cluster's sum for the quarter, even if it would reveal a member. It must not be shown. */
-export async function readWholeSum(quarter: Period, clusterId: string, models: ReadModels): Promise<number> {
-  const findCluster = await readClusterFinder(quarter.until, models);
-  return sumMinor((await readRecordedSavings(quarter, models)).filter((saving) => findCluster(saving) === clusterId));
+/**
+ * For each quarter, adds up all that was recorded until its end for the joint actions that the cluster had then. These
+ * totals could reveal a member, and must not be shown.
+ */
+export async function readRunningTotals(quarters: readonly Period[], clusterId: string, models: ReadModels) {
+  const minorByAction = new Map<string, number>();
+  const totals: number[] = [];
+  for (const quarter of quarters) {
+    for (const { actionId, minor } of await readRecordedSavings(quarter, models)) addTo(minorByAction, actionId, minor);
+    const findCluster = await readClusterFinder(quarter.until, models);
+    totals.push(
+      sumBy([...minorByAction], ([actionId, minor]) => (findCluster({ actionId }) === clusterId ? minor : 0)),
+    );
+  }
+  return totals;
 }
 
 /** Each cluster needs the savings of all the others, so they share one calculation. */

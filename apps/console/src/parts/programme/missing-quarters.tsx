@@ -1,8 +1,7 @@
-// Names the quarters because of which the agency gets no sum of savings. Their amounts can't be in any sum, since
-// subtracting the other quarters' `quarterTotals` would reveal them.
+// Says why the agency gets no sum of savings. A withheld quarter's amount can't be in any sum, since subtracting the
+// other quarters' `quarterTotals` would reveal it.
 import { graphql } from '../../api/graphql';
 import { nameQuarter } from '../../components';
-import type { Money } from '../../texts/formatter';
 import { useVisit, type MemberVisit } from '../../visit';
 
 const document = graphql(`
@@ -12,7 +11,9 @@ const document = graphql(`
         start
         saved {
           amount
-          currency
+        }
+        savedSoFar {
+          amount
         }
       }
     }
@@ -20,13 +21,14 @@ const document = graphql(`
 `);
 
 interface Props {
-  readonly of: readonly { readonly start: string; readonly saved: Money | null }[];
+  readonly of: readonly { readonly start: string; readonly saved: object | null; readonly savedSoFar: object | null }[];
 }
 
 export function MissingQuarters({ of: quarters }: Props) {
   const visit = useVisit();
   const names = quarters.filter(({ saved }) => !saved).map(({ start }) => nameQuarter(visit, start));
-  if (names.length === 0) return null;
+  if (quarters.at(-1)?.savedSoFar !== null) return null;
+  if (names.length === 0) return <small>{visit.t('quarters.moved')}</small>;
   return <small>{visit.t('quarters.missing', { quarters: visit.format.list(names) })}</small>;
 }
 

@@ -21,6 +21,10 @@ export const quarterFields = graphql(`
       amount
       currency
     }
+    savedSoFar {
+      amount
+      currency
+    }
     softSaved {
       amount
       currency
@@ -82,23 +86,22 @@ const buildAxis = (quarters: readonly Quarter[]) =>
 function Saved({ quarters, ...stat }: StatProps) {
   const visit = useVisit();
   const { t } = visit;
-  const total = sum(quarters.flatMap((quarter) => quarter.saved ?? []));
+  const total = quarters.at(-1)?.savedSoFar;
+  const currency = quarters.find(({ saved }) => saved)?.saved?.currency;
   const softSaved = sum(quarters.flatMap((quarter) => quarter.softSaved ?? []));
   // The role PROGRAMME gets no estimates, and so has only the `total`.
   const savings = total && softSaved && { saved: total, softSaved };
   const values = quarters.map(({ saved }) => saved && Number(saved.amount));
   const estimates = quarters.map((quarter) => Number(quarter.softSaved?.amount ?? 0));
   const hasBars = [...values, ...estimates].some(Boolean);
-  // A withheld quarter may have a loss, so the others are not added up.
-  const isUnknown = !total || values.includes(null);
   const label = t('results.saved');
-  const figure = savings ? chooseLeadingSaving(visit, savings, label) : { label, value: isUnknown ? '–' : total };
+  const figure = savings ? chooseLeadingSaving(visit, savings, label) : { label, value: total ?? '–' };
   return (
     <Stat {...stat} {...figure} isSaved>
       {savings && <Estimate of={savings} />}
-      {total && hasBars && values.length > 1 && (
+      {hasBars && values.length > 1 && (
         <BarChart
-          label={`${t('results.saving')} (${total.currency})`}
+          label={`${t('results.saving')} (${currency})`}
           values={values}
           estimates={estimates}
           isUnfinished={quarters.some(({ isOver }) => !isOver)}
