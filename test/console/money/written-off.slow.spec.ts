@@ -1,5 +1,6 @@
 import { caughtUp } from '../../support/harness/caught-up';
 import { moveClock, proposals, verdict } from '../../support/harness/client';
+import { signedIn } from '../../support/harness/sign-in';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { cheeseDelivered } from '../../support/scenes/cheese';
@@ -83,6 +84,8 @@ test('A raised bill is written off as a whole, and later payments leave nothing 
         expect(text).toMatch(new RegExp(`Written-off amount recovered[^.]* ${paid}.00 ${paid}.00`));
       }
     }
+    const file = await (await signedIn(server, delegate))(`/village/print/statement/${enterpriseId}?download=csv`);
+    expect((await file.text()).match(/Payment[^\n]*,0.00,0.00,[^\n]*,[23]0.00\r/g)).toHaveLength(2);
     const { memberStatement } = await delegate.ask(
       `{ memberStatement(partyId: "${enterpriseId}", first: 20) { nodes { kind } } }`,
     );

@@ -167,7 +167,7 @@ export const downloadColumns = {
   selection: ['name', 'score', 'chosen'],
   sellers: ['name', 'promised'],
   'sellers.contracted': ['name', 'status', 'promised', 'delivered'],
-  statement: ['date', 'what', 'purpose', 'amount', 'balance', 'recorded'],
+  statement: ['date', 'what', 'purpose', 'amount', 'balance', 'recorded', 'recovered'],
   suppliers: ['name', 'orders', 'onTime', 'accepted', 'priceHeld'],
   'suppliers.buyers': ['name'],
   // Gephi needs these headings in English, so they are the same in all languages.

@@ -78,15 +78,7 @@ const pageFields = graphql(`
  */
 const startDocument = graphql(
   `
-    query StatementStart(
-      $id: ID!
-      $book: ID
-      $start: DateTime
-      $end: DateTime
-      $after: String
-      $hasStart: Boolean!
-      $withRecoveries: Boolean!
-    ) {
+    query StatementStart($id: ID!, $book: ID, $start: DateTime, $end: DateTime, $after: String, $hasStart: Boolean!) {
       node(id: $id) {
         ... on Enterprise {
           name
@@ -99,7 +91,7 @@ const startDocument = graphql(
         partyId: $id
         book: $book
         first: 20
-        withRecoveries: $withRecoveries
+        withRecoveries: true
         orderBy: DATE
         periodStartsAt: $start
         periodEndsAt: $end
@@ -123,19 +115,12 @@ const startDocument = graphql(
 
 const continuationDocument = graphql(
   `
-    query StatementContinued(
-      $id: ID!
-      $book: ID
-      $start: DateTime
-      $end: DateTime
-      $after: String
-      $withRecoveries: Boolean!
-    ) {
+    query StatementContinued($id: ID!, $book: ID, $start: DateTime, $end: DateTime, $after: String) {
       memberStatement(
         partyId: $id
         book: $book
         first: 80
-        withRecoveries: $withRecoveries
+        withRecoveries: true
         orderBy: DATE
         periodStartsAt: $start
         periodEndsAt: $end
@@ -192,9 +177,7 @@ export type Statement = NonNullable<Awaited<ReturnType<typeof loadStatement>>>;
 export async function loadStatement(visit: MemberVisit, id: string, page?: { readonly after: string | null }) {
   const { t, format, who } = visit;
   const { start, end } = readPeriod(visit);
-  // Programs read the downloads, which have one row for each change of the balance.
-  const withRecoveries = !isDownload(visit);
-  const variables = { id, book: readBookId(visit), start, end, withRecoveries };
+  const variables = { id, book: readBookId(visit), start, end };
   const {
     node,
     memberStatement,
@@ -216,9 +199,8 @@ export async function loadStatement(visit: MemberVisit, id: string, page?: { rea
     pageInfo = nextPage.pageInfo;
   }
   const postedLines = withJoinedSteps(pages.flatMap(({ nodes }) => nodes));
-  const lines = withRecoveries
-    ? withRecoveriesApart(postedLines)
-    : postedLines.map((line) => ({ ...line, recovered: null }));
+  // Programs read the downloads, so a payment stays one row there, and what it recovered has a column.
+  const lines = isDownload(visit) ? postedLines : withRecoveriesApart(postedLines);
   const [firstLine] = lines;
   const zero = { amount: '0', currency: who.association?.currency ?? '' };
   const balanceBeforePeriod = linesBeforePeriod?.nodes[0]?.balance ?? zero;
@@ -228,9 +210,10 @@ export async function loadStatement(visit: MemberVisit, id: string, page?: { rea
   const broughtForwardAt = isFirstPage && start ? start : dateOfFirstLine;
   // A member's statement is written for the member, whoever prints it. Programs read the names in downloads.
   const isOwn = id.startsWith('enterprise_') && !isDownload(visit);
+  const withoutMark = isDownload(visit) && { recovered: null };
   const nodes: [Row, ...Row[]] = [
     { what: t('print.broughtForward'), balance: balanceBroughtForward, datedAt: broughtForwardAt },
-    ...lines.map((line) => ({ ...line, what: entryName(t, line, { isOwn }) })),
+    ...lines.map((line) => ({ ...line, what: entryName(t, { ...line, ...withoutMark }, { isOwn }) })),
   ];
   const partyName = node && 'name' in node ? node.name : undefined;
   return { name: partyName || t('common.erasedName'), nodes, pageInfo };

@@ -76,7 +76,11 @@ export function StatementSheet({ of: account, issuer, isLater }: SheetProps) {
         rowId={({ item }) => item?.id}
         columns={buildColumns(visit)}
         download={isDownload(visit) && 'statement'}
-        fileCells={{ purpose: (row) => describePurpose(visit, row), recorded: ({ at }) => at && { at } }}
+        fileCells={{
+          purpose: (row) => describePurpose(visit, row),
+          recorded: ({ at }) => at && { at },
+          recovered: ({ recovered }) => recovered,
+        }}
         isBare
       />
       <p>
