@@ -154,7 +154,8 @@ test('A treasurer takes the suggested parts of a row, and later enters the rest'
   await preview(list);
   await page.getByLabel(/Presser 2 120.00, Presser 3 120.00/).check();
   await press(/^Enter/);
-  expect(await preview(list)).toMatch(/1 recorded already.*Presser 2.*Presser 3/);
+  expect(await preview(list)).toMatch(/No new rows.*1 recorded already.*Presser 2.*Presser 3/);
+  expect(await readPage()).not.toContain('will be saved');
 
   const { proposals: waiting } = await village.by.coordinator.ask('{ proposals { id } }');
   await village.by.coordinator.does('decide', verdict({ proposals: waiting.slice(1) }, 'AGAINST', 'A mistake.'));

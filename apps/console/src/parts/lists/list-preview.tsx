@@ -86,7 +86,7 @@ export function ListPreview<Value>({
   const constants = useConstantNames(list);
   const isShort = rowsToImport.length <= mostShownWhole;
   const showsAllRowsFirst = isShort && !asksInRows && !overview;
-  const group = overview ? 'READ' : 'TAKEN';
+  const group = overview || (asksInRows && !submit) ? 'READ' : 'TAKEN';
   const allRows = (
     <Rows
       group={group}

@@ -124,7 +124,8 @@ export function Payments({ book, till, balance, list, parties }: Props) {
   const isOnePage = rowsToImport.length <= pageSize;
   // The button counts the rows that need no choice, unless they are on several pages.
   const readyRows = isOnePage ? rowsToImport.filter((row) => isReady(visit, row)) : [];
-  const hasRowsToChoose = rowsToImport.length > readyRows.length + (countByGroup.ENTERED ?? 0);
+  const newCount = rowsToImport.length - (countByGroup.ENTERED ?? 0);
+  const hasRowsToChoose = newCount > readyRows.length;
   const unmatched = rowsToImport.filter((row) => classifyMatch(row.value) === 'OUT' && !isReady(visit, row));
   const openCount = rowsToImport.filter((row) => needsChoice(row.value) && countLines(row, list.said) === 0).length;
   const total = calculateNetTotal(readyRows);
@@ -151,7 +152,7 @@ export function Payments({ book, till, balance, list, parties }: Props) {
       pageSize={pageSize}
       asksInRows
       rowQuestions={openCount > 0 ? [<a href="#rows-TAKEN">{t('money.bank.toChoose', { count: openCount })}</a>] : []}
-      title={t('money.bank.matchedCount', { sure: countByGroup.SURE ?? 0, count: rowsToImport.length })}
+      title={t('money.bank.matchedCount', { sure: countByGroup.SURE ?? 0, count: newCount })}
       submit={
         (readyRows.length > 0 || hasRowsToChoose) &&
         t(`money.bank.submit${buttonKeyEnding}`, { count: readyRows.length })
