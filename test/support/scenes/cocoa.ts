@@ -24,8 +24,8 @@ export async function contractCocoa({ by, supplierId }: Village, saleId: string)
   await approver.does('decide', verdict(await coordinator.does('proposeSaleContract', chosen, proposals)));
 }
 
-/** The first member delivers 100 kg, and the buyer is billed 300 for the lot W-1. Resolves to the sale's id. */
-export async function cocoaBilled(village: Village): Promise<string> {
+/** The first member delivers 100 kg, which go to the buyer as the lot W-1. */
+export async function cocoaSent(village: Village): Promise<{ saleId: string; lotId: string }> {
   const { coordinator, inspector } = village.by;
   const { enterpriseId, by: delegate } = village.members[0]!;
   const saleId = await openCocoa(village);
@@ -39,6 +39,13 @@ export async function cocoaBilled(village: Village): Promise<string> {
   );
   const { deliveries } = jointSale.parts.nodes[0];
   const { lotId } = await inspector.does('sendSaleLot', { saleId, reference: 'W-1', deliveries }, 'lotId');
+  return { saleId, lotId };
+}
+
+/** The buyer is billed 300 for that lot. Resolves to the sale's id. */
+export async function cocoaBilled(village: Village): Promise<string> {
+  const { coordinator } = village.by;
+  const { saleId, lotId } = await cocoaSent(village);
   await coordinator.does('recordSaleLotResult', { lotId, accepted: kg(100), evidence });
   await coordinator.does('closeSaleDeliveries', { saleId });
   return saleId;
