@@ -233,6 +233,20 @@ const histories: Record<string, SavedHistory> = {
       ['sale of a consortium', 'runs its course', 0, 'plainly'],
     ],
   },
+  'a capped bill keeps that of a voided invoice alive, and both are issued again': {
+    law: deedsAndDebts,
+    seed: 260477,
+    steps: [
+      ['purchase', 'freight is invoiced first', 107888, 'plainly'],
+      ['purchase', 'an invoice is voided', 666926, 'plainly'],
+      ['lateness', 'nobody answers a dispute or a notice of payment for a year', 0, 'plainly'],
+    ],
+  },
+  'a write-off is paid, and then withdrawn as a mistake': {
+    law: periodReplay,
+    seed: 0,
+    steps: [['lateness', 'a write-off is paid, and then withdrawn as a mistake', 0, 'plainly']],
+  },
 };
 
 it.each(Object.entries(histories))('The laws hold if %s', async (_title, history) => {

@@ -73,6 +73,20 @@ function nameBilledThing({ whose, action, against, document, itemId, debtId }: A
 const isTakenOver = ({ itemId, document }: AccountItem, bills: readonly AccountItem[]): boolean =>
   bills.some((bill) => bill.continues?.billId === itemId && bill.document !== document);
 
+/**
+ * Correcting that other invoice issues both bills again under its number. Each stays in its own debt, since a
+ * correction must not change the number of commitments.
+ */
+function continuesVoidedBill(bill: AccountItem, items: readonly AccountItem[]): boolean {
+  const thing = nameBilledThing(bill);
+  const firstBills = items.filter(({ itemId, debtId = itemId, undoes }) => debtId === itemId && !undoes);
+  return (
+    bill.continues !== undefined &&
+    firstBills.some((first) => first.itemId === bill.debtId && nameBilledThing(first) !== thing) &&
+    firstBills.some((first) => first.nth < bill.nth && nameBilledThing(first) === thing)
+  );
+}
+
 /** A bill that voids a credit note has the note's number, but is owed for the credited invoice. */
 const voidsCreditNote = ({ world }: Play, { itemId }: AccountItem): boolean =>
   world.log.some(
@@ -82,8 +96,9 @@ const voidsCreditNote = ({ world }: Play, { itemId }: AccountItem): boolean =>
 
 /** The account says which bills form a debt. Those for the same thing must form one. */
 function checkDebtIds(play: Play): void {
-  const bills = listItems(play.world).filter((item) => countsForTrust(item) && item.left > 0 && nameBilledThing(item));
-  const currentBills = bills.filter((bill) => !isTakenOver(bill, bills));
+  const allBills = listItems(play.world).filter((item) => countsForTrust(item) && nameBilledThing(item));
+  const bills = allBills.filter(({ left }) => left > 0);
+  const currentBills = bills.filter((bill) => !isTakenOver(bill, bills) && !continuesVoidedBill(bill, allBills));
   // An invoice that was first typed as a credit note has that note's number too.
   const nameDebt = (bill: AccountItem) => `${nameBilledThing(bill)}${voidsCreditNote(play, bill) ? ', voided' : ''}`;
   for (const [thing, billsOfThing] of Object.entries(groupBy(currentBills, nameDebt))) {
