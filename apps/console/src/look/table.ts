@@ -31,6 +31,7 @@ thead .num { white-space: normal }
 .pinned > p > * { padding-block: .25rem }
 .pinned > p > :first-child { font-weight: 600 }
 .bulk.pinned > button { min-inline-size: 12rem; padding-inline: .75rem }
+.list-preview td :is(input + select, .notice + .notice) { margin-block-start: .375rem }
 .list-preview * { scroll-margin-block-end: 14rem }
 .open-question .field > :is(input, select) { max-inline-size: min(24rem, 100%) }
 @supports selector(:has(a)) {
