@@ -36,6 +36,9 @@ const document = graphql(
         __typename
         ... on AccountItem {
           ...ItemFields
+          ownBatch: batch {
+            kind
+          }
           batchLine {
             party {
               id
@@ -147,7 +150,13 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
       title: name,
       note: joinWithCommas(name !== kind && kind, details),
       badge: flaw ? <Badge tone={flaw.tone}>{t(flaw.key)}</Badge> : isOpen && <DueBadge of={item} />,
-      actions: <RelatedLinks {...props} hasInvoice={Boolean(node.memberInvoice)} />,
+      actions: (
+        <RelatedLinks
+          {...props}
+          hasInvoice={Boolean(node.memberInvoice)}
+          isOfOpeningList={node.ownBatch?.kind === 'OPENING_LIST'}
+        />
+      ),
       isNarrow: true,
     },
     <>
@@ -224,13 +233,17 @@ function showFacts(visit: MemberVisit, book: Book, item: ItemDetails, reversalRe
 
 const actionsWithInvoices: readonly string[] = ['BulkPurchase', 'OrderRound'];
 
+type RelatedLinksProps = ItemProps & Readonly<Record<'hasInvoice' | 'isOfOpeningList', boolean>>;
+
 /** Links to the papers and pages that belong to the item. */
-function RelatedLinks({ book, item, hasInvoice }: ItemProps & { readonly hasInvoice: boolean }) {
+function RelatedLinks({ book, item, hasInvoice, isOfOpeningList }: RelatedLinksProps) {
   const { t, linkTo } = useMemberVisit();
   const { id, party, action, kind, dispute } = item;
   const isOfPurchase =
     kind === 'CHARGE' && !item.isPrepayment && action && actionsWithInvoices.includes(action.__typename);
   const invoiced = isOfPurchase || hasInvoice ? (action ?? item.batch) : null;
+  // A write-off has the batch of its bill, but not its title.
+  const batchName = item.purpose ?? (isOfOpeningList && t('opening.title'));
   return (
     <>
       {hasReceipt(item) && <LinkButton href={linkTo('print', 'receipt', id)}>{t('print.receiptTitle')}</LinkButton>}
@@ -242,9 +255,7 @@ function RelatedLinks({ book, item, hasInvoice }: ItemProps & { readonly hasInvo
           {t('invoices.title')}
         </LinkButton>
       )}
-      {item.batch && (
-        <LinkButton href={linkTo('money', 'batches', item.batch.id)}>{item.purpose ?? t('opening.title')}</LinkButton>
-      )}
+      {item.batch && batchName && <LinkButton href={linkTo('money', 'batches', item.batch.id)}>{batchName}</LinkButton>}
       {dispute && <LinkButton href={linkTo('disputes', id)}>{t('money.viewDispute')}</LinkButton>}
     </>
   );
