@@ -98,6 +98,7 @@ function Saved({ quarters, ...stat }: StatProps) {
   const figure = savings ? chooseLeadingSaving(visit, savings, label) : { label, value: total ?? '–' };
   return (
     <Stat {...stat} {...figure} isSaved>
+      <MissingQuarters of={quarters} />
       {savings && <Estimate of={savings} />}
       {hasBars && values.length > 1 && (
         <BarChart
@@ -109,7 +110,6 @@ function Saved({ quarters, ...stat }: StatProps) {
         />
       )}
       <small>{t('quarters.savedHelp')}</small>
-      <MissingQuarters of={quarters} />
     </Stat>
   );
 }
