@@ -19,6 +19,15 @@ describe('The history of an account', () => {
     expect(withRecoveriesApart([line]).map(describeRow)).toEqual(rows);
   });
 
+  it.each([
+    ['WRITE_OFF', 'REVERSAL', 'Write-off cancelled'],
+    ['WRITE_OFF', 'CORRECTION', 'Recovery cancelled with the write-off'],
+    ['CHARGE', 'CORRECTION', 'Date corrected'],
+  ] as const)('names a moved line that undoes a %s as a %s', (undoneKind, kind, name) => {
+    const item = { id: 'reversal', isPrepayment: false, undoes: { id: 'undone', kind: undoneKind } };
+    expect(entryName(translatorFor('en'), { kind, item, correctsDay: true }, { isOwn: true })).toBe(name);
+  });
+
   it('says that a bill was lowered by a dispute', () => {
     const names = ['outcome_1', 'outcome_1_7', 'charge_a'].map((id) =>
       entryName(translatorFor('en'), entry(id, '-20.00')),

@@ -15,6 +15,7 @@ interface Entry {
     readonly isPrepayment: boolean;
     readonly isOutlay?: boolean | null;
     readonly isReturned?: boolean | null;
+    readonly undoes?: { readonly id: string; readonly kind?: string } | null;
   } | null;
   readonly amount: Money;
   /** The part of a payment that had been written off. After `withRecoveriesApart`, it marks the entry of that part. */
@@ -31,6 +32,11 @@ export function entryName(
   { kind, item, correctsDay, recovered }: Omit<Entry, 'at' | 'amount'>,
   { isOwn = false } = {},
 ): string {
+  // A write-off that is withdrawn after its bill was paid is booked as a move of the recovery to the earlier day.
+  if (isOwn && item?.undoes?.kind === 'WRITE_OFF') {
+    if (kind === 'REVERSAL') return t('money.writeOffCancelled');
+    if (correctsDay) return t('money.recoveryCancelled');
+  }
   if (correctsDay) return t('money.dateCorrected');
   if (recovered) return t(isAboveZero(recovered) ? 'money.recovered' : 'money.writtenOffAgain');
   if (isOwn && item?.isReturned) return t('money.returnedByBank');

@@ -98,6 +98,10 @@ export const accountDocument = graphql(
             countedAt
             isPrepayment
             isReturned
+            undoes {
+              id
+              kind
+            }
             isOutlay
             amount {
               amount

@@ -34,6 +34,10 @@ const pageFields = graphql(`
         }
         isPrepayment
         isReturned
+        undoes {
+          id
+          kind
+        }
         isOutlay
         purpose
         invoiceNumber
