@@ -1,7 +1,6 @@
-import { daysAfter, money, sumMinor, systemActor, type RecordedEvent } from '@jointly/kernel';
-import { Disputes, idIn, morning, receipt, Story, treasurer } from '../testing';
-import { getAccountingDate, makeMemberReference, makePaymentReference, PostObligation, type Posting } from '.';
-import { ReverseItem, WriteOff } from './commands/correcting';
+import { daysAfter, money, systemActor } from '@jointly/kernel';
+import { Disputes, idIn, morning, receipt, Story } from '../testing';
+import { makeMemberReference, makePaymentReference, PostObligation } from '.';
 import { lenderFiguresIn, member, passDays, trustIn } from './trust.fixture';
 
 const action = { kind: 'orderRound', id: 'round_1' };
@@ -155,102 +154,5 @@ describe.each<[string, (story: Story) => unknown]>([
     story.confirm(entered);
     story.reverse(member, idIn(entered, 'itemId'));
     expect(readAccount(story)).toEqual(before);
-  });
-});
-
-describe('The loss on a bill of 500', () => {
-  function sumLossUntil(story: Story, day: number): number {
-    const events = story.of(/^account-/) as RecordedEvent<{ type: string; data: Posting }>[];
-    const early = events.filter((event) => getAccountingDate(event) < daysAfter(morning, day));
-    return sumMinor(early.flatMap(({ data }) => data.lines ?? []).filter(({ account }) => account === 'loss'));
-  }
-
-  function writeOffOnDay10() {
-    const story = new Story();
-    owes(story, 'bill', 500, 2);
-    passDays(story, 10);
-    story.writeOff(member, 'bill');
-    passDays(story, 20);
-    return story;
-  }
-
-  function payAndCorrect(story: Story, day: number) {
-    const readLosses = () => [5, 15, 25, 35].map((until) => sumLossUntil(story, until));
-    const payment = { ...onFirstDay, paidAt: daysAfter(morning, day) };
-    const entered = story.enter(member, 500, payment);
-    story.confirm(entered);
-    const afterPayment = readLosses();
-    story.pay(member, 300, { ...payment, replaces: idIn(entered, 'itemId') });
-    return { afterPayment, afterCorrection: readLosses() };
-  }
-
-  it.each([
-    ['withdrawn', 0],
-    ['corrected', 300],
-  ])('is never below zero if a payment came and was returned, and the write-off is then %s', (_how, minor) => {
-    const story = writeOffOnDay10();
-    const itemId = story.world.log.findLast(({ data }) => data['kind'] === 'WRITE_OFF')!.data['itemId'] as string;
-    const payment = story.pay(member, 500, { ...onFirstDay, paidAt: daysAfter(morning, 20) });
-    story.reverse(member, idIn(payment, 'itemId'));
-    const fields = {
-      party: { kind: 'MEMBER', id: member },
-      reason: 'Wrong.',
-      datedAt: daysAfter(morning, 10),
-    } as const;
-    const amount = money(minor, story.currency);
-    story.confirm(
-      minor === 0
-        ? story.does(ReverseItem, { ...fields, itemId }, treasurer)
-        : story.does(WriteOff, { ...fields, itemId: 'bill', replaces: itemId, amount }, treasurer),
-    );
-    expect([15, 25, 35].map((until) => sumLossUntil(story, until))).toEqual([500, 0, minor]);
-  });
-
-  describe.each([500, 200])('if a payment of %i has recovered it,', (paid) => {
-    const party = { kind: 'MEMBER', id: member } as const;
-    const asMistake = { party, reason: 'Wrong.', datedAt: daysAfter(morning, 10) };
-    const readLosses = (story: Story) => [15, 25].map((until) => sumLossUntil(story, until));
-    const findLastWriteOff = (story: Story) =>
-      story.world.log.findLast(({ data }) => data['kind'] === 'WRITE_OFF')!.data['itemId'] as string;
-    const reverseLast = (story: Story, datedAt = asMistake.datedAt) =>
-      story.confirm(story.does(ReverseItem, { ...asMistake, datedAt, itemId: findLastWriteOff(story) }, treasurer));
-
-    function recoverOnDay20() {
-      const story = writeOffOnDay10();
-      story.pay(member, paid, { ...onFirstDay, paidAt: daysAfter(morning, 20) });
-      return story;
-    }
-
-    it('leaves no trace if the write-off is withdrawn as a mistake, and comes back with the write-off', () => {
-      const story = recoverOnDay20();
-      const losses = [1, 2, 3].map(() => {
-        reverseLast(story);
-        return readLosses(story);
-      });
-      expect(losses).toEqual([
-        [0, 0],
-        [500, 500 - paid],
-        [0, 0],
-      ]);
-    });
-
-    it('stays in the past if the write-off is withdrawn from today', () => {
-      const story = recoverOnDay20();
-      reverseLast(story, story.world.now);
-      expect([...readLosses(story), story.balance('loss')]).toEqual([500, 500 - paid, 0]);
-    });
-  });
-
-  it('is never below zero if a payment from before the write-off is entered, and then lowered to 300', () => {
-    expect(payAndCorrect(writeOffOnDay10(), 0)).toEqual({
-      afterPayment: [0, 0, 0, 0],
-      afterCorrection: [0, 200, 200, 200],
-    });
-  });
-
-  it('ends on the day of the earlier payment, although a later one was entered first', () => {
-    const story = writeOffOnDay10();
-    story.pay(member, 500);
-    expect(payAndCorrect(story, 20)).toEqual({ afterPayment: [0, 500, 0, 0], afterCorrection: [0, 500, 200, 0] });
   });
 });

@@ -13,7 +13,7 @@ import type { Party, WholeAction } from '../events';
 import { postEntry } from '../rules/confirmed-items';
 import { effectsOfRejection } from '../rules/effects';
 import { Postings } from '../rules/postings';
-import { withRecoveryDates } from '../rules/recovery-dates';
+import { withLossDates } from '../rules/loss-dates';
 import { findItem, type AccountState, type Entered } from '../state/account';
 import { isOnHold } from '../state/disputed-bills';
 import { billsNamedBy } from '../state/increases';
@@ -150,7 +150,7 @@ export const [ConfirmItem, RejectItem] = accountApproval({
       for (const part of instalments) postings.post(part);
       // The decision is marked if one of the two people acts for the party, which a book with few officers allows.
       const isOwnMatter = hasInterest(known, actor) || hasInterest(known, entry.firstApprovedBy ?? entry.enteredBy);
-      return { ...accept(...withRecoveryDates(postings, now)), ...(isOwnMatter && byInterestedOfficer) };
+      return { ...accept(...withLossDates(postings, now)), ...(isOwnMatter && byInterestedOfficer) };
     },
   },
   reject: {

@@ -12,7 +12,7 @@ import { isJointAction } from '../chart';
 import { ItemEntered, ofAccount, partySchema, type AccountEvent, type Party } from '../events';
 import { reverseReplaced } from '../rules/confirmed-items';
 import { buildReversal, Postings } from '../rules/postings';
-import { withRecoveryDates } from '../rules/recovery-dates';
+import { withLossDates } from '../rules/loss-dates';
 import { findItem, noAccount, type AccountState, type Item } from '../state/account';
 import { paymentOfDifference } from '../state/item-ids';
 import type { AccountRule, PartyLookups } from './account-command';
@@ -122,6 +122,6 @@ export const ReverseMovedPayment = defineCommand<
     if (state.status === 'ABSENT' || isPostedAlready || !hasAmountLeft(state, undoes)) return accept();
     const postings = new Postings(state, now);
     reverseReplaced(postings, itemId, undoes);
-    return accept(...withRecoveryDates(postings, now));
+    return accept(...withLossDates(postings, now));
   },
 });

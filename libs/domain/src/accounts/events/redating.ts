@@ -36,7 +36,7 @@ const openChangeSchema = objectSchema({ itemId: idSchema, minor: Type.Integer(),
 
 export const ItemRedated = defineEvent(
   'ItemRedated',
-  'An item moved to the corrected day of its trade. One such event takes it off the wrong day, and the next puts it on the right one. Its amount, due date and payments stay. For a write-off or its reversal, the two events move what a payment recovered of it.',
+  'An item moved to the corrected day of its trade. One such event takes it off the wrong day, and the next puts it on the right one. Its amount, due date and payments stay. For a write-off, the two events move a part of its loss between its own day and another.',
   {
     ...ofAccount,
     itemId: idSchema,
@@ -45,6 +45,7 @@ export const ItemRedated = defineEvent(
     datedAt: described(instantSchema, 'The accounting date of the lines.'),
     lines: described(listSchema(entryLineSchema, 2), 'A double entry. Those of the two steps cancel each other out.'),
     openChange: optional(openChangeSchema, 'What it opened or took back of an item. That moves with it.'),
+    limitsLoss: optional(Type.Literal(true), 'It keeps each day’s loss between zero and what was written off by then.'),
     ...revisedItemsField,
     ...earnedField,
     currency: optional(moneySchema.properties.currency, 'The currency of the lines. It is set with `earnedAt`.'),

@@ -1,7 +1,6 @@
 // Computes everything that a new item, a rejection, a dispute or the end of a joint action changes on an account.
 // A match records how much of a debit, such as a bill, a credit has settled. An item's `open` is its unmatched part. A
 // reversal names the item that it reverses in `undoes`. A `Draft` is a working copy of the account.
-import { compact } from 'es-toolkit';
 import { ifSet, latest, type Instant } from '@jointly/kernel';
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
 import { isOutlay } from '../chart';
@@ -28,7 +27,6 @@ import { doubleEntryLines } from './lines';
 import { undoMatches, matchWith, cancelInstalments, matchOpenItems } from './matching';
 import { matchInOrderOfTime, releaseLaterPayments } from './members-payments';
 import { cancelWrongOutlays, settleOwnShare } from './own-bills';
-import { listDatesOfReturns } from './past-matches';
 import { settleLikeVoidedNote, settleLikeVoidedPaper } from './supplier-paper-again';
 import { returnUnneededCredit, settleAsBefore } from './taken-back';
 import { applyWriteOffs, limitWriteOffs, recoverLostPayments, returnPaymentsToDebt } from './write-offs';
@@ -84,7 +82,7 @@ export function computePosting(
   const effects = collectEffects(before, draft, changedIds, { now, dueAt, isNamedByPerson, isLate });
   const writtenOffId = kind === 'WRITE_OFF' ? settlesFirst[0] : undefined;
   const correctedDate = findItem(before, undoes ?? writtenOffId)?.datedAt;
-  const datedAtField = correctionDateField(item, now, [correctedDate, ...listDatesOfReturns(before, item, draft)]);
+  const datedAtField = correctionDateField(item, now, correctedDate);
   return { ...item, ...datedAtField, ...before.whose, ...effects, lines: doubleEntryLines(draft, item) };
 }
 
@@ -119,10 +117,9 @@ function matchAsMeant(before: OpenAccount, draft: Draft, item: NewItem, namedIds
  * Gives a correction the date of the item that it corrects, if that date is later than its own. So reducing next year's
  * dues leaves this year alone.
  */
-function correctionDateField(data: NewItem, now: Instant, earliestDates: readonly (Instant | undefined)[]) {
+function correctionDateField(data: NewItem, now: Instant, correctedDate: Instant | undefined) {
   const ownDate = getAccountingDate({ data, occurredAt: now });
-  const datedAt = compact(earliestDates).reduce(latest, ownDate);
-  return datedAt > ownDate ? { datedAt } : {};
+  return correctedDate && correctedDate > ownDate ? { datedAt: correctedDate } : {};
 }
 
 /**

@@ -1,9 +1,7 @@
 // Reads from a draft of an account what its items were matched with before, and what their postings changed of that.
 import { uniq } from 'es-toolkit';
-import { sumMinor, type Instant } from '@jointly/kernel';
-import type { NewItem } from '../events';
-import type { Item, OpenAccount } from '../state/account';
-import { allItems, requireItemDate } from '../state/items';
+import { sumMinor } from '@jointly/kernel';
+import type { Item } from '../state/account';
 import type { Draft } from './draft';
 
 /** The items that are or once were matched with any of these. */
@@ -38,22 +36,4 @@ export function undoRecovery(draft: Draft, creditId: string, correction: Item, l
     .getMatches(creditId)
     .find(({ debit, credit, by }) => credit === creditId && by === correction.itemId && recoveredIds.includes(debit));
   if (match) draft.reduce(match, limit);
-}
-
-/**
- * A payment can recover a loss in December, and be returned in January. The books have no loss in between, so a
- * correction of the write-off can't count before January. For such a correction, this lists the days of these returns.
- */
-export function listDatesOfReturns({ items, entered }: OpenAccount, item: NewItem, draft: Draft): Instant[] {
-  const isCorrection = item.undoes !== undefined || entered.get(item.itemId)?.replaces !== undefined;
-  if (item.kind !== 'WRITE_OFF' || !isCorrection) return [];
-  const billIds = draft.changes.map(({ debit }) => debit);
-  const hasRestoredLoss = ({ changed }: Item) =>
-    changed.some(
-      ({ debit, credit, minor }) => minor > 0 && billIds.includes(debit) && draft.item(credit).kind === 'WRITE_OFF',
-    );
-  return allItems(items)
-    .filter((reversal) => reversal.kind === 'PAYMENT' && reversal.left > 0 && hasRestoredLoss(reversal))
-    .filter((reversal) => reversal.undoes && requireItemDate(reversal) > requireItemDate(draft.item(reversal.undoes)))
-    .map(requireItemDate);
 }

@@ -28,6 +28,7 @@ import { billsOfDispute } from './disputed-bills';
 import { namesIncrease, reachesBeyondIncrease } from './increases';
 import { withItemDate } from './items';
 import { withLackingCredit } from './lacking-credit';
+import { withLossChanges } from './losses';
 import { billsForSameThing } from './same-thing';
 import { withReturnNoted, withShownBills } from './shown';
 
@@ -122,9 +123,15 @@ function withAnswer(before: OpenAccount, { data }: RecordedAccountEvent<'RecordA
   };
 }
 
+function withLosses(account: OpenAccount, event: RecordedEvent<AccountEvent>): OpenAccount {
+  if (event.type !== 'ItemPosted' && event.type !== 'ItemRedated') return account;
+  const items = withLossChanges(account.items, event, getAccountingDate(event));
+  return items === account.items ? account : { ...account, items };
+}
+
 /** Applies an event, and notes what a member's account then shows of the debts that it touched. */
 export function evolveAccount(before: AccountState, event: RecordedEvent<AccountEvent>): OpenAccount {
-  const account = applyEvent(before, event);
+  const account = withLosses(applyEvent(before, event), event);
   if (account.whose.party.kind !== 'MEMBER' || !('standing' in event.data)) return account;
   const notedAccount = event.type === 'ItemPosted' ? withReturnNoted(account, event.data) : account;
   return withShownBills(notedAccount, event.data, event.recordedAt);

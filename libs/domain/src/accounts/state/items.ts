@@ -16,6 +16,15 @@ export interface Shown {
   readonly payments?: Readonly<Record<string, number>>;
 }
 
+/** A change of a write-off on an accounting date. `minor` is added to its loss, and `approved` to its amount. */
+export interface LossChange {
+  readonly at: Instant;
+  readonly minor: number;
+  readonly approved?: number;
+  /** Set if it only keeps the loss within its limits. */
+  readonly isLimit?: true;
+}
+
 /**
  * An obligation, a payment, a write-off, a transfer, or the reversal of one, in either direction. It keeps most fields
  * of its event, which describes them. Its `datedAt` is absent only while it is being posted.
@@ -35,6 +44,8 @@ export interface Item extends Readonly<Omit<NewItem, 'amount' | 'dueAt' | 'count
   readonly lackingCredit?: number;
   /** For a write-off: the bill that it names. */
   readonly meantFor?: string;
+  /** For a write-off: how its amount and its loss changed. */
+  readonly losses?: readonly LossChange[];
   /** Set if this write-off, or this bill's latest dispute, names an increase but covers its whole debt. */
   readonly coversDebt?: true | undefined;
   /** Set for a payment that was entered with evidence, or got it later from two people. */
