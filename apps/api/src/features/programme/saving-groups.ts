@@ -76,34 +76,43 @@ export function chooseShownSums(savingsByCluster: ReadonlyMap<string, readonly S
 /**
  * Leaves out the joint actions of one or two members, and as many others as it takes to hide them. Of three actions with
  * 2, 3 and 8 members, only the last is kept: with the second one too, subtraction from the total would reveal the first.
- * Some readers know the total of each cluster and that of all clusters, so each of these has to hide its rest.
+ * Each sum that some reader knows has to hide its own rest. That is the sum of a cluster, of all clusters, and of those
+ * that are withheld from the agency.
  */
 export function keepShownActions(
   savings: readonly ActionSaving[],
   findCluster: (saving: ActionSaving) => string,
   own: readonly string[],
 ): ActionSaving[] {
-  const clusters = [...groupBy(savings, findCluster).values()];
-  // The choice is the same for all readers. Otherwise two answers could differ by one small part.
-  const candidates = new Set(
-    clusters.flatMap((ofCluster) => [...chooseShownSums(groupByAction(ofCluster), []).keys()]),
-  );
-  const byCandidate = groupBy(savings, ({ actionId }) => (candidates.has(actionId) ? actionId : ''));
-  const shownSums = chooseShownSums(byCandidate, []);
-  const isChosen = ({ actionId }: ActionSaving) => shownSums.has(actionId);
-  const shown = clusters.flatMap((ofCluster) => keepIfSafe(ofCluster, isChosen, own));
-  const shownIds = new Set(shown.map(({ actionId }) => actionId));
-  return keepIfSafe(savings, ({ actionId }) => shownIds.has(actionId), own);
+  const byCluster = groupBy(savings, findCluster);
+  const listWithheld = (firms: readonly string[]) => {
+    const shownSums = chooseShownSums(byCluster, firms);
+    return savings.filter((saving) => !shownSums.has(findCluster(saving)));
+  };
+  const shownIds = new Set(savings.map(({ actionId }) => actionId));
+  const isShown = ({ actionId }: ActionSaving) => shownIds.has(actionId);
+  // This choice is the same for all readers. Otherwise two answers could differ by one small part.
+  for (const known of [...byCluster.values(), listWithheld([]), savings]) {
+    const shownSums = chooseShownSums(
+      groupBy(known, (saving) => (isShown(saving) ? saving.actionId : '')),
+      [],
+    );
+    for (const { actionId } of known) if (!shownSums.has(actionId)) shownIds.delete(actionId);
+  }
+  for (const ofCluster of byCluster.values())
+    if (!arePartsSafe(ofCluster, isShown, own)) for (const { actionId } of ofCluster) shownIds.delete(actionId);
+  const isAllSafe = [listWithheld([]), listWithheld(own), savings].every((known) => arePartsSafe(known, isShown, own));
+  return isAllSafe ? savings.filter(isShown) : [];
 }
 
-/** Returns the chosen savings, or none if the reader could learn too much from them or from the rest. */
-function keepIfSafe(
+/** Whether a reader who knows the sum of these savings may also learn the shown ones, and so the rest. */
+function arePartsSafe(
   savings: readonly ActionSaving[],
-  isChosen: (saving: ActionSaving) => boolean,
+  isShown: (saving: ActionSaving) => boolean,
   own: readonly string[],
-): ActionSaving[] {
-  const [shown, rest] = partition(savings, isChosen);
-  return [shown, rest, ...groupByAction(shown).values()].every((part) => isSafe(part, own)) ? shown : [];
+): boolean {
+  const [shown, rest] = partition(savings, isShown);
+  return shown.length === 0 || [shown, rest, ...groupByAction(shown).values()].every((part) => isSafe(part, own));
 }
 
 /** Lists the members with deeds in a joint action of at least three. */
