@@ -91,4 +91,13 @@ test('A raised bill is written off as a whole, and later payments leave nothing 
     );
     expect(memberStatement.nodes).not.toContainEqual({ kind: 'PAYMENT_IN' });
   });
+
+  await step('tells the approver which write-off a reversal takes back', async () => {
+    const { accountItems } = await by.treasurer.ask('{ accountItems(first: 50) { nodes { id kind status } } }');
+    const writeOff = accountItems.nodes.findLast(({ kind }: { kind: string }) => kind === 'WRITE_OFF');
+    await by.treasurer.does('reverseItem', { itemId: writeOff.id, reason: 'A mistake.' });
+    await caughtUp(server);
+    const tasks = await (await signedIn(server, by.cashier))('/village/tasks');
+    expect(await tasks.text()).toMatch(new RegExp(`Takes back: <a href="[^"]*${writeOff.id}`));
+  });
 });

@@ -83,7 +83,7 @@ export const entryDoubts = defineField('Query', 'entryDoubts', {
 
 export const proposalDoubts = defineField(proposalShape, 'doubts', {
   description:
-    'For an entry of money, a bill or a claim that waits: what speaks against it. Null if the viewer keeps no such book.',
+    'For an entry of money, a bill, a claim or the correction of a write-off that waits: what speaks against it. Null if the viewer keeps no such book.',
   type: doubtsShape,
   nullable: true,
   cost: 5,
@@ -92,10 +92,10 @@ export const proposalDoubts = defineField(proposalShape, 'doubts', {
     // The id of a proposal is "proposal_" and the id of the item that is proposed.
     const [item] = (await models.accounts.itemsById([id.replace('proposal_', '')])) as MovingItem[];
     // Only an entry of money, a bill or a claim has `moved`. The status ENTERED means that it waits for approval.
-    const isWaitingEntry = item?.moved && item.status === 'ENTERED';
-    if (!isWaitingEntry) return null;
-    if (!(await keepsBook(viewer, item.bookId))) return null;
-    return findDoubts(toEntry(item, models), models);
+    if (item?.status !== 'ENTERED' || !(await keepsBook(viewer, item.bookId))) return null;
+    if (item.moved) return findDoubts(toEntry(item, models), models);
+    const replacesId = item.replacesId ?? item.undoesId;
+    return replacesId ? { repeatsId: null, missing: null, replacesId } : null;
   },
 });
 
