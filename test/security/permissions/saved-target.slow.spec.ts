@@ -118,7 +118,7 @@ test('The agency gets no sum for a cluster whose saving has moved to another, wh
     { saved: { amount: '0.00' }, savedSoFar: null },
   ]);
   for (const path of [`/results?cluster=${village.clusterId}`, `/clusters/${village.clusterId}/report`])
-    expect(await readPage(agency, path)).toContain('has since moved to another cluster');
+    expect(await readPage(agency, path)).toContain('has since changed its cluster');
 });
 
 test('An agent with a firm is told that a sum can be too high, as it is without a lone buyer’s loss', async () => {

@@ -1,5 +1,5 @@
 import { translatorFor } from '@jointly/languages';
-import { entryName, withJoinedSteps, withRecoveriesApart } from './entry-name';
+import { entryName, withCorrectedRecoveries, withJoinedSteps, withRecoveriesApart } from './entry-name';
 
 const entry = (id: string, amount: string, kind: 'CORRECTION' | 'CHARGE' = 'CORRECTION', at = 'noon') => ({
   ...{ at, kind, item: { id, isPrepayment: false } },
@@ -19,13 +19,27 @@ describe('The history of an account', () => {
     expect(withRecoveriesApart([line]).map(describeRow)).toEqual(rows);
   });
 
-  it.each([
-    ['WRITE_OFF', 'REVERSAL', 'Write-off cancelled'],
-    ['WRITE_OFF', 'CORRECTION', 'Recovery cancelled with the write-off'],
-    ['CHARGE', 'CORRECTION', 'Date corrected'],
-  ] as const)('names a moved line that undoes a %s as a %s', (undoneKind, kind, name) => {
-    const item = { id: 'reversal', isPrepayment: false, undoes: { id: 'undone', kind: undoneKind } };
-    expect(entryName(translatorFor('en'), { kind, item, correctsDay: true }, { isOwn: true })).toBe(name);
+  it('shows a plain payment once the write-off that it had recovered is withdrawn', () => {
+    const line = (
+      kind: 'PAYMENT_IN' | 'CORRECTION' | 'WRITE_OFF',
+      datedAt: string,
+      amount: string,
+      balance: string,
+    ) => ({
+      ...entry('item', amount),
+      ...{ kind, datedAt, balance: birr(balance) },
+    });
+    const moved = { correctsDay: true, item: { id: 'write-off', kind: 'WRITE_OFF', isPrepayment: false } };
+    const lines = withCorrectedRecoveries([
+      line('WRITE_OFF', 'March', '-120', '0'),
+      { ...line('WRITE_OFF', 'March', '120', '120'), ...moved },
+      { ...line('PAYMENT_IN', 'May', '0', '120'), recovered: birr('120') },
+      { ...line('CORRECTION', 'May', '-120', '0'), ...moved },
+    ]);
+    const rows = withRecoveriesApart(lines).map(
+      (row) => `${entryName(translatorFor('en'), row, { isOwn: true })} ${row.amount.amount} ${row.balance.amount}`,
+    );
+    expect(rows.slice(1)).toEqual(['Write-off corrected 120 120', 'You paid -120 0']);
   });
 
   it('says that a bill was lowered by a dispute', () => {

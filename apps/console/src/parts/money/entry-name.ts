@@ -2,7 +2,7 @@
 import type { NameIn, Translate } from '@jointly/languages';
 import { joinWithCommas } from '../../texts/join';
 import type { MemberVisit } from '../../visit';
-import { isAboveZero, plus, subtract } from './amounts';
+import { isAboveZero, isZero, plus, subtract } from './amounts';
 import type { Money } from '../../texts/formatter';
 
 interface Entry {
@@ -12,6 +12,7 @@ interface Entry {
   readonly kind: NameIn<'money.entryKinds'>;
   readonly item: {
     readonly id: string;
+    readonly kind?: string;
     readonly isPrepayment: boolean;
     readonly isOutlay?: boolean | null;
     readonly isReturned?: boolean | null;
@@ -32,12 +33,8 @@ export function entryName(
   { kind, item, correctsDay, recovered }: Omit<Entry, 'at' | 'amount'>,
   { isOwn = false } = {},
 ): string {
-  // A write-off that is withdrawn after its bill was paid is booked as a move of the recovery to the earlier day.
-  if (isOwn && item?.undoes?.kind === 'WRITE_OFF') {
-    if (kind === 'REVERSAL') return t('money.writeOffCancelled');
-    if (correctsDay) return t('money.recoveryCancelled');
-  }
-  if (correctsDay) return t('money.dateCorrected');
+  if (correctsDay) return t(item?.kind === 'WRITE_OFF' ? 'money.writeOffCorrected' : 'money.dateCorrected');
+  if (isOwn && item?.undoes?.kind === 'WRITE_OFF') return t('money.writeOffCancelled');
   if (recovered) return t(isAboveZero(recovered) ? 'money.recovered' : 'money.writtenOffAgain');
   if (isOwn && item?.isReturned) return t('money.returnedByBank');
   if (item?.isOutlay && kind === 'CREDIT') return t('money.outlay');
@@ -78,6 +75,29 @@ export const countedFrom = (
   { t, format }: Pick<MemberVisit, 't' | 'format'>,
   item: { readonly countedAt: string | null } | null,
 ) => item?.countedAt && t('money.evidence.countedFrom', { day: format.day(item.countedAt) });
+
+/**
+ * A later entry can change what a payment has recovered, for example if the write-off is withdrawn. That is booked on
+ * the payment's day. This joins the two.
+ * @param entries the earliest first
+ */
+export function withCorrectedRecoveries<Line extends Entry & { readonly balance: Money }>(
+  entries: readonly Line[],
+): Line[] {
+  const joined: Line[] = [];
+  for (const entry of entries) {
+    const payment = joined.at(-1);
+    const movesLoss = entry.correctsDay && entry.item?.kind === 'WRITE_OFF' && entry.datedAt === payment?.datedAt;
+    if (!payment || !movesLoss || !(payment.recovered || payment.kind === 'PAYMENT_IN')) {
+      joined.push(entry);
+      continue;
+    }
+    const add = (to?: Money | null) => ({ ...entry.amount, amount: plus(to?.amount ?? '0', entry.amount.amount) });
+    const recovered = isZero(add(payment.recovered)) ? null : add(payment.recovered);
+    joined[joined.length - 1] = { ...payment, amount: add(payment.amount), recovered, balance: entry.balance };
+  }
+  return joined;
+}
 
 /**
  * Shows a payment in full, and what it recovered as an entry of its own. A payment of 170 that lowered the balance by

@@ -96,6 +96,7 @@ export const accountDocument = graphql(
             paidAt
             dueAt
             countedAt
+            kind
             isPrepayment
             isReturned
             undoes {

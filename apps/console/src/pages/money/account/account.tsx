@@ -10,6 +10,7 @@ import {
   countedFrom,
   describeDays,
   entryName,
+  withCorrectedRecoveries,
   withJoinedSteps,
   withRecoveriesApart,
 } from '../../../parts/money/entry-name';
@@ -36,7 +37,7 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
   // A correction can be booked in several steps, which `withJoinedSteps` joins into one entry. That function needs the
   // earliest entry first, but the API and the table have the latest entry first.
   const earliestFirst = (memberStatement?.nodes ?? []).toReversed();
-  const nodes = withRecoveriesApart(withJoinedSteps(earliestFirst)).toReversed();
+  const nodes = withRecoveriesApart(withCorrectedRecoveries(withJoinedSteps(earliestFirst))).toReversed();
   const consortiumList = consortia?.nodes ?? [];
   const memberDebts = await loadMemberDebts(visit, firm);
   const headerButtons = (

@@ -4,7 +4,12 @@ import { orThrow } from '@jointly/kernel';
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import { isDownload, type MemberVisit } from '../../../visit';
-import { entryName, withJoinedSteps, withRecoveriesApart } from '../../../parts/money/entry-name';
+import {
+  entryName,
+  withCorrectedRecoveries,
+  withJoinedSteps,
+  withRecoveriesApart,
+} from '../../../parts/money/entry-name';
 import { readPeriod } from '../../../parts/pickers/period';
 import { sealFields } from '../../../parts/print/seal';
 import { subtract } from '../../../parts/money/amounts';
@@ -32,6 +37,7 @@ const pageFields = graphql(`
         amount {
           amount
         }
+        kind
         isPrepayment
         isReturned
         undoes {
@@ -202,7 +208,7 @@ export async function loadStatement(visit: MemberVisit, id: string, page?: { rea
     pages.push(nextPage);
     pageInfo = nextPage.pageInfo;
   }
-  const postedLines = withJoinedSteps(pages.flatMap(({ nodes }) => nodes));
+  const postedLines = withCorrectedRecoveries(withJoinedSteps(pages.flatMap(({ nodes }) => nodes)));
   // Programs read the downloads, so a payment stays one row there, and what it recovered has a column.
   const lines = isDownload(visit) ? postedLines : withRecoveriesApart(postedLines);
   const [firstLine] = lines;
@@ -214,10 +220,11 @@ export async function loadStatement(visit: MemberVisit, id: string, page?: { rea
   const broughtForwardAt = isFirstPage && start ? start : dateOfFirstLine;
   // A member's statement is written for the member, whoever prints it. Programs read the names in downloads.
   const isOwn = id.startsWith('enterprise_') && !isDownload(visit);
-  const withoutMark = isDownload(visit) && { recovered: null };
+  const nameLine = (line: StatementLine) =>
+    entryName(t, isDownload(visit) ? { ...line, recovered: null } : line, { isOwn });
   const nodes: [Row, ...Row[]] = [
     { what: t('print.broughtForward'), balance: balanceBroughtForward, datedAt: broughtForwardAt },
-    ...lines.map((line) => ({ ...line, what: entryName(t, { ...line, ...withoutMark }, { isOwn }) })),
+    ...lines.map((line) => ({ ...line, what: nameLine(line) })),
   ];
   const partyName = node && 'name' in node ? node.name : undefined;
   return { name: partyName || t('common.erasedName'), nodes, pageInfo };
