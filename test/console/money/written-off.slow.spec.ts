@@ -31,6 +31,11 @@ test('A raised bill is written off as a whole, and later payments leave nothing 
   const [treasurer, member] = await signIn(server, village, [by.treasurer, delegate]);
   const open = (path: string) => treasurer.goto(`${server.url}/village/money/${path}`);
 
+  const read = async (path: string) => {
+    await member.goto(`${server.url}/village/${path}`);
+    return (await member.getByRole('main').innerText()).replaceAll(/\s+/g, ' ');
+  };
+
   async function approveAndReadLoss(): Promise<string> {
     await caughtUp(server);
     await by.cashier.does('decide', verdict(await by.cashier.ask(`{ ${proposals} }`)));
@@ -54,11 +59,12 @@ test('A raised bill is written off as a whole, and later payments leave nothing 
     await choose(treasurer, 'Write off the rest');
     await send(treasurer, 'Write off 50.00 ETB', { Reason: 'Closed down.' });
     expect(await approveAndReadLoss()).toBe('50.00');
+    await moveClock(server, '2026-06-23T08:00:00.000Z');
   });
 
   await step('matches a bank row by the reference of the first bill', async () => {
     await open('bank');
-    const list = `Date,Description,Credit\n2026-06-21,TRANSFER ${firstBill.paymentReference},30.00`;
+    const list = `Date,Description,Credit\n2026-06-22,TRANSFER ${firstBill.paymentReference},30.00`;
     await send(treasurer, 'Preview', { 'Or paste its rows': list });
     await confirmColumns(treasurer);
     expect(await treasurer.locator('main').innerText()).toContain('Written off 40.00');
@@ -68,15 +74,11 @@ test('A raised bill is written off as a whole, and later payments leave nothing 
 
   await step('takes the rest on the page of the bill', async () => {
     await open(`items/${bill.id}`);
-    await send(treasurer, 'Record payment', { Reference: 'Receipt 7', 'Paid on': '2026-06-21' });
+    await send(treasurer, 'Record payment', { Reference: 'Receipt 7', 'Paid on': '2026-06-23' });
     expect(await approveAndReadLoss()).toBe('0.00');
   });
 
   await step('shows the member both payments, although they left its balance as it was', async () => {
-    const read = async (path: string) => {
-      await member.goto(`${server.url}/village/${path}`);
-      return (await member.getByRole('main').innerText()).replaceAll(/\s+/g, ' ');
-    };
     for (const path of ['money', `print/statement/${enterpriseId}`]) {
       const text = await read(path);
       for (const paid of [30, 20]) {
@@ -93,11 +95,20 @@ test('A raised bill is written off as a whole, and later payments leave nothing 
   });
 
   await step('tells the approver which write-off a reversal takes back', async () => {
-    const { accountItems } = await by.treasurer.ask('{ accountItems(first: 50) { nodes { id kind status } } }');
+    const { accountItems } = await by.treasurer.ask('{ accountItems(first: 50) { nodes { id kind datedAt } } }');
     const writeOff = accountItems.nodes.findLast(({ kind }: { kind: string }) => kind === 'WRITE_OFF');
-    await by.treasurer.does('reverseItem', { itemId: writeOff.id, reason: 'A mistake.' });
+    await by.treasurer.does('reverseItem', { itemId: writeOff.id, reason: 'A mistake.', datedAt: writeOff.datedAt });
     await caughtUp(server);
-    const tasks = await (await signedIn(server, by.cashier))('/village/tasks');
-    expect(await tasks.text()).toMatch(new RegExp(`Takes back: <a href="[^"]*${writeOff.id}`));
+    const approvals = await (await signedIn(server, by.cashier))('/village/money/confirm');
+    expect(await approvals.text()).toMatch(new RegExp(`Takes back: <a href="[^"]*${writeOff.id}`));
+  });
+
+  await step('shows the member plain payments once the write-off is withdrawn', async () => {
+    expect(await approveAndReadLoss()).toBe('0.00');
+    for (const path of ['money', `print/statement/${enterpriseId}`]) {
+      const text = await read(path);
+      expect(text).toMatch(/You paid[^.]* -30.00 20.00/);
+      expect(text).not.toMatch(/amount recovered|credit was written off/);
+    }
   });
 });

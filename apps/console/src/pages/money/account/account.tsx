@@ -91,8 +91,9 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
 }
 
 /** Whether money that the member was owed was written off in the last 90 days, and this was not reversed. */
-const isCreditWrittenOff = ({ format }: MemberVisit, { kind, amount, item, at }: Entry): boolean =>
+const isCreditWrittenOff = ({ format }: MemberVisit, { kind, correctsDay, amount, item, at }: Entry): boolean =>
   kind === 'WRITE_OFF' &&
+  !correctsDay &&
   isAboveZero(amount) &&
   isAboveZero(item?.amount) &&
   millisecondsBetween(at, format.now) < days(90);
