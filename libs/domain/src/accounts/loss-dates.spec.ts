@@ -4,19 +4,25 @@ import { daysAfter, money, sumMinor, systemActor, type RecordedEvent } from '@jo
 import { idIn, morning, receipt, Story, supplierId, treasurer } from '../testing';
 import { getAccountingDate, PostObligation, type Posting } from '.';
 import { ReverseItem, WriteOff } from './commands/correcting';
+import { EnterIncomeOrExpense } from './commands/own-entries';
 import { member } from './trust.fixture';
 
 const day = (count: number) => daysAfter(morning, count);
 const readingDays = [5, 15, 25, 35, 45];
 
-/** A bill of 500 is written off on day 10. All else is entered on day 50, with its own earlier day. */
-function begin(kind: 'MEMBER' | 'SUPPLIER' = 'MEMBER') {
+const listLosses = (story: Story) =>
+  readingDays.map((until) => {
+    const events = story.of(/^account-/) as RecordedEvent<{ type: string; data: Posting }>[];
+    const early = events.filter((event) => getAccountingDate(event) < day(until));
+    return sumMinor(early.flatMap(({ data }) => data.lines ?? []).filter(({ account }) => account === 'loss'));
+  });
+
+/** A bill of 500 is written off as of day 10. Everything is entered on day 50, with its own earlier day. */
+function begin(kind: 'MEMBER' | 'SUPPLIER' = 'MEMBER', writtenOff = 500) {
   const story = new Story();
   const party = { kind, id: kind === 'MEMBER' ? member : supplierId };
   const bill = { itemId: 'bill', action: { kind: 'orderRound', id: 'round_1' }, dueAt: day(2) };
   story.does(PostObligation, { party, ...bill, amount: money(500, story.currency) }, systemActor);
-  story.world.now = day(10);
-  const writeOffId = idIn(story.writeOff(party.id, 'bill'), 'itemId');
   story.world.now = day(50);
   function confirm(entered: Parameters<Story['confirm']>[0]): string {
     story.confirm(entered);
@@ -31,13 +37,54 @@ function begin(kind: 'MEMBER' | 'SUPPLIER' = 'MEMBER') {
     const fields = { party, itemId: 'bill', reason: 'Lost.', amount: money(minor, story.currency), datedAt: day(on) };
     return confirm(story.does(WriteOff, { ...fields, ...more }, treasurer));
   };
-  const readLosses = () =>
-    readingDays.map((until) => {
-      const events = story.of(/^account-/) as RecordedEvent<{ type: string; data: Posting }>[];
-      const early = events.filter((event) => getAccountingDate(event) < day(until));
-      return sumMinor(early.flatMap(({ data }) => data.lines ?? []).filter(({ account }) => account === 'loss'));
-    });
-  return { pay, reverse, writeOff, writeOffId, readLosses };
+  const lower = (minor: number, on: number) => {
+    const note = {
+      itemId: 'note',
+      action: bill.action,
+      corrects: true as const,
+      amount: money(-minor, story.currency),
+    };
+    story.does(PostObligation, { party, ...note, datedAt: day(on) }, systemActor);
+  };
+  const writeOffId = writeOff(writtenOff, 10);
+  const readLosses = () => listLosses(story);
+  return { pay, reverse, lower, writeOff, writeOffId, readLosses };
+}
+
+const anyKind = fc.constantFrom('MEMBER', 'SUPPLIER' as const);
+const anyStep = fc.record({
+  type: fc.constantFrom('payment', 'payment', 'write-off', 'withdrawal'),
+  minor: fc.constantFrom(100, 200),
+  on: fc.constantFrom(3, 12, 20, 30),
+  undoneAfter: fc.constantFrom(undefined, 0, 10),
+});
+const anySteps = fc.array(anyStep, { maxLength: 4 });
+type Step = typeof anyStep extends fc.Arbitrary<infer Value> ? Value : never;
+
+/** Plays the steps that the account allows, and compares the books with a calculation by hand. */
+function requireDailyLoss(kind: 'MEMBER' | 'SUPPLIER', first: number, steps: readonly Step[]): void {
+  const { pay, reverse, writeOff, writeOffId, readLosses } = begin(kind, first);
+  const paid: { on: number; minor: number }[] = [];
+  const writtenOff = [{ on: 10, minor: first }];
+  const sumAt = (changes: typeof paid, at = Infinity) => sumBy(changes, ({ on, minor }) => (on < at ? minor : 0));
+  for (const { type, minor, on, undoneAfter } of steps) {
+    const isPossible = {
+      payment: sumAt(paid) + minor <= 500,
+      'write-off': sumAt(paid) + sumAt(writtenOff) + minor <= 500,
+      withdrawal: on > 10 && writtenOff.every((change) => change.minor > 0),
+    }[type];
+    if (!isPossible) continue;
+    const enter = { payment: pay, 'write-off': writeOff, withdrawal: () => reverse(writeOffId, on) }[type];
+    const itemId = enter(minor, on);
+    const changes = type === 'payment' ? paid : writtenOff;
+    const added = type === 'withdrawal' ? -first : minor;
+    changes.push({ on, minor: added });
+    if (undoneAfter === undefined) continue;
+    reverse(itemId, on + undoneAfter);
+    changes.push({ on: on + undoneAfter, minor: -added });
+  }
+  const expected = readingDays.map((at) => Math.min(sumAt(writtenOff, at), Math.max(0, 500 - sumAt(paid, at))));
+  expect(readLosses()).toEqual(expected);
 }
 
 describe('The loss on days 5, 15, 25, 35 and 45, after a bill of 500 was written off on day 10,', () => {
@@ -88,39 +135,41 @@ describe('The loss on days 5, 15, 25, 35 and 45, after a bill of 500 was written
       ({ reverse, writeOff, writeOffId }) => [reverse(writeOffId, 30), writeOff(500, 20)],
       [0, 500, 500, 500, 500],
     ],
+    [
+      'a payment is returned, and the bill is lowered',
+      ({ pay, reverse, lower }) => [reverse(pay(500, 20), 30), lower(100, 10)],
+      [0, 400, 0, 400, 400],
+    ],
+    [
+      'a part is paid, and the bill is lowered later',
+      ({ pay, lower }) => [pay(400, 20), lower(200, 30)],
+      [0, 500, 100, 0, 0],
+    ],
   ])('if %s', (_title, act, losses) => {
     const book = begin();
     act(book);
     expect(book.readLosses()).toEqual(losses);
   });
 
-  it('if a buyer’s payment of day 3 comes', () => {
-    const book = begin('SUPPLIER');
-    book.pay(200, 3);
-    expect(book.readLosses()).toEqual([0, 300, 300, 300, 300]);
+  it('is the smaller of what is written off and what is unpaid on each day, whatever the order of entry', () => {
+    fc.assert(fc.property(anyKind, fc.constantFrom(500, 300), anySteps, requireDailyLoss), { seed: 1, numRuns: 400 });
   });
+});
 
-  it('is what is unpaid on each day, whatever the order of entry', () => {
-    const anyPayment = fc.record({
-      minor: fc.constantFrom(100, 200),
-      on: fc.constantFrom(3, 12, 20, 30),
-      returnedAfter: fc.constantFrom(undefined, 0, 10),
-    });
-    const anyKind = fc.constantFrom('MEMBER', 'SUPPLIER' as const);
-    const anyCase = fc.tuple(anyKind, fc.array(anyPayment, { maxLength: 2 }), fc.nat(3), fc.boolean());
-    const property = fc.property(anyCase, ([kind, payments, withdrawnAt, isRestored]) => {
-      const { pay, reverse, writeOffId, readLosses } = begin(kind);
-      for (const { minor, on, returnedAfter } of payments) {
-        const itemId = pay(minor, on);
-        if (returnedAfter !== undefined) reverse(itemId, on + returnedAfter);
-      }
-      const withdrawalId = withdrawnAt > 0 ? reverse(writeOffId, withdrawnAt * 10) : undefined;
-      if (withdrawalId && isRestored) reverse(withdrawalId, withdrawnAt * 10);
-      const endsAt = withdrawalId && !isRestored ? withdrawnAt * 10 : Infinity;
-      const sumPaid = (at: number) =>
-        sumBy(payments, ({ minor, on, returnedAfter = Infinity }) => (on < at && at < on + returnedAfter ? minor : 0));
-      expect(readLosses()).toEqual(readingDays.map((at) => (at > 10 && at < endsAt ? 500 - sumPaid(at) : 0)));
-    });
-    fc.assert(property, { seed: 1, numRuns: 200 });
-  });
+it('An earlier payment of a written-off claim outside of any joint action is no gain', () => {
+  const story = new Story();
+  story.world.now = day(10);
+  const claim = {
+    account: 'revenue:donations',
+    amount: money(500, story.currency),
+    isUnpaid: true,
+    supplierId,
+  } as const;
+  const dates = { paidAt: day(0), dueAt: day(2) };
+  const entered = story.does(EnterIncomeOrExpense, { ...claim, ...dates, reason: 'Due.', reference: 'V-1' }, treasurer);
+  story.confirm(entered);
+  const obligationId = idIn(entered, 'itemId');
+  story.writeOff(supplierId, obligationId);
+  story.confirm(story.enter(supplierId, 200, { direction: 'IN', obligationId, paidAt: day(3), evidence: receipt }));
+  expect(listLosses(story)).toEqual([0, 300, 300, 300, 300]);
 });

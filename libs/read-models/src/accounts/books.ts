@@ -21,7 +21,7 @@ export function enterIntoBooks(event: EventOfType<'ItemPosted' | 'ItemRedated'>,
     kind,
     itemId,
     originalId,
-    actionId: action?.id ?? null,
+    actionId: action && action.kind !== 'book' ? action.id : null,
     currency: amount.currency,
     correctsDay,
   } as const;

@@ -76,8 +76,8 @@ export function chooseShownSums(savingsByCluster: ReadonlyMap<string, readonly S
 /**
  * Leaves out the joint actions of one or two members, and as many others as it takes to hide them. Of three actions with
  * 2, 3 and 8 members, only the last is kept: with the second one too, subtraction from the total would reveal the first.
- * Each sum that some reader knows has to hide its own rest. That is the sum of a cluster, of all clusters, and of those
- * that are withheld from the agency.
+ * Each sum that some reader knows has to hide its own rest. That is the sum of a cluster, of all clusters, and of the
+ * clusters that are withheld from the agency.
  */
 export function keepShownActions(
   savings: readonly ActionSaving[],
@@ -92,16 +92,18 @@ export function keepShownActions(
   const shownIds = new Set(savings.map(({ actionId }) => actionId));
   const isShown = ({ actionId }: ActionSaving) => shownIds.has(actionId);
   // This choice is the same for all readers. Otherwise two answers could differ by one small part.
-  for (const known of [...byCluster.values(), listWithheld([]), savings]) {
+  for (const ofKnownSum of [...byCluster.values(), listWithheld([]), savings]) {
     const shownSums = chooseShownSums(
-      groupBy(known, (saving) => (isShown(saving) ? saving.actionId : '')),
+      groupBy(ofKnownSum, (saving) => (isShown(saving) ? saving.actionId : '')),
       [],
     );
-    for (const { actionId } of known) if (!shownSums.has(actionId)) shownIds.delete(actionId);
+    for (const { actionId } of ofKnownSum) if (!shownSums.has(actionId)) shownIds.delete(actionId);
   }
   for (const ofCluster of byCluster.values())
     if (!arePartsSafe(ofCluster, isShown, own)) for (const { actionId } of ofCluster) shownIds.delete(actionId);
-  const isAllSafe = [listWithheld([]), listWithheld(own), savings].every((known) => arePartsSafe(known, isShown, own));
+  const isAllSafe = [listWithheld([]), listWithheld(own), savings].every((ofKnownSum) =>
+    arePartsSafe(ofKnownSum, isShown, own),
+  );
   return isAllSafe ? savings.filter(isShown) : [];
 }
 

@@ -78,7 +78,7 @@ export const countedFrom = (
 
 /**
  * A later entry can change what a payment has recovered, for example if the write-off is withdrawn. That is booked on
- * the payment's day. This joins the two.
+ * the payment's day. This joins the payment and its correction.
  * @param entries the earliest first
  */
 export function withCorrectedRecoveries<Line extends Entry & { readonly balance: Money }>(

@@ -8,6 +8,7 @@ import { accept, ifSet, money, partId, type Instant, type StreamState } from '@j
 import { recordedActionStream } from '../../framework/streams';
 import { isPartConfirmed, type AnsweredPart } from '../../joint-action/record-confirmation';
 import type { AccountEvent, Action, Party } from '../events';
+import { withLossDates } from '../rules/loss-dates';
 import { buildReversal, Postings } from '../rules/postings';
 import { currentDueDate, type Item, type OpenAccount } from '../state/account';
 import { getMatches } from '../state/balances';
@@ -92,10 +93,8 @@ export const FollowRecord = systemCommand({
       const details = findDetails(record.state.current, party, shareOrOutlay);
       if (details) restateItems(postings, shareOrOutlay, details);
     }
-    if (originalsForSameThing(account.items, { action }).length === 0) return accept(...postings.events);
-    return accept<AccountEvent>(
-      ...postings.events,
-      ...answerEvents(account, action, findPart(record.state.current, party)),
-    );
+    const events = withLossDates(postings, now);
+    if (originalsForSameThing(account.items, { action }).length === 0) return accept(...events);
+    return accept<AccountEvent>(...events, ...answerEvents(account, action, findPart(record.state.current, party)));
   },
 });

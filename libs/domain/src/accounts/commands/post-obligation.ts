@@ -16,6 +16,7 @@ import { withoutPaidCredit } from '../rules/lowered-advances';
 import { obligationFields, newDebt, type Obligation } from '../rules/obligation';
 import { dateObligation } from '../rules/obligation-dates';
 import { listOwnBills } from '../rules/own-bills';
+import { withLossDates } from '../rules/loss-dates';
 import { Postings } from '../rules/postings';
 import { openAccount, findItem, type AccountState, type OpenAccount } from '../state/account';
 import { billsOfIncrease } from '../state/increases';
@@ -55,7 +56,8 @@ export const PostObligation = systemCommand({
     const postings = new Postings(account, now, details, matchesOnce);
     if (lowersDebtByDecision) postDecision(postings, obligation, namedItem, amount.minor);
     else if (amount.minor !== 0) postChanges(postings, obligation, amount, now, getRules(association));
-    return accept(...postings.events.map((event) => markChangeByDispute(postings.account, event)));
+    const events = postings.events.map((event) => markChangeByDispute(postings.account, event));
+    return accept(...withLossDates({ account: postings.account, events }, now));
   },
 });
 
@@ -93,7 +95,7 @@ function withDebtId({ items }: OpenAccount, obligation: Obligation, bill: NewIte
 }
 
 /** Marks a posting that follows from the decision on a dispute. Other postings stay as they are. */
-function markChangeByDispute({ items }: OpenAccount, event: Postings['events'][number]): AccountEvent {
+function markChangeByDispute({ items }: OpenAccount, event: Postings['events'][number]): typeof event {
   if (!isChangeByDispute(event.data)) return event;
   const bill = items.get(event.data.undoes ?? '');
   // `isIncreaseOnly` marks a dispute that is only about a later increase of a debt. The credit note then has the tax

@@ -40,12 +40,11 @@ export const ItemRedated = defineEvent(
   {
     ...ofAccount,
     itemId: idSchema,
-    action: actionSchema,
+    action: described(actionSchema, 'For a write-off outside of any joint action, the kind is `book`.'),
     step: oneOfSchema(['OFF', 'ON']),
     datedAt: described(instantSchema, 'The accounting date of the lines.'),
     lines: described(listSchema(entryLineSchema, 2), 'A double entry. Those of the two steps cancel each other out.'),
     openChange: optional(openChangeSchema, 'What it opened or took back of an item. That moves with it.'),
-    limitsLoss: optional(Type.Literal(true), 'It keeps each day’s loss between zero and what was written off by then.'),
     ...revisedItemsField,
     ...earnedField,
     currency: optional(moneySchema.properties.currency, 'The currency of the lines. It is set with `earnedAt`.'),

@@ -16,13 +16,10 @@ export interface Shown {
   readonly payments?: Readonly<Record<string, number>>;
 }
 
-/** A change of a write-off on an accounting date. `minor` is added to its loss, and `approved` to its amount. */
+/** An amount that is added on an accounting date. */
 export interface LossChange {
   readonly at: Instant;
   readonly minor: number;
-  readonly approved?: number;
-  /** Set if it only keeps the loss within its limits. */
-  readonly isLimit?: true;
 }
 
 /**
@@ -44,7 +41,7 @@ export interface Item extends Readonly<Omit<NewItem, 'amount' | 'dueAt' | 'count
   readonly lackingCredit?: number;
   /** For a write-off: the bill that it names. */
   readonly meantFor?: string;
-  /** For a write-off: how its amount and its loss changed. */
+  /** For a write-off: how the books changed its loss. */
   readonly losses?: readonly LossChange[];
   /** Set if this write-off, or this bill's latest dispute, names an increase but covers its whole debt. */
   readonly coversDebt?: true | undefined;
