@@ -11,7 +11,7 @@ import type { NewItem } from '../events';
 import { currentDueDate, isOfAction, findOriginalItemId, type Item, type OpenAccount } from '../state/account';
 import { freeCredit, openItems, reservedCredit } from '../state/balances';
 import { isOnHold } from '../state/disputed-bills';
-import { loanSettlementId, followsFrom } from '../state/item-ids';
+import { loanSettlementId, followsFrom, toObligationId } from '../state/item-ids';
 import { allItems } from '../state/items';
 import { isShareOfOutlay, outlastsCorrection } from '../state/records';
 import { Draft } from './draft';
@@ -80,19 +80,20 @@ export function matchOpenItems(draft: Draft): void {
   // This leaves out credit that is reserved for payments to the party that still wait for confirmation. A payer's money
   // needs no such limit, since it is matched only with payments back to the payer.
   let spareCredit = freeCredit(draft.account);
-  for (const { debit, credit } of withFreedCreditFirst(draft, freePairs))
+  for (const { debit, credit } of withNewCreditFirst(draft, freePairs))
     if (debit.payer) draft.match(debit.itemId, credit.itemId);
     else spareCredit -= draft.match(debit.itemId, credit.itemId, spareCredit);
 }
 
 /**
- * A waiting payout keeps the credit that it had. If that credit paid a debt in place of money that a correction has
- * freed, a bill that is issued again could not get this money back.
+ * A waiting payout keeps the credit that it had, so debts are paid with what this posting brings or frees. Otherwise
+ * the payout would lose its credit if the posting is taken back, and a bill that is issued again its freed payment.
  */
-function withFreedCreditFirst({ account, changes }: Draft, pairs: Pair[]): Pair[] {
+function withNewCreditFirst({ account, changes, by: postedId }: Draft, pairs: Pair[]): Pair[] {
   if (reservedCredit(account) === 0) return pairs;
   const freedIds = new Set(changes.filter(({ minor }) => minor < 0).map(({ credit }) => credit));
-  return partition(pairs, ({ credit }) => freedIds.has(credit.itemId)).flat();
+  const isNew = ({ itemId }: Item) => freedIds.has(itemId) || toObligationId(itemId) === toObligationId(postedId);
+  return partition(pairs, ({ credit }) => isNew(credit)).flat();
 }
 
 /**
