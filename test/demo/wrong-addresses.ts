@@ -1,7 +1,8 @@
 // Mistypes each part of the path and each parameter of every kind of address that the crawl has opened.
 import { partition, uniqBy } from 'es-toolkit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { routes, type Address } from '@jointly/console-contract';
+import { drawValues } from '../support/harness/draw';
 import { findBrokenText } from '../support/harness/broken-text';
 import { withoutIds, type Opened } from './every-page';
 
@@ -39,7 +40,7 @@ const publicPaths = [
 ].map((url) => url.replace(/:\w+|\*/g, 'x'));
 
 let seed = 0;
-const draw = <Value>(values: fc.Arbitrary<Value>): Value => fc.sample(values, { seed: ++seed, numRuns: 1 })[0]!;
+const draw = <Value>(values: fc.Arbitrary<Value>): Value => drawValues(values, ++seed, 1)[0]!;
 
 const parse = (path: string) => new URL(path, 'http://console');
 const kindOf = (path: string) => withoutIds(parse(path).pathname).replace(/^\/\w+\//, '');

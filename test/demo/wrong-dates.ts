@@ -1,6 +1,6 @@
 // Finds every date in the arguments and inputs of the schema, and sends extreme, impossible and swapped values.
 import { randomUUID } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   getNamedType,
   getNullableType,
@@ -14,6 +14,7 @@ import {
   type GraphQLInputType,
   type GraphQLOutputType,
 } from 'graphql';
+import { drawValues } from '../support/harness/draw';
 import { requestJson } from '../support/harness/json-request';
 import { schema } from '../security/permissions/requests';
 import { sample, type Named } from '../security/permissions/samples';
@@ -33,7 +34,7 @@ const first = '0000-01-01T00:00:00.000Z';
 const last = '9999-12-31T23:59:59.999Z';
 const usual = '2026-03-01T00:00:00.000Z';
 const anyTime = fc.date({ min: new Date(first), max: new Date(last), noInvalidDate: true }).map((at) => at.toJSON());
-const drawn = fc.sample(anyTime, { seed: 1, numRuns: 2, unbiased: true });
+const drawn = drawValues(fc.noBias(anyTime), 1, 2);
 const times = [
   first,
   last,

@@ -1,10 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
+import { CORE_SCHEMA, load, mergeTag } from 'js-yaml';
 import { readSettings, settingsTable } from '../../apps/api/src/core/settings/settings';
 import { findPreparation } from './server-page';
-
-// Without types of its own here.
-const { load } = jest.requireActual<{ load(text: string): unknown }>('js-yaml');
 
 // No container is started by the tests: what they can see is that the files agree with each other and with the server.
 
@@ -35,7 +33,7 @@ interface Compose {
 const withDefaults = read('docker-compose.yml')
   .replaceAll(/\$\{(PUBLISH_ON|JOINTLY_BACKUP_TO):.*\}/g, (_, name) => (name === 'PUBLISH_ON' ? '' : "''"))
   .replaceAll(/(?<!\$)\$\{(?:JOINTLY|BACKUP)\w+:-([^}]+)\}/g, '$1');
-const { services, volumes } = load(withDefaults) as Compose;
+const { services, volumes } = load(withDefaults, { schema: CORE_SCHEMA.withTags(mergeTag) }) as Compose;
 const servers = Object.entries(services).filter(([, { image }]) => image === 'jointly');
 const databases = Object.entries(services).filter(([name]) => /^eventstoredb[-\d]*$/.test(name));
 
@@ -144,8 +142,8 @@ describe('Dockerfile', () => {
 
   it('builds in one stage and ships another, which runs without privileges', () => {
     expect(lines.filter((line) => line.startsWith('FROM'))).toEqual([
-      'FROM node:24-bookworm AS build',
-      'FROM node:24-bookworm-slim',
+      'FROM node:26-bookworm AS build',
+      'FROM node:26-bookworm-slim',
     ]);
     expect(lines.findLast((line) => line.startsWith('USER'))).toBe('USER node');
   });

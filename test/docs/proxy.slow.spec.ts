@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
+import { load } from 'js-yaml';
 import { itWith } from '../storage/faults/real-faults';
 import { Client } from '../support/harness/client';
 import { freePort } from '../support/harness/free-port';
@@ -16,7 +17,6 @@ import { found } from '../support/scenes/village';
 import { runNginx } from './proxies';
 import { fileOnPage } from './server-page';
 
-const { load } = jest.requireActual<{ load(text: string): unknown }>('js-yaml');
 const read = (file: string): string => readFileSync(join(__dirname, '../..', file), 'utf8');
 
 // Compose reads `$$` as `$`.

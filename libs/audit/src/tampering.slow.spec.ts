@@ -1,5 +1,5 @@
 import { generateKeyPairSync } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { deadlineEventId, later, leafBody, systemActor, type EventMetadata, type StoredEvent } from '@jointly/kernel';
 import { stranger } from '@jointly/domain/testing';
 import { parseLogEntry, hideEntry, readKept, type Entry } from '.';
@@ -173,7 +173,7 @@ describe('Verifying an audit export detects tampering if', () => {
   it('any single character was changed at random', async () => {
     const whole = lines.join('\n');
     await fc.assert(
-      fc.asyncProperty(fc.nat(whole.length - 1), fc.constantFrom(...'0aZ"{'), async (place, character) => {
+      fc.property(fc.nat(whole.length - 1), fc.constantFrom(...'0aZ"{'), async (place, character) => {
         fc.pre(whole[place] !== character);
         const { faultsInAll, unmet } = await verified(
           `${whole.slice(0, place)}${character}${whole.slice(place + 1)}`.split('\n'),

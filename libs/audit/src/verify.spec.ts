@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   days,
   eventId,
@@ -109,7 +109,7 @@ describe('an export of a whole purchase', () => {
   it('is valid whatever quantities the members requested', async () => {
     const quantities = fc.array(fc.integer({ min: 100, max: 5000 }).map(String), { minLength: 3, maxLength: 6 });
     await fc.assert(
-      fc.asyncProperty(quantities, async (wants) => {
+      fc.property(quantities, async (wants) => {
         expect((await verified(exported(entriesOf(purchase(wants).world.log)))).faults).toEqual([]);
       }),
       { numRuns: 8 },

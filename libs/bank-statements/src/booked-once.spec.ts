@@ -1,5 +1,5 @@
 // Generated years in which a treasurer types some payments and imports overlapping lists, in any order.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { groupBy } from '@jointly/kernel';
 import { compare, type BookedMovement } from './comparison';
 
@@ -31,7 +31,7 @@ const year = fc.record({
 });
 
 it('Every payment is booked exactly once, however manual entries and imported bank statements overlap', async () => {
-  const check = fc.asyncProperty(year, async ({ payments, lists, openedOn }) => {
+  const check = fc.property(year, async ({ payments, lists, openedOn }) => {
     const bankRows = payments.map(({ payer, period, day, ...typing }, id) => {
       const { text, ...paid } = payers[payer]!;
       return { id, ...paid, ...typing, reference: text, number: period * 28 + day, day: dayOf(period * 28 + day) };

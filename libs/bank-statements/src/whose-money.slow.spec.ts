@@ -1,5 +1,5 @@
 import { sortBy } from 'es-toolkit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { makePaymentReference } from '@jointly/domain';
 import { readList } from '@jointly/tables';
 import { compare, type BookedMovement } from './comparison';
@@ -67,7 +67,7 @@ it('After any series of overlapping statements, each member is credited exactly 
   });
   const anyPayments = fc.array(anyPayment, { minLength: 2, maxLength: 12 });
   const anySeries = fc.array(anyStatement, { minLength: 1, maxLength: 4 });
-  const property = fc.asyncProperty(anyPayments, anySeries, anyStatement, async (drawn, series, last) => {
+  const property = fc.property(anyPayments, anySeries, anyStatement, async (drawn, series, last) => {
     const paid = sortBy(drawn, ['day']).map((payment, number) => ({ ...payment, number }));
     const foreign = { id: '2222', currency: 'PLN', payments: [{ ...paid[0]!, payer: 'Abroad', number: 99 }] };
     const book: BookedMovement[] = [];

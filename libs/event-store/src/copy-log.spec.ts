@@ -1,6 +1,6 @@
 import { associationId, streamId } from '@jointly/kernel';
 import type { EventId, Instant, PersonId, StoredEvent, StreamId } from '@jointly/kernel';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { copyLog, LogsDiffer } from './copy-log';
 import { openMemoryEventStore } from './testing/memory-event-store';
 import { noStream, type Append, type EventStore, type SequencedEvent } from './port';
@@ -74,7 +74,7 @@ const interruptions = fc.array(fc.tuple(fc.nat({ max: 12 }), fc.boolean()), { ma
 
 test('copyLog can be interrupted anywhere and resumed, and keeps the order of events', async () => {
   await fc.assert(
-    fc.asyncProperty(histories, interruptions, async (history, stops) => {
+    fc.property(histories, interruptions, async (history, stops) => {
       const from = await logOf(history);
       const target = openMemoryEventStore();
       for (const [appends, lostAnswer] of stops)
@@ -92,7 +92,7 @@ const nothing: fc.Arbitrary<[StreamId, number][]> = fc.constant([]);
 
 test('copyLog accepts only a target whose events are a prefix of the source’s', async () => {
   await fc.assert(
-    fc.asyncProperty(histories, fc.nat({ max: 60 }), fc.oneof(nothing, histories), async (history, shared, more) => {
+    fc.property(histories, fc.nat({ max: 60 }), fc.oneof(nothing, histories), async (history, shared, more) => {
       const from = await logOf(history);
       const target = await logOf([...history.slice(0, shared), ...more]);
       const originals = await eventsOf(from);

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   consistencySpans,
   emptyFrontier,
@@ -73,8 +73,8 @@ describe('A Merkle proof by RFC 6962', () => {
     root: calculateTreeRoot(of.reduce(withLeaf, emptyFrontier)),
   });
 
-  it('shows consistency only if the earlier tree is an unchanged prefix of the later one', () => {
-    fc.assert(
+  it('shows consistency only if the earlier tree is an unchanged prefix of the later one', async () => {
+    await fc.assert(
       fc.property(anyTrees, ({ size, first, changed }) => {
         const all = many.slice(0, size);
         const proof = rootsOf(consistencySpans(first, size), all);

@@ -1,5 +1,5 @@
 import { sha256 } from '@noble/hashes/sha2.js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { emptyFrontier, withLeaf, hashLeaf, packRoots, calculateTreeRoot, unpackRoots } from '.';
 
 const leaves = (count: number): Uint8Array[] =>
@@ -26,8 +26,8 @@ test('a tree that grew leaf by leaf has the root that RFC 6962 defines, at every
   }
 });
 
-test('a saved and loaded tree continues like the original', () => {
-  fc.assert(
+test('a saved and loaded tree continues like the original', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 70 }), fc.integer({ min: 1, max: 70 }), (before, after) => {
       const all = leaves(before + after);
       const first = all.slice(0, before).reduce(withLeaf, emptyFrontier);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { writeCsvRow } from './csv';
 import { rowsOfText } from './text';
 
@@ -6,13 +6,13 @@ const pieces = ["'", "'", '"', '=', '+', '-', '@', '€', '90', 's', 'é', ' ', 
 const anyText = fc.array(fc.constantFrom(...pieces), { maxLength: 5 }).map((parts) => parts.join('').trim());
 
 describe('A CSV file', () => {
-  it.each(['.', ','])('is read as it was written, with the decimal mark "%s"', (decimalMark) => {
+  it.each(['.', ','])('is read as it was written, with the decimal mark "%s"', async (decimalMark) => {
     const readsBack = fc.property(fc.array(anyText, { minLength: 1 }), anyText, (names, cluster) => {
       const rows = [['Name', 'Cluster', 'Village'], ...names.map((name) => [name, cluster, 'Dorze'])];
       const text = rows.map((row) => writeCsvRow(row, decimalMark)).join('');
       expect(rowsOfText(text)).toEqual([...rows, ['']]);
     });
-    fc.assert(readsBack, { seed: 1, numRuns: 1_000 });
+    await fc.assert(readsBack, { seed: 1, numRuns: 1_000 });
   });
 
   it('has an added apostrophe only before a formula, or before an apostrophe that would be lost', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Language } from './figure';
 import { typedFigure, type TypedFigure } from './typed-figure';
 
@@ -57,11 +57,11 @@ describe('typedFigure: a typed number', () => {
     expect(read('en', of, decimals, text)).toEqual(refusal);
   });
 
-  it('is never misread, whichever group and decimal marks it uses', () => {
+  it('is never misread, whichever group and decimal marks it uses', async () => {
     const marks = fc.constantFrom(...(['.,', ',.', ' ,', ' .', "'.", '\u202f,'] as const));
     const language = fc.constantFrom<Language>('en', 'fr', 'es', undefined);
     const figure = fc.tuple(fc.integer({ min: 0, max: 1e9 }), fc.integer({ min: 0, max: 99 }));
-    fc.assert(
+    await fc.assert(
       fc.property(
         figure,
         marks,

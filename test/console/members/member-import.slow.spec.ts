@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { eventually } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
@@ -130,7 +130,7 @@ test('A coordinator imports a list of members', async () => {
       { name, village: name, person: name, hasPhones: fc.boolean() },
       { requiredKeys: ['name'] },
     );
-    const members = fc.sample(member, { seed: 56, numRuns: 30 }).map(({ hasPhones, ...one }, n) => ({
+    const members = (await fc.sample(member, { seed: 56, numRuns: 30 })).map(({ hasPhones, ...one }, n) => ({
       ...one,
       ...(n % 2 === 0 ? { registrationNumber: `00${n}` } : { isNew: true }),
       ...(hasPhones && { phones: [`09440000${n + 10}`, `09550000${n + 10}`] }),

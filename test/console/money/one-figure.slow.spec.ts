@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { caughtUp } from '../../support/harness/caught-up';
 import { moveClock, proposals, verdict } from '../../support/harness/client';
 import { expectSoundLog } from '../../support/harness/command-line';
@@ -60,7 +60,7 @@ test.each(isLongRun ? [67] : [66])(
   'In year %d of random bookkeeping, all pages, lists and statements show the same figures',
   async (seed) => {
     const books = await openBooks();
-    const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 5000 });
+    const numbers = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 5000 });
     const below = (limit: number) => numbers.pop()! % limit;
     const names = Object.keys(steps);
     const done: string[] = [];

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { StoredEvent, StreamId } from '@jointly/kernel';
 import { openSqliteFeed, verifyLog, type Append } from '@jointly/event-store';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { deliveredAfter, exampleEvent, purchase, sidama } from '../../storage/contract/example-events';
 import { RemoteStore, type RemoteOutcome } from '../../storage/crash/remote-store';
 import { ModelLog, type Expected } from './model-log';
@@ -150,7 +150,7 @@ async function follows(steps: readonly Step[], directory: string): Promise<void>
 test(
   'the SQLite log matches a simple model after any appends, repeats and kills',
   async () => {
-    const property = fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 8 }), async (steps) => {
+    const property = fc.property(fc.array(step, { minLength: 1, maxLength: 8 }), async (steps) => {
       const directory = await mkdtemp(join(tmpdir(), 'jointly-model-'));
       await follows(steps, directory).finally(() => rm(directory, { recursive: true }));
     });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { days, later, money, type AnyCommandDefinition, type RecordedEvent, type PersonId } from '@jointly/kernel';
 import {
   ApproveInvoice,
@@ -238,9 +238,9 @@ const detours = fc.array(fc.tuple(fc.nat(good.length), fc.tuple(fc.constantFrom(
   maxLength: 40,
 });
 
-it('the books stay right and everything can be undone, in any order of purchases, uses, payments and corrections', () => {
+it('the books stay right and everything can be undone, in any order of purchases, uses, payments and corrections', async () => {
   const reached = { closed: 0, reopened: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(detours, (extra) => {
       const season = new Season();
       const tried = [...good];

@@ -2,7 +2,8 @@
 // do, such as "purchase: the supplier sends a credit note", and has the seed for the move's random choices.
 // The names that begin with `any` are generators of fast-check.
 import { mapKeys, mapValues, omit } from 'es-toolkit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { drawValues } from '../../support/harness/draw';
 import { chooseTimeZone } from './founding';
 import { associationMoves } from './moves/association';
 import { inConsortium } from './moves/business';
@@ -152,14 +153,14 @@ function addRecords({ seed, steps }: History): History {
   const earlierMoves = steps.map(([subject, move]) => [subject, move] as const);
   const frequent = ['record', 'record', 'record', 'record', 'split'];
   const groups = [...frequent, ...Object.keys(memberMoves), ...Object.keys(commonMoves)].map(listMoves);
-  return { seed, steps: [...steps, ...fc.sample(anyStepFrom([...groups, earlierMoves]), { seed, numRuns: 36 })] };
+  return { seed, steps: [...steps, ...drawValues(anyStepFrom([...groups, earlierMoves]), seed, 36)] };
 }
 
 /** A quarter of the histories go on with what happens around due days. These steps have their own stream too. */
 function addLateness({ seed, steps }: History): History {
   if (seed % 4 !== 1) return { seed, steps };
   const groups = ['lateness', 'lateness', 'lateness', 'payments', 'disputes'].map(listMoves);
-  return { seed, steps: [...steps, ...fc.sample(anyStepFrom(groups), { seed, numRuns: 10 })] };
+  return { seed, steps: [...steps, ...drawValues(anyStepFrom(groups), seed, 10)] };
 }
 
 /** A sixth of the histories repeat some moves while officers have interests. The steps before stay as they are. */
@@ -168,7 +169,7 @@ function addInterests({ seed, steps }: History): History {
   const [inSupplier, inBuyer, ending] = listMoves('interests').map((move): Step => [...move, seed, 'plainly']);
   const earlierMoves = steps.map(([subject, move]) => [subject, move] as const);
   const groups = [earlierMoves, earlierMoves, listMoves('record'), listMoves('payments')];
-  const dealings = fc.sample(anyStepFrom(groups), { seed, numRuns: 8 });
+  const dealings = drawValues(anyStepFrom(groups), seed, 8);
   return { seed, steps: [...steps, inSupplier!, inBuyer!, ...dealings.toSpliced(6, 0, ending!)] };
 }
 

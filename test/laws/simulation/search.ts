@@ -1,5 +1,5 @@
 // Looks for a history that breaks a law, and shrinks it to a short story.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { withFigures } from './figures';
 import { anyHistory, playHistory, type History } from './history';
 import { Breach, type Law } from './laws/law';
@@ -51,6 +51,7 @@ export async function trySeed(seed: number, laws: readonly Law[], shrinkSeconds 
     shortest = finding ?? shortest;
     return !finding;
   };
-  await fc.check(fc.asyncProperty(new ShrinkingHistories(anyHistory), holds), { seed, numRuns: 1 });
+  // Without its default plugins, fast-check does not throw when the property fails.
+  await fc.assert(fc.property(new ShrinkingHistories(anyHistory), holds), { seed, numRuns: 1, noDefaultPlugins: true });
   return shortest && `${shortest.report}\nPlay it again: npm run simulate -- --seed ${seed}`;
 }

@@ -1,5 +1,5 @@
 // Shrinks a history that breaks a law: it offers fast-check shorter and simpler histories to try.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { History } from './history';
 
 /** Says where shrinking goes on: the next attempt leaves out `size` steps before the index `end`. */
@@ -51,8 +51,8 @@ export class ShrinkingHistories extends fc.Arbitrary<History> {
     return false;
   }
 
-  shrink(history: History, lastCut: Cut): fc.Stream<fc.Value<History>> {
-    const simpler = fc.stream(simplify(history)).map((value) => new fc.Value(value, { size: 0, end: 0 }));
-    return fc.stream(shorten(history, lastCut)).join(simpler);
+  *shrink(history: History, lastCut: Cut): Generator<fc.Value<History>> {
+    yield* shorten(history, lastCut);
+    for (const simpler of simplify(history)) yield new fc.Value(simpler, { size: 0, end: 0 });
   }
 }

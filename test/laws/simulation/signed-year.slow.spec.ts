@@ -3,7 +3,7 @@ import { CloseYear, RecordPastUse } from '@jointly/domain';
 import { etb, RecordStory, price, testAssociation } from '@jointly/domain/testing';
 import { daysAfter, daysBefore, later } from '@jointly/kernel';
 import { omit, range } from 'es-toolkit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { addUpResultLines, withFigures } from './figures';
 import { buyerId, members } from './founding';
 import { anyHistory, playHistory, tours, type History } from './history';
@@ -39,7 +39,7 @@ describe('Closed statements and explained savings', () => {
   });
 
   it.each(seeds)('follow from the events in the random history of seed %i', async (seed) => {
-    const history = fc.sample(anyHistory, { seed, numRuns: 1 })[0]!;
+    const history = (await fc.sample(anyHistory, { seed, numRuns: 1 }))[0]!;
     await expect(checkLaws(history, playLate(history, 4 * seed))).resolves.toBeUndefined();
   });
 

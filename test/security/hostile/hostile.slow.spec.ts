@@ -1,6 +1,6 @@
 import { Agent, request } from 'node:http';
 import { connect } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { enterWith, codesFor } from '../../support/harness/sign-in';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { castFor } from '../permissions/cast';
@@ -59,7 +59,7 @@ describe('a server that gets abusive requests', () => {
   });
 
   it(`answers ${count} malformed requests without an internal error, and serves valid ones meanwhile`, async () => {
-    const requests = fc.sample(hostileRequests(cast.named), { numRuns: count, seed: 12 });
+    const requests = await fc.sample(hostileRequests(cast.named), { numRuns: count, seed: 12 });
     const faults: object[] = [];
     while (requests.length > 0) {
       const some = requests.splice(0, 500);

@@ -15,7 +15,7 @@ const batchSize = 100;
 /** The reader waits when it is this many batches ahead, so that a long log does not fill the memory. */
 const maxUnanswered = 30;
 
-/** Node.js 24 would give new objects up to 192 MB. */
+/** Node.js would give new objects up to 192 MB. */
 const resourceLimits = { maxYoungGenerationSizeMb: 24 };
 
 /**
@@ -28,7 +28,7 @@ const usualHeapGrowth = '--semi-space-growth-factor=2 --heap-growing-percent=0';
 export class RulesThread {
   private readonly worker: Worker;
   /** Reading an answer throws if the thread has failed. */
-  private readonly answers: AsyncIterator<unknown[], unknown[]>;
+  private readonly answers: AsyncIterator<unknown[], undefined>;
   private messages: RulesMessage[] = [];
   private unansweredCount = 0;
 
@@ -66,6 +66,6 @@ export class RulesThread {
   private async readAnswer(): Promise<unknown> {
     const { value } = await this.answers.next();
     this.unansweredCount--;
-    return value[0];
+    return value?.[0];
   }
 }

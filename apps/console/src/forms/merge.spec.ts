@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { writeFirstValues, type FirstValue } from './first-values';
 import { mergeChanges } from './merge';
 import { toForm } from './requests';
@@ -28,7 +28,7 @@ function readLines(form: FormData): Record<string, unknown> {
   );
 }
 
-it('Merging two people’s edits of a form keeps each changed line, and asks about a line that both changed', () => {
+it('Merging two people’s edits of a form keeps each changed line, and asks about a line that both changed', async () => {
   const quantity = fc.constantFrom('1', '2', '3');
   const delivery = fc.record({ flour: quantity, oil: quantity, salt: quantity });
   const order = fc.shuffledSubarray(['flour', 'oil', 'salt'] as const, { minLength: 3 });
@@ -41,7 +41,7 @@ it('Merging two people’s edits of a form keeps each changed line, and asks abo
     expect(asked).toEqual(clashing.map((article) => `lines.${articles.indexOf(article)}.quantity`));
     expect(mergeChanges(form, lines(reordered)).clashes).toEqual([]);
   });
-  fc.assert(property, { seed: 80, numRuns: 300 });
+  await fc.assert(property, { seed: 80, numRuns: 300 });
 });
 
 it('If two people each add a row to the same form at the same time, both rows are saved', () => {

@@ -4,7 +4,6 @@ import { hiding } from './hiding';
 import { places } from './places';
 import { rules } from './rules';
 
-export type { Check } from './check';
 export { invariants } from './invariants';
 export { Rights } from './rights';
 

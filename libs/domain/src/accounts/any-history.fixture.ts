@@ -1,5 +1,5 @@
 // Random histories of one account.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { days, later, money, systemActor, type RecordedEvent, type Instant, type NewFact } from '@jointly/kernel';
 import { campaignStream } from '../framework/streams';
 import { campaignOpened, idIn, memberId, testAssociation, Story, treasurer } from '../testing';

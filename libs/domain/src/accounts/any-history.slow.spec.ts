@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { accountStream } from '../framework/streams';
 import { memberId, testAssociation } from '../testing';
 import { Histories, soon, step, which } from './any-history.fixture';
 
 describe('For any history of an account,', () => {
-  it('the balances match a simple reference ledger, and every entry adds up to zero', () => {
-    fc.assert(
+  it('the balances match a simple reference ledger, and every entry adds up to zero', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 1, maxLength: 25 }), (steps) => {
         const history = new Histories();
         for (const take of steps) {
@@ -18,8 +18,8 @@ describe('For any history of an account,', () => {
     );
   });
 
-  it('reversing an item and then reversing that reversal restores the earlier state', () => {
-    fc.assert(
+  it('reversing an item and then reversing that reversal restores the earlier state', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 1, maxLength: 15 }), which, fc.option(soon), (steps, item, due) => {
         const history = new Histories();
         history.owe(100, 0, 5);

@@ -1,5 +1,5 @@
 // A bill of 9,000 is 80 days overdue, and the member has paid 500 of it. Amounts are the member's sixth, in birr.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { daysAfter } from '@jointly/kernel';
 import { bills, delegateOf, etb, idIn, isLongRun } from '../testing';
 import { voids } from './billing-again.fixture';
@@ -36,7 +36,7 @@ const steps: Record<string, (debt: LateDebt, choice: number) => unknown> = {
 
 const anyStep = fc.tuple(fc.constantFrom(...Object.keys(steps)), fc.nat(5));
 
-it('A late debt stays one missed commitment, and only a lower amount improves its record, whatever is done about it', () => {
+it('A late debt stays one missed commitment, and only a lower amount improves its record, whatever is done about it', async () => {
   const property = fc.property(fc.array(anyStep, { minLength: 5, maxLength: 12 }), (sequence) => {
     const debt = new LateDebt({ paid });
     const { dueDates, expected: firstFigure } = trustIn(debt.story);
@@ -61,10 +61,10 @@ it('A late debt stays one missed commitment, and only a lower amount improves it
     }
     expect(debt.story.world.startOver()).toEqual([]);
   });
-  fc.assert(property, { numRuns: isLongRun ? 60 : 15, seed: 7 });
+  await fc.assert(property, { numRuns: isLongRun ? 60 : 15, seed: 7 });
 });
 
-it('Corrections up and down under one number leave no trace once the first amount is back', () => {
+it('Corrections up and down under one number leave no trace once the first amount is back', async () => {
   const anyAmounts = fc.array(fc.constantFrom(900, 7_000, 9_000, 9_400, 9_900), { minLength: 2, maxLength: 5 });
   const property = fc.property(fc.constantFrom(0, paid, 9_000_00), anyAmounts, (paidAtOnce, amounts) => {
     const debt = new LateDebt({ paid: paidAtOnce });
@@ -74,5 +74,5 @@ it('Corrections up and down under one number leave no trace once the first amoun
     for (const birr of [...amounts, 9_000]) debt.correctUnderSameNumber(birr);
     expect(figures()).toEqual(before);
   });
-  fc.assert(property, { numRuns: isLongRun ? 40 : 10, seed: 7 });
+  await fc.assert(property, { numRuns: isLongRun ? 40 : 10, seed: 7 });
 });

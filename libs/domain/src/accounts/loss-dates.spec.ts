@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { sumBy } from 'es-toolkit';
 import { daysAfter, money, sumMinor, systemActor, type RecordedEvent } from '@jointly/kernel';
 import { idIn, morning, receipt, Story, supplierId, treasurer } from '../testing';
@@ -151,8 +151,11 @@ describe('The loss on days 5, 15, 25, 35 and 45, after a bill of 500 was written
     expect(book.readLosses()).toEqual(losses);
   });
 
-  it('is the smaller of what is written off and what is unpaid on each day, whatever the order of entry', () => {
-    fc.assert(fc.property(anyKind, fc.constantFrom(500, 300), anySteps, requireDailyLoss), { seed: 1, numRuns: 400 });
+  it('is the smaller of what is written off and what is unpaid on each day, whatever the order of entry', async () => {
+    await fc.assert(fc.property(anyKind, fc.constantFrom(500, 300), anySteps, requireDailyLoss), {
+      seed: 1,
+      numRuns: 400,
+    });
   });
 });
 

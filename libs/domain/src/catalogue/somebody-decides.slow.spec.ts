@@ -1,5 +1,5 @@
 // Nothing waits for nobody: every kind of proposal is put before two or three officers who are all members.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { memoize, uniq } from 'es-toolkit';
 import type { DomainEvent, EnterpriseId, PersonId, StreamId } from '@jointly/kernel';
 import { lookUp } from '../framework/proposals';
@@ -94,9 +94,16 @@ function findDeciders({ world, proposal, log, proposer, now }: Case, { roles, fi
   };
 }
 
-const outcomes = fc
-  .sample(boards, { seed: 67, numRuns: 15 })
-  .flatMap((board) => cases.map((proposalCase) => ({ ...proposalCase, board, ...findDeciders(proposalCase, board) })));
+const listOutcomes = async () =>
+  (await fc.sample(boards, { seed: 67, numRuns: 15 })).flatMap((board) =>
+    cases.map((proposalCase) => ({ ...proposalCase, board, ...findDeciders(proposalCase, board) })),
+  );
+
+let outcomes: Awaited<ReturnType<typeof listOutcomes>>;
+beforeAll(async () => {
+  outcomes = await listOutcomes();
+});
+
 const commandsOf = (someOutcomes: typeof outcomes): string[] =>
   uniq(someOutcomes.map(({ proposal }) => proposal.approve)).sort();
 

@@ -1,6 +1,6 @@
 // Whatever a supplier sends and officers void, a member pays the decided amount plus what its bill has risen.
 import { sumBy } from 'es-toolkit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { daysAfter } from '@jointly/kernel';
 import { VoidInvoice } from '../kinds/bulk-purchase';
 import { Disputes, etb, memberId, morning, PurchaseStory, treasurer, isLongRun } from '../testing';
@@ -68,7 +68,7 @@ function order(isPrepaid: boolean): PurchaseStory {
   return story.order().deliver('300');
 }
 
-it('A member pays the decided amount plus any rise of its bill, and its freight, after any invoices and credit notes', () => {
+it('A member pays the decided amount plus any rise of its bill, and its freight, after any invoices and credit notes', async () => {
   const setting = fc.record({ isPrepaid: fc.boolean(), hasFreight: fc.boolean(), relief: fc.constantFrom(5_000, 200) });
   const property = fc.property(setting, fc.array(anyStep, { minLength: 3, maxLength: 9 }), (given, steps) => {
     const story = order(given.isPrepaid);
@@ -95,5 +95,5 @@ it('A member pays the decided amount plus any rise of its bill, and its freight,
     }
     expect(story.world.startOver()).toEqual([]);
   });
-  fc.assert(property, { numRuns: isLongRun ? 80 : 20, seed: 79 });
+  await fc.assert(property, { numRuns: isLongRun ? 80 : 20, seed: 79 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { RecordRoundEmpties } from '../kinds/order-round';
 import { CorrectMeterReading } from '../kinds/shared-asset/commands';
 import { article, AssetStory, custodian, Disputes, etb, memberId, price, RoundStory, tomorrow } from '../testing';
@@ -6,7 +6,7 @@ import { billAccepting, honey, takeExtra } from '../testing';
 
 const ama = memberId(1);
 
-it('After a disputed round is billed again, a member owes the decided amount plus any later rise of its bill', () => {
+it('After a disputed round is billed again, a member owes the decided amount plus any later rise of its bill', async () => {
   const property = fc.property(fc.array(fc.integer({ min: 1, max: 16 }), { maxLength: 5 }), (corrections) => {
     const story = new RoundStory()
       .agreed([article('SALT', '10')])
@@ -34,7 +34,7 @@ it('After a disputed round is billed again, a member owes the decided amount plu
     }
     expect(story.world.startOver()).toEqual([]);
   });
-  fc.assert(property, { numRuns: 40, seed: 48 });
+  await fc.assert(property, { numRuns: 40, seed: 48 });
 });
 
 it('A member whose bill mediators lowered still gets the deposit back for returned containers', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { VoidInvoice } from '../kinds/bulk-purchase';
 import { Disputes, etb, memberId, PurchaseStory, treasurer } from '../testing';
 
@@ -145,7 +145,7 @@ describe('The mediators’ decision on a member’s disputed bill', () => {
     },
   );
 
-  it('determines what the member owes, whichever credit notes and invoices are voided before or after it', () => {
+  it('determines what the member owes, whichever credit notes and invoices are voided before or after it', async () => {
     const step = fc.oneof(
       fc.record({ notes: fc.subarray([900, 7_000, 20_000], { minLength: 1 }), lastFirst: fc.boolean() }),
       fc.record({ decided: fc.constantFrom(0, 2_000, 8_000, undefined) }),
@@ -172,7 +172,7 @@ describe('The mediators’ decision on a member’s disputed bill', () => {
       }
       expect(story.world.startOver()).toEqual([]);
     });
-    fc.assert(property, { numRuns: 40 });
+    await fc.assert(property, { numRuns: 40 });
   });
 
   it('does not change what the member is billed or credited for a separate freight invoice', () => {

@@ -9,7 +9,7 @@ import { evolveDispute, type DisputeState } from './state';
 export * from './deciding';
 export * from './events';
 export { AddDisputeStatement, OpenDispute, WithdrawDispute } from './opening';
-export type { Dispute, DisputeState } from './state';
+export type { Dispute } from './state';
 
 /** A disagreement between a member and the association about something in a joint action. */
 export const dispute: Aggregate<DisputeState, DisputeEvent> = {

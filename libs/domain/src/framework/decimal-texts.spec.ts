@@ -1,5 +1,5 @@
 import { Decimal } from '@jointly/kernel';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isAtMost, roundedProduct, sumDecimalTexts } from './decimal-texts';
 
 const digits = fc.oneof(...[100n, 10n ** 7n, 10n ** 18n].map((max) => fc.bigInt({ min: -max / 20n, max })));
@@ -7,17 +7,15 @@ const decimal = fc.tuple(digits, fc.nat(7)).map(([whole, decimals]) => new Decim
 const runs = { seed: 31, numRuns: 2_000 };
 
 describe('Arithmetic on decimal texts agrees with Decimal', () => {
-  it('for rounded products', () => {
+  it('for rounded products', async () => {
     const agrees = (whole: number, first: string, second: string) =>
       roundedProduct(whole, first, second) === Decimal.mul(first, second).times(whole).round().toNumber();
-    expect(
-      fc.check(fc.property(fc.integer({ min: -99, max: 999 }), decimal, decimal, agrees), runs).counterexample,
-    ).toBeNull();
+    await fc.assert(fc.property(fc.integer({ min: -99, max: 999 }), decimal, decimal, agrees), runs);
   });
 
-  it('for sums', () => {
+  it('for sums', async () => {
     const agrees = (texts: string[]) => sumDecimalTexts(texts).eq(Decimal.sum(0, ...texts));
-    expect(fc.check(fc.property(fc.array(decimal, { maxLength: 4 }), agrees), runs).counterexample).toBeNull();
+    await fc.assert(fc.property(fc.array(decimal, { maxLength: 4 }), agrees), runs);
   });
 
   it.each([

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { hash, Map as PlainMap } from 'immutable';
 import { allValues, valuesBy, withPacked, type PackableMap } from './packed-map';
 
@@ -13,7 +13,7 @@ const text = fc.constantFrom(...texts);
 const byGroup = ({ group }: Value): string => group;
 const sorted = (values: Iterable<Value>): string[] => [...values].map((value) => JSON.stringify(value)).sort();
 
-it('A PackedMap gives the same lookups as a plain Map, whichever entries are packed and set again', () => {
+it('A PackedMap gives the same lookups as a plain Map, whichever entries are packed and set again', async () => {
   expect(hash('Aa')).toBe(hash('BB'));
   const change = fc.oneof(fc.record({ key: text, group: text }), fc.array(text));
   const property = fc.property(fc.array(change, { maxLength: 30, size: 'max' }), (changes) => {
@@ -30,5 +30,5 @@ it('A PackedMap gives the same lookups as a plain Map, whichever entries are pac
       expect(sorted(valuesBy(map, byGroup, one))).toEqual(sorted(ofGroup));
     }
   });
-  fc.assert(property, { numRuns: 200 });
+  await fc.assert(property, { numRuns: 200 });
 });

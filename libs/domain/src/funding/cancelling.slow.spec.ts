@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ApproveAssetCost, RecordAssetCost, RetireAsset } from '../kinds/shared-asset';
 import { unsharedSurplus } from '../accounts/pool';
 import { supplierStream } from '../framework/streams';
@@ -205,9 +205,9 @@ it('a grant from a grantor without an account is not settled by a cost that has 
   expect(story.funding.grants.first()).toMatchObject({ settled: false });
 });
 
-it('for any funding, no member is charged more than it pledged, and the total is no more than is needed', () => {
+it('for any funding, no member is charged more than it pledged, and the total is no more than is needed', async () => {
   const birr = fc.integer({ min: 1, max: 1000 });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(birr, { minLength: 1, maxLength: 4 }),
       birr,

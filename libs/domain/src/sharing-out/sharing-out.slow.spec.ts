@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { days, later, type EnterpriseId } from '@jointly/kernel';
 import {
   AssetStory,
@@ -210,14 +210,14 @@ describe('a wrong distribution of a surplus', () => {
   });
 });
 
-it('the parts of a surplus for members and reserves add up to exactly the surplus, for any income and costs', () => {
+it('the parts of a surplus for members and reserves add up to exactly the surplus, for any income and costs', async () => {
   const used = fc.array(fc.tuple(fc.integer({ min: 1, max: 4 }), fc.integer({ min: 1, max: 3 })), {
     minLength: 1,
     maxLength: 5,
   });
   const rest = fc.constantFrom<SharingTerms['rest']>('USE', 'EQUAL');
   const share = fc.constantFrom('0', '0.2', '0.333333');
-  fc.assert(
+  await fc.assert(
     fc.property(used, rest, share, fc.nat(900_00), (hours, by, reserve, spent) => {
       const story = new AssetStory({ ...hourly, members: 4 });
       agrees(story, { rest: by, reserves: [{ share: reserve }] });

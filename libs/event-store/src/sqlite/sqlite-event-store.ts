@@ -141,7 +141,7 @@ class SqliteEventStore implements IndexedStore, SequenceReader {
     const writer = new Worker(join(__dirname, 'writer.worker.js'), { workerData });
     let cause = new Error('it ended');
     writer.on('message', (outcomes: FromWriter) => this.answer(outcomes));
-    writer.on('error', (error) => (cause = error));
+    writer.on('error', (error: Error) => (cause = error));
     this.writerExited = new Promise((done) => {
       writer.on('exit', () => {
         this.onWriterExit(cause);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { instant } from '@jointly/kernel';
 import type { Period } from '../participation/membership';
 import { intersection, countHours, mergePeriods, difference, type Spans } from './spans';
@@ -20,13 +20,13 @@ test('intersection gives the time that two lists of periods share, and differenc
   expect(difference(open, [])).toEqual(open);
 });
 
-test('each hour of a span is in either the intersection or the difference', () => {
+test('each hour of a span is in either the intersection or the difference', async () => {
   const some = fc
     .array(fc.tuple(fc.integer({ min: 0, max: 40 }), fc.integer({ min: 0, max: 40 })))
     .map((pairs) => mergePeriods(spans(...pairs)));
   const covers = (hour: number) => (periods: Spans) =>
     periods.some(({ from, until }) => from <= at(hour) && at(hour) < until);
-  fc.assert(
+  await fc.assert(
     fc.property(some, some, fc.integer({ min: 0, max: 40 }), (a, b, hour) => {
       const within = covers(hour);
       expect(within(intersection(a, b))).toBe(within(a) && within(b));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { betaCdf, betaQuantile } from './beta';
 
 // Computed with scipy.stats.beta.
@@ -30,9 +30,9 @@ test.each([
 const parameter = fc.double({ min: 1, max: 500, noNaN: true });
 const unit = fc.double({ min: 0, max: 1, noNaN: true });
 
-test('betaCdf equals the binomial tail for whole parameters', () => {
+test('betaCdf equals the binomial tail for whole parameters', async () => {
   const choose = (n: number, k: number): number => (k === 0 ? 1 : (choose(n, k - 1) * (n - k + 1)) / k);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 12 }), fc.integer({ min: 1, max: 12 }), unit, (a, b, x) => {
       const n = a + b - 1;
       let tail = 0;
@@ -42,8 +42,8 @@ test('betaCdf equals the binomial tail for whole parameters', () => {
   );
 });
 
-test('betaQuantile is the inverse of betaCdf', () => {
-  fc.assert(
+test('betaQuantile is the inverse of betaCdf', async () => {
+  await fc.assert(
     fc.property(fc.double({ min: 0.01, max: 0.99, noNaN: true }), parameter, parameter, (p, a, b) => {
       expect(betaCdf(a, b)(betaQuantile(p, a, b))).toBeCloseTo(p, 10);
     }),

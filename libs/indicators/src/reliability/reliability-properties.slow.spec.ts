@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { instant, type Fact } from '@jointly/kernel';
 import { bill, bills, disputes, excuses, figureOf, type Bill } from '../testing/bills';
 
@@ -13,11 +13,11 @@ const history = fc
 const asOf = instant('2026-09-01');
 const figure = (facts: readonly Fact[]) => figureOf(facts, asOf, { minimumObservations: 1, minimumMonths: 1 });
 const expected = (facts: readonly Fact[]) => Number(figure(facts).expected);
-const holds = <Values>(property: fc.IProperty<Values>) => fc.assert(property, { seed: 53, numRuns: 200 });
+const holds = <Values>(property: fc.Property<Values>) => fc.assert(property, { seed: 53, numRuns: 200 });
 
 describe('The reliability figure, for any history of bills:', () => {
-  test('multiplying all amounts by one factor changes nothing', () => {
-    holds(
+  test('multiplying all amounts by one factor changes nothing', async () => {
+    await holds(
       fc.property(history, fc.integer({ min: 2, max: 100_000 }), (past, factor) => {
         const scaled = past.map((pastBill) => ({ ...pastBill, minor: pastBill.minor * factor }));
         expect(figure(bills(...scaled))).toEqual(figure(bills(...past)));
@@ -25,8 +25,8 @@ describe('The reliability figure, for any history of bills:', () => {
     );
   });
 
-  test('splitting each bill into two in the same month leaves the figure unchanged', () => {
-    holds(
+  test('splitting each bill into two in the same month leaves the figure unchanged', async () => {
+    await holds(
       fc.property(history, fc.double({ min: 0, max: 1, noNaN: true }), (past, share) => {
         const split = past.flatMap((pastBill) => {
           const part = Math.floor(pastBill.minor * share);
@@ -38,8 +38,8 @@ describe('The reliability figure, for any history of bills:', () => {
     );
   });
 
-  test('a new bill that is open, disputed or missed never raises the figure', () => {
-    holds(
+  test('a new bill that is open, disputed or missed never raises the figure', async () => {
+    await holds(
       fc.property(history, amount, fc.constantFrom(3, 4), (past, minor, month) => {
         const facts = bills(...past);
         const and = (late: 'open' | 'never') => [...facts, ...bill({ month, minor, late, id: 'new' })];
@@ -50,8 +50,8 @@ describe('The reliability figure, for any history of bills:', () => {
     );
   });
 
-  test('paying or excusing a missed bill never lowers the figure', () => {
-    holds(
+  test('paying or excusing a missed bill never lowers the figure', async () => {
+    await holds(
       fc.property(history, amount, fc.integer({ min: 0, max: 120 }), (past, minor, late) => {
         const missed = [...bills(...past), ...bill({ month: 4, minor, late: 'never', id: 'new' })];
         const paid = [...missed, ...bill({ month: 4, minor, late, id: 'new' })];
@@ -61,8 +61,8 @@ describe('The reliability figure, for any history of bills:', () => {
     );
   });
 
-  test('one month of punctual bills raises the figure by at most 1 / (weight of past months + 2)', () => {
-    holds(
+  test('one month of punctual bills raises the figure by at most 1 / (weight of past months + 2)', async () => {
+    await holds(
       fc.property(history, fc.array(amount, { maxLength: 20 }), (past, amounts) => {
         const before = figure(bills(...past));
         const gain =
@@ -73,8 +73,8 @@ describe('The reliability figure, for any history of bills:', () => {
     );
   });
 
-  test('the records of other members never enter the figure', () => {
-    holds(
+  test('the records of other members never enter the figure', async () => {
+    await holds(
       fc.property(history, history, (own, others) => {
         const theirs = bills(...others.map((pastBill) => ({ ...pastBill, of: 'chala' })));
         expect(figure([...theirs, ...bills(...own)])).toEqual(figure(bills(...own)));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { campaignSales, formatMoney, gatePrice, money, type Fact } from '@jointly/kernel';
 import { savings } from './savings';
 import { changedSums, sumSavingLines } from './savings-sums';
@@ -164,10 +164,10 @@ describe('Savings', () => {
     expect(view([])).toEqual([]);
   });
 
-  test('fall short of the contract by exactly the sum of the shortfalls from volume and from price', () => {
+  test('fall short of the contract by exactly the sum of the shortfalls from volume and from price', async () => {
     const birr = fc.integer({ min: 0, max: 1e9 }).map((santim) => santim / 100);
     const part = fc.record({ kg: fc.nat(5000), accepted: fc.nat(5000), costs: fc.tuple(birr, birr, birr, birr) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(part, { minLength: 1, maxLength: 10 }), (parts) => {
         // A contract for nothing was taken back: where all were, there is no leakage to explain.
         fc.pre(parts.some(({ kg }) => kg > 0));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { allocate, allocateQuantity, InvalidShares, type Share } from './allocate';
 import { Decimal } from './decimal';
 import { money } from './money';
@@ -48,8 +48,8 @@ describe('allocate, which splits an amount:', () => {
     expect(odd('ab', 'c')).not.toEqual(odd('a', 'bc'));
   });
 
-  test('a negative amount is split like the positive one, with the signs reversed', () => {
-    fc.assert(
+  test('a negative amount is split like the positive one, with the signs reversed', async () => {
+    await fc.assert(
       fc.property(minorArbitrary, sharesArbitrary, (minor, shares) => {
         const there = allocate(money(minor, 'ETB'), shares, tie);
         const back = allocate(money(-minor, 'ETB'), shares, tie);
@@ -58,8 +58,8 @@ describe('allocate, which splits an amount:', () => {
     );
   });
 
-  test('the parts add up to the total, to the minor unit', () => {
-    fc.assert(
+  test('the parts add up to the total, to the minor unit', async () => {
+    await fc.assert(
       fc.property(minorArbitrary, sharesArbitrary, (minor, shares) => {
         const sum = minors(allocate(money(minor, 'TND'), shares, tie)).reduce((a, b) => a + BigInt(b), 0n);
         expect(sum).toBe(BigInt(minor));
@@ -67,9 +67,9 @@ describe('allocate, which splits an amount:', () => {
     );
   });
 
-  test('the order in which members are listed changes nothing', () => {
-    fc.assert(
-      fc.property(minorArbitrary, sharesArbitrary, fc.infiniteStream(fc.nat()), (minor, shares, keys) => {
+  test('the order in which members are listed changes nothing', async () => {
+    await fc.assert(
+      fc.property(minorArbitrary, sharesArbitrary, fc.iterator(fc.nat()), (minor, shares, keys) => {
         const shuffled = shares
           .map((share) => ({ share, key: keys.next().value as number }))
           .sort((a, b) => a.key - b.key)
@@ -82,8 +82,8 @@ describe('allocate, which splits an amount:', () => {
     );
   });
 
-  test('each member’s amount differs from its exact proportional share by less than one minor unit', () => {
-    fc.assert(
+  test('each member’s amount differs from its exact proportional share by less than one minor unit', async () => {
+    await fc.assert(
       fc.property(minorArbitrary, sharesArbitrary, (minor, shares) => {
         const total = shares.reduce((sum, { weight }) => sum.plus(weight), new Decimal(0));
         const parts = allocate(money(minor, 'ETB'), shares, tie);
@@ -122,12 +122,12 @@ describe('allocateQuantity, which splits a quantity:', () => {
     expect(texts(parts).sort()).toEqual(['3', '3', '4']);
   });
 
-  test('the parts add up, and nobody gets more than was asked for', () => {
+  test('the parts add up, and nobody gets more than was asked for', async () => {
     const asked = fc.uniqueArray(fc.record({ id: fc.string({ minLength: 1 }), grams: fc.nat(1_000_000) }), {
       selector: ({ id }) => id,
       minLength: 1,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(asked, fc.double({ min: 0, max: 1, noNaN: true }), (members, delivered) => {
         const ordered = members.reduce((sum, { grams }) => sum + grams, 0);
         fc.pre(ordered > 0);

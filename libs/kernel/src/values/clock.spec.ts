@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Type } from '@sinclair/typebox';
 import { days, instant, instantSchema, isInstant, later, latest, wallClock } from './clock';
 import { defineEvent } from '../events/event';
@@ -30,10 +30,10 @@ describe('An Instant', () => {
     expect(() => instant(value)).toThrow(RangeError);
   });
 
-  test('passes isInstant only in its canonical spelling', () => {
+  test('passes isInstant only in its canonical spelling', async () => {
     const time = fc.integer({ min: Date.UTC(1900, 0), max: Date.UTC(2201, 0) - 1 });
-    fc.assert(fc.property(time, (at) => isInstant(instant(at))));
-    fc.assert(fc.property(fc.string(), (text) => !isInstant(text)));
+    await fc.assert(fc.property(time, (at) => isInstant(instant(at))));
+    await fc.assert(fc.property(fc.string(), (text) => !isInstant(text)));
   });
 
   const dueAt = Type.Object({ dueAt: instantSchema });
@@ -55,9 +55,9 @@ describe('An Instant', () => {
     expect(inputRefusals(dueAt, { dueAt: '2026-01-01T00:00:00.000Z' })).toEqual([]);
   });
 
-  test('sorts as a string in the order of time', () => {
+  test('sorts as a string in the order of time', async () => {
     const time = fc.integer({ min: -62_167_219_200_000, max: 253_402_300_799_999 });
-    fc.assert(
+    await fc.assert(
       fc.property(time, time, (a, b) => {
         expect(instant(a) < instant(b)).toBe(a < b);
         expect(Date.parse(latest(instant(a), instant(b)))).toBe(Math.max(a, b));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { canonicalJson, NotCanonical } from './json';
 
 const canonicalValue = fc.letrec((value) => ({
@@ -46,8 +46,8 @@ describe('Canonical JSON', () => {
     expect(canonicalJson({ b: { 9: 1, 10: 2 }, a: 0 })).toBe('{"a":0,"b":{"10":2,"9":1}}');
   });
 
-  test('writes a value alike on its own and inside an unusual object', () => {
-    fc.assert(
+  test('writes a value alike on its own and inside an unusual object', async () => {
+    await fc.assert(
       fc.property(fc.dictionary(fc.stringMatching(/^[a-cA_é]{1,3}$/), canonicalValue), (value) => {
         expect(canonicalJson({ 1: value })).toBe(`{"1":${canonicalJson({ ...value })}}`);
       }),
@@ -89,8 +89,8 @@ describe('Canonical JSON', () => {
     expect(() => canonicalJson(value)).toThrow(`${path} can't be written to the log`);
   });
 
-  test('reads back as what was written', () => {
-    fc.assert(
+  test('reads back as what was written', async () => {
+    await fc.assert(
       fc.property(canonicalValue, (value) => {
         expect(JSON.stringify(JSON.parse(canonicalJson(value)))).toBe(
           JSON.stringify(JSON.parse(canonicalJson(JSON.parse(canonicalJson(value))))),
@@ -100,8 +100,8 @@ describe('Canonical JSON', () => {
     );
   });
 
-  test('does not depend on the order in which keys were set', () => {
-    fc.assert(
+  test('does not depend on the order in which keys were set', async () => {
+    await fc.assert(
       fc.property(fc.dictionary(fc.string(), canonicalValue), (value) => {
         expect(canonicalJson(Object.fromEntries(Object.entries(value).reverse()))).toBe(canonicalJson(value));
       }),

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Decimal } from './decimal';
 import {
   addMoney,
@@ -22,8 +22,8 @@ const minorUnits = new Map([...iso4217].map(([, code = '', minorUnit = '']) => [
 const currencies = [...minorUnits].filter(([, minorUnit]) => minorUnit !== 'N.A.').map(([code]) => code);
 
 describe('Money', () => {
-  test.each(currencies)('is written and read without loss in %s', (currency) => {
-    fc.assert(
+  test.each(currencies)('is written and read without loss in %s', async (currency) => {
+    await fc.assert(
       fc.property(fc.maxSafeInteger(), (minor) => {
         fc.pre(Math.abs(minor) < 10 ** 15);
         const amount = money(minor, currency);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { days, instant, later } from './clock';
 import { money } from './money';
 import { lateOutcome, observedAt, observedWithin, paymentOutcome, quantityOutcome, shareOfValue } from './outcome';
@@ -24,8 +24,8 @@ describe('The reliability score of a payment', () => {
     expect(paymentOutcome(due, later(due, 1), 0)).toBe('0');
   });
 
-  test('is never higher for a later payment', () => {
-    fc.assert(
+  test('is never higher for a later payment', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: -1e9, max: 1e10 }), fc.nat(1e9), fc.nat(60), (paid, delay, grace) => {
         const sooner = paymentOutcome(due, later(due, paid), grace);
         const longer = paymentOutcome(due, later(due, paid + delay), grace);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Value } from '@sinclair/typebox/value';
 import { Decimal } from './decimal';
 import { InvalidQuantity, quantity, quantityFromDecimal, quantitySchema, quantityToDecimal } from './quantity';
@@ -25,8 +25,8 @@ describe('A quantity', () => {
     expect(() => quantityFromDecimal(new Decimal(result), 'kg')).toThrow(InvalidQuantity);
   });
 
-  test('keeps any value of six decimals exactly, in a form that passes its schema', () => {
-    fc.assert(
+  test('keeps any value of six decimals exactly, in a form that passes its schema', async () => {
+    await fc.assert(
       fc.property(fc.nat(999_999_999), fc.nat(999_999), (whole, millionths) => {
         const written = `${whole}.${String(millionths).padStart(6, '0')}`;
         const kept = quantity(written, 'l');

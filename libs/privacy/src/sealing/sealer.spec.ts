@@ -1,5 +1,5 @@
 import { Type, type TSchema } from '@sinclair/typebox';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   associationId,
   defineEvent,
@@ -137,7 +137,7 @@ describe('encrypting an event’s personal data', () => {
     expect(first!.ciphertext).not.toBe(second!.ciphertext);
   });
 
-  it('gives back any JSON value unchanged after decryption', () => {
+  it('gives back any JSON value unchanged after decryption', async () => {
     const { sealer } = setup();
     const anything = defineEvent('Anything', '.', { id: Type.String(), value: personal(Type.Unknown(), 'id') });
     const json = fc.oneof(
@@ -146,7 +146,7 @@ describe('encrypting an event’s personal data', () => {
       fc.boolean(),
       fc.array(fc.string({ unit: 'grapheme' })),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(json, (value) => {
         const sealed = sealer.seal(anything, { id: 'person_1', value }, place);
         expect(sealer.open(sealed['value'] as unknown as SealedField, place)).toEqual(value);

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { openDatabase } from '@jointly/sqlite';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { LogBehindReadModel } from '../errors';
 import { projectionPath } from '../folding/projection-file';
 import { rebuildProjections } from './rebuild';
@@ -67,7 +67,7 @@ describe('A rebuild', () => {
       maxLength: 40,
     });
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         history,
         fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 4 }),
         async (events, stops) => {

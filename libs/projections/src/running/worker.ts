@@ -106,7 +106,7 @@ export async function startProjections(
       status.report(message.report);
       resolve();
     });
-    worker.on('error', (error) => fail(error.message));
+    worker.on('error', (error: Error) => fail(error.message));
     worker.once('exit', () => fail('The projections have ended unexpectedly; restart the server.'));
   });
   return {

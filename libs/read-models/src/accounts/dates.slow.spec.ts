@@ -1,7 +1,7 @@
 import { EnterTransfer, RecordInvoice, ReverseItem, startOfDate, VoidInvoice, WriteOff } from '@jointly/domain';
 import { etb, idIn, memberId, paper, PurchaseStory, supplierId, treasurer } from '@jointly/domain/testing';
 import { days, later, localDay, type Instant } from '@jointly/kernel';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { lookAt } from '../testing/look-at';
 import type { AccountQueries } from './queries';
 
@@ -137,7 +137,7 @@ describe('Accounting dates', () => {
       on: fc.integer({ min: 0, max: 20 }),
       bouncesAfter: fc.option(fc.integer({ min: 0, max: 9 })),
     });
-    const holds = fc.asyncProperty(fc.array(payment, { minLength: 3, maxLength: 7 }), async (payments) => {
+    const holds = fc.property(fc.array(payment, { minLength: 3, maxLength: 7 }), async (payments) => {
       const { story, read, day } = billed();
       story.wait(20);
       const ids = payments.map(({ minor, on }) => idIn(story.pay(member, minor, { paidAt: day(on) }), 'itemId'));

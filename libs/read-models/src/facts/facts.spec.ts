@@ -2,7 +2,7 @@ import { allEvents, DeclineInvitation, factTable } from '@jointly/domain';
 import { delegateOf, etb, memberId, PurchaseStory, testAssociation, Story } from '@jointly/domain/testing';
 import { days, instant, later, LogRestored, type Fact } from '@jointly/kernel';
 import { participation, foldFacts, folds, type Fold } from '@jointly/indicators';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { assetLife } from '../testing/asset-life';
 import { lookAt } from '../testing/look-at';
 import { NothingRecorded, type IndicatorQueries, type Scope } from './queries';
@@ -170,7 +170,7 @@ describe('The running totals of indicators', () => {
     expect(Object.keys(lines)).toHaveLength(3 * 2 * 3);
     expect(saved[0]!.realised!.n).toBe(6);
     const cut = fc.array(fc.nat(entries.length), { maxLength: 3 });
-    fc.assert(
+    await fc.assert(
       fc.property(cut, (cuts) => {
         const upTo = Math.max(0, ...cuts);
         const facts = entries.slice(0, upTo);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { etb, memberId, price, RecordStory } from '@jointly/domain/testing';
 import { addUpResults } from '@jointly/indicators';
 import { money } from '@jointly/kernel';
@@ -27,19 +27,22 @@ const kinds = [
   [{ kind: 'MACHINE' }, { isTurnover: true }],
 ] as const;
 
-const listRecords = ([kind, terms]: (typeof kinds)[number]) =>
-  [
+async function listRecords([kind, terms]: (typeof kinds)[number]) {
+  const sorts = [
     kind,
     { ...kind, evidence: undefined, comparisonEvidence: undefined, isEstimate: true },
     { ...kind, ...terms, settlement: 'BILLED' as const },
     { ...kind, ...terms, settlement: 'BILLED' as const, comparisonEvidence: undefined },
-  ]
-    .flatMap((sort, seed) => fc.sample(anyFigures, { seed, numRuns: 4 }).map((figures) => ({ ...sort, ...figures })))
+  ];
+  const samples = await Promise.all(sorts.map((_, seed) => fc.sample(anyFigures, { seed, numRuns: 4 })));
+  return sorts
+    .flatMap((sort, index) => samples[index]!.map((figures) => ({ ...sort, ...figures })))
     .map((record, index) => ({ ...record, title: `Action ${index}` }));
+}
 
 // Each kind has its own books, since a sale's invoice would be set off against the same party's unpaid purchases.
 test.each(kinds)('Waiting records with %j have the figures that their approval gives them', async (...kind) => {
-  const records = listRecords(kind as (typeof kinds)[number]);
+  const records = await listRecords(kind as (typeof kinds)[number]);
   const story = new RecordStory({ rules: { salesTax: '0.19' } });
   const ids = records.map((record) => {
     expect(story.enters(record).refusal).toBeUndefined();

@@ -1,6 +1,6 @@
 // Writes one generated history in the layout of each app, and expects the same shares and payers from all of them.
 import { sum } from 'es-toolkit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { preview } from './reading.fixture';
 
 const members = ['Alder', 'Cedar', 'Total Bakery'];
@@ -84,7 +84,7 @@ describe.each(layouts)('A list with $name', ({ headings, write }) => {
   }
 
   it('gives each share and payer without a question, and leaves out repayments', async () => {
-    const property = fc.asyncProperty(anyHistory, async (entries) => {
+    const property = fc.property(anyHistory, async (entries) => {
       const shares = entries.map((entry) => {
         const parts = sharing(entry).map((name) => `${name} ${entry.shares[members.indexOf(name)]! / 100}`);
         return `${entry.title}: ${parts.join(', ')} paid by ${members[entry.payer]}`;
@@ -97,7 +97,7 @@ describe.each(layouts)('A list with $name', ({ headings, write }) => {
   });
 
   it('gives no result if the shares contradict a cost', async () => {
-    const property = fc.asyncProperty(anyHistory, async ([first, ...others]) => {
+    const property = fc.property(anyHistory, async ([first, ...others]) => {
       expect((await previewAll([{ ...first!, cost: 50 }, ...others])).isReady).toBe(false);
     });
     await fc.assert(property, { seed: 2, numRuns: 10 });

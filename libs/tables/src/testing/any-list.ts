@@ -1,5 +1,5 @@
 // The property that every kind of list has to keep: no list is misread in silence, and a clean one asks nothing.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ColumnChoice } from '../choices';
 import { Dice } from './dice';
 import type { KnownList } from './known-list';
@@ -31,7 +31,7 @@ export interface TestedKind<List extends KnownList> {
 
 /** Reads lists of a kind in random combinations of traits. @throws with the smallest list that breaks the property */
 export function checkAnyList<List extends KnownList>(kind: TestedKind<List>, lists = 300): Promise<void> {
-  const property = fc.asyncProperty(fc.gen(), async (generate) => {
+  const property = fc.property(fc.gen(), async (generate) => {
     const dice = new Dice(generate);
     const list = kind.draw(dice);
     const { rows, columns } = drawSheet(list, dice);

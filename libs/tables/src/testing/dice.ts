@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const evenlyBetween = (min: number, max: number) => fc.noBias(fc.integer({ min, max }));
 

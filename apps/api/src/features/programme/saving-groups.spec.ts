@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { groupBy } from '@jointly/kernel';
 import { chooseShownSums, keepShownActions, listSavers, sumOfLargeGroup } from './saving-groups';
 
@@ -16,8 +16,8 @@ test('Only the smallest cluster is withheld to hide a lone member of another', (
   expect([...chooseShownSums(new Map(Object.entries(clusters)), [])]).toEqual([['large', 40]]);
 });
 
-test('Neither a shown cluster nor the rest of the total is about one or two members', () => {
-  const memberLists = fc.dictionary(fc.constantFrom('', 'x', 'y', 'z'), fc.subarray([...'abcde']));
+test('Neither a shown cluster nor the rest of the total is about one or two members', async () => {
+  const memberLists = fc.dictionary(fc.constantFrom<string>('', 'x', 'y', 'z'), fc.subarray([...'abcde']));
   const property = fc.property(memberLists, (membersByCluster) => {
     const clusters = Object.entries(membersByCluster);
     const shown = chooseShownSums(new Map(clusters.map(([id, members]) => [id, savingsOf(...members)])), []);
@@ -27,10 +27,10 @@ test('Neither a shown cluster nor the rest of the total is about one or two memb
       expect([1, 2]).not.toContain(rest.size);
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  await fc.assert(property, { seed: 1, numRuns: 500 });
 });
 
-it('The group’s figures reveal no one or two members, also beside the totals of clusters and actions', () => {
+it('The group’s figures reveal no one or two members, also beside the totals of clusters and actions', async () => {
   const members = ['a', 'b', 'c', 'd', 'e'];
   const anySaving = fc.record({
     actionId: fc.constantFrom('x1', 'x2', 'x3', 'y1', 'y2', 'z1'),
@@ -62,7 +62,7 @@ it('The group’s figures reveal no one or two members, also beside the totals o
       }
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 300 });
+  await fc.assert(property, { seed: 1, numRuns: 300 });
 });
 
 it('The agency can’t reach a lone member by subtracting one cluster’s sum and another’s joint action', () => {

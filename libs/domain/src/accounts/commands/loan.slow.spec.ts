@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { days, later, money, type EnterpriseId } from '@jointly/kernel';
 import { ConsortiumStory, memberId, testAssociation, rulesWith, supplierId, type Answer } from '../../testing';
 import { accountStream } from '../../framework/streams';
@@ -108,9 +108,9 @@ describe('A loan that a consortium took', () => {
     expect(lends(borrows(), shoemaker, 1_000, more).refusal?.code).toBe(code);
   });
 
-  it('is lent on in nearly equal instalments that add up to the amount lent', () => {
+  it('is lent on in nearly equal instalments that add up to the amount lent', async () => {
     const story = borrows();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 1_000_000 }), fc.integer({ min: 1, max: 11 }), (francs, instalments) => {
         const before = story.owes(second);
         const loan = idOf(lends(story, second, francs, { instalments }));

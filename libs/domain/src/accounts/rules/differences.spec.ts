@@ -1,5 +1,5 @@
 import { days, later, money, systemActor } from '@jointly/kernel';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { RecordInvoice, VoidInvoice } from '../../kinds/bulk-purchase';
 import { etb, idIn, memberId, paper, PurchaseStory, supplierId, treasurer } from '../../testing';
 import { differenceId, PostObligation, WriteOff } from '..';
@@ -83,9 +83,9 @@ describe('A small difference between a payment and its bill', () => {
     expect(story.entersReversal(member, differenceId(pays(99_72))).refusal?.code).toBe('PART_OF_PAYMENT');
   });
 
-  it('loses its waiver when the payment is reversed, and regains it when that reversal is reversed', () => {
+  it('loses its waiver when the payment is reversed, and regains it when that reversal is reversed', async () => {
     const bills = fc.array(fc.integer({ min: 20_00, max: 300_00 }), { minLength: 1, maxLength: 3 });
-    fc.assert(
+    await fc.assert(
       fc.property(bills, fc.integer({ min: -120, max: 120 }), (amounts, off) => {
         const { story, pays, reverses, books } = owing(...amounts);
         const now = () => [story.openOn(member), books()];

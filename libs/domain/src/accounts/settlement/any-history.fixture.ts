@@ -1,5 +1,5 @@
 // Random histories of a purchase after its order.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { days, later } from '@jointly/kernel';
 import * as purchases from '../../kinds/bulk-purchase';
 import { ChangeRules } from '../../parties/association/rule-changes';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { days, later, money, parseStreamId, systemActor, type RecordedEvent } from '@jointly/kernel';
 import { allValues, PackedMap, unpackedOf } from '../../framework/packed-map';
 import { defaultRules } from '../../party-states/association/rules';
@@ -85,14 +85,14 @@ function expectSameOutcome(nth: number, play: (world: World) => void): void {
 const nth = fc.integer({ min: 1, max: 3 });
 
 describe('Accounts whose old settled items are packed to save memory give the same events, refusals, facts and figures as unpacked ones', () => {
-  it('for any debts, payments, advances, write-offs and reversals', () => {
+  it('for any debts, payments, advances, write-offs and reversals', async () => {
     const property = fc.property(nth, fc.array(step, { maxLength: 30, size: 'max' }), (every, steps) =>
       expectSameOutcome(every, (world) => {
         const histories = new Histories(world);
         for (const take of steps) take(histories);
       }),
     );
-    fc.assert(property, { numRuns: isLongRun ? 60 : 15 });
+    await fc.assert(property, { numRuns: isLongRun ? 60 : 15 });
   });
 
   /** Random steps rarely get as far as a decision on a dispute, and never fill the reserve. */
@@ -107,7 +107,7 @@ describe('Accounts whose old settled items are packed to save memory give the sa
 
   it.each(Object.entries({ ...beginnings, 'reduced by a dispute': reduced }))(
     'for any invoices and disputes of a purchase that was %s',
-    (_, begin) => {
+    async (_, begin) => {
       const property = fc.property(nth, history, (every, taken) =>
         expectSameOutcome(every, (world) => {
           const steps = stepsOf(begin([], world));
@@ -117,7 +117,7 @@ describe('Accounts whose old settled items are packed to save memory give the sa
           }
         }),
       );
-      fc.assert(property, { numRuns: isLongRun ? 20 : 5 });
+      await fc.assert(property, { numRuns: isLongRun ? 20 : 5 });
     },
   );
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { bulkPurchaseStream } from '../../framework/streams';
 import {
   committee,
@@ -174,9 +174,9 @@ function play(scenario: Scenario): PurchaseStory {
   return story;
 }
 
-it('no input that a bulk purchase accepts causes a numeric overflow in a later decision, deadline or fact', () => {
+it('no input that a bulk purchase accepts causes a numeric overflow in a later decision, deadline or fact', async () => {
   const reached = { confirmed: 0, allocated: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(scenarios, (scenario) => {
       const story = play(scenario);
       expect(() => story.world.facts()).not.toThrow();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { quantityToDecimal } from '@jointly/kernel';
 import { estimateBill, sumQuantities } from './rules/pricing';
 import { amountRoundedDown } from '../../framework/price';
@@ -67,8 +67,8 @@ describe('orderPrices', () => {
 });
 
 describe('for any commitments and withdrawals, the calculated outlook of a purchase', () => {
-  it('binds no member above its maximum price', () => {
-    fc.assert(
+  it('binds no member above its maximum price', async () => {
+    await fc.assert(
       fc.property(purchases, (scenario) => {
         const { purchase } = committed(scenario);
         const { bound, pool } = calculatePurchaseOutlook(purchase);
@@ -82,8 +82,8 @@ describe('for any commitments and withdrawals, the calculated outlook of a purch
     );
   });
 
-  it('reaches the minimum quantity only with members who stay bound by their commitments', () => {
-    fc.assert(
+  it('reaches the minimum quantity only with members who stay bound by their commitments', async () => {
+    await fc.assert(
       fc.property(purchases, (scenario) => {
         const { purchase } = committed(scenario);
         const { bound, released, pool, failure } = calculatePurchaseOutlook(purchase);
@@ -95,8 +95,8 @@ describe('for any commitments and withdrawals, the calculated outlook of a purch
     );
   });
 
-  it('uses a running total that equals the sum of the commitments', () => {
-    fc.assert(
+  it('uses a running total that equals the sum of the commitments', async () => {
+    await fc.assert(
       fc.property(purchases, (scenario) => {
         const { purchase } = committed(scenario);
         const sum = sumQuantities([...purchase.commitments.values()].map(({ quantity }) => quantity));

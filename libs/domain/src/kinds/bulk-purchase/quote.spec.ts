@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { kg, memberId, PurchaseStory, type PurchaseSetting } from '../../testing';
 import { orderPrices } from './rules/order-prices';
 import { calculatePurchaseOutlook } from './rules/outlook';
@@ -135,7 +135,7 @@ describe('the price quote for a member', () => {
     expect(calculatePurchaseOutlook(story.purchase).released.size).toBe(0);
   });
 
-  it('names a unit price that is high enough as a commitment’s maximum price, whatever the rounding', () => {
+  it('names a unit price that is high enough as a commitment’s maximum price, whatever the rounding', async () => {
     const scenarios = fc.record({
       currency: fc.constantFrom('XOF', 'ETB', 'TND'),
       wants: fc.array(fc.integer({ min: 1, max: 5_000_000 }), { minLength: 2, maxLength: 5 }),
@@ -147,7 +147,7 @@ describe('the price quote for a member', () => {
         },
       ),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(scenarios, ({ currency, wants, price, charges }) => {
         const quantities = wants.map((grams) => String(grams / 1000));
         const minimum = { minimumQuantity: { value: '0.001', unit: 'kg' }, minimumMembers: 1 };

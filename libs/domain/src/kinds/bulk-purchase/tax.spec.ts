@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { sumBy } from 'es-toolkit';
 import * as purchases from '.';
 import { calculateBill } from '../../billing/member-bill';
@@ -119,7 +119,7 @@ describe('A registered association', () => {
   });
 });
 
-it('Any bill is its own lines with fee and tax, fits the quoted maximum, and is taken back to the cent', () => {
+it('Any bill is its own lines with fee and tax, fits the quoted maximum, and is taken back to the cent', async () => {
   const rate = fc.constantFrom('0', '0.055', '0.19');
   const cents = fc.integer({ min: 1, max: 9999 });
   const wants = fc.array(fc.integer({ min: 7, max: 40 }), { minLength: 3, maxLength: 3 });
@@ -132,7 +132,7 @@ it('Any bill is its own lines with fee and tax, fits the quoted maximum, and is 
     carriage: cents,
     wants,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(trades, ({ purchaseFee, salesTax, taxRate, freightTaxRate, each, carriage, wants }) => {
       const quantity = sumBy(wants, Number);
       const offer = {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { days, later } from '@jointly/kernel';
 import { OpenFunding } from '../../funding';
 import {
@@ -279,10 +279,10 @@ describe('A grant that is paid late', () => {
   });
 });
 
-it('the unspent money of a campaign is refunded to the minor unit, whatever was spent', () => {
+it('the unspent money of a campaign is refunded to the minor unit, whatever was spent', async () => {
   const minor = fc.integer({ min: 1, max: 300_000 });
   const goesBack = fc.constantFrom('FIRST', 'ALIKE');
-  fc.assert(
+  await fc.assert(
     fc.property(minor, minor, minor, minor, goesBack, (pledged, given, more, spent, when) => {
       const story = new CampaignStory().budgets(10_000).raises(pledged / 100, given / 100, { goesBack: when });
       settled(story).raises(more / 100, 0);

@@ -16,7 +16,7 @@ export { OpenFair } from './fair';
 export { newNameOfLine } from './renamed-lines';
 export * from './sales';
 export * from './spending';
-export { spentOn, type Campaign, type CampaignState } from './state';
+export { spentOn, type Campaign } from './state';
 
 /** A joint appearance of members, such as at a fair: a budget that many pay for and that is spent line by line. */
 export const campaign: Aggregate<CampaignState, CampaignEvent> = {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { days, later, subtractMoney } from '@jointly/kernel';
 import { netDebt, type AccountState } from '../../accounts';
 import { EndMembership } from '../../parties/enterprise/commands';
@@ -161,20 +161,20 @@ describe('A share of which a founder paid any part', () => {
   });
   const anyPart = fc.integer({ min: 1, max: 1_999_999 });
 
-  it('is worth its price as long as nothing is lost', () => {
+  it('is worth its price as long as nothing is lost', async () => {
     const isWorthIt = (minor: number) => {
       const founded = paid(minor, 'ALL');
       expect(drawUpAnnualAccounts(founded, shareCapital(founded)).perShare).toEqual(price);
     };
-    fc.assert(fc.property(anyPart, isWorthIt));
+    await fc.assert(fc.property(anyPart, isWorthIt));
   });
 
-  it('does not lower the other shares’ value when the founder defaults on a guaranteed debt', () => {
+  it('does not lower the other shares’ value when the founder defaults on a guaranteed debt', async () => {
     const staysAsItIs = (minor: number) => {
       const guarantee = { enterpriseId: first, debt: etb(900_000), part: '7/10' };
       expect(coverLoss(paid(minor, 'NOTHING'), guarantee).perShare).toEqual(price);
     };
-    fc.assert(fc.property(anyPart, staysAsItIs));
+    await fc.assert(fc.property(anyPart, staysAsItIs));
   });
 });
 

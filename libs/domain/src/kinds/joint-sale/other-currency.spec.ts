@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { amountAt } from '../../framework/price';
 import { committee, etb, exporter, idIn, kg, memberId, SaleStory } from '../../testing';
 import { ApproveSaleContract } from './commands';
@@ -57,9 +57,9 @@ describe('A buyer who pays in another currency', () => {
     expect(proposed?.data).toMatchObject({ estimatedValue: etb(15_000), ...at('62.5') });
   });
 
-  it('has its payment shared out to the last cent, at any rate', () => {
+  it('has its payment shared out to the last cent, at any rate', async () => {
     const figure = (max: number) => fc.integer({ min: 10_000, max }).map((value) => String(value / 1_000_000));
-    fc.assert(
+    await fc.assert(
       fc.property(figure(900_000_000), figure(9_000_000), figure(900_000_000), (rate, price, paid) => {
         const { story, lotId } = sold(rate, price);
         story.judges(lotId, 999, at(paid));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   committee,
   coordinator,
@@ -201,10 +201,10 @@ describe('The proceeds of a sale', () => {
     expect([story.owes(first), story.owes(exporter), story.phase]).toEqual([26_00, -26_00, 'PAID']);
   });
 
-  it('are shared to the last cent, for any deliveries, rejections and costs', () => {
+  it('are shared to the last cent, for any deliveries, rejections and costs', async () => {
     const amounts = fc.array(fc.integer({ min: 1, max: 999 }), { minLength: 1, maxLength: 4 });
     const sale = fc.record({ amounts, took: fc.nat(100), cost: fc.nat(50), grade: fc.boolean(), kept: fc.boolean() });
-    fc.assert(
+    await fc.assert(
       fc.property(sale, ({ amounts, took, cost, grade, kept }) => {
         const terms = { rejectsBorneBy: grade ? 'GRADE' : 'DELIVERERS', overpaid: kept ? 'KEPT' : 'OWED' } as const;
         const story = new SaleStory({ members: 4, terms: { advance: '0.7', ...terms } }).contracts(...amounts);

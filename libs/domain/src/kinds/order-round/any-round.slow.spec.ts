@@ -1,5 +1,5 @@
 // Plays rounds with random prices, baskets, shortages, papers and corrections, and checks what holds for all of them.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { sumBy } from 'es-toolkit';
 import { Decimal, money } from '@jointly/kernel';
 import * as rounds from '.';
@@ -180,7 +180,7 @@ function expectListPricesAtMost({ round, articles }: RoundStory): void {
       expect(minor).toBeLessThanOrEqual(rounds.minorAt(rounds.listPriceOf(articles.get(code!)!), quantity!));
 }
 
-it('in any round, members get whole steps within their limits, and the books balance after every billing', () => {
+it('in any round, members get whole steps within their limits, and the books balance after every billing', async () => {
   const holds = (plan: Plan): void => {
     const story = ordered(plan);
     fc.pre(story !== undefined);
@@ -204,5 +204,5 @@ it('in any round, members get whole steps within their limits, and the books bal
     }
     expect(story.world.startOver()).toEqual([]);
   };
-  fc.assert(fc.property(plans, holds), { seed: 48, numRuns: 30 });
+  await fc.assert(fc.property(plans, holds), { seed: 48, numRuns: 30 });
 });

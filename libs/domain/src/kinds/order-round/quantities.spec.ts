@@ -1,5 +1,5 @@
 // Weighed goods, slips, leftovers and full cases.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { sum, sumBy } from 'es-toolkit';
 import { days, Decimal, later, type EnterpriseId } from '@jointly/kernel';
 import * as rounds from '.';
@@ -37,7 +37,7 @@ describe('the plan for sharing weighed goods among members', () => {
     expect(planOf(weighed('HAM', step), wanted, arrived)).toEqual(plan);
   });
 
-  it('shares out all that arrived, up to 110 % of what each member ordered', () => {
+  it('shares out all that arrived, up to 110 % of what each member ordered', async () => {
     const orders = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 3 });
     const holds = (steps: number[], percent: number): void => {
       const wanted = steps.map((count) => count / 4);
@@ -51,7 +51,7 @@ describe('the plan for sharing weighed goods among members', () => {
       expect(Decimal.sum(...plan).toNumber()).toBe(partOf(Math.min(percent, 110)));
       plan.forEach((quantity, at) => expect(quantity).toBeLessThan(wanted[at]! * 1.1 + 0.01));
     };
-    fc.assert(fc.property(orders, fc.nat(130), holds), { seed: 65, numRuns: 30 });
+    await fc.assert(fc.property(orders, fc.nat(130), holds), { seed: 65, numRuns: 30 });
   });
 
   it('does not change if the receipt is corrected after the billing', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { sumBy } from 'es-toolkit';
 import { money, partId } from '@jointly/kernel';
 import * as rounds from '.';
@@ -86,7 +86,7 @@ describe('The reduction of a member’s bill to its basket’s limit', () => {
     ]);
   });
 
-  it('leaves every line taxed and the total within a few cents of the limit, for any rates and surcharges', () => {
+  it('leaves every line taxed and the total within a few cents of the limit, for any rates and surcharges', async () => {
     const rate = fc.constantFrom('0', '0.055', '0.07', '0.19');
     const cents = fc.integer({ min: 1, max: 9_999 });
     const property = fc.property(rate, rate, rate, cents, cents, (listed, invoiced, onCharge, goods, charge) => {
@@ -105,7 +105,7 @@ describe('The reduction of a member’s bill to its basket’s limit', () => {
       expect([net <= goods, story.owes(ama) <= most]).toEqual([true, true]);
       expect(Math.min(goods - net, most - story.owes(ama))).toBeLessThan(3);
     });
-    fc.assert(property, { seed: 1, numRuns: 25 });
+    await fc.assert(property, { seed: 1, numRuns: 25 });
   });
 });
 

@@ -1,6 +1,6 @@
 // Plays random versions of a record between payments, write-offs and disputes, and checks the accounts after each step.
 import { sumBy, uniq } from 'es-toolkit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { daysBefore, money } from '@jointly/kernel';
 import { calculateRecordTotal, ConfirmRecordedAction, WithdrawRecordedAction, type RecordStatement } from '.';
 import { isOutlay } from '../../accounts/chart';
@@ -157,18 +157,21 @@ function expectSameWhenEnteredAgain(history: History): void {
   expect(listFigures()).toEqual(before);
 }
 
-test.each(['PURCHASE', 'SALE', 'CAMPAIGN', 'MACHINE'] as const)('The accounts follow any history of a %s', (kind) => {
-  const property = fc.property(fc.array(anyStep, { maxLength: 16, size: 'max' }), (steps) => {
-    const history = new History(kind);
-    for (const step of steps) {
-      history.play(step);
-      for (const party of parties) for (const ofOutlay of [false, true]) expectRightAccount(history, party, ofOutlay);
-      expectRightTransfers(history);
-      expect(history.balance(/^action:/)).toBe(0);
-    }
-    expectSameWhenEnteredAgain(history);
-    for (const party of parties) expectSoundPostings(history, party);
-    expect(history.world.startOver()).toEqual([]);
-  });
-  fc.assert(property, { seed: 7, numRuns: isLongRun ? 30 : 8, endOnFailure: true });
-});
+test.each(['PURCHASE', 'SALE', 'CAMPAIGN', 'MACHINE'] as const)(
+  'The accounts follow any history of a %s',
+  async (kind) => {
+    const property = fc.property(fc.array(anyStep, { maxLength: 16, size: 'max' }), (steps) => {
+      const history = new History(kind);
+      for (const step of steps) {
+        history.play(step);
+        for (const party of parties) for (const ofOutlay of [false, true]) expectRightAccount(history, party, ofOutlay);
+        expectRightTransfers(history);
+        expect(history.balance(/^action:/)).toBe(0);
+      }
+      expectSameWhenEnteredAgain(history);
+      for (const party of parties) expectSoundPostings(history, party);
+      expect(history.world.startOver()).toEqual([]);
+    });
+    await fc.assert(property, { seed: 7, numRuns: isLongRun ? 30 : 8, endOnFailure: true });
+  },
+);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { range, sumBy } from 'es-toolkit';
 import { coordinator, delegateOf, etb, memberId, paper, RecordStory, SplitStory } from '../../testing';
 import { ConfirmRecordedAction, ObjectToRecordedAction } from './answers';
@@ -176,7 +176,7 @@ function payAndTick(story: DebtStory, cash: Map<string, number>, creditor: numbe
   }
 }
 
-test('After any history, paying what is open leaves each member with exactly its share', () => {
+test('After any history, paying what is open leaves each member with exactly its share', async () => {
   const property = fc.property(fc.array(anyStep, { minLength: 4, maxLength: 14 }), (steps) => {
     const story = begin().confirms(2, 3);
     const cash = new Map<string, number>();
@@ -203,7 +203,7 @@ test('After any history, paying what is open leaves each member with exactly its
       expect(sent + (outlays.find(isOwn)?.amount.minor ?? 0)).toBe(share);
     }
   });
-  fc.assert(property, { numRuns: 40 });
+  await fc.assert(property, { numRuns: 40 });
 });
 
 describe('A record that only carries debts over', () => {

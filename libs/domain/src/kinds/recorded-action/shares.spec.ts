@@ -1,5 +1,5 @@
 import { sumBy } from 'es-toolkit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { money } from '@jointly/kernel';
 import { calculateRecordShares } from '.';
 import { etb, memberId, price, RecordStory } from '../../testing';
@@ -25,11 +25,11 @@ describe('The shares of a record', () => {
     expect(savings({ amount: undefined, priceAlone: undefined, rows })).toEqual([30, undefined]);
   });
 
-  it('add up to the invoice, whatever the order of the rows', () => {
+  it('add up to the invoice, whatever the order of the rows', async () => {
     const anyAmount = fc.nat(10_000_000).map((minor) => money(minor, 'ETB'));
     const anyRow = fc.integer({ min: 1, max: 40 }).map((quarters) => ({ quantity: String(quarters / 4) }));
     const anyRows = fc.array(anyRow, { minLength: 1 }).map((rows) => inRows(...rows));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.record({ amount: anyAmount, costs: anyAmount, tax: anyAmount, rows: anyRows }), (figures) => {
         const shares = sharesOf(figures);
         expect(sumBy(shares, ({ amount }) => amount.minor)).toBe(figures.amount.minor + figures.costs.minor);

@@ -1,5 +1,5 @@
 // Compares a member's figures of trust in two histories: one with a generated record, and one without.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { daysBefore } from '@jointly/kernel';
 import { ConfirmRecordedAction, WithdrawRecordedAction } from '.';
 import { lenderFiguresIn, member, passDays, trustIn } from '../../accounts/trust.fixture';
@@ -33,7 +33,7 @@ function states(story: RecordStory, kind: RecordStory['flour']['kind'], { share 
 
 const figuresIn = (story: RecordStory) => ({ ...trustIn(story), lender: lenderFiguresIn(story) });
 
-test('Any record that is withdrawn leaves every figure of trust as it was', () => {
+test('Any record that is withdrawn leaves every figure of trust as it was', async () => {
   const property = fc.property(anyCase, ({ kind, paid, daysBeforeRecord, daysBetween, isConfirmed, versions }) => {
     const story = owing(daysBeforeRecord, paid);
     for (const version of versions) {
@@ -45,10 +45,10 @@ test('Any record that is withdrawn leaves every figure of trust as it was', () =
     story.approves();
     expect(figuresIn(story)).toEqual(figuresIn(owing(daysBeforeRecord + versions.length * daysBetween, paid)));
   });
-  fc.assert(property, runs);
+  await fc.assert(property, runs);
 });
 
-test('The proceeds of any recorded sale count for a late bill like a payment on the day of the approval', () => {
+test('The proceeds of any recorded sale count for a late bill like a payment on the day of the approval', async () => {
   const property = fc.property(fc.constantFrom(12, 20, 68, 120), anyVersion, anyVersion, (dayCount, first, second) => {
     const recorded = owing(dayCount);
     const paid = owing(dayCount);
@@ -60,5 +60,5 @@ test('The proceeds of any recorded sale count for a late bill like a payment on 
     expect(trustIn(recorded)).toEqual(trustIn(paid));
     expect(lenderFiguresIn(recorded)).toEqual({ ...lenderFiguresIn(paid), bills: expect.any(Array) });
   });
-  fc.assert(property, runs);
+  await fc.assert(property, runs);
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { incomeAndCostAccounts, custodian, memberId, AssetStory, price, tomorrow } from '../../testing';
 import * as commands from './commands';
 
@@ -17,11 +17,11 @@ function used(): { story: AssetStory; readings: string[] } {
 }
 
 describe('a member’s debt for its uses', () => {
-  it('equals its bills by the corrected meter readings minus its payments, after any corrections', () => {
+  it('equals its bills by the corrected meter readings minus its payments, after any corrections', async () => {
     const correction = fc.record({ of: fc.constantFrom(0, 1), tenths: fc.integer({ min: 1000, max: 1090 }) });
     const payment = fc.record({ birr: fc.integer({ min: 1, max: 30_000 }) });
     const steps = fc.array(fc.oneof(correction, payment), { maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(steps, (scenario) => {
         const { story, readings } = used();
         let paid = 0;

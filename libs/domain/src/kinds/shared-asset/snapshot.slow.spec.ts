@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { canonicalJson, later, type RecordedEvent, type JsonValue } from '@jointly/kernel';
 import { AssetStory, delegateOf, memberId, testAssociation, filterPressId } from '../../testing';
 import { sharedAssetStream } from '../../framework/streams';
@@ -54,8 +54,8 @@ function eventsOf(history: readonly Step[]): RecordedEvent[] {
   return story.world.log.filter(({ stream }) => stream === sharedAssetStream(testAssociation, filterPressId));
 }
 
-it('an asset that is loaded from a snapshot reaches the same state as one folded from all its events', () => {
-  fc.assert(
+it('an asset that is loaded from a snapshot reaches the same state as one folded from all its events', async () => {
+  await fc.assert(
     fc.property(steps, fc.double({ min: 0, max: 1, noNaN: true }), (history, part) => {
       const events = eventsOf(history);
       const cut = Math.floor(events.length * part);

@@ -1,5 +1,5 @@
 import { sum } from 'es-toolkit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { leafBody, type JsonObject, type StoredEvent } from '@jointly/kernel';
 import { appendLimit } from '../../append-size';
 import { ForeignEvent } from '../errors';
@@ -63,8 +63,8 @@ const { object } = fc.letrec((tie) => ({
   object: fc.dictionary(fc.string({ unit: 'grapheme' }), tie('value')),
 }));
 
-test('Any event has the same Merkle leaf after a round trip through EventStoreDB’s format', () => {
-  fc.assert(
+test('Any event has the same Merkle leaf after a round trip through EventStoreDB’s format', async () => {
+  await fc.assert(
     fc.property(object, (data) => {
       const given = event(data as JsonObject);
       expect(leafBody(fromWire(recorded(given)))).toBe(leafBody(given));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Connection } from '../client/connection';
 import { HeadSearch } from './heads';
 import type { Recorded } from '../client/wire-event';
@@ -47,10 +47,10 @@ describe('The search for Jointly’s last event in an EventStoreDB shared with o
   it('finds the event among other programs’ events, from any checkpoint and despite failed reads', async () => {
     const streams = fc.array(fc.tuple(fc.boolean(), fc.integer({ min: 1, max: 400 })), { maxLength: 12 });
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         streams,
         streams,
-        fc.infiniteStream(fc.nat(3)),
+        fc.iterator(fc.nat(3)),
         fc.double({ min: 0, max: 1, noNaN: true }),
         async (first, later, luck, known) => {
           const spell = (runs: [boolean, number][]): string[] =>

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { commandId, instant, later, type AssociationId, type CommandId, type PersonId } from '@jointly/kernel';
 import { CommandMemory } from './command-memory';
 import { PackedCommands, type DatedCommand } from './packed-commands';
@@ -23,8 +23,8 @@ const commands = (count: number, at: (index: number) => number): [CommandId, Dat
   ]);
 
 describe('Executed commands that are remembered in PackedCommands', () => {
-  it('are all found by their ids after being added in several batches', () => {
-    fc.assert(
+  it('are all found by their ids after being added in several batches', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 40 }), { maxLength: 5 }), (parts) => {
         const total = parts.reduce((sum, part) => sum + part, 0);
         const entries = commands(total, (index) => index);
@@ -47,8 +47,8 @@ describe('Executed commands that are remembered in PackedCommands', () => {
     expect(once.append(new Map([[id, { ...command, revision: 9 }]])).get(id)?.revision).toBe(9);
   });
 
-  it('are removed by dropOld only if they are too old and not among the most recent to keep', () => {
-    fc.assert(
+  it('are removed by dropOld only if they are too old and not among the most recent to keep', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.nat(20), { minLength: 1, maxLength: 40 }),
         fc.nat(40),

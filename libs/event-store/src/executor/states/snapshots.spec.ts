@@ -1,5 +1,5 @@
 import { setImmediate as turn } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { EventRegistry, instant, later, type Instant, type PersonId, type StoredEvent } from '@jointly/kernel';
 import { openMemoryEventStore } from '../../testing/memory-event-store';
 import type { EventStore } from '../../port';
@@ -91,7 +91,7 @@ describe('a stream with a snapshot', () => {
   it('gives the same decisions as a stream without one, at any snapshot interval', async () => {
     const history = fc.array(step, { minLength: 1, maxLength: 60 });
     await fc.assert(
-      fc.asyncProperty(history, fc.integer({ min: 1, max: 9 }), async (steps, every) => {
+      fc.property(history, fc.integer({ min: 1, max: 9 }), async (steps, every) => {
         const kept = hill({ every });
         const whole = hill();
         const { snapshots, reports } = snapshotsInMemory();

@@ -13,7 +13,7 @@ import {
 import { etb, idIn, memberId, PurchaseStory, secondTreasurer, Story, treasurer } from '@jointly/domain/testing';
 import { days, ifSet, instant, later, type Instant } from '@jointly/kernel';
 import { sortBy } from 'es-toolkit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { lookAt } from '../../testing/look-at';
 import type { AccountQueries } from '../queries';
 import { standingClosings } from './closings';
@@ -223,7 +223,7 @@ describe('After any random sequence of payments, reversals, year closings and re
     check: (accounts: AccountQueries, atClosing: Record<string, number>[]) => Promise<void>,
   ) =>
     fc.assert(
-      fc.asyncProperty(fc.array(step, { minLength: 12, maxLength: 24 }), (steps) => {
+      fc.property(fc.array(step, { minLength: 12, maxLength: 24 }), (steps) => {
         const { story, atClosing } = play(steps);
         return read(story, (accounts) => check(accounts, atClosing));
       }),

@@ -1,5 +1,5 @@
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parse } from 'graphql';
 import type { Health, TokenVerifier } from '@jointly/installation';
 import { bareServer } from '../../../testing/bare-server';
@@ -133,7 +133,7 @@ describe('A GraphQL query that is used often', () => {
       fc
         .array(depth === 0 ? leaf : fc.oneof(leaf, branch(depth - 1)), { minLength: 1, maxLength: 3 })
         .map((fields) => `{ ${fields.flat().join(' ')} }`);
-    const property = fc.asyncProperty(selection(2), async (fields) => {
+    const property = fc.property(selection(2), async (fields) => {
       const operation = `query ($yes: Boolean!) { sack ${fields} first: sack @include(if: $yes) { ...Name } }`;
       const { status } = await steadyAnswerTo(`${operation} fragment Name on Sack { text next { id } }`, { yes: true });
       expect(status).toBe(200);

@@ -1,6 +1,6 @@
 import 'reflect-metadata';
 import { Type } from '@sinclair/typebox';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { OpenBulkPurchase, RecordInvoice, RecordOffer, RegisterDemand, SetBasket } from '@jointly/domain';
 import { moneySchema, inputRefusals, type AnyCommandDefinition } from '@jointly/kernel';
 import { domainData, inputType } from './input';
@@ -44,9 +44,9 @@ describe('domainData, which converts a mutation’s input,', () => {
     expect(domainData(RecordOffer.input, { tiers })).toEqual({ tiers: [{ from: '100.5', unitPrice: birr('84.5') }] });
   });
 
-  it('ignores leading and trailing zeros in a quantity', () => {
+  it('ignores leading and trailing zeros in a quantity', async () => {
     const decimal = fc.tuple(fc.integer({ min: 0, max: 999_999 }), fc.integer({ min: 0, max: 999 }));
-    fc.assert(
+    await fc.assert(
       fc.property(decimal, fc.nat(3), fc.nat(3), ([whole, fraction], zerosBefore, zerosAfter) => {
         const plain = `${whole}.${String(fraction).padStart(3, '0')}`;
         const written = `${'0'.repeat(zerosBefore)}${plain}${'0'.repeat(zerosAfter)}`;

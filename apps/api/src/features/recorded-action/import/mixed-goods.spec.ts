@@ -1,5 +1,5 @@
 import { range, sumBy } from 'es-toolkit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { calculateRecordShares, describeRepaid, recordFiguresRefusal, type RecordInput } from '@jointly/domain';
 import { etb, january, memberId } from '@jointly/domain/testing';
 import { money } from '@jointly/kernel';
@@ -50,7 +50,7 @@ const sumByMember = (records: readonly RecordInput[]) =>
   });
 
 describe('The goods of one invoice', () => {
-  it('give each member the sum of its costs, taxes, savings and outlays, in any order', () => {
+  it('give each member the sum of its costs, taxes, savings and outlays, in any order', async () => {
     const addsUp = fc.property(fc.array(anyGood, { minLength: 2, maxLength: 5 }), (goods) => {
       const joined = joinGoods(goods, 'ETB');
       fc.pre(joined !== undefined);
@@ -59,7 +59,7 @@ describe('The goods of one invoice', () => {
       expect(sumByMember([joined])).toEqual(sumByMember(goods));
       expect([reversed.title, sumByMember([reversed])]).toEqual([joined.title, sumByMember(goods)]);
     });
-    fc.assert(addsUp, { seed: 7, numRuns: 150 });
+    await fc.assert(addsUp, { seed: 7, numRuns: 150 });
   });
 
   it('get a title that fits, without half a character', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { coordinator, memberId, treasurer } from '../../../testing';
 import { AbsorbExcessCost, InviteEnterprises, VoidInvoice } from '../commands';
 import { CheeseStory } from './cheese.fixture';
@@ -23,7 +23,7 @@ describe('Recording the quantities that were handed out to members', () => {
     ]);
   }, 180_000);
 
-  it('gives the same bills whether it is done before or after the supplier’s invoice', () => {
+  it('gives the same bills whether it is done before or after the supplier’s invoice', async () => {
     const handOut = fc.array(fc.integer({ min: 0, max: 5_200 }), { minLength: 3, maxLength: 3 });
     const play = (before: number[][], after: number[][]) => {
       const story = new CheeseStory({ wants: ['5', '5', '5'], rules: { salesTax: '0.15', purchaseFee: '0.02' } }, [
@@ -69,6 +69,6 @@ describe('Recording the quantities that were handed out to members', () => {
         0, 0, 0, 0, 0, 0,
       ]);
     });
-    fc.assert(holds, { seed: 48, numRuns: 25 });
+    await fc.assert(holds, { seed: 48, numRuns: 25 });
   }, 120_000);
 });

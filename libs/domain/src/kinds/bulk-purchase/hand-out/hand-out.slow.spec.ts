@@ -1,6 +1,6 @@
 import type { PersonId } from '@jointly/kernel';
 import { sum } from 'es-toolkit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { findMemberInvoice } from '../../../invoices/content';
 import { coordinator, delegateOf, Disputes, etb, idIn, inspector, memberId, treasurer } from '../../../testing';
 import { supplierId } from '../../../testing/cast';
@@ -28,7 +28,7 @@ describe('Recording the quantities that were handed out to members', () => {
     ]);
   });
 
-  it('keeps the reduction that a mediator granted on a member’s bill, however often the quantity changes', () => {
+  it('keeps the reduction that a mediator granted on a member’s bill, however often the quantity changes', async () => {
     const property = fc.property(fc.array(fc.integer({ min: 0, max: 14 }), { maxLength: 4 }), (quantities) => {
       const story = new CheeseStory({ wants: ['10', '10'] });
       story.bill();
@@ -50,7 +50,7 @@ describe('Recording the quantities that were handed out to members', () => {
       }
       expect(story.world.startOver()).toEqual([]);
     });
-    fc.assert(property, { numRuns: 15, seed: 65, examples: [[[8]], [[5]]] });
+    await fc.assert(property, { numRuns: 15, seed: 65, examples: [[[8]], [[5]]] });
   });
 
   it('corrects the bills and the savings of members whose quantity changed after the billing', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { RecordedEvent } from '@jointly/kernel';
 import { bulkPurchaseStream } from '../../../framework/streams';
 import { committee, PurchaseStory, testAssociation, supplierId } from '../../../testing';
@@ -99,11 +99,11 @@ describe('the phase of a bulk purchase', () => {
     );
   });
 
-  it('follows only declared transitions, for any order of commands', () => {
+  it('follows only declared transitions, for any order of commands', async () => {
     const detours = fc.array(fc.tuple(fc.nat(inOrder.length), fc.constantFrom(...Object.keys(steps))), {
       maxLength: 8,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(detours, (extra) => {
         const names = [...inOrder];
         for (const [place, name] of extra) names.splice(place, 0, name);

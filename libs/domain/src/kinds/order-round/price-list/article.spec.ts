@@ -1,5 +1,5 @@
 import { Decimal } from '@jointly/kernel';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { minorAt } from './article';
 
 /** Up to twelve digits before the point, and up to six after it. */
@@ -19,10 +19,10 @@ describe('Price times quantity', () => {
     expect(minorAt({ amount, currency: 'ETB' }, quantity)).toBe(minor);
   });
 
-  it('gives the same result for a text quantity as for a Decimal, in currencies with 0, 2 and 3 decimals', () => {
+  it('gives the same result for a text quantity as for a Decimal, in currencies with 0, 2 and 3 decimals', async () => {
     const same = fc.property(decimal, decimal, fc.constantFrom('XOF', 'ETB', 'TND'), (amount, quantity, currency) => {
       expect(minorAt({ amount, currency }, quantity)).toBe(minorAt({ amount, currency }, new Decimal(quantity)));
     });
-    fc.assert(same, { seed: 57, numRuns: 2_000 });
+    await fc.assert(same, { seed: 57, numRuns: 2_000 });
   });
 });

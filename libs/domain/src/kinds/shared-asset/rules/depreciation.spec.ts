@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { days, instant, later } from '@jointly/kernel';
 import { AssetStory, coordinator, etb, monday, supplierId, filterPressId, treasurer } from '../../../testing';
 import { ApproveAssetPrice, RecordAcquisition, RetireAsset } from '../commands';
@@ -19,9 +19,9 @@ describe('the depreciation of an asset', () => {
     expect(lost('2028-01-01', '2029-01-01')).toEqual(etb(0));
   });
 
-  it('adds up over consecutive periods to the whole loss of value', () => {
+  it('adds up over consecutive periods to the whole loss of value', async () => {
     const moment = fc.date({ min: new Date('2026-01-01'), max: new Date('2030-01-01'), noInvalidDate: true });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(moment, { minLength: 1, maxLength: 8 }), (moments) => {
         const cuts = [...moments.map(instant), instant('2025-06-01'), instant('2031-01-01')].sort();
         const sum = cuts

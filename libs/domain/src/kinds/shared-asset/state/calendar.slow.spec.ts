@@ -243,8 +243,8 @@ describe('for any commands on an asset,', () => {
   const folded = (log: readonly RecordedEvent[], from: SharedAssetState = sharedAsset.initial): SharedAssetState =>
     log.reduce<SharedAssetState>((state, event) => sharedAsset.evolve(state, event as never), from);
 
-  it('bookings never overlap, quotas hold, and the waitlist is served in order', () => {
-    fc.assert(
+  it('bookings never overlap, quotas hold, and the waitlist is served in order', async () => {
+    await fc.assert(
       fc.property(steps, (taken) => {
         const bustle = new Bustle();
         for (const step of taken) {
@@ -259,8 +259,8 @@ describe('for any commands on an asset,', () => {
     );
   });
 
-  it('its log always folds to the same state, also from any snapshot', () => {
-    fc.assert(
+  it('its log always folds to the same state, also from any snapshot', async () => {
+    await fc.assert(
       fc.property(steps, fc.double({ min: 0, max: 1, noNaN: true }), (taken, where) => {
         const bustle = new Bustle();
         for (const step of taken) bustle.take(step);

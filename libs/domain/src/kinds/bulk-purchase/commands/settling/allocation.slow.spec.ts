@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Decimal, quantityToDecimal, systemActor, type EventOf, type JsonObject } from '@jointly/kernel';
 import {
   coordinator,
@@ -239,8 +239,8 @@ describe('for any members, quantities, currencies and invoices,', () => {
     return { story, ordered, accepted, allocations };
   }
 
-  it('allocations add up to the invoices and to the accepted quantity, and nobody pays above their maximum', () => {
-    fc.assert(
+  it('allocations add up to the invoices and to the accepted quantity, and nobody pays above their maximum', async () => {
+    await fc.assert(
       fc.property(stories, (scenario) => {
         const result = tell(scenario);
         if (!result) return;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { allCommands } from '../../../../catalogue/catalogue';
 import { AssetStory, cda, coordinator, delegateOf, memberId, paper, treasurer } from '../../../../testing';
 import { IssueShare, TransferShare } from '..';
@@ -79,10 +79,10 @@ describe('shares in an asset', () => {
     expect(answer.refusal).toMatchObject({ code: 'NOT_A_MEMBER', field: 'to' });
   });
 
-  it('never exceed the total or the limit per holder, and transfers keep their sum', () => {
+  it('never exceed the total or the limit per holder, and transfers keep their sum', async () => {
     const member = fc.integer({ min: 1, max: 4 });
     const move = fc.record({ from: fc.option(member), to: member, shares: fc.integer({ min: 1, max: 45 }) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(move, { maxLength: 20 }), (moves) => {
         const story = new AssetStory({ members: 4, shareCapital });
         for (const { from, to, shares } of moves) {

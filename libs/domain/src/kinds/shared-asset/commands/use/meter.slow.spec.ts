@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { days, Decimal, later } from '@jointly/kernel';
 import { enterpriseStream } from '../../../../framework/streams';
 import {
@@ -161,8 +161,8 @@ const histories = fc.record({
 });
 
 describe('for any readings and corrections,', () => {
-  it('the metered intervals of uses never overlap, and bills match the readings', () => {
-    fc.assert(
+  it('the metered intervals of uses never overlap, and bills match the readings', async () => {
+    await fc.assert(
       fc.property(histories, ({ uses, corrections, minimum }) => {
         const minimumCharge = minimum === null ? {} : { minimumCharge: { minor: minimum, currency: 'ETB' } };
         const story = new AssetStory({ ...metered, tariff: { ...metered.tariff, ...minimumCharge } });
