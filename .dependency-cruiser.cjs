@@ -229,7 +229,7 @@ module.exports = {
     },
     {
       name: 'sqlite-by-its-library',
-      comment: 'The package crashes Node.js 20. @jointly/sqlite loads the version that runs.',
+      comment: '@jointly/sqlite loads the package, and says what to do if it has no binary for this machine.',
       severity: 'error',
       from: { path: '^(apps|libs|test)/', pathNot: '^libs/sqlite/' },
       to: { path: package_(['better-sqlite3']) },

@@ -1,5 +1,5 @@
 # One server: `docker build -t jointly .`, then `docker run -p 4000:4000 -v jointly-data:/data jointly`.
-FROM node:24-bookworm AS build
+FROM node:26-bookworm AS build
 WORKDIR /jointly
 COPY package.json package-lock.json ./
 # The package's own script would build it, and its sources are not there yet.
@@ -10,7 +10,7 @@ COPY apps apps
 COPY libs libs
 RUN npm run --silent build && npm prune --omit=dev
 
-FROM node:24-bookworm-slim
+FROM node:26-bookworm-slim
 ENV NODE_ENV=production JOINTLY_HOST=0.0.0.0 JOINTLY_DATA_DIR=/data
 # Docker logs what a terminal shows, and the setup link gives away an empty server.
 ENV JOINTLY_SETUP_LINK=off

@@ -9,7 +9,7 @@ import { bundleFolder, outputOf } from './compile.mjs';
 const [{ jsc, module }] = JSON.parse(readFileSync('.swcrc', 'utf8'));
 
 const language = {
-  target: 'node20',
+  target: 'node26',
   jsx: 'automatic',
   jsxImportSource: 'preact',
   tsconfigRaw: { compilerOptions: { baseUrl: '.', paths: jsc.paths, useDefineForClassFields: false } },

@@ -1,12 +1,10 @@
-// Provides the SQLite driver where the binaries of better-sqlite3 13 don't run: on Node.js 20, and on rare or old systems.
+// Provides the SQLite driver where the binaries of better-sqlite3 don't run, which is on rare or old systems.
 // Everywhere else it does nothing, so npm may skip it.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
-const isNode20 = process.versions.node.startsWith('20.');
-const owner = join(import.meta.dirname, isNode20 ? 'node-20' : '..');
-const driver = join(owner, 'node_modules/better-sqlite3');
+const driver = join(import.meta.dirname, '../node_modules/better-sqlite3');
 
 /** Another process tries it, because a wrong binary can crash. */
 function isDriverUsable() {
@@ -26,12 +24,10 @@ function fail(message) {
 }
 
 function installDriver() {
-  if (isNode20) runNpm(owner, 'ci');
-  else if (existsSync(driver)) runNpm(driver, 'run build-release');
-  else fail('The package better-sqlite3 is missing: install Jointly again, or run "npm ci" in a checkout.');
-  if (isDriverUsable()) return;
-  const remedy = `install Python 3, make and a C++ compiler${isNode20 ? ', or use Node.js 24, which needs none' : ''}`;
-  fail(`The SQLite driver could not be compiled: ${remedy}.`);
+  if (!existsSync(driver))
+    fail('The package better-sqlite3 is missing: install Jointly again, or run "npm ci" in a checkout.');
+  runNpm(driver, 'run build-release');
+  if (!isDriverUsable()) fail('The SQLite driver could not be compiled: install Python 3, make and a C++ compiler.');
 }
 
 if (!isDriverUsable()) installDriver();

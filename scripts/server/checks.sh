@@ -64,6 +64,9 @@ check_version() {
   installed=$(read_version <"$program/package.json")
   ! is_older "$version" "$installed" ||
     stop "This server runs Jointly $installed, and $version may not read its data. Update your clone, or use a newer package."
+  # The SQLite driver of those versions was compiled for one version of Node.js.
+  has_node || ! is_older "$installed" 0.5.0 ||
+    stop "This server runs Jointly $installed, which would stop working when Node.js 26 is installed. Upgrade by hand, as docs/upgrading.md says."
 }
 
 # A machine that is sold with 1 GB leaves programs a little less.

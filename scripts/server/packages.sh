@@ -8,8 +8,7 @@ create_user_and_folders() {
 
 has_command() { command -v "$1" >/dev/null; }
 
-# From version 22 on, Node.js runs the SQLite driver that the package includes.
-has_node() { [[ $("$node" --version 2>/dev/null) =~ ^v(22\.(1[2-9]|[2-9][0-9])|2[4-6])\. ]]; }
+has_node() { [[ $("$node" --version 2>/dev/null) =~ ^v([0-9]+)\. ]] && ((BASH_REMATCH[1] >= 26)); }
 
 # Lists the packages whose files are incomplete, since a run was killed while it unpacked them.
 list_half_installed() {
@@ -42,10 +41,10 @@ when_apt_is_free() {
 # Debian's and Ubuntu's own Node.js is too old. That of NodeSource gets its updates with the rest of the system.
 install_node() {
   local script=$config/nodesource.sh
-  quietly curl --fail --silent --show-error --location --max-time 120 --output "$script" https://deb.nodesource.com/setup_24.x ||
-    stop "Node.js could not be fetched from deb.nodesource.com. Check the server’s network, or install Node.js 24 as $node yourself. Then run this command again."
+  quietly curl --fail --silent --show-error --location --max-time 120 --output "$script" https://deb.nodesource.com/setup_26.x ||
+    stop "Node.js could not be fetched from deb.nodesource.com. Check the server’s network, or install Node.js 26 as $node yourself. Then run this command again."
   quietly when_apt_is_free bash "$script"
   rm "$script"
   quietly when_apt_is_free apt-get install -y nodejs
-  has_node || stop "$node is not Node.js 24. Install that version, and run this command again."
+  has_node || stop "$node is not Node.js 26. Install that version, and run this command again."
 }

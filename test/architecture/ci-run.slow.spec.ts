@@ -13,7 +13,7 @@ if [[ $* == "$FAILS"* ]]; then
 fi
 if [[ $* == *test* ]]; then echo 'Tests:  5 passed, 5 total'; fi`;
 
-const programs = ['install_programs', 'restore_driver', 'keep_driver'].map((name) => `${name}() { :; }`).join('\n');
+const programs = 'install_programs() { :; }';
 
 async function runCi(args: string[], failing = 'nothing') {
   const script = readFileSync(join(root, '.ci/run'), 'utf8');

@@ -4,9 +4,6 @@ import { text } from 'node:stream/consumers';
 import { uniq } from 'es-toolkit';
 import { freshDirectory, spawnServer } from '../support/harness/spawned-server';
 
-/** SQLite, and on Node.js 20 what finds its binary. */
-const needed = ['better-sqlite3', ...(process.versions.node.startsWith('20.') ? ['bindings', 'file-uri-to-path'] : [])];
-
 test('A server that starts on the embedded log loads only its bundles and the packages that it needs', async () => {
   const directory = freshDirectory();
   // With this, each thread prints the files that it loads.
@@ -15,5 +12,5 @@ test('A server that starts on the embedded log loads only its bundles and the pa
   const [printed] = await Promise.all([text(server.stderr), once(server, 'exit')]);
   rmSync(directory, { recursive: true });
   const loaded = [...printed.matchAll(/ load "[^"]*node_modules\/((?:@[^/]+\/)?[^/]+)/g)].map(([, name]) => name);
-  expect(uniq(loaded).sort()).toEqual(needed);
+  expect(uniq(loaded).sort()).toEqual(['better-sqlite3']);
 });

@@ -38,6 +38,11 @@ describeOnLinux('The installer, on an empty server', () => {
     ['has an address that only begins alike', { 'state/dns': '10.0.0.77 STREAM' }, /leads to 10.0.0.77/],
     ['has an old AAAA record', { 'state/dns': '10.0.0.7 x\n2001:db8::1 x' }, /correct its AAAA record/],
     ['uses EventStoreDB', { [settingsPath]: " JOINTLY_EVENT_STORE_URL = 'esdb://a:b@db'\r\n" }, /Upgrade by hand/],
+    [
+      'runs a version that needs its old Node.js',
+      { 'opt/jointly/package.json': '{\n  "version": "0.1.0",\n}', 'state/node': 'v24.1.0' },
+      /Jointly 0.1.0, which would stop working.*Upgrade by hand/,
+    ],
   ];
 
   it.each(obstacles)('gives one message and changes nothing if it %s', (_title, files, message) => {
@@ -127,6 +132,18 @@ describeOnLinux('The installer, on a server in use', () => {
       'systemctl restart jointly',
     ]);
     expect([status, output]).toEqual([0, expect.stringContaining('install.sh --go-back')]);
+  });
+
+  it.each([
+    ['v22.12.0', 'v26.1.0'],
+    ['v24.16.0', 'v26.1.0'],
+    ['v26.15.1', 'v26.15.1'],
+    ['v28.0.0', 'v28.0.0'],
+  ])('upgrades a server with Node.js %s, which then has %s', (before, after) => {
+    const server = serverInUse();
+    server.write('state/node', before);
+    const { status } = server.install([], { build: 'second' });
+    expect([status, server.read('state/node')?.trim(), server.read('state/serving')]).toEqual([0, after, 'second']);
   });
 
   it('keeps what the operator has written, and never replaces the key', () => {

@@ -38,7 +38,7 @@ run_apt_get() {
   change "apt-get $*"
   if rm "$state/apt-lock" 2>/dev/null; then echo 'E: Could not get lock' && exit 100; fi
   if [[ $* == *caddy* ]]; then ln -sf "$0" "$ROOT/bin/caddy"; fi
-  if [[ $* == *nodejs* ]]; then echo v24.1.0 >"$state/node"; fi
+  if [[ $* == *nodejs* ]]; then echo v26.1.0 >"$state/node"; fi
 }
 
 run_curl() {

@@ -24,7 +24,7 @@ const compression = { level: 1, chunkSize: 65_536 };
 /** tar-stream has streams of its own, which work with those of Node.js but have other types. */
 const asStream = (stream: object): NodeJS.ReadWriteStream => stream as NodeJS.ReadWriteStream;
 
-/** Wraps chunks in a web stream that reads one chunk ahead. `Readable.toWeb` of Node.js 20 would read thousands. */
+/** Wraps chunks in a web stream that reads one chunk ahead. The caller ends the iterator. */
 function toWebStream(chunks: AsyncIterator<Uint8Array>): ReadableStream<Uint8Array> {
   return new ReadableStream({
     async pull(controller) {

@@ -1,5 +1,5 @@
 // Runs a bundle from scripts/bundle.mjs, and keeps its compiled code beside it for later starts.
-// Node.js 20 has no such cache of its own. This file imports nothing of Jointly, since it runs before all bundles.
+// This file imports nothing of Jointly, since it runs before all bundles.
 import { randomUUID } from 'node:crypto';
 import { readFileSync, renameSync, rm, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -10,6 +10,8 @@ import { Script } from 'node:vm';
 /** The cache is saved after this delay. By then the start is over, so the cache includes the functions that it ran. */
 const saveAfterMs = 3_000;
 
+const oldestNode = 26;
+
 type Bundle = (module: NodeJS.Module, require: NodeJS.Require, filename: string, folder: string) => void;
 
 /**
@@ -17,6 +19,7 @@ type Bundle = (module: NodeJS.Module, require: NodeJS.Require, filename: string,
  * @param file the bundle's path. The name contains a hash of the content, so each version has its own cache.
  */
 export function loadBundle(file: string, entry: NodeJS.Module): void {
+  requireNewNode();
   const cacheFile = nameCache(file);
   const cachedData = readCache(cacheFile);
   const script = new Script(readFileSync(file, 'latin1'), { filename: file, cachedData });
@@ -26,6 +29,16 @@ export function loadBundle(file: string, entry: NodeJS.Module): void {
     // If the program has changed an option of V8, the next start would reject the cache.
     if (nameCache(file) === cacheFile) saveCache(cacheFile, script);
   }, saveAfterMs).unref();
+}
+
+/** An older version would fail later, without naming the cause. */
+function requireNewNode(): void {
+  const { node } = process.versions;
+  if (Number.parseInt(node, 10) >= oldestNode) return;
+  process.stderr.write(
+    `Jointly needs Node.js ${oldestNode} or later, and this is ${node}. Install it from nodejs.org.\n`,
+  );
+  process.exit(1);
 }
 
 /** The tag stands for the version of V8, its options and the processor. */

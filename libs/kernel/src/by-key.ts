@@ -1,18 +1,11 @@
 // Maps of items by a key. Unlike es-toolkit's objects, they keep the order of keys that look like numbers.
 
-/** The items with each key, in their order. `Map.groupBy` does the same from Node 21 on. */
+/** The items with each key, in their order. */
 export function groupBy<Item, Key extends string = string>(
   items: Iterable<Item>,
   keyOf: (item: Item) => Key,
 ): ReadonlyMap<Key, readonly Item[]> {
-  const groups = new Map<Key, Item[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group) group.push(item);
-    else groups.set(key, [item]);
-  }
-  return groups;
+  return Map.groupBy(items, (item) => keyOf(item));
 }
 
 /** Finds each item by one of its fields. Of several items with the same value, the last one counts. */

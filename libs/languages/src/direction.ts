@@ -1,7 +1,6 @@
-/** Node 20 has `textInfo`, and later versions have `getTextInfo()`. */
-interface WithTextInfo {
-  readonly textInfo?: { readonly direction: Direction };
-  getTextInfo?(): { readonly direction: Direction };
+/** The types of ES2023 lack this method. */
+interface WithTextInfo extends Intl.Locale {
+  getTextInfo(): { readonly direction?: Direction };
 }
 
 export type Direction = 'ltr' | 'rtl';
@@ -14,5 +13,5 @@ export function findWritingDirection(locale: string): Direction {
   const { script } = new Intl.Locale(locale).maximize();
   // `und` is the undetermined language. `maximize` replaces it with the most likely language for the script.
   const mainLocaleOfScript = new Intl.Locale('und', script ? { script } : {}).maximize() as WithTextInfo;
-  return (mainLocaleOfScript.getTextInfo?.() ?? mainLocaleOfScript.textInfo)?.direction ?? 'ltr';
+  return mainLocaleOfScript.getTextInfo().direction ?? 'ltr';
 }

@@ -5,23 +5,19 @@ import type Driver from 'better-sqlite3';
 /** The folder that has Jointly's package.json, seen from dist/libs/sqlite/src. */
 const packageFolder = join(__dirname, '../../../..');
 
-/** better-sqlite3 13 crashes Node.js 20. For that version, scripts/install-sqlite.mjs installs better-sqlite3 12. */
-const isNode20 = process.versions.node.startsWith('20.');
-const driverPath = isNode20 ? join(packageFolder, 'scripts/node-20/node_modules/better-sqlite3') : 'better-sqlite3';
-
 /** The driver is not installed, or it has no binary that runs on this machine. */
 export class SqliteDriverMissing extends Error {
   override readonly name = 'SqliteDriverMissing';
 
   constructor(cause: unknown) {
-    const remedy = `run "npm run install-sqlite" in ${packageFolder}${isNode20 ? ', or use Node.js 24' : ''}`;
+    const remedy = `run "npm run install-sqlite" in ${packageFolder}`;
     super(`The SQLite driver for Node.js ${process.versions.node} on this machine is missing: ${remedy}.`, { cause });
   }
 }
 
 function loadDriver(): typeof Driver {
   try {
-    const Database = createRequire(__filename)(driverPath) as typeof Driver;
+    const Database = createRequire(__filename)('better-sqlite3') as typeof Driver;
     // The binary is loaded with the first database.
     new Database(':memory:').close();
     return Database;

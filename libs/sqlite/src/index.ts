@@ -1,3 +1,3 @@
-// Opens SQLite with the driver that suits this version of Node.js.
+// Opens SQLite, and says what to do if its driver is missing.
 export type { Database, Statement } from 'better-sqlite3';
 export * from './driver';

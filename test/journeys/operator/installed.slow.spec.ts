@@ -18,7 +18,6 @@ import { found, kg, opening } from '../../support/scenes/village';
 const root = resolve(__dirname, '../../..');
 const readJson = (name: string) => JSON.parse(readFileSync(join(root, name), 'utf8'));
 const { dependencies, bundleDependencies } = readJson('package.json');
-const node20Packages = 'scripts/node-20/node_modules';
 
 /** Installs the package as npm does, but links what it depends on: packing those 27,000 files takes a minute. */
 function install(folder: string): string {
@@ -47,7 +46,7 @@ describe('The packages that Jointly needs', () => {
     expect(bundleDependencies).toEqual(Object.keys(dependencies));
   });
 
-  // npm drops this line whenever it writes the file. Without it, `npm ci` of npm 10 needs Python and make.
+  // npm drops this line whenever it writes the file. Without it, an npm that doesn't know `allowScripts` needs Python and make.
   it('need no compiler (if this fails: add "gypfile": false to better-sqlite3 in package-lock.json again)', () => {
     expect(readJson('package-lock.json').packages['node_modules/better-sqlite3'].gypfile).toBe(false);
   });
@@ -67,7 +66,6 @@ describe('The package, installed in an empty folder', () => {
   it('has the product and its manual, without sources and tests', () => {
     const files = readdirSync(installed, { recursive: true, encoding: 'utf8' });
     expect(readdirSync(installed).sort()).toEqual(['LICENSE', 'README.md', 'dist', 'docs', 'package.json', 'scripts']);
-    expect(readdirSync(join(installed, 'scripts/node-20')).sort()).toEqual(['package-lock.json', 'package.json']);
     // The example app is part of the manual.
     const product = files.filter((file) => !file.startsWith('docs/examples/'));
     expect(product.filter((file) => /\.(tsx?|map)$|\.spec\.|\/testing\//.test(file))).toEqual([]);
@@ -86,6 +84,16 @@ describe('The package, installed in an empty folder', () => {
     ]);
   });
 
+  it.each(['start', 'demo', 'doctor'])(
+    'refuses "jointly %s" on an older Node.js, and names the right one',
+    (command) => {
+      const older = "data:text/javascript,Object.defineProperty(process.versions, 'node', { value: '24.16.0' })";
+      const args = ['--import', older, join(installed, 'dist/apps/cli/src/main.js'), command];
+      const { status, stderr } = spawnSync(process.execPath, args, { cwd: freshDirectory(), encoding: 'utf8' });
+      expect([status, stderr]).toEqual([1, expect.stringMatching(/^Jointly needs Node.js 26 or later.* 24\.16\.0\./)]);
+    },
+  );
+
   it('has a doctor that names the missing SQLite driver', () => {
     const options = { cwd: freshDirectory(), encoding: 'utf8' } as const;
     const { status, stdout } = spawnSync(join(installed, 'dist/apps/cli/src/main.js'), ['doctor'], options);
@@ -93,11 +101,9 @@ describe('The package, installed in an empty folder', () => {
   });
 
   it('starts a server that accepts members’ demands and writes a log that verifies', async () => {
-    for (const driver of ['node_modules/better-sqlite3', node20Packages]) {
-      const link = join(driver === node20Packages ? installed : folder, driver);
-      symlinkSync(join(root, driver), link);
-      afterTest(() => unlinkSync(link));
-    }
+    const driver = 'node_modules/better-sqlite3';
+    symlinkSync(join(root, driver), join(folder, driver));
+    afterTest(() => unlinkSync(join(folder, driver)));
     const start = 'cd "$0" && exec node_modules/jointly/dist/apps/cli/src/main.js start';
     const server = await SpawnedServer.start(join(folder, 'data'), {}, ['sh', '-c', start, folder]);
     const village = await found(server, 'village', 1);

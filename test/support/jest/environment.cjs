@@ -1,4 +1,3 @@
-const { AsyncLocalStorage } = require('node:async_hooks');
 const vm = require('node:vm');
 const { TestEnvironment } = require('jest-environment-node');
 const { countCoverage, resetCoverage } = require('./coverage.cjs');
@@ -26,22 +25,6 @@ vm.compileFunction = (code, parameters, { parsingContext, ...options }) => {
   if (!filename.endsWith('.spec.ts')) compiledByFile.set(filename, { code, compiled });
   return compiled;
 };
-
-/**
- * Jest tells concurrent tests apart by an `AsyncLocalStorage`, which it never disables. No tests are concurrent here,
- * and Node 20 visits every enabled storage for every promise.
- */
-const storagesInUse = new Set();
-const { run } = AsyncLocalStorage.prototype;
-AsyncLocalStorage.prototype.run = function (...parameters) {
-  storagesInUse.add(this);
-  return run.apply(this, parameters);
-};
-
-function disableStorages() {
-  for (const storage of storagesInUse) storage.disable();
-  storagesInUse.clear();
-}
 
 /**
  * Runs test files in the context of Node itself, where loaded code is shared (see load-once.cjs). In Jest's own contexts
@@ -73,7 +56,6 @@ module.exports = class extends TestEnvironment {
   }
 
   handleTestEvent({ name, test }) {
-    if (name === 'test_fn_start' || name === 'hook_start') disableStorages();
     // The servers' log is shown only where something fails.
     if (name !== 'test_fn_failure' && name !== 'hook_failure') return;
     const log = takeLog();
@@ -87,7 +69,6 @@ module.exports = class extends TestEnvironment {
   async teardown() {
     await super.teardown();
     this.endTiming();
-    disableStorages();
     // Otherwise, Jest would tell each test's steps to the handlers of all earlier test files, too.
     delete globalThis[Symbol.for('EVENT_HANDLERS')];
     // Jest leaves references to all tests of the file, and to everything that they used. Memory would grow by 10 MB a file.

@@ -13,14 +13,13 @@ const fastPlace = () => (existsSync('/dev/shm') && roomIn('/dev/shm') > 2 ** 31 
 
 /**
  * Options of Node for Jest's workers and their servers. Tests make much garbage, and no core is idle to collect it. Most
- * code runs too briefly to repay optimising. Node 20 optimises sooner than later versions, which lack its option for that.
+ * code runs too briefly to repay optimising.
  */
 const workerOptions = [
   '--max-semi-space-size=64',
   '--single-threaded-gc',
   '--no-turbo-inlining',
   '--no-flush-bytecode',
-  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=1000000'] : []),
 ];
 
 /** Workers and their threads load all the code at once, so their heaps begin large. Servers keep the heap of real ones. */

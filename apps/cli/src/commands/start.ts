@@ -9,17 +9,14 @@ const serverScript = join(__dirname, '../../../api/src/main.js');
  */
 const memoryOptions = ['--max-old-space-size=768', '--max-semi-space-size=32', '--no-allocation-site-pretenuring'];
 
-/** Node.js can replace a process from 22.15 on, except on Windows. */
-type Replaceable = { execve?: (file: string, args: readonly string[], environment: NodeJS.ProcessEnv) => never };
-
 /** `jointly start` runs the server in a new Node.js, since the options for memory can be set only at the start. */
 export const startCommand = (): Command =>
   new Command('start')
     .description('start the server; environment variables, listed in docs/operations.md, are its settings')
     .action(() => {
-      const { execve } = process as Replaceable;
-      if (execve && process.platform !== 'win32')
-        execve(process.execPath, [process.execPath, ...memoryOptions, serverScript], process.env);
+      // Windows can't replace a process.
+      if (process.execve && process.platform !== 'win32')
+        process.execve(process.execPath, [process.execPath, ...memoryOptions, serverScript], process.env);
       else startAsChild();
     });
 

@@ -1,4 +1,4 @@
-// Adds the functions of ES2022 and ES2023 that the oldest browsers lack. The verifier shares its code with the server,
+// Adds the functions from ES2022 on that the oldest browsers lack. The verifier shares its code with the server,
 // and `lib` in tsconfig.json keeps that code from using later ones.
 import 'core-js/modules/es.array.at.js';
 import 'core-js/modules/es.array.find-last.js';
@@ -7,6 +7,8 @@ import 'core-js/modules/es.array.to-reversed.js';
 import 'core-js/modules/es.array.to-sorted.js';
 import 'core-js/modules/es.array.to-spliced.js';
 import 'core-js/modules/es.array.with.js';
+import 'core-js/modules/es.map.group-by.js';
+import 'core-js/modules/es.object.group-by.js';
 import 'core-js/modules/es.object.has-own.js';
 import 'core-js/modules/es.string.at-alternative.js';
 import 'core-js/modules/es.typed-array.at.js';

@@ -234,15 +234,13 @@ export class AccountQueries {
 
   /** The open or settled debts to a book that have these payment references, in the order in which they arose. */
   billsReferredTo(references: readonly string[], book?: string) {
-    return (
-      this.itemsWhere({ book: book ?? null })
-        .where('paymentReference', 'in', jsonList(references))
-        .select([itemField<string>('id').as('id'), sql<string>`party`.as('partyId')])
-        .select(sql<string>`"paymentReference"`.as('paymentReference'))
-        // The plus sign keeps SQLite from choosing the index of `since`.
-        .orderBy(sql`+since`)
-        .execute()
-    );
+    return this.itemsWhere({ book: book ?? null })
+      .where('paymentReference', 'in', jsonList(references))
+      .select([itemField<string>('id').as('id'), sql<string>`party`.as('partyId')])
+      .select(sql<string>`"paymentReference"`.as('paymentReference'))
+      // The plus sign keeps SQLite from choosing the index of `since`.
+      .orderBy(sql`+since`)
+      .execute();
   }
 
   /** Returns the items with these ids, without those that do not exist. */
