@@ -31,8 +31,12 @@ export type EncodingName = (typeof encodings)[number];
  */
 export function decodeText(bytes: Uint8Array, chosen?: EncodingName): string {
   const guessed = guessEncoding(bytes);
-  return guessed ? decode(bytes, chosen ?? guessed) : new TextDecoder(detectUtf16(bytes) ?? 'utf-8').decode(bytes);
+  return guessed ? decodeAs(bytes, chosen ?? guessed) : new TextDecoder(detectUtf16(bytes) ?? 'utf-8').decode(bytes);
 }
+
+/** A byte that means nothing in this encoding becomes the visible mark U+FFFD, and no invisible control character. */
+export const decodeAs = (bytes: Uint8Array, encoding: EncodingName): string =>
+  decode(bytes, encoding).replaceAll(/[\x80-\x9f]/g, '\uFFFD');
 
 /** Guesses the encoding of a file that is not valid Unicode. Returns undefined for a file that is valid Unicode. */
 export function guessEncoding(bytes: Uint8Array): EncodingName | undefined {
@@ -40,12 +44,13 @@ export function guessEncoding(bytes: Uint8Array): EncodingName | undefined {
   const text = new TextDecoder('utf-8').decode(bytes);
   // A few damaged characters do not mean that the file has another encoding.
   const isDamaged = count(text, /[^\0-\x7f\uFFFD]/g) > count(text, /\uFFFD/g);
-  return isDamaged ? 'utf-8' : guessCodePage(decode(bytes, 'latin1'));
+  return isDamaged ? 'utf-8' : guessCodePage(decode(bytes, 'binary'));
 }
 
 /**
  * Guesses the code page by the letters above 0xC0. In Cyrillic text almost all letters are there, so they follow each
  * other. A few codes are rare Icelandic letters in Western Europe, but common letters in Turkey.
+ * @param latin has one character for each byte, with the same code
  */
 function guessCodePage(latin: string): EncodingName {
   const letters = count(latin, /[À-ÿ]/g);

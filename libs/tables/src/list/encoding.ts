@@ -1,9 +1,8 @@
 // A text file that is not in Unicode does not say which encoding it has. The encoding is guessed, and the person can
 // choose another one by answering the question `ENCODING`.
-import { decode } from 'iconv-lite';
 import type { Rows } from '../cell';
 import { findChosenEncoding } from '../choices';
-import { encodings, guessEncoding, type EncodingName } from '../decoded';
+import { decodeAs, encodings, guessEncoding, type EncodingName } from '../decoded';
 import { limits } from '../sheets';
 import { rowsOfText } from '../text';
 import { isWorkbook } from '../workbook';
@@ -50,7 +49,7 @@ function recallEncoding(bytes: Uint8Array, { remembered = [] }: ListToRead<unkno
   for (const earlier of remembered) {
     const encoding = findChosenEncoding(earlier);
     if (!encoding) continue;
-    const rows = rowsOfText(decode(start, encoding));
+    const rows = rowsOfText(decodeAs(start, encoding));
     const hasHeadings = (table: Rows) => rowsByLayout({ name: '', rows: table }).has(earlier.layout);
     if (hasHeadings(rows) || hasHeadings(reshape(rows))) return encoding;
   }
@@ -64,7 +63,7 @@ function recallEncoding(bytes: Uint8Array, { remembered = [] }: ListToRead<unkno
 function extractSample(bytes: Uint8Array, encoding: EncodingName): string {
   const firstOther = bytes.findIndex((byte) => byte > 0x7f);
   const start = Math.max(0, firstOther - 20);
-  const words = decode(bytes.subarray(start, start + bytesSearched), encoding).split(/[\s;,|"]+/);
+  const words = decodeAs(bytes.subarray(start, start + bytesSearched), encoding).split(/[\s;,|"]+/);
   let sample = '';
   for (const word of words) {
     const letters = word.match(/\P{ASCII}/gu) ?? [];
