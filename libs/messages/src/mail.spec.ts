@@ -63,6 +63,31 @@ test.each([
   expect(logins).toEqual([]);
 });
 
+test('A password is sent without TLS only if the SMTP URL says requireTLS=false', async () => {
+  const { host, logins } = await mailServer({ disabledCommands: ['STARTTLS'], allowInsecureAuth: true });
+  await createMailChannel(`smtp://hawi:sesame@${host}?requireTLS=false`, {}).check();
+  expect(logins).toEqual([['hawi', 'sesame']]);
+});
+
+test.each([
+  ['j@example.org', 'j@example.org'],
+  ['"j@example.org"', 'j@example.org'],
+  ['<j@example.org>', 'j@example.org'],
+  ['Kaffa j@example.org', 'Kaffa <j@example.org>'],
+  ['Kaffa<j@example.org>', 'Kaffa <j@example.org>'],
+  ['Kaffa, Coop <j@example.org>', '"Kaffa, Coop" <j@example.org>'],
+  ['"Kaffa, Coop" <j@example.org>', '"Kaffa, Coop" <j@example.org>'],
+  ['Coop@Kaffa<j@example.org>', '"Coop@Kaffa" <j@example.org>'],
+  ['office@example.org <j@example.org>', '"office@example.org" <j@example.org>'],
+])('A mail from the sender %s arrives as from %s', async (mailFrom, shown) => {
+  let mail = '';
+  const { host } = await mailServer({
+    onData: (stream, _session, done) => void stream.on('data', (part) => (mail += part)).once('end', () => done()),
+  });
+  await createMailChannel(`smtp://hawi:sesame@${host}${trusting}`, { mailFrom })('hawi@example.org', 'm_1', letter);
+  expect(mail.split('\r\n')).toEqual(expect.arrayContaining([`From: ${shown}`, 'Message-ID: <m_1@example.org>']));
+});
+
 test('Twelve mails that are sent at once share three connections to the mail server', async () => {
   const { host, logins } = await mailServer();
   const send = createMailChannel(`smtp://hawi:sesame@${host}${trusting}`, { mailFrom });

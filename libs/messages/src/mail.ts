@@ -32,8 +32,8 @@ const openTransport = ({ url, user, password }: ReturnType<typeof readServer>) =
     url,
     pool: true,
     maxConnections,
-    // A password is never sent in the clear.
-    requireTLS: user !== '' || password !== '',
+    // A password is not sent in the clear, unless the address itself asks for that.
+    requireTLS: (user !== '' || password !== '') && new URL(url).searchParams.get('requireTLS') !== 'false',
     dnsTimeout: patience,
     connectionTimeout: patience,
     greetingTimeout: patience,
@@ -76,10 +76,17 @@ export function createMailChannel(address: string, settings: MailSettings): Chan
   return Object.assign(send, { check });
 }
 
-function composeMail({ subject, text, parts }: Letter, id: string, from: string) {
+/** Reads "office@example.org" or "Name <office@example.org>". nodemailer itself refuses a name with an @ in it. */
+function readSender(sender: string) {
+  const [, name = '', address = sender] = /^(.*?)\s*<?([^\s<]+@[^\s<>]+)>?$/.exec(sender) ?? [];
+  const unquote = (text: string) => text.replace(/^"(.*)"$/, '$1').replaceAll('\\"', '"');
+  return { name: unquote(name), address: unquote(address) };
+}
+
+function composeMail({ subject, text, parts }: Letter, id: string, sender: string) {
   const { stop: stopLink } = parts;
-  // The sender may be written as "Name <office@example.org>", whose domain is example.org.
-  const senderDomain = from.replace(/^.*@|>$/g, '');
+  const from = readSender(sender);
+  const senderDomain = from.address.replace(/^.*@/, '');
   return {
     from,
     subject,
