@@ -17,7 +17,7 @@ import {
 } from 'graphql';
 import { LRUCache } from 'lru-cache';
 import { costRule } from '../../core/graphql/limits/cost';
-import { limits } from '../../core/graphql/execution/options';
+import { limits, validateOptions } from '../../core/graphql/execution/options';
 import { Fault } from '../../core/http/fault';
 
 const onlySubscriptions = (context: ValidationContext): ASTVisitor => ({
@@ -97,7 +97,7 @@ export class Documents {
     if (cached) return cached;
     beforeParsing();
     const document = parseDocument(text);
-    const [validationError] = validate(this.schema, document, rules, { maxErrors: 1 });
+    const [validationError] = validate(this.schema, document, rules, { ...validateOptions, maxErrors: 1 });
     if (validationError) throw new Fault('GRAPHQL_VALIDATION_FAILED', validationError.message, 400);
     this.valid.set(text, document);
     return document;

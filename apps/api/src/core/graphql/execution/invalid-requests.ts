@@ -19,7 +19,7 @@ export const onlyText: preValidationHookHandler = async (_schema, document) => {
 
 /**
  * Throws unless the request names an operation of its document and has valid variables. Mercurius skips this check for
- * some uses of a document. A compiled query checks less, and its messages differ.
+ * a request without `variables`. A compiled query checks less, and its messages differ.
  */
 export function requireExecutable(request: ExecutionArgs): void {
   const { schema, document, operationName, variableValues } = request;

@@ -33,6 +33,9 @@ export const limits = {
   usesBeforeCompiling: 10,
 };
 
+/** `costRule` bounds the work of fragments. graphql's own limit would refuse queries that released versions answer. */
+export const validateOptions = { maxErrors: 100, maxFragmentReuseWork: Infinity };
+
 /**
  * The options of the GraphQL driver. Each document is parsed, checked and compiled once, and the result is kept.
  * @param documentReader opens sealed values and looks up linked things
@@ -52,7 +55,7 @@ export const graphqlOptions = (
   allowBatchedQueries: false,
   queryDepth: limits.depth,
   validationRules: [costRule(limits.cost), oneMutation, noSubscription],
-  graphql: { parseOptions: { maxTokens: limits.tokens } },
+  graphql: { parseOptions: { maxTokens: limits.tokens }, validateOptions },
   hooks: {
     // Only new documents are validated. They also pay for being parsed and checked (`costOfParsing`).
     preValidation: [onlyText, chargeForParsing(budget), limitKeptDocuments()],
@@ -100,18 +103,6 @@ function chargeForParsing(budget: WorkBudget) {
     budget.spend((context as RequestContext).holder, costOfParsing(document), 'isPage' in context);
 }
 
-const useCounts = new WeakMap<DocumentNode, number>();
-
-/**
- * Counts a use of the document, and returns whether an earlier use has compiled it. From then on, Mercurius itself
- * checks the variables that are sent.
- */
-function countUse(document: DocumentNode): boolean {
-  const earlierUses = useCounts.get(document) ?? 0;
-  useCounts.set(document, earlierUses + 1);
-  return earlierUses > limits.usesBeforeCompiling && isCompilable(document);
-}
-
 /** Checks a request, charges its cost, and decides whether its document may be compiled. */
 const prepareExecution =
   (budget: WorkBudget) =>
@@ -122,8 +113,7 @@ const prepareExecution =
     // Mutations and messages bind people, so they never rest on a stopped read model.
     const isQuery = getOperationAST(document, request.operationName)?.operation === OperationTypeNode.QUERY;
     if (isQuery && !request.reader) request.incomplete = new Set();
-    const isCheckedByMercurius = variableValues && countUse(document);
-    if (!isCheckedByMercurius) requireExecutable(request.sent);
+    if (!variableValues) requireExecutable(request.sent);
     const cost = costOfDocument(document) + costOfList(totalTextLength(variableValues ?? {}));
     budget.spend(request.holder, cost, request.isPage);
     // Mercurius always interprets a document that this hook returns.
