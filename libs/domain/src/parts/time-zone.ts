@@ -6,6 +6,8 @@ import { refusal } from '../framework/refusals';
 export function timeZoneRefusal(timeZone: string): Refusal | undefined {
   try {
     new Intl.DateTimeFormat('en', { timeZone });
+    // `Intl` also knows short names such as EAT, with which no date can be calculated.
+    startOfDate('2000-01-01', timeZone);
     return undefined;
   } catch (error) {
     if (error instanceof RangeError) return refusal('UNKNOWN_TIME_ZONE');

@@ -84,6 +84,7 @@ describe('an association', () => {
     ['UNKNOWN_CURRENCY', { currency: 'ABC' }],
     ['UNKNOWN_CURRENCY', { currency: 'XXX' }],
     ['UNKNOWN_TIME_ZONE', { timeZone: 'Africa/Atlantis' }],
+    ['UNKNOWN_TIME_ZONE', { timeZone: 'EAT' }],
     ['UNKNOWN_LOCALE', { locale: 'not a language' }],
     ['INVALID_INPUT', { currency: 'birr' }],
     ['INVALID_INPUT', { name: 'x'.repeat(201) }],
