@@ -46,8 +46,11 @@ export async function choose(page: Page, entry: Text, within: Finder = page): Pr
   const query = { name: entry, exact: true, includeHidden: true };
   const link = within.locator('.more').getByRole('link', query).first();
   const sameLinks = page.locator(`a[href="${await link.getAttribute('href')}"]`);
-  const folded = page.locator('details:not([open])', { has: sameLinks });
+  const folded = page.locator('details:not([open], .more)', { has: sameLinks });
   while ((await folded.count()) > 0) await folded.first().locator('summary').first().click();
+  // Two menus can have the same link, and opening one closes the other.
+  const menu = within.locator('.more', { has: page.getByRole('link', query) }).first();
+  if ((await menu.getAttribute('open')) === null) await menu.locator('summary').first().click();
   await link.click();
 }
 
