@@ -180,7 +180,7 @@ describe('Among the import rules of dependency-cruiser', () => {
     tree = await plant({ ...rooms, ...broken, ...allowed, ...props });
     const report = await runTool<{ summary: { violations: Violation[] } }>(
       tree.path,
-      'dependency-cruiser/bin/dependency-cruise.mjs',
+      'dependency-cruiser/bin/dependency-cruiser.mjs',
       ...['--config', '.dependency-cruiser.cjs', '--output-type', 'json', 'apps', 'libs', 'test'],
     );
     violations = report.summary.violations;
