@@ -17,7 +17,7 @@ import { leanFields } from './lean-fields';
 import { completeSchema } from './complete-schema';
 import { noSubscription } from '../limits/no-subscription';
 import { finishAnswer, formatErrors, located } from './format-errors';
-import { invalidRequestCode, onlyText, requireExecutable } from './invalid-requests';
+import { invalidRequestCode, requireExecutable } from './invalid-requests';
 import { recordedMutations, type MutationRequest } from './recorded-mutations';
 import { translatedRefusals } from './refusal-language';
 import { oneMutation } from '../limits/one-mutation';
@@ -58,7 +58,7 @@ export const graphqlOptions = (
   graphql: { parseOptions: { maxTokens: limits.tokens }, validateOptions },
   hooks: {
     // Only new documents are validated. They also pay for being parsed and checked (`costOfParsing`).
-    preValidation: [onlyText, chargeForParsing(budget), limitKeptDocuments()],
+    preValidation: [chargeForParsing(budget), limitKeptDocuments()],
     preExecution: prepareExecution(budget),
     async onResolution(execution, context) {
       await finishAnswer(execution, context);
