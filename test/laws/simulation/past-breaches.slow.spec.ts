@@ -5,6 +5,7 @@ import { enteredAgain } from './laws/entered-again';
 import { mendedMistakeOf } from './laws/mended-mistake';
 import { noDeadEnd } from './laws/no-dead-end';
 import { ownFirm } from './laws/own-firm';
+import { partsAddUp } from './laws/parts-add-up';
 import { pocket } from './laws/pocket';
 import { wasOffered } from './laws/was-offered';
 import { replaySaved, type SavedHistory } from './saved';
@@ -208,6 +209,12 @@ const histories: Record<string, SavedHistory> = {
       ['payments', 'a payment is entered late', 0, 'plainly'],
       ['payments', 'most debts are paid', 232862, 'plainly'],
     ],
+  },
+  'a promise is moved after proceeds were shared, and they are not shared again': {
+    law: partsAddUp,
+    seed: 284336,
+    timeZone: 'Africa/Dakar',
+    steps: [['sale of a consortium', 'a promise is moved after the sharing', 822186, 'plainly']],
   },
 };
 

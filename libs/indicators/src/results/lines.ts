@@ -51,7 +51,7 @@ export function linesOfFacts(
     // `StandingFacts` keeps only the facts that no later fact has replaced.
     const stated = new StandingFacts(version < 5 ? factsOfAction : factsOfAction.map(softenUnchecked));
     // `countPaidProceeds` lowers the sellers' earnings in a sale to what the buyer has paid.
-    const facts = version < 6 ? stated : countPaidProceeds(stated);
+    const facts = version < 6 ? stated : countPaidProceeds(stated, version);
     // `stockUse` has the part of a round's margin that recovers no earlier leftovers, and the change of held deposits.
     const savings =
       version === 3 ? buildSavingsOfVersion3(facts) : buildSavings(facts, stockUse.get(actionId), version);

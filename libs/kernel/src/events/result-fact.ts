@@ -31,6 +31,11 @@ export interface SaleProceeds {
     readonly earned: number;
     readonly baselines: readonly AmountAlone[];
   }[];
+  /**
+   * Set if a correction has left a seller with more than its goods bring, until the proceeds are shared again. It has
+   * the amounts by the corrected deliveries, which count from version 7 on.
+   */
+  readonly corrected?: Pick<SaleProceeds, 'shared' | 'sellers'>;
 }
 
 export const noProceeds: SaleProceeds = { price: 0, tax: 0, shared: 0, commission: 0, sellers: [] };

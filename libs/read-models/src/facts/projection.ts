@@ -34,7 +34,7 @@ import { totalSavingsOfAction } from './totals';
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 46,
+  foldVersion: 47,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,

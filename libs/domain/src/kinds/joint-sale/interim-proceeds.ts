@@ -6,11 +6,19 @@
 // `listShares` calculates each member's share as it would be now. `creditedTo` returns what was recorded: the member's
 // last `share`, and its advances and proceeds so far (`inAll`).
 import { sumBy } from 'es-toolkit';
-import { gatePrice, noProceeds, sumAmounts, type AmountAlone, type SaleProceeds } from '@jointly/kernel';
+import {
+  Decimal,
+  gatePrice,
+  ifSet,
+  noProceeds,
+  sumAmounts,
+  type AmountAlone,
+  type SaleProceeds,
+} from '@jointly/kernel';
 import { taxOfLot } from './invoice';
 import { isJudged, isPaidAsBilled } from './phase';
 import { isGainProven } from './proof';
-import { listShares } from './sharing';
+import { listShares, listSharesOncePaid, shareByMeasure } from './sharing';
 import { creditedTo, type Sale } from './state';
 
 type Share = ReturnType<typeof listShares>[number];
@@ -37,13 +45,45 @@ export function listGateBaselines(
   return hasGatePrice ? [{ basis: gatePrice, class: isHard ? 'HARD' : 'SOFT', minor: alone.minor }] : [];
 }
 
+const findLastProceeds = (sale: Sale, { enterpriseId }: Share): number =>
+  creditedTo(sale, enterpriseId).share?.proceeds.minor ?? 0;
+
 /**
  * A member's proceeds before costs, as far as they were credited to it. It keeps its last share if a bill is open
  * again. Money that came after the last sharing does not count yet.
  */
-function findSharedProceeds(sale: Sale, { enterpriseId, proceeds, costs }: Share): number {
-  const { inAll, share } = creditedTo(sale, enterpriseId);
-  return Math.min(inAll.minor + costs.minor, Math.max(proceeds.minor, share?.proceeds.minor ?? 0));
+function findSharedProceeds(sale: Sale, share: Share): number {
+  const { inAll } = creditedTo(sale, share.enterpriseId);
+  return Math.min(inAll.minor + share.costs.minor, Math.max(share.proceeds.minor, findLastProceeds(sale, share)));
+}
+
+const sumProceeds = (shares: readonly Share[]): number => sumBy(shares, ({ proceeds }) => proceeds.minor);
+
+function describeSellers(sale: Sale, shares: readonly Share[], findProceeds: (share: Share) => number) {
+  const isProven = isGainProven(sale);
+  const sellers = shares.map((share) => ({
+    enterprise: share.enterpriseId,
+    earned: findProceeds(share) - share.costs.minor,
+    baselines: listGateBaselines(share, isProven),
+  }));
+  return { shared: sumBy(shares, findProceeds), sellers };
+}
+
+/**
+ * Divides the shared proceeds anew, if a member's last share is more than its goods bring now. Say that 600 were
+ * shared, and a third of the goods then turn out to be another member's. That member has earned 200, although they are
+ * still on the wrong member's account.
+ */
+function correctSellers(sale: Sale, shares: readonly Share[]): SaleProceeds['corrected'] {
+  const lastShared = sumBy(shares, (share) => findLastProceeds(sale, share));
+  // If a bill is open again, what is paid now does not show how the shared proceeds are divided.
+  const measure = sumProceeds(shares) >= lastShared ? shares : listSharesOncePaid(sale);
+  if (measure.every((share) => findLastProceeds(sale, share) <= share.proceeds.minor)) return undefined;
+  const credited = sumBy(shares, (share) => findSharedProceeds(sale, share));
+  const total = Math.min(Math.max(lastShared, credited), sumProceeds(measure));
+  const weights = new Map(measure.map(({ enterpriseId, proceeds }) => [enterpriseId, new Decimal(proceeds.minor)]));
+  const parts = new Map(shareByMeasure(sale, total, 'corrected proceeds', weights));
+  return describeSellers(sale, shares, ({ enterpriseId }) => parts.get(enterpriseId)?.toNumber() ?? 0);
 }
 
 /** @param isBeingShared whether the events that credit the members are about to follow */
@@ -51,17 +91,12 @@ export function describeInterimProceeds(sale: Sale, isBeingShared: boolean): Sal
   if (!hasInterimProceeds(sale)) return noProceeds;
   const lots = [...sale.lots.values()];
   const shares = listShares(sale);
-  const isProven = isGainProven(sale);
   const findProceeds = (share: Share) => (isBeingShared ? share.proceeds.minor : findSharedProceeds(sale, share));
   return {
     price: sumBy(lots, ({ result }) => result?.amount.minor ?? 0),
     tax: sumBy(lots, (lot) => taxOfLot(lot)),
-    shared: sumBy(shares, findProceeds),
     commission: sumCommission(sale),
-    sellers: shares.map((share) => ({
-      enterprise: share.enterpriseId,
-      earned: findProceeds(share) - share.costs.minor,
-      baselines: listGateBaselines(share, isProven),
-    })),
+    ...describeSellers(sale, shares, findProceeds),
+    ...(!isBeingShared && ifSet({ corrected: correctSellers(sale, shares) })),
   };
 }

@@ -3,6 +3,7 @@ import type { EnterpriseId } from '@jointly/kernel';
 import type { Values } from '../../framework/changes';
 import type { MovedBetween } from '../../joint-action/moving';
 import { advanceFor } from './advances';
+import { isComplete } from './phase';
 import { isReleased } from './rules';
 import { hasSomethingToShare } from './sharing';
 import { creditedTo, type Delivery, type Sale } from './state';
@@ -30,11 +31,14 @@ export function withMovedStanding(sale: Sale, from: EnterpriseId | undefined, to
 
 /**
  * Whether the move also shares the proceeds again. It does only after a final sharing. An officer shares them later
- * instead if other changes wait to be shared. The same holds if the wrong member was released from its promise, since
- * the right member may need an excuse first.
+ * instead if other changes wait to be shared, or a bill of the buyer is open again. The same holds if the wrong member
+ * was released from its promise, since the right member may need an excuse first.
  */
 export const isSharedAgain = (sale: Sale, { fromEnterpriseId }: MovedBetween): boolean =>
-  sale.shared?.isFinal === true && !hasSomethingToShare(sale) && !isReleased(sale, fromEnterpriseId);
+  sale.shared?.isFinal === true &&
+  isComplete(sale) &&
+  !hasSomethingToShare(sale) &&
+  !isReleased(sale, fromEnterpriseId);
 
 /** Shows the person who confirms the move what passes to the right member. */
 export function describeMovedPromise(move: MovedBetween, sale: Sale): Values {

@@ -1,4 +1,15 @@
-import { coordinator, delegateOf, etb, idIn, memberId, paper, SaleStory, committee, verifier } from '../../testing';
+import {
+  coordinator,
+  delegateOf,
+  etb,
+  exporter,
+  idIn,
+  memberId,
+  paper,
+  SaleStory,
+  committee,
+  verifier,
+} from '../../testing';
 import { ApproveSaleContract, MoveSalePromise, VerifySaleGain } from './commands';
 import { describeMovedPromise } from './moved-promise';
 
@@ -55,6 +66,18 @@ describe('A promise that was entered for the wrong member', () => {
     const story = play(wrong);
     story.delivers(other, 5);
     expect(moves(story).events.map(({ type }) => type)).not.toContain('SaleProceedsShared');
+  });
+
+  it('passes its proceeds on only once the buyer has paid again, if that payment was reversed', () => {
+    const story = play(wrong);
+    story.reverse(
+      exporter,
+      story.world.log.findLast(({ data }) => data['kind'] === 'PAYMENT')!.data['itemId'] as string,
+    );
+    expect(describeMovedPromise(move, story.sale)).not.toHaveProperty('movedProceeds');
+    expect(moves(story).events.map(({ type }) => type)).not.toContain('SaleProceedsShared');
+    story.buyerPays().shares();
+    expect(figures(story)).toEqual(figures(play(right)));
   });
 
   it('can’t have its move confirmed by the person who recorded the move, or by either of the two members', () => {

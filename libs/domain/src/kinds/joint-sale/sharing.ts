@@ -42,7 +42,7 @@ function sumByMember(parts: Iterable<Part>): Parts {
  * first of the `measures` in which any member has more than zero. `line` is a name for the amount. The name decides who
  * gets the cents that are left over, so that this is not always the same member.
  */
-function shareByMeasure(
+export function shareByMeasure(
   { saleId: action, currency }: Sale,
   minor: number,
   line: string,
@@ -193,9 +193,11 @@ export const listShares = (sale: Sale, partPayments?: readonly PartPayment[]) =>
     amount: subtractMoney(part.due, creditedTo(sale, enterpriseId).inAll),
   }));
 
-/** What members will still be credited once the buyer has paid its present bills. Negative if one must pay back. */
-export const listAwaitedShares = (sale: Sale) =>
-  listShares({ ...sale, open: sale.open.clear() }).filter(({ amount }) => amount.minor !== 0);
+/** Each member's result once the buyer has paid its present bills. */
+export const listSharesOncePaid = (sale: Sale) => listShares({ ...sale, open: sale.open.clear() });
+
+/** What members will still be credited then. Negative if one must pay back. */
+export const listAwaitedShares = (sale: Sale) => listSharesOncePaid(sale).filter(({ amount }) => amount.minor !== 0);
 
 /** Whether gate prices that were recorded after the last sharing change what any member would have earned alone. */
 export const isGainOutdated = (sale: Sale): boolean =>

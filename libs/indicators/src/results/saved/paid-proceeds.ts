@@ -21,11 +21,12 @@ export function calculatePaidPrice(price: number, tax: number, open: number): nu
 
 /**
  * Returns the facts of a sale with the sellers' earnings lowered to what is paid. A write-off counts as paid, since the
- * association bears it.
+ * association bears it. `version` is that of the results' formula.
  */
-export function countPaidProceeds(facts: StandingFacts): StandingFacts {
-  const [proceeds] = facts.named('proceeds');
-  if (!proceeds?.sellers.length) return facts;
+export function countPaidProceeds(facts: StandingFacts, version: number): StandingFacts {
+  const [stated] = facts.named('proceeds');
+  if (!stated?.sellers.length) return facts;
+  const proceeds = version < 7 ? stated : { ...stated, ...stated.corrected };
   // `shared` is the part of the price that was credited to the sellers so far, before costs.
   const { price, tax, shared } = proceeds;
   const open = sumBy(facts.named('owedByBuyer'), (bill) => bill.open);

@@ -29,7 +29,8 @@ const takeOutTax = (facts: StandingFacts): ResultFact[] =>
 const markEmptyShares = (facts: StandingFacts): ResultFact[] =>
   facts
     .named('compared')
-    .flatMap((use) => (use.action.kind === 'jointSale' && use.bill === 0 ? { ...use, isWhollyCompared: true } : []));
+    .filter(({ action, bill, compared }) => action.kind === 'jointSale' && bill === 0 && compared === 0)
+    .map((use) => ({ ...use, isWhollyCompared: true }));
 
 /**
  * A decision that lowers a prepayment also lowers the association's tax, by a transfer that is named after it. As far as
