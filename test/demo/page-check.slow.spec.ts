@@ -1,5 +1,9 @@
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { once } from 'node:events';
 import { browser, describeInBrowser } from '../console/browser/browser';
 import { newPhone } from '../console/browser/chromium';
+import { afterTest } from '../support/harness/story';
 import { faultsOf } from './every-page';
 import { layoutFaultsOf } from '../console/browser/faults';
 
@@ -20,5 +24,22 @@ describeInBrowser('The layout check for pages', () => {
     expect(await faultsWith('<input>')).toContain('/money at 360 px: label <input>');
     expect(await faultsWith(pale)).toContain(`/money at 1280 px: color-contrast ${pale}`);
     expect(await faultsWith('<p>Total</p>')).toEqual([]);
+  });
+});
+
+describeInBrowser('A click in a test', () => {
+  it('waits for the end of a page that arrives in parts, so that nothing measures half of it', async () => {
+    const server = createServer((request, response) => {
+      response.writeHead(200, { 'content-type': 'text/html; charset=utf-8' });
+      if (request.url !== '/list') return response.end('<a href="/list">Members</a>');
+      response.write('<p>A member</p>'.repeat(200));
+      return setTimeout(() => response.end('<p>The last member</p>'), 1000);
+    });
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    afterTest(() => void server.close());
+    const page = await newPhone(await browser());
+    await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
+    await page.getByRole('link').click();
+    expect(await page.content()).toContain('The last member');
   });
 });
