@@ -178,11 +178,12 @@ test('A treasurer splits a row between members that it does not name', async () 
   await typePart(1, 'Presser 0', '100');
   await typePart(2, 'Presser 1', '90.50');
   await press(/^Enter/);
-  expect(await readPage()).toContain('The parts of “Cash deposit” have to add up to 240');
+  expect(await readPage()).toMatch(/The parts of “Cash deposit” add up to 190.50 ETB, but the payment is 240.00 ETB/);
   await press('Add a member');
   expect(await flawsOf(page)).toEqual([]);
   await typePart(3, 'Nobody', '49.50');
   await press(/^Enter/);
+  expect(await readPage()).toContain('A part of “Cash deposit” is not complete');
   expect(await readRow(list)).toMatchObject({ rest: { amount: '240.00' } });
   await typePart(3, 'Presser 2', '49.50');
   await press(/^Enter/);

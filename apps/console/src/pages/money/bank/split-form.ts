@@ -3,10 +3,11 @@
 // - `split.3.name` and `split.3.amount` are typed, once for each line.
 // - `split.3.suggested` has a party that the row names, with its named bills.
 import { uniq } from 'es-toolkit';
+import type { Unclear } from '@jointly/console-contract';
 import type { Check } from '../../../forms/define-form';
 import { parsedField, readText } from '../../../forms/form-text';
 import { withoutFields } from '../../../forms/requests';
-import { isAboveZero, isZero, less } from '../../../parts/money/amounts';
+import { isAboveZero, isZero, less, plus } from '../../../parts/money/amounts';
 import { unclear } from '../../../texts/typed';
 import type { MemberVisit } from '../../../visit';
 
@@ -41,14 +42,19 @@ function readTypedParts(form: FormData, row: string, parties: Readonly<Record<st
   });
 }
 
-/** Whether each part has a party and an amount, and the amounts add up to the payment's. */
-function areComplete(parts: readonly Part[], payment: URLSearchParams, { format }: MemberVisit): boolean {
-  const read = (text: string | null) => format.read(text ?? '', { currency: payment.get('amount.currency') ?? '' });
+/** Refuses the parts unless each has a party and an amount, and the amounts add up to the payment's. */
+function checkParts(parts: readonly Part[], payment: URLSearchParams, { format }: MemberVisit): Unclear | undefined {
+  const currency = payment.get('amount.currency') ?? '';
+  const text = payment.get('reference') ?? '';
+  const read = (typed: string | null) => format.read(typed ?? '', { currency });
   const amounts = parts.map(({ choice, amount }) => choice && read(amount));
   const whole = read(payment.get('amount.amount'));
   const isAmount = (amount: unknown): amount is string => typeof amount === 'string' && isAboveZero({ amount });
-  if (!isAmount(whole) || !amounts.every(isAmount)) return false;
-  return isZero({ amount: amounts.reduce((rest, amount) => less(rest, amount), whole) });
+  if (!isAmount(whole) || !amounts.every(isAmount)) return unclear('SPLIT_INCOMPLETE', { text });
+  const sum = amounts.reduce((total, amount) => plus(total, amount), '0');
+  if (isZero({ amount: less(whole, sum) })) return undefined;
+  const show = (amount: string) => format.money({ amount, currency });
+  return unclear('SPLIT_DIFFERS', { text, sum: show(sum), amount: show(whole) });
 }
 
 /** The rows of the parts get numbers that no list reaches. */
@@ -77,8 +83,8 @@ export const splitRows: Check = (form, visit) => {
     const parts = [...readChosenParts(form, row), ...readTypedParts(form, row, parties)];
     if (parts.length === 0) continue;
     const payment = new URLSearchParams(readText(form, `each.payments.${row}.with`));
-    const values = { text: payment.get('reference') ?? '', amount: payment.get('amount.amount') ?? '' };
-    if (!areComplete(parts, payment, visit)) return unclear('SPLIT_INCOMPLETE', values);
+    const refusal = checkParts(parts, payment, visit);
+    if (refusal) return refusal;
     splitForm = replaceByParts(splitForm, row, parts);
   }
   return splitForm;
