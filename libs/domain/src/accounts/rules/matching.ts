@@ -86,14 +86,16 @@ export function matchOpenItems(draft: Draft): void {
 }
 
 /**
- * A waiting payout keeps the credit that it had, so debts are paid with what this posting brings or frees. Otherwise
- * the payout would lose its credit if the posting is taken back, and a bill that is issued again its freed payment.
+ * A waiting payout keeps the credit that it had. So debts are paid with what this posting brings or frees, and then
+ * with the newest credit. Otherwise the payout would lose its credit if a newer one is taken back, and a bill that is
+ * issued again could not get its freed payment back.
  */
 function withNewCreditFirst({ account, changes, by: postedId }: Draft, pairs: Pair[]): Pair[] {
   if (reservedCredit(account) === 0) return pairs;
   const freedIds = new Set(changes.filter(({ minor }) => minor < 0).map(({ credit }) => credit));
   const isNew = ({ itemId }: Item) => freedIds.has(itemId) || toObligationId(itemId) === toObligationId(postedId);
-  return partition(pairs, ({ credit }) => isNew(credit)).flat();
+  const [withNewCredit, others] = partition(pairs, ({ credit }) => isNew(credit));
+  return [...withNewCredit, ...others.toSorted((first, second) => second.credit.nth - first.credit.nth)];
 }
 
 /**
