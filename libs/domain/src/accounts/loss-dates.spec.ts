@@ -48,7 +48,8 @@ function begin(kind: 'MEMBER' | 'SUPPLIER' = 'MEMBER', writtenOff = 500) {
   };
   const writeOffId = writeOff(writtenOff, 10);
   const readLosses = () => listLosses(story);
-  return { pay, reverse, lower, writeOff, writeOffId, readLosses };
+  const readOpen = () => story.owes(party.id);
+  return { pay, reverse, lower, writeOff, writeOffId, readLosses, readOpen };
 }
 
 const anyKind = fc.constantFrom('MEMBER', 'SUPPLIER' as const);
@@ -175,4 +176,21 @@ it('An earlier payment of a written-off claim outside of any joint action is no 
   story.writeOff(supplierId, obligationId);
   story.confirm(story.enter(supplierId, 200, { direction: 'IN', obligationId, paidAt: day(3), evidence: receipt }));
   expect(listLosses(story)).toEqual([0, 300, 300, 300, 300]);
+});
+
+describe.each(['MEMBER', 'SUPPLIER'] as const)('A wrong payment of a %s has recovered a loss', (kind) => {
+  it.each([
+    [500, 200, [0, 500, 500, 300, 300], 0],
+    [400, 200, [0, 500, 500, 300, 300], 0],
+    [500, 500, [0, 500, 500, 0, 0], 0],
+    [500, 600, [0, 500, 500, 0, 0], -100],
+  ])('of %i, and is reversed only after the right one of %i was entered', (wrong, right, losses, balance) => {
+    const { pay, reverse, readLosses, readOpen } = begin(kind);
+    const wrongId = pay(wrong, 20);
+    pay(right, 30);
+    const reversalId = reverse(wrongId, 20);
+    expect([readLosses(), readOpen()]).toEqual([losses, balance]);
+    reverse(reversalId, 20);
+    expect([readLosses().at(-1), readOpen()]).toEqual([0, 500 - wrong - right]);
+  });
 });

@@ -29,7 +29,13 @@ import { matchInOrderOfTime, releaseLaterPayments } from './members-payments';
 import { cancelWrongOutlays, settleOwnShare } from './own-bills';
 import { settleLikeVoidedNote, settleLikeVoidedPaper } from './supplier-paper-again';
 import { returnUnneededCredit, settleAsBefore } from './taken-back';
-import { applyWriteOffs, limitWriteOffs, recoverLostPayments, returnPaymentsToDebt } from './write-offs';
+import {
+  applyWriteOffs,
+  limitWriteOffs,
+  recoverLostPayments,
+  recoverWithLaterPayments,
+  returnPaymentsToDebt,
+} from './write-offs';
 
 export interface PostingOptions {
   /** Set for one of two reversals that cancel each other out. It undoes no match. */
@@ -64,6 +70,7 @@ export function computePosting(
   else if (undoes === undefined) settleLikeVoidedPaper(draft, draft.item(itemId));
   else if (!isSwap) {
     undoMatches(draft, undoes);
+    recoverWithLaterPayments(draft, draft.item(undoes));
     settleLikeVoidedNote(draft, draft.item(itemId));
   }
   if (newBill) returnUnneededCredit(draft, newBill);

@@ -122,3 +122,17 @@ export function returnPaymentsToDebt(draft: Draft, correctionId: string): void {
     for (const { itemId } of bills) replaceWriteOffs(draft, itemId, payment.itemId, otherCredit);
   }
 }
+
+/**
+ * The reversal of a payment brings back the loss that it had recovered. A later payment that found nothing to pay then
+ * recovers it instead. So it does not matter whether the right payment is entered before or after that reversal.
+ */
+export function recoverWithLaterPayments(draft: Draft, reversed: Item): void {
+  const lostAgain = draft.changes.filter(({ minor, credit }) => minor > 0 && draft.item(credit).kind === 'WRITE_OFF');
+  if (reversed.kind !== 'PAYMENT' || lostAgain.length === 0) return;
+  const isLaterPayment = ({ kind, minor, nth, bound, payer }: Item) =>
+    kind === 'PAYMENT' && minor < 0 && nth > reversed.nth && !bound && !payer;
+  for (const { itemId } of openItems(draft.account).filter(isLaterPayment))
+    for (const { debit } of lostAgain)
+      replaceWriteOffs(draft, debit, itemId, draft.item(itemId).open - spareAmount(draft.account, itemId));
+}
