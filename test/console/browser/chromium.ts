@@ -17,7 +17,7 @@ export const openBrowser = (): Promise<Browser> => chromium.launch({ executableP
 
 /**
  * Playwright ends a click as soon as the next page begins to arrive. On a busy machine, a test would then read or
- * measure half of that page. So every click and key waits until the page has loaded.
+ * measure half of that page. So each `click` and `press` of a locator waits until the page has loaded.
  */
 const waitForWholePages = once((anyLocator: Locator) => {
   const locators = Object.getPrototypeOf(anyLocator) as Record<
