@@ -32,8 +32,8 @@ export interface SaleProceeds {
     readonly baselines: readonly AmountAlone[];
   }[];
   /**
-   * Set if a correction has left a seller with more than its goods bring, until the proceeds are shared again. It has
-   * the amounts by the corrected deliveries, which count from version 7 on.
+   * Set if deliveries were corrected after a sharing, so that sellers were credited the wrong amounts. It has the right
+   * ones, which count from version 7 on.
    */
   readonly corrected?: Pick<SaleProceeds, 'shared' | 'sellers'>;
 }

@@ -138,6 +138,12 @@ const afterContract: Detours = {
   },
   'it is called off': ending((play, saleId) => play.officer(domain.CancelJointSale, { saleId, reason })),
   'the gate price moves': noteGatePrice,
+  'its costs are shared without any goods, and it is called off': ending((play, saleId) => {
+    recordCost(play, saleId);
+    play.world.passTime(saleOf(play, saleId).contract?.deliveryDueAt ?? play.now);
+    play.officer(domain.ShareSaleProceeds, { saleId });
+    play.officer(domain.CancelJointSale, { saleId, reason });
+  }),
   'the target and the advance are corrected': (play, saleId) => {
     const kept = {
       unitDecimals: 3,
@@ -190,6 +196,16 @@ const afterDelivery: Detours = {
   },
 };
 
+const afterSending: Detours = {
+  'the buyer pays too little': payShort,
+  'a delivery is corrected after a part was shared': (play, saleId) => {
+    payShort(play, saleId);
+    play.dice.pick([correctWeight, movePromise])(play, saleId);
+    if (!play.dice.oneIn(3)) play.officer(domain.ShareSaleProceeds, { saleId });
+  },
+  'the contract’s price is corrected': correctPrice,
+};
+
 const afterSharing: Detours = {
   'a cost arrives after the sharing': recordCost,
   'the rate of tax is corrected after the sharing': correctTaxRate,
@@ -222,7 +238,7 @@ export const sale: Course = {
     [promise, { 'a member leaves the association': leave, 'a member promises by phone': promiseByPhone }],
     [contract, afterContract],
     [deliver, afterDelivery],
-    [send, { 'the buyer pays too little': payShort, 'the contract’s price is corrected': correctPrice }],
+    [send, afterSending],
     [share, afterSharing],
   ],
 };

@@ -27,7 +27,7 @@ import {
 } from './state';
 import { describeGateCorrection, withGatePrices } from './gate-prices';
 import { chargeWithTax, withInvoice } from './invoice';
-import { withPartPayments } from './sharing';
+import { withPartPayments, withSharedIncome } from './sharing';
 import { withItemStatus, withOpenItem } from './open-items';
 import { noteAdvanceItem, withMovedDays } from './moved-days';
 import { withMovedStanding } from './moved-promise';
@@ -161,7 +161,8 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     };
     const shared = { shareId, by, isFinal, isVerified: false };
     const seenCorrections = { replacedCosts: undefined, ...(isFinal && { gateCorrection: undefined }) };
-    const sharedSale = { ...withPartPayments(sale, data.partPayments), shared, ...totals, ...seenCorrections };
+    const saleWithIncome = withSharedIncome(withPartPayments(sale, data.partPayments));
+    const sharedSale = { ...saleWithIncome, shared, ...totals, ...seenCorrections };
     const datedSharings = tradedAt && addDatedSharing(sharedSale, shareId, tradedAt);
     return withOpenItem(
       { ...sharedSale, ...ifSet({ interestedIds: data.interestedIds, datedSharings }) },

@@ -6,22 +6,12 @@
 // `listShares` calculates each member's share as it would be now. `creditedTo` returns what was recorded: the member's
 // last `share`, and its advances and proceeds so far (`inAll`).
 import { sumBy } from 'es-toolkit';
-import {
-  Decimal,
-  gatePrice,
-  ifSet,
-  noProceeds,
-  sumAmounts,
-  type AmountAlone,
-  type SaleProceeds,
-} from '@jointly/kernel';
+import { gatePrice, ifSet, noProceeds, sumAmounts, type AmountAlone, type SaleProceeds } from '@jointly/kernel';
 import { taxOfLot } from './invoice';
 import { isJudged, isPaidAsBilled } from './phase';
 import { isGainProven } from './proof';
-import { listShares, listSharesOncePaid, shareByMeasure } from './sharing';
+import { correctLastSharing, listShares, type Share } from './sharing';
 import { creditedTo, type Sale } from './state';
-
-type Share = ReturnType<typeof listShares>[number];
 
 /** Whether the sale is in that state. It is not while a correction of the traders' prices (`gateCorrection`) waits. */
 export function hasInterimProceeds(sale: Sale): boolean {
@@ -45,19 +35,14 @@ export function listGateBaselines(
   return hasGatePrice ? [{ basis: gatePrice, class: isHard ? 'HARD' : 'SOFT', minor: alone.minor }] : [];
 }
 
-const findLastProceeds = (sale: Sale, { enterpriseId }: Share): number =>
-  creditedTo(sale, enterpriseId).share?.proceeds.minor ?? 0;
-
 /**
  * A member's proceeds before costs, as far as they were credited to it. It keeps its last share if a bill is open
  * again. Money that came after the last sharing does not count yet.
  */
-function findSharedProceeds(sale: Sale, share: Share): number {
-  const { inAll } = creditedTo(sale, share.enterpriseId);
-  return Math.min(inAll.minor + share.costs.minor, Math.max(share.proceeds.minor, findLastProceeds(sale, share)));
+function findSharedProceeds(sale: Sale, { enterpriseId, proceeds, costs }: Share): number {
+  const { inAll, share } = creditedTo(sale, enterpriseId);
+  return Math.min(inAll.minor + costs.minor, Math.max(proceeds.minor, share?.proceeds.minor ?? 0));
 }
-
-const sumProceeds = (shares: readonly Share[]): number => sumBy(shares, ({ proceeds }) => proceeds.minor);
 
 function describeSellers(sale: Sale, shares: readonly Share[], findProceeds: (share: Share) => number) {
   const isProven = isGainProven(sale);
@@ -70,20 +55,18 @@ function describeSellers(sale: Sale, shares: readonly Share[], findProceeds: (sh
 }
 
 /**
- * Divides the shared proceeds anew, if a member's last share is more than its goods bring now. Say that 600 were
+ * Describes what members would have earned if the latest sharing had known the corrected deliveries. Say that 600 were
  * shared, and a third of the goods then turn out to be another member's. That member has earned 200, although they are
- * still on the wrong member's account.
+ * still on the wrong member's account. Returns undefined if no recorded share would differ.
  */
-function correctSellers(sale: Sale, shares: readonly Share[]): SaleProceeds['corrected'] {
-  const lastShared = sumBy(shares, (share) => findLastProceeds(sale, share));
-  // If a bill is open again, what is paid now does not show how the shared proceeds are divided.
-  const measure = sumProceeds(shares) >= lastShared ? shares : listSharesOncePaid(sale);
-  if (measure.every((share) => findLastProceeds(sale, share) <= share.proceeds.minor)) return undefined;
-  const credited = sumBy(shares, (share) => findSharedProceeds(sale, share));
-  const total = Math.min(Math.max(lastShared, credited), sumProceeds(measure));
-  const weights = new Map(measure.map(({ enterpriseId, proceeds }) => [enterpriseId, new Decimal(proceeds.minor)]));
-  const parts = new Map(shareByMeasure(sale, total, 'corrected proceeds', weights));
-  return describeSellers(sale, shares, ({ enterpriseId }) => parts.get(enterpriseId)?.toNumber() ?? 0);
+function describeCorrectedSellers(sale: Sale, shares: readonly Share[]): SaleProceeds['corrected'] {
+  const rightParts = correctLastSharing(sale);
+  if (!rightParts) return undefined;
+  return describeSellers(sale, shares, ({ enterpriseId, proceeds, costs }) => {
+    // Money that came after the sharing counts as far as the member has got it as an advance.
+    const advanced = Math.min(creditedTo(sale, enterpriseId).advances.minor + costs.minor, proceeds.minor);
+    return Math.max(rightParts.get(enterpriseId)?.toNumber() ?? 0, advanced);
+  });
 }
 
 /** @param isBeingShared whether the events that credit the members are about to follow */
@@ -97,6 +80,6 @@ export function describeInterimProceeds(sale: Sale, isBeingShared: boolean): Sal
     tax: sumBy(lots, (lot) => taxOfLot(lot)),
     commission: sumCommission(sale),
     ...describeSellers(sale, shares, findProceeds),
-    ...(!isBeingShared && ifSet({ corrected: correctSellers(sale, shares) })),
+    ...(!isBeingShared && ifSet({ corrected: describeCorrectedSellers(sale, shares) })),
   };
 }

@@ -18,7 +18,8 @@ import { taxOn } from '../../parts/tax';
 import type { MovedBetween } from '../../joint-action/moving';
 import { describeMovedPromise } from './moved-promise';
 import type { PartPayment } from './events/proceeds';
-import { listShares, totalCost, withPartPayments } from './sharing';
+import { listShares, totalCost, withPartPayments, type Share } from './sharing';
+import { listCancelledShares } from './taken-back';
 import { latestShares, requireContract, type Sale } from './state';
 import type { ProposalsOf } from '../../framework/proposals';
 import { judgeGainProof } from './proof';
@@ -80,6 +81,9 @@ const describePartPayments = ({ lots, currency }: Sale, partPayments: readonly P
     const { reference, sharedPart = 0 } = lots.get(lotId) ?? {};
     return { reference, partPayments: money(sharedPart, currency) };
   });
+
+const describeCredits = (shares: readonly Share[]) =>
+  shares.map(({ enterpriseId, amount }) => ({ enterpriseId, creditedNow: amount }));
 
 /** A sale has one check of its prices at most. A later one replaces it. */
 const priceCheckOf = ({ saleId }: { readonly saleId: string }): string => partId('check', saleId, 'prices');
@@ -187,7 +191,11 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
       before: ({ enterpriseId }, { promises }) => ({ promised: promises.get(enterpriseId as EnterpriseId) }),
     },
     CancelJointSale: {
-      effects: (_, sale) => ({ buyerId: sale.contract?.buyerId, lostCosts: money(totalCost(sale), sale.currency) }),
+      effects: (_, sale) => ({
+        buyerId: sale.contract?.buyerId,
+        lostCosts: money(totalCost(sale), sale.currency),
+        ...(latestShares(sale).length > 0 && { creditedNow: describeCredits(listCancelledShares(sale)) }),
+      }),
     },
     CorrectSaleTerms: {
       effects: (input, sale) => ({
@@ -212,10 +220,7 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
     ShareSaleProceeds: {
       effects: ({ partPayments }: Sharing, sale) => ({
         partPayments: describePartPayments(withPartPayments(sale, partPayments), partPayments),
-        creditedNow: listShares(sale, partPayments).map(({ enterpriseId, amount }) => ({
-          enterpriseId,
-          creditedNow: amount,
-        })),
+        creditedNow: describeCredits(listShares(sale, partPayments)),
       }),
       before: ({ partPayments }: Sharing, sale) => ({ partPayments: describePartPayments(sale, partPayments) }),
     },

@@ -13,7 +13,7 @@ import {
   type Money,
 } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
-import type { PriceList } from './events';
+import type { PriceList, SaleData } from './events';
 import type { PartPayment } from './events/proceeds';
 import { awaitsCorrectedBill, isComplete, isOpen } from './phase';
 import {
@@ -25,7 +25,7 @@ import {
   sumGradedQuantities,
   calculateGradedWorth,
 } from './rules';
-import { creditedTo, type Cost, type Credit, type Delivery, type Lot, type Sale } from './state';
+import { creditedTo, latestShares, type Cost, type Credit, type Delivery, type Lot, type Sale } from './state';
 
 /** An amount or a quantity for each member. One member's entry is its "part". */
 type Parts = ReadonlyMap<EnterpriseId, Decimal>;
@@ -42,7 +42,7 @@ function sumByMember(parts: Iterable<Part>): Parts {
  * first of the `measures` in which any member has more than zero. `line` is a name for the amount. The name decides who
  * gets the cents that are left over, so that this is not always the same member.
  */
-export function shareByMeasure(
+function shareByMeasure(
   { saleId: action, currency }: Sale,
   minor: number,
   line: string,
@@ -82,19 +82,37 @@ export function withPartPayments(sale: Sale, partPayments: readonly PartPayment[
   return { ...sale, lots };
 }
 
+/** Notes on each lot what a sharing takes from it now. */
+export const withSharedIncome = (sale: Sale): Sale => ({
+  ...sale,
+  lots: sale.lots.map((lot, lotId) => ({ ...lot, sharedIncome: findSharedIncome(sale, lotId, lot) })),
+});
+
 /**
  * A member's proceeds are the sum over all lots of: payment × its kilograms ÷ all kilograms. If all who delivered a
  * grade bear its rejected goods together, the sum is over grades instead of lots.
  */
-function shareProceeds(sale: Sale): Parts {
+function shareProceeds(sale: Sale, findIncome = findSharedIncome): Parts {
   const { lots, terms } = sale;
   const groups = lots.groupBy(({ grade }, lotId) => (terms.rejectsBorneBy === 'GRADE' ? grade : lotId));
   const parts = [...groups].flatMap(([group, groupLots]) => {
-    const paidMinor = sumBy([...groupLots], ([lotId, lot]) => findSharedIncome(sale, lotId, lot));
+    const paidMinor = sumBy([...groupLots], ([lotId, lot]) => findIncome(sale, lotId, lot));
     const weights = [...groupLots.values()].flatMap((lot) => listLotWeights(sale, lot));
     return shareByMeasure(sale, paidMinor, group, sumByMember(weights));
   });
   return sumByMember(parts);
+}
+
+/**
+ * Divides the income of the latest sharing again, by the deliveries as they are now. Returns undefined if that changes
+ * no recorded share, or if that income is not known.
+ */
+export function correctLastSharing(sale: Sale): Parts | undefined {
+  if (sale.lots.every(({ sharedIncome }) => sharedIncome === undefined)) return undefined;
+  const parts = shareProceeds(sale, (_sale, _lotId, { sharedIncome = 0 }) => sharedIncome);
+  const isRight = ({ enterpriseId, proceeds }: SaleData<'MemberProceedsShared'>) =>
+    proceeds.minor === (parts.get(enterpriseId)?.toNumber() ?? 0);
+  return latestShares(sale).every(isRight) ? undefined : parts;
 }
 
 /** The quantity that each member has to hand over at these prices. */
@@ -130,7 +148,7 @@ interface MemberPart {
   readonly quantity: Decimal;
   readonly proceeds: Money;
   readonly costs: Money;
-  /** Its total, advances included. Until all income is known, this is never less than it was credited already. */
+  /** Its total, advances included. Until all income is known, only a correction lowers it (`findLeastDue`). */
   readonly due: Money;
   /** What traders would have paid it at the gate. */
   readonly alone: Money;
@@ -139,10 +157,11 @@ interface MemberPart {
 /**
  * Finds the least that is due to a member, in minor units. Until all income is known, that is what it was credited. The
  * final part can be less. The member then owes the difference, unless the terms let it keep its advances.
- * @param isTakenBack whether less of a part payment is shared than before. Then only its advances are safe.
+ * @param mostKept limits that credit if less of a part payment is shared than before, or a delivery was corrected
+ *   since the last sharing. Its advances are safe anyway.
  */
-function findLeastDue({ terms }: Sale, { advances, inAll }: Credit, isFinal: boolean, isTakenBack: boolean): number {
-  if (!isFinal) return isTakenBack ? Math.min(inAll.minor, advances.minor) : inAll.minor;
+function findLeastDue({ terms }: Sale, { advances, inAll }: Credit, isFinal: boolean, mostKept: number): number {
+  if (!isFinal) return Math.min(inAll.minor, Math.max(advances.minor, mostKept));
   return terms.overpaid === 'KEPT' ? advances.minor : -Infinity;
 }
 
@@ -160,6 +179,7 @@ function calculateMemberParts(
   });
   const proceedsBefore = shareProceeds(sale);
   const allProceeds = partPayments ? shareProceeds(withPartPayments(sale, partPayments)) : proceedsBefore;
+  const correctedParts = correctLastSharing(sale);
   const allCosts = shareCosts(sale, handedOver);
   const isFinal = isComplete(sale);
   const amountFor = (parts: Parts, id: EnterpriseId): Money => money(parts.get(id)?.toNumber() ?? 0, currency);
@@ -168,20 +188,14 @@ function calculateMemberParts(
   for (const id of [...participants(sale)].sort()) {
     const proceeds = amountFor(allProceeds, id);
     const costs = amountFor(allCosts, id);
-    const isTakenBack = proceeds.minor < amountFor(proceedsBefore, id).minor;
-    const leastDue = findLeastDue(sale, creditedTo(sale, id), isFinal, isTakenBack);
+    const sharesLessThanBefore = proceeds.minor < amountFor(proceedsBefore, id).minor;
+    const mostKept = correctedParts ? amountFor(correctedParts, id).minor - costs.minor : Infinity;
+    const leastDue = findLeastDue(sale, creditedTo(sale, id), isFinal, sharesLessThanBefore ? 0 : mostKept);
     const due = money(Math.max(proceeds.minor - costs.minor, leastDue), currency);
     const quantity = handedOver.get(id) ?? new Decimal(0);
     memberParts.set(id, { proceeds, costs, quantity, due, alone: amountFor(valueAtGate, id) });
   }
   return memberParts;
-}
-
-/** Calculates by how much the members' totals and the costs exceed the income, because members keep their advances. */
-export function totalKeptAdvances(sale: Sale): number {
-  const dueToMembers = sumBy([...calculateMemberParts(sale).values()], ({ due }) => due.minor);
-  const income = sumBy([...sale.lots.values()], ({ result }) => result?.amount.minor ?? 0);
-  return dueToMembers + totalCost(sale) - income;
 }
 
 /** Each member's result by now, or once `partPayments` are shared too. `amount` is what was not credited yet. */
@@ -193,11 +207,11 @@ export const listShares = (sale: Sale, partPayments?: readonly PartPayment[]) =>
     amount: subtractMoney(part.due, creditedTo(sale, enterpriseId).inAll),
   }));
 
-/** Each member's result once the buyer has paid its present bills. */
-export const listSharesOncePaid = (sale: Sale) => listShares({ ...sale, open: sale.open.clear() });
+export type Share = ReturnType<typeof listShares>[number];
 
-/** What members will still be credited then. Negative if one must pay back. */
-export const listAwaitedShares = (sale: Sale) => listSharesOncePaid(sale).filter(({ amount }) => amount.minor !== 0);
+/** What members will still be credited once the buyer has paid its present bills. Negative if one must pay back. */
+export const listAwaitedShares = (sale: Sale) =>
+  listShares({ ...sale, open: sale.open.clear() }).filter(({ amount }) => amount.minor !== 0);
 
 /** Whether gate prices that were recorded after the last sharing change what any member would have earned alone. */
 export const isGainOutdated = (sale: Sale): boolean =>

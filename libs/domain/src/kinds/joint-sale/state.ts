@@ -97,6 +97,8 @@ export interface Lot {
   readonly invoiced?: { readonly billingId: string; readonly lines: readonly BilledLine[] };
   /** The part payment that two people agreed to share, in minor units. It counts while the lot's bill is open. */
   readonly sharedPart?: number;
+  /** What the latest sharing took from this lot, in minor units. The opening values of releases up to 0.7 lack it. */
+  readonly sharedIncome?: number;
 }
 
 export type Cost = Omit<SaleData<'SaleCostRecorded'>, 'saleId' | 'evidence' | 'difference' | 'itemId'> & {

@@ -1,15 +1,35 @@
 // If the buyer's payment is reversed, the shares that followed from it are taken back. Advances stay, and so does what
-// was paid out: a member gets no bill for an officer's mistake or a returned cheque.
+// was paid out: a member gets no bill for an officer's mistake or a returned cheque. A cancellation takes back all shares.
 import { sumBy } from 'es-toolkit';
-import { addMoney, lookUpFurther, money, newId, partId, type Command, type EnterpriseId } from '@jointly/kernel';
+import {
+  addMoney,
+  ifSet,
+  lookUpFurther,
+  money,
+  negateMoney,
+  newId,
+  partId,
+  type Command,
+  type EnterpriseId,
+} from '@jointly/kernel';
 import type { AccountState } from '../../accounts/state/account';
 import { openItems } from '../../accounts/state/balances';
 import type { AssociationLookups } from '../../authority';
 import { accountStream, bookOf } from '../../framework/streams';
-import type { JointSaleEvent } from './events';
-import { listShares } from './sharing';
-import { creditedTo, requireContract, type Sale } from './state';
+import type { JointSaleEvent, SaleData } from './events';
+import { releaseKeptAdvances } from './kept-advances';
+import { isOpen, isPaidAsBilled } from './phase';
+import { findSharedIncome, listShares, type Share } from './sharing';
+import { creditedTo, latestShares, requireContract, type Sale } from './state';
 import { dateProceeds } from './trade-day';
+
+/** Whether the buyer owes money again that has been shared. */
+export function isPaymentReversed(sale: Sale): boolean {
+  if (sale.shared?.isFinal) return !isPaidAsBilled(sale);
+  return sale.lots.some(
+    (lot, lotId) => isOpen(sale, lotId) && (lot.sharedIncome ?? 0) > findSharedIncome(sale, lotId, lot),
+  );
+}
 
 function sumUnpaidCredits({ saleId }: Sale, account: AccountState | undefined): number {
   if (!account || account.status === 'ABSENT') return 0;
@@ -39,23 +59,50 @@ function listLoweredShares(sale: Sale, { association }: Command<unknown>, known:
   });
 }
 
+/** Builds the events of a sharing that is due at once. `details` go into its first event. */
+function recordSharing(
+  sale: Sale,
+  command: Command<unknown>,
+  shares: readonly Share[],
+  details: Pick<SaleData<'SaleProceedsShared'>, 'fromBuyer' | 'fromReserve' | 'lost' | 'isFinal' | 'needsNoVerifier'>,
+): JointSaleEvent[] {
+  const shareId = newId('charge', command.id);
+  const { isFinal } = details;
+  const sharing = { saleId: sale.saleId, shareId, dueAt: command.now, ...dateProceeds(sale), ...ifSet({ isFinal }) };
+  return [
+    { type: 'SaleProceedsShared', data: { ...sharing, ...details, buyerId: requireContract(sale).buyerId } },
+    ...shares.map((share) => ({
+      type: 'MemberProceedsShared' as const,
+      data: { ...sharing, ...share, creditId: partId('credit', shareId, share.enterpriseId) },
+    })),
+  ];
+}
+
 /** Records a sharing that is not final. The buyer's next payment then leads to a final one. */
 export function takeBackShares(sale: Sale, command: Command<unknown>, known: AssociationLookups): JointSaleEvent[] {
   const shares = listLoweredShares(sale, command, known);
   if (shares.every(({ amount }) => amount.minor === 0)) return [];
-  const sharing = {
-    saleId: sale.saleId,
-    shareId: newId('charge', command.id),
-    dueAt: command.now,
-    ...dateProceeds(sale),
-  };
   const nothing = money(0, sale.currency);
-  const keptAdvances = { fromBuyer: nothing, fromReserve: nothing, lost: nothing };
-  return [
-    { type: 'SaleProceedsShared', data: { ...sharing, ...keptAdvances, buyerId: requireContract(sale).buyerId } },
-    ...shares.map((share) => ({
-      type: 'MemberProceedsShared' as const,
-      data: { ...sharing, ...share, creditId: partId('credit', sharing.shareId, share.enterpriseId) },
-    })),
-  ];
+  return recordSharing(sale, command, shares, { fromBuyer: nothing, fromReserve: nothing, lost: nothing });
+}
+
+/** Sets each recorded share to zero. The `amount` takes back the member's proceeds, or returns the costs that it bore. */
+export function listCancelledShares(sale: Sale): Share[] {
+  const nothing = money(0, sale.currency);
+  return latestShares(sale).map(({ enterpriseId, quantity }) => ({
+    enterpriseId,
+    quantity: { ...quantity, value: '0' },
+    proceeds: nothing,
+    costs: nothing,
+    due: nothing,
+    alone: nothing,
+    amount: negateMoney(creditedTo(sale, enterpriseId).inAll),
+  }));
+}
+
+/** A sale can have shares although nothing is handed over: its costs were shared, or its deliveries were removed. */
+export function cancelShares(sale: Sale, command: Command<unknown>): JointSaleEvent[] {
+  const shares = listCancelledShares(sale);
+  if (shares.length === 0 && sale.borne === 0) return [];
+  return recordSharing(sale, command, shares, { ...releaseKeptAdvances(sale), isFinal: true, needsNoVerifier: true });
 }

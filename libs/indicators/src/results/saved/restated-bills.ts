@@ -25,7 +25,10 @@ export function restateBills(recorded: StandingFacts, version: number): Standing
 const takeOutTax = (facts: StandingFacts): ResultFact[] =>
   facts.named('compared').flatMap((use) => (use.tax ? { ...use, compared: use.compared - use.tax } : []));
 
-/** A member's share in a sale can fall to zero. If mediators let it keep what it had received, that is its income. */
+/**
+ * A member's share in a sale can fall to zero. If mediators let it keep what it had received, that is its income. A
+ * member that has earned something since that share keeps these earnings (`compared`) instead.
+ */
 const markEmptyShares = (facts: StandingFacts): ResultFact[] =>
   facts
     .named('compared')

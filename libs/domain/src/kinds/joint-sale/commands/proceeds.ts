@@ -6,7 +6,7 @@
 // offer. The system shares its proceeds, and its prices are checked in place of its gain.
 import { Type } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
-import { accept, daysAfter, ifSet, money, newId, partId, described, recordAs, type Command } from '@jointly/kernel';
+import { accept, daysAfter, ifSet, newId, partId, described, recordAs, type Command } from '@jointly/kernel';
 import {
   isStillTrue,
   withCausingAccount,
@@ -27,18 +27,19 @@ import { moneyRefusal } from '../../../joint-action/amounts';
 import { isNoDelegate } from '../../../joint-action/another-person';
 import type { JointSaleEvent } from '../events';
 import { partPaymentsField, type PartPayment } from '../events/proceeds';
-import { awaitsCorrectedBill, isComplete, isPaidAsBilled, salePhase } from '../phase';
+import { awaitsCorrectedBill, isComplete, salePhase } from '../phase';
 import { refusal } from '../refusals';
 import { isContracted, type SaleRule } from '../rules';
-import { hasSomethingToShare, isGainOutdated, listShares, totalKeptAdvances, withPartPayments } from '../sharing';
-import { requireContract, type Cost, type Sale } from '../state';
+import { hasSomethingToShare, isGainOutdated, listShares, withPartPayments, type Share } from '../sharing';
+import { creditedTo, requireContract, type Cost, type Sale } from '../state';
 import { listBuyerAccounts, listUnsettledLots, type BuyerAccounts } from '../unsettled-lots';
 import { saleCommand } from './sale-command';
 import { withItemStatus } from '../open-items';
 import { isGainProven } from '../proof';
 import { findInterested, singlesOutOfficersFirm } from '../sellers';
+import { coverKeptAdvances } from '../kept-advances';
 import { askForPriceCheck, sellsNothing } from './price-check';
-import { takeBackShares } from '../taken-back';
+import { isPaymentReversed, takeBackShares } from '../taken-back';
 import { dateProceeds } from '../trade-day';
 
 type Sharing = { readonly partPayments?: readonly PartPayment[] };
@@ -75,32 +76,16 @@ const costsAreSeenByAnother: SaleRule<unknown, AssociationLookups> = (sale, { ac
   return ownCosts > getRules(association).costLimit.minor ? refusal('SAME_PERSON') : undefined;
 };
 
-/**
- * Decides who bears the advances that members keep above what they earned, which the terms may allow. `sale.borne` is
- * the part that earlier sharings have covered. The rest falls on the buyer or the free reserve if they paid the
- * advances. What they don't cover is the association's loss.
- */
-function coverKeptAdvances(sale: Sale, { account }: AccountLookups) {
-  const { currency, terms } = sale;
-  const uncoveredMinor = isComplete(sale) ? totalKeptAdvances(sale) - sale.borne : 0;
-  const fromBuyer = terms.advancesFrom === 'BUYER' ? uncoveredMinor : 0;
-  // What members no longer keep first lowers the loss, and then goes back to the reserve.
-  const calculateReservePart = () =>
-    uncoveredMinor < 0
-      ? Math.min(0, uncoveredMinor + sale.lost)
-      : Math.min(uncoveredMinor, Math.max(0, freeReserve(account.state)));
-  const fromReserve = terms.advancesFrom === 'RESERVE' ? calculateReservePart() : 0;
-  return {
-    fromBuyer: money(fromBuyer, currency),
-    fromReserve: money(fromReserve, currency),
-    lost: money(uncoveredMinor - fromBuyer - fromReserve, currency),
-  };
-}
-
 const withOwnAccount = ({ association, data }: Command<{ readonly saleId: string }>) => ({
   ...withAssociation({ association, data }),
   account: ownAccountStream(association, bookOf(data.saleId)),
 });
+
+/** Changed proceeds are recorded even if nothing is credited, so that a later difference shows a corrected delivery. */
+function isNewShare(sale: Sale, { enterpriseId, amount, proceeds }: Share): boolean {
+  const { share: lastShare } = creditedTo(sale, enterpriseId);
+  return amount.minor !== 0 || (lastShare !== undefined && lastShare.proceeds.minor !== proceeds.minor);
+}
 
 const shareSaleProceeds = saleCommand({
   type: 'ShareSaleProceeds',
@@ -118,8 +103,9 @@ const shareSaleProceeds = saleCommand({
     // Proceeds count on the day of the last lot that is shared, and never before earlier proceeds.
     const date = dateProceeds(withPartPayments(sale, partPayments));
     const shareFields = { saleId, shareId, dueAt, ...date, ...(isFinal && { isFinal: true as const }) };
-    const shared = { ...shareFields, buyerId: requireContract(sale).buyerId, ...coverKeptAdvances(sale, known) };
-    const credits = listShares(sale, partPayments).filter(({ amount }) => isFinal || amount.minor !== 0);
+    const keptAdvances = coverKeptAdvances(sale, freeReserve(known.account.state));
+    const shared = { ...shareFields, buyerId: requireContract(sale).buyerId, ...keptAdvances };
+    const credits = listShares(sale, partPayments).filter((share) => isFinal || isNewShare(sale, share));
     const interested = findInterested(sale, known);
     const proof = { ...interested, ...(sale.knownBuyer && { needsNoVerifier: true as const }) };
     return accept<JointSaleEvent>(
@@ -161,8 +147,7 @@ export const SharePaidSale = saleCommand({
   decide: (command, sale, known: AssociationLookups & AccountLookups) => {
     if (!sale.knownBuyer) return accept();
     const isSharedFinally = sale.shared?.isFinal;
-    const isPaymentReversed = isSharedFinally && !isPaidAsBilled(sale);
-    if (isPaymentReversed) return accept(...takeBackShares(sale, command, known));
+    if (isPaymentReversed(sale)) return accept(...takeBackShares(sale, command, known));
     const isUpToDateAlready = isSharedFinally && !sale.gateCorrection;
     const isDue = !isUpToDateAlready && !sale.deliveries.isEmpty() && isComplete(sale);
     return isDue && !mustBeSharedByPerson(sale, command, known) ? decideSharing(command, sale, known) : accept();

@@ -41,6 +41,7 @@ import {
 } from '../rules';
 import type { JointSaleState, Sale } from '../state';
 import { leaverSaleCommand, memberSaleCommand, saleCommand } from './sale-command';
+import { cancelShares } from '../taken-back';
 import { totalCost } from '../sharing';
 import { isValidKnownBuyer, knownBuyerSchema, statePrices } from '../known-buyer';
 import { fitsSuggestion } from '../../../suggestion/opening';
@@ -182,8 +183,11 @@ const cancelJointSale = saleCommand({
   fields: { reason: described(reasonSchema, 'Why the sale is cancelled.') },
   allowed: [requiresRole('COORDINATOR')],
   rules: [nothingIsHandedOver],
-  decide: ({ data }, sale) =>
-    accept({ type: 'JointSaleCancelled', data: { ...data, lost: money(totalCost(sale), sale.currency) } }),
+  decide: (command, sale) =>
+    accept<JointSaleEvent>(...cancelShares(sale, command), {
+      type: 'JointSaleCancelled',
+      data: { ...command.data, lost: money(totalCost(sale), sale.currency) },
+    }),
 });
 
 /** Once a contract is approved, a second person has to approve the cancellation. */
