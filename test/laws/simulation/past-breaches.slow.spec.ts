@@ -216,6 +216,21 @@ const histories: Record<string, SavedHistory> = {
     timeZone: 'Africa/Dakar',
     steps: [['sale of a consortium', 'a promise is moved after the sharing', 822186, 'plainly']],
   },
+  'mediators lower the bill of a member that delivered nothing to a cancelled sale': {
+    law: partsAddUp,
+    seed: 1037,
+    timeZone: 'America/Guayaquil',
+    steps: [
+      ['sale', 'its costs are shared without any goods, and it is called off', 923222, 'plainly'],
+      ['disputes', 'mediators decide twice', 395293, 'twice'],
+    ],
+  },
+  'a known buyer’s last payment brings proceeds while a member owes a corrected pledge': {
+    law: mendedMistakeOf('a called pledge was too high', 'mended late'),
+    seed: 1011,
+    timeZone: 'Africa/Dakar',
+    steps: [['sale', 'a known buyer gets a second sheet', 285190, 'twice']],
+  },
 };
 
 it.each(Object.entries(histories))('The laws hold if %s', async (_title, history) => {

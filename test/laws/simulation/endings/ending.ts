@@ -1,3 +1,4 @@
+import { partition } from 'es-toolkit';
 import { EnterPayment } from '@jointly/domain';
 import type { Money } from '@jointly/kernel';
 import { listDebts, type AccountItem } from '../books';
@@ -17,9 +18,16 @@ export interface Ending {
   readonly callOff: (play: Play, actionId: string) => unknown;
 }
 
-/** Money is received before it is paid out. A payment can settle other debts too, so each is looked up again. */
+const isBuyersBill = ({ whose, action, minor }: AccountItem): boolean =>
+  minor > 0 && whose.party.kind === 'SUPPLIER' && action?.kind === 'jointSale';
+
+/**
+ * Money is received before it is paid out. Buyers pay first, since their payments bring proceeds that settle members'
+ * bills. A payment can settle other debts too, so each is looked up again.
+ */
 export function payDebts(play: Play): void {
-  for (const { itemId, whose } of listDebts(play.world).toSorted((left, right) => right.minor - left.minor)) {
+  const debts = listDebts(play.world).toSorted((left, right) => right.minor - left.minor);
+  for (const { itemId, whose } of partition(debts, isBuyersBill).flat()) {
     const debt = listDebts(play.world).find((item) => item.itemId === itemId && item.whose.party.id === whose.party.id);
     if (debt) payAsFarAsAllowed(play, debt);
   }

@@ -9,7 +9,8 @@ import {
   rowsByMonth,
 } from '@jointly/indicators';
 import type { ResultLine, ResultRow, ResultSheet } from '@jointly/indicators';
-import { days, instant, later, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { days, instant, later, sumAmounts, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { listPostings } from '../books';
 import { Dice } from '../dice';
 import { addUpResultLines, type Figures } from '../figures';
 import { foundedAt, members, resultsStartAt } from '../founding';
@@ -27,7 +28,7 @@ export const partsAddUp: Law = {
     requireSame('Who took part in the periods', listParticipants(parts.flat()), listParticipants(whole));
     const sheet = { currency: 'ETB', monthEnds: ends, membersDuring: () => members };
     for (const [index, period] of periods.entries())
-      await checkPeriod({ ...sheet, period, lines: parts[index] ?? [] }, played.figures);
+      await checkPeriod({ ...sheet, period, lines: parts[index] ?? [] }, played);
   },
 };
 
@@ -39,7 +40,7 @@ function chooseCuts({ history, play }: Played): Instant[] {
   return uniq([foundedAt, play.world.yearEndsAt, anyDay(), anyDay(), anyMoment(), play.inDays(1)]).sort();
 }
 
-async function checkPeriod(sheet: ResultSheet, { results }: Figures): Promise<void> {
+async function checkPeriod(sheet: ResultSheet, { play, figures: { results } }: Played): Promise<void> {
   const { lines, period } = sheet;
   const associationRow = addUpResultLines(lines.filter(({ enterprise }) => enterprise === null));
   // Kinds and joint actions add up to everything but the dues.
@@ -59,10 +60,19 @@ async function checkPeriod(sheet: ResultSheet, { results }: Figures): Promise<vo
       { actions: addUpResultLines(memberLines).actions },
       { actions: row.actions },
     );
-    // A surplus or a machine's sale can return money later, without a deed.
-    const hasSaved = row.costAlone.minor > 0 || row.gained.minor > 0 || row.softSaved.minor > 0;
+    // A surplus or a machine's sale can return money later, without a deed. So can mediators.
+    const awarded = sumAwardedInSales(play, row.enterpriseId as EnterpriseId);
+    const hasSaved = row.costAlone.minor > 0 || row.gained.minor > awarded || row.softSaved.minor > awarded;
     requireThat(!hasSaved || row.participants.k === 1, `${row.enterpriseId} saved without taking part.`);
   }
+}
+
+/** By how much mediators have lowered a member's bills in sales, such as a bill that takes wrong proceeds back. */
+function sumAwardedInSales({ world }: Played['play'], member: EnterpriseId): number {
+  const decided = listPostings(world).filter(
+    ({ byDispute, party, action }) => byDispute && party.id === member && action?.kind === 'jointSale',
+  );
+  return Math.max(0, -sumAmounts(decided));
 }
 
 async function checkBacking(lines: readonly ResultLine[], results: Figures['results']): Promise<void> {
