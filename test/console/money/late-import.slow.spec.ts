@@ -3,7 +3,7 @@ import { moveClock, proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { flour, recordRows } from '../../support/scenes/flour';
-import { birr, found } from '../../support/scenes/village';
+import { birr, evidence as paper, found } from '../../support/scenes/village';
 import { confirmColumns, signIn } from '../driver';
 
 test('A statement that is imported weeks later does what its payments would have done on their days', async () => {
@@ -87,5 +87,18 @@ test('A statement that is imported weeks later does what its payments would have
     const lost = await ask(0, `{ node(id: "${lostBill.id}") { ... on AccountItem { writtenOff { amount } } } }`);
     expect(lost.node.writtenOff.amount).toBe('0.00');
     expect((await ask(1, '{ myObligations { id } }')).myObligations).toEqual([]);
+  });
+
+  await step('explains the credit of a payment whose bills an outlay has settled since', async () => {
+    await bill('Sourdough', '2026-05-02', 100);
+    await bill('Salt', '2026-05-06', 50, { paidBy: [{ enterpriseId: members[1]!.enterpriseId, amount: birr(150) }] });
+    const payment = { direction: 'IN', amount: birr(180), paidAt: '2026-05-04T09:00:00Z', reference: 'BANK' };
+    const party = { kind: 'MEMBER', id: members[1]!.enterpriseId };
+    await by.treasurer.does('enterPayments', { payments: [{ ...payment, party, evidence: paper }] }, proposals);
+    await caughtUp(server);
+    await coordinator.goto(`${server.url}/village/money/confirm`);
+    expect(await read(coordinator)).toContain(
+      'Salt. Other money had paid 150.00 of that in the meantime, and becomes credit again. Leaves 30.00 as credit.',
+    );
   });
 });

@@ -23,6 +23,10 @@ export const paymentEffectShape = defineDocument(
     itemCount: described(Type.Integer(), 'How many bills it settles, with those that the viewer may not see.'),
     recovered: described(moneySchema, 'By how much the amounts that are written off fall.'),
     credit: described(moneySchema, 'By how much the member’s credit rises.'),
+    freed: described(
+      moneySchema,
+      'The part of `credit` that is other money, such as proceeds, which had settled these bills after the payment’s day.',
+    ),
   },
 );
 

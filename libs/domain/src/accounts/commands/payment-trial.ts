@@ -20,6 +20,8 @@ export interface PaymentEffect {
   readonly recovered: Money;
   /** By how much the member's credit rises. */
   readonly credit: Money;
+  /** The part of `credit` that is other money, which had settled these bills after the payment's day. */
+  readonly freed: Money;
 }
 
 /** A payment with evidence that nobody has entered yet. */
@@ -84,11 +86,13 @@ export class PaymentTrial {
     const itemIds = uniq(matches.map(({ debit }) => debit)).filter(
       (id) => getOrThrow(account.items, id).kind !== 'WRITE_OFF',
     );
+    const credit = totalCredit(account) - totalCredit(before);
     return {
       itemIds,
       itemCount: itemIds.length,
       recovered: toMoney(sumLosses(before) - sumLosses(account)),
-      credit: toMoney(totalCredit(account) - totalCredit(before)),
+      credit: toMoney(credit),
+      freed: toMoney(credit - getOrThrow(account.items, entry.itemId).open),
     };
   }
 }
