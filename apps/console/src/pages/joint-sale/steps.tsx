@@ -18,6 +18,8 @@ const stepsAfterDelivery: readonly Step[] = [
   'sendSaleLot',
   'recordSaleLotResult',
   'recordSaleCost',
+  // The API offers this only while nothing is handed over, which can also be after the last day for deliveries.
+  'cancelJointSale',
 ];
 const stepsWhileSelling: readonly Step[] = [
   'recordSaleDelivery',
@@ -26,7 +28,6 @@ const stepsWhileSelling: readonly Step[] = [
   'registerSupplier',
   'proposeSaleContract',
   ...stepsAfterDelivery,
-  'cancelJointSale',
 ];
 
 function mayTakeStep(visit: MemberVisit, sale: StaffSale, step: Step): boolean {

@@ -14,5 +14,7 @@ export function withItemStatus(sale: Sale, itemId: string, purpose: string, sett
   let openCount = sale.open.get(purpose, 0);
   if (wasOpen) openCount -= 1;
   if (!settled) openCount += 1;
-  return { ...sale, items: sale.items.set(itemId, { of: purpose, settled }), open: sale.open.set(purpose, openCount) };
+  const isReopened = !settled && sale.items.get(itemId)?.settled === true;
+  const item = { of: purpose, settled, ...(isReopened && { isReopened }) };
+  return { ...sale, items: sale.items.set(itemId, item), open: sale.open.set(purpose, openCount) };
 }

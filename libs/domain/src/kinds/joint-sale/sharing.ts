@@ -108,8 +108,10 @@ function shareProceeds(sale: Sale, findIncome = findSharedIncome): Parts {
  * no recorded share, or if that income is not known.
  */
 export function correctLastSharing(sale: Sale): Parts | undefined {
-  if (sale.lots.every(({ sharedIncome }) => sharedIncome === undefined)) return undefined;
-  const parts = shareProceeds(sale, (_sale, _lotId, { sharedIncome = 0 }) => sharedIncome);
+  // Lots that were sent since would change the weights within a grade.
+  const lots = sale.lots.filter(({ sharedIncome }) => sharedIncome !== undefined);
+  if (lots.isEmpty()) return undefined;
+  const parts = shareProceeds({ ...sale, lots }, (_sale, _lotId, { sharedIncome = 0 }) => sharedIncome);
   const isRight = ({ enterpriseId, proceeds }: SaleData<'MemberProceedsShared'>) =>
     proceeds.minor === (parts.get(enterpriseId)?.toNumber() ?? 0);
   return latestShares(sale).every(isRight) ? undefined : parts;
@@ -157,12 +159,20 @@ interface MemberPart {
 /**
  * Finds the least that is due to a member, in minor units. Until all income is known, that is what it was credited. The
  * final part can be less. The member then owes the difference, unless the terms let it keep its advances.
- * @param mostKept limits that credit if less of a part payment is shared than before, or a delivery was corrected
- *   since the last sharing. Its advances are safe anyway.
+ * @param mostKept limits that credit if less of a part payment is shared than before, or a corrected delivery
+ *   changes its last share. Its advances are safe anyway.
  */
 function findLeastDue({ terms }: Sale, { advances, inAll }: Credit, isFinal: boolean, mostKept: number): number {
   if (!isFinal) return Math.min(inAll.minor, Math.max(advances.minor, mostKept));
   return terms.overpaid === 'KEPT' ? advances.minor : -Infinity;
+}
+
+/** What the last sharing should have left a member, in minor units. Undefined unless a correction changes that. */
+function findCorrectedDue(sale: Sale, id: EnterpriseId, correctedParts: Parts | undefined): number | undefined {
+  const { share } = creditedTo(sale, id);
+  if (!share || !correctedParts) return undefined;
+  const change = (correctedParts.get(id)?.toNumber() ?? 0) - share.proceeds.minor;
+  return change === 0 ? undefined : share.due.minor + change;
 }
 
 function calculateMemberParts(
@@ -189,7 +199,7 @@ function calculateMemberParts(
     const proceeds = amountFor(allProceeds, id);
     const costs = amountFor(allCosts, id);
     const sharesLessThanBefore = proceeds.minor < amountFor(proceedsBefore, id).minor;
-    const mostKept = correctedParts ? amountFor(correctedParts, id).minor - costs.minor : Infinity;
+    const mostKept = findCorrectedDue(sale, id, correctedParts) ?? Infinity;
     const leastDue = findLeastDue(sale, creditedTo(sale, id), isFinal, sharesLessThanBefore ? 0 : mostKept);
     const due = money(Math.max(proceeds.minor - costs.minor, leastDue), currency);
     const quantity = handedOver.get(id) ?? new Decimal(0);

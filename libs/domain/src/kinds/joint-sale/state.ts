@@ -187,8 +187,11 @@ export interface Sale extends Readonly<Omit<SaleData<'JointSaleOpened'>, 'promis
   /** The latest sharing of the proceeds. It is absent if something has changed since. */
   readonly shared?: Sharing | VerificationOnly;
   readonly datedSharings?: readonly DatedSharing[];
-  /** The items on accounts, each with its purpose: the id of a lot, `ofBuyer`, `ofMembers` or `ofSuppliers`. */
-  readonly items: Map<string, { readonly of: string; readonly settled: boolean }>;
+  /**
+   * The items on accounts, each with its purpose: the id of a lot, `ofBuyer`, `ofMembers` or `ofSuppliers`. An item
+   * `isReopened` if it was settled before, and is open now.
+   */
+  readonly items: Map<string, { readonly of: string; readonly settled: boolean; readonly isReopened?: true }>;
   /** The number of open items for each purpose. */
   readonly open: Map<string, number>;
 }

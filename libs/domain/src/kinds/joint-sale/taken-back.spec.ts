@@ -1,5 +1,5 @@
-import { etb, exporter, idIn, memberId, paper, SaleStory, supplierId, treasurer } from '../../testing';
-import { CancelJointSale, MoveSalePromise, RecordSaleCost, ShareSaleProceeds } from './commands';
+import { etb, exporter, idIn, kg, memberId, paper, SaleStory, supplierId, treasurer } from '../../testing';
+import { CancelJointSale, MoveSalePromise, RecordSaleCost, RecordSaleLotResult, ShareSaleProceeds } from './commands';
 import { KnownBuyerStory } from './known-buyer.fixture';
 
 const listCredits = (story: SaleStory) => [1, 2, 3].map((member) => (0 - story.owes(memberId(member))) / 100);
@@ -63,6 +63,39 @@ it('Unpaid shares are taken back if a known buyer’s payment is reversed before
   expect(listCredits(story)).toEqual([0, 0, 0]);
   story.buyerPays().shares();
   expect(listCredits(story)).toEqual([260, 200, 0]);
+});
+
+it.each([true, false])('A known buyer’s higher bill takes no shares back (further lots: %s)', (hasSeveralLots) => {
+  const story = new KnownBuyerStory({ knownBuyer: { hasSeveralLots } }).contracted();
+  story.sheet({ 1: 100, 2: 100, 3: 0 });
+  story.accepts(190);
+  story.buyerPays().shares();
+  const result = { lotId: story.sale.lots.keySeq().first()!, accepted: kg(200), evidence: paper };
+  story.does(RecordSaleLotResult, result, treasurer);
+  expect([story.owes(exporter), ...listCredits(story)]).toEqual([26_00, 247, 247, 0]);
+});
+
+it('A further lot of the same grade takes nothing back, although it changes the grade’s weights', () => {
+  const story = new SaleStory({ terms: { rejectsBorneBy: 'GRADE' } }).contracts(100, 100);
+  story.judges(story.sends(story.delivers(1, 100)), 100);
+  story.buyerPays().shares();
+  story.sends(story.wait(1).delivers(2, 100));
+  story.shares();
+  expect(listCredits(story)[0]).toBe(260);
+});
+
+it('A corrected delivery takes nothing from a member that has no goods in its lot', () => {
+  const story = new SaleStory().contracts(100, 100, 100);
+  const firstLot = story.sends(story.delivers(1, 100));
+  story.judges(firstLot, 90);
+  story.buyerPays().shares();
+  const corrects = story.wait(1).delivers(3, 100);
+  story.judges(story.sends(story.delivers(2, 100), corrects), 200);
+  story.buyerPays().judges(firstLot, 100);
+  story.shares();
+  story.confirms(story.weighs(3, 108, { corrects }));
+  story.shares();
+  expect(listCredits(story)).toEqual([234, 250, 270]);
 });
 
 describe('A cancelled sale leaves members nothing, and the association bears its costs once,', () => {

@@ -18,17 +18,18 @@ import type { AssociationLookups } from '../../authority';
 import { accountStream, bookOf } from '../../framework/streams';
 import type { JointSaleEvent, SaleData } from './events';
 import { releaseKeptAdvances } from './kept-advances';
-import { isOpen, isPaidAsBilled } from './phase';
+import { isPaidAsBilled } from './phase';
 import { findSharedIncome, listShares, type Share } from './sharing';
 import { creditedTo, latestShares, requireContract, type Sale } from './state';
 import { dateProceeds } from './trade-day';
 
-/** Whether the buyer owes money again that has been shared. */
+/** Whether the buyer owes money again that has been shared. A bill that was only raised does not count. */
 export function isPaymentReversed(sale: Sale): boolean {
   if (sale.shared?.isFinal) return !isPaidAsBilled(sale);
-  return sale.lots.some(
-    (lot, lotId) => isOpen(sale, lotId) && (lot.sharedIncome ?? 0) > findSharedIncome(sale, lotId, lot),
-  );
+  return sale.items.some(({ of: lotId, isReopened }) => {
+    const lot = isReopened && sale.lots.get(lotId);
+    return lot !== undefined && (lot.sharedIncome ?? 0) > findSharedIncome(sale, lotId, lot);
+  });
 }
 
 function sumUnpaidCredits({ saleId }: Sale, account: AccountState | undefined): number {
