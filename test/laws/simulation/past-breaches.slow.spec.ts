@@ -1,5 +1,6 @@
 import { startingOver } from './laws';
 import { allIsListed } from './laws/all-is-listed';
+import { lateImport } from './laws/any-day/bank-import';
 import { asides, enteredLater } from './laws/beside-the-point';
 import { enteredAgain } from './laws/entered-again';
 import { mendedMistakeOf } from './laws/mended-mistake';
@@ -216,6 +217,18 @@ const histories: Record<string, SavedHistory> = {
     timeZone: 'Africa/Dakar',
     steps: [['sale of a consortium', 'a promise is moved after the sharing', 822186, 'plainly']],
   },
+  'a payment names a disputed bill, and is entered after older credit has settled it': {
+    law: enteredLater,
+    seed: 1199,
+    timeZone: 'Pacific/Fiji',
+    steps: [
+      ['sale', 'the rate of tax is corrected after the sharing', 606077, 'plainly'],
+      ['sale', 'a promise is moved to another member', 616576, 'plainly'],
+      ['disputes', 'mediators decide twice', 41822, 'plainly'],
+      ['sale', 'a weight is corrected after the sharing', 2348, 'twice'],
+    ],
+  },
+  'a transfer and an outlay both wait for the end of a dispute': { law: lateImport, seed: 718530, steps: [] },
   'mediators lower the bill of a member that delivered nothing to a cancelled sale': {
     law: partsAddUp,
     seed: 1037,

@@ -1,5 +1,5 @@
 import { daysAfter, money, systemActor } from '@jointly/kernel';
-import { Disputes, idIn, morning, receipt, Story } from '../testing';
+import { delegateOf, Disputes, idIn, morning, receipt, Story } from '../testing';
 import { makeMemberReference, makePaymentReference, PostObligation } from '.';
 import { lenderFiguresIn, member, passDays, trustIn } from './trust.fixture';
 
@@ -154,5 +154,35 @@ describe.each<[string, (story: Story) => unknown]>([
     story.confirm(entered);
     story.reverse(member, idIn(entered, 'itemId'));
     expect(readAccount(story)).toEqual(before);
+  });
+});
+
+describe.each([{}, { obligationId: 'bill' }])('A payment with %j is made while its bill is disputed', (naming) => {
+  /** The member pays on day 10, and withdraws its dispute on day 20. */
+  function play(rentDay: number, rent: number, entryDay: number) {
+    const story = new Story();
+    owes(story, 'bill', 500, 2);
+    const disputes = new Disputes(story);
+    const opened = disputes.opens({ enterpriseId: member, lineId: 'bill', action });
+    for (let day = 1; day <= 25; day++) {
+      passDays(story, 1);
+      if (day === rentDay) earns(story, rent);
+      if (day === entryDay) story.pay(member, 500, { ...onFirstDay, ...naming, paidAt: daysAfter(morning, 10) });
+      if (day === 20) disputes.withdraws(opened, delegateOf(member));
+    }
+    const bills = lenderFiguresIn(story).bills.map(({ daysPastDue, payments }) => ({
+      daysPastDue,
+      paid: payments.map(({ amount }) => amount),
+    }));
+    return { bills, trust: trustIn(story).byAccount };
+  }
+
+  it.each([
+    [5, 500],
+    [5, 200],
+    [15, 500],
+    [15, 200],
+  ])('and does the same if it is entered after the dispute, with rent on day %i of %i', (rentDay, rent) => {
+    expect(play(rentDay, rent, 25)).toEqual(play(rentDay, rent, 10));
   });
 });

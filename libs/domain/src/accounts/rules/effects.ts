@@ -17,7 +17,7 @@ import {
 } from '../state/account';
 import { settlingCredits } from '../state/balances';
 import { regainsPayments } from '../state/debt-of-bill';
-import { billsOfDispute } from '../state/disputed-bills';
+import { billsOfDispute, findHold } from '../state/disputed-bills';
 import { getAccountingDate } from '../state/dates';
 import { itemsOfAction, type Item, type Items } from '../state/items';
 import { changedTakings } from '../state/takings';
@@ -114,7 +114,9 @@ function matchAsMeant(before: OpenAccount, draft: Draft, item: NewItem, namedIds
   const at = isMembersPayment(before, item) && before.entered.has(itemId) ? (countsFrom ?? paidAt) : undefined;
   const credits = at ? [{ creditId: itemId, at }, ...releaseLaterPayments(draft, at)] : [];
   for (const id of namedIds) {
-    if (at) credits.push(...makeRoom(draft, id, draft.item(itemId).open, at));
+    // Other credit that came during a dispute had to wait for its end, so the payment was there before it.
+    const since = at && (findHold(before.items, draft.item(id), at)?.from ?? at);
+    if (since) credits.push(...makeRoom(draft, id, draft.item(itemId).open, since));
     matchWith(draft, item, id);
   }
   matchInOrderOfTime(draft, credits, now);
@@ -163,7 +165,8 @@ export function effectsOfDispute(
   if (needsTime) for (const billId of billIds) changedItems = withLaterDueDate(changedItems, billId, dueAt);
   const before = { ...account, items: changedItems };
   const draft = new Draft(before, itemId);
-  matchOpenItems(draft);
+  // Credit that waited for the end of the dispute pays in the same order as a payment that is entered only after it.
+  matchOpenItems(draft, { inOrderOfArrival: true });
   return collectEffects(before, draft, billIds, { now });
 }
 

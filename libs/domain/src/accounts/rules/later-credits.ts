@@ -19,7 +19,7 @@ export interface DatedCredit {
 }
 
 /** A payment without evidence may count only from `countsFrom`. A write-off took effect when it was posted. */
-function findTimeOfCredit(credit: Item): Instant | undefined {
+export function findTimeOfCredit(credit: Item): Instant | undefined {
   if (credit.kind === 'PAYMENT') return credit.countsFrom ?? credit.paidAt;
   return credit.kind === 'WRITE_OFF' ? credit.postedAt : findKnownDate(credit);
 }

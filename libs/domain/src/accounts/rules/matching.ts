@@ -5,7 +5,7 @@
 // `draft.match` settles as much as both items have open, up to a limit, and returns that amount. `draft.reduce` takes
 // up to an amount off a match. `draft.restore` puts an amount back, at the expense of later matches.
 import { Seq } from 'immutable';
-import { partition } from 'es-toolkit';
+import { partition, sortBy } from 'es-toolkit';
 import { associationBook } from '../../framework/streams';
 import type { NewItem } from '../events';
 import { currentDueDate, isOfAction, findOriginalItemId, type Item, type OpenAccount } from '../state/account';
@@ -15,6 +15,7 @@ import { loanSettlementId, followsFrom, toObligationId } from '../state/item-ids
 import { allItems } from '../state/items';
 import { isShareOfOutlay, outlastsCorrection } from '../state/records';
 import { Draft } from './draft';
+import { findTimeOfCredit } from './later-credits';
 import { findWriteOff } from './lines';
 import { isEnteredAgain } from './supplier-paper-again';
 import { replaceWriteOffs } from './write-offs';
@@ -71,9 +72,11 @@ const isOfSameAction = ({ debit, credit: { action } }: Pair) => action !== undef
 
 /**
  * Matches open credits with open debts. Deposits and advances come first, and only settle items of their joint action.
+ * @param inOrderOfArrival whether the credit that came first is used first, and not the one that is due first
  */
-export function matchOpenItems(draft: Draft): void {
-  const pairs = matchablePairs(draft);
+export function matchOpenItems(draft: Draft, { inOrderOfArrival = false } = {}): void {
+  const byDueDate = matchablePairs(draft);
+  const pairs = inOrderOfArrival ? sortBy(byDueDate, [({ credit }) => findTimeOfCredit(credit)]) : byDueDate;
   if (pairs.length === 0) return;
   const [boundPairs, freePairs] = partition(pairs, hasBoundItem);
   for (const { debit, credit } of boundPairs.filter(isOfSameAction)) draft.match(debit.itemId, credit.itemId);
