@@ -87,7 +87,8 @@ const settings: Setting[] = [{}, { advance: '0.5' }, { hasSecondLot: true }, { a
 describe.each(Object.entries(sharings))('If %s', (_title, share) => {
   describe.each(settings)('in a sale with %j', (setting) => {
     it.each(mistakes)('the gains follow at once when %s is corrected', async (_mistake, entry, correct) => {
-      const [right, corrected] = [sell(rightEntry, setting), sell(entry, setting)];
+      const right = sell(rightEntry, setting);
+      const corrected = sell(entry, setting);
       share(right);
       share(corrected);
       expect(correct(corrected).refusal).toBeUndefined();
@@ -101,7 +102,8 @@ describe.each(Object.entries(sharings))('If %s', (_title, share) => {
 describe.each(settings)('In a sale with %j', (setting) => {
   describe.each(mistakes)('in which %s is corrected after a part payment was shared', (_mistake, entry, correct) => {
     it.each([false, true])('further money counts only once it is shared (shared again: %s)', async (isSharedAgain) => {
-      const [right, corrected] = [sell(rightEntry, setting), sell(entry, setting)];
+      const right = sell(rightEntry, setting);
+      const corrected = sell(entry, setting);
       for (const sold of [right, corrected]) sharings['the buyer has paid a part of the first lot']!(sold);
       correct(corrected);
       if (isSharedAgain) expect(corrected.story.shares().refusal).toBeUndefined();

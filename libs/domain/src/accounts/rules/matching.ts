@@ -98,7 +98,7 @@ function withNewCreditFirst({ account, changes, by: postedId }: Draft, pairs: Pa
   const freedIds = new Set(changes.filter(({ minor }) => minor < 0).map(({ credit }) => credit));
   const isNew = ({ itemId }: Item) => freedIds.has(itemId) || toObligationId(itemId) === toObligationId(postedId);
   const [withNewCredit, others] = partition(pairs, ({ credit }) => isNew(credit));
-  return [...withNewCredit, ...others.toSorted((first, second) => second.credit.nth - first.credit.nth)];
+  return [...withNewCredit, ...sortBy(others, [({ credit }) => -credit.nth])];
 }
 
 /**
