@@ -21,6 +21,16 @@ describe.each([
   );
 });
 
+it.each([
+  ['consortium', 'its guarantee for a member is called', 320619, 0],
+  ['machine', 'it needs no payment, or does after all', 0, 0],
+  ['machine', 'its sale is corrected or taken back', 0, 12],
+])('An officer with an interest approves no correction that concerns that party (%s: %s)', (kind, move, who, seed) => {
+  const play = playHistory({ seed: 0, steps: [...stateInterests(who), step(kind, move, seed)] });
+  expect(() => checkInterests(play)).not.toThrow();
+  expect(listRemarksOfAudit(play.world.log)).toEqual([]);
+});
+
 it('An officer approves again once the interest has ended, and the law would notice it before', () => {
   const ending = step('interests', 'an interest ends');
   const play = playHistory({ seed: 0, steps: [stateInterests(0)[0]!, ending, step('record', 'runs its course')] });

@@ -6,8 +6,9 @@ import { findOriginalItemId, type OpenAccount } from '../../accounts/state/accou
 import { hasRulesOf } from '../rules-version';
 
 type Fields = { readonly [name: string]: unknown };
+type StateFields = Readonly<Record<string, Fields | undefined>>;
 
-/** Finds an offer, an invoice, a cost or a run by its id. An order round keeps its invoices in a list. */
+/** Finds an offer, an invoice, a cost, a run or a guarantee by its id. An order round keeps its invoices in a list. */
 function findPart(parts: unknown, id: unknown): Fields | undefined {
   if (!parts || !id) return undefined;
   if (Array.isArray(parts)) return (parts as { owed: Fields }[]).find(({ owed }) => owed['invoiceId'] === id)?.owed;
@@ -25,6 +26,28 @@ function listFurtherParties({ entered, items }: Partial<OpenAccount>, itemId: st
   return compact([entry, original]).flatMap(({ payer, counterpart }) => [payer, counterpart?.party]);
 }
 
+/** A command about one invoice, cost, run or guarantee concerns only that. Any other concerns the whole joint action. */
+function listDeals(said: Fields, state: StateFields, command: Pick<Command, 'formerRules'>): unknown[] {
+  const { offerId, invoiceId, costId, runId, guaranteeId, bookingId } = said;
+  const { offers, award, tender, invoices, costs, runs, guarantees } = state;
+  const hasLatestRules = hasRulesOf(8, command);
+  // A run has its cost in `bill`, and one that still waits for approval in `stated`.
+  const { bill, stated } = findPart(runs, runId) ?? {};
+  const runCost = bill ?? (hasLatestRules ? stated : undefined);
+  const guarantee = hasLatestRules ? findPart(guarantees, guaranteeId) : undefined;
+  const namedPart = findPart(invoices, invoiceId) ?? findPart(costs, costId) ?? runCost ?? guarantee;
+  if (namedPart) return [namedPart];
+  const offer = findPart(offers, offerId ?? award?.['offerId']) ?? tender;
+  // `proposed` is a contract or terms that wait for approval, and `current` is the approved version of a recorded action.
+  const { proposed, contract, current } = state;
+  const assetDeals = bookingId ? [] : listAssetDeals(state, hasLatestRules);
+  return [state, offer, ...assetDeals, proposed, contract, current];
+}
+
+/** An asset's purchase that waits for approval (`recorded`), the `acquisition` that it corrects, and the asset's sale. */
+const listAssetDeals = ({ recorded, acquisition, sale }: StateFields, hasLatestRules: boolean): unknown[] =>
+  hasLatestRules ? [recorded, recorded && acquisition, sale] : [recorded];
+
 /**
  * @param input the input of a command. That of an approval may have the waiting command's input in `said`.
  * @param command says whether an audit asks for the rules of an earlier release
@@ -37,20 +60,8 @@ export function listOutsideParties(
   // A `wordId` names what a member said on paper or by phone. Confirming that is no dealing with the supplier.
   if ('wordId' in input) return [];
   const said = (input['said'] ?? input) as Fields;
-  const { offerId, invoiceId, costId, runId, bookingId, itemId, party, formerParty } = said;
-  const { offers, award, tender, invoices, costs, runs, recorded, proposed, contract, current } = state as Record<
-    string,
-    Fields | undefined
-  >;
-  // A run has its cost in `bill`, and one that still waits for approval in `stated`.
-  const { bill, stated } = findPart(runs, runId) ?? {};
-  const runCost = bill ?? (hasRulesOf(8, command) ? stated : undefined);
-  const namedPart = findPart(invoices, invoiceId) ?? findPart(costs, costId) ?? runCost;
-  const offer = findPart(offers, offerId ?? award?.['offerId']) ?? tender;
-  // A command about one invoice or cost concerns only its supplier. Any other concerns the parties of the whole action.
-  // `recorded` is the purchase of an asset, which has nothing to do with its bookings. `proposed` is a contract or
-  // terms that wait for approval, and `current` is the approved version of a recorded action.
-  const deals = namedPart ? [namedPart] : [state, offer, !bookingId && recorded, proposed, contract, current];
+  const { itemId, party, formerParty } = said;
+  const deals = listDeals(said, state as StateFields, command);
   const enclosedCosts: unknown[] = hasRulesOf(7, command) && Array.isArray(said['costs']) ? said['costs'] : [];
   const isOnAccount = hasRulesOf(8, command) && party && typeof itemId === 'string';
   const furtherParties = isOnAccount ? listFurtherParties(state as Partial<OpenAccount>, itemId) : [];
