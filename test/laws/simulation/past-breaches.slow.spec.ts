@@ -3,6 +3,7 @@ import { allIsListed } from './laws/all-is-listed';
 import { lateImport } from './laws/any-day/bank-import';
 import { asides, enteredLater } from './laws/beside-the-point';
 import { enteredAgain } from './laws/entered-again';
+import { lateMeansLate } from './laws/late';
 import { mendedMistakeOf } from './laws/mended-mistake';
 import { noDeadEnd } from './laws/no-dead-end';
 import { ownFirm } from './laws/own-firm';
@@ -226,6 +227,19 @@ const histories: Record<string, SavedHistory> = {
       ['sale', 'a promise is moved to another member', 616576, 'plainly'],
       ['disputes', 'mediators decide twice', 41822, 'plainly'],
       ['sale', 'a weight is corrected after the sharing', 2348, 'twice'],
+    ],
+  },
+  'officers restore an entry that a bounced payment had corrected': {
+    law: lateMeansLate,
+    seed: 0,
+    steps: [
+      ['round', 'another person confirms a hand-out', 0, 'plainly'],
+      ['lateness', 'a write-off is paid, and then withdrawn as a mistake', 12, 'plainly'],
+      ['lateness', 'a payment bounces, and another was the wrong member’s', 164436, 'plainly'],
+      ['lateness', 'a corrected payment bounces', 15, 'plainly'],
+      ['lateness', 'the wrong bill is written off, and that is reversed late', 0, 'plainly'],
+      ['lateness', 'a purchase refunds a member, and then costs more', 0, 'plainly'],
+      ['payments', 'a payment is corrected', 333692, 'plainly'],
     ],
   },
   'a transfer and an outlay both wait for the end of a dispute': { law: lateImport, seed: 718530, steps: [] },

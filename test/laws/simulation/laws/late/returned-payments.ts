@@ -30,7 +30,10 @@ function withoutPayment(account: PlainAccount, paymentId: string, limit: Limit):
   return { ...account, items, matches };
 }
 
-/** An entry that the returned one had corrected was the same money, as far as both settled the same bills. */
+/**
+ * An entry that the returned one had corrected was the same money, as far as both settled the same bills. If officers
+ * have restored that entry since, they say that it was a payment of its own.
+ */
 function withoutReturned(diary: Diary, paymentId: string, limit: Limit = () => Infinity): Diary {
   const { account } = diary.find((page) => page.account.items.has(paymentId))!;
   const replacedId = account.items.get(`${paymentId}_0`)?.undoes;
@@ -41,7 +44,8 @@ function withoutReturned(diary: Diary, paymentId: string, limit: Limit = () => I
     return Math.min(limit(bill), sumMinor(credits));
   }
   const pages = diary.map((page) => ({ ...page, account: withoutPayment(page.account, paymentId, limit) }));
-  return replacedId ? withoutReturned(pages, replacedId, sumSettled) : pages;
+  const isStillReplaced = replacedId !== undefined && diary.at(-1)!.account.items.get(replacedId)!.left === 0;
+  return isStillReplaced ? withoutReturned(pages, replacedId, sumSettled) : pages;
 }
 
 export const withoutReturnedPayments = (diary: Diary): Diary =>
