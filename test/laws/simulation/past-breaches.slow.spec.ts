@@ -242,6 +242,16 @@ const histories: Record<string, SavedHistory> = {
       ['payments', 'a payment is corrected', 333692, 'plainly'],
     ],
   },
+  'a written-off bill is paid after the association was closed': {
+    law: lateMeansLate,
+    seed: 0,
+    steps: [
+      ['lateness', 'a purchase refunds a member, and then costs more', 9589, 'plainly'],
+      ['payments', 'a debt is written off', 999995, 'plainly'],
+      ['closure', 'it is closed around a due day', 66885, 'plainly'],
+      ['closure', 'it is closed while a reopened bill has its week', 66885, 'plainly'],
+    ],
+  },
   'a transfer and an outlay both wait for the end of a dispute': { law: lateImport, seed: 718530, steps: [] },
   'mediators lower the bill of a member that delivered nothing to a cancelled sale': {
     law: partsAddUp,

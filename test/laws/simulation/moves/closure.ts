@@ -8,10 +8,10 @@ import type { Moves } from './course';
 import { anyBill, billOfRecord, memberOf, movedPayment, payRest, waitPastDue } from './lateness';
 import { pay } from './payments';
 
-/** As in the API, the debtors include a member that only has to return a payout. */
+/** As in the API, the debtors include a member that only has to return a payout, or whose debt is written off. */
 function closeAndReopen(play: Play): void {
   const debts = listItems(play.world).filter(
-    ({ whose, minor, open }) => whose.party.kind === 'MEMBER' && minor > 0 && open > 0,
+    ({ whose, minor, open, lost }) => whose.party.kind === 'MEMBER' && minor > 0 && open + lost > 0,
   );
   const owners = debts.map((debt) => ({ enterpriseId: memberOf(debt), ...ifSet({ book: debt.whose.book }) }));
   const debtors = uniqBy(owners, (owner) => JSON.stringify(owner));

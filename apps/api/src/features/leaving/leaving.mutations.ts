@@ -6,7 +6,7 @@ import {
   ReopenAssociation,
   WithdrawLeavingConsent,
 } from '@jointly/domain';
-import { accounts } from '@jointly/read-models';
+import { accounts, wholeList } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
 import { defineQuery } from '../../core/queries/query';
 import { listOpenOfMembers, requireClosable } from './obstacles.queries';
@@ -16,7 +16,10 @@ const debtors = defineQuery({
   waitsFor: [accounts],
   latest: true,
   async answer(_viewer, _args: object, models) {
-    const debts = await listOpenOfMembers('ASSOCIATION', models);
+    // A debt that is written off may still be paid, and the closed days must not count then either.
+    const { entries: writeOffs } = await models.accounts.items(wholeList, { kinds: ['WRITE_OFF'] });
+    const lostDebts = writeOffs.filter(({ partyId }) => partyId.startsWith('enterprise_'));
+    const debts = [...(await listOpenOfMembers('ASSOCIATION', models)), ...lostDebts];
     const owners = debts.map(({ partyId, bookId }) => ({ enterpriseId: partyId, ...(bookId && { book: bookId }) }));
     return uniqBy(owners, ({ enterpriseId, book }) => `${enterpriseId} ${book}`);
   },

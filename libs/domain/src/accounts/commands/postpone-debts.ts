@@ -15,6 +15,7 @@ import { partySchema, type AccountEvent } from '../events';
 import { sumShown } from '../member-record/time-to-pay';
 import { currentDueDate, type AccountState, type OpenAccount } from '../state/account';
 import { openItems } from '../state/balances';
+import { itemsWithLoss } from '../state/items';
 import { accountOfCommand } from './account-command';
 
 const mostDebtsInEvent = 1000;
@@ -35,6 +36,16 @@ function listInterruptedDebts(account: OpenAccount, { closedAt, reopenedAt }: In
   });
 }
 
+/** Lists the overdue debts that are wholly written off. They may still be paid, and their delay is then counted. */
+function listLostDebts({ items }: OpenAccount, { closedAt }: Input, timeZone: string) {
+  return itemsWithLoss(items).flatMap((debt) => {
+    const { itemId, action, minor, open, lost } = debt;
+    const dueAt = currentDueDate(items, debt);
+    if (minor < 0 || open > 0 || !dueAt || endOfDueDay(dueAt, timeZone) >= closedAt) return [];
+    return { itemId, ...ifSet({ action }), open, lost, dueAt };
+  });
+}
+
 export const PostponeDebts = defineCommand<Input, AccountState, AssociationLookups, AccountEvent>({
   type: 'PostponeDebts',
   description: 'The system gives a member back the time to pay that it lost while the association was closed.',
@@ -49,12 +60,11 @@ export const PostponeDebts = defineCommand<Input, AccountState, AssociationLooku
     const endOfDay = (at: Instant) => endOfDueDay(later(at, 1), timeZone);
     const closure = { from: endOfDay(data.closedAt), until: endOfDay(data.reopenedAt) };
     if (account.status === 'ABSENT' || account.closures?.some((noted) => isEqual(noted, closure))) return accept();
-    const events = chunk(listInterruptedDebts(account, data, timeZone), mostDebtsInEvent).map(
-      (standing): AccountEvent => ({
-        type: 'DebtsPostponed',
-        data: { ...account.whose, closure, matches: [], standing },
-      }),
-    );
+    const debts = [...listInterruptedDebts(account, data, timeZone), ...listLostDebts(account, data, timeZone)];
+    const events = chunk(debts, mostDebtsInEvent).map((standing): AccountEvent => ({
+      type: 'DebtsPostponed',
+      data: { ...account.whose, closure, matches: [], standing },
+    }));
     return accept<AccountEvent>(...events);
   },
 });
