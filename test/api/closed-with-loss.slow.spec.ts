@@ -4,18 +4,22 @@ import { SpawnedServer } from '../support/harness/spawned-server';
 import { afterTest } from '../support/harness/story';
 import { birr, evidence, found } from '../support/scenes/village';
 
-test('The days of a closure are no days late for a bill that was written off before it, and paid after it', async () => {
+// The association is closed from 11 February to 13 March, and the bill is paid on 15 March.
+test.each([
+  ['2026-02-01', 12],
+  ['2026-02-20', 0],
+])('A closure adds no days late to a written-off bill that was due on %s', async (dueDay, daysPastDue) => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const { by, members } = await found(server, 'village', 1, ['coordinator', 'treasurer']);
   const { enterpriseId, by: member } = members[0]!;
   const period = { periodStartsAt: '2026-01-01T00:00:00Z', periodEndsAt: '2027-01-01T00:00:00Z' };
-  const dues = { title: 'Dues', account: 'revenue:dues', amount: birr(120), dueAt: '2026-02-01T08:00:00Z' };
+  const dues = { title: 'Dues', account: 'revenue:dues', amount: birr(120), dueAt: `${dueDay}T08:00:00Z` };
   await by.coordinator.doesApproved('proposeCharges', { ...dues, ...period, memberIds: [enterpriseId] });
   await moveClock(server, '2026-02-11T08:00:00Z');
   await caughtUp(server);
   const [bill] = (await member.ask('{ myObligations { id } }')).myObligations;
-  await by.coordinator.doesApproved('writeOff', { itemId: bill.id, reason: 'It has closed.' });
+  await by.coordinator.doesApproved('writeOff', { itemId: bill.id, reason: 'It has closed.', beforeDue: true });
   await caughtUp(server);
 
   await by.coordinator.doesApproved('closeAssociation', {});
@@ -30,6 +34,5 @@ test('The days of a closure are no days late for a bill that was written off bef
   await member.does('issuePaymentRecord', { enterpriseId });
   await caughtUp(server);
   const query = `{ paymentRecord(enterpriseId: "${enterpriseId}") { figures { bills { daysPastDue } } } }`;
-  // Of the 42 days since 1 February, 30 were closed.
-  expect((await member.ask(query)).paymentRecord.figures.bills).toEqual([{ daysPastDue: 12 }]);
+  expect((await member.ask(query)).paymentRecord.figures.bills).toEqual([{ daysPastDue }]);
 });
