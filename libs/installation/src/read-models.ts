@@ -95,7 +95,9 @@ export function openReadModels(
     ...files.of(association),
     ...sharedSources,
     association,
-    cache: { answer: (projection, question, read) => answers.answer(projection, `${association} ${question}`, read) },
+    cache: {
+      answer: (projection, question, ...rest) => answers.answer(projection, `${association} ${question}`, ...rest),
+    },
   });
   // The id of an association may come from anybody's request, so the cache of bound read models has a limit.
   const modelsByAssociation = new LRUCache<AssociationId, ReadModels>({ max: 1_000, memoMethod: bind });
