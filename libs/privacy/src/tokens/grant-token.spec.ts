@@ -18,7 +18,7 @@ describe('the token of a calendar feed', () => {
     expect(feedTokens(secrets.feed).decode(tokens.encode(grant))).toEqual(grant);
   });
 
-  it('fits into a URL path of under 250 characters, even with the longest ids', () => {
+  it('fits into a URL path of under 205 characters, even with the longest ids', () => {
     const id = '0123456789abcdef'.repeat(2);
     const long: FeedGrant = {
       ...grant,
@@ -27,10 +27,18 @@ describe('the token of a calendar feed', () => {
       under: { enterpriseId: `enterprise_${id}` as EnterpriseId, mandateId: `mandate_${id}` },
     };
     const token = tokens.encode(long);
-    expect(`/calendar/${token}.ics`.length).toBeLessThan(250);
+    expect(`/calendar/${token}.ics`.length).toBeLessThan(205);
     expect(tokens.decode(token)).toEqual(long);
     const earlier = wrap(secrets.feed, Buffer.from(JSON.stringify(long)), '["calendar-feed"]').toString('base64url');
     expect(tokens.decode(earlier)).toEqual(long);
+  });
+
+  it('is still read if only the digits of its ids are packed, as release 0.7 wrote it', () => {
+    const text = `reop person_\0${'\x01'.repeat(16)} ENTERPRISE enterprise_hawi 1 enterprise_hawi mandate_1`;
+    const earlier = wrap(secrets.feed, Buffer.from(text, 'latin1'), '["calendar-feed"]').toString('base64url');
+    const of = { kind: 'ENTERPRISE', id: 'enterprise_hawi' };
+    const expiresAt = '1970-01-01T00:00:00.001Z';
+    expect(tokens.decode(earlier)).toEqual({ ...grant, person: `person_${'01'.repeat(16)}`, of, expiresAt });
   });
 
   it('does not reveal its content, and differs each time', () => {

@@ -71,16 +71,27 @@ function createGrantTokens<Grant>(key: KeyObject, purpose: string, { write, read
   };
 }
 
-/** Replaces the 32 hexadecimal digits of each id by a zero byte and 16 bytes. In latin1, a character is one byte. */
+/** Each of these words is written as one byte: its place in this list, from 1. Addresses depend on the order. */
+const packedWords = ['person_', 'enterprise_', 'mandate_', 'asset_', 'ENTERPRISE'];
+
+const idOrWord = new RegExp(`[0-9a-f]{32}|${packedWords.join('|')}`, 'g');
+
+/** Packs those words, and the 32 hexadecimal digits of each id into a zero byte and 16 bytes. */
 function packIds(text: string): Buffer {
-  const packedText = text.replace(/[0-9a-f]{32}/g, (id) => `\0${Buffer.from(id, 'hex').toString('latin1')}`);
+  const packedText = text.replace(idOrWord, (found) => {
+    const place = packedWords.indexOf(found) + 1;
+    return String.fromCharCode(place) + (place === 0 ? Buffer.from(found, 'hex').toString('latin1') : '');
+  });
+  // In latin1, a character is one byte.
   return Buffer.from(packedText, 'latin1');
 }
 
-/** Turns each zero byte and the 16 bytes behind it into the digits of an id again. */
 function unpackIds(bytes: Buffer): string {
-  const packedText = bytes.toString('latin1');
-  return packedText.replace(/\0([^]{16})/g, (_, id: string) => Buffer.from(id, 'latin1').toString('hex'));
+  return bytes
+    .toString('latin1')
+    .replace(/\0([^]{16})|[^ -~]/g, (byte, id: string | undefined) =>
+      id ? Buffer.from(id, 'latin1').toString('hex') : (packedWords[byte.charCodeAt(0) - 1] ?? byte),
+    );
 }
 
 /** The values of a feed's grant, in the order in which they are written. */
@@ -96,13 +107,13 @@ type FeedGrantFields = [
 
 /**
  * Writes a feed's grant as its values with spaces between them. Some calendar programs take addresses of 255 characters
- * at most, so the 32 hexadecimal digits of an id are packed into 16 bytes.
+ * at most, so ids are packed, and the mandate's enterprise is left empty if the feed is about it.
  */
 const asShortText: Codec<FeedGrant> = {
   write: ({ association, person, of, under, expiresAt }) => {
     const expiryText = Date.parse(expiresAt).toString(36);
     const fields = [association, person, of.kind, of.id, expiryText];
-    if (under) fields.push(under.enterpriseId, under.mandateId);
+    if (under) fields.push(under.enterpriseId === of.id ? '' : under.enterpriseId, under.mandateId);
     return packIds(fields.join(' '));
   },
   read: (bytes) => {
@@ -116,7 +127,7 @@ const asShortText: Codec<FeedGrant> = {
       person,
       of: { kind, id },
       expiresAt: instant(parseInt(expiryText, 36)),
-      ...(enterpriseId && mandateId && { under: { enterpriseId, mandateId } }),
+      ...(mandateId && { under: { enterpriseId: (enterpriseId || id) as EnterpriseId, mandateId } }),
     };
   },
 };
