@@ -69,6 +69,7 @@ export * from './parties/messages/message-due';
 export * from './parties/notices/commands';
 export * from './parties/notices/state';
 export * from './suggestion';
+export { SetReminder, type Dismissals } from './dismissals';
 export * from './parties/network';
 export * from './parties/contact/commands';
 export * from './parties/contact/own';

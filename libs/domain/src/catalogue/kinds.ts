@@ -20,6 +20,7 @@ import { noticeKind } from '../parties/notices/kind';
 import { suggestionKind } from '../suggestion/kind';
 import { invoiceKind } from '../invoices/kind';
 import { restoreKind } from '../parts/restores';
+import { dismissalKind } from '../dismissals';
 
 /**
  * Every kind of joint action, and what several kinds share, such as accounts. All lists of kinds are made from this
@@ -50,4 +51,5 @@ export const kinds = [
   recordedActionKind,
   noticeKind,
   suggestionKind,
+  dismissalKind,
 ];

@@ -247,6 +247,8 @@ export interface PurchaseDocument extends ListedDocumentOf<typeof purchaseDetail
   readonly disclosure: Disclosure;
   /** When the required quality was last edited, after members were invited. */
   readonly qualityEditedAt?: Instant;
+  /** Set once all members have taken their planned parts. */
+  readonly isCollected?: true;
   /** When each date was last moved. */
   readonly movedAt?: Partial<Record<'demandClosesAt' | 'commitmentsCloseAt' | 'deliveryAt', Instant>>;
 

@@ -87,6 +87,8 @@ export const participantShape = defineDocument('Participant', 'One member’s pa
 /** One member's part in one purchase. Other members don't see it, unless the association's rule allows it. */
 export interface ParticipantDocument extends ListedDocumentOf<typeof participantShape> {
   readonly purchaseId: string;
+  /** Set once a hand-out has named the member as having taken its planned part. */
+  readonly isCollected?: true;
   /** How and when officers last changed the member's order. The member is notified of this change. */
   readonly mended?: { readonly how: 'ADDED' | 'REMOVED' | 'CORRECTED' | 'OF_LEFTOVERS'; readonly at: Instant };
 }

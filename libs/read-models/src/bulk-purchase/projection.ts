@@ -28,6 +28,10 @@ import { tables, type BulkPurchaseTables } from './tables';
 const folds: FoldsInto<BulkPurchaseTables, BulkPurchaseEvent> = {
   ...purchaseFolds,
   ...participantFolds,
+  HandedOutAsPlanned: ({ data: { purchaseId, members } }, { purchases, participants }) => {
+    if (members.length === 0) purchases.update(purchaseId, { isCollected: true });
+    for (const { enterpriseId } of members) participants.update([purchaseId, enterpriseId], { isCollected: true });
+  },
   // These events need no fold of their own. What the read model shows of them is stored by the later steps of `fold`.
   ClusterCorrected: documentsUnchanged,
   TitleCorrected: documentsUnchanged,

@@ -15,9 +15,9 @@ const exemptBecause = {
   'It keeps rights, memberships and licences. Its own rules refuse an approver whom the decision concerns.':
     'association enterprise network person qualityMark',
   'It changes no member’s debt or record.': `
-    auditPermit billingDetails cluster feedReader financialYears finding firmReport identity invoiceNumbers
-    legalIdentity listChoices log messages notices paymentRecord platform programKeys programme rulePack signIn
-    suggestions supplier`,
+    auditPermit billingDetails cluster dismissals feedReader financialYears finding firmReport identity
+    invoiceNumbers legalIdentity listChoices log messages notices paymentRecord platform programKeys programme
+    rulePack signIn suggestions supplier`,
 };
 
 export const exemptCategories = Object.values(exemptBecause).flatMap((categories) => categories.trim().split(/\s+/));

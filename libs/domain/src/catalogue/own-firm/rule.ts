@@ -24,6 +24,7 @@ import { isShared } from '../../joint-action/shared-gain';
 import { actsFor, everMandated, type EnterpriseState } from '../../party-states/enterprise/state';
 import { hasRulesOf } from '../rules-version';
 import { describeAccounts } from './accounts';
+import { returnsSmallRest } from './budget-rest';
 import { tryOut, withoutAssumedGains, type Effect, type Effects } from './gains';
 import { billingCommands, lookUpFor, type Known } from './trial';
 import { ApproveOwnFirmChange, RejectOwnFirmChange } from './waiting';
@@ -70,7 +71,7 @@ const waitingIfFavoured = (definition: AnyCommandDefinition): AnyCommandDefiniti
     const gains = findOwnGains(effects, command, state, known).filter(([id]) => id !== command.onBehalfOf);
     const reductionOfDebt = ({ owed }: Effect): number => -(owed?.minor ?? 0);
     const largestGain = maxBy(gains, ([, gain]) => reductionOfDebt(gain));
-    if (!largestGain) return decision;
+    if (!largestGain || returnsSmallRest(command, state, decision, effects)) return decision;
     const [ownFirmId, effect] = largestGain;
     const subjectId = findSubjectOfText(decision.events) ?? ownFirmId;
     const time = definition.mayBeRecordedLater && { happenedAt: command.occurredAt };

@@ -26,3 +26,4 @@ export { termsWithDates } from './state/evolve/terms';
 export { isOpenToAllMembers, isPriceBeingCorrected, judgeBasis } from './known-price/rules';
 export { findKeptQuantity, sumBilledReturns } from './state/returns';
 export { findOrder, isTakenOut } from './state/evolve/commitment';
+export { knownPriceFiguresSchema, previewDeal } from './known-price/preview';

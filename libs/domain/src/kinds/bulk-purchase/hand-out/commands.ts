@@ -9,7 +9,6 @@ import {
   orThrow,
   quantityFromDecimal,
   recordAs,
-  recordWithId,
 } from '@jointly/kernel';
 import { isNotClusterAgent, requiresRole, mayKeepBooks } from '../../../authority';
 import { findFirstRefusal } from '../../../framework/first-refusal';
@@ -30,6 +29,7 @@ import { takenSchema } from './events';
 import { afterHandOut, membersChangedBy, mostToHandOut } from './rules';
 import { byMember, type Taken } from '../state/evolve/hand-out';
 import { belowReturnedRefusal } from '../rules/returns';
+import type { Purchase } from '../state/purchase';
 
 export const newHandOutId = defineIdKind('handOut');
 
@@ -61,15 +61,18 @@ const isWithinAcceptedGoods: HandOutRule = (purchase, { data: { members } }) => 
 const coversReturns: HandOutRule = (purchase, { data }) =>
   belowReturnedRefusal(afterHandOut(purchase, byMember(data.members)));
 
+const isAsPlanned = (purchase: Purchase, members: Taken): boolean =>
+  !purchase.handOut && !purchase.recordedHandOut && membersChangedBy(purchase, byMember(members)).length === 0;
+
 const changesSomething: HandOutRule = (purchase, { data: { members } }) =>
-  membersChangedBy(purchase, byMember(members)).length > 0
+  isAsPlanned(purchase, members) || membersChangedBy(purchase, byMember(members)).length > 0
     ? undefined
     : inputRefusal('members', 'must change the quantity of at least one member');
 
 export const RecordHandOut = purchaseCommand({
   type: 'RecordHandOut',
   description:
-    'A coordinator or inspector records what members really took, where it differs from their planned part. Once another person approves it, it replaces the earlier hand-out, and bills and savings follow.',
+    'A coordinator or inspector records what members really took, where it differs from their planned part. Once another person approves it, it replaces the earlier hand-out, and bills and savings follow. A hand-out as planned needs no approval, and ends the reminders to collect.',
   fields: {
     members: described(takenSchema, 'All members that took another quantity. An empty list restores the plan.'),
     evidence: optional(evidenceSchema, 'The list on which members signed for their goods.'),
@@ -86,7 +89,11 @@ export const RecordHandOut = purchaseCommand({
   ],
   allowedWhenClosed: true,
   replacesWaiting: withSameFigures,
-  decide: recordWithId('HandOutRecorded', 'handOutId', newHandOutId),
+  decide: ({ id, data }, purchase) =>
+    accept<BulkPurchaseEvent>({
+      type: isAsPlanned(purchase, data.members) ? 'HandedOutAsPlanned' : 'HandOutRecorded',
+      data: { ...data, handOutId: newHandOutId(id) },
+    }),
 });
 
 /** The approver must not have acted for any member whose quantity the hand-out changes. */

@@ -1,5 +1,5 @@
 // Events of a hand-out: what members really took, where that differs from their part by the shortage rule.
-import { defineEvent, described, named, optional, personal, quantitySchema } from '@jointly/kernel';
+import { defineEvent, defineInertEvent, described, named, optional, personal, quantitySchema } from '@jointly/kernel';
 import {
   idSchema,
   listSchema,
@@ -47,3 +47,14 @@ export const HandOutRejected = defineEvent('HandOutRejected', 'A hand-out was re
   handOutId: idSchema,
   reason: personal(reasonSchema, 'purchaseId'),
 });
+
+export const HandedOutAsPlanned = defineInertEvent(
+  'HandedOutAsPlanned',
+  'Members took their planned parts. No bill changes, so nobody approves it.',
+  {
+    purchaseId: idSchema,
+    handOutId: idSchema,
+    members: described(takenSchema, 'Those who took their parts. Empty if all did.'),
+    evidence: optional(evidenceAbout('purchaseId')),
+  },
+);

@@ -160,6 +160,11 @@ describe('Recording the quantities that were handed out to members', () => {
     expect([code(handOutId, treasurer), code(handOutId, treasurer)]).toEqual([undefined, 'NOT_FOUND']);
   });
 
+  it.each([{}, { [ana]: '5' }])('needs no approval if all took their planned parts: %j', (taken) => {
+    const { events } = new CheeseStory().records(taken);
+    expect(events.map(({ type }) => type)).toEqual(['HandedOutAsPlanned']);
+  });
+
   it('is refused for more than was accepted, for a member without an order, and if it changes nothing', () => {
     const story = new CheeseStory();
     const refused = (taken: Record<string, string>, of = story) => {
@@ -170,7 +175,7 @@ describe('Recording the quantities that were handed out to members', () => {
     expect(refused({ [ben]: '5.501' })).toBe('ABOVE_ACCEPTED members');
     expect(refused({ [ben]: '5.0001' })).toBe('QUANTITY_TOO_FINE members.0.quantity');
     expect(refused({ [cem]: '1' })).toBe('INVALID_INPUT members.0.enterpriseId');
-    expect(refused({ [ana]: '5' })).toBe('INVALID_INPUT members');
+    expect(refused(weighed, new CheeseStory().handsOut(weighed))).toBe('INVALID_INPUT members');
     const pieces = new CheeseStory({ wants: ['50', '50'], item: { unitDecimals: 0 } });
     expect(refused({ [ben]: '51' }, pieces)).toBe('ABOVE_ACCEPTED members');
   });

@@ -145,7 +145,7 @@ const statementRules = [
 ];
 
 /** Stands in for the id of a command that is only checked. */
-const draftId = '00000000-0000-4000-8000-000000000000' as Command['id'];
+export const draftId = '00000000-0000-4000-8000-000000000000' as Command['id'];
 
 export const isValidStatement: StatementPolicy = (command, state, known) => {
   const purchase = withEvents(state, termsEvents({ ...command, id: draftId }, state, known), command);

@@ -35,16 +35,30 @@ export const dealShape = named(
   }),
 );
 
+export type Deal = Static<typeof dealShape>;
+
 const multiply = (price: UnitPrice, factor: Decimal): UnitPrice => ({
   ...price,
   amount: factor.times(price.amount).toDecimalPlaces(6).toFixed(),
 });
 
 /** Reads only approved terms, so it reveals no bid and no member's order. */
-export function calculateDeal(purchase: Purchase, salesTax: string | null): Static<typeof dealShape> | null {
+export function calculateDeal(purchase: Purchase, salesTax: string | null): Deal | null {
   const offer = awardedOffer(purchase);
-  if (!offer) return null;
-  const { terms, knownPrice, baselines, currency, item } = purchase;
+  const shop = purchase.baselines.find(
+    ({ status, basis, schedule }) => status === 'VERIFIED' && baselineClass[basis] === 'HARD' && schedule.length > 0,
+  );
+  return offer ? priceOffer(purchase, { offer, schedule: shop?.schedule }, salesTax) : null;
+}
+
+interface Prices {
+  readonly offer: Parameters<typeof estimateBill>[0];
+  /** The shop's prices, if they are shown. */
+  readonly schedule: Parameters<typeof unitPriceAt>[0] | undefined;
+}
+
+export function priceOffer(purchase: Purchase, { offer, schedule }: Prices, salesTax: string | null): Deal {
+  const { terms, knownPrice, currency, item } = purchase;
   const minimum = quantityToDecimal(terms.minimumQuantity);
   const equalPart = inWholePacks(purchase, minimum.div(terms.minimumMembers).ceil());
   // If members share some costs equally, the price depends on the size of one's order. It is then stated for an equal
@@ -65,16 +79,13 @@ export function calculateDeal(purchase: Purchase, salesTax: string | null): Stat
     multiply(price, getTaxFactors({ purchase: { terms, salesTax }, quote }, price).withTax);
   const maximum = knownPrice?.maximumUnitPrice;
   const goodsFactor = Decimal.sum(1, terms.taxRate ?? salesTax ?? 0);
-  const shop = baselines.find(
-    ({ status, basis, schedule }) => status === 'VERIFIED' && baselineClass[basis] === 'HARD' && schedule.length > 0,
-  );
-  const alone = shop && unitPriceAt(shop.schedule, equalPart);
+  const alone = schedule && unitPriceAt(schedule, equalPart);
   return {
     price: addTax(total),
     hasTax: tax > 0 || goodsFactor.gt(1),
     ...(maximum && new Decimal(maximum.amount).gt(total.amount) && { highest: addTax(maximum) }),
     ...(alone && { alone: multiply(alone, goodsFactor) }),
-    ...(alone && shop.schedule.length > 1 && { aloneQuantity: quantityFromDecimal(equalPart, item.unit) }),
+    ...(alone && schedule.length > 1 && { aloneQuantity: quantityFromDecimal(equalPart, item.unit) }),
     ...(isByHead && { quantity: quantityFromDecimal(taken, item.unit) }),
   };
 }
