@@ -19,6 +19,7 @@ import * as toPayFields from './to-pay.fields';
 import { findBillsToPay, findPaymentsToCheck } from './tasks';
 import { findPaymentsToEnter } from './to-enter';
 import { itemsShownTo } from './item.queries';
+import * as debtorFields from './debtors.fields';
 
 /** Debts and payments, and the bank’s lists of them. */
 @Module({
@@ -26,6 +27,7 @@ import { itemsShownTo } from './item.queries';
   providers: [
     ...accountMutations,
     ...collectFields(
+      debtorFields,
       accountFields,
       bankComparisonFields,
       bankQuestionsFields,

@@ -10,7 +10,7 @@ import { toAccountKey } from './left-to-enter';
 import { refundable } from './refundable';
 
 /** A payment is listed from this long before it is due. */
-const leadTime = days(7);
+export const leadTime = days(7);
 
 /**
  * Lists the tasks of a person who enters payments. There is one task for each supplier's bill, one for each refund to a
@@ -37,7 +37,7 @@ export const findPaymentsToEnter = inKeptBooks(async (book, { own: ownEnterprise
 });
 
 /** All open items that match, without those for which an entry waits for a second person. */
-async function loadUnentered(filter: ItemFilter, { accounts }: ReadModels): Promise<ItemDocument[]> {
+export async function loadUnentered(filter: ItemFilter, { accounts }: ReadModels): Promise<ItemDocument[]> {
   const { entries: unsettledItems } = await accounts.items(wholeList, { ...filter, open: true });
   const { entries: waitingEntries } = await accounts.items(wholeList, { status: 'ENTERED' });
   const waitingEntriesByAccount = groupBy(waitingEntries, toAccountKey);

@@ -15,6 +15,7 @@ import * as purchaseFields from './purchase.fields';
 import { purchasesShownTo } from './purchase.fields';
 import * as quoteFields from './quote.fields';
 import * as taxFields from './sales-tax.fields';
+import * as previewFields from './preview.fields';
 
 /**
  * Members buy together. Each command in libs/domain/src/kinds/bulk-purchase/commands says who may send it: `allowed`
@@ -23,7 +24,7 @@ import * as taxFields from './sales-tax.fields';
 @Module({
   providers: [
     ...purchaseMutations,
-    ...collectFields(cacheIdsFields, debtFields, purchaseFields, quoteFields, taxFields),
+    ...collectFields(previewFields, cacheIdsFields, debtFields, purchaseFields, quoteFields, taxFields),
   ],
 })
 @RegisterCommands(bulkPurchase, returns)

@@ -5,6 +5,7 @@ import type { Instant } from '@jointly/kernel';
 import type { ActionStage, Kind } from '../joint-actions/kind';
 import { purchaseList } from './purchase.fields';
 import { findMissingAnswers, findPurchaseSteps, listPurchaseSteps, purchaseCommands } from './tasks';
+import { findGoodsToCollect } from './coming-up';
 
 const purchaseStages: Readonly<Record<BulkPurchasePhase, ActionStage>> = {
   DRAFT: 'PREPARING',
@@ -39,5 +40,6 @@ export const purchaseKind: Kind = {
     return isAwardApproved ? award.supplierId : undefined;
   },
   steps: listPurchaseSteps,
+  comingUp: findGoodsToCollect,
   tasks: [findPurchaseSteps, findMissingAnswers],
 };

@@ -3,6 +3,7 @@ import type { CampaignPhase } from '@jointly/read-models';
 import { fundingCommands, type ActionStage, type Kind } from '../joint-actions/kind';
 import { campaignList, campaignVisibility } from './campaign.fields';
 import { campaignCommands, findCampaignTasks, listCampaignSteps } from './tasks';
+import { findJoinedFairs } from './coming-up';
 
 const campaignStages: Readonly<Record<CampaignPhase, ActionStage>> = {
   PLANNED: 'PREPARING',
@@ -20,5 +21,6 @@ export const campaignKind: Kind = {
   list: campaignList,
   stages: campaignStages,
   steps: listCampaignSteps,
+  comingUp: findJoinedFairs,
   tasks: [findCampaignTasks],
 };

@@ -10,6 +10,7 @@ import {
   findVotesToCast,
   listConsortiumSteps,
 } from './tasks';
+import { findNextMeetings } from './coming-up';
 
 const consortiumStages: Readonly<Record<ConsortiumPhase, ActionStage>> = {
   PROPOSED: 'PREPARING',
@@ -29,5 +30,6 @@ export const consortiumKind: Kind = {
   list: newestConsortia,
   stages: consortiumStages,
   steps: listConsortiumSteps,
+  comingUp: findNextMeetings,
   tasks: [findInvitations, findVotesToCast, findMeetingsToRecord, findConsortiumTasks],
 };

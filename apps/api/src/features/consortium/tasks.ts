@@ -119,6 +119,7 @@ export const findConsortiumTasks: FindTasks = async (search) => {
         return askToAnswer(ownEnterprises, validSignatures, {
           ...task,
           definition: SignStatutes,
+          dismissalId: id,
           input: { consortiumId: id },
         });
       if (phase !== 'FOUNDED') return [];

@@ -4,6 +4,8 @@ import { entityQuery, typeOfId } from '../../core/entities/entity-registry';
 import { collectFields } from '../../core/fields/define-field';
 import { nodesShownTo } from '../../core/entities/node.fields';
 import { RegisterEntities } from '../../core/entities/register-entities';
+import { comingUp } from './coming-up.fields';
+import { dismissedIds, setReminder } from './dismissals';
 import * as jointActionFields from './joint-action.fields';
 import { readModelsOfKinds } from './kinds';
 import * as viewerActionsFields from './viewer-actions.fields';
@@ -20,7 +22,9 @@ const actionsShownTo: typeof nodesShownTo = (viewer, ids, models) =>
   );
 
 /** What all kinds have in common: one list, stages, tasks and what the viewer may do. */
-@Module({ providers: collectFields(jointActionFields, viewerActionsFields) })
+@Module({
+  providers: [setReminder, ...collectFields(jointActionFields, viewerActionsFields, { comingUp, dismissedIds })],
+})
 @RegisterEntities({
   shape: JointAction,
   linkedAs: ['action', 'similarAction'],

@@ -9,6 +9,7 @@ import type { QueryDefinition } from '../../core/queries/query';
 import type { Viewer } from '../../core/rights/viewer';
 import type { Visibility } from '../../core/rights/visibility';
 import type { FindTasks } from './tasks';
+import type { FindAppointments } from './coming-up.fields';
 
 export const actionStageSchema = enumSchema(
   'ActionStage',
@@ -101,6 +102,8 @@ export interface Kind {
   readonly steps?: (id: string, models: ReadModels, action: never) => Steps | Promise<Steps>;
   /** What people have to do in joint actions of this kind. */
   readonly tasks: readonly FindTasks[];
+  /** What lies ahead for a member in them. */
+  readonly comingUp?: FindAppointments;
 }
 
 /** Commands that several kinds have besides their own. */

@@ -1,7 +1,7 @@
 // Types and helpers with which features find a person's tasks. A feature returns either a finished `ToDo`, or a
 // `PossibleTask`, whose command is tried first to see whether the person may send it.
 import { CloseFunding, Pledge } from '@jointly/domain';
-import type { AnyCommandDefinition, EnterpriseId } from '@jointly/kernel';
+import { daysAfter, type AnyCommandDefinition, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import type { Viewer } from '../../core/rights/viewer';
 
@@ -15,10 +15,12 @@ export interface ToDo {
   /** For the payments of a joint action: whether the money goes out. */
   readonly isPayout?: boolean;
   readonly bookId?: string | null;
+  /** Set if the member can dismiss the task with `setReminder`. */
+  readonly dismissalId?: string;
 }
 
 /** A command that becomes a task if the viewer may send the command with this input now. */
-export interface PossibleTask extends Partial<Pick<ToDo, 'dueAt' | 'enterpriseId'>> {
+export interface PossibleTask extends Partial<Pick<ToDo, 'dueAt' | 'enterpriseId' | 'dismissalId'>> {
   readonly definition: AnyCommandDefinition;
   readonly input: object;
   readonly subjectId: string;
@@ -44,6 +46,12 @@ export type FindTasks = (search: TaskSearch) => Promise<FoundTask[]>;
  */
 export const searchLimit = 50;
 
+/** A task that nothing waits for ends by itself after this many days. What it asks for stays possible. */
+const daysToRemind = 30;
+
+export const isStillReminded = (since: Instant, { clock }: ReadModels): boolean =>
+  clock.now() < daysAfter(since, daysToRemind);
+
 /**
  * Whether a command can be offered after it was tried. It can if there was no refusal, or if only a meter reading, a
  * buyer or the consent to a loss is missing, since the command's form asks for these.
@@ -66,10 +74,10 @@ export const askToAnswer = (
  * close a funding that has reached its target.
  */
 export const findFundingTasks: FindTasks = async ({ own, models }) =>
-  (await models.fundings.open()).flatMap(({ action, pledges, fixedPledge, closesAt: dueAt }) => {
+  (await models.fundings.open()).flatMap(({ id, action, pledges, fixedPledge, closesAt: dueAt }) => {
     const subject = { subjectId: action.id, input: { actionId: action.id } };
     return [
-      ...askToAnswer(own, pledges, { ...subject, definition: Pledge, dueAt }),
+      ...askToAnswer(own, pledges, { ...subject, definition: Pledge, dueAt, dismissalId: id }),
       // A fair gets cheaper with each member, so nobody is asked to close it early.
       ...(fixedPledge ? [] : [{ ...subject, definition: CloseFunding }]),
     ];

@@ -7,6 +7,7 @@ import { fieldName } from '../../core/graphql/types/field-name';
 import { loadLeaving } from '../../core/queries/states';
 import { defineQuery, type WaitsFor } from '../../core/queries/query';
 import { draftCommand } from '../../core/queries/refusal';
+import { keepUndismissed } from './dismissals';
 import { kinds, readModelsOfKinds } from './kinds';
 import { findFundingTasks, isNoObstacle, type FindTasks, type FoundTask, type TaskSearch, type ToDo } from './tasks';
 import { isWaiting } from './waiting-commands';
@@ -22,6 +23,7 @@ const shape = {
     Type.Array(personIdSchema),
     'For the due step `enterPayments`: the people who can approve the entered payments. Members see only themselves.',
   ),
+  dismissalId: optional(idSchema, 'For an invitation that the member can dismiss: the `subjectId` for `setReminder`.'),
   beganAt: optional(instantSchema, 'When it began to wait. Only for what waits for others.'),
   personIds: optional(Type.Array(personIdSchema), 'The people who can do it. Empty in the viewer’s own list of tasks.'),
 };
@@ -74,7 +76,7 @@ export const toDo = defineQuery({
       findFundingTasks,
       ...kinds().flatMap(({ tasks }) => tasks),
     ];
-    const tasks = await collectTasks(finders, { viewer, own, models, onRefused });
+    const tasks = await keepUndismissed(await collectTasks(finders, { viewer, own, models, onRefused }), models);
     // In a closed association, people only decide on its officers and its end.
     const { closed } = await loadLeaving(models);
     const possibleTasks = closed ? tasks.filter(({ command }) => command === 'decide') : tasks;

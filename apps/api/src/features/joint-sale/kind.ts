@@ -5,6 +5,7 @@ import type { JointSaleDocument } from '@jointly/read-models';
 import type { ActionStage, Kind } from '../joint-actions/kind';
 import { loadSale, saleList } from './sale.fields';
 import { findSaleTasks, saleCommands } from './tasks';
+import { findGoodsToDeliver } from './coming-up';
 
 const saleStages: Readonly<Record<JointSalePhase, ActionStage>> = {
   OPEN: 'GATHERING',
@@ -28,4 +29,5 @@ export const saleKind: Kind = {
   },
   steps: async (id, models) => listSaleSteps(await loadSale(id, models), models.clock.now()),
   tasks: [findSaleTasks],
+  comingUp: findGoodsToDeliver,
 };

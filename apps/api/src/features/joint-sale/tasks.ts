@@ -20,9 +20,11 @@ export const findSaleTasks: FindTasks = async (search) => {
   const { viewer, own: ownEnterprises, models } = search;
   const { entries } = await models.jointSales.sales(wholeList);
   const openSales = entries.filter(({ phase }) => phase === 'OPEN');
-  const promiseTasks = await flatMapAsync(openSales, async ({ id }) => {
+  const promiseTasks = await flatMapAsync(openSales, async ({ id, promisesDueAt: dueAt }) => {
     const parts = await models.jointSales.memberParts(id, ownEnterprises);
-    return askToAnswer(ownEnterprises, parts, { definition: PromiseToSell, input: { saleId: id }, subjectId: id });
+    if (dueAt && dueAt <= models.clock.now()) return [];
+    const invitation = { definition: PromiseToSell, input: { saleId: id }, subjectId: id, dismissalId: id, dueAt };
+    return askToAnswer(ownEnterprises, parts, invitation);
   });
   const dateTasks = await flatMapAsync(entries, (sale) => findDateToAgreeTo(sale, search));
   const isInReach = await reachOfOffices(viewer, models);

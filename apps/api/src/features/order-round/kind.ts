@@ -13,6 +13,7 @@ import {
   roundCommands,
 } from './tasks';
 import { listOfficersSteps } from './next-step.fields';
+import { findBasketsToCollect } from './coming-up';
 
 /** Maps each phase of a round to one of the stages that all kinds of joint action share. */
 const stages: Readonly<Record<RoundPhase, ActionStage>> = {
@@ -38,6 +39,7 @@ export const roundKind: Kind = {
   stages,
   supplierOf: async ({ supplierId }: OrderRoundDocument) => supplierId,
   dueAt: findDeadline,
+  comingUp: findBasketsToCollect,
   tasks: [
     findRoundSteps,
     findNewerPrices,

@@ -16,7 +16,7 @@ import { hasRoleOrOfficeAnywhere, reachOfOffices } from '../../core/rights/offic
 import type { Viewer } from '../../core/rights/viewer';
 import { actionsOn } from '../joint-actions/actions-on';
 import type { CommandTarget, FurtherParts } from '../joint-actions/kind';
-import { askToAnswer, searchLimit, type FindTasks } from '../joint-actions/tasks';
+import { askToAnswer, isStillReminded, searchLimit, type FindTasks } from '../joint-actions/tasks';
 import { handOutsToConfirm } from './confirmation.fields';
 import { figuresToAccept } from './figures.fields';
 import { nextStep } from './next-step.fields';
@@ -98,7 +98,8 @@ export const findNewerPrices: FindTasks = async ({ viewer, models }) => {
 export const findTakingsToConfirm: FindTasks = ({ own, models }) =>
   flatMapAsync(own, async (enterpriseId) => {
     const { entries } = await models.orderRounds.memberAskedTakings(enterpriseId, { first: searchLimit });
-    return flatMapAsync(entries, async ({ roundId }) => {
+    const recentTakings = entries.filter(({ at }) => isStillReminded(at, models));
+    return flatMapAsync(recentTakings, async ({ roundId }) => {
       const { round } = await loadRound(roundId, models);
       const task = {
         definition: AnswerRoundTaking,

@@ -1,8 +1,11 @@
-import type { FindTasks } from '../joint-actions/tasks';
+import { isStillReminded, type FindTasks } from '../joint-actions/tasks';
 import { maxProposals, proposalList } from './proposal-list.fields';
+import { holdsNothingUp } from './who-may-decide.fields';
 
 /** One task for each proposal that waits for the viewer. Only one page of proposals is read. */
 export const findProposalsToDecide: FindTasks = async ({ viewer, models }) => {
   const proposals = await proposalList.answer(viewer, { first: maxProposals }, models);
-  return proposals.map(({ id }) => ({ command: 'decide', dueAt: null, subjectId: id }));
+  return proposals
+    .filter((proposal) => !holdsNothingUp(proposal) || isStillReminded(proposal.proposedAt, models))
+    .map(({ id }) => ({ command: 'decide', dueAt: null, subjectId: id }));
 };

@@ -75,7 +75,7 @@ export const noApprover = defineField(proposalShape, 'noApprover', {
  * Whether the proposal only asks a second person to check a saving, so that no step waits for it. That holds for the
  * gain of a sale or a campaign, and for a machine's baseline. A purchase's baseline differs, since offers wait for it.
  */
-const holdsNothingUp = ({ kind, assetId }: ProposalDocument): boolean =>
+export const holdsNothingUp = ({ kind, assetId }: ProposalDocument): boolean =>
   kind === 'GAIN' || (kind === 'BASELINE' && Boolean(assetId));
 
 /** Whether a proposal is dormant: it holds nothing up, and nobody can decide on it at present. */

@@ -16,6 +16,10 @@ import { loadEnterprise, loadLeaving } from '../../core/queries/states';
 import type { CommandTarget, Steps } from '../joint-actions/kind';
 import type { FindTasks } from '../joint-actions/tasks';
 
+/** An estimate that got a paper later is corrected as a record with papers. */
+const asCorrectable = (record: RecordedActionDocument) =>
+  (record.evidence ?? record.comparisonEvidence) ? { ...record, isEstimate: undefined } : record;
+
 export const recordCommands: CommandTarget = {
   aggregate: recordedAction,
   id: 'recordId',
@@ -23,7 +27,7 @@ export const recordCommands: CommandTarget = {
   async wholeInputs(id, models) {
     const records = await models.recordedActions.recordsById([id]);
     return {
-      [RecordJointAction.type]: records.map((record) => ({ ...record, corrects: id })),
+      [RecordJointAction.type]: records.map((record) => ({ ...asCorrectable(record), corrects: id })),
       [SplitExpense.type]: records.flatMap(({ splitEntry }) => (splitEntry ? { ...splitEntry, corrects: id } : [])),
     };
   },

@@ -3,6 +3,7 @@ import type { AssetPhase } from '@jointly/domain';
 import { fundingCommands, sharingOutCommands, type ActionStage, type Kind } from '../joint-actions/kind';
 import { sharedAssetList, assetVisibility } from './asset.fields';
 import { assetCommands, findAssetTasks, findBookingsToConfirm, listAssetSteps } from './tasks';
+import { findNextBookings } from './coming-up';
 
 const assetStages: Readonly<Record<AssetPhase, ActionStage>> = {
   PROPOSED: 'PREPARING',
@@ -20,5 +21,6 @@ export const assetKind: Kind = {
   list: sharedAssetList,
   stages: assetStages,
   steps: listAssetSteps,
+  comingUp: findNextBookings,
   tasks: [findAssetTasks, findBookingsToConfirm],
 };

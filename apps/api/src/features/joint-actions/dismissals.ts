@@ -1,0 +1,31 @@
+// A member can dismiss invitations, and reminders to collect its goods.
+import { ID } from '@nestjs/graphql';
+import { dismissalsStream, SetReminder, type Dismissals } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { enterpriseShape } from '@jointly/read-models';
+import { mutation } from '../../core/commands/mutation';
+import { defineField } from '../../core/fields/define-field';
+import { filterAsync } from '../../core/queries/filter-async';
+import { stateLoader } from '../../core/queries/states';
+import type { ToDo } from './tasks';
+
+const loadDismissals = stateLoader<Dismissals>(dismissalsStream);
+
+export const keepUndismissed = <Entry extends Pick<ToDo, 'enterpriseId' | 'dismissalId'>>(
+  entries: readonly Entry[],
+  models: ReadModels,
+): Promise<Entry[]> =>
+  filterAsync(entries, async ({ enterpriseId, dismissalId }) => {
+    if (!enterpriseId || !dismissalId) return true;
+    return !(await loadDismissals(enterpriseId, models)).subjectIds.includes(dismissalId);
+  });
+
+export const dismissedIds = defineField(enterpriseShape, 'dismissedIds', {
+  description: 'The last 100 reminders that it has dismissed with `setReminder`. Empty unless the viewer acts for it.',
+  type: [ID],
+  waitsFor: [],
+  answer: async (viewer, { id }, models) =>
+    (await viewer.actsFor(id)) ? (await loadDismissals(id, models)).subjectIds : [],
+});
+
+export const setReminder = mutation(SetReminder);
