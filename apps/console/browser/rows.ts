@@ -1,11 +1,15 @@
-// For a form with a row for each member. The server calculates and reads everything, so this script has no rules.
+// For a form that shows figures while one types, such as a share for each member. The server calculates and reads everything, so this script has no rules.
 {
   let timer: number | undefined;
 
   /** Asks for the texts of the form's `output` elements, by their ids. Without a connection there are none. */
   const loadOutputs = (form: HTMLFormElement): Promise<Record<string, string>> => {
-    const texts = [...new FormData(form)].filter(([, value]) => value && typeof value === 'string');
-    const body = new URLSearchParams([...(texts as string[][]), ['ask', 'outputs']]);
+    // Of a chosen file, only the name is sent.
+    const texts = [...new FormData(form)].map(([name, value]) => [
+      name,
+      typeof value === 'string' ? value : value.name,
+    ]);
+    const body = new URLSearchParams([...texts.filter(([, text]) => text), ['ask', 'outputs']]);
     return fetch(form.action, { method: 'post', body })
       .then((answer) => answer.json())
       .catch(() => ({}));
@@ -14,8 +18,8 @@
   // Only the outputs are replaced, so the cursor and the chosen files stay.
   document.addEventListener('input', ({ target }) => {
     const { form, type, name } = target as HTMLInputElement;
-    const rows = form?.querySelector('.shares');
-    const changesShares = !/checkbox|file|textarea/.test(type) || name.startsWith('rows.');
+    const rows = form?.querySelector('.shares, .live');
+    const changesShares = !/checkbox|textarea/.test(type) || name.startsWith('rows.');
     if (!form || !rows || !changesShares) return;
     rows.setAttribute('aria-busy', 'true');
     clearTimeout(timer);

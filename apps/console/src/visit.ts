@@ -49,7 +49,7 @@ export interface Outlook {
   /** Why the viewer has no right to send it. */
   readonly refusal: Refusal | null;
   /** Each says when it needs a third person. */
-  readonly notes: readonly string[];
+  readonly notes: readonly { readonly rule: string; readonly text: string }[];
 }
 
 /** A member enterprise for which the person acts. */

@@ -1,7 +1,8 @@
 // Visits the pages of one association. A payment is recorded before each visit, as on a working day.
+import { mapAsync, range } from 'es-toolkit';
 import { caughtUp } from '../../support/harness/caught-up';
 import { Client, proposals, verdict } from '../../support/harness/client';
-import { codesFor, withCode, type Browsing } from '../../support/harness/sign-in';
+import { codesFor, signedIn, withCode, type Browsing } from '../../support/harness/sign-in';
 import type { SpawnedServer } from '../../support/harness/spawned-server';
 import { birr, type Village } from '../../support/scenes/village';
 import { personOf } from '../../support/scenes/workshop';
@@ -76,7 +77,22 @@ export class Visits {
         visits.set(name, this.visit(address, browse, first));
       }
     }
+    visits.set('member: / after a notification, for each of ten', await this.visitHomesAtOnce());
     return visits.set('treasurer: the query results', await this.visitResults());
+  }
+
+  /** Ten members open their Home at the same moment. The time is that of one of them. */
+  private async visitHomesAtOnce(): Promise<Visit> {
+    const clientOf = (index: number) => Client.of(this.server, `delegate${index}@village`, 'village');
+    const phones = await mapAsync(range(1, 11), async (index) => signedIn(this.server, await clientOf(index)));
+    const openAll = async (address: string) => (await Promise.all(phones.map((open) => openPage(open, address))))[0]!;
+    const { time } = await measure(this.server.pid, () => openAll('/village'));
+    const visit = this.visit('/village', openAll, time / phones.length);
+    const measureEach = async () => {
+      const all = await visit.measure();
+      return { ...all, time: all.time / phones.length };
+    };
+    return { ...visit, measure: measureEach };
   }
 
   private async visitResults(): Promise<Visit> {

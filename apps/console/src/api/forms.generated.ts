@@ -2511,6 +2511,11 @@ export const forms = {
     { name: 'lastDoneAt', type: 'DateTime' },
     { name: 'lastReading', type: 'Decimal' },
   ] as Fields,
+  setReminder: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'isDismissed', type: 'Boolean', isRequired: true },
+    { name: 'subjectId', type: 'ID', isRequired: true },
+  ] as Fields,
   setRoundPlaces: [
     { name: 'places', type: 'PlaceEntryInput', isRequired: true, isList: true, fields: PlaceEntryInput },
     { name: 'roundId', type: 'ID', isRequired: true },

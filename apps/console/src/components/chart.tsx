@@ -1,6 +1,7 @@
 // Draws charts over time as SVG, and offers the same figures as a table. Horizontal positions are shares of the width,
 // so that text keeps its size on any screen. Vertical positions are pixels from the top.
-import type { ComponentChildren } from 'preact';
+import { createContext, type ComponentChildren } from 'preact';
+import { useContext } from 'preact/hooks';
 import { millisecondsBetween } from '@jointly/kernel';
 import { lastMomentBefore } from '../texts/moments';
 import { nameQuarter } from './quarter-name';
@@ -78,6 +79,9 @@ interface FrameProps extends ChartProps {
   readonly columns?: Readonly<Record<string, ChartProps['values']>>;
 }
 
+/** Leaves out the tables of charts that link to a page which has them. */
+export const ChartsAreBrief = createContext(false);
+
 /** Draws the grid, the labels and the table. */
 export function Frame({ draw, reaches = [], legend, ...chart }: FrameProps) {
   const { label, months, by, values, isShare, isSmall, isWideOnly } = chart;
@@ -113,7 +117,7 @@ export function Frame({ draw, reaches = [], legend, ...chart }: FrameProps) {
         {draw({ x, y, height })}
       </svg>
       {legend}
-      <AsTable {...chart} write={write} />
+      {!useContext(ChartsAreBrief) && <AsTable {...chart} write={write} />}
     </figure>
   );
 }

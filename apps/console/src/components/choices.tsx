@@ -86,3 +86,27 @@ export const CheckboxWithFields = ({
     )}
   </div>
 );
+
+/** Short fields in one row, as far as there is room. With `areWide`, a phone shows them below each other. */
+export const FieldRow = ({
+  areWide,
+  children,
+}: {
+  readonly areWide?: boolean;
+  readonly children: ComponentChildren;
+}) => <div class={areWide ? 'fields wide' : 'fields'}>{children}</div>;
+
+interface RareFieldsProps {
+  readonly title: string;
+  /** Set if one of them has an unusual value, which the person should see. */
+  readonly isOpen?: boolean;
+  readonly children: ComponentChildren;
+}
+
+/** Fields that the usual case does not need, folded under their name. A refused form shows them. */
+export const FoldedFields = ({ title, isOpen = false, children }: RareFieldsProps) => (
+  <details open={Boolean(useVisit().refused) || isOpen}>
+    <summary>{title}</summary>
+    <div class="stack">{children}</div>
+  </details>
+);

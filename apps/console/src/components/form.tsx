@@ -19,7 +19,7 @@ import { FirstValuesContext, FirstValuesField, Unmerged } from './first-values';
 import { isRefused, isSameForm, useAsCandidate } from './form-identity';
 import { Hidden } from './hidden';
 import { Row } from './layout';
-import { IfSendable, ThirdPersonNotes } from './outlook';
+import { FormNotes, IfSendable, ThirdPersonNotes, useOutlook } from './outlook';
 import { usePageState } from './page-state';
 
 export interface MutationFormProps {
@@ -41,6 +41,8 @@ export interface MutationFormProps {
   readonly correctionPage?: string | undefined;
   /** Why this form needs no guard against concurrent edits, although other forms of its mutation do. */
   readonly unguarded?: Unguarded;
+  /** The rules of the `ThirdPersonNotes` that stand among its fields. */
+  readonly notesAtFields?: readonly string[];
   readonly id?: string;
   /** `form` puts the fields below each other, and `inline` side by side. */
   readonly class?: string;
@@ -66,6 +68,7 @@ function SendableForm({
   done,
   correctionPage,
   unguarded,
+  notesAtFields,
   children,
   buttons,
   ...props
@@ -86,9 +89,10 @@ function SendableForm({
   const firstValues: FirstValue[] | undefined = guard && carriesFirstValues(guard, values) ? [] : undefined;
   // A draft is an earlier entry that fills this form. Links jump to such a form by its id.
   const idIfDrafted = visitOfThisForm.draft ? draftId : undefined;
+  const { notes = [] } = useOutlook({ mutation, values }) ?? {};
   const beforeButtons = (
     <>
-      <ThirdPersonNotes mutation={mutation} values={values} />
+      <ThirdPersonNotes except={notesAtFields} />
       <Answers />
     </>
   );
@@ -107,9 +111,11 @@ function SendableForm({
               }}
             />
           </Unmerged>
-          {!buttons && beforeButtons}
-          <MutationContext.Provider value={mutation}>{children}</MutationContext.Provider>
-          {buttons && beforeButtons}
+          <FormNotes.Provider value={notes}>
+            {!buttons && beforeButtons}
+            <MutationContext.Provider value={mutation}>{children}</MutationContext.Provider>
+            {buttons && beforeButtons}
+          </FormNotes.Provider>
           {buttons}
         </FirstValuesContext.Provider>
         {firstValues && <FirstValuesField values={firstValues} sentForm={refused?.form ?? askedForm} />}

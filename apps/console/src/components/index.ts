@@ -2,7 +2,7 @@
 export * from './approval';
 export * from './button';
 export { BarChart } from './bar-chart';
-export { GoalChart, LineChart } from './chart';
+export { ChartsAreBrief, GoalChart, LineChart } from './chart';
 export * from './choices';
 export * from './deal';
 export { Download, DownloadMenu, SaveLink } from './download';
@@ -16,7 +16,7 @@ export * from './hidden';
 export * from './icon';
 export * from './input';
 export * from './layout';
-export { IfSendable } from './outlook';
+export { IfSendable, ThirdPersonNotes } from './outlook';
 export * from './menu/address';
 export { MenuLink, RowMenu } from './menu/menu';
 export * from './menu/menu-form';

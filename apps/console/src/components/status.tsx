@@ -127,7 +127,12 @@ export const Task = ({ title, href, note, icon, tone, children }: TaskProps) => 
 export const Tasks = ({ children }: WithChildren) => <ul>{children}</ul>;
 
 /** A card with rows of `Task`. Without any rows, it shows `empty`. If `empty` is `false`, the card is then left out. */
-export function TaskCard({ children, empty, ...card }: CardProps & { readonly empty?: ComponentChildren }) {
+export function TaskCard({
+  children,
+  empty,
+  below,
+  ...card
+}: CardProps & Partial<Record<'empty' | 'below', ComponentChildren>>) {
   const hasRows = toChildArray(children).length > 0;
   const showsEmptyState = !hasRows && empty !== undefined;
   const content = showsEmptyState ? empty : <Tasks>{children}</Tasks>;
@@ -135,6 +140,7 @@ export function TaskCard({ children, empty, ...card }: CardProps & { readonly em
     content && (
       <Card {...card} isFlush>
         {content}
+        {below}
       </Card>
     )
   );

@@ -24,6 +24,8 @@ export type Check = (form: FormData, visit: MemberVisit) => FormData | Refusal |
 interface FormRules extends FormPlace {
   readonly checks: readonly Check[];
   readonly questions: readonly Ask[];
+  /** A last check, once all questions are answered. It may save what the mutation needs, such as a new supplier. */
+  readonly prepare?: Check;
   /** Rewords a refusal of the API for this form. The details of `INVALID_INPUT` exist only in English. */
   readonly reword?: (refusal: Refusal, form: FormData) => Refusal;
   /**

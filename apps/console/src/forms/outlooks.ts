@@ -111,8 +111,8 @@ function keepRelevantCases(cases: readonly Case[], { mutation, ids }: Draft, htm
 const rulesWithOwnRemedy = ['OWN_PAYMENT', 'MANDATE', 'COSTS', 'ABOVE_LIMIT', 'NEXT_STEP', 'SPLIT'];
 
 /** Writes one note for each rule. `hasNobody` means that nobody could be the third person at present. */
-function describeCases({ t, format }: MemberVisit, cases: readonly Case[]): string[] {
-  return [...groupBy(cases, ({ rule }) => rule)].map(([rule, casesOfRule]) => {
+function describeCases({ t, format }: MemberVisit, cases: readonly Case[]): Outlook['notes'] {
+  const describe = (rule: Case['rule'], casesOfRule: readonly Case[]): string => {
     const names = format.either(casesOfRule.map(({ enterprise, person }) => format.name(enterprise ?? person)));
     const { limit: amount, tolerance } = casesOfRule[0] ?? {};
     const limit = amount ? format.money(amount) : format.percent(tolerance ?? 0);
@@ -121,5 +121,6 @@ function describeCases({ t, format }: MemberVisit, cases: readonly Case[]): stri
     if (rule === 'ABOVE_LIMIT' && hasNobody) return `${reason} ${t('frame.tooFewApprovers')}`;
     if (rulesWithOwnRemedy.includes(rule)) return reason;
     return `${reason} ${t(hasNobody ? 'frame.thirdPersonIsMissing' : 'frame.thirdPersonIsAsked')}`;
-  });
+  };
+  return [...groupBy(cases, ({ rule }) => rule)].map(([rule, ofRule]) => ({ rule, text: describe(rule, ofRule) }));
 }

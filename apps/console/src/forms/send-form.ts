@@ -52,7 +52,9 @@ async function checkAndAsk(
     const checkedForm = await runChecks(declaration, form, member);
     if (!(checkedForm instanceof FormData)) return [checkedForm];
     const questions = await askQuestions(declaration, form, member, aboutRepeat);
-    return questions.length > 0 ? questions : checkedForm;
+    if (questions.length > 0) return questions;
+    const preparedForm = (await declaration.prepare?.(checkedForm, member)) ?? checkedForm;
+    return preparedForm instanceof FormData ? preparedForm : [preparedForm];
   } catch (error) {
     // Checks and questions look up the form's ids before the mutation has validated them.
     if (namesNothing(error, [])) return [unclear('FORM_INCOMPLETE', {})];

@@ -50,6 +50,18 @@ textarea { inline-size: 100%; padding-block: .5rem }
 /* In a form with many rows, the next row is hidden until this one is filled in. */
 @supports selector(:has(a)) { fieldset:has(:placeholder-shown) + fieldset:has([placeholder=" "]) { display: none } }
 
+/* The usual fields of a form, in rows. */
+.fields { display: flex; flex-wrap: wrap; align-items: flex-end; gap: .75rem }
+.fields > * { flex: 1 1 8rem; min-inline-size: 0 }
+.fields.wide > * { flex-basis: 15rem }
+.fields > fieldset, .fields.wide > .field:only-of-type { align-self: flex-start }
+.fields > .field > input[name] { inline-size: 100% }
+@supports selector(:has(a)) {
+  .fields > :has(.error) { flex-basis: 100% }
+  /* A warning about a choice appears once something is chosen. */
+  .field:has(option[value=""]:checked) + .notice { display: none }
+}
+
 /* Two short fields side by side, also on a phone. */
 .pair { display: grid; grid-template-columns: 1fr 1fr; gap: .75rem .5rem; align-items: flex-end }
 .pair.parts { grid-template-columns: minmax(0, 1fr) 6rem }
@@ -81,7 +93,8 @@ textarea { inline-size: 100%; padding-block: .5rem }
 .sharer { display: flex; align-items: center; gap: .5rem; border-block-end: 1px solid var(--line) }
 .sharer > label { flex: 1; word-break: break-word }
 .form output:empty { display: none }
-.shares[aria-busy] output { opacity: .5 }
+.live { font-weight: 600 }
+:is(.shares, .live)[aria-busy] output { opacity: .5 }
 
 /* What one member said by phone. */
 .call, .call-lines { display: grid; grid-template-columns: minmax(0, 1fr); gap: .5rem }

@@ -49,5 +49,7 @@ main .sheet { inset-inline-end: 0; margin-block-start: .25rem }
 .stage > summary { display: flex; align-items: center; gap: .75rem; padding: .75rem var(--pad) }
 .stage > summary > small { flex: 1; text-align: end }
 .stage[open] > summary > .icon { transform: rotate(180deg) }
+.stage.later > summary { padding-block: .25rem; border-block-start: 1px solid var(--line) }
+.stage > .table, .stage > .card { border: 0; box-shadow: none }
 .card.stage > :is(.body, header) { padding-block-start: 0 }
 `;

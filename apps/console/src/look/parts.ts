@@ -82,7 +82,7 @@ export const parts = `
 .task > div { flex: 1; display: flex; flex-wrap: wrap; justify-content: space-between; align-items: center; gap: .25rem .75rem; min-inline-size: 0 }
 .task > div > :first-child { flex: 1 1 12rem; min-inline-size: 0 }
 .task > .icon { color: var(--field) }
-.task .row { position: relative }
+.task .row { position: relative; margin-block-start: .25rem }
 .task .title { color: inherit; font-weight: 600; text-decoration: none }
 .task a.title::after { content: ""; position: absolute; inset: 0 }
 @supports selector(:has(a)) { .task:has(a.title):hover { background: var(--tint) } }
@@ -181,7 +181,7 @@ export const parts = `
 @media print, (min-width: 48rem) {
   .tabs { gap: 0 1.5rem }
   .strip .figure { font-size: 1.5rem }
-  .approval > .body { grid-template-columns: minmax(0, 1fr) 17rem }
+  .approval > .body { grid-template-columns: minmax(0, 1fr) fit-content(17rem) }
   .approval > footer > small { text-align: end }
   .change { column-gap: 1.25rem }
   .change > div:first-child { min-inline-size: 7rem }

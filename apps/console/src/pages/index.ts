@@ -109,7 +109,7 @@ const records: Page = (visit, id, part) => {
 /** All pages of an association, by the first part of their path. `withEdit` adds "Edit" and the list of edits. */
 export const pages: Readonly<Record<string, Page>> = {
   home: (visit) => (isOnlyAuditor(visit) ? audit(visit) : home(visit, suggestedForms)),
-  actions, // redirects old links to the pages of joint actions
+  actions,
   tasks,
   notice: noticePage,
   suggestions,

@@ -1,25 +1,26 @@
 import { Icon } from '../icon';
 import type { Section } from './section';
-import { useMemberVisit } from '../../visit';
+import { hasRole, useMemberVisit } from '../../visit';
 
 /** The most entries in the bar at the bottom of a phone, beside "More". */
 const mostInBar = 4;
 
 /**
- * The sidebar of a laptop, which is also the bar at the bottom of a phone. Entries that the association does not use
- * yet are folded under "More". On a phone, so are those that don't fit into the bar.
+ * The sidebar of a laptop, which is also the bar at the bottom of a phone. The bar has the same entries every day, and
+ * the others are under "More". Kinds that the association does not use yet are there only for those who could begin to.
  */
 export function Navigation() {
-  const { t, address, linkTo, sections = [], taskCount = 0 } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t, address, linkTo, sections = [], taskCount = 0 } = visit;
   // The path of a page is `/<association>/<page>/…`.
   const currentPage = address.pathname.split('/')[2] || 'home';
   const isCurrent = ({ page, also = [] }: Section) => page === currentPage || also.includes(currentPage);
   const shownSections = sections.filter((section) => !section.isUnused || isCurrent(section));
   const listGroup = (name: Section['group']) => shownSections.filter(({ group }) => group === name);
-  const usedActions = listGroup('actions').filter(({ isUnused }) => !isUnused);
-  const barSections = [...listGroup('start'), ...usedActions].slice(0, mostInBar);
+  const allActions = sections.filter(({ page }) => page === 'actions');
+  const barSections = [...listGroup('start'), ...allActions].slice(0, mostInBar);
   const furtherActions = listGroup('actions').filter((section) => !barSections.includes(section));
-  const unusedSections = sections.filter((section) => !shownSections.includes(section));
+  const unusedSections = hasRole(visit) ? sections.filter((section) => !shownSections.includes(section)) : [];
   const renderLink = (section: Section) => (
     <a
       href={section.page === 'home' ? linkTo() : linkTo(section.page)}

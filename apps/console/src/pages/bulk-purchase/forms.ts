@@ -21,6 +21,8 @@ import { askAboutRepeatedInvoice } from './staff/repeated-invoice';
 import { askAboutSharedCredit } from '../../parts/returns/signposts';
 import { askAboutFreeDelivery, askAboutPurchaseCredit } from '../../parts/returns/questions';
 import { requireReturnedRows } from '../../parts/returns/rows';
+import { askAboutNewSupplier, withTypedSupplier } from '../../parts/pickers/typed-supplier';
+import { fillInQuantities } from './known-price/quantities';
 
 export const bulkPurchaseForms = [
   defineForm('absorbExcessCost', { unguarded: 'confirmsShown' }),
@@ -29,8 +31,9 @@ export const bulkPurchaseForms = [
   defineForm('buyAtKnownPrice', {
     pathInAction: ['price'],
     unguarded: 'addsEntry',
-    checks: [citeEarlierPaper, citingEarlierPaper('comparisonEvidence')],
-    questions: [askAboutKnownPrice, askAboutSecondAction('BulkPurchase')],
+    checks: [citeEarlierPaper, citingEarlierPaper('comparisonEvidence'), fillInQuantities],
+    questions: [askAboutKnownPrice, askAboutSecondAction('BulkPurchase'), askAboutNewSupplier],
+    prepare: withTypedSupplier('supplierId'),
   }),
   defineForm('cancelBulkPurchase', { unguarded: 'takesStep' }),
   defineForm('changeTerms'),

@@ -11,11 +11,13 @@ import { bookValue } from '../../parts/joint-actions/book';
 import { ItemFields } from '../../parts/joint-actions/item-fields';
 import { formPage, withHeader } from '../../parts/page-content';
 import { loadFiguresToRepeat } from './known-price/earlier';
-import { buildPriceForm } from './known-price/form';
+import { answerPreview, buildPriceForm } from './known-price/form';
 import { loadSuggestionToOpen, OpeningForm } from '../../parts/suggestions/opening';
 
 /** The page that opens a purchase: at a known price or, with `?way=offers`, by asking suppliers for offers. */
 export async function openPurchase(visit: MemberVisit): Promise<PageContent | undefined> {
+  const preview = await answerPreview(visit);
+  if (preview) return preview;
   const earlierId = readParameter(visit, 'from');
   const wasSentForOffers = visit.form?.get('do') === 'openBulkPurchase';
   const asksForOffers = readChoice(visit, 'way', ['offers']) || wasSentForOffers || !isCoordinator(visit);
@@ -25,6 +27,8 @@ export async function openPurchase(visit: MemberVisit): Promise<PageContent | un
 
 /** The form for a known price, with the figures of an earlier purchase or record. */
 export async function repeatPurchase(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
+  const preview = await answerPreview(visit);
+  if (preview) return preview;
   const earlier = isCoordinator(visit) && (await loadFiguresToRepeat(visit, id));
   if (!earlier) return undefined;
   const offersLink = id.startsWith('purchase_') ? visit.linkTo('purchases', id, 'again') : undefined;

@@ -1,27 +1,28 @@
 // A fair is a campaign in which all members pay equal shares. A member joins by pledging a fixed amount. Each attempt
 // to raise the money is a funding, and the last one is the current one.
-import { DealCard, Form, Input, Notice, type Deal } from '../../components';
+import { DealCard, FieldRow, Form, Input, Notice, type Deal, type WithChildren } from '../../components';
 import { JoinButton } from '../../parts/funding/join';
 import { SinceLastChange } from '../../parts/funding/pledge-forms';
 import { isCountedPledge } from '../../parts/funding/query';
 import { useVisit, type Firm } from '../../visit';
 import type { Campaign, CampaignProps } from './query';
 
-/** The fields of a new fair or, if `fair` is given, of its correction. */
-export function FairFields({ fair }: { readonly fair?: Campaign['fair'] }) {
+/** The fields of a new fair or, if `fair` is given, of its correction. The children stand beside the place. */
+export function FairFields({ fair, children }: WithChildren & { readonly fair?: Campaign['fair'] }) {
   const { t } = useVisit();
   const prefix = fair ? 'fair.' : '';
   return (
     <>
-      <Input name={`${prefix}place`} value={fair?.place} required />
-      <Input name={`${prefix}heldAt`} day="start" value={fair?.heldAt} required />
-      <Input name={`${prefix}closesAt`} day="end" label={t('fair.deadline')} value={fair?.closesAt} required />
-      <Input
-        name={`${prefix}minimumMembers`}
-        hint={t(fair ? 'fair.correctionEffect' : 'fair.minimumHelp')}
-        value={fair?.minimumMembers}
-        required
-      />
+      <FieldRow areWide>
+        {children}
+        <Input name={`${prefix}place`} value={fair?.place} required />
+      </FieldRow>
+      <FieldRow>
+        <Input name={`${prefix}heldAt`} day="start" value={fair?.heldAt} required />
+        <Input name={`${prefix}closesAt`} day="end" label={t('fair.deadline')} value={fair?.closesAt} required />
+        <Input name={`${prefix}minimumMembers`} value={fair?.minimumMembers} required />
+      </FieldRow>
+      <small>{t(fair ? 'fair.correctionEffect' : 'fair.minimumHelp')}</small>
     </>
   );
 }

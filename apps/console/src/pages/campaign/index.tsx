@@ -41,6 +41,7 @@ import { describeFair } from '../../parts/deals/fair';
 import { GroupMessage } from '../../parts/deals/group-message';
 import { findShownStage } from '../../parts/joint-actions/shown-stage';
 import { FairOffer, listOwnPledges } from './fair';
+import { offerToDecline } from '../../parts/funding/decline';
 
 /** `/campaigns/…`: what the member pays, how the money is spent, who contributes, and what was saved. */
 export const campaign = route({ '': campaignList, new: forOfficersOfBook(startCampaign) }, oneCampaign);
@@ -84,6 +85,7 @@ async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent 
       ) : (
         phase !== 'CANCELLED' && !takesPart && <Steps steps={stages} current={current} />
       )}
+      {await offerToDecline(visit, firm, campaign)}
       {takesPart && <Notice tone="good">{t('fair.takesPart', { firm: firm.name })}</Notice>}
       <Saved campaign={campaign} ownPledges={ownPledges} />
       <ChangedBills of={await loadBillChanges(visit, id, firm?.id)} />

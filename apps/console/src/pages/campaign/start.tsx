@@ -82,8 +82,9 @@ function NewFairFields() {
   const { t, who } = useMemberVisit();
   return (
     <>
-      <Input name="title" label={t('common.name')} />
-      <FairFields />
+      <FairFields>
+        <Input name="title" label={t('common.name')} />
+      </FairFields>
       <LineFields currency={who.association?.currency ?? ''} />
       <Input name="evidence" label={t('campaign.quotes')} />
       <Hidden values={{ 'same.purpose': 'title', salesRule: t('campaign.start.usualSalesRule') }} />

@@ -19,7 +19,7 @@ export const loadPaperSigners = async (visit: MemberVisit, { phase }: Founding):
   isSigning(phase) || takesMembers(phase) ? membersOnPaper(visit) : [];
 
 /** In these phases, the founders sign the statutes. */
-const isSigning = (phase: Founding['phase']): boolean => phase === 'PROPOSED' || phase === 'SIGNING';
+export const isSigning = (phase: Founding['phase']): boolean => phase === 'PROPOSED' || phase === 'SIGNING';
 
 const takesMembers = (phase: Founding['phase']): boolean => ['FOUNDED', 'REGISTERED', 'ACTIVE'].includes(phase);
 

@@ -1,4 +1,5 @@
 // The first tab of a consortium: the viewer's next step, its latest business and meetings, and its money.
+import { maySend } from '../../api/mutations';
 import { Card, Columns, Stack, Stat, Stats } from '../../components';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import { ChangedBills, loadBillChanges } from '../../parts/money/bill-changes';
@@ -9,7 +10,7 @@ import { isOpen } from '../../parts/funding/steps';
 import { useBooksTitle, Books } from './books';
 import { loadBusinessSection } from './business';
 import { type Consortium, type SectionProps } from './consortium.query';
-import { FoundingSteps, loadPaperSigners } from './founding';
+import { FoundingSteps, isSigning, loadPaperSigners } from './founding';
 import { loadLaws, Statutes } from './statutes';
 import { Contributors } from '../../parts/funding/contributors';
 import { loadAdvancers } from '../../parts/funding/mending';
@@ -20,6 +21,8 @@ import { Excesses, Spending } from './spending';
 import { mayDecide } from './header';
 import { Meetings } from './meetings';
 import { findOwnShares } from './own-shares';
+import { offerToDecline } from '../../parts/funding/decline';
+import { loadDismissButton } from '../../parts/tasks/dismissal';
 
 /** The tab "Activity" has the earlier joint actions and meetings. */
 const mostRows = 3;
@@ -62,16 +65,21 @@ export async function overviewTab(visit: MemberVisit, consortium: Consortium) {
 async function loadSteps(visit: MemberVisit, consortium: Consortium) {
   const { firm } = visit;
   const isRaisingMoney = isOpen(consortium);
+  const hasSigned = consortium.signatures.some(
+    ({ enterprise, isOutdated }) => enterprise?.id === firm?.id && !isOutdated,
+  );
+  const isInvited = firm && isSigning(consortium.phase) && !hasSigned && maySend(consortium, 'signStatutes');
   const hasGrants = consortium.fundings.some(({ grants }) => grants.length > 0);
   return (
     <>
-      {' '}
       <FoundingSteps
         of={consortium}
         members={await loadPaperSigners(visit, consortium)}
         holdsShares={findOwnShares(visit, consortium) !== undefined}
       />
+      {isInvited && (await loadDismissButton(visit, firm, consortium.id, 'invitation'))}
       {firm && isRaisingMoney && <Contribution firm={firm} action={consortium} />}
+      {isRaisingMoney && (await offerToDecline(visit, firm, consortium))}
       {isRaisingMoney && <Raised action={consortium} />}
       {hasGrants && <Contributors action={consortium} options={await loadAdvancers(visit)} />}
       {firm && (await ownCapital(visit, firm, consortium))}

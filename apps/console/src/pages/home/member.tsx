@@ -1,26 +1,23 @@
-// The home page of a member. It shows the member's tasks, what it owes, what it saved, and its record of kept
-// commitments.
-import type { ResultOf } from 'gql.tada';
+// The home page of a member. It shows the member's tasks, what it owes, what lies ahead, what it saved, and its record of
+// kept commitments. While there is much to do, the rest is folded.
+import { partition } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
-import { LinkButton, Row } from '../../components';
+import { Row } from '../../components';
 import type { PageContent } from '../../frame';
 import { followsClusters, type Firm, type MemberVisit } from '../../visit';
 import { HomeScreenCard, loadPushOffer } from '../../parts/notifications/offer';
 import { PayTo } from '../../parts/money/pay-to';
-import { loadToPay } from '../../parts/money/to-pay.query';
-import { worthFields, WorthInBrief } from '../../parts/results/worth';
-import { RecordCard, loadRecord } from '../../parts/members/record';
+import { loadToPay, type ToPay } from '../../parts/money/to-pay.query';
 import { loadOwnTasks } from '../../parts/tasks/own';
 import { isPaidBy, nameBills } from '../../parts/tasks/payments';
-import type { ToDo } from '../../parts/tasks/to-do';
 import type { Waiting } from '../../parts/tasks/to-do.query';
-import { loadBaskets } from './baskets';
+import { loadBasketsButton } from './baskets';
+import { loadComingUp } from './coming-up';
 import { loadSuggestions } from './suggestions';
 import { loadClusters } from './clusters';
 import { EnteredUses, loadEnteredUses } from './entered-uses';
 import { FirstSteps, loadFirstSteps } from './first-steps';
-import { loadGroupFigures } from './group-figures';
-import { loadSplits } from './splits';
+import { loadOwnResults } from './own-results';
 import { loadStartButtons } from './start-together';
 import { OwnTasks } from './own-tasks';
 import { loadRecordedPartsNotice } from './recorded-parts';
@@ -28,123 +25,70 @@ import { loadStuckNotice } from '../../parts/approvals/stuck-requests';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
 import { Credit } from '../../parts/money/owed';
+import { loadOwnSplits } from '../../parts/splits/own';
 import type { SuggestedForms } from '../../parts/suggestions/opened.query';
 import { loadTaskCards } from './task-cards';
 
-const document = graphql(
-  `
-    query MemberHome($firm: ID!) {
-      bulkPurchases(first: 50, phases: [DELIVERING, SETTLING]) {
-        nodes {
-          id
-          title
-          collection
-          part(enterpriseId: $firm) {
-            isHandedOut
-            commitment {
-              status
-            }
-          }
+const document = graphql(`
+  query MemberHome($firm: ID!) {
+    latest: memberStatement(partyId: $firm, first: 1, orderBy: DATE, descending: true) {
+      nodes {
+        balance {
+          amount
+          currency
         }
-      }
-      latest: memberStatement(partyId: $firm, first: 1, orderBy: DATE, descending: true) {
-        nodes {
-          balance {
-            amount
-            currency
-          }
-        }
-      }
-      enterprise(id: $firm) {
-        ...WorthFields
       }
     }
-  `,
-  [worthFields],
-);
+  }
+`);
 
-interface Props {
-  readonly firm: Firm;
-  readonly data: ResultOf<typeof document>;
-}
-
-export async function memberHome(visit: MemberVisit, firm: Firm, forms: SuggestedForms): Promise<PageContent> {
-  const { format } = visit;
+async function loadWhatIsAhead(visit: MemberVisit, firm: Firm, forms: SuggestedForms) {
   const taskCards = await loadTaskCards(visit, forms);
   const payments = await loadToPay(visit, firm.id);
   const hasPaymentCard = (task: Waiting) => payments.some((payment) => isPaidBy(payment, task));
-  const [data, { toDos, waiting }, firstSteps, record, enteredUses, baskets] = await Promise.all([
-    visit.query(document, { firm: firm.id }),
-    loadOwnTasks(visit, (task) => !taskCards.shows(task) && !hasPaymentCard(task)),
-    loadFirstSteps(visit),
-    loadRecord(visit, firm.id),
-    loadEnteredUses(visit, firm),
-    loadBaskets(visit, firm),
-  ]);
-  const props = { firm, data };
-  const hasHistory = record && (record.entries.length > 0 || record.actions > 0);
-  const associationsRecord = <a href={visit.linkTo('records')}>{visit.t('record.association.title')}</a>;
+  const { toDos, waiting } = await loadOwnTasks(visit, (task) => !taskCards.shows(task) && !hasPaymentCard(task));
+  const comingUp = await loadComingUp(visit, taskCards.openedSuggestions, firm);
+  const otherCount = toDos.length + comingUp.count + Number(taskCards.hasAnyTask) * 2;
+  const owes = payments.some(({ amount }) => isAboveZero(amount));
+  return { taskCards, payments, toDos, waiting, comingUp, owes, otherCount };
+}
+
+/** From this many lines of tasks and appointments on, Home folds the rest. A card counts as two. */
+const linesOfBusyHome = 3;
+
+export async function memberHome(visit: MemberVisit, firm: Firm, forms: SuggestedForms): Promise<PageContent> {
+  const { t, format } = visit;
+  const { taskCards, payments, toDos, waiting, comingUp, owes, otherCount } = await loadWhatIsAhead(visit, firm, forms);
+  const isBusy = otherCount + Number(owes) * 2 >= linesOfBusyHome;
+  const showPayment = (payment: ToPay) => (
+    <PayTo of={payment} isFolded={otherCount > 0}>
+      <a href={visit.linkAs(firm.id, 'money')}>{t('benefits.seeBills')}</a>
+      <small>{nameBills(visit, payment, waiting)}</small>
+    </PayTo>
+  );
+  const [overdue, notOverdue] = partition(payments, ({ owed }) => isAboveZero(owed.overdue));
+  const buttons = [await loadBasketsButton(visit, firm), await loadStartButtons(visit)];
+  // The name of the member is the title, so its tasks need not repeat it.
+  const ownToDos = toDos.map((toDo) => (toDo.as === firm.name ? { ...toDo, as: undefined } : toDo));
   return withHeader(
     { title: firm.name, note: format.weekday(format.now), isNarrow: !followsClusters(visit) },
     <>
       {await loadStuckNotice(visit)}
+      {overdue.map(showPayment)}
       {taskCards.cards}
+      {(toDos.length > 0 || !owes) && <OwnTasks hasTaskAbove={taskCards.hasAnyTask} toDos={ownToDos} hasButton />}
+      {notOverdue.map(showPayment)}
       <HomeScreenCard offer={await loadPushOffer(visit)} />
-      <FirstSteps steps={firstSteps} />
-      {await loadStartButtons(visit)}
-      {await loadSplits(visit)}
-      <OwnTasks
-        hasTaskAbove={taskCards.hasAnyTask || payments.some(({ amount }) => isAboveZero(amount))}
-        toDos={[...toDos, ...baskets.pickups, ...listGoodsToCollect(visit, props)]}
-      />
-      {payments.map((payment) => (
-        <PayTo of={payment}>
-          <a href={visit.linkAs(firm.id, 'money')}>{visit.t('benefits.seeBills')}</a>
-          <small>{nameBills(visit, payment, waiting)}</small>
-        </PayTo>
-      ))}
-      {baskets.count > 0 && (
-        <Row>
-          <LinkButton href={visit.linkAs(firm.id, 'rounds', 'baskets')} icon="basket">
-            {visit.t('pickup.ownBaskets')}
-          </LinkButton>
-        </Row>
-      )}
+      <FirstSteps steps={await loadFirstSteps(visit)} />
+      {comingUp.card}
+      {buttons.some(Boolean) && <Row>{buttons}</Row>}
+      {await loadOwnSplits(visit)}
       {await loadRecordedPartsNotice(visit, firm, waiting)}
-      <EnteredUses uses={enteredUses} />
-      {await loadSuggestions(visit, taskCards.invitationCount, firm)}
-      <Credit balance={data.latest?.nodes[0]?.balance} />
-      {data.enterprise && (
-        <WorthInBrief
-          of={data.enterprise}
-          title={visit.t('common.youSaved')}
-          href={visit.linkAs(firm.id, 'benefits', firm.id)}
-        />
-      )}
-      {await loadGroupFigures(visit)}
-      {hasHistory ? (
-        <RecordCard of={record} isFolded>
-          <a href={visit.linkAs(firm.id, 'records', firm.id)}>{visit.t('record.lender.title')}</a>
-          {associationsRecord}
-        </RecordCard>
-      ) : (
-        associationsRecord
-      )}
+      <EnteredUses uses={await loadEnteredUses(visit, firm)} />
+      {await loadSuggestions(visit, firm, isBusy)}
+      <Credit balance={(await visit.query(document, { firm: firm.id })).latest?.nodes[0]?.balance} />
+      {await loadOwnResults(visit, firm, isBusy)}
       {followsClusters(visit) && (await loadClusters(visit))}
     </>,
   );
 }
-
-/**
- * Lists a task for each purchase whose goods the member has to collect. `collection` says where and when.
- * `part` is the member's own part in the purchase, and a binding `commitment` is its order.
- */
-const listGoodsToCollect = ({ t, linkAs }: MemberVisit, { firm, data }: Props): ToDo[] =>
-  (data.bulkPurchases?.nodes ?? [])
-    .filter(({ collection, part }) => collection && part?.commitment?.status === 'BINDING' && !part.isHandedOut)
-    .map(({ id, title, collection }) => ({
-      title: t('task.collect', { title }),
-      as: collection,
-      href: linkAs(firm.id, 'purchases', id),
-      icon: 'truck',
-    }));

@@ -3,67 +3,65 @@
 // - READY: a card invites the member to take part, with the form that does so.
 // - SENT: a line says what the member has ordered, promised or pledged.
 // - PREPARING or CALLED_OFF: a line says why the member can't take part now.
-import { withQuery } from '../../address/with-query';
-import { nullIfUnavailable } from '../../api/unavailable';
-import { unlessWithheld } from '../../api/withheld';
-import { Card, MenuForm, RowMenu, Task, TaskCard } from '../../components';
+import { Card, MenuForm, RowMenu, Task } from '../../components';
 import { folders } from '../../parts/joint-actions/folders';
-import { openedDocument, type Opened, type SuggestedForms } from '../../parts/suggestions/opened.query';
+import { loadOpened, type Opened, type SuggestedForms } from '../../parts/suggestions/opened.query';
+import { loadOwnTasks } from '../../parts/tasks/own';
 import type { Waiting } from '../../parts/tasks/to-do.query';
-import { useMemberVisit, type Firm, type MemberVisit } from '../../visit';
-import { mayMembersStart } from './start-together';
-import { mostSuggestionButtons } from './suggestions';
+import { hasRole, useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 
-/** Without `firm`, as on the officers' Home, it shows the cards of all firms that the viewer acts for. */
+/**
+ * Only the most urgent invitation gets a card. The others stay among the tasks, and their pages have the same answer.
+ * Without `firm`, as on the officers' Home, there is no card, and `others` covers all of the viewer's firms.
+ */
 export async function loadOpenedSuggestions(visit: MemberVisit, forms: SuggestedForms, firm?: Firm) {
-  const data = mayMembersStart(visit) ? await visit.query(openedDocument, {}).catch(nullIfUnavailable) : null;
-  const all = unlessWithheld(() => data?.openedSuggestions) ?? [];
-  const shown = all.filter(({ enterprise }) => !firm || enterprise?.id === firm.id);
-  const invitations = shown.filter(({ status }) => status === 'READY').slice(0, mostSuggestionButtons);
-  const others = shown.filter(({ status }) => status !== 'READY');
-  const cards = (
-    <>
-      {await Promise.all(invitations.map((opened) => buildCard(visit, forms, opened)))}
-      <TaskCard title={visit.t('suggestion.opened.title')} empty={false}>
-        {others.map((opened) =>
-          opened.status === 'SENT' ? <SentAnswer {...opened} /> : <WaitingAction {...opened} />,
-        )}
-      </TaskCard>
-    </>
-  );
-  return { cards, invitations };
+  const shown = (await loadOpened(visit)).filter(({ enterprise }) => !firm || enterprise?.id === firm.id);
+  const { waiting } = await loadOwnTasks(visit, () => false);
+  const findInvitation = (task: Waiting) =>
+    shown.find((opened) => opened.status === 'READY' && isInvitationTo(opened, task));
+  const task = waiting.find(findInvitation);
+  const invitation = firm && task && findInvitation(task);
+  return {
+    task: invitation && task,
+    card: invitation && (await buildCard(visit, forms, invitation, task)),
+    others: shown.filter(({ status }) => status !== 'READY'),
+  };
 }
 
+export const OpenedLine = (opened: Opened) =>
+  opened.status === 'SENT' ? <SentAnswer {...opened} /> : <WaitingAction {...opened} />;
+
 /** Whether a task asks for the same thing as this card. */
-export const isInvitationTo = ({ action, enterprise, command }: Opened, task: Waiting): boolean =>
+const isInvitationTo = ({ action, enterprise, command }: Opened, task: Waiting): boolean =>
   task.command === command && task.subject?.id === action?.id && task.enterprise?.id === enterprise?.id;
 
-async function buildCard(visit: MemberVisit, forms: SuggestedForms, opened: Opened) {
+async function buildCard(visit: MemberVisit, forms: SuggestedForms, opened: Opened, { dismissalId }: Waiting) {
   const { t, linkAs, format } = visit;
-  const { action, enterprise, suggestion } = opened;
+  const { action, enterprise } = opened;
   if (!action || !enterprise) return null;
   const firm = { id: enterprise.id, name: format.name(enterprise) };
   // A purchase is declined on its own page, which asks for the reason.
-  const isPurchase = action.__typename === 'BulkPurchase';
-  const quantity = opened.quantity ? format.typed(opened.quantity.value) : undefined;
   const link = (
-    <a href={withQuery(linkAs(firm.id, folders[action.__typename], action.id), { quantity })}>
-      {t(isPurchase ? 'suggestion.opened.changeOrDecline' : 'suggestion.opened.change')}
+    <a href={linkAs(firm.id, folders[action.__typename], action.id)}>
+      {t(dismissalId ? 'suggestion.opened.change' : 'suggestion.opened.changeOrDecline')}
     </a>
   );
-  const menu = suggestion && !isPurchase && (
+  const menu = dismissalId && (
     <RowMenu about={action.title}>
       <MenuForm
-        title={t('purchase.answer.decline')}
-        mutation="answerSuggestion"
-        values={{ suggestionId: suggestion.id, enterpriseId: firm.id, quantity: '0' }}
-        done={t('suggestion.opened.declined')}
+        title={t('reminder.invitation.dismiss')}
+        mutation="setReminder"
+        values={{ enterpriseId: firm.id, subjectId: dismissalId, isDismissed: 'true' }}
+        done={t('reminder.invitation.dismissed')}
       />
     </RowMenu>
   );
+  const isOnlyFirm = visit.who.me?.enterprises.length === 1 && !hasRole(visit);
+  const note = !isOnlyFirm && t('suggestion.opened.ready', { firm: firm.name });
   return (
-    <Card title={action.title} note={t('suggestion.opened.ready', { firm: firm.name })} action={menu} footer={link}>
+    <Card title={action.title} note={note} action={menu}>
       {await forms[action.__typename]?.(visit, firm, action.id, opened)}
+      {link}
     </Card>
   );
 }

@@ -1,17 +1,14 @@
 // The officers' home: what the association has achieved, their tasks, what runs now, and its money.
 import type { ResultOf } from 'gql.tada';
-import { graphql, type ResultRow } from '../../api/graphql';
+import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
-import { Badge, Card, Columns, EmptyState, Field, LinkButton, Stack, Stats, Task, TaskCard } from '../../components';
+import { Card, Columns, LinkButton, Stack, Stats } from '../../components';
 import { uses } from '../../components/shell/sections';
 import type { PageContent } from '../../frame';
 import { loadStuckNotice } from '../../parts/approvals/stuck-requests';
-import { joinWithDots } from '../../texts/join';
 import { followsClusters, isClosed, isCoordinator, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { BackupWarning, loadBackup } from '../../parts/backup';
 import { balanceFields, BalanceStat, NegativeBalance } from '../../parts/money/balance';
-import { folders } from '../../parts/joint-actions/folders';
-import { findShownStage, stageFields } from '../../parts/joint-actions/shown-stage';
 import { renderImportOutcome } from '../../parts/members/import-outcome';
 import { HomeScreenCard, loadPushOffer } from '../../parts/notifications/offer';
 import { loadOwnTasks } from '../../parts/tasks/own';
@@ -21,7 +18,10 @@ import { loadAchievements } from './achievements';
 import { loadSuggestions } from './suggestions';
 import { loadClusters } from './clusters';
 import { FirstSteps, loadFirstSteps } from './first-steps';
-import { loadSplits } from './splits';
+import { loadComingUp } from './coming-up';
+import { loadOwnSplits } from '../../parts/splits/own';
+import { loadRunningNow } from '../../parts/joint-actions/running';
+import { BankStatementForm } from '../../parts/money/bank-statement-form';
 import { loadStartButtons } from './start-together';
 import { OwnTasks } from './own-tasks';
 import { loadUnreached } from './unreached';
@@ -39,24 +39,14 @@ const document = graphql(
       bookSummary @include(if: $keepsBooks) {
         ...BalanceFields
       }
-      running: jointActions(first: 8, stages: [PREPARING, GATHERING, RUNNING, SETTLING], withoutRecords: true) {
-        nodes {
-          __typename
-          id
-          title
-          ...StageFields
-          dueAt
-        }
-      }
     }
   `,
-  [balanceFields, stageFields],
+  [balanceFields],
 );
 
-type RunningAction = ResultRow<typeof document, 'running'>;
-
-/** The home page shows this many of the next rounds. The others are on the page "Order rounds". */
-const maxNextRounds = 3;
+/** Home shows this many. The others are on the pages "Order rounds" and "Actions". */
+const maxNextRounds = 2;
+const maxRunning = 3;
 
 export async function overview(visit: MemberVisit, forms: SuggestedForms): Promise<PageContent> {
   if (followsClusters(visit)) return agentsOverview(visit);
@@ -80,6 +70,7 @@ export async function overview(visit: MemberVisit, forms: SuggestedForms): Promi
       {t('jointActions.start.purchases')}
     </LinkButton>
   );
+  const hasDebtorsTask = toDos.some(({ href }) => href === linkTo('money', 'debtors'));
   const hasTasks = toDos.length > 0;
   // People who ask to join are looking at their phones, so that task comes before the first steps.
   const arePeopleWaiting = toDos.some(({ href }) => href === linkTo('members', 'requests'));
@@ -92,7 +83,7 @@ export async function overview(visit: MemberVisit, forms: SuggestedForms): Promi
       {unreached}
       {taskCards.cards}
       <HomeScreenCard offer={await loadPushOffer(visit)} />
-      {await loadSuggestions(visit, taskCards.invitationCount)}
+      {await loadSuggestions(visit)}
       {await loadStartButtons(visit)}
       {await loadProvisionalResults(visit)}
       {!hasTasks && achievements}
@@ -101,13 +92,14 @@ export async function overview(visit: MemberVisit, forms: SuggestedForms): Promi
         {hasTasks && achievements}
         <Columns leadsOnPhone>
           <OwnTasks hasTaskAbove={taskCards.hasAnyTask} toDos={toDos} />
-          <RunningNow actions={unlessWithheld(() => data.running?.nodes) ?? []} />
+          {(await loadRunningNow(visit, maxRunning, linkTo('actions'))).card}
         </Columns>
         {arePeopleWaiting && <FirstSteps steps={firstSteps} />}
-        {await loadSplits(visit)}
+        {(await loadComingUp(visit, taskCards.openedSuggestions)).card}
+        {await loadOwnSplits(visit)}
         {rounds && <NextRounds all={rounds.next.slice(0, maxNextRounds)} />}
       </Stack>
-      {data.bookSummary && <Money of={data.bookSummary} />}
+      {data.bookSummary && <Money of={data.bookSummary} offersImport={!hasDebtorsTask} />}
     </>,
   );
 }
@@ -115,12 +107,11 @@ export async function overview(visit: MemberVisit, forms: SuggestedForms): Promi
 /** The home of a development agent or the agency is about their clusters. */
 async function agentsOverview(visit: MemberVisit): Promise<PageContent> {
   const { t, format, who, linkTo } = visit;
-  const [data, { toDos }, clusters] = await Promise.all([
-    visit.query(document, { keepsBooks: false }),
+  const [running, { toDos }, clusters] = await Promise.all([
+    loadRunningNow(visit, maxRunning, linkTo('actions')),
     loadOwnTasks(visit),
     loadClusters(visit),
   ]);
-  const running = unlessWithheld(() => data.running?.nodes) ?? [];
   const sideBySide = who.me?.roles.includes('PROGRAMME') && (
     <LinkButton href={linkTo('clusters', 'all')}>{t('programme.all.sideBySide')}</LinkButton>
   );
@@ -130,50 +121,16 @@ async function agentsOverview(visit: MemberVisit): Promise<PageContent> {
       {toDos.length > 0 && <OwnTasks toDos={toDos} />}
       {clusters}
       {await loadSuggestions(visit)}
-      {running.length > 0 && <RunningNow actions={running} />}
+      {running.count > 0 && running.card}
     </>,
   );
 }
 
-/** Lists the joint actions that are under way, each with its stage and its next deadline. */
-function RunningNow({ actions }: { readonly actions: readonly RunningAction[] }) {
-  const { t, format, linkTo } = useMemberVisit();
-  const renderAction = (action: RunningAction) => {
-    const { __typename: kind, id, title, dueAt } = action;
-    const stage = findShownStage(action, action.stage);
-    const page = folders[kind];
-    const deadline = dueAt && dueAt > format.now && t('home.nextDeadline', { day: format.lastDay(dueAt) });
-    return (
-      <Task title={title} href={linkTo(page, id)} note={joinWithDots(t(`navigation.to.${page}`), deadline)}>
-        <Badge tone={stage === 'GATHERING' || stage === 'RUNNING' ? 'good' : 'wait'}>
-          {t.optional(`home.stages.${stage}`) ?? t('purchase.ended.CANCELLED')}
-        </Badge>
-      </Task>
-    );
-  };
-  return (
-    <TaskCard title={t('home.running')} empty={<EmptyState icon="truck" title={t('home.nothingRunning')} />}>
-      {actions.map(renderAction)}
-    </TaskCard>
-  );
-}
-
-/** The form that uploads a bank statement. While members owe something, this is the treasurer's next step. */
-function BankList() {
-  const { t, linkTo } = useMemberVisit();
-  return (
-    <Card title={t('money.bank.title')}>
-      <form method="post" action={linkTo('money', 'bank')} encType="multipart/form-data" class="inline">
-        <Field type="file" name="file" label={t('money.bank.file')} required />
-        <button>{t('common.preview')}</button>
-      </form>
-    </Card>
-  );
-}
-
-function Money({ of }: { readonly of: ResultOf<typeof balanceFields> }) {
+/** While members owe something, the bank statement is the treasurer's next step. A task about them leads there too. */
+function Money({ of, offersImport }: { readonly of: ResultOf<typeof balanceFields>; readonly offersImport: boolean }) {
   const visit = useMemberVisit();
-  const { linkTo, who } = visit;
+  const { t, linkTo, who } = visit;
+  const isImportNext = offersImport && who.me?.roles.includes('TREASURER') && isAboveZero(of.receivables);
   return (
     <>
       <Stats>
@@ -181,7 +138,11 @@ function Money({ of }: { readonly of: ResultOf<typeof balanceFields> }) {
         <BalanceStat of={of} name="receivables" href={linkTo('money', 'receive')} />
         <BalanceStat of={of} name="payables" href={linkTo('money', 'pay')} />
       </Stats>
-      {who.me?.roles.includes('TREASURER') && isAboveZero(of.receivables) && !isClosed(visit) && <BankList />}
+      {isImportNext && !isClosed(visit) && (
+        <Card title={t('money.bank.title')}>
+          <BankStatementForm action={linkTo('money', 'bank')} />
+        </Card>
+      )}
       <NegativeBalance of={of.money} />
     </>
   );

@@ -1,5 +1,6 @@
 // Officers can record a past joint action, with a part for each member. A member can object to its part for some time.
-// Home says so, since the member may get no messages.
+// Home says so for 30 days, since the member may get no messages.
+import { daysAfter, type Instant } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
 import { Notice } from '../../components';
 import { uses } from '../../components/shell/sections';
@@ -25,6 +26,9 @@ const document = graphql(`
   }
 `);
 
+/** A member has 90 days to object. The notice is left out for the last 60. */
+const daysUnannounced = 60;
+
 /**
  * Returns a notice if the member can still object to a part that it has not answered. It ignores records that are among
  * the member's tasks already, and expenses that a member has split (`splitBy`).
@@ -38,7 +42,9 @@ export async function loadRecordedPartsNotice(visit: MemberVisit, firm: Firm, ta
     .filter(({ id }) => !tasks.some(({ subject }) => subject?.id === id))
     .filter(({ parts }) => {
       const part = parts.find(({ enterprise }) => enterprise?.id === firm.id);
-      return part?.answer === 'NONE' && part.objectionEndsAt && part.objectionEndsAt > format.now;
+      return (
+        part?.answer === 'NONE' && (part.objectionEndsAt ?? '') > daysAfter(format.now as Instant, daysUnannounced)
+      );
     });
   if (unanswered.length === 0) return null;
   return (

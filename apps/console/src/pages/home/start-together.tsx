@@ -1,8 +1,8 @@
 import { graphql } from '../../api/graphql';
-import { LinkButton, Row } from '../../components';
+import { LinkButton, MenuLink } from '../../components';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { findOwnFirm } from '../../parts/suggestions/suggestion';
-import { isClosed, isViewer, type MemberVisit } from '../../visit';
+import { firmShown, isClosed, isViewer, type MemberVisit } from '../../visit';
 
 const document = graphql(`
   query MayStart($firm: ID!) {
@@ -34,10 +34,11 @@ export async function loadStartButtons(visit: MemberVisit) {
   if (enterprise?.membership !== 'MEMBER') return null;
   const ownMandates = currentMandates(visit, enterprise).filter(({ person }) => isViewer(who, person));
   if (!ownMandates.some(({ scopes }) => scopes.includes('COMMIT'))) return null;
-  return (
-    <Row>
-      <LinkButton href={linkAs(firm.id, 'splits', 'new')}>{t('split.start')}</LinkButton>
-      <LinkButton href={linkAs(firm.id, 'suggestions', 'new')}>{t('suggestion.start')}</LinkButton>
-    </Row>
-  );
+  const links = [
+    { href: linkAs(firm.id, 'splits', 'new'), label: t('split.start') },
+    { href: linkAs(firm.id, 'suggestions', 'new'), label: t('suggestion.start') },
+  ];
+  // On the officers' Home, these are rare steps.
+  if (!firmShown(visit)) return links.map((link) => <MenuLink {...link} />);
+  return links.map(({ href, label }) => <LinkButton href={href}>{label}</LinkButton>);
 }

@@ -3,7 +3,7 @@
 import { graphql } from '../../api/graphql';
 import { nullIfUnavailable } from '../../api/unavailable';
 import { unlessWithheld } from '../../api/withheld';
-import { Task, TaskCard } from '../../components';
+import { Badge, Card, FinishedStage, Task, Tasks } from '../../components';
 import { Answer } from '../../parts/suggestions/answer';
 import { suggestionFields, writeQuestion, type Suggestion } from '../../parts/suggestions/suggestion';
 import { joinWithDots } from '../../texts/join';
@@ -25,11 +25,8 @@ const document = graphql(
   [suggestionFields],
 );
 
-/**
- * A page should have at most eight buttons, and the rest of Home can have six. Invitations to suggestions that were
- * opened get the other two first. A suggestion for which no button is left is shown as a link.
- */
-export const mostSuggestionButtons = 2;
+/** Only one suggestion has its button, so that Home stays short. The others are links. */
+const mostButtons = 1;
 
 interface EntryProps {
   readonly suggestion: Suggestion;
@@ -65,24 +62,38 @@ function Entry({ suggestion, firm, isOnlyLink }: EntryProps) {
   );
 }
 
-/** The newest suggestions. With a firm, they can be answered in place. */
-export async function loadSuggestions(visit: MemberVisit, invitationCount = 0, firm?: Firm) {
+/**
+ * The newest suggestions. With a firm, they can be answered in place. A busy Home folds them into one line,
+ * which it shows only while one of them is unanswered.
+ */
+export async function loadSuggestions(visit: MemberVisit, firm?: Firm, isFolded = false) {
   const { t, linkTo } = visit;
   if (!mayMembersStart(visit)) return null;
   const data = await visit.query(document, { firm: firm?.id ?? null }).catch(nullIfUnavailable);
   const list = unlessWithheld(() => data?.suggestions);
   if (!list?.nodes.length) return null;
   const needingButton = list.nodes.filter(({ myAnswer, viewerMayOpen }) => (firm ? !myAnswer : viewerMayOpen));
-  const onlyLinked = needingButton.slice(mostSuggestionButtons - invitationCount);
+  const onlyLinked = needingButton.slice(mostButtons);
   const count = list.totalCount ?? 0;
   const linkToAll = count > list.nodes.length && (
     <a href={linkTo('suggestions')}>{t('suggestion.seeAll', { count })}</a>
   );
+  const entries = list.nodes.map((suggestion) => (
+    <Entry suggestion={suggestion} firm={firm} isOnlyLink={onlyLinked.includes(suggestion)} />
+  ));
+  const card = { title: t('suggestion.title'), isFlush: true };
+  if (!isFolded)
+    return (
+      <Card {...card} footer={linkToAll}>
+        <Tasks>{entries}</Tasks>
+      </Card>
+    );
+  if (needingButton.length === 0) return null;
+  const newCount = <Badge tone="wait">{t('suggestion.new', { count: needingButton.length })}</Badge>;
   return (
-    <TaskCard title={t('suggestion.title')} footer={linkToAll}>
-      {list.nodes.map((suggestion) => (
-        <Entry suggestion={suggestion} firm={firm} isOnlyLink={onlyLinked.includes(suggestion)} />
-      ))}
-    </TaskCard>
+    <FinishedStage {...card} outcome={newCount} isOpen={Boolean(visit.refused)}>
+      <Tasks>{entries}</Tasks>
+      {linkToAll && <footer>{linkToAll}</footer>}
+    </FinishedStage>
   );
 }

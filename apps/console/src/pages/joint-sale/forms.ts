@@ -17,8 +17,9 @@ import { askAboutDelivery, askAboutPromise } from '../../parts/joint-actions/sal
 import { askAboutSecondCost, askAboutSecondDelivery } from './repeats';
 import { askAboutTaxNote } from './tax-note';
 import { dropEmptiedGrades } from './terms';
-import { nameAfterGoods, requireBuyer } from './open/known-buyer';
+import { nameAfterGoods } from './open/known-buyer';
 import { requireWholeRows } from './sheet-checks';
+import { askAboutNewSupplier, withTypedSupplier } from '../../parts/pickers/typed-supplier';
 
 export const jointSaleForms = [
   defineForm('answerSaleDate', { unguarded: 'statesChoice' }),
@@ -34,8 +35,9 @@ export const jointSaleForms = [
   defineForm('noteGatePrices', { checks: [citeEarlierPaper], questions: [askAboutGatePrices, showCorrection] }),
   defineForm('openJointSale', {
     unguarded: 'addsEntry',
-    checks: [nameAfterGoods, requireBuyer],
-    questions: [askAboutSecondAction('JointSale'), askAboutKnownBuyer, askAboutTaxNote('terms.')],
+    checks: [nameAfterGoods],
+    questions: [askAboutSecondAction('JointSale'), askAboutKnownBuyer, askAboutTaxNote('terms.'), askAboutNewSupplier],
+    prepare: withTypedSupplier('knownBuyer.buyerId', true),
   }),
   defineForm('promiseToSell', { questions: [askAboutWaitingCorrection, askAboutPromise, showCorrection] }),
   defineForm('proposeSaleContract', { pathInAction: [], unguarded: 'confirmsShown' }),

@@ -18,6 +18,8 @@ import { findForGrade } from './grades';
 import { EstimateCard } from '../../parts/results/calculation';
 import { WhyEstimated } from './gain-proof';
 import { describeSale } from '../../parts/deals/deal';
+import { loadDismissButton } from '../../parts/tasks/dismissal';
+import { loadAnsweredQuantity } from '../../parts/suggestions/opened.query';
 
 /**
  * The page of a joint sale for a member. It shows the prices, the progress towards the target, and the member's own
@@ -44,7 +46,8 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
     },
     <>
       {mayPromise ? <DealCard deal={describeSale(visit, sale)} /> : <SaleStages of={sale} />}
-      {mayPromise && <MyPromise firm={firm} sale={sale} />}
+      {mayPromise && <MyPromise firm={firm} sale={sale} answered={await loadAnsweredQuantity(visit, firm, id)} />}
+      {mayPromise && !sale.part && (await loadDismissButton(visit, firm, id, 'invitation'))}
       <ProposalsToDecide all={proposalsAbout(id, proposals)} />
       <Waiting of={sale} />
       {firm && <MovedDate firm={firm} sale={sale} />}

@@ -60,20 +60,20 @@ export function findKnownPrice({ promisesDueAt, offers, currency }: Sale) {
 }
 
 /**
- * Returns the values with which a new promise begins. A link from Home can pass a quantity in the address. The buyer's
- * price is filled in only if there is one grade, since the row of a grade that is not promised must stay empty.
+ * Returns the values with which a new promise begins. The quantity is that of the address, or else the `answered` one
+ * of a suggestion. The buyer's price is filled in only if there is one grade, since the row of a grade that is not promised must stay empty.
  */
-function suggestPromise(visit: Visit, sale: Sale) {
+function suggestPromise(visit: Visit, sale: Sale, answered: string | undefined) {
   const { unit } = sale.item;
   const [grade = '', otherGrade] = sale.terms.grades;
   const text = readParameter(visit, 'quantity');
-  const value = text ? visit.format.read(text, { unit }) : undefined;
+  const value = text ? visit.format.read(text, { unit }) : answered;
   const quantity = typeof value === 'string' ? { value, unit } : undefined;
   return [{ grade, quantity, leastPrice: otherGrade ? undefined : findKnownPrice(sale) }];
 }
 
 /** The form for the member's promise. A new promise replaces the earlier one, and an empty promise withdraws it. */
-export function MyPromise({ firm, sale }: PromiseProps) {
+export function MyPromise({ firm, sale, answered }: PromiseProps & { readonly answered: string | undefined }) {
   const visit = useVisit();
   const { t } = visit;
   const hasPromised = (sale.part?.promised.length ?? 0) > 0;
@@ -93,7 +93,10 @@ export function MyPromise({ firm, sale }: PromiseProps) {
         }
       >
         <Card title={hasPromised && t('sale.myPromise')}>
-          <PromiseFields sale={sale} promised={hasPromised ? sale.part?.promised : suggestPromise(visit, sale)} />
+          <PromiseFields
+            sale={sale}
+            promised={hasPromised ? sale.part?.promised : suggestPromise(visit, sale, answered)}
+          />
           <small>{t('sale.promise.terms')}</small>
         </Card>
       </MutationForm>

@@ -24,31 +24,32 @@ export const suggestedPromise: SuggestedForm = async (visit, firm, id, { quantit
       })
     : t('sale.promise.submit', { firm: firm.name });
   return (
-    <Form
-      mutation="promiseToSell"
-      values={{ saleId: id, enterpriseId: firm.id }}
-      unguarded="confirmsShown"
-      submit={submit}
-      look="plain"
-    >
-      <p>
-        {dealInWords(visit, deal)} {deal.note}
-      </p>
-      <TermFacts terms={sale.terms} isOpen />
+    <>
+      <Form
+        mutation="promiseToSell"
+        values={{ saleId: id, enterpriseId: firm.id }}
+        unguarded="confirmsShown"
+        submit={submit}
+      >
+        <p>
+          {dealInWords(visit, deal)} {deal.note}
+        </p>
+        {isComplete ? (
+          <Hidden
+            values={{
+              'promised.0.grade': grade,
+              'promised.0.quantity.value': format.typed(quantity.value),
+              'promised.0.quantity.unit': quantity.unit,
+              'promised.0.leastPrice.amount': format.typed(price.amount),
+              'promised.0.leastPrice.currency': price.currency,
+            }}
+          />
+        ) : (
+          <PromiseFields sale={sale} promised={[{ grade, quantity, leastPrice: undefined }]} />
+        )}
+      </Form>
       <small>{t(isComplete ? 'suggestion.opened.promiseTerms' : 'sale.promise.terms')}</small>
-      {isComplete ? (
-        <Hidden
-          values={{
-            'promised.0.grade': grade,
-            'promised.0.quantity.value': format.typed(quantity.value),
-            'promised.0.quantity.unit': quantity.unit,
-            'promised.0.leastPrice.amount': format.typed(price.amount),
-            'promised.0.leastPrice.currency': price.currency,
-          }}
-        />
-      ) : (
-        <PromiseFields sale={sale} promised={[{ grade, quantity, leastPrice: undefined }]} />
-      )}
-    </Form>
+      <TermFacts terms={sale.terms} />
+    </>
   );
 };

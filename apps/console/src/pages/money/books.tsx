@@ -29,6 +29,7 @@ import { closeYear } from './year/close';
 import { journal } from './year/journal';
 import { printedStatement } from './year/print';
 import { statementPage } from './year/statement';
+import { debtorsPage } from './open-items/debtors';
 
 type BookPage = (visit: MemberVisit, book: Book) => PageContent | Promise<PageContent | undefined>;
 type BookPages = Readonly<Record<string, BookPage>>;
@@ -59,6 +60,7 @@ const lists: BookPages = {
 };
 const forms: BookPages = {
   bank,
+  debtors: debtorsPage,
   received: (visit, book) => paymentsOfSide(visit, book, 'receivables'),
   paid: (visit, book) => paymentsOfSide(visit, book, 'payables'),
   'account-numbers': accountNumbers,

@@ -1,6 +1,6 @@
 import { compact } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
-import { CheckboxList, Condition, Hidden, Input, Stack } from '../../components';
+import { CheckboxList, Condition, Hidden, Input, Stack, ThirdPersonNotes } from '../../components';
 import type { PageContent } from '../../frame';
 import { isViewer, type MemberVisit } from '../../visit';
 import { Cluster, loadClusters } from '../../parts/pickers/clusters';
@@ -58,41 +58,47 @@ export async function addMachine(visit: MemberVisit): Promise<PageContent> {
       then={linkTo('equipment', '{id}')}
       submit={title}
       cancel={linkTo('equipment')}
+      notesAtFields={book ? [] : ['SET_UP']}
     >
-      <Input name="title" label={t('common.name')} />
-      <SetUpFields currency={who.association?.currency ?? ''} suppliers={suppliers?.nodes} mayBePlan />
-      <details open={Boolean(visit.refused)}>
-        <summary>{t('equipment.setUp.meter')}</summary>
-        <Stack>
-          <KindFields />
-          <div class="unless-planned">
-            <Condition choice={t('equipment.origins.plan')} isExcluded />
-            <Input name="reading" />
-          </div>
-        </Stack>
-      </details>
-      <Cluster of={await loadClusters(visit)} />
-      <CheckboxList
-        name="custodians"
-        label={t('equipment.custodian')}
-        hint={t('equipment.custodianHelp')}
-        options={officers}
-        ticked={custodians}
-      />
-      {book ? (
-        <Hidden values={{ 'owner.kind': 'CONSORTIUM' }} />
-      ) : (
+      <SetUpFields
+        name={<Input name="title" label={t('common.name')} />}
+        currency={who.association?.currency ?? ''}
+        suppliers={suppliers?.nodes}
+      >
         <details open={Boolean(visit.refused)}>
-          <summary>{t('equipment.moreOnOwner')}</summary>
-          <OwnerFields />
+          <summary>{t('equipment.setUp.meter')}</summary>
+          <Stack>
+            <KindFields />
+            <div class="unless-planned">
+              <Condition choice={t('equipment.origins.plan')} isExcluded />
+              <Input name="reading" />
+            </div>
+          </Stack>
         </details>
-      )}
-      <details open={Boolean(visit.refused)}>
-        <summary>{t('equipment.bookingRules')}</summary>
-        <Stack>
-          <RulesFields rules={usualRules} />
-        </Stack>
-      </details>
+        <Cluster of={await loadClusters(visit)} />
+        <CheckboxList
+          name="custodians"
+          label={t('equipment.custodian')}
+          hint={t('equipment.custodianHelp')}
+          options={officers}
+          ticked={custodians}
+        />
+        {book ? (
+          <Hidden values={{ 'owner.kind': 'CONSORTIUM' }} />
+        ) : (
+          <details open={Boolean(visit.refused)}>
+            <summary>{t('equipment.moreOnOwner')}</summary>
+            <OwnerFields />
+            <ThirdPersonNotes rule="SET_UP" />
+          </details>
+        )}
+        <details open={Boolean(visit.refused)}>
+          <summary>{t('equipment.bookingRules')}</summary>
+          <Stack>
+            <RulesFields rules={usualRules} />
+          </Stack>
+        </details>
+      </SetUpFields>
     </OpeningForm>,
   );
 }

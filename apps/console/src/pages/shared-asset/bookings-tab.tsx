@@ -17,6 +17,7 @@ import { Prices } from './prices';
 import { RecurringBooking } from './recurring';
 import { comingRuns } from './runs';
 import { findAuditedPeriod } from '../../components/shell/sections';
+import { offerToDecline } from '../../parts/funding/decline';
 
 interface TabOptions {
   readonly data: AssetData;
@@ -64,6 +65,7 @@ export async function bookingsTab(visit: MemberVisit, asset: Asset, { data, from
         <Days asset={asset} from={from} later={later} firm={chosenMember ?? firm} isOnPaper={booksForOtherMember} />
       )}
       {firm && isOpen(asset) && <Contribution firm={firm} action={asset} />}
+      {isOpen(asset) && (await offerToDecline(visit, firm, asset))}
       {firm && (
         <Gain
           of={realisedGain(asset.results)}

@@ -12,6 +12,7 @@ import { recordColumns } from '../../parts/records/columns';
 import { loadRecords, RecordLink } from '../../parts/records/listed';
 import { route, forCoordinators } from '../../page';
 import type { PageContent } from '../../frame';
+import { calendarFeedPage } from './calendar-feed';
 
 const document = graphql(`
   query Equipment($after: String) {
@@ -45,7 +46,7 @@ const document = graphql(`
 `);
 
 /** `/equipment`: all shared assets, one of them, or the form to add one. */
-export const equipment = route({ '': assetList, new: forCoordinators(addMachine) }, asset);
+export const equipment = route({ '': assetList, new: forCoordinators(addMachine), calendar: calendarFeedPage }, asset);
 
 async function assetList(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;

@@ -22,6 +22,7 @@ import { setUpAgain } from './set-up-again';
 import { Prices } from './prices';
 import type { Asset } from './asset.query';
 import { Waiting } from '../../parts/tasks/due';
+import { offerToDecline } from '../../parts/funding/decline';
 
 const suppliersDocument = graphql(
   `
@@ -48,6 +49,7 @@ export async function fundingSection(visit: MemberVisit, asset: Asset, suppliers
   return (
     <>
       {firm && <Contribution firm={firm} action={asset} />}
+      {await offerToDecline(visit, firm, asset)}
       <Raised action={asset} />
       {!firm && (
         <VisitContext.Provider value={visit}>

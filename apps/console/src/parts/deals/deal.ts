@@ -10,6 +10,19 @@ import type { purchaseDealFields, saleDealFields } from './deal.query';
 import { describeFair } from './fair';
 import { withOneStop } from './full-stop';
 
+type Price = Pick<Money, 'amount'>;
+
+/** The saving is rounded down: 8.45 against 10.00 alone is 15%. */
+export function calculateSavedPercent({
+  price,
+  alone,
+}: {
+  readonly price: Price;
+  readonly alone: Price | null;
+}): number {
+  return alone ? Math.max(0, Decimal.sub(alone.amount, price.amount).times(100).divToInt(alone.amount).toNumber()) : 0;
+}
+
 /** Until a purchase has a price, members only say how much they need. After that, they order. */
 export function describePurchase({ t, format }: Visit, purchase: ResultOf<typeof purchaseDealFields>): Deal {
   const { item, award, deal, demandClosesAt, commitmentsCloseAt } = purchase;
@@ -19,8 +32,6 @@ export function describePurchase({ t, format }: Visit, purchase: ResultOf<typeof
     withOneStop(t(deal ? 'deal.orderBy' : 'deal.answerBy', { day: format.deadline(closesAt) }));
   if (!deal) return { offer: item.name, note: t('deal.noPrice'), deadline };
   const { price, highest, alone, aloneQuantity, quantity, hasTax } = deal;
-  // The saving is rounded down: 8.45 against 10.00 alone is 15%.
-  const percent = alone ? Decimal.sub(alone.amount, price.amount).times(100).divToInt(alone.amount).toNumber() : 0;
   const shopTier = aloneQuantity && t('deal.ifYouTake', { quantity: format.quantity(aloneQuantity) });
   const shopPrice = alone && present([format.price(alone), shopTier]).join(' ');
   return {
@@ -31,7 +42,7 @@ export function describePurchase({ t, format }: Visit, purchase: ResultOf<typeof
       quantity && t('deal.ifYouTake', { quantity: format.quantity(quantity) }),
       highest && t('deal.atMost', { price: format.price(highest) }),
     ]).join(', '),
-    comparison: shopPrice && t('deal.shop', { price: shopPrice, percent: Math.max(percent, 0) }),
+    comparison: shopPrice && t('deal.shop', { price: shopPrice, percent: calculateSavedPercent(deal) }),
     note: t(hasTax ? 'purchase.price.taxIncluded' : 'purchase.price.allIncluded'),
     deadline,
   };

@@ -59,7 +59,7 @@ export const suggestedPledge: SuggestedForm = async (visit, firm, id, { maximumT
   return (
     <>
       <p>{terms.join(' ')}</p>
-      <JoinButton firm={firm} action={action} share={share} look="plain" />
+      <JoinButton firm={firm} action={action} share={share} look="primary" />
     </>
   );
 };

@@ -16,7 +16,7 @@ const document = graphql(`
 `);
 
 /** The letters and digits of a title, without case and accents. */
-const simplify = (title: string): string =>
+export const simplify = (title: string): string =>
   title
     .normalize('NFD')
     .toLowerCase()

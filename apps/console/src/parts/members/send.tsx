@@ -1,6 +1,6 @@
-import { Row } from '../../components';
+import { Row, type WithChildren } from '../../components';
 
-interface SendProps {
+interface SendProps extends WithChildren {
   readonly to: { readonly phone: string | null; readonly email: string | null } | null;
   readonly text: string;
   readonly subject: string;
@@ -12,7 +12,7 @@ interface SendProps {
  * Buttons that open WhatsApp, SMS or e-mail on the viewer's own device with the message filled in. Without a phone
  * number, WhatsApp asks for the recipient.
  */
-export function Send({ to, text, subject, isInRow }: SendProps) {
+export function Send({ to, text, subject, isInRow, children }: SendProps) {
   const look = isInRow ? undefined : 'btn';
   const encodedText = encodeURIComponent(text);
   // WhatsApp takes the number without its plus sign. For an SMS, some phones expect `?body` and others `&body`. All of
@@ -37,6 +37,7 @@ export function Send({ to, text, subject, isInRow }: SendProps) {
           E-mail
         </a>
       )}
+      {children}
     </Row>
   );
 }

@@ -2,7 +2,7 @@
 // arrived but is not approved yet. `epcCode` is the text of a QR code that European banking apps read.
 import { renderSVG } from 'uqr';
 import { days, millisecondsBetween } from '@jointly/kernel';
-import { Card, Figure, Notice, Row } from '../../components';
+import { Card, Figure, FinishedStage, Notice, Row } from '../../components';
 import type { CardProps } from '../../components/layout';
 import { isClosed, useMemberVisit, useVisit } from '../../visit';
 import { Due } from '../tasks/rows';
@@ -10,17 +10,19 @@ import { isAboveZero } from './amounts';
 import { OwedParts } from './owed';
 import type { ToPay } from './to-pay.query';
 import { countDecimals } from '../../texts/decimals';
+import { joinWithDots } from '../../texts/join';
 
 /** Members are told for 60 days that the account was changed. */
 const warningPeriod = days(60);
 
 interface Props extends Pick<CardProps, 'children'> {
   readonly of: ToPay;
-  readonly isCodeOpen?: boolean;
+  /** Shows only the amount and when it is due, until it is unfolded. */
+  readonly isFolded?: boolean;
 }
 
 /** All that a member needs to pay its bills in one book. The children say what the amount is for. */
-export function PayTo({ of: payment, isCodeOpen, children }: Props) {
+export function PayTo({ of: payment, isFolded, children }: Props) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const { book, amount, owed, entered, dueAt, epcCode, reportNote } = payment;
@@ -36,33 +38,48 @@ export function PayTo({ of: payment, isCodeOpen, children }: Props) {
     useGrouping: false,
     minimumFractionDigits: countDecimals(amount.amount),
   });
-  return (
-    <Card title={t(isWholeDebt ? 'money.youOwe' : 'money.pay.left')} note={book?.title} isFlush>
-      <div class="body payment">
-        <div class="to-copy">
-          <Figure value={amount} />
-          {isPayable && <Copy label={t('common.amount')} text={plainAmount} />}
-        </div>
-        <Row>
-          {!isWholeDebt && <small>{t('money.pay.inAll', { amount: format.exact(owed.open) })}</small>}
-          {dueAt && !isAboveZero(owed.overdue) && <Due at={dueAt} isByDay isFirst={payment.hasLaterBills} />}
-          <OwedParts of={owed} />
-          {children}
-        </Row>
-        {enteredNotice}
-        {isPayable && reportNote && <b>{reportNote}</b>}
-        {isPayable && <Account of={payment} />}
-        {isPayable && <Detail label={t('money.reference')} text={payment.reference} />}
-        {isPayable && <small>{t('money.referenceHint')}</small>}
-        {isClosed(visit) && <p>{t('money.pay.closed')}</p>}
-        {!isClosed(visit) && epcCode && (
-          <details open={isCodeOpen}>
-            <summary>{t('money.pay.scan')}</summary>
-            <div dangerouslySetInnerHTML={{ __html: renderSVG(epcCode, { ecc: 'M', border: 4, pixelSize: 1 }) }} />
-          </details>
-        )}
+  const title = t(isWholeDebt ? 'money.youOwe' : 'money.pay.left');
+  const standing = (
+    <>
+      {dueAt && !isAboveZero(owed.overdue) && <Due at={dueAt} isByDay isFirst={payment.hasLaterBills} />}
+      <OwedParts of={owed} />
+    </>
+  );
+  const body = (
+    <div class="body payment">
+      <div class="to-copy">
+        <Figure value={amount} />
+        {isPayable && <Copy label={t('common.amount')} text={plainAmount} />}
       </div>
-    </Card>
+      <Row>
+        {!isWholeDebt && <small>{t('money.pay.inAll', { amount: format.exact(owed.open) })}</small>}
+        {!isFolded && standing}
+        {children}
+      </Row>
+      {enteredNotice}
+      {isPayable && reportNote && <b>{reportNote}</b>}
+      {isPayable && <Account of={payment} />}
+      {isPayable && <Detail label={t('money.reference')} text={payment.reference} />}
+      {isPayable && <small>{t('money.referenceHint')}</small>}
+      {isClosed(visit) && <p>{t('money.pay.closed')}</p>}
+      {!isClosed(visit) && epcCode && (
+        <details>
+          <summary>{t('money.pay.scan')}</summary>
+          <div dangerouslySetInnerHTML={{ __html: renderSVG(epcCode, { ecc: 'M', border: 4, pixelSize: 1 }) }} />
+        </details>
+      )}
+    </div>
+  );
+  if (!isFolded)
+    return (
+      <Card title={title} note={book?.title} isFlush>
+        {body}
+      </Card>
+    );
+  return (
+    <FinishedStage title={joinWithDots(`${title} ${format.money(amount)}`, book?.title)} outcome={standing} isFlush>
+      {body}
+    </FinishedStage>
   );
 }
 

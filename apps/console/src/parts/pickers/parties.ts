@@ -15,6 +15,7 @@ const suppliersDocument = graphql(`
         id
         name
         status
+        isBuyer
       }
     }
   }

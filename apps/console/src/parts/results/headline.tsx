@@ -3,7 +3,7 @@
 import type { ResultOf } from 'gql.tada';
 import type { ComponentChildren } from 'preact';
 import { graphql } from '../../api/graphql';
-import { LineChart, Stat, Stats } from '../../components';
+import { ChartsAreBrief, LineChart, Stat, Stats } from '../../components';
 import { useMemberVisit, useVisit, type Visit } from '../../visit';
 import { isZero } from '../money/amounts';
 import { linkToCommitments, type Counted } from './commitment-links';
@@ -62,18 +62,20 @@ interface Props {
   readonly before?: ResultOf<typeof figureFields> | undefined;
   /** The last month is not over. */
   readonly isUnfinished: boolean;
-  /** The page to which savings and participation lead. */
+  /** The page to which savings and participation lead. It has the explanations and the charts' tables in that case. */
   readonly href?: string;
   /** It stands at the end of the card of savings. */
   readonly aboutSavings?: ComponentChildren;
 }
 
 export const Headline = (props: Props) => (
-  <Stats isLarge>
-    <SavingsStat {...props} />
-    <ParticipationStat {...props} />
-    <KeptCommitmentsStat {...props} />
-  </Stats>
+  <ChartsAreBrief.Provider value={props.href !== undefined}>
+    <Stats isLarge>
+      <SavingsStat {...props} />
+      <ParticipationStat {...props} />
+      <KeptCommitmentsStat {...props} />
+    </Stats>
+  </ChartsAreBrief.Provider>
 );
 
 const listMonths = ({ byMonth }: Props['of']) =>
@@ -119,12 +121,12 @@ function ParticipationStat({ of: results, periodName, before, isUnfinished, href
       {values.length > 1 && values.some(Boolean) && (
         <LineChart label={t('results.takenPart')} values={values} months={months} isSmall isWideOnly />
       )}
-      <small>{t('results.tookPartHelp')}</small>
+      {!href && <small>{t('results.tookPartHelp')}</small>}
     </Stat>
   );
 }
 
-function KeptCommitmentsStat({ of: results, counted, periodName, before }: Props) {
+function KeptCommitmentsStat({ of: results, counted, periodName, before, href }: Props) {
   const visit = useMemberVisit();
   const { t } = visit;
   const { k, n } = results.total.kept;
@@ -144,7 +146,7 @@ function KeptCommitmentsStat({ of: results, counted, periodName, before }: Props
       {n > 0 && values.length > 1 && (
         <LineChart {...{ label, values, texts }} months={listMonths(results)} isShare isSmall isWideOnly />
       )}
-      <small>{t('results.trust.help')}</small>
+      {!href && <small>{t('results.trust.help')}</small>}
     </Stat>
   );
 }

@@ -4,8 +4,10 @@
 import type { ComponentChildren } from 'preact';
 import { graphql, type ResultField } from '../../api/graphql';
 import type { Firm, MemberVisit } from '../../visit';
+import { nullIfUnavailable } from '../../api/unavailable';
+import { unlessWithheld } from '../../api/withheld';
 
-export const openedDocument = graphql(`
+const openedDocument = graphql(`
   query OpenedSuggestions {
     openedSuggestions {
       status
@@ -36,6 +38,19 @@ export const openedDocument = graphql(`
 `);
 
 export type Opened = ResultField<typeof openedDocument, 'openedSuggestions'>[number];
+
+export async function loadOpened(visit: MemberVisit): Promise<readonly Opened[]> {
+  if (!visit.who.association?.rules?.membersMayStart) return [];
+  const data = await visit.query(openedDocument, {}).catch(nullIfUnavailable);
+  return unlessWithheld(() => data?.openedSuggestions) ?? [];
+}
+
+/** The quantity with which a member answered the suggestion behind a joint action, while it can still take part. */
+export async function loadAnsweredQuantity(visit: MemberVisit, firm: Firm, actionId: string) {
+  const isAsked = ({ status, action, enterprise }: Opened) =>
+    status === 'READY' && action?.id === actionId && enterprise?.id === firm.id;
+  return (await loadOpened(visit)).find(isAsked)?.quantity?.value;
+}
 
 /** Renders the terms of the joint action `id`, and the form with which a member acts on its answer to a suggestion. */
 export type SuggestedForm = (visit: MemberVisit, firm: Firm, id: string, opened: Opened) => Promise<ComponentChildren>;

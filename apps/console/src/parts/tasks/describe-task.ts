@@ -20,6 +20,8 @@ export interface TaskWords {
   readonly as?: string | null | undefined;
   /** What a member is asked to do, if the title only names the joint action. */
   readonly go?: string | undefined;
+  /** The text of the button that a member's most urgent task has on Home. */
+  readonly button?: string | undefined;
   /** The joint action that a member's bill is for, or whose debt an officer pays. Pages show it in place of `go`. */
   readonly about?: string | undefined;
   /** Set if the title names a member that owes money. */
@@ -56,8 +58,9 @@ function chooseWords(visit: MemberVisit, task: Waiting): TaskWords {
   const request = enterprise ? t.optional(`request.${command}.action`) : undefined;
   // An invitation to a purchase, a fair or a sale shows its offer and price (the "deal") in place of that text.
   const deal = findDeal(visit, task);
-  if (deal) return { title: subjectName, go: dealInWords(visit, { ...deal, offer: deal.subtitle ?? deal.offer }) };
-  if (request) return { title: subjectName, go: joinWithDots(request, describeUnpriced(visit, task)) };
+  const words = { title: subjectName, button: request };
+  if (deal) return { ...words, go: dealInWords(visit, { ...deal, offer: deal.subtitle ?? deal.offer }) };
+  if (request) return { ...words, go: joinWithDots(request, describeUnpriced(visit, task)) };
   const hasKnownBuyer = subject?.__typename === 'JointSale' && Boolean(subject.promisesDueAt);
   const saleTitle = hasKnownBuyer ? t.optional(`sale.task.${command}`) : undefined;
   return {

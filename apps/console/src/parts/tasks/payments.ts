@@ -7,6 +7,7 @@ import { isAboveZero } from '../money/amounts';
 import { loadToPay, type ToPay } from '../money/to-pay.query';
 import { listToDos, toToDo, type ToDo } from './to-do';
 import type { Waiting } from './to-do.query';
+import { mergePayments } from './merged';
 
 /** Returns the member's id if the task is to pay a bill. Such a task names no command. */
 export const findPayer = ({ command, subject, enterprise }: Waiting) =>
@@ -27,8 +28,9 @@ export function nameBills(visit: MemberVisit, payment: ToPay, tasks: readonly Wa
 export async function loadToDos(visit: MemberVisit, tasks: readonly Waiting[]): Promise<ToDo[]> {
   const payers = uniq(tasks.flatMap((task) => findPayer(task) ?? []));
   const payments = await flatMapAsync(payers, (firm) => loadToPay(visit, firm));
-  return listToDos(visit, tasks, (task) => {
-    const toDo = toToDo(visit, task);
+  const merged = await mergePayments(visit, tasks);
+  return listToDos(visit, merged.tasks, (task) => {
+    const toDo = merged.findEntry(task) ?? toToDo(visit, task);
     const payment = payments.find((candidate) => isPaidBy(candidate, task));
     if (!toDo || !payment) return toDo;
     const { amount, dueAt, hasLaterBills, reportNote } = payment;

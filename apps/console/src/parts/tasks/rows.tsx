@@ -1,5 +1,5 @@
 // Tasks as the rows of a card.
-import { Badge, EmptyState, Task, Tasks } from '../../components';
+import { Badge, classes, EmptyState, Task, Tasks, useLook, type WithChildren } from '../../components';
 import { joinWithDots } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
 import { useVisit } from '../../visit';
@@ -29,17 +29,28 @@ export function Due({ at, isByDay, isFirst }: Readonly<{ at: string; isByDay: bo
 
 /**
  * The note below a title says what the task is `about` or, failing that, what to do (`go`). `as` adds the member for
- * which the viewer acts, or the joint action.
+ * which the viewer acts, or the joint action. With `hasButton`, the first task shows its button.
  */
-export const ToDos = ({ all: toDos }: { readonly all: readonly ToDo[] }) =>
-  toDos.length === 0 ? (
-    <EmptyState icon="check" title={useVisit().t('tasks.none')} />
-  ) : (
+export function ToDos({ all: toDos, hasButton }: { readonly all: readonly ToDo[]; readonly hasButton?: boolean }) {
+  if (toDos.length === 0) return <EmptyState icon="check" title={useVisit().t('tasks.none')} />;
+  return (
     <Tasks>
-      {toDos.map(({ due, isDueByDay = false, hasLaterBills = false, as, title, href, go, about, icon }) => (
-        <Task title={title} href={href} icon={icon ?? 'tasks'} note={joinWithDots(about ?? go, as)}>
-          {due && <Due at={due} isByDay={isDueByDay} isFirst={hasLaterBills} />}
-        </Task>
+      {toDos.map((toDo, index) => (
+        <Entry {...toDo} button={hasButton && index === 0 ? toDo.button : undefined} />
       ))}
     </Tasks>
   );
+}
+
+function Entry({ due, isDueByDay = false, hasLaterBills = false, as, title, href, go, about, button, ...mark }: ToDo) {
+  const note = joinWithDots(about ?? (go === button ? undefined : go), as);
+  return (
+    <Task title={title} href={href} icon={mark.icon ?? 'tasks'} tone={mark.tone} note={note}>
+      {due && <Due at={due} isByDay={isDueByDay} isFirst={hasLaterBills} />}
+      {button && <ButtonOfRow>{button}</ButtonOfRow>}
+    </Task>
+  );
+}
+
+/** The whole row is a link, so this only has to look like a button. */
+const ButtonOfRow = ({ children }: WithChildren) => <span class={classes('btn', useLook('primary'))}>{children}</span>;

@@ -98,6 +98,7 @@ export const toDoFields = graphql(
       command
       dueAt
       isPayout
+      dismissalId
       book {
         id
         title

@@ -19,6 +19,8 @@ export interface ToDo extends TaskWords {
   /** For an approval: the page that shows it and nothing else. Messages lead there. */
   readonly approvalHref?: string | undefined;
   readonly icon?: IconName | undefined;
+  /** Set if the entry is late, and says so in its own words. */
+  readonly tone?: 'bad';
 }
 
 const icons: Readonly<Partial<Record<string, IconName>>> = {

@@ -1,85 +1,67 @@
-// The fields of a purchase at a known price. Those that most purchases don't need are folded.
+// The fields of a purchase at a known price that the usual case does not need. They are folded.
 // `earlier` has the values of the purchase that is repeated or corrected. It is empty for a new purchase.
 import { range } from 'es-toolkit';
-import { Checkbox, FieldGroup, Hidden, Input, Stack } from '../../../components';
-import { EarlierPaper } from '../../../parts/corrections/earlier-paper';
+import { Checkbox, FieldGroup, FieldRow, FoldedFields, Input, ThirdPersonNotes } from '../../../components';
 import { quantitySteps } from '../../../parts/joint-actions/item-fields';
-import type { Named } from '../../../parts/pickers/parties';
+import type { loadSuppliers, Named } from '../../../parts/pickers/parties';
 import { useMemberVisit, useVisit } from '../../../visit';
 import { CostInputs } from '../cost-inputs';
-import { TaxRateFields } from '../terms-fields';
 import type { Earlier } from './earlier';
-import { findAddedSupplier } from '../add-supplier';
 import { beforeTax, isRegistered } from '../../../parts/money/registered';
 import { Cluster } from '../../../parts/pickers/clusters';
 
-interface FieldsProps {
+export interface FieldsProps {
   readonly earlier: Earlier;
+  /** The unit and the rate of tax of the group's last purchase. */
+  readonly last: { readonly unit?: string | undefined; readonly taxRate?: string | undefined };
   readonly currency: string;
-  readonly suppliers: readonly Named[];
+  readonly suppliers: Awaited<ReturnType<typeof loadSuppliers>>;
+  readonly supplierId: string | undefined;
   readonly members: readonly Named[];
   readonly clusters: readonly Named[];
 }
 
-export function Goods({ earlier: { item, supplier }, suppliers }: FieldsProps) {
-  const visit = useMemberVisit();
-  const { t, format } = visit;
-  const decimals = item?.unitDecimals ?? 0;
+export const usualDaysToOrder = 7;
+const usualDaysToPrepay = 3;
+
+function Freight({ earlier: { charges, freightTaxRate }, currency }: FieldsProps) {
+  const { t } = useVisit();
+  return (
+    <FieldRow>
+      <CostInputs list="charges" kinds={['FREIGHT']} costs={charges} currency={currency} />
+      <Input
+        name="freightTaxRate"
+        label={t('purchase.tax.FREIGHT')}
+        hint={t('purchase.tax.freightHint')}
+        value={freightTaxRate}
+      />
+    </FieldRow>
+  );
+}
+
+function Quantities({ earlier }: FieldsProps) {
+  const { t, format } = useVisit();
+  const decimals = earlier.item?.unitDecimals ?? 0;
   const steps = { ...quantitySteps(format), [decimals]: format.number((10 ** -decimals).toFixed(decimals)) };
+  const quantity = { unitFrom: 'item.unit', expected: null, required: false };
   return (
     <>
-      <Input
-        name="supplierId"
-        options={suppliers}
-        value={findAddedSupplier(visit, suppliers) ?? supplier?.id}
-        blank=""
-        required
-      />
-      <Input name="item.name" label={t('purchase.open.item')} value={item?.name} />
-      <Hidden values={{ 'item.specification': item?.specification ?? undefined }} />
-      <FieldGroup label={t('purchase.open.measure')}>
-        <Input name="item.unit" label={t('purchase.open.unit')} value={item?.unit} />
+      <FieldGroup label={t('purchase.known.quantity')}>
+        <Input name="minimumQuantity" label={t('purchase.known.least')} value={earlier.minimumQuantity} {...quantity} />
+        <Input name="maximumQuantity" label={t('purchase.known.most')} value={earlier.maximumQuantity} {...quantity} />
         <Input name="item.unitDecimals" label={t('purchase.open.quantityStep')} options={steps} value={`${decimals}`} />
       </FieldGroup>
+      <ThirdPersonNotes rule="ABOVE_LIMIT" />
     </>
   );
 }
 
-/**
- * A field asks for confirmation if the typed price is far from the earlier one. `expected: null` turns that off. The
- * question is useless if the earlier price was rejected, or if the price is compared with the price alone anyway.
- */
-const omitExpected = ({ isRejected, priceAlone }: Earlier) => (isRejected || priceAlone ? { expected: null } : {});
-
-export function Price({ earlier, currency }: FieldsProps) {
-  const { t, format } = useVisit();
-  const { tiers, charges, evidence } = earlier;
-  return (
-    <>
-      <FieldGroup label={t('purchase.known.together')}>
-        <Hidden values={{ 'tiers.0.from': format.typed(tiers?.[0]?.from ?? '0') }} />
-        <Input
-          name="tiers.0.unitPrice"
-          label={t('purchase.known.price', { currency })}
-          currency={currency}
-          value={tiers?.[0]?.unitPrice}
-          {...omitExpected(earlier)}
-          required
-        />
-        <CostInputs list="charges" kinds={['FREIGHT']} costs={charges} currency={currency} />
-      </FieldGroup>
-      <TaxRateFields rates={earlier} />
-      <EarlierPaper of={evidence} label={t('purchase.known.offer')} />
-    </>
-  );
-}
-
-export function Tiers({ earlier: { tiers = [] }, currency }: FieldsProps) {
+function Tiers({ earlier: { tiers = [] }, currency }: FieldsProps) {
   const { t, refused } = useVisit();
   return (
     <details open={tiers.length > 1 || Boolean(refused?.form.get('tiers.1.from'))}>
       <summary>{t('purchase.known.tiers')}</summary>
-      <Stack>
+      <div class="stack">
         {range(1, Math.max(4, tiers.length)).map((row) => (
           <FieldGroup label={t('purchase.fields.furtherTier')}>
             <Input name={`tiers.${row}.from`} label={t('purchase.known.tierFrom')} value={tiers[row]?.from} />
@@ -91,76 +73,33 @@ export function Tiers({ earlier: { tiers = [] }, currency }: FieldsProps) {
             />
           </FieldGroup>
         ))}
-      </Stack>
+      </div>
     </details>
   );
 }
 
-export function Comparison({ earlier, currency }: FieldsProps) {
-  const { t } = useVisit();
-  return (
-    <>
-      <FieldGroup label={t('purchase.known.alone')}>
-        <Input
-          name="priceAlone"
-          label={t('purchase.known.priceAlone', { currency })}
-          currency={currency}
-          value={earlier.priceAlone}
-          {...omitExpected(earlier)}
-        />
-        <Input
-          name="comparedAt"
-          day="start"
-          label={t('purchase.fields.quotedOn')}
-          hint={t('purchase.known.dateHint')}
-          value={earlier.comparedAt}
-        />
-      </FieldGroup>
-      <EarlierPaper name="comparisonEvidence" of={earlier.comparisonEvidence} label={t('purchase.known.receipt')} />
-      <small>{t('purchase.known.proof')}</small>
-    </>
-  );
-}
-
-const usualDaysToOrder = 7;
-const usualDaysToPrepay = 3;
-
-export function Orders({ earlier, currency }: FieldsProps) {
+function FurtherPrices({ earlier, currency }: FieldsProps) {
   const visit = useVisit();
   const { t, format } = visit;
-  const { commitmentsCloseAt: closesAt = '' } = earlier;
-  const deadline = closesAt > format.now ? { value: closesAt } : { text: format.fieldInDays(usualDaysToOrder) };
+  // A correction keeps the purchase's own `salesTax`. A new purchase follows the association's present rule.
+  const tax = 'salesTax' in earlier ? earlier : { isBeforeTax: isRegistered(visit) };
   return (
     <>
-      <FieldGroup label={t('purchase.known.quantity')}>
-        <Input
-          name="minimumQuantity"
-          label={t('purchase.known.least')}
-          value={earlier.minimumQuantity}
-          unitFrom="item.unit"
-          expected={null}
-        />
-        <Input
-          name="maximumQuantity"
-          label={t('purchase.known.most')}
-          value={earlier.maximumQuantity}
-          unitFrom="item.unit"
-          expected={null}
-        />
-      </FieldGroup>
-      {/* A correction keeps the purchase's own `salesTax`. A new purchase follows the association's present rule. */}
+      {/* A copied shop price is not today's, so its date has to be typed. */}
+      <Input
+        name="comparedAt"
+        day="start"
+        label={t('purchase.known.comparedAt')}
+        hint={t('purchase.known.proof')}
+        value={earlier.priceAlone ? earlier.comparedAt : format.now}
+      />
       <Input
         name="maximumUnitPrice"
-        label={beforeTax(
-          visit,
-          'salesTax' in earlier ? earlier : { isBeforeTax: isRegistered(visit) },
-          t('purchase.known.maximum', { currency }),
-        )}
+        label={beforeTax(visit, tax, t('purchase.known.maximum', { currency }))}
         hint={t('purchase.known.maximumHint')}
         currency={currency}
         value={earlier.maximumUnitPrice}
       />
-      <Input name="commitmentsCloseAt" day="end" label={t('purchase.open.orderUntil')} {...deadline} />
     </>
   );
 }
@@ -175,8 +114,8 @@ function PrepaymentDay({ commitmentsCloseAt = '', prepaymentDueAt, prepaymentSha
   return <Input name="prepayment.dueAt" day="end" label={t('purchase.open.prepaymentUntil')} {...day} />;
 }
 
-export function RareFields({ earlier, members, clusters }: FieldsProps) {
-  const { t, refused } = useVisit();
+function RareTerms({ earlier, members, clusters }: FieldsProps) {
+  const { t } = useMemberVisit();
   const { title, minimumMembers, packSize, prepaymentShare, supplierMemberId } = earlier;
   const paymentTimes = t.labels('tender.bid.paymentTerms', [
     'ON_DELIVERY',
@@ -185,23 +124,37 @@ export function RareFields({ earlier, members, clusters }: FieldsProps) {
     'IN_60_DAYS',
   ]);
   return (
-    <details open={[refused, title, minimumMembers, packSize, prepaymentShare, supplierMemberId].some(Boolean)}>
-      <summary>{t('purchase.known.more')}</summary>
-      <Stack>
-        <Input name="title" value={title} />
-        <Cluster label={t('purchase.open.cluster')} of={clusters} value={earlier.clusterId} />
-        <Input name="supplierMemberId" options={members} value={supplierMemberId} blank="" />
-        <Input name="payment" options={paymentTimes} value={earlier.payment} blank="" />
-        <Input name="minimumMembers" value={minimumMembers} />
-        <Input name="packSize" hint={t('purchase.open.packSizeHint')} value={packSize} expected={null} />
-        <FieldGroup label={t('purchase.open.prepayment')}>
-          <Input name="prepayment.share" label={t('purchase.open.prepaymentShare')} value={prepaymentShare} />
-          <PrepaymentDay {...earlier} />
-        </FieldGroup>
-        <Checkbox name="prepayment.waivedForGoodRecord" checked={earlier.waivedForGoodRecord ?? false}>
-          {t('purchase.open.waivedForGoodRecord')}
-        </Checkbox>
-      </Stack>
-    </details>
+    <FoldedFields
+      title={t('purchase.known.more')}
+      isOpen={[title, minimumMembers, packSize, prepaymentShare, supplierMemberId].some(Boolean)}
+    >
+      <Input name="title" value={title} />
+      <Cluster label={t('purchase.open.cluster')} of={clusters} value={earlier.clusterId} />
+      <Input name="supplierMemberId" options={members} value={supplierMemberId} blank="" />
+      <ThirdPersonNotes rule="SUPPLIER" />
+      <Input name="payment" options={paymentTimes} value={earlier.payment} blank="" />
+      <Input name="minimumMembers" value={minimumMembers} />
+      <Input name="packSize" hint={t('purchase.open.packSizeHint')} value={packSize} expected={null} />
+      <FieldGroup label={t('purchase.open.prepayment')}>
+        <Input name="prepayment.share" label={t('purchase.open.prepaymentShare')} value={prepaymentShare} />
+        <PrepaymentDay {...earlier} />
+      </FieldGroup>
+      <Checkbox name="prepayment.waivedForGoodRecord" checked={earlier.waivedForGoodRecord ?? false}>
+        {t('purchase.open.waivedForGoodRecord')}
+      </Checkbox>
+    </FoldedFields>
+  );
+}
+
+/** A purchase that is repeated or corrected shows them all, since it has copied their values. */
+export function RareFields(props: FieldsProps) {
+  const { t, draft } = useVisit();
+  const hasCopiedValues = props.earlier.item !== undefined || Boolean(draft?.values.has('minimumQuantity'));
+  return (
+    <FoldedFields title={t('purchase.known.rare')} isOpen={hasCopiedValues}>
+      {[Freight, Quantities, FurtherPrices, Tiers, RareTerms].map((Fields) => (
+        <Fields {...props} />
+      ))}
+    </FoldedFields>
   );
 }

@@ -1,84 +1,79 @@
 // The one form that opens, repeats and corrects a purchase at a known price.
-import { uniqBy } from 'es-toolkit';
 import { withQuery } from '../../../address/with-query';
 import { graphql } from '../../../api/graphql';
 import { maySend } from '../../../api/mutations';
-import { Card, Form, Input, MenuForm, Notice, Row } from '../../../components';
+import { Card, Notice } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { bookValue } from '../../../parts/joint-actions/book';
 import { withHeader } from '../../../parts/page-content';
 import { loadClusters } from '../../../parts/pickers/clusters';
-import { foundSupplierFields, FindSupplier, searchedSupplier } from '../../../parts/pickers/find-supplier';
 import { membersByName } from '../../../parts/pickers/members-by-name';
-import { onlyActive } from '../../../parts/pickers/parties';
-import { useMemberVisit, type MemberVisit } from '../../../visit';
+import { loadSuppliers, onlyActive } from '../../../parts/pickers/parties';
+import { answerScript } from '../../../parts/records/live-form';
+import type { MemberVisit } from '../../../visit';
 import { loadEarlierPurchase, readWholePurchase, type Earlier } from './earlier';
-import { Comparison, Goods, Orders, Price, RareFields, Tiers } from './fields';
-import { linkWithAddedSupplier } from '../add-supplier';
+import { RareFields } from './fields';
+import { loadPreview } from './preview';
+import { UsualFields } from './usual-fields';
 import { loadSuggestionToOpen, OpeningForm } from '../../../parts/suggestions/opening';
 
-const suppliersDocument = graphql(
-  `
-    query SuppliersToBuyFrom($supplier: String) {
-      suppliers(first: 100, search: $supplier, isBuyer: false) {
-        ...FoundSuppliers
+const lastDocument = graphql(`
+  query LastPurchase {
+    bulkPurchases(first: 1) {
+      nodes {
+        item {
+          unit
+        }
+        terms {
+          taxRate
+        }
       }
     }
-  `,
-  [foundSupplierFields],
-);
+  }
+`);
+
+async function loadLastPurchase({ query }: MemberVisit) {
+  const [last] = (await query(lastDocument)).bulkPurchases?.nodes ?? [];
+  return { unit: last?.item.unit, taxRate: last?.terms.taxRate ?? undefined };
+}
+
+/** Answers the script that asks for the form's last line. Returns undefined for any other request. */
+export const answerPreview = async (visit: MemberVisit) =>
+  visit.form?.get('ask') === 'outputs' ? answerScript(await loadPreview(visit, visit.form)) : undefined;
 
 /** @param purchaseId the purchase that is corrected */
 export async function buildPriceForm(visit: MemberVisit, earlier: Earlier, purchaseId?: string) {
   const { t, linkTo, who } = visit;
-  const { suppliers: found } = await visit.query(suppliersDocument, { supplier: searchedSupplier(visit) });
-  const candidates = [...(found?.nodes ?? []), ...(earlier.supplier ? [earlier.supplier] : [])];
-  const suppliers = onlyActive(uniqBy(candidates, ({ id }) => id));
-  if (suppliers.length === 0 && !searchedSupplier(visit)) return <AddSupplier isFirst />;
-  const clusters = purchaseId ? [] : await loadClusters(visit);
+  const suppliers = await loadSuppliers(visit);
+  const [onlySupplier, otherSupplier] = onlyActive(suppliers).filter(({ isBuyer }) => !isBuyer);
   const props = {
     earlier,
+    last: earlier.item ? {} : await loadLastPurchase(visit),
     suppliers,
-    clusters,
+    supplierId: earlier.supplier?.id ?? (otherSupplier ? undefined : onlySupplier?.id),
+    clusters: purchaseId ? [] : await loadClusters(visit),
     members: await membersByName(visit),
     currency: who.association?.currency ?? '',
   };
   return (
     <Card>
-      <AddSupplier />
-      <FindSupplier of={found} />
       <OpeningForm
         mutation="buyAtKnownPrice"
         suggestion={await loadSuggestionToOpen(visit, 'PURCHASE')}
         values={purchaseId ? { purchaseId, isCorrection: 'true' } : bookValue(visit)}
         submit={t('common.sendForApproval')}
         then={linkTo('purchases', purchaseId ?? '{id}')}
+        notesAtFields={['SUPPLIER', 'ABOVE_LIMIT']}
       >
-        {[Goods, Price, Tiers, Comparison, Orders, RareFields].map((Fields) => (
-          <Fields {...props} />
-        ))}
+        <UsualFields {...props} />
+        <RareFields {...props} />
+        <p class="live with-script">
+          <output id="deal" />{' '}
+          <small>
+            <output id="defaults" />
+          </small>
+        </p>
       </OpeningForm>
-    </Card>
-  );
-}
-
-/** Without a supplier, this form comes first, so that nobody fills in the purchase in vain. */
-function AddSupplier({ isFirst = false }) {
-  const visit = useMemberVisit();
-  const { t } = visit;
-  const title = t('people.suppliers.add');
-  const name = <Input name="name" label={t('common.supplier')} />;
-  const form = { mutation: 'registerSupplier', values: bookValue(visit), submit: title, children: name } as const;
-  const nextPage = linkWithAddedSupplier(visit);
-  if (!isFirst)
-    return (
-      <Row>
-        <MenuForm title={title} {...form} then={nextPage} button="plain" />
-      </Row>
-    );
-  return (
-    <Card title={t('purchase.known.firstSupplier')}>
-      <Form {...form} then={nextPage} />
     </Card>
   );
 }
@@ -109,6 +104,8 @@ async function offerRejectedCorrection({ query, t, linkTo, draft }: MemberVisit,
 
 export async function correctPrice(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, linkTo } = visit;
+  const preview = await answerPreview(visit);
+  if (preview) return preview;
   const purchase = await loadEarlierPurchase(visit, id);
   if (!purchase || !maySend(purchase, 'buyAtKnownPrice')) return undefined;
   const back = [linkTo('purchases', id), purchase.title] as const;

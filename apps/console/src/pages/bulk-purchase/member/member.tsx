@@ -20,13 +20,17 @@ import { membersCanAnswer, PurchaseStages, ExpectedDelivery } from '../stage';
 import { withHeader } from '../../../parts/page-content';
 import { beforeTax } from '../../../parts/money/registered';
 import { describePurchase } from '../../../parts/deals/deal';
+import { loadAnsweredQuantity } from '../../../parts/suggestions/opened.query';
+import { loadDismissButton } from '../../../parts/tasks/dismissal';
 
 /**
  * The page of a purchase as a member sees it. It shows the price, the time left to change the answer, and whether the
  * purchase goes ahead. The member's answer is at first a request for a quantity, and later a binding order.
  */
 export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string): Promise<PageContent | undefined> {
-  const loaded = await loadPurchase(visit, firm, id, readQuantity(visit));
+  const isUntouched = !visit.form && !visit.address.searchParams.has('quantity');
+  const quantity = isUntouched ? await loadAnsweredQuantity(visit, firm, id) : readQuantity(visit);
+  const loaded = await loadPurchase(visit, firm, id, quantity);
   if (!loaded) return undefined;
   const { pageData, proposals } = loaded;
   const { purchase } = pageData;
@@ -66,7 +70,10 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
       {mayAnswer && approvals}
       {!showsOtherQuantity && <Prepayment {...pageData} isWrittenOff={isWrittenOff} />}
       {purchase.collection && isBuyer(purchase) && (
-        <Card title={visit.t('purchase.collection.title')}>{purchase.collection}</Card>
+        <Card title={visit.t('purchase.collection.title')}>
+          <p>{purchase.collection}</p>
+          {purchase.phase !== 'CLOSED' && (await loadDismissButton(visit, firm, id, 'goods'))}
+        </Card>
       )}
       <Pool {...pageData} />
       <Terms {...pageData} />
@@ -175,7 +182,13 @@ export function Terms({ isBare, ...pageData }: Parts & { readonly isBare?: boole
     ...listPrepaymentTerms(visit, quote.prepayment),
   ];
   const list = <Checks of={sentences.map((text) => text && { tone: 'good', text })} />;
-  return isBare ? list : <Card title={t('purchase.terms.title')}>{list}</Card>;
+  if (!isBare) return <Card title={t('purchase.terms.title')}>{list}</Card>;
+  return (
+    <details>
+      <summary>{t('purchase.terms.title')}</summary>
+      {list}
+    </details>
+  );
 }
 
 /** The form with which a member withdraws its answer. A member with nothing to withdraw gets the form to decline. */

@@ -17,20 +17,24 @@ export const suggestedOrder: SuggestedForm = async (visit, firm, id, opened) => 
   const submit = nameButton(visit, pageData);
   if (!opened.quantity || !submit) return <AskForQuantity {...pageData} />;
   return (
-    <Form
-      mutation={mutation}
-      values={{ purchaseId: id, enterpriseId: firm.id }}
-      unguarded="confirmsShown"
-      then={visit.linkAs(firm.id, 'purchases', id)}
-      submit={submit}
-      look="plain"
-    >
-      <p>{dealInWords(visit, describePurchase(visit, pageData.purchase))}</p>
+    <>
+      <Form
+        mutation={mutation}
+        values={{ purchaseId: id, enterpriseId: firm.id }}
+        unguarded="confirmsShown"
+        then={visit.linkAs(firm.id, 'purchases', id)}
+        submit={submit}
+      >
+        <p>{dealInWords(visit, describePurchase(visit, pageData.purchase))}</p>
+        <Hidden
+          values={{
+            ...buildHiddenValues(visit, pageData),
+            'quantity.value': visit.format.typed(opened.quantity.value),
+          }}
+        />
+      </Form>
       <Terms {...pageData} isBare />
-      <Hidden
-        values={{ ...buildHiddenValues(visit, pageData), 'quantity.value': visit.format.typed(opened.quantity.value) }}
-      />
-    </Form>
+    </>
   );
 };
 

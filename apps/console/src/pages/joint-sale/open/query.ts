@@ -1,29 +1,18 @@
 // Loads what the form for a new sale needs: the buyers, the rate of tax, and the earlier sale that it copies, if any.
 import { graphql } from '../../../api/graphql';
 import { loadClusters } from '../../../parts/pickers/clusters';
-import { searchedSupplier } from '../../../parts/pickers/find-supplier';
+import { loadSuppliers } from '../../../parts/pickers/parties';
 import type { MemberVisit } from '../../../visit';
 import { termsFields } from '../fields.query';
 import { loadPastSale } from './past-sale';
 import { priceFields } from '../../../parts/deals/deal.query';
 
-const buyersDocument = graphql(`
-  query BuyersOfNewSale($supplier: String) {
+const taxDocument = graphql(`
+  query TaxOfNewSale {
     association {
       currency
       rules {
         salesTax
-      }
-    }
-    suppliers(first: 100, search: $supplier) {
-      pageInfo {
-        hasNextPage
-      }
-      nodes {
-        id
-        name
-        status
-        isBuyer
       }
     }
   }
@@ -86,7 +75,8 @@ const loadEarlier = async (visit: MemberVisit, id: string) =>
 export async function loadOpening(visit: MemberVisit) {
   const id = visit.address.searchParams.get('from');
   const earlier = id ? await loadEarlier(visit, id) : undefined;
-  const { association, suppliers } = await visit.query(buyersDocument, { supplier: searchedSupplier(visit) });
+  const { association } = await visit.query(taxDocument);
+  const suppliers = await loadSuppliers(visit);
   if (earlier === null || !association) return undefined;
   const salesTax = association.rules?.salesTax ?? '0';
   return { earlier, suppliers, salesTax, currency: association.currency, clusters: await loadClusters(visit) };

@@ -1,6 +1,6 @@
 // The fields of a new sale's goods and terms. Terms without a field have the API's defaults, or those of a copied sale.
 import { range } from 'es-toolkit';
-import { FieldGroup, Hidden, Input } from '../../../components';
+import { FieldGroup, FieldRow, Hidden, Input, type WithChildren } from '../../../components';
 import { quantitySteps } from '../../../parts/joint-actions/item-fields';
 import { Cluster } from '../../../parts/pickers/clusters';
 import { useMemberVisit, useVisit } from '../../../visit';
@@ -11,13 +11,17 @@ import type { Opening } from './query';
 export const listGradeIndexes = ({ earlier }: Opening): number[] =>
   range(Math.max(3, earlier?.terms.grades.length ?? 0));
 
-export function GoodsFields({ earlier, clusters }: Opening) {
+/** The children stand beside the goods. */
+export function GoodsFields({ earlier, clusters, children }: Opening & WithChildren) {
   const { t } = useVisit();
   return (
     <>
       <Cluster label={t('purchase.open.cluster')} of={clusters} value={earlier?.cluster?.id} />
-      <Input name="item.name" label={t('purchase.open.item')} value={earlier?.item.name} />
-      <div class="pair">
+      <FieldRow>
+        <Input name="item.name" label={t('purchase.open.item')} value={earlier?.item.name} />
+        {children}
+      </FieldRow>
+      <FieldRow>
         <Input
           name="terms.target"
           unitFrom="item.unit"
@@ -26,7 +30,7 @@ export function GoodsFields({ earlier, clusters }: Opening) {
           expected={null}
         />
         <Input name="item.unit" label={t('purchase.open.unit')} value={earlier?.item.unit} />
-      </div>
+      </FieldRow>
     </>
   );
 }

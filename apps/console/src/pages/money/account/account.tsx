@@ -1,7 +1,16 @@
 // A member's own money page. It shows which bills the member has to pay, where to pay them, and the history of the
 // member's account.
 import { days, groupBy, millisecondsBetween } from '@jointly/kernel';
-import { Card, EmptyState, LinkButton, MenuLink, Notice, Table, type TableColumns } from '../../../components';
+import {
+  Card,
+  EmptyState,
+  FinishedStage,
+  LinkButton,
+  MenuLink,
+  Notice,
+  Table,
+  type TableColumns,
+} from '../../../components';
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
 import { isClosed, useMemberVisit, type Firm, type MemberVisit } from '../../../visit';
@@ -25,6 +34,7 @@ import { ReportAllForm, ReportForms, ReportLink, ReportStatus } from './report-p
 import { loadMemberDebts } from '../../../parts/member-debts/balances';
 import { withHeader } from '../../../parts/page-content';
 import { isAboveZero, isZero } from '../../../parts/money/amounts';
+import { loadOwnSplits } from '../../../parts/splits/own';
 
 export async function account(visit: MemberVisit, firm: Firm): Promise<PageContent> {
   const { t, linkAs, address } = visit;
@@ -44,7 +54,7 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
     <>
       {linksToBooks(visit, consortiumList)}
       <LinkButton href={linkAs(firm.id, 'invoices')}>{t('invoices.title')}</LinkButton>
-      <LinkButton href={linkAs(firm.id, 'print', 'statement', firm.id)}>{t('print.statementTitle')}</LinkButton>
+      <LinkButton href={linkAs(firm.id, 'print', 'statement', firm.id)}>{t('money.statement.short')}</LinkButton>
     </>
   );
   return withHeader(
@@ -68,7 +78,7 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
       <Credit balance={latest?.nodes[0]?.balance} />
       {payments.map((payment) => (
         <>
-          <PayTo of={payment} isCodeOpen />
+          <PayTo of={payment} />
           {!isClosed(visit) && (
             <ReportAllForm payment={payment} bills={listBills(payment).filter(({ dispute }) => !dispute)} />
           )}
@@ -76,27 +86,35 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
         </>
       ))}
       {memberDebts.cards}
+      {await loadOwnSplits(visit)}
       {await Promise.all(consortiumList.map((consortium) => loadConsortiumAccountCard(visit, firm, consortium)))}
       {await Promise.all(consortiumList.map((consortium) => ownCapital(visit, firm, consortium)))}
       {memberStatement && nodes.length > 0 && (
-        <Table
+        <FinishedStage
           title={t('money.history')}
-          rows={{ ...memberStatement, nodes }}
-          columns={historyColumns(visit, firm)}
-          menu={(entry) => offerDispute(visit, firm, entry)}
-        />
+          outcome=""
+          isOpen={bills.length === 0 || variables.after !== null}
+          isFlush
+        >
+          <Table
+            name={t('money.history')}
+            rows={{ ...memberStatement, nodes }}
+            columns={historyColumns(visit, firm)}
+            menu={(entry) => offerDispute(visit, firm, entry)}
+          />
+        </FinishedStage>
       )}
     </>,
   );
 }
 
-/** Whether money that the member was owed was written off in the last 90 days, and this was not reversed. */
+/** Whether money that the member was owed was written off in the last 30 days, and this was not reversed. */
 const isCreditWrittenOff = ({ format }: MemberVisit, { kind, correctsDay, amount, item, at }: Entry): boolean =>
   kind === 'WRITE_OFF' &&
   !correctsDay &&
   isAboveZero(amount) &&
   isAboveZero(item?.amount) &&
-  millisecondsBetween(at, format.now) < days(90);
+  millisecondsBetween(at, format.now) < days(30);
 
 /** Returns the name of a bill, which says what it is for. A joining fee and an opening balance also name their kind. */
 function nameBill(visit: MemberVisit, { kind, ...bill }: Bill): string {
@@ -109,9 +127,12 @@ function Bills({ firm, payment, bills }: { firm: Firm; payment: ToPay; bills: re
   const visit = useMemberVisit();
   const { t, linkAs } = visit;
   const { book, isAllEntered } = payment;
+  // With more bills, one button reports them all, and each has that step in its menu.
+  const mayReport = !isAllEntered && !isClosed(visit);
+  const hasLinks = mayReport && bills.length <= 2;
   const menu = (bill: Bill) => (
     <>
-      <ReportForms {...bill} />
+      <ReportForms {...bill} isInMenu={mayReport && !hasLinks} />
       <MenuLink
         href={linkAs(firm.id, 'disputes', bill.id)}
         label={t(bill.dispute ? 'money.viewDispute' : 'money.reportProblem')}
@@ -131,12 +152,11 @@ function Bills({ firm, payment, bills }: { firm: Firm; payment: ToPay; bills: re
           href: ({ memberInvoice }) => (memberInvoice ? linkAs(firm.id, 'invoices', memberInvoice.id) : undefined),
         },
         open: { label: t('money.columns.open'), value: 'open', place: 'key' },
-        report: !isAllEntered &&
-          !isClosed(visit) && {
-            label: t('money.notice.title'),
-            cell: (bill) => <ReportLink {...bill} />,
-            place: 'end',
-          },
+        report: hasLinks && {
+          label: t('money.notice.title'),
+          cell: (bill) => <ReportLink {...bill} />,
+          place: 'end',
+        },
       }}
       menu={menu}
     />

@@ -38,7 +38,7 @@ export function ReportStatus({ name, bills }: { readonly name: string; readonly 
 }
 
 /** The form that `ReportLink` opens, or the entries of a bill's menu that correct and withdraw the report. */
-export function ReportForms(bill: Bill) {
+export function ReportForms(bill: Bill & { readonly isInMenu: boolean }) {
   const { t } = useVisit();
   const { id: itemId, paymentNotice: notice } = bill;
   if (mayReport(bill)) return <ReportForm {...bill} />;
@@ -78,7 +78,12 @@ function CorrectForm({ itemId, notice }: { readonly itemId: string; readonly not
   );
 }
 
-function ReportForm({ id: itemId, open: { amount, currency }, paymentNotice }: Bill) {
+function ReportForm({
+  id: itemId,
+  open: { amount, currency },
+  paymentNotice,
+  isInMenu,
+}: Bill & { readonly isInMenu: boolean }) {
   const { t } = useVisit();
   return (
     <MenuForm
@@ -86,7 +91,7 @@ function ReportForm({ id: itemId, open: { amount, currency }, paymentNotice }: B
       title={t('money.notice.iHavePaid')}
       note={t('money.notice.help')}
       row={itemId}
-      isLinkedElsewhere
+      isLinkedElsewhere={!isInMenu}
       values={{ itemId }}
       submit={t('money.notice.submit')}
       done={t(paymentNotice ? 'money.notice.doneAgain' : 'money.notice.done')}

@@ -1,4 +1,5 @@
 // The pages on which a bookkeeper ticks what was paid: in one joint action, or on one side of a book.
+import { mapAsync, uniq } from 'es-toolkit';
 import { readParameter } from '../../../address/parameters';
 import { Card, EmptyState, Field, Notice } from '../../../components';
 import { findConsortiumId } from '../../../parts/joint-actions/book';
@@ -20,8 +21,10 @@ export async function paymentsOfAction(visit: MemberVisit, actionId: string) {
   const selection = { actionId, book: keepsBooks(visit) ? null : (consortiumId ?? null) };
   const debts = [...(await loadOpenDebts(visit, selection)), ...(await loadRefunds(visit, selection))];
   // The founders of a consortium pay into the association's book, so the debts say which book it is.
-  const nextDebt = debts.find(isLeftToEnter) ?? debts[0];
-  const book = await loadBook(visit, nextDebt ? nextDebt.book?.id : consortiumId);
+  const bookIds = uniq([...debts.filter(isLeftToEnter), ...debts].map((debt) => debt.book?.id));
+  const books = await mapAsync(debts.length > 0 ? bookIds : [consortiumId], (id) => loadBook(visit, id));
+  const book = books.find(({ mayRecord }) => mayRecord);
+  if (!book) return undefined;
   const debtsInBook = debts.filter((debt) => debt.book?.id === book.consortium);
   const page = await tickPage(visit, { book, debts: debtsInBook, back, actionId });
   return page && withBookOwnerShown(book, page);

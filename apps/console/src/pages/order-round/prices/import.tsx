@@ -4,20 +4,7 @@ import { orThrow } from '@jointly/kernel';
 import { measureOf, prices, type ListedArticle } from '@jointly/tables';
 import { Decimal } from 'decimal.js';
 import { graphql } from '../../../api/graphql';
-import {
-  Card,
-  EmptyState,
-  Field,
-  FollowUpText,
-  FollowUpTick,
-  IfSendable,
-  Input,
-  LinkButton,
-  MenuForm,
-  Notice,
-  Row,
-  type TableColumns,
-} from '../../../components';
+import { FollowUpText, FollowUpTick, IfSendable, Notice, type TableColumns } from '../../../components';
 import { readText } from '../../../forms/form-text';
 import type { Page } from '../../../page';
 import { bookValue } from '../../../parts/joint-actions/book';
@@ -26,7 +13,8 @@ import { ListPreview, takenRows, type TakenRow } from '../../../parts/lists/list
 import { choicesAsInput, loadList, type LoadedList } from '../../../parts/lists/load-list';
 import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { withHeader } from '../../../parts/page-content';
-import { loadActiveSuppliers, type Named } from '../../../parts/pickers/parties';
+import { loadSuppliers, onlyActive } from '../../../parts/pickers/parties';
+import { findOrRegister, readSupplierName, SupplierField } from '../../../parts/pickers/typed-supplier';
 import { findOwnCode } from '../../../texts/article-code';
 import { joinWithDots } from '../../../texts/join';
 import { useVisit, type MemberVisit } from '../../../visit';
@@ -179,27 +167,38 @@ function HighShopPrices({ rows }: { readonly rows: readonly TakenRow<ListedArtic
   );
 }
 
-/** Returns the form that asks for a list or, once a readable list was sent, its preview. */
-async function importForm(visit: MemberVisit, suppliers: Named[]) {
-  const { t, format, linkTo, form, address, who } = visit;
+/** Finds the supplier whose list it is. A new name is registered, since the list's columns are remembered for it. */
+async function findSupplier(visit: MemberVisit, suppliers: Awaited<ReturnType<typeof loadSuppliers>>) {
+  const { form, address } = visit;
+  const name = form && readSupplierName(form);
+  if (name) {
+    const id = await findOrRegister(visit, name);
+    return typeof id === 'string' ? { id, name } : visit.format.refusal(id);
+  }
   const supplierId = (form && readText(form, 'supplierId')) || address.searchParams.get('supplier');
-  const onlySupplier = suppliers.length === 1 ? suppliers[0] : undefined;
-  const supplier = suppliers.find(({ id }) => id === supplierId) ?? onlySupplier;
+  const [onlySupplier, otherSupplier] = onlyActive(suppliers);
+  return suppliers.find(({ id }) => id === supplierId) ?? (otherSupplier ? undefined : onlySupplier);
+}
+
+/** Returns the form that asks for a list or, once a readable list was sent, its preview. */
+async function importForm(visit: MemberVisit) {
+  const { t, format, linkTo, who } = visit;
+  const suppliers = await loadSuppliers(visit);
+  const found = await findSupplier(visit, suppliers);
+  const supplier = typeof found === 'object' ? found : undefined;
   const { currency } = orThrow(who.association, 'the association');
   const list = supplier && (await loadPrices(visit, supplier.id, currency));
-  const fault = typeof list === 'string' ? list : undefined;
+  const fault = [found, list].find((result) => typeof result === 'string');
   const isListRead = typeof list === 'object';
   if (!supplier || !isListRead) {
     return (
       <IfSendable mutation="importPriceListFile" values={bookValue(visit)}>
         <ListForm label={t('round.import.file')} hint={t('round.import.columns')} accept=",.bnn" fault={fault}>
-          <Field
-            name="supplierId"
+          <SupplierField
             label={t('common.supplier')}
-            options={suppliers}
-            blank={supplier ? undefined : ''}
-            value={supplier?.id}
-            required
+            suppliers={suppliers}
+            chosenId={supplier?.id}
+            name={supplier?.name}
           />
         </ListForm>
       </IfSendable>
@@ -230,7 +229,7 @@ async function importForm(visit: MemberVisit, suppliers: Named[]) {
       of={withUsualFields(list)}
       mutation="importPriceListFile"
       values={{ supplierId: supplier.id, ...bookValue(visit), ...choicesAsInput(withLimits(list)) }}
-      then={linkTo('rounds', '{id}')}
+      then={agreement ? linkTo('rounds', '{id}') : linkTo('rounds', '{id}', 'propose')}
       columns={articleColumns(visit, currency)}
       title={t('round.prices.of', { supplier: format.name(supplier) })}
       submit={count > 0 && submit}
@@ -245,26 +244,6 @@ async function importForm(visit: MemberVisit, suppliers: Named[]) {
 
 export const importPage: Page = async (visit) => {
   const { t, linkTo } = visit;
-  const suppliers = await loadActiveSuppliers(visit);
-  // `visit.book` is the consortium that the page is about. It is not set on the association's own pages.
-  const isForConsortium = Boolean(visit.book);
-  const addSupplier = isForConsortium ? (
-    <Row>
-      <MenuForm
-        title={t('step.registerSupplier.title')}
-        mutation="registerSupplier"
-        values={bookValue(visit)}
-        submit={t('step.registerSupplier.submit')}
-        button={suppliers.length > 0 ? 'plain' : 'primary'}
-      >
-        <Input name="name" label={t('common.name')} />
-      </MenuForm>
-    </Row>
-  ) : (
-    <LinkButton href={linkTo('people', 'suppliers')} look="primary">
-      {t('common.addSupplier')}
-    </LinkButton>
-  );
   return withHeader(
     {
       title: t('round.import.title'),
@@ -272,16 +251,6 @@ export const importPage: Page = async (visit) => {
       note: t('round.import.about'),
       isNarrow: !visit.form,
     },
-    suppliers.length === 0 ? (
-      <Card>
-        <EmptyState icon="truck" title={t('round.import.noSupplier')} action={addSupplier} />
-      </Card>
-    ) : (
-      <>
-        {await importForm(visit, suppliers)}
-        {/* A consortium's officers don't have the page of suppliers. */}
-        {isForConsortium && !visit.form && addSupplier}
-      </>
-    ),
+    await importForm(visit),
   );
 };

@@ -6,7 +6,7 @@ import { orThrow } from '@jointly/kernel';
 import { Decimal } from 'decimal.js';
 import { median } from 'es-toolkit';
 import { graphql } from '../../../api/graphql';
-import { Checkbox, Facts, FieldGroup, Form, Input, Notice } from '../../../components';
+import { Checkbox, Facts, FieldGroup, FieldRow, FoldedFields, Form, Input } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { lastMomentBefore } from '../../../texts/moments';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
@@ -74,29 +74,38 @@ async function suggestSlipFrom({ query }: MemberVisit, id: string): Promise<stri
   return new Decimal(medianPrice * 2).toSignificantDigits(1).ceil().toFixed();
 }
 
-function TermsFields({ terms, slipFrom }: { readonly terms: Terms | undefined; readonly slipFrom: string }) {
-  const { t, format, who, book } = useMemberVisit();
-  const moneyProps = (name: 'ceiling' | 'minimumOrder' | 'freight' | 'freeFrom' | 'slipFrom') => ({
-    name: `terms.${name}`,
-    currency: orThrow(who.association, 'the association').currency,
-    value: terms?.[name],
-  });
+type MoneyTerm = 'ceiling' | 'minimumOrder' | 'freight' | 'freeFrom' | 'slipFrom';
+
+function useMoneyProps(terms: Terms | undefined) {
+  const { currency } = orThrow(useMemberVisit().who.association, 'the association');
+  return (name: MoneyTerm) => ({ name: `terms.${name}`, currency, value: terms?.[name] });
+}
+
+function UsualTerms({ terms }: { readonly terms: Terms | undefined }) {
+  const { t } = useVisit();
+  const moneyProps = useMoneyProps(terms);
+  const payments = t.labels('round.terms.pay', ['BEFORE_LOADING', 'ON_DELIVERY', 'IN_30_DAYS', 'IN_60_DAYS']);
+  return (
+    <>
+      <FieldRow areWide>
+        <Input {...moneyProps('ceiling')} label={t('round.terms.ceiling')} hint={t('round.terms.ceilingHint')} />
+        <Input {...moneyProps('freight')} label={t('round.terms.freight')} hint={t('round.terms.freightHint')} />
+      </FieldRow>
+      <Input name="terms.payment" options={payments} value={terms?.payment ?? 'IN_30_DAYS'} />
+    </>
+  );
+}
+
+function RareTerms({ terms, slipFrom }: { readonly terms: Terms | undefined; readonly slipFrom: string }) {
+  const { t, format, book } = useMemberVisit();
+  const moneyProps = useMoneyProps(terms);
   const areTermsStillValid = terms && Date.parse(terms.expiresAt) > Date.parse(format.now);
   const lastDay = areTermsStillValid
     ? format.field(lastMomentBefore(terms.expiresAt))
     : format.fieldInDays(usualDaysValid);
-  const payments = t.labels('round.terms.pay', ['BEFORE_LOADING', 'ON_DELIVERY', 'IN_30_DAYS', 'IN_60_DAYS']);
   return (
     <>
-      <Input
-        {...moneyProps('ceiling')}
-        label={t('round.terms.ceiling')}
-        hint={t('round.terms.ceilingHint')}
-        size={14}
-      />
       <Input name="terms.expiresAt" day="end" text={lastDay} />
-      <Input {...moneyProps('freight')} label={t('round.terms.freight')} hint={t('round.terms.freightHint')} />
-      <Input name="terms.payment" options={payments} value={terms?.payment ?? 'IN_30_DAYS'} />
       <FieldGroup label={t('round.terms.optional')}>
         <Input {...moneyProps('minimumOrder')} label={t('round.terms.minimumOrder')} />
         <Input {...moneyProps('freeFrom')} label={t('round.terms.freeFrom')} />
@@ -161,16 +170,11 @@ function ProofFields() {
   const { t } = useVisit();
   return (
     <>
-      <Notice>{t('round.propose.shopProofHint')}</Notice>
-      <FieldGroup label={t('round.propose.shopPrices')}>
+      <FieldRow areWide>
         <Input name="pricesAlone.evidence" label={t('round.propose.shopProof')} />
-        <Input
-          name="pricesAlone.quotedAt"
-          day="start"
-          label={t('round.propose.shopDay')}
-          hint={t('round.propose.shopDayHint')}
-        />
-      </FieldGroup>
+        <Input name="pricesAlone.quotedAt" day="start" label={t('round.propose.shopDay')} />
+      </FieldRow>
+      <small>{t('round.propose.shopProofHint')}</small>
     </>
   );
 }
@@ -186,6 +190,17 @@ export async function proposePage(
   const back = linkTo('rounds', priceListId);
   const version = agreement && (findAgreementVersion(agreement, 'CURRENT') ?? agreement.versions[0]);
   const values = { priceListId, supplierId: supplier.id, code: agreement?.code, replacesFee: 'true' };
+  const usualCode = suggestCode(supplier.name ?? '');
+  const codeField = !agreement && (
+    <Input
+      name="code"
+      label={t('round.propose.code')}
+      hint={t('round.propose.codeHint')}
+      value={usualCode}
+      size={12}
+      autocapitalize="characters"
+    />
+  );
   return formPage(
     {
       title,
@@ -199,24 +214,16 @@ export async function proposePage(
       then={linkTo('rounds', '{id}')}
       cancel={back}
     >
-      {!agreement && (
-        <Input
-          name="code"
-          label={t('round.propose.code')}
-          hint={t('round.propose.codeHint')}
-          value={suggestCode(supplier.name ?? '')}
-          size={12}
-          autocapitalize="characters"
-        />
-      )}
-      <TermsFields terms={version?.terms} slipFrom={await suggestSlipFrom(visit, priceListId)} />
-      <Input
-        name="evidence"
-        label={t('round.propose.offer')}
-        {...(hasFile ? { hint: t('round.propose.offerIsFile') } : { required: true })}
-      />
-      <Input name="reason" label={t('round.propose.reason')} hint={t('round.propose.reasonHint')} />
+      {!usualCode && codeField}
+      <UsualTerms terms={version?.terms} />
+      {!hasFile && <Input name="evidence" label={t('round.propose.offer')} required />}
       {hasPricesAlone && <ProofFields />}
+      <FoldedFields title={t('round.propose.rare')} isOpen={version !== undefined}>
+        {usualCode && codeField}
+        <RareTerms terms={version?.terms} slipFrom={await suggestSlipFrom(visit, priceListId)} />
+        {hasFile && <Input name="evidence" label={t('round.propose.offer')} hint={t('round.propose.offerIsFile')} />}
+        <Input name="reason" label={t('round.propose.reason')} hint={t('round.propose.reasonHint')} />
+      </FoldedFields>
     </Form>,
   );
 }

@@ -1,14 +1,14 @@
-// A split is an expense that one member paid and shares with others. Home lists the member's own splits that wait for
+// A split is an expense that one member paid and shares with others. Home and Money list the member's own splits that wait for
 // approval, and its recent ones that were turned down, are objected to, or lack confirmations.
 import { daysAfter, type Instant } from '@jointly/kernel';
 import { Task, TaskCard } from '../../components';
-import { loadLatestSplits, type LatestSplit } from '../../parts/splits/latest';
+import { loadLatestSplits, type LatestSplit } from './latest';
 import { type MemberVisit, type Visit } from '../../visit';
 
 const mostOwnSplits = 3;
 const daysOnHome = 14;
 
-export async function loadSplits(visit: MemberVisit) {
+export async function loadOwnSplits(visit: MemberVisit) {
   const { t, firm, linkAs } = visit;
   if (!firm) return null;
   const { own } = await loadLatestSplits(visit, firm);

@@ -1,0 +1,52 @@
+// `/actions` lists what runs now, and leads to the kinds that the group uses. Old links of the form
+// `/actions/<id>/<command>` are redirected to the page that has the command's form.
+import { graphql } from '../../api/graphql';
+import type { Page } from '../../page';
+import { folders } from '../../parts/joint-actions/folders';
+import { movedForms } from './moved';
+import { Task, TaskCard } from '../../components';
+import type { PageContent } from '../../frame';
+import { loadRunningNow } from '../../parts/joint-actions/running';
+import { withHeader } from '../../parts/page-content';
+import type { MemberVisit } from '../../visit';
+
+const document = graphql(`
+  query KindOfAction($id: ID!) {
+    node(id: $id) {
+      __typename
+    }
+  }
+`);
+
+const hasFolder = (type: string): type is keyof typeof folders => Object.hasOwn(folders, type);
+
+const mostListed = 50;
+
+async function listActions(visit: MemberVisit): Promise<PageContent> {
+  const { t, linkTo, sections = [] } = visit;
+  const kinds = sections.filter(({ page, group, isUnused }) => group === 'actions' && page !== 'actions' && !isUnused);
+  return withHeader(
+    { title: t('navigation.to.actions'), isNarrow: true },
+    <>
+      {(await loadRunningNow(visit, mostListed)).card}
+      <TaskCard title={t('home.byKind')} empty={false}>
+        {kinds.map(({ page, icon }) => (
+          <Task title={t(`navigation.to.${page}`)} href={linkTo(page)} icon={icon} />
+        ))}
+        {visit.who.association?.rules?.membersMayStart && (
+          <Task title={t('suggestion.title')} href={linkTo('suggestions')} icon="people" />
+        )}
+      </TaskCard>
+    </>,
+  );
+}
+
+export const actions: Page = async (visit, id, command = '') => {
+  if (!id) return listActions(visit);
+  const { node } = await visit.query(document, { id });
+  const type = node?.__typename;
+  if (!type || !hasFolder(type)) return undefined;
+  const subpage = Object.hasOwn(movedForms, command) ? movedForms[command] : undefined;
+  const movedTo = subpage ? visit.linkTo(folders[type], id, subpage) : visit.linkTo(folders[type], id);
+  return { title: '', body: null, movedTo };
+};

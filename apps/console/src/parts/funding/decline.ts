@@ -1,0 +1,12 @@
+import { maySend } from '../../api/mutations';
+import type { Firm, MemberVisit } from '../../visit';
+import { loadDismissButton } from '../tasks/dismissal';
+import type { Funded } from './query';
+
+/** "Not this time", for a member that is asked to pledge and has not answered. */
+export async function offerToDecline(visit: MemberVisit, firm: Firm | undefined, action: Funded) {
+  const funding = action.fundings.at(-1);
+  if (!firm || !funding || !maySend(action, 'pledge')) return null;
+  const hasAnswered = funding.pledges.some(({ enterprise }) => enterprise?.id === firm.id);
+  return hasAnswered ? null : loadDismissButton(visit, firm, funding.id, 'invitation');
+}
