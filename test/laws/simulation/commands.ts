@@ -12,7 +12,7 @@ const reasons: Readonly<Record<string, string>> = {
     AppointByRequest AgreeToJoinRequest ConfirmRequestedMandate
     StateConflictOfInterest EndConflictOfInterest StateSupplierInterest EndSupplierInterest`,
   'They keep names, settings, notes and copies, and move no money and no figure.': `
-    supplier messages notices finding listChoices billingDetails rulePack paymentRecord
+    supplier messages notices finding dismissals listChoices billingDetails rulePack paymentRecord
     ChangeLanguage ProposePaymentAccount ConfirmPaymentAccount RejectPaymentAccount LocatePlot
     CorrectRegistration SetAccountNumbers SetCategory ChangeRoundCollection`,
   'It changes only which rate of dues applies later. The simulation has one rate and one cluster.':

@@ -15,8 +15,14 @@ export const reader = 'treasurer';
 /**
  * Writes the log of a play into a data directory. It first adds the login of `reader` to the play's world.
  * @param keptEvents how many of the play's events are written, for a server as it was then
+ * @param people players who get a login too, which is their id
  */
-export async function writeDataDirectory({ world }: Play, directory: string, keptEvents = Infinity): Promise<void> {
+export async function writeDataDirectory(
+  { world }: Play,
+  directory: string,
+  keptEvents = Infinity,
+  people: readonly PersonId[] = [],
+): Promise<void> {
   const played = [...world.log];
   const keys = openKeys(join(directory, 'keys'));
   const identity = keys.secrets.identityKey(testAssociation, localIssuerName, reader);
@@ -27,6 +33,14 @@ export async function writeDataDirectory({ world }: Play, directory: string, kep
   });
   world.tell(identityStream(testAssociation, identity), { type: 'IdentityLinked', data: { personId } });
   world.tell(associationStream(testAssociation), roleGranted(personId, 'TREASURER'));
+  for (const person of people) {
+    const login = keys.secrets.identityKey(testAssociation, localIssuerName, person);
+    world.tell(personStream(testAssociation, person), {
+      type: 'PersonRegistered',
+      data: { personId: person, name: person, identity: login },
+    });
+    world.tell(identityStream(testAssociation, login), { type: 'IdentityLinked', data: { personId: person } });
+  }
   const sealer = createSealer(keys.store, keys.secrets);
   const store = await openSqliteEventStore({ directory: join(directory, 'log'), clock: 'controlled' });
   await appendLog(joinLogs(played.slice(0, keptEvents), world.log.slice(played.length)), store, sealer);

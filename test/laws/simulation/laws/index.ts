@@ -21,6 +21,8 @@ import { pocket } from './pocket';
 import { recordedAgain } from './recorded-again';
 import { explainedSavings, signedYear } from './signed-year';
 import { storedTotals } from './stored-totals';
+import { homeStaysFresh } from './tasks/home';
+import { tasksCanBeDone, tasksEnd } from './tasks/open-tasks';
 import { verdict } from './verdict';
 import { wasOffered } from './was-offered';
 import { whoPaid } from './who-paid';
@@ -65,6 +67,9 @@ export const laws: readonly Law[] = [
   whoPaid,
   membersWord,
   lateMeansLate,
+  tasksCanBeDone,
+  tasksEnd,
+  homeStaysFresh,
   hidingFlattersNobody,
 ];
 export const quickLaws = laws.filter(({ isSlow }) => !isSlow);

@@ -9,6 +9,7 @@ import {
   sumAmounts,
   systemActor,
   type EnterpriseId,
+  type Money,
   type PersonId,
   type RecordedEvent,
 } from '@jointly/kernel';
@@ -40,8 +41,9 @@ function groupByCause(events: readonly RecordedEvent[]): RecordedEvent[][] {
 /**
  * Lists the postings on members' accounts.
  *
- * Exception: the owner of a machine earns its part of a first bill at once, since the next user can't wait for an
- * approval, and the user who is billed can dispute it.
+ * Exception: two routine gains need no approval. The owner of a machine earns its part of a first bill at once, since the
+ * next user can't wait, and the user who is billed can dispute it. And all members get a campaign's small rest back
+ * (`returnsSmallRest`), since two people still have to pay its invoices.
  */
 const listMemberPostings = (events: readonly RecordedEvent[]) =>
   (events as RecordedEvent<AccountEvent>[])
@@ -96,6 +98,14 @@ function othersGain(chain: readonly RecordedEvent[], firm: EnterpriseId): boolea
   );
 }
 
+/** Whether the chain ends a campaign for the first time, and gives at most a tenth of its money back to its members. */
+function returnsSmallRest({ world: { log } }: Play, chain: readonly RecordedEvent[], firm: EnterpriseId): boolean {
+  const end = chain.find(({ type }) => type === 'CampaignEnded');
+  if (!end || log.find(({ type, stream }) => type === end.type && stream === end.stream) !== end) return false;
+  const rest = -sumAmounts(listMemberPostings(chain));
+  return othersGain(chain, firm) && rest <= (rest + (end.data['spent'] as Money).minor) / 10;
+}
+
 /** Checks each command of the officer. As the second person, she may approve a gain that other members have too. */
 function checkEachCommand(play: Play, officer: PersonId, firm: EnterpriseId): void {
   const clearing = findClearingEvents(play.world, firm);
@@ -104,7 +114,7 @@ function checkEachCommand(play: Play, officer: PersonId, firm: EnterpriseId): vo
     if (actor !== officer || isAsDelegate(chain, firm)) continue;
     const gain = -sumAddedDebt(chain, firm);
     const approvesSharedGain = () => decidingCommands.has(command) && othersGain(chain, firm);
-    if (gain > 0 && !approvesSharedGain())
+    if (gain > 0 && !approvesSharedGain() && !returnsSmallRest(play, chain, firm))
       throw new Breach(`By ${command}, ${officer} made ${firm} better off by ${gain}.`, play);
     if (chain.some((event) => clearing.has(event)))
       throw new Breach(`By ${command}, ${officer} took a missed commitment off the record of ${firm}.`, play);
@@ -137,8 +147,9 @@ function checkWholeTime(start: Play, alone: Play, firm: EnterpriseId): void {
   const idle = start.fork();
   idle.world.passTime(alone.now);
   const listNewChains = ({ world }: Play) => groupByCause(world.log.slice(start.world.log.length));
-  const isOwnDoing = (chain: readonly RecordedEvent[]) =>
-    !isAsDelegate(chain, firm) && !(sumAddedDebt(chain, firm) < 0 && isSecondPerson(alone, chain));
+  const isAllowedGain = (chain: readonly RecordedEvent[]) =>
+    sumAddedDebt(chain, firm) < 0 && (isSecondPerson(alone, chain) || returnsSmallRest(alone, chain, firm));
+  const isOwnDoing = (chain: readonly RecordedEvent[]) => !isAsDelegate(chain, firm) && !isAllowedGain(chain);
   const chains = withoutReturnedPrepayments(listNewChains(alone), firm);
   const addedDebt = sumBy(chains.filter(isOwnDoing), (chain) => sumAddedDebt(chain, firm));
   // A new bill in one joint action must not hide what another one would have returned anyway.
