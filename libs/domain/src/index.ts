@@ -143,3 +143,5 @@ export { withOwnFirmRule } from './catalogue/own-firm/rule';
 export { joinInput } from './framework/personal-input';
 export { listOwnAnswers, type AnsweredAction } from './catalogue/phone-orders/answers';
 export * from './catalogue/phone-orders/commands';
+export * from './parties/entry/erasure';
+export { isPlainText } from './suggestion/plain-text';

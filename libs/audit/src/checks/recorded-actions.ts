@@ -1,12 +1,13 @@
 // Checks that a recorded action had all its approvals, and that it records what was approved.
 // A recorded action is a joint action that was entered after it happened. Its last approval is the event
 // `ChangeApproved`, and the next event of its stream states the result. A change has the versions `before` and `after`.
-// A withdrawal has no `after`.
+// A withdrawal has no `after`. Under the rule `splitsAtOnce`, a member's `SplitEntered` takes the approval's place.
 import { mapValues, omit, pick } from 'es-toolkit';
 import {
   associationStream,
   calculateRecordShares,
   calculateRecordTotal,
+  countSplitApprovals,
   describeSplit,
   enterpriseStream,
   findFirmsIn,
@@ -17,6 +18,7 @@ import {
   listDebtChanges,
   listTransferChanges,
   payersRefusal,
+  readProposedStatement,
   recordStatementFields,
   toRecordPart,
   withRecordApproval,
@@ -25,7 +27,7 @@ import {
   type RecordedAction,
   type RecordVersion,
 } from '@jointly/domain';
-import { canonicalJson, type JsonObject, type RecordedEvent, type StreamId } from '@jointly/kernel';
+import { canonicalJson, type Instant, type JsonObject, type RecordedEvent, type StreamId } from '@jointly/kernel';
 import type { History } from '../history';
 import { fault, type Remark } from './check';
 import { checkSplitConfirmation } from './split-confirmations';
@@ -54,13 +56,33 @@ function readApproval({ association: associationId, stream, metadata }: Recorded
     waiting.change.after && judgeRecordProof(waiting.change.after, firmsOfApprovers, association, record.current);
   return { ...waiting, record, actor: metadata.actor, isComplete, proof };
 }
-type Approval = NonNullable<ReturnType<typeof readApproval>>;
+
+/** Describes a change that the author of a split made alone, in the terms of an approval. */
+function readOwnChange({ association: associationId, stream, data, metadata }: RecordedEvent, history: History) {
+  const association = history.at(associationStream(associationId)).state as ActiveAssociation;
+  const record = history.at(stream).state as RecordedAction;
+  const said = data['said'] as JsonObject | undefined;
+  const after = said && readProposedStatement(said);
+  const change = { before: record.current, after, currency: association.currency };
+  const isAuthor = !record.current || record.current.splitBy === (after?.splitBy ?? data['splitBy']);
+  const isAllowed = after ? association.rules.splitsAtOnce : record.current?.checksNeeded;
+  const proposal = { by: metadata.actor };
+  const people = { proposal, approvedBy: [], actor: metadata.actor };
+  return { change, record, ...people, isComplete: isAuthor && Boolean(isAllowed), proof: undefined, association };
+}
+type Approval = NonNullable<ReturnType<typeof readApproval>> | ReturnType<typeof readOwnChange>;
+
+/** A split that nobody approved must ask for its checks. Any other record needs none. */
+const countChecksNeeded = (approval: Approval, at: Instant): number | null =>
+  'association' in approval && approval.change.after
+    ? countSplitApprovals(approval.change.after, { by: approval.actor, at }, approval.association)
+    : null;
 
 /** Picks what was entered for a version. Papers are compared by hash. A split stores its `evidence` as `receipt`. */
 const statementIn = (version: Partial<RecordVersion>) => ({
   ...pick(version, Object.keys(recordStatementFields) as (keyof RecordVersion)[]),
   ...mapValues(pick(version, ['evidence', 'comparisonEvidence']), (paper) => paper?.sha256),
-  ...pick(version, ['rowTaxes']),
+  ...pick(version, ['rowTaxes', 'isRefunded']),
   ...(version.receipt && { evidence: version.receipt.sha256 }),
 });
 
@@ -91,6 +113,7 @@ function pairWithApproved({ data, metadata, recordedAt }: RecordedEvent, approva
     'members’ parts': [stated.parts, parts].map((list) => list.map((part) => omit(part, ['objectionEndsAt']))),
     'payers’ amounts': [payersRefusal(stated, currency) === undefined, true],
     authors: [pick(stated, ['splitBy', 'isCorrectedByOfficers']), describeSplit(record.current, after)],
+    checks: [stated.checksNeeded ?? null, countChecksNeeded(approval, recordedAt)],
     totals: [stated.total, calculateRecordTotal(after, currency)],
     // A record may claim a proven saving (`isHard`) only if it has the proof. It may always claim less.
     proofs: [stated.isHard, stated.isHard && proof === 'PROVEN'],
@@ -103,10 +126,12 @@ export function recordedAsApproved(history: History): (event: RecordedEvent) => 
   return (event) => {
     const { type, stream, association } = event;
     if (!isOfRecord(event) || history.isHidden(associationStream(association))) return [];
-    const approval = approvals.get(stream);
+    const isOwnWithdrawal = type === 'RecordedActionWithdrawn' && 'splitBy' in event.data;
+    const approval = isOwnWithdrawal ? readOwnChange(event, history) : approvals.get(stream);
     approvals.delete(stream);
     if (type === 'RecordedActionConfirmed') return checkSplitConfirmation(event, history);
     if (type === 'ChangeApproved') approvals.set(stream, readApproval(event, history));
+    if (type === 'SplitEntered') approvals.set(stream, readOwnChange(event, history));
     if (type !== 'JointActionRecorded' && type !== 'RecordedActionWithdrawn') return [];
     if (!approval?.isComplete) return [fault('the record lacks an approval that it needs')];
     return Object.entries(pairWithApproved(event, approval))

@@ -8,9 +8,10 @@ import { fault, type Remark } from './check';
 /** It is called before the event is added to the history. */
 export function repaymentRemarks(event: RecordedEvent, history: History): Remark[] {
   const { type, data, stream } = event as RecordedEvent<RecordedActionEvent>;
-  if (type !== 'RepaymentMarked') return [];
+  if (type !== 'RepaymentMarked' && type !== 'DebtGivenUp') return [];
   const { current, repayments } = history.at(stream).state as RecordedAction;
   const debt = findMemberDebt(listMemberDebts(current, repayments), data.debtorId, data.enterpriseId);
-  const owed = debt.repaid + debt.open + debt.unconfirmed;
-  return data.total.minor > owed ? [fault('more is marked as repaid than the member was owed')] : [];
+  const owed = debt.repaid + debt.givenUp + debt.open + debt.unconfirmed;
+  const marked = type === 'DebtGivenUp' ? 'given up' : 'marked as repaid';
+  return data.total.minor > owed ? [fault(`more is ${marked} than the member was owed`)] : [];
 }

@@ -8,3 +8,4 @@ export * from './second-person';
 export * from './stand-in';
 export * from './withdrawing';
 export * from './undoing';
+export * from './own-delegate';

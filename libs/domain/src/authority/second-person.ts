@@ -89,7 +89,7 @@ function defineSteps(definition: AnyCommandDefinition, mayDecide: AnyCommandDefi
   const fallbackReason = input.required?.includes('reason') ? 'The reason was erased.' : undefined;
   /** Returns the step with the input of the proposed command in place of the step's own input. */
   const withProposedInput = ({ data, ...step }: Command<StepInput>) => {
-    const { said, reason = fallbackReason, opened } = data;
+    const { said, opened, reason = 'reason' in said ? undefined : fallbackReason } = data;
     return { ...step, data: restoreInput(input, { ...said }, { ...opened, ...ifSet({ reason }) }) };
   };
   const { approval } = commandsIn<HasChanges, DomainEvent, Lookups, StepInput>({

@@ -1,5 +1,5 @@
 // An association can close, for example to move to another host. It then takes only commands about people, signing in,
-// audits and leaving, and its deadlines pause until it reopens.
+// audits, leaving and repayments between members, and its deadlines pause until it reopens.
 import {
   daysAfter,
   endOfTime,
@@ -25,7 +25,7 @@ const openCategories =
 
 /** These stay open with their approvals and rejections, as do all commands on a person's own stream. */
 const openCommands = `
-  GrantRole ConfirmRole RevokeRole AppointDelegate ConfirmMandate EndMandate EraseEntry
+  GrantRole ConfirmRole RevokeRole AppointDelegate ConfirmMandate EndMandate EraseEntry MarkRepaid
   TakeArchive ReopenAssociation AllowErasure WithdrawLeavingConsent`.split(/\s+/);
 
 type Known = Readonly<Record<string, StreamState>>;

@@ -21,6 +21,7 @@ import { suggestionKind } from '../suggestion/kind';
 import { invoiceKind } from '../invoices/kind';
 import { restoreKind } from '../parts/restores';
 import { dismissalKind } from '../dismissals';
+import { partnerKind } from '../kinds/recorded-action/split/partners';
 
 /**
  * Every kind of joint action, and what several kinds share, such as accounts. All lists of kinds are made from this
@@ -52,4 +53,5 @@ export const kinds = [
   noticeKind,
   suggestionKind,
   dismissalKind,
+  partnerKind,
 ];

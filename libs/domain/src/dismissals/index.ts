@@ -3,15 +3,13 @@
 import { Type } from '@sinclair/typebox';
 import { without } from 'es-toolkit';
 import { accept, defineCommand, defineEvent, described, type Aggregate, type EventOf } from '@jointly/kernel';
-import { enterpriseRefusal, type MemberLookups } from '../authority';
+import { isOwnDelegate, type MemberLookups } from '../authority';
 import { withoutFacts } from '../framework/fact-table';
 import { evolveByType } from '../framework/fold-table';
 import type { Kind } from '../framework/kind';
 import { enterpriseOfCommand, withEnterprise } from '../framework/lookups';
-import { refusal } from '../framework/refusals';
 import { enterpriseIdSchema, idSchema, objectSchema, type FieldValues } from '../framework/schemas';
 import { dismissalsStream } from '../framework/streams';
-import { actsFor } from '../party-states/enterprise/state';
 
 const eventFields = { enterpriseId: enterpriseIdSchema, subjectId: idSchema };
 
@@ -43,12 +41,7 @@ export const SetReminder = defineCommand<FieldValues<typeof fields>, Dismissals,
   stream: ({ association, data }) => dismissalsStream(association, data.enterpriseId),
   lookups: withEnterprise,
   onBehalfOf: enterpriseOfCommand,
-  policies: [
-    ({ actor, now }, _state, { enterprise: { state } }) =>
-      actsFor(state, actor, now)
-        ? enterpriseRefusal(state)
-        : refusal('NOT_PERMITTED', { who: 'a delegate of the member' }),
-  ],
+  policies: [isOwnDelegate],
   decide({ data: { isDismissed, ...data } }, { subjectIds }) {
     if (subjectIds.includes(data.subjectId) === isDismissed) return accept();
     return accept<DismissalEvent>({ type: isDismissed ? 'ReminderDismissed' : 'ReminderRestored', data });

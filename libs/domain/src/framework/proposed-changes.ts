@@ -46,7 +46,7 @@ export const personalFields = {
 export const personalInput = Object.keys(personalFields) as (keyof typeof personalFields)[];
 
 /** Any other personal text of an input. `said` has null at its `path`, such as "/lines/0/note". */
-const personalValueSchema = objectSchema({
+export const personalValueSchema = objectSchema({
   path: Type.String(),
   subjectId: idSchema,
   text: personal(Type.String(), 'subjectId'),

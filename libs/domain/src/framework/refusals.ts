@@ -179,7 +179,7 @@ export const commonRefusals = {
     'party',
   ],
   ACCOUNT_OPEN:
-    'The party’s account has open items or entries that wait for approval, in the association’s book or in a consortium’s. Settle or withdraw them before you erase the party.',
+    'The party’s account has open items or entries that wait for approval, in the association’s book or in a consortium’s, or debts with other members. Settle or withdraw them before you erase the party.',
   HOLDS_SHARES:
     'The enterprise holds shares in a consortium. It has to leave the consortium or sell the shares, and be paid for them, before you erase it.',
   OWN_PAYMENT: [

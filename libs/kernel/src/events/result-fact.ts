@@ -91,6 +91,8 @@ interface MemberFacts {
    * was wrong. It counts from version 7 on.
    */
   reopened: { open: number; lost: number; at: Instant };
+  /** In a record whose payers are repaid directly: what was given up of the member's debts (`unpaid`) and claims (`borne`). */
+  givenUp: { unpaid: number; borne: number };
   /** The amount that the member was asked to pay ahead, and that no bill has used yet. */
   prepaid: { minor: number };
   /** A decision on a dispute changed the member's bill. */

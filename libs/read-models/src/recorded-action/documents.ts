@@ -2,12 +2,14 @@
 // A "split" is a record that a member entered to share an expense that it paid.
 import { Type, type Static } from '@sinclair/typebox';
 import {
+  hasAllChecks,
   idSchema,
   personIdSchema,
   recordAnswerFields,
   recordShareFields,
   recordStatementFields,
   type AgreedDebts,
+  type Checks,
   type Repayment,
   splitFields,
   splitStatementFields,
@@ -50,6 +52,7 @@ const part = defineDocument('RecordedPart', 'What a recorded action cost or earn
   answer: recordAnswerFields.answer,
   objectionEndsAt: optional(instantSchema, 'Until when it may object. Null before the approval.'),
   objection: optional(sealedText, 'Why it objected. Null if it did not, or if that was erased.'),
+  objectedToPayerAt: optional(instantSchema, 'When it last objected, if the author of the split reads that reason.'),
   hasConfirmedDebt: optional(
     Type.Boolean(),
     'True if it confirmed a debt to a payer, in this version or before. That debt outlasts an objection. Null otherwise.',
@@ -67,6 +70,8 @@ const splitEntry = defineDocument('SplitEntry', 'What a member typed to split an
   paid: described(moneySchema, 'What the member paid, with tax.'),
   tax: splitFields.tax,
   shopPrice: splitFields.shopPrice,
+  refund: splitFields.refund,
+  showsReceipt: splitFields.showsReceipt,
   rows: splitFields.rows,
   evidence: optional(evidence, 'The receipt.'),
 });
@@ -75,6 +80,8 @@ export type SplitEntryDocument = DocumentOf<typeof splitEntry>;
 interface SplitTexts {
   /** Set if the version is as a member typed it. */
   readonly isAsTyped?: true;
+  readonly showsReceipt?: boolean;
+  readonly isRefunded?: true;
   /** The member's own title and shop. They stay encrypted, so that they can be erased with the member. */
   readonly sealedTexts?: Partial<Pick<SplitEntryDocument, 'title' | 'partyName'>>;
 }
@@ -105,6 +112,10 @@ const versionFields = {
     sealedText,
     'Where the payer of a split wants to be repaid, as plain text. Only for officers and those who share it.',
   ),
+  checksNeeded: optional(
+    Type.Integer(),
+    'For a split that nobody approved: how many officers have to check it before its saving counts. Participation needs one.',
+  ),
   enteredById: described(personIdSchema, 'The officer who entered it, or the author of a split.'),
   enteredAt: described(instantSchema, 'When it was sent for approval.'),
   approverIds: described(Type.Array(personIdSchema), 'Who has approved it.'),
@@ -117,7 +128,7 @@ interface Repaid {
 }
 
 const version = defineDocument('RecordedVersion', 'One version of a recorded action.', versionFields);
-export type RecordVersionDocument = DocumentOf<typeof version> & SplitTexts & Repaid;
+export type RecordVersionDocument = DocumentOf<typeof version> & SplitTexts & Repaid & Pick<Checks, 'checks'>;
 
 export const recordedActionShape = defineDocument(
   'RecordedAction',
@@ -143,7 +154,7 @@ export const recordedActionShape = defineDocument(
   },
 );
 export interface RecordedActionDocument
-  extends ListedDocumentOf<typeof recordedActionShape>, SplitTexts, AgreedDebts, Repaid {
+  extends ListedDocumentOf<typeof recordedActionShape>, SplitTexts, AgreedDebts, Repaid, Pick<Checks, 'checks'> {
   readonly correction?: RecordVersionDocument;
   readonly earlierVersions: readonly RecordVersionDocument[];
   /** Set if it began as a split. `isLastToAsk` says whether the latest request was its author's. */
@@ -164,3 +175,13 @@ export interface RecordedActionDocument
 export const hasObjectionToAnswer = ({ phase, parts, splitBy }: RecordedActionDocument): boolean =>
   phase === 'RECORDED' &&
   parts.some(({ answer, hasConfirmedDebt }) => answer === 'OBJECTED' && (!splitBy || hasConfirmedDebt));
+
+/** The number of the present version. */
+export const numberVersion = ({ earlierVersions }: RecordedActionDocument): number => earlierVersions.length + 1;
+
+/** Whether a split lacks a check, and no officer has left it out. */
+export const awaitsCheck = (record: RecordedActionDocument): boolean =>
+  record.phase === 'RECORDED' &&
+  !record.isRefunded &&
+  !hasAllChecks(record) &&
+  Object.values(record.checks ?? {}).every(Boolean);

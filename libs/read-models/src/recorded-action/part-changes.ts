@@ -9,7 +9,7 @@ type Part = Version['parts'][number];
 
 export interface PartChange extends Pick<
   Version,
-  'title' | 'kind' | 'happenedAt' | 'unit' | 'splitBy' | 'sealedTexts'
+  'title' | 'kind' | 'happenedAt' | 'unit' | 'splitBy' | 'sealedTexts' | 'payingMemberIds'
 > {
   readonly recordId: string;
   readonly change: 'ENTERED' | 'CORRECTED' | 'UPHELD' | 'REMOVED';
@@ -61,7 +61,7 @@ export function listPartChanges(record: RecordedActionDocument): PartChange[] {
     if (!at) return [];
     const earlierParts = versions[index - 1]?.parts ?? [];
     const earlierByMember = indexBy(earlierParts, 'enterpriseId');
-    const subject = pick(version, ['title', 'kind', 'happenedAt', 'unit', 'splitBy', 'sealedTexts']);
+    const subject = pick(version, ['title', 'kind', 'happenedAt', 'unit', 'splitBy', 'sealedTexts', 'payingMemberIds']);
     const isTold = (part: Part) => !version.splitBy || isToldOfSplit(part, version, versions.slice(0, index));
     const asked = listAskedMembers(version);
     const describe = (part: Part, change: PartChange['change'] | undefined): PartChange[] => {

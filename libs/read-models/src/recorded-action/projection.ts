@@ -26,6 +26,7 @@ import { defineProjection, type Documents, type Recorded, type RecordedOfType } 
 import { dataWithSealPlaces, listed, withChangesWhere, withSealPlaces } from '../documents';
 import { listConcerned, listNamed } from './concerned';
 import {
+  awaitsCheck,
   hasObjectionToAnswer,
   type RecordedActionDocument as Document,
   type RecordVersionDocument as Version,
@@ -34,7 +35,7 @@ import { memberDebtTable, noteMark, storeMemberDebts, withConfirmedDebts } from 
 import { withKeptSplit, withRejection, withRequest, withTypedTexts, type SealedSplit } from './splits';
 
 type Event = RecordedActionEvent | ChangeEvent;
-type Proposed = RecordedOfType<Event, 'ChangeProposed'>;
+type Proposed = RecordedOfType<Event, 'ChangeProposed' | 'SplitEntered'>;
 
 /** Sets the parts of a version, and the saving that they add up to. */
 function withParts<Whole extends Omit<Version, 'parts'>>(whole: Whole, parts: Version['parts'], links?: LinkedFirms) {
@@ -92,9 +93,9 @@ function withVersion(record: Document, version: Version, phase: Document['phase'
 }
 
 function afterProposal(record: Document | undefined, event: Proposed): Document {
-  const { command, said } = event.data;
+  const { said } = event.data;
   const entry =
-    command === SplitExpense.type
+    event.type === 'SplitEntered' || event.data.command === SplitExpense.type
       ? (withSealPlaces(joinInput(said, event.data), event) as unknown as SealedSplit)
       : undefined;
   const stated = toProposedVersion(event);
@@ -115,11 +116,14 @@ function withProposedVersion(record: Document | undefined, version: Version, eve
 function afterApproval(record: Document, event: RecordedOfType<Event, 'JointActionRecorded'>): Document {
   const { isHard, approvedBy: approverIds } = event.data;
   const earlierParts = [...record.earlierVersions, record].flatMap((earlier) => earlier.parts);
-  const objections = new Map(earlierParts.map(({ enterpriseId, objection }) => [enterpriseId, objection]));
-  const parts = event.data.parts.map((part) =>
-    part.answer === 'NONE' ? part : { ...part, ...ifSet({ objection: objections.get(part.enterpriseId) }) },
+  const objections = new Map(
+    earlierParts.map((part) => [part.enterpriseId, pick(part, ['objection', 'objectedToPayerAt'])]),
   );
-  const version = { ...(record.correction ?? toVersion(record)), isHard, approverIds, approvedAt: event.recordedAt };
+  const parts = event.data.parts.map((part) =>
+    part.answer === 'NONE' ? part : { ...part, ...objections.get(part.enterpriseId) },
+  );
+  const decision = { isHard, approverIds, approvedAt: event.recordedAt, ...pick(event.data, ['checksNeeded']) };
+  const version = { ...(record.correction ?? toVersion(record)), ...decision };
   const approved = withVersion(record, withParts(version, parts, record.linkedFirms), 'RECORDED');
   return record.phase === 'RECORDED' ? withConfirmedDebts({ ...approved, ...keepAgreedDebts(record) }) : approved;
 }
@@ -152,12 +156,16 @@ function afterEvent(record: Document, event: Recorded<Event>): Document {
         withdrawalReason: dataWithSealPlaces(event).reason,
       };
     case 'RecordedActionObjectedTo': {
-      const { enterpriseId, reason: objection } = dataWithSealPlaces(event);
-      return withParts(
-        { ...record, ...keepAgreedDebts(record) },
-        withChangesWhere(record.parts, { enterpriseId }, { answer: 'OBJECTED', objection }),
-        record.linkedFirms,
+      const { enterpriseId, reason: objection, isForPayer } = dataWithSealPlaces(event);
+      const answer = {
+        answer: 'OBJECTED',
+        objection,
+        ...(isForPayer && { objectedToPayerAt: event.recordedAt }),
+      } as const;
+      const parts = record.parts.map((part) =>
+        part.enterpriseId === enterpriseId ? { ...omit(part, ['objectedToPayerAt']), ...answer } : part,
       );
+      return withParts({ ...record, ...keepAgreedDebts(record) }, parts, record.linkedFirms);
     }
     case 'RecordedActionConfirmed': {
       const { enterpriseId, linkedFirms: firms } = event.data;
@@ -167,9 +175,16 @@ function afterEvent(record: Document, event: Recorded<Event>): Document {
     }
     case 'RepaymentMarked':
       return { ...record, repayments: withRepayment(record.repayments, event.data) };
+    case 'DebtGivenUp':
+      return { ...record, repayments: withRepayment(record.repayments, event.data, 'givenUp') };
+    case 'SplitChecked': {
+      const checks = { ...record.checks, [event.metadata.actor]: event.data.mayCount };
+      return withParts({ ...record, checks }, record.parts, record.linkedFirms);
+    }
     case 'ChangeProposed':
       return withRequest(omit(record, ['rejectionReason']));
     case 'ChangeApproved':
+    case 'SplitEntered':
       return record;
   }
 }
@@ -189,15 +204,16 @@ const isOfAccount = (event: Recorded<Event | AccountEvent>): event is Recorded<A
   parseStreamId(event.stream).category === account.category;
 
 /** What a record waits for, apart from its first approval. */
-function findAwaited(record: Document): 'ANSWER' | 'FURTHER_APPROVAL' | null {
+function findAwaited(record: Document): 'ANSWER' | 'FURTHER_APPROVAL' | 'CHECK' | null {
   if (hasObjectionToAnswer(record)) return 'ANSWER';
   const waiting = record.phase === 'WAITING' ? record : record.correction;
-  return waiting?.approverIds.length ? 'FURTHER_APPROVAL' : null;
+  if (waiting?.approverIds.length) return 'FURTHER_APPROVAL';
+  return awaitsCheck(record) ? 'CHECK' : null;
 }
 
 export const recordedActions = defineProjection({
   name: 'recorded-actions',
-  foldVersion: 5,
+  foldVersion: 6,
   categories: [recordedAction.category, account.category],
   tables: {
     memberDebts: memberDebtTable,
@@ -225,7 +241,8 @@ export const recordedActions = defineProjection({
     const { id } = parseStreamId(event.stream);
     const record = records.get(id);
     // A proposal without `rows` is a withdrawal.
-    const proposesVersion = event.type === 'ChangeProposed' && 'rows' in event.data.said;
+    const proposesVersion =
+      event.type === 'SplitEntered' || (event.type === 'ChangeProposed' && 'rows' in event.data.said);
     records.put(id, proposesVersion ? afterProposal(record, event) : afterEvent(orThrow(record, 'the record'), event));
     storeMemberDebts(record, records.getOrThrow(id), memberDebts);
     if (event.type === 'RepaymentMarked') noteMark(event, record, memberDebts);

@@ -78,6 +78,11 @@ export class RecordedActionQueries {
     return this.reader.find('records', { awaits: 'ANSWER' });
   }
 
+  /** The splits that lack a check, the oldest first. One with an objection to answer is listed once that is answered. */
+  toCheck(): Promise<RecordedActionDocument[]> {
+    return this.reader.find('records', { awaits: 'CHECK' }, sql`ORDER BY since`);
+  }
+
   /** The records whose waiting version has an approval, and needs another. Those with objections are left out. */
   async partlyApprovedIds(): Promise<string[]> {
     return idsOf(await this.reader.find('records', { awaits: 'FURTHER_APPROVAL' }));
@@ -122,6 +127,16 @@ export class RecordedActionQueries {
     const claims = await this.reader.find('memberDebts', { creditor: member });
     // Mutual debts are offset, the oldest first: if B owes A 30 and A owes B 20, only 10 stay open.
     return offsetDebts(sortBy([...ownDebts, ...claims].filter(hasDebtAmounts), ['since'])).reverse();
+  }
+
+  /** The open debts between all members, after offsetting. */
+  async openDebts() {
+    const debts = await this.reader.find(
+      'memberDebts',
+      {},
+      sql`AND document ->> 'open' > 0 ORDER BY document ->> 'since'`,
+    );
+    return offsetDebts(debts).filter(({ open }) => open > 0);
   }
 
   /** The open debts of other records are read too, since they may offset these. */

@@ -42,7 +42,7 @@ export function withRejection(
 
 export const withTypedTexts = (version: Version, entry: SplitEntryDocument): Version => ({
   ...version,
-  ...pick(entry, ['payTo']),
+  ...pick(entry, ['payTo', 'showsReceipt']),
   isAsTyped: true,
   sealedTexts: pick(entry, ['title', 'partyName']),
 });

@@ -16,7 +16,7 @@ const exemptBecause = {
     'association enterprise network person qualityMark',
   'It changes no member’s debt or record.': `
     auditPermit billingDetails cluster dismissals feedReader financialYears finding firmReport identity
-    invoiceNumbers legalIdentity listChoices log messages notices paymentRecord platform programKeys programme
+    invoiceNumbers legalIdentity listChoices log messages notices partners paymentRecord platform programKeys programme
     rulePack signIn suggestions supplier`,
 };
 

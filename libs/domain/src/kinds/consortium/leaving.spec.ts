@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { days, later, subtractMoney } from '@jointly/kernel';
 import { netDebt, type AccountState } from '../../accounts';
 import { EndMembership } from '../../parties/enterprise/commands';
-import { EraseEntry } from '../../parties/entry/commands';
+import { EraseEntry } from '../../parties/entry/erasure';
 import { accountStream } from '../../framework/streams';
 import {
   ConsortiumStory,

@@ -1,8 +1,9 @@
 // Members' answers to a record, which is a joint action that was entered afterwards. Nobody has asked them before, so
 // each may confirm its own part or object to it. A split is an expense that a member paid and entered itself, to share
 // it with others.
+import { Type } from '@sinclair/typebox';
 import { isEqual, omit } from 'es-toolkit';
-import { accept, daysAfter, Decimal, inputRefusal, recordAs, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { accept, daysAfter, Decimal, inputRefusal, optional, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { isWithinMandate, type AssociationLookups } from '../../authority';
 import { requireExisting } from '../../framework/existing';
 import type { ByEnterprise } from '../../framework/lookups';
@@ -53,17 +54,24 @@ const mayStillObject: RecordRule<ByEnterprise, AssociationLookups> = ({ current 
 /** The author could otherwise take its split out of the results, and still be owed the shares. */
 const isNotAuthor: RecordRule<ByEnterprise> = ({ current }, { data }) =>
   current?.splitBy === data.enterpriseId && !current.isCorrectedByOfficers
-    ? inputRefusal('enterpriseId', 'must not be the author of the split. Correct it, or ask an officer to withdraw it')
+    ? inputRefusal('enterpriseId', 'must not be the author of the split. Correct it, or have it withdrawn')
     : undefined;
 
 export const ObjectToRecordedAction = memberRecordCommand({
   type: 'ObjectToRecordedAction',
   description:
     'A member objects to its part in a record, within 90 days. That part is left out of the results until two officers correct or uphold it. A bill stays, and can be disputed. One person is enough: it is the member’s own affair.',
-  fields: { reason: objectionSchema },
+  fields: {
+    reason: objectionSchema,
+    isForPayer: optional(
+      Type.Boolean(),
+      'Whether the author of a split reads the reason. Absent for yes if nobody approved the split, and otherwise for no.',
+    ),
+  },
   mandate: 'COMMIT',
   rules: [hasPart, isNotAuthor, mayStillObject],
-  decide: recordAs('RecordedActionObjectedTo'),
+  decide: ({ data }, { current }) =>
+    accept({ type: 'RecordedActionObjectedTo', data: { ...(current?.checksNeeded && { isForPayer: true }), ...data } }),
 });
 
 export const ConfirmRecordedAction = memberRecordCommand({
@@ -122,8 +130,9 @@ export function toPart(share: RecordShare, record: RecordedAction, after: Correc
   // In a split, only the member can renew a confirmation after its objection. Its debt stays in `agreedDebts`.
   const earlier: RecordPart | undefined =
     isSplit && storedPart?.answer === 'OBJECTED' ? omit(storedPart, ['confirmed']) : storedPart;
-  // A split's texts are encrypted and can't be compared, so each correction by its author asks the others again.
-  const mayKeepAnswer = before !== undefined && !after.splitBy && hasSamePayers(before, after);
+  // A split's texts are encrypted and can't be compared. Unless the server found them unchanged, all are asked again.
+  const keepsTexts = !after.splitBy || after.keepsTextsOf === before?.version;
+  const mayKeepAnswer = before !== undefined && keepsTexts && hasSamePayers(before, after);
   const changed = toChangedPart(share, mayKeepAnswer ? earlier : undefined, after, now);
   const isTypedByMember = after.splitBy === share.enterpriseId;
   if (isTypedByMember) return { ...changed, answer: 'CONFIRMED', confirmed: describeBurden(after, share) };

@@ -50,4 +50,5 @@ export const onEachChange = <Translation>(translate: Translation) => ({
   RecordedActionWithdrawn: translate,
   RecordedActionObjectedTo: translate,
   RecordedActionConfirmed: translate,
+  SplitChecked: translate,
 });

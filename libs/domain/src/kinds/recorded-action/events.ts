@@ -11,6 +11,7 @@ import {
   type EventOf,
 } from '@jointly/kernel';
 import { partySchema } from '../../accounts/events/schemas';
+import { changeFields, personalFields, personalValueSchema } from '../../framework/proposed-changes';
 import {
   enterpriseIdSchema,
   idSchema,
@@ -81,7 +82,7 @@ const decisionFields = {
 
 export const JointActionRecorded = defineEvent(
   'JointActionRecorded',
-  'Two officers stated that a joint action has happened, or a member’s split was approved. A later event of this type replaces the earlier one.',
+  'Two officers stated that a joint action has happened, or a member’s split took effect. A later event of this type replaces the earlier one.',
   {
     ...decisionFields,
     ...recordStatementFields,
@@ -95,13 +96,40 @@ export const JointActionRecorded = defineEvent(
     isStartedByMember: optionalFlag('Set in a split’s first version if its author held no role at the approval.'),
     receipt: optional(evidenceAbout('splitBy')),
     isCorrectedByOfficers: optionalFlag('Set if this version of a split is not as its author typed it.'),
+    checksNeeded: optional(
+      positiveIntegerSchema,
+      'Set if nobody approved this split. It counts after one officer’s check, and its saving after this many.',
+    ),
   },
+);
+
+export const SplitEntered = defineEvent(
+  'SplitEntered',
+  'A member entered or corrected a split that needs no approval. The next event states its shares.',
+  {
+    recordId: idSchema,
+    // What the member typed, stored like the input of a proposal.
+    said: changeFields.said,
+    subjectId: idSchema,
+    evidence: personalFields.evidence,
+    personalValues: Type.Array(personalValueSchema),
+  },
+);
+
+export const SplitChecked = defineEvent(
+  'SplitChecked',
+  'An officer said whether a split may count in the results. This replaces that officer’s earlier check.',
+  { recordId: idSchema, version: positiveIntegerSchema, mayCount: Type.Boolean() },
 );
 
 export const RecordedActionWithdrawn = defineEvent(
   'RecordedActionWithdrawn',
-  'Two officers withdrew a record. It no longer counts, and its bills are taken back.',
-  { ...decisionFields, reason: personal(reasonSchema, 'recordId') },
+  'Two officers withdrew a record, or a member its own split. It no longer counts, and its bills are taken back.',
+  {
+    ...decisionFields,
+    reason: personal(reasonSchema, 'recordId'),
+    splitBy: optional(enterpriseIdSchema, 'The author of the split, if it withdrew it alone.'),
+  },
 );
 
 export const RecordPartlyApproved = defineEvent(
@@ -115,7 +143,11 @@ const answerFields = { recordId: idSchema, enterpriseId: enterpriseIdSchema, con
 export const RecordedActionObjectedTo = defineEvent(
   'RecordedActionObjectedTo',
   'A member objected to its part in a record. That part is left out of the results.',
-  { ...answerFields, reason: personal(reasonSchema, 'enterpriseId') },
+  {
+    ...answerFields,
+    reason: personal(reasonSchema, 'enterpriseId'),
+    isForPayer: optional(Type.Boolean(), 'Whether the author of the split reads the reason.'),
+  },
 );
 
 export const RecordedActionConfirmed = defineEvent(
@@ -133,6 +165,12 @@ export const RecordedActionConfirmed = defineEvent(
 export const RepaymentMarked = defineEvent(
   'RepaymentMarked',
   'A member stated all that it has received from another member for a record. This replaces its earlier mark.',
+  { ...answerFields, debtorId: enterpriseIdSchema, total: moneySchema },
+);
+
+export const DebtGivenUp = defineEvent(
+  'DebtGivenUp',
+  'A member stated how much of another member’s debt for a record it no longer expects. Zero claims it again.',
   { ...answerFields, debtorId: enterpriseIdSchema, total: moneySchema },
 );
 

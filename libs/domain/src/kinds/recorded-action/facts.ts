@@ -21,6 +21,8 @@ export const recordFacts: FactTable<RecordedActionState, RecordedActionEvent> = 
   ...onEachChange(stateFacts),
   RecordPartlyApproved: noFacts,
   RepaymentMarked: noFacts,
+  DebtGivenUp: noFacts,
+  SplitEntered: noFacts,
   ...forInertEvents(recordEvents, noFacts),
 };
 

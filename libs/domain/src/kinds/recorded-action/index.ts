@@ -3,6 +3,7 @@ import { ConfirmRecordedAction, ObjectToRecordedAction } from './answers';
 import type { RecordedActionEvent } from './events';
 import { RecordJointAction, WithdrawRecordedAction } from './recording';
 import { MarkRepaid } from './repaying';
+import { CheckSplit, WithdrawSplit } from './split/afterwards';
 import { SplitExpense } from './split/command';
 import { evolveRecordedAction, type RecordedActionState } from './state';
 
@@ -33,13 +34,17 @@ export { withApproval as withRecordApproval, type RecordedAction, type RecordedA
 export { SplitExpense } from './split/command';
 export * from './split/counting';
 export * from './split/entry';
-export { findFreeSplitNumber, mostWaitingSplits } from './split/limits';
+export * from './split/afterwards';
+export { findFreeSplitNumber, isUnanswered, mostSplitsPerDay, mostWaitingSplits } from './split/limits';
+export { findNextReminder, partners, RefuseSplits, RemindDebtor, type Partners } from './split/partners';
+export { readProposedStatement, toSplitStatement } from './split/statement';
 export { splitFiguresRefusal } from './split/rules';
 export * from './statement';
 export { calculateRecordTotal } from './totals';
 export { listTransferChanges } from './transfers';
 export {
   countApprovalsNeeded,
+  countSplitApprovals,
   findFirmsIn,
   findMissingApprovals,
   findWaitingRecord,
@@ -54,6 +59,8 @@ export const recordedAction: Aggregate<RecordedActionState, RecordedActionEvent>
   commands: [
     RecordJointAction,
     SplitExpense,
+    CheckSplit,
+    WithdrawSplit,
     WithdrawRecordedAction,
     ObjectToRecordedAction,
     ConfirmRecordedAction,

@@ -3,7 +3,8 @@
 //
 // Example: A paid 90 for A, B and C. B has confirmed and repaid 10, so its `share` is 30, and 20 are `open`. C has not
 // answered, so its 30 are `unconfirmed`, and nothing is open.
-import { getOrAdd, type EnterpriseId, type Money } from '@jointly/kernel';
+import { partition } from 'es-toolkit';
+import { getOrAdd, money, type EnterpriseId, type Money } from '@jointly/kernel';
 import { isPartConfirmed, type AnsweredPart } from '../../joint-action/record-confirmation';
 import type { RecordShare } from './shares';
 import type { RecordStatement } from './statement';
@@ -16,6 +17,8 @@ interface Pair {
 /** All that the creditor has marked as received from the debtor for one record. */
 export interface Repayment extends Pair {
   readonly total: Money;
+  /** What the creditor no longer expects. */
+  readonly givenUp?: Money;
 }
 
 export interface MemberDebt extends Pair {
@@ -24,6 +27,8 @@ export interface MemberDebt extends Pair {
   /** The rest of that part. The debtor has not agreed to it. */
   readonly unconfirmed: number;
   readonly repaid: number;
+  /** What the creditor gave up, as far as it has not arrived after all. */
+  readonly givenUp: number;
   /** What is left to pay. It includes what the debtor has received too much. */
   readonly open: number;
 }
@@ -34,7 +39,7 @@ export interface AgreedDebts {
 }
 
 /** A version of the record, with who paid (`paidBy`) and each member's share and answer (`parts`). */
-interface PaidVersion extends Pick<RecordStatement, 'settlement' | 'splitBy' | 'isRepaid'>, AgreedDebts {
+interface PaidVersion extends Pick<RecordStatement, 'settlement' | 'splitBy' | 'isRepaid' | 'isRefunded'>, AgreedDebts {
   readonly paidBy?: readonly { readonly enterpriseId: EnterpriseId; readonly amount: Money }[];
   readonly parts: readonly (Pick<RecordShare, 'enterpriseId' | 'amount' | 'tax'> & AnsweredPart)[];
 }
@@ -84,7 +89,7 @@ export const listConfirmedDebtors = (version: PaidVersion): EnterpriseId[] =>
 
 /** Who is asked to confirm: everybody in a split, and otherwise those who have to repay a payer. */
 export const listAskedMembers = (version: PaidVersion): EnterpriseId[] =>
-  version.splitBy
+  version.splitBy && !version.isRefunded
     ? version.parts.map(({ enterpriseId }) => enterpriseId)
     : [...assignToPayers(version)].map(({ debtorId }) => debtorId);
 
@@ -93,10 +98,10 @@ export const listAskedMembers = (version: PaidVersion): EnterpriseId[] =>
  * payer owes B 5.
  */
 export function listMemberDebts(version: PaidVersion | undefined, repayments: readonly Repayment[] = []): MemberDebt[] {
-  const debts = new Map<string, Pair & { share: number; unconfirmed: number; repaid: number }>();
+  const debts = new Map<string, Pair & typeof noDebt>();
   const debtOf = (pair: Pair) => getOrAdd(debts, keyOfPair(pair), () => ({ ...pair, ...noDebt }));
-  for (const { total, ...pair } of repayments) {
-    debtOf(pair).repaid = total.minor;
+  for (const { total, givenUp, ...pair } of repayments) {
+    Object.assign(debtOf(pair), { repaid: total.minor, givenUp: givenUp?.minor ?? 0 });
     // This adds an empty debt in the other direction, which gets what was repaid too much.
     debtOf(reverse(pair));
   }
@@ -104,31 +109,37 @@ export function listMemberDebts(version: PaidVersion | undefined, repayments: re
     const debt = debtOf(pair);
     // A missing confirmation must not make the payer owe a repayment back.
     const kept = Math.max(0, debt.repaid - debtOf(reverse(pair)).repaid);
-    debt.share = Math.max(agreed, Math.min(minor, kept));
+    debt.share = Math.max(agreed, Math.min(minor, kept + debt.givenUp));
     debt.unconfirmed = minor - debt.share;
   }
   const restOf = (pair: Pair) => debtOf(pair).share - debtOf(pair).repaid;
   return [...debts.values()]
-    .map((debt) => ({ ...debt, open: Math.max(0, restOf(debt) - restOf(reverse(debt))) }))
+    .map((debt) => {
+      const unpaid = Math.max(0, restOf(debt) - restOf(reverse(debt)));
+      const givenUp = Math.min(debt.givenUp, unpaid);
+      return { ...debt, givenUp, open: unpaid - givenUp };
+    })
     .filter(hasDebtAmounts);
 }
 
-export const noDebt = { share: 0, unconfirmed: 0, repaid: 0, open: 0 };
+export const noDebt = { share: 0, unconfirmed: 0, repaid: 0, givenUp: 0, open: 0 };
 
-export const hasDebtAmounts = ({ share, unconfirmed, repaid, open }: MemberDebt): boolean =>
-  share + unconfirmed + repaid + open > 0;
+export const hasDebtAmounts = ({ share, unconfirmed, repaid, givenUp, open }: MemberDebt): boolean =>
+  share + unconfirmed + repaid + givenUp + open > 0;
 
 export const findMemberDebt = (debts: readonly MemberDebt[], debtorId: EnterpriseId, creditorId: EnterpriseId) =>
   debts.find((debt) => debt.debtorId === debtorId && debt.creditorId === creditorId) ?? noDebt;
 
-/** A mark replaces the earlier one of the same two members. */
+/** A mark replaces the earlier one of the same two members: either what was repaid, or what was given up. */
 export function withRepayment(
-  repayments: readonly Repayment[] | undefined,
+  repayments: readonly Repayment[] = [],
   { debtorId, enterpriseId, total }: Omit<Repayment, 'creditorId'> & { readonly enterpriseId: EnterpriseId },
+  field: 'total' | 'givenUp' = 'total',
 ): Repayment[] {
-  const marked = { debtorId, creditorId: enterpriseId, total };
-  const others = repayments?.filter((repayment) => keyOfPair(repayment) !== keyOfPair(marked)) ?? [];
-  return total.minor > 0 ? [...others, marked] : others;
+  const pair = { debtorId, creditorId: enterpriseId };
+  const [[earlier], others] = partition(repayments, (repayment) => keyOfPair(repayment) === keyOfPair(pair));
+  const marked: Repayment = { ...pair, total: money(0, total.currency), ...earlier, [field]: total };
+  return marked.total.minor > 0 || marked.givenUp?.minor ? [...others, marked] : others;
 }
 
 /**

@@ -71,7 +71,10 @@ export function payersRefusal(statement: RecordStatement, currency: Currency): R
   return outlaysRefusal(statement, currency) ?? (addsUp ? undefined : refusal('PAYERS_DO_NOT_ADD_UP', { total }));
 }
 
-function outlaysRefusal({ paidBy = [], partyMemberId }: RecordStatement, currency: Currency): Refusal | undefined {
+function outlaysRefusal(
+  { paidBy = [], partyMemberId, isRefunded }: RecordStatement,
+  currency: Currency,
+): Refusal | undefined {
   const payers = listPayers({ paidBy });
   return findFirstRefusal(paidBy, ({ enterpriseId, amount }, index) => {
     const path = `paidBy.${index}`;
@@ -79,7 +82,7 @@ function outlaysRefusal({ paidBy = [], partyMemberId }: RecordStatement, currenc
       return inputRefusal(`${path}.enterpriseId`, 'must name each payer only once. Add up its amounts');
     if (enterpriseId === partyMemberId)
       return inputRefusal(`${path}.enterpriseId`, 'must not be the supplier, which can’t pay itself');
-    if (amount.minor === 0) return refusal('AMOUNT_NOT_POSITIVE', { field: `${path}.amount` });
+    if (amount.minor === 0 && !isRefunded) return refusal('AMOUNT_NOT_POSITIVE', { field: `${path}.amount` });
     return moneyRefusal({ currency }, amount, `${path}.amount`);
   });
 }

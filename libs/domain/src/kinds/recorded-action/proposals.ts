@@ -14,7 +14,8 @@ import type { RecordedAction } from './state';
 import { recordStatementFields, type RecordStatement } from './statement';
 import { amountToShare, calculateRecordTotal } from './totals';
 import { calculateOwnShare } from './transfers';
-import { toSplitStatement, type SplitInput } from './split/entry';
+import type { SplitInput } from './split/entry';
+import { toSplitStatement } from './split/statement';
 
 /** The currency of a statement that has passed the rules. */
 export const readRecordCurrency = ({ amount, rows }: RecordStatement): Currency =>
@@ -128,6 +129,7 @@ const changesOfSplit = {
       ...pick(after, ['kind', 'settlement', 'amount']),
       paid: undefined,
       splitNumber: undefined,
+      keepsTextsOf: undefined,
       shopPrice: undefined,
       shopPriceWithTax: input['shopPrice'],
       ...(hasOtherPapers && { hasOtherPapers }),

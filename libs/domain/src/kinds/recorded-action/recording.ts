@@ -152,7 +152,7 @@ const mayChargeTax: RecordPolicy = ({ data }, state, { association }) => {
 };
 
 /** The fields that say who decided on a change, and what it posts. The term of a bill starts with the approval. */
-function describeDecision(
+export function describeDecision(
   { id, association, actor: enteredBy, now }: Command<unknown>,
   { recordId, approvedBy, billedParties, current: before }: RecordedAction,
   known: AssociationLookups,

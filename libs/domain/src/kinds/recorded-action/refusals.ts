@@ -48,7 +48,10 @@ export const recordRefusals = {
     'These books began with the opening list of {day}, which has what was owed until then. Record this as settled outside these books.',
     'settlement',
   ],
-  TOO_MANY_SPLITS: ['You have {most} splits that wait for an officer. Wait for a decision, or take one back.', 'WAIT'],
+  TOO_MANY_SPLITS: [
+    'A member can have {most} splits that wait for an officer or a first answer, and send {daily} a day. Wait, or take one back.',
+    'WAIT',
+  ],
   TOO_LARGE_TO_SPLIT: ['Members can split up to {limit}. Ask an officer to record this expense.', 'paid'],
   USE_COUNTED: [
     'This member’s use on that day is in the machine’s log or in a record already. A row without a day stands for the whole month. Leave the use out, or give each row its day.',

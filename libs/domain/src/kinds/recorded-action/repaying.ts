@@ -1,9 +1,9 @@
 // A member that paid a supplier for others notes what they have repaid it. Such a "mark" states the total so far: after
 // 10 and another 20, it says 30. The money passes outside the books, so nothing is posted, and nobody's reliability
-// changes.
-import { uniq } from 'es-toolkit';
+// changes. A mark can also give up the rest of a debt, which the results then count as the payer's loss.
+import { compact, uniq } from 'es-toolkit';
 import type { Static } from '@sinclair/typebox';
-import { accept, described, inputRefusal, money, named, optional } from '@jointly/kernel';
+import { accept, described, inputRefusal, money, named, optional, type Money } from '@jointly/kernel';
 import { requiresRole, type MemberLookups } from '../../authority';
 import { requireExisting } from '../../framework/existing';
 import { findFirstRefusal } from '../../framework/first-refusal';
@@ -13,7 +13,8 @@ import { amountSchema, enterpriseIdSchema, nonEmptyListSchema, objectSchema } fr
 import type { ActionRule } from '../../joint-action/commands-on';
 import { everMandated } from '../../party-states/enterprise/state';
 import { lookUpMembers } from './approvals';
-import { findMemberDebt, listMemberDebts } from './member-debts';
+import type { RecordedActionEvent } from './events';
+import { findMemberDebt, listMemberDebts, type noDebt } from './member-debts';
 import { memberRecordCommand } from './record-command';
 import { refusal } from './refusals';
 import type { RecordedAction } from './state';
@@ -29,6 +30,7 @@ const markSchema = named(
       'All that has arrived so far. `repaid` plus `open` settles a debt, and zero undoes it.',
     ),
     earlierTotal: optional(amountSchema, 'The debt’s `repaid` as the sender saw it. An outdated mark is then refused.'),
+    givenUp: optional(amountSchema, 'All that the member no longer expects. Zero claims it again. Absent to keep it.'),
   }),
 );
 
@@ -37,6 +39,9 @@ type Marks = ByEnterprise & { readonly repayments?: readonly Static<typeof markS
 type Rule = ActionRule<RecordedAction, Marks, MemberLookups>;
 
 const listDebts = ({ current, repayments }: RecordedAction) => listMemberDebts(current, repayments);
+
+const changesGivenUp = (givenUp: Money | undefined, debt: typeof noDebt): givenUp is Money =>
+  givenUp !== undefined && givenUp.minor !== debt.givenUp;
 
 /** Pairs each mark that changes something with its debt, and with what the sender owes that member. */
 function listNewMarks(record: RecordedAction, { enterpriseId, repayments = [] }: Marks) {
@@ -47,7 +52,7 @@ function listNewMarks(record: RecordedAction, { enterpriseId, repayments = [] }:
     debt: findMemberDebt(debts, mark.debtorId, enterpriseId),
     ownDebt: findMemberDebt(debts, enterpriseId, mark.debtorId),
   }));
-  return marks.filter(({ total, debt }) => total.minor !== debt.repaid);
+  return marks.filter(({ total, givenUp, debt }) => total.minor !== debt.repaid || changesGivenUp(givenUp, debt));
 }
 
 /** Only a member that is or was owed something can mark. Others are not even told that the record exists. */
@@ -70,20 +75,22 @@ const fitsDebts: Rule = (record, command, known) => {
   const isCoordinator = requiresRole('COORDINATOR')(command, record, known) === undefined;
   const hasTypedShares = record.current?.splitBy === command.data.enterpriseId && !record.current.isCorrectedByOfficers;
   const outdated = refusal('FIGURES_CHANGED', { field: 'repayments' });
-  return findFirstRefusal(listNewMarks(record, command.data), ({ total, earlierTotal, debt, field }) => {
-    if (total.currency !== currency) return refusal('WRONG_CURRENCY', { currency, field });
-    const most = money(debt.repaid + debt.open + (isCoordinator || hasTypedShares ? debt.unconfirmed : 0), currency);
+  return findFirstRefusal(listNewMarks(record, command.data), ({ total, earlierTotal, givenUp, debt, field }) => {
+    if ([total, givenUp ?? total].some((amount) => amount.currency !== currency))
+      return refusal('WRONG_CURRENCY', { currency, field });
+    const unconfirmed = isCoordinator || hasTypedShares ? debt.unconfirmed : 0;
+    const most = money(debt.repaid + debt.givenUp + debt.open + unconfirmed, currency);
     if (earlierTotal && earlierTotal.minor !== debt.repaid) return outdated;
-    if (total.minor <= most.minor) return undefined;
+    if (total.minor + (givenUp?.minor ?? 0) <= most.minor) return undefined;
     return earlierTotal ? outdated : refusal('ABOVE_MEMBER_DEBT', { most, field });
   });
 };
 
 /** Nobody lowers a debt of their own firm: neither by a mark, nor by undoing one that has to be paid back. */
 const lowersNoOwnDebt: Rule = (record, { association, actor, data }, known) => {
-  const gainingIds = listNewMarks(record, data).flatMap(({ debtorId, total, debt, ownDebt }) => {
+  const gainingIds = listNewMarks(record, data).flatMap(({ debtorId, total, givenUp, debt, ownDebt }) => {
     // A higher mark favours the debtor. A lower one favours the creditor if that has to pay something back.
-    if (total.minor > debt.repaid) return [debtorId];
+    if (total.minor > debt.repaid || (givenUp?.minor ?? 0) > debt.givenUp) return [debtorId];
     return ownDebt.open > 0 ? [data.enterpriseId] : [];
   });
   const members = Object.values(lookUpMembers(association, gainingIds, known));
@@ -93,17 +100,20 @@ const lowersNoOwnDebt: Rule = (record, { association, actor, data }, known) => {
 export const MarkRepaid = memberRecordCommand({
   type: 'MarkRepaid',
   description:
-    'A member marks what other members have repaid it for a record, or undoes that. Nothing is posted. One person is enough: it is the member’s own affair.',
+    'A member marks what other members have repaid it for a record, gives up what they still owe, or undoes either. Nothing is posted, and it works in a closed association too. One person is enough: it is the member’s own affair.',
   fields: { repayments: described(nonEmptyListSchema(markSchema, maxRecordRows), 'One mark for each debtor.') },
   mandate: 'COMMIT',
   allowedWhenClosed: true,
   rules: [isCreditor, namesEachOnce, fitsDebts, lowersNoOwnDebt],
   decide({ data }, record) {
     const { recordId, enterpriseId, consent } = data;
-    const events = listNewMarks(record, data).map(({ debtorId, total }) => ({
-      type: 'RepaymentMarked' as const,
-      data: { recordId, enterpriseId, consent, debtorId, total },
-    }));
+    const events = listNewMarks(record, data).flatMap(({ debtorId, total, givenUp, debt }) => {
+      const mark = { recordId, enterpriseId, consent, debtorId };
+      return compact<RecordedActionEvent | false>([
+        total.minor !== debt.repaid && { type: 'RepaymentMarked', data: { ...mark, total } },
+        changesGivenUp(givenUp, debt) && { type: 'DebtGivenUp', data: { ...mark, total: givenUp } },
+      ]);
+    });
     return accept(...events);
   },
 });

@@ -23,8 +23,13 @@ import {
 } from './counted-parts';
 import type { RecordedActionEvent, CountedVersion } from './events';
 import { findCurrentVersion, findPart, type RecordedAction, type RecordedActionState } from './state';
+import { stateLosses } from './given-up';
 
-export const recordResults: ResultTable<RecordedActionState, RecordedActionEvent> = onEachChange(stateResults);
+export const recordResults: ResultTable<RecordedActionState, RecordedActionEvent> = {
+  ...onEachChange(stateResults),
+  RepaymentMarked: stateLosses,
+  DebtGivenUp: stateLosses,
+};
 
 function stateResults(before: RecordedActionState, event: RecordedActionEvent, record: RecordedAction): ResultFact[] {
   const action = actionOf(record);
@@ -33,6 +38,7 @@ function stateResults(before: RecordedActionState, event: RecordedActionEvent, r
   const facts = listChangedMembers(before, event).flatMap((enterprise) =>
     listMemberFacts(counted, { action, enterprise }, at),
   );
+  facts.push(...stateLosses(before, event, record));
   const proceeds = describeProceeds(record.current);
   if (!isEqual(proceeds, describeProceeds(findCurrentVersion(before))))
     facts.push({ fact: 'proceeds', action, at, ...proceeds });

@@ -1,7 +1,7 @@
 // The state of a joint action that was entered afterwards: the version that counts, and the one change that may wait
 // for approval. A "split" is such a record that a member entered itself, to share an expense with others.
 import { union, uniqBy } from 'es-toolkit';
-import { parseStreamId, type EnterpriseId, type PersonId, type RecordedEvent } from '@jointly/kernel';
+import { parseStreamId, type EnterpriseId, type JsonObject, type PersonId, type RecordedEvent } from '@jointly/kernel';
 import type { Party } from '../../accounts/events';
 import type { Absent } from '../../framework/existing';
 import { forInertEvents } from '../../framework/collect';
@@ -12,20 +12,20 @@ import type { RecordedActionEvent, RecordPart, RecordVersion } from './events';
 import { keepAgreedDebts, withRepayment, type AgreedDebts, type Repayment } from './member-debts';
 import type { RecordShare } from './shares';
 import type { RecordRow, RecordStatement } from './statement';
-import type { LinkedFirms } from './split/counting';
+import type { Checks, LinkedFirms } from './split/counting';
 
 export interface RecordedAction extends HasChanges {
   readonly status: 'ENTERED';
   readonly recordId: string;
   readonly clusterId: string;
   /** The version that counts, with the members' answers. Absent before the first approval and after a withdrawal. */
-  readonly current?: RecordVersion & AgreedDebts;
+  readonly current?: RecordVersion & AgreedDebts & Checks;
   readonly versionCount: number;
   /** The parties to whose accounts any version has posted. */
   readonly billedParties: readonly Party[];
   /** The rows that were withdrawn or removed while their members objected. */
   readonly objectedRows?: readonly RecordRow[];
-  /** What members have repaid each other, under any version. */
+  /** What members have repaid each other or given up, under any version. */
   readonly repayments?: readonly Repayment[];
   /** Who has approved the waiting change so far. */
   readonly approvedBy: readonly PersonId[];
@@ -88,6 +88,12 @@ const evolveRecordEvents = evolveByType<RecordedActionState, RecordedActionEvent
   RecordPartlyApproved: (record, { metadata }) => withApproval(record, metadata.actor),
   RecordedActionObjectedTo: (record, { data }) => withAnswer(record, data.enterpriseId, 'OBJECTED'),
   RepaymentMarked: (record, { data }) => ({ ...record, repayments: withRepayment(record.repayments, data) }),
+  DebtGivenUp: (record, { data }) => ({ ...record, repayments: withRepayment(record.repayments, data, 'givenUp') }),
+  SplitEntered: (record, { data }) => ({ ...record, ...countSplitRequest(record, data.said) }),
+  SplitChecked: ({ current, ...record }, { data, metadata }) => ({
+    ...record,
+    ...(current && { current: { ...current, checks: { ...current.checks, [metadata.actor]: data.mayCount } } }),
+  }),
   RecordedActionConfirmed: (record, { data: { enterpriseId, linkedFirms } }) => ({
     ...withAnswer(record, enterpriseId, 'CONFIRMED'),
     ...(linkedFirms && { linkedFirms: { ...record.linkedFirms, [enterpriseId]: linkedFirms } }),
@@ -104,13 +110,12 @@ export const newRecord = (recordId: string, { clusterId }: RecordStatement): Rec
   approvedBy: [],
 });
 
-/** The stream of a record begins with its proposal, which has the command's input in `said`. */
+/** The stream of a record begins with its proposal or with `SplitEntered`. Both have the command's input in `said`. */
 const recordOfProposal = ({ stream, data }: RecordedEvent) =>
   newRecord(parseStreamId(stream).id, data['said'] as RecordStatement);
 
-function countSplitRequest({ split }: RecordedAction, { data }: RecordedEvent) {
-  if (data['command'] !== 'SplitExpense') return undefined;
-  const { enterpriseId: by } = data['said'] as { readonly enterpriseId: EnterpriseId };
+function countSplitRequest({ split }: RecordedAction, said: JsonObject) {
+  const by = said['enterpriseId'] as EnterpriseId;
   return { split: { by, requestCount: (split?.requestCount ?? 0) + 1 } };
 }
 
@@ -119,5 +124,6 @@ export function evolveRecordedAction(state: RecordedActionState, event: Recorded
   if (!isAboutChange(event)) return record;
   // A rejected record may be entered again for another cluster.
   const { clusterId } = record.versionCount === 0 ? recordOfProposal(event) : record;
-  return { ...record, clusterId, approvedBy: [], ...countSplitRequest(record, event) };
+  const { command, said } = event.data as { readonly command?: string; readonly said: JsonObject };
+  return { ...record, clusterId, approvedBy: [], ...(command === 'SplitExpense' && countSplitRequest(record, said)) };
 }

@@ -13,6 +13,8 @@ import {
   nameSchema,
   nonEmptyListSchema,
   objectSchema,
+  optionalFlag,
+  positiveIntegerSchema,
   shareSchema,
   textSchema,
   type FieldValues,
@@ -132,6 +134,8 @@ export const splitStatementFields = {
     'The member that entered it as a split. Null for the officers’ records, and once it is billed.',
   ),
   rowTaxes: optional(listSchema(amountSchema, maxRecordRows), 'The tax in each row’s share, in the order of the rows.'),
+  isRefunded: optionalFlag('Set if the shop has paid everything back.'),
+  keepsTextsOf: optional(positiveIntegerSchema, 'The version whose title, shop, account and receipt this one keeps.'),
 };
 export type RecordStatement = FieldValues<typeof recordStatementFields & typeof splitStatementFields>;
 

@@ -15,7 +15,7 @@ import { isSingledOut, listConcernedMembers } from './interests';
 import type { RecordedActionState } from './state';
 import type { RecordChange, RecordStatement } from './statement';
 import { calculateRecordTotal } from './totals';
-import { readProposedStatement } from './split/entry';
+import { readProposedStatement } from './split/statement';
 import { isClusterAgent, roleRefusal } from '../../authority';
 
 /** Lists the members in a change for which a person ever acted. */
@@ -42,7 +42,7 @@ export const keepsBooksOf = (
   !roleRefusal(association, { actor, now }, ['COORDINATOR', 'TREASURER'], undefined, [clusterId]) &&
   !isClusterAgent(association, { actor, now });
 
-function countSplitApprovals(
+export function countSplitApprovals(
   split: RecordStatement,
   { by, at }: { by: PersonId; at: Instant },
   association: ActiveAssociation,

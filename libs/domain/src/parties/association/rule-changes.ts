@@ -51,6 +51,7 @@ const changesAllowedAlone: { readonly [Name in RuleName]?: MayChange<Name> } = {
   disclosure: (to) => to === 'BANDED',
   networkNames: (to) => to === 'BOOKKEEPERS',
   membersMayStart: (to) => !to,
+  splitsAtOnce: (to) => !to,
   // This rule is deprecated and has no effect, so any change is harmless.
   paymentReference: () => true,
 };
@@ -69,6 +70,7 @@ const impliedRules = {
   reliabilityMinimumMonths: 1,
   networkNames: 'BOOKKEEPERS',
   membersMayStart: false,
+  splitsAtOnce: false,
 } as const;
 
 /** Returns the names of the rules whose values in `rules` differ from the present values. */
@@ -89,9 +91,9 @@ function rulesChangedEvent(
   data: SomeRules,
   { confirmed }: { readonly confirmed?: true } = {},
 ): AssociationEvent {
-  // The form sends every rule. This one stays absent until it is turned on, since a server of 0.6 would fail on it.
-  const staysOff = !formerRules.membersMayStart && !data.membersMayStart;
-  const changes = staysOff ? omit(data, ['membersMayStart']) : data;
+  // The form sends every rule. These stay absent until they are turned on, since older servers would fail on them.
+  const stayOff = (['membersMayStart', 'splitsAtOnce'] as const).filter((name) => !formerRules[name] && !data[name]);
+  const changes = omit(data, stayOff);
   const rules = { ...withRules(formerRules, changes), version: formerRules.version + 1 };
   return { type: 'RulesChanged', data: { rules, ...ifSet({ confirmed }) } };
 }

@@ -45,6 +45,7 @@ const looser: Required<Omit<SomeRules, 'paymentReference'>> = {
   financialYearStartMonth: 7,
   networkNames: 'AGENTS_TOO',
   membersMayStart: true,
+  splitsAtOnce: true,
 };
 
 describe('When a coordinator changes the association’s rules,', () => {

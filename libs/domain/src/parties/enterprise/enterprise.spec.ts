@@ -17,7 +17,7 @@ import {
   associationWith,
   stranger,
 } from '../../testing';
-import { EraseEntry } from '../entry/commands';
+import { EraseEntry } from '../entry/erasure';
 import { AdmitMember, EndMembership, RegisterEnterprise } from './commands';
 import { AppointDelegate, EndMandate } from './mandates';
 import { actsFor, everMandated, type EnterpriseState } from '../../party-states/enterprise/state';

@@ -1,6 +1,5 @@
-// Two commands that work on any "entry" of the register, such as a person, an enterprise or a supplier. `CorrectEntry`
-// corrects names, titles and contacts, and `EraseEntry` erases personal data. The beginning of the id says which kind
-// of entry it is.
+// `CorrectEntry` corrects the names, titles and contacts of any "entry" of the register, such as a person, an enterprise
+// or a supplier. The beginning of the id says which kind of entry it is.
 import { omit, omitBy } from 'es-toolkit';
 import { Type, type Static } from '@sinclair/typebox';
 import {
@@ -8,19 +7,14 @@ import {
   defineCommand,
   described,
   optional,
-  orThrow,
   streamId,
   type Command,
-  type EnterpriseId,
   type PersonId,
   type Policy,
   type StreamId,
   type StreamState,
 } from '@jointly/kernel';
-import { administersPeople, needsSecondPerson, type AssociationLookups, type PlatformLookups } from '../../authority';
-import { isSettled } from '../../accounts/state/balances';
-import type { AccountState } from '../../accounts/state/account';
-import type { BookOwnerState } from '../../book-owner/state';
+import { needsSecondPerson, type AssociationLookups } from '../../authority';
 import { withAssociation } from '../../framework/lookups';
 import { refusal, noSuch } from '../../framework/refusals';
 import {
@@ -32,35 +26,19 @@ import {
   phoneSchema,
   objectSchema,
 } from '../../framework/schemas';
-import {
-  accountStream,
-  bookOf,
-  consortiumStream,
-  identityStream,
-  associationBook,
-  platformStream,
-} from '../../framework/streams';
+import { bookOf, identityStream } from '../../framework/streams';
 import { withSame } from '../../framework/replacing';
 import { listedAsSchema } from '../../parts/edited-rows';
-import { isInForce } from '../../party-states/association/roles';
-import { isMember, type EnterpriseState } from '../../party-states/enterprise/state';
+import type { EnterpriseState } from '../../party-states/enterprise/state';
 import type { IdentityState } from '../identity/state';
 import { personDetails } from '../../party-states/person/details';
-import type { PersonState } from '../../party-states/person/state';
-import type { SupplierState } from '../../party-states/supplier/state';
 import { contactSchema, type ContactEvent } from '../../party-states/contact/events';
 import { editsBindingText, withFundingOfCampaign } from './binding-texts';
 import { proposedCorrections, type CorrectionEvent } from '../../party-states/entry/corrections';
-import {
-  erasureReasonSchema,
-  type EntryEvent,
-  type TitleEvent,
-  ownNumberSchema,
-} from '../../party-states/entry/events';
+import { type EntryEvent, type TitleEvent, ownNumberSchema } from '../../party-states/entry/events';
 import { editsCalledQuestion, mayApproveEdit, questionIsOpen, withPresentQuestion } from './questions';
 import { numberFields, numberIsFree, proposedNumber, withReservation, type NumberLookups } from './registration-number';
 import { proposedContacts, removedContacts } from '../contact/own';
-import { grantsIn } from '../../party-states/association/state';
 import { stakeholderSchema } from '../../parts/stakeholder';
 import {
   changesBindingQuality,
@@ -75,7 +53,6 @@ import {
 } from './texts';
 import { hasTheseDetails } from './details';
 
-type Entry = PersonState | EnterpriseState | SupplierState;
 interface NamesEntry {
   readonly id: string;
 }
@@ -91,7 +68,7 @@ const notFound = noSuch('entry', 'id');
 interface HasStatus {
   readonly status: string;
 }
-const exists: Policy<NamesEntry, HasStatus, unknown> = (_command, { status }) =>
+export const exists: Policy<NamesEntry, HasStatus, unknown> = (_command, { status }) =>
   status === 'ABSENT' ? notFound : undefined;
 
 const correction = objectSchema({
@@ -220,73 +197,3 @@ export const CorrectEntry = needsSecondPerson(
     editsCalledQuestion(state, command, known),
   mayApproveEdit,
 );
-
-const erasure = objectSchema({
-  id: described(idSchema, 'The id of the person, enterprise or supplier.'),
-  reason: erasureReasonSchema,
-  // The API fills this in. Clients can't.
-  books: optional(listSchema(idSchema, 1000), 'The consortia that have books of their own.'),
-});
-type Erasure = Static<typeof erasure>;
-type Lookups = AssociationLookups & PlatformLookups & Readonly<Record<string, StreamState>>;
-type ErasureRule = Policy<Erasure, Entry, Lookups>;
-
-const isSelfOrAdministrator: ErasureRule = (command, entry, known) =>
-  command.actor === command.data.id ? undefined : administersPeople('the person')(command, entry, known);
-
-const hasLeft: ErasureRule = (_command, entry) => {
-  // Only suppliers have this status.
-  if (entry.status === 'ACTIVE') return refusal('SUPPLIER_ACTIVE');
-  return 'membership' in entry && isMember(entry) ? refusal('STILL_A_MEMBER') : undefined;
-};
-
-/** A person with a role can't be erased, since the association could then depend on somebody who can't sign in. */
-const holdsNoRole: ErasureRule = ({ data, now }, _entry, { association }) => {
-  const heldGrants = grantsIn(association.state).filter((grant) => grant.personId === data.id && isInForce(grant, now));
-  if (heldGrants.length === 0) return undefined;
-  const roles = heldGrants.map(({ role }) => role.toLowerCase().replaceAll('_', ' ')).join(', ');
-  return refusal('HOLDS_ROLES', { roles });
-};
-
-const booksToCheck = ({ books = [] }: Erasure): readonly string[] => [associationBook, ...books];
-
-/**
- * Refuses to erase a party that still has to pay or be paid, or that holds shares. The association keeps one book of
- * accounts, and each consortium in `books` keeps another. `EraseEntry` looks up the party's account in each of them.
- */
-const isSettledEverywhere: ErasureRule = ({ data }, { status }, known) => {
-  // A repeated erasure records nothing, so it needs no check.
-  if (status === 'ERASED') return undefined;
-  const getState = (name: string) => orThrow(known[name], 'the lookup of a book').state;
-  const accounts = booksToCheck(data).map((book) => getState(`account ${book}`) as AccountState);
-  if (!accounts.every(isSettled)) return refusal('ACCOUNT_OPEN');
-  const consortia = (data.books ?? []).map((book) => getState(book) as BookOwnerState);
-  const holdsShares = consortia.some(
-    (consortium) => consortium.status !== 'ABSENT' && consortium.shares.has(data.id as EnterpriseId),
-  );
-  return holdsShares ? refusal('HOLDS_SHARES') : undefined;
-};
-
-/**
- * Records the erasure. Afterwards a process destroys the subject's key. An enterprise's registration number stays
- * reserved for its record, so that nobody can return without their history.
- */
-export const EraseEntry = defineCommand<Erasure, Entry, Lookups, EntryEvent>({
-  type: 'EraseEntry',
-  foundByServer: ['books'],
-  description:
-    'A coordinator erases the name and contact details of a person without a role, of an enterprise that is not a member, or of an inactive supplier. This can’t be undone. What they did stays, under their id. One person is enough: the law demands it, and every amount and event stays.',
-  stream: partyStream,
-  lookups: ({ association, data }) => ({
-    ...withAssociation({ association, data }),
-    platform: platformStream(),
-    ...Object.fromEntries(
-      booksToCheck(data).map((book) => [`account ${book}`, accountStream(association, data.id, book)]),
-    ),
-    ...Object.fromEntries((data.books ?? []).map((book) => [book, consortiumStream(association, book)])),
-  }),
-  input: erasure,
-  policies: [isSelfOrAdministrator, exists, hasLeft, holdsNoRole, isSettledEverywhere],
-  decide: ({ data: { id: subjectId, reason } }, { status }) =>
-    status === 'ERASED' ? accept() : accept({ type: 'EntryErased', data: { subjectId, reason } }),
-});

@@ -21,7 +21,8 @@ import {
 import { identityStream } from '../../framework/streams';
 import type { IdentityState } from '../identity/state';
 import { ConfirmLogin } from '../person/commands';
-import { CorrectEntry, EraseEntry } from './commands';
+import { CorrectEntry } from './commands';
+import { EraseEntry } from './erasure';
 import { ConfirmCorrection, RejectCorrection } from './confirming';
 
 describe('a wrong entry in the register', () => {

@@ -39,7 +39,8 @@ import { ConfirmContact, ConfirmFirstContacts, RejectContact } from '../contact/
 import { ChangeOwnContacts } from '../contact/own';
 import { joinCommands } from '../duplicates/commands';
 import { CorrectCluster } from '../entry/cluster';
-import { CorrectEntry, EraseEntry } from '../entry/commands';
+import { CorrectEntry } from '../entry/commands';
+import { EraseEntry } from '../entry/erasure';
 import { ConfirmCorrection, RejectCorrection } from '../entry/confirming';
 import { LetInByRequest } from '../joining/let-in';
 import { CancelLostPhone, ConfirmLostPhone, ReportLostPhone } from '../lost-phone/commands';

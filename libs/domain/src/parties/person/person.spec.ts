@@ -11,7 +11,7 @@ import {
   roleGranted,
   stranger,
 } from '../../testing';
-import { EraseEntry } from '../entry/commands';
+import { EraseEntry } from '../entry/erasure';
 import { RegisterPerson } from './commands';
 
 const known = { association: associationWith(), platform: [operatorAppointed] };

@@ -1,7 +1,7 @@
 import { systemActor } from '@jointly/kernel';
 import { PostObligation } from '../../accounts';
 import { etb, given, PurchaseStory, associationWith, stranger, supplierId, supplierRegistered } from '../../testing';
-import { EraseEntry } from '../entry/commands';
+import { EraseEntry } from '../entry/erasure';
 import { DeactivateSupplier, RegisterSupplier } from './commands';
 
 const known = { association: associationWith() };

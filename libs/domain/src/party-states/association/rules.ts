@@ -85,6 +85,10 @@ export const statedRulesSchema = named(
       Type.Boolean(),
       'Whether members may suggest joint actions and split their receipts. Absent for no.',
     ),
+    splitsAtOnce: optional(
+      Type.Boolean(),
+      'Whether the others see a member’s split at once. Officers then check it later, before it counts. Absent for no.',
+    ),
     paymentReference: described(
       amountSchema,
       'Deprecated, and without effect: reliability compares a member’s payments with its own usual amount.',

@@ -4,6 +4,7 @@ import { clamp, sumBy } from 'es-toolkit';
 import { groupBy, sumMinor, type ResultFact } from '@jointly/kernel';
 import { placeKey, type FactNamed, type StandingFacts } from '../standing-facts';
 import { scale } from './comparisons';
+import { writeOffGivenUp } from './given-up';
 import { restateOverrun } from './overrun';
 
 export function restateBills(recorded: StandingFacts, version: number): StandingFacts {
@@ -13,6 +14,7 @@ export function restateBills(recorded: StandingFacts, version: number): Standing
       ? [...markEmptyShares(recorded), ...takeBackUnbilledTax(recorded), ...restateOverrun(recorded)]
       : []),
     ...writeOffDisowned(recorded),
+    ...writeOffGivenUp(recorded),
     ...chargeForgoneCredits(recorded),
   ]);
   return facts.with([

@@ -10,6 +10,7 @@ import type { StandingFacts } from '../standing-facts';
 import { buildAssociationLines, buildGrantLines } from './association';
 import { compareBills } from './comparisons';
 import { buildFunderLines } from './funders';
+import { asAssociationsLoss, buildGivenUpLines } from './given-up';
 import { buildOverrunLines } from './overrun';
 import { buildRestLines, buildSurplusLines } from './rest-of-bills';
 import { restateBills } from './restated-bills';
@@ -36,8 +37,11 @@ export function buildSavings(recorded: StandingFacts, stockUse: StockUse | undef
   ];
   // A thing without a hard baseline is worth at most its cost, so the association's gain on it is no saving.
   const withheld =
-    facts.action.kind === 'orderRound' ? withholdMargin(facts, stockUse) : withholdGain(facts, lines, version);
-  return [...lines, ...withheld, ...buildFunderLines(facts), ...buildSurplusLines(facts, comparisons)];
+    facts.action.kind === 'orderRound'
+      ? withholdMargin(facts, stockUse)
+      : withholdGain(facts, [...lines, ...asAssociationsLoss(facts)], version);
+  const ofMembers = [...buildFunderLines(facts), ...buildSurplusLines(facts, comparisons), ...buildGivenUpLines(facts)];
+  return [...lines, ...withheld, ...ofMembers];
 }
 
 /** Only the comparisons with baselines, exactly as `buildSavings` uses them. */

@@ -24,7 +24,7 @@ export function followRecord(event: Recorded<RecordedActionEvent>, tables: Table
     claims.update(recordId, ({ objectorIds }) => ({ objectorIds: union(objectorIds, [event.data.enterpriseId]) }));
   if (event.type === 'RecordedActionConfirmed')
     claims.update(recordId, ({ objectorIds }) => ({ objectorIds: without(objectorIds, event.data.enterpriseId) }));
-  if (event.type === 'RepaymentMarked') noteRepayment(event, tables);
+  if (event.type === 'RepaymentMarked' || event.type === 'DebtGivenUp') noteRepayment(event, tables);
   if (event.type !== 'RecordedActionWithdrawn') return;
   claims.update(recordId, (earlier) => movePositions(earlier, undefined));
   noteUnposted(event, undefined, tables);
@@ -42,11 +42,15 @@ function noteClaims(record: RecordVersion, { claims }: Tables): void {
   claims.put(recordId, { objectorIds: [], repaidIds: [], unpostedIds: [], ...earlier, ...moved, happenedAt, total });
 }
 
-/** A repayment is a gain of the debtor if an officer marked it, and not the creditor's own delegate. */
-function noteRepayment(event: RecordedOfType<RecordedActionEvent, 'RepaymentMarked'>, tables: Tables): void {
+/** A repayment or a debt that is given up is a gain of the debtor if an officer marked it, and not the creditor's own delegate. */
+function noteRepayment(
+  event: RecordedOfType<RecordedActionEvent, 'RepaymentMarked' | 'DebtGivenUp'>,
+  tables: Tables,
+): void {
   const { recordId, enterpriseId, debtorId, total, consent } = event.data;
-  tables.claims.update(recordId, ({ repaidIds }) => ({ repaidIds: union(repaidIds, [enterpriseId]) }));
-  const id = `${recordId} ${debtorId} ${enterpriseId}`;
+  const isRepaid = event.type === 'RepaymentMarked';
+  if (isRepaid) tables.claims.update(recordId, ({ repaidIds }) => ({ repaidIds: union(repaidIds, [enterpriseId]) }));
+  const id = `${recordId} ${debtorId} ${enterpriseId}${isRepaid ? '' : ' given up'}`;
   const gained = consent.how === 'DELEGATE' ? 0 : total.minor;
   putUnposted(event, { id, partyId: debtorId, gained, hasPaper: true }, event.recordedAt, tables);
 }

@@ -1,10 +1,20 @@
-// The command by which a member splits an expense that it paid for others. An officer approves the split, and the other
-// members confirm their shares. It is stored as a recorded joint action, and posts nothing to the accounts.
+// The command by which a member splits an expense that it paid for others, who then confirm their shares. An officer
+// approves it first or, under the rule `splitsAtOnce`, checks it later. It is stored as a recorded joint action, and
+// posts nothing to the accounts.
 import { omit } from 'es-toolkit';
-import { accept, defineCommand, ifSet, refuse, type Command } from '@jointly/kernel';
-import { isNotClusterAgent, requiresBookkeeperRole, type MemberLookups } from '../../../authority';
+import {
+  accept,
+  defineCommand,
+  ifSet,
+  isAccountOrPhone,
+  refuse,
+  type Command,
+  type DomainEvent,
+} from '@jointly/kernel';
+import { getRules, isNotClusterAgent, requiresBookkeeperRole, type MemberLookups } from '../../../authority';
 import { requireExisting } from '../../../framework/existing';
 import { enterpriseOfCommand, withEnterprise } from '../../../framework/lookups';
+import { splitInput } from '../../../framework/personal-input';
 import { objectSchema } from '../../../framework/schemas';
 import { recordedActionStream } from '../../../framework/streams';
 import { holdsAnyRole } from '../../../party-states/association/roles';
@@ -13,9 +23,11 @@ import type { RecordedActionEvent } from '../events';
 import { describeVersion } from '../recording';
 import { refusal } from '../refusals';
 import { newRecord, type RecordedActionState } from '../state';
-import { findWaitingRecord } from '../waiting';
-import { deriveSplitId, splitFields, toSplitStatement, type SplitInput } from './entry';
-import { isWithinLimits, mayStartSplit, type SplitPolicy } from './limits';
+import { countSplitApprovals, findWaitingRecord } from '../waiting';
+import { deriveSplitId, splitFields, type SplitInput } from './entry';
+import { isWelcome } from './partners';
+import { toSplitStatement } from './statement';
+import { isWithinLimits, mayStartSplit, mostSplitsPerDay, tooManySplits, type SplitPolicy } from './limits';
 import { hasOfficersForShopPrice, isPayersDelegate, splitRules } from './rules';
 import { splitTextsRefusal } from './texts';
 
@@ -36,33 +48,47 @@ const mayDecide: SplitPolicy = (command, state, known) => {
   return tooFewOfficersRefusal ? undefined : refusal('ALREADY_APPROVED');
 };
 
-/** Builds the event of the approved split. */
-function decideSplit(command: Command<SplitInput>, state: RecordedActionState, known: MemberLookups) {
+function describeSplitVersion(command: Command<SplitInput>, state: RecordedActionState, known: MemberLookups) {
   const statement = toSplitStatement(command.data);
   const record = state.status === 'ABSENT' ? newRecord(getId(command.data), statement) : state;
   const version = describeVersion({ ...command, data: omit(statement, ['evidence']) }, record, known);
   const { grants } = requireExisting(known.association.state);
   const isStartedByMember = version.version === 1 && !holdsAnyRole(grants, version.enteredBy, command.now);
-  const data = {
-    ...version,
-    ...(isStartedByMember && { isStartedByMember }),
-    ...ifSet({ receipt: statement.evidence }),
-  };
-  return accept<RecordedActionEvent>({ type: 'JointActionRecorded', data });
+  return { ...version, ...(isStartedByMember && { isStartedByMember }), ...ifSet({ receipt: statement.evidence }) };
+}
+
+const input = objectSchema(splitFields);
+
+/** Free text about where to pay could mislead the others, so an officer reads it first. */
+const needsApproval = (state: RecordedActionState, { data }: Command<SplitInput>, known: MemberLookups): boolean =>
+  !getRules(known.association).splitsAtOnce ||
+  (data.payTo !== undefined && !isAccountOrPhone(data.payTo)) ||
+  (state.status !== 'ABSENT' && Object.keys(state.changes ?? {}).length > 0);
+
+function sendAtOnce(command: Command<SplitInput>, state: RecordedActionState, known: MemberLookups) {
+  const { data, actor: by, now: at } = command;
+  const version = describeSplitVersion(command, state, known);
+  const checksNeeded = countSplitApprovals(version, { by, at }, requireExisting(known.association.state));
+  const { said, personal } = splitInput(input, data, () => data.enterpriseId);
+  return accept<DomainEvent>(
+    { type: 'SplitEntered', data: { recordId: version.recordId, said, ...personal } },
+    { type: 'JointActionRecorded', data: { ...version, checksNeeded } },
+  );
 }
 
 const proposeSplit = waitingForApprovals(
   defineCommand<SplitInput, RecordedActionState, MemberLookups, RecordedActionEvent>({
     type: 'SplitExpense',
     description:
-      'A member that paid for others splits the expense, or corrects its own split. This needs the rule `membersMayStart`. Once another person has approved it, an officer who never acted for the payer, the others can confirm their shares. Only confirmed shares count, and nobody is billed.',
-    input: objectSchema(splitFields),
-    foundByServer: ['clusterId', 'splitNumber', 'isRepeat'],
+      'A member that paid for others splits the expense, or corrects its own split. This needs the rule `membersMayStart`. Once another person has approved it, an officer who never acted for the payer, the others can confirm their shares. Under the rule `splitsAtOnce` they can at once, and `checkSplit` follows. Only confirmed shares count, and nobody is billed.',
+    input,
+    foundByServer: ['clusterId', 'splitNumber', 'isRepeat', 'keepsTextsOf', 'sentToday'],
     stream: ({ association, data }) => recordedActionStream(association, getId(data)),
     lookups: withEnterprise,
     onBehalfOf: enterpriseOfCommand,
     policies: [isPayersDelegate, ...splitRules],
-    decide: decideSplit,
+    decide: (command, state, known) =>
+      accept({ type: 'JointActionRecorded', data: describeSplitVersion(command, state, known) }),
   }),
   mayDecide,
 );
@@ -73,10 +99,14 @@ const proposeSplit = waitingForApprovals(
  */
 export const SplitExpense: typeof proposeSplit = {
   ...proposeSplit,
-  policies: [isPayersDelegate, mayStartSplit, ...splitRules, isWithinLimits],
-  decide(command, state, known) {
-    const textRefusal = splitTextsRefusal(command.data);
+  policies: [isPayersDelegate, mayStartSplit, ...splitRules, isWithinLimits, isWelcome],
+  waitsIf: needsApproval,
+  decide({ data: { sentToday = 0, ...data }, ...sent }, state, known) {
+    const command = { ...sent, data };
+    const textRefusal = splitTextsRefusal(data);
     if (textRefusal) return refuse(textRefusal);
-    return command.data.isRepeat ? accept() : proposeSplit.decide(command, state, known);
+    if (data.isRepeat) return accept();
+    if (needsApproval(state, command, known)) return proposeSplit.decide(command, state, known);
+    return sentToday < mostSplitsPerDay ? sendAtOnce(command, state, known) : refuse(tooManySplits());
   },
 };

@@ -1,6 +1,7 @@
 // Says whose shares of a split count in the results. A split is an expense that a member paid and entered itself, to
 // share it with others. One person must not be able to invent joint actions. So a share counts only once its member
-// confirms it, and only while two of the agreeing firms have no delegate in common.
+// confirms it, and only while two of the agreeing firms have no delegate in common. A split that nobody
+// approved also needs an officer's check.
 import { uniq } from 'es-toolkit';
 import type { EnterpriseId, PersonId } from '@jointly/kernel';
 import { everMandated, type EnterpriseState } from '../../../party-states/enterprise/state';
@@ -17,15 +18,35 @@ interface Authored {
   readonly splitBy?: EnterpriseId;
 }
 type NewVersion = Authored & { readonly settlement: string };
-interface Version<Part> extends Authored {
+export interface Checks {
+  /** Set if nobody approved the split. Its saving needs this many checks. */
+  readonly checksNeeded?: number;
+  /** For each officer who checked this version: whether it may count. */
+  readonly checks?: Readonly<Record<string, boolean>>;
+}
+interface Version<Part> extends Authored, Checks {
   readonly parts: readonly Part[];
+  readonly isRefunded?: boolean;
 }
 
-/** Lists the parts of a record that count in results. */
-export function listCountedParts<Part extends Answered>(
-  { splitBy, parts }: Version<Part>,
+export const countChecks = ({ checks = {} }: Checks): number => Object.values(checks).filter(Boolean).length;
+
+/** Whether officers stand behind the saving, by their approval or their checks. */
+export const hasAllChecks = (version: Checks): boolean => countChecks(version) >= (version.checksNeeded ?? 0);
+
+/** Lists the parts of a record that count in results. Until a split has all its checks, they have no saving. */
+export function listCountedParts<Part extends Answered>(version: Version<Part>, links?: LinkedFirms): Part[] {
+  if (hasAllChecks(version)) return listAgreedParts(version, links);
+  if (countChecks(version) === 0) return [];
+  return listAgreedParts(version, links).map((part) => ({ ...part, alone: undefined, saved: undefined }));
+}
+
+/** Lists the parts that count as far as the members' answers go. */
+export function listAgreedParts<Part extends Answered>(
+  { splitBy, parts, isRefunded }: Version<Part>,
   links: LinkedFirms = {},
 ): Part[] {
+  if (isRefunded) return [];
   if (!splitBy) return parts.filter(({ answer }) => answer !== 'OBJECTED');
   const confirmedParts = parts.filter(({ answer }) => answer === 'CONFIRMED');
   const hasAuthorRow = parts.some(({ enterpriseId }) => enterpriseId === splitBy);

@@ -1,20 +1,39 @@
-// Limits how many splits of a member can wait for the officers, and how often it corrects one. A split is an expense
-// that a member paid and entered itself, to share it with others. These rules apply when it is sent, not when it is
-// approved.
+// Limits how many splits of a member can wait for an officer or for a first answer, and how often it sends and corrects
+// them. A split is an expense that a member paid and entered itself, to share it with others. These rules apply when it
+// is sent, not when it is approved.
 //
 // A firm's splits are numbered in three lanes: 0, 3, 6…, then 1, 4, 7… and 2, 5, 8… A number can be used only once the
-// one before it in its lane is decided. Each number is an event stream that can start only once. So even concurrent
+// one before it in its lane waits no more. Each number is an event stream that can start only once. So even concurrent
 // requests can't make four splits wait.
-import { lookUpFurther, type EnterpriseId, type Policy } from '@jointly/kernel';
+import { lookUpFurther, type EnterpriseId, type Instant, type Policy } from '@jointly/kernel';
 import { membersMayStart, type MemberLookups } from '../../../authority';
 import { recordedActionStream } from '../../../framework/streams';
+import type { RecordPart } from '../events';
 import { refusal } from '../refusals';
 import { isWaitingForFirstApproval, type RecordedActionState } from '../state';
+import { countChecks, type Checks } from './counting';
 import { deriveSplitId, type SplitInput } from './entry';
 
 export type SplitPolicy = Policy<SplitInput, RecordedActionState, MemberLookups>;
 
 export const mostWaitingSplits = 3;
+
+export const mostSplitsPerDay = 10;
+
+export const tooManySplits = () => refusal('TOO_MANY_SPLITS', { most: mostWaitingSplits, daily: mostSplitsPerDay });
+
+interface Sent extends Checks {
+  readonly splitBy?: EnterpriseId;
+  readonly isRefunded?: boolean;
+  readonly parts: readonly Partial<Pick<RecordPart, 'enterpriseId' | 'answer' | 'objectionEndsAt'>>[];
+}
+
+/** Whether neither an officer nor another firm has reacted to a split, and the others are still asked to. */
+export function isUnanswered(version: Sent, now: Instant): boolean {
+  if (!version.checksNeeded || version.isRefunded || countChecks(version) > 0) return false;
+  const others = version.parts.filter(({ enterpriseId }) => enterpriseId !== version.splitBy);
+  return others.every(({ answer }) => answer === 'NONE') && others.some((part) => now < (part.objectionEndsAt ?? now));
+}
 
 /** A waiting correction holds up those of the officers, so a member can't send them without end. */
 const mostCorrections = 5;
@@ -35,12 +54,12 @@ export function findFreeSplitNumber(author: EnterpriseId, isWaiting: (id: string
   }
 }
 
-const hasFreeNumber: SplitPolicy = ({ association, data: { enterpriseId, splitNumber = 0 } }, _state, known) => {
+const hasFreeNumber: SplitPolicy = ({ association, now, data: { enterpriseId, splitNumber = 0 } }, _state, known) => {
   if (splitNumber < mostWaitingSplits) return undefined;
   const stream = recordedActionStream(association, deriveSplitId(enterpriseId, splitNumber - mostWaitingSplits));
   const earlier = lookUpFurther<RecordedActionState>(known, { stream })['stream']?.state;
-  const isDecided = earlier?.status === 'ENTERED' && !isWaitingForFirstApproval(earlier);
-  return isDecided ? undefined : refusal('TOO_MANY_SPLITS', { most: mostWaitingSplits });
+  if (earlier?.status !== 'ENTERED' || isWaitingForFirstApproval(earlier)) return tooManySplits();
+  return earlier.current && isUnanswered(earlier.current, now) ? tooManySplits() : undefined;
 };
 
 export const isWithinLimits: SplitPolicy = (command, state, known) => {

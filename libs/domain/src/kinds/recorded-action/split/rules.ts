@@ -1,7 +1,8 @@
 // The rules that a split must pass when it is sent, and again when it is approved.
 // A split is an expense that a member paid and entered itself, to share it with others.
-import { inputRefusal, type Currency, type Refusal } from '@jointly/kernel';
-import { getRules, isClusterAgent, listOfficers } from '../../../authority';
+import { omit } from 'es-toolkit';
+import { inputRefusal, type Currency, type Money, type Policy, type Refusal } from '@jointly/kernel';
+import { getRules, isClusterAgent, listOfficers, type MemberLookups } from '../../../authority';
 import { requireExisting } from '../../../framework/existing';
 import { findFirstRefusal } from '../../../framework/first-refusal';
 import { noSuch } from '../../../framework/refusals';
@@ -17,13 +18,18 @@ import { refusal } from '../refusals';
 import { findCurrentVersion, findPart, isWaitingForFirstApproval } from '../state';
 import { sumOwnAmounts } from '../totals';
 import { keepsBooksOf } from '../waiting';
-import { toSplitStatement, type SplitInput } from './entry';
+import type { SplitInput } from './entry';
 import { onlyOfficersCorrect, type SplitPolicy } from './limits';
+import { sumExtras, toSplitStatement } from './statement';
 
 const oldestDays = 90;
 
 /** No officer can enter a split from a paper. Officers have `RecordJointAction`. */
-export const isPayersDelegate: SplitPolicy = (command, _state, { association, enterprise: { state: payer } }) => {
+export const isPayersDelegate: Policy<unknown, unknown, MemberLookups> = (
+  command,
+  _state,
+  { association, enterprise: { state: payer } },
+) => {
   if (payer.status === 'ERASED') return refusal('ENTERPRISE_ERASED');
   const hasMandate = payer.status === 'REGISTERED' && mandateFor(payer, command.actor, 'COMMIT', command.now);
   if (!hasMandate) return refusal('NO_MANDATE', { scope: 'commit' });
@@ -54,30 +60,37 @@ const namesMembers: SplitPolicy = ({ association, data }, state, known) => {
   });
 };
 
-function amountsRefusal({ paid, tax, shopPrice, rows }: SplitInput, currency: Currency): Refusal | undefined {
-  const positiveRefusal = (amount: SplitInput['tax'], field: string) =>
-    amount?.minor === 0 ? refusal('AMOUNT_NOT_POSITIVE', { field }) : moneyRefusal({ currency }, amount, field);
-  const rowRefusal = findFirstRefusal(rows, ({ amount, quantity }, index) =>
-    Number(quantity) === 0
-      ? refusal('QUANTITY_NOT_POSITIVE', { field: `rows.${index}.quantity` })
-      : positiveRefusal(amount, `rows.${index}.amount`),
-  );
+function positiveRefusal(amount: Money | undefined, field: string, currency: Currency): Refusal | undefined {
+  return amount?.minor === 0 ? refusal('AMOUNT_NOT_POSITIVE', { field }) : moneyRefusal({ currency }, amount, field);
+}
+
+const rowsRefusal = ({ rows }: SplitInput, currency: Currency): Refusal | undefined =>
+  findFirstRefusal(rows, ({ amount, extra, quantity }, index) => {
+    if (Number(quantity) === 0) return refusal('QUANTITY_NOT_POSITIVE', { field: `rows.${index}.quantity` });
+    if (amount && extra) return inputRefusal(`rows.${index}.extra`, 'must be left out for a row with an amount');
+    return positiveRefusal(amount ?? extra, `rows.${index}.${amount ? 'amount' : 'extra'}`, currency);
+  });
+
+function amountsRefusal(split: SplitInput, currency: Currency): Refusal | undefined {
+  const { paid, tax, refund, rows } = split;
+  const positiveFields = ['paid', 'shopPrice', 'refund'] as const;
   const found =
-    positiveRefusal(paid, 'paid') ??
-    positiveRefusal(shopPrice, 'shopPrice') ??
+    findFirstRefusal(positiveFields, (field) => positiveRefusal(split[field], field, currency)) ??
     moneyRefusal({ currency }, tax, 'tax') ??
-    rowRefusal;
+    rowsRefusal(split, currency);
   if (found) return found;
   if (tax && tax.minor >= paid.minor) return inputRefusal('tax', 'must be less than what was paid');
-  const sum = sumOwnAmounts(rows);
+  if (refund && refund.minor > paid.minor) return inputRefusal('refund', 'must not be more than what was paid');
+  const sum = sumOwnAmounts(rows) + sumExtras(split);
   const addsUp = rows.every(({ amount }) => amount) ? sum === paid.minor : sum < paid.minor;
   return addsUp
     ? undefined
     : inputRefusal('rows', 'must add up to what was paid, with a rest for those without an amount');
 }
 
+/** A refund only lowers figures that are sound without it. */
 export const splitFiguresRefusal = (split: SplitInput, currency: Currency): Refusal | undefined =>
-  amountsRefusal(split, currency) ?? recordFiguresRefusal(toSplitStatement(split), currency);
+  amountsRefusal(split, currency) ?? recordFiguresRefusal(toSplitStatement(omit(split, ['refund'])), currency);
 
 const hasValidFigures: SplitPolicy = ({ data, actor, now }, _state, { association, enterprise }) => {
   const { currency } = requireExisting(association.state);
